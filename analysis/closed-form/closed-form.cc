@@ -2,6 +2,7 @@
 #include "analysis/closed-form/closed-form.h"
 
 #include "analysis/closed-form/message-sizes.h"
+#include "model/base/contains.h"
 #include "model/base/nearest.h"
 #include "model/workload/request-record.h"
 
@@ -91,7 +92,9 @@ class Builder
             return Duration{0};
         }
         const DiskConfig& disk = m_input.member(member).disk;
-        return (disk.syncMin + disk.syncMax) / 2 + SendingTime(m_sizes.walBytes, disk.bandwidth);
+        const auto slow = m_input.slow.find(member);
+        return (disk.syncMin + disk.syncMax) / 2 + SendingTime(m_sizes.walBytes, disk.bandwidth) +
+               (slow == m_input.slow.end() ? Duration{0} : slow->second);
     }
 
     Duration MessageHandling(const std::string& member) const
@@ -137,7 +140,7 @@ class Builder
         std::vector<Round> rounds;
         for (const std::string& x : m_input.members)
         {
-            if (x != m_input.leader && x != without)
+            if (x != m_input.leader && x != without && !Contains(m_input.away, x))
             {
                 rounds.push_back({x,
                                   Delay(m_input.leader, x, m_sizes.round) +

@@ -8,6 +8,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -52,6 +53,9 @@ struct ClosedFormInput
     ByteSize keySize{40};
     ByteSize valueSize{1024};
     DelayFunction delay;
+    /// Members that do not answer the leader. They count for N; the others must be a quorum.
+    std::vector<std::string> away = {};
+    std::map<std::string, Duration> slow = {}; //!< how much longer each sync of a member takes
 };
 
 struct ProxyHop

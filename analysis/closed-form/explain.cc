@@ -175,31 +175,6 @@ Block(const Pair& pair, const std::string& client, const std::string& operation)
     return LinesText(lines);
 }
 
-/// The operations that a scenario's workload makes.
-std::vector<std::string>
-OperationsMade(const Scenario& scenario)
-{
-    if (scenario.kubernetes)
-    {
-        return {"txn", "linearizable_range"}; // an API server writes with transactions
-    }
-    const auto& type = scenario.workload.type;
-    if (type.name != "mix")
-    {
-        return OperationNames();
-    }
-    const auto weights = CompleteSettings(EntryOf("workload", type.name), type.settings);
-    std::vector<std::string> made;
-    for (const auto& operation : OperationNames())
-    {
-        if (weights.Find<double>(operation).value_or(0) > 0)
-        {
-            made.push_back(operation);
-        }
-    }
-    return made;
-}
-
 /// The lines for operations of a client. Neighbours with equal lines share a heading.
 std::string
 ClientBlocks(const Pair& pair,
@@ -280,14 +255,9 @@ Rounded(double value)
 }
 
 nlohmann::ordered_json
-FormsJson(const ScenarioForm& scenarioForm)
+FormListJson(const ScenarioForm& scenarioForm)
 {
-    nlohmann::ordered_json json;
-    for (const std::string& operation : OperationNames())
-    {
-        json["mean_ms"][operation] = Rounded(scenarioForm.MeanMilliseconds(operation));
-    }
-    json["forms"] = nlohmann::ordered_json::array();
+    auto json = nlohmann::ordered_json::array();
     for (const ClosedForm& form : scenarioForm.forms)
     {
         nlohmann::ordered_json entry = {
@@ -297,12 +267,77 @@ FormsJson(const ScenarioForm& scenarioForm)
             {"share", Rounded(scenarioForm.Share(form.client, form.member, form.operation))},
             {"total_ms", Milliseconds(form.Total())},
             {"hops", HopsJson(form.hops)}};
-        json["forms"].push_back(std::move(entry));
+        json.push_back(std::move(entry));
     }
     return json;
 }
 
+nlohmann::ordered_json
+FormsJson(const ScenarioForm& scenarioForm)
+{
+    nlohmann::ordered_json json;
+    for (const std::string& operation : OperationNames())
+    {
+        json["mean_ms"][operation] = Rounded(scenarioForm.MeanMilliseconds(operation));
+    }
+    json["forms"] = FormListJson(scenarioForm);
+    return json;
+}
+
 } // namespace
+
+std::vector<std::string>
+OperationsMade(const Scenario& scenario)
+{
+    if (scenario.kubernetes)
+    {
+        return {"txn", "linearizable_range"}; // an API server writes with transactions
+    }
+    const auto& type = scenario.workload.type;
+    if (type.name != "mix")
+    {
+        return OperationNames();
+    }
+    const auto weights = CompleteSettings(EntryOf("workload", type.name), type.settings);
+    std::vector<std::string> made;
+    for (const auto& operation : OperationNames())
+    {
+        if (weights.Find<double>(operation).value_or(0) > 0)
+        {
+            made.push_back(operation);
+        }
+    }
+    return made;
+}
+
+nlohmann::ordered_json
+CostsJson(const Scenario& scenario, const std::string& leader, const ClusterCondition& condition)
+{
+    if (!condition.CanLead(leader))
+    {
+        return {{"write", FormListJson({})}, {"read", FormListJson({})}};
+    }
+    const auto made = OperationsMade(scenario);
+    const auto firstWrite =
+        std::find_if(made.begin(), made.end(), [](const auto& each) { return IsWrite(each); });
+    const std::string write = firstWrite == made.end() ? "put" : *firstWrite;
+    const bool local =
+        Contains(made, "serializable_range") && !Contains(made, "linearizable_range");
+    const auto make = [&](const std::string& operation, bool transmission) {
+        return MakeScenarioForm(scenario,
+                                {.leader = leader,
+                                 .operation = operation,
+                                 .transmission = transmission,
+                                 .condition = condition});
+    };
+    const auto full = make(write, true);
+    const auto plain = make(write, false);
+    // As in Explain. Sending times matter most in the shortest sums.
+    const bool transmission = Differs(full, plain) || Differs(make("serializable_range", true),
+                                                              make("serializable_range", false));
+    const auto read = make(local ? "serializable_range" : "linearizable_range", transmission);
+    return {{"write", FormListJson(transmission ? full : plain)}, {"read", FormListJson(read)}};
+}
 
 std::string
 HopsText(const std::vector<Hop>& hops)

@@ -56,6 +56,20 @@ std::string Explain(const Scenario& scenario,
 nlohmann::ordered_json ExplainJson(const Scenario& scenario,
                                    const ScenarioFormOptions& options = {});
 
+/**
+ * What a write and a read cost at a moment of a run: `{"write": [FORM, …], "read": [FORM, …]}`, see
+ * ExplainJson. Both lists are empty if `leader` cannot lead. A read is linearizable, unless all
+ * reads of the workload are serializable.
+ *
+ * @throws std::invalid_argument as MakeScenarioForm
+ */
+nlohmann::ordered_json CostsJson(const Scenario& scenario,
+                                 const std::string& leader,
+                                 const ClusterCondition& condition);
+
+/// The operations that a scenario's workload makes.
+std::vector<std::string> OperationsMade(const Scenario& scenario);
+
 /// The text after a total: " ms = client link 125 + quorum 160 (e3) + …".
 std::string HopsText(const std::vector<Hop>& hops);
 

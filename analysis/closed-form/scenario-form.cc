@@ -41,7 +41,11 @@ Leader(const Scenario& scenario, const ScenarioFormOptions& options)
     {
         Refuse(scenario, "the closed form needs to know who leads: name a member under \"leader\"");
     }
-    if (!Contains(scenario.topology.members, leader))
+    if (options.condition && !options.condition->CanLead(leader))
+    {
+        Refuse(scenario, leader + " has no majority to lead");
+    }
+    if (!options.condition && !Contains(scenario.topology.members, leader))
     {
         RefuseName(scenario, "leader", leader, scenario.topology.members);
     }
@@ -137,16 +141,32 @@ AllTo(const Scenario& scenario,
     return {{name.empty() ? candidates.at(0) : name, 1.0}};
 }
 
+/// The candidates that vote and are not away.
+std::vector<std::string>
+StillPresent(const ClosedFormInput& input, std::vector<std::string> candidates)
+{
+    std::erase_if(candidates, [&input](const auto& member) {
+        return !Contains(input.members, member) || Contains(input.away, member);
+    });
+    return candidates;
+}
+
 /// @param connection how many earlier connections the client's proxy has
 ScenarioForm::Weights
-ProxyWeights(const Scenario& scenario, const std::string& leader, std::size_t connection)
+ProxyWeights(const Scenario& scenario, const ClosedFormInput& input, std::size_t connection)
 {
     const ProxyConfig& proxy = *scenario.proxy;
     const auto& targets = proxy.targets.empty() ? scenario.topology.members : proxy.targets;
     const auto& policy = proxy.targetPolicy.name;
+    const auto present = StillPresent(input, targets);
+    if (present.empty())
+    {
+        return {};
+    }
     if (policy == "leader")
     {
-        return AllTo(scenario, "leader", Contains(targets, leader) ? leader : "", targets);
+        return AllTo(
+            scenario, "leader", Contains(present, input.leader) ? input.leader : "", present);
     }
     if (policy == "pinned")
     {
@@ -155,7 +175,7 @@ ProxyWeights(const Scenario& scenario, const std::string& leader, std::size_t co
     }
     if (policy == "round-robin")
     {
-        return {{targets.at(connection % targets.size()), 1.0}};
+        return {{present.at(connection % present.size()), 1.0}};
     }
     RefuseName(scenario, "target policy", policy, {"leader", "pinned", "round-robin"});
 }
@@ -186,17 +206,22 @@ ClientWeights(const Scenario& scenario, const ClosedFormInput& input, const std:
 {
     const std::vector<std::string> endpoints = Endpoints(scenario, client);
     const auto& [balancer, settings] = scenario.client.balancer;
+    const auto present = StillPresent(input, endpoints);
+    if (present.empty())
+    {
+        return {};
+    }
     if (balancer == "round-robin" || IsLeaderAware(scenario))
     {
-        return Evenly(endpoints);
+        return Evenly(present);
     }
     if (balancer == "nearest")
     {
-        return {{Nearest(input, client, endpoints), 1.0}};
+        return {{Nearest(input, client, present), 1.0}};
     }
     if (balancer == "pick-first")
     {
-        return AllTo(scenario, "endpoint", "", endpoints);
+        return AllTo(scenario, "endpoint", "", present);
     }
     if (balancer == "pinned")
     {
@@ -214,20 +239,88 @@ ClientWeights(const Scenario& scenario, const ClosedFormInput& input, const std:
                 "round-robin"});
 }
 
+/// The proxy that a client uses; nothing if it talks to members itself.
+std::optional<ProxyHop>
+ProxyHopOf(const Scenario& scenario, const ScenarioFormOptions& options, const std::string& client)
+{
+    if (!ThroughProxy(scenario))
+    {
+        return std::nullopt;
+    }
+    const ProxyConfig& proxy = *scenario.proxy;
+    if (proxy.listenAddress.size() > 1 && !options.condition)
+    {
+        Refuse(scenario, "clients spread their calls over several proxies");
+    }
+    const bool own = proxy.OnApiServers() || Contains(proxy.listenAddress, client);
+    return ProxyHop{
+        own ? client : proxy.listenAddress.front(), proxy.cpuPerChunk, proxy.chunk, proxy.delay};
+}
+
+/// Add the weights and the forms of the next client.
+void
+AddClientsForms(ScenarioForm& form,
+                const Scenario& scenario,
+                const ScenarioFormOptions& options,
+                const ClosedFormInput& input,
+                const std::string& client)
+{
+    const auto hop = ProxyHopOf(scenario, options, client);
+    const auto connection = hop && !scenario.proxy->OnApiServers() ? form.weights.size() : 0;
+    auto& weights = form.weights[client];
+    weights =
+        hop ? ProxyWeights(scenario, input, connection) : ClientWeights(scenario, input, client);
+    // Calls that are pinned to a member wait while it is away.
+    std::erase_if(weights,
+                  [&form](const auto& each) { return !Contains(form.members, each.first); });
+    if (!hop && IsLeaderAware(scenario) && weights.contains(form.leader))
+    {
+        form.writeWeights[client] = {{form.leader, 1.0}};
+    }
+    const bool all = options.operation.empty();
+    for (const std::string& operation : all ? OperationNames() : std::vector{options.operation})
+    {
+        for (const std::string& member : form.members)
+        {
+            if (all || options.condition || form.WeightsOf(client, operation).contains(member))
+            {
+                form.forms.push_back(
+                    MakeClosedForm(input, client, member, operation, hop ? &*hop : nullptr));
+            }
+        }
+    }
+}
+
 } // namespace
+
+std::vector<std::string>
+ClusterCondition::Present() const
+{
+    auto present = voters;
+    std::erase_if(present, [this](const auto& voter) { return Contains(away, voter); });
+    return present;
+}
+
+bool
+ClusterCondition::CanLead(const std::string& member) const
+{
+    const auto present = Present();
+    return Contains(present, member) && present.size() > voters.size() / 2;
+}
 
 ScenarioForm
 MakeScenarioForm(const Scenario& scenario, const ScenarioFormOptions& options)
 {
+    const auto condition = options.condition.value_or(ClusterCondition{scenario.topology.members});
     ScenarioForm form;
     form.scenario = scenario.name;
     form.accounting = options.accounting.value_or(scenario.accounting);
     form.leader = Leader(scenario, options);
     form.clients = scenario.ClientNodes();
-    form.members = scenario.topology.members;
+    form.members = condition.Present();
 
     const ClosedFormInput input{
-        .members = form.members,
+        .members = condition.voters,
         .leader = form.leader,
         .accounting = form.accounting,
         .member = [&scenario](const std::string& name) -> const MemberConfig& {
@@ -235,45 +328,12 @@ MakeScenarioForm(const Scenario& scenario, const ScenarioFormOptions& options)
         },
         .keySize = scenario.workload.keySize,
         .valueSize = scenario.workload.valueSize,
-        .delay = Delays(scenario, options.transmission)};
-    const bool proxied = ThroughProxy(scenario);
-    const auto operations =
-        options.operation.empty() ? OperationNames() : std::vector<std::string>{options.operation};
+        .delay = Delays(scenario, options.transmission),
+        .away = condition.away,
+        .slow = condition.slow};
     for (const std::string& client : form.clients)
     {
-        ProxyHop hop;
-        std::size_t connection = 0;
-        if (proxied)
-        {
-            const ProxyConfig& proxy = *scenario.proxy;
-            const bool local = proxy.OnApiServers();
-            if (!local && proxy.listenAddress.size() > 1)
-            {
-                Refuse(scenario, "clients spread their calls over several proxies");
-            }
-            connection = local ? 0 : form.weights.size();
-            hop = {local ? client : proxy.listenAddress.front(),
-                   proxy.cpuPerChunk,
-                   proxy.chunk,
-                   proxy.delay};
-        }
-        form.weights[client] = proxied ? ProxyWeights(scenario, form.leader, connection)
-                                       : ClientWeights(scenario, input, client);
-        if (!proxied && IsLeaderAware(scenario) && form.weights[client].contains(form.leader))
-        {
-            form.writeWeights[client] = {{form.leader, 1.0}};
-        }
-        for (const std::string& operation : operations)
-        {
-            for (const std::string& member : form.members)
-            {
-                if (options.operation.empty() || form.WeightsOf(client, operation).contains(member))
-                {
-                    form.forms.push_back(
-                        MakeClosedForm(input, client, member, operation, proxied ? &hop : nullptr));
-                }
-            }
-        }
+        AddClientsForms(form, scenario, options, input, client);
     }
     return form;
 }
@@ -326,7 +386,7 @@ ScenarioForm::MeanMilliseconds(const std::string& client, const std::string& ope
         sum += weight * Milliseconds(Form(client, member, operation).Total());
         calls += weight;
     }
-    return sum / calls;
+    return calls > 0 ? sum / calls : 0;
 }
 
 double

@@ -12,6 +12,19 @@
 namespace etcdlab
 {
 
+/// How a cluster is at a moment of a run.
+struct ClusterCondition
+{
+    std::vector<std::string> voters;
+    std::vector<std::string> away = {};        //!< of no use to the leader: dead, paused, cut off
+    std::map<std::string, Duration> slow = {}; //!< how much longer each sync of a member takes
+
+    /// The voters that are not away.
+    std::vector<std::string> Present() const;
+    /// Whether this member is present, and a majority with it.
+    bool CanLead(const std::string& member) const;
+};
+
 struct ScenarioFormOptions
 {
     std::optional<Accounting> accounting = {}; //!< empty: the scenario's
@@ -22,6 +35,10 @@ struct ScenarioFormOptions
     /// only when it has all of it. So this is exact for messages of one TCP segment, and too much
     /// for longer ones over several links. Sizes are exact to about ten bytes.
     bool transmission = false;
+    /// Empty: the scenario's members, all well. Otherwise there are forms through all present voters,
+    /// and only these take calls. A client whose member is away, and that takes no other, has no
+    /// weights. Of several proxies, a client's own one or the first stands for all.
+    std::optional<ClusterCondition> condition = {};
 };
 
 struct ScenarioForm
@@ -67,7 +84,7 @@ struct ScenarioForm
  * "round-robin". This gives the first connection of each proxy to the first target, and so on in the
  * clients' order.
  *
- * @throws std::invalid_argument without a leader, for an unknown name or an unreachable node
+ * @throws std::invalid_argument without a leader or a majority, for an unknown name or an unreachable node
  */
 ScenarioForm MakeScenarioForm(const Scenario& scenario, const ScenarioFormOptions& options = {});
 
