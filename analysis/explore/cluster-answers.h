@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// The page's questions that need no simulation. page/run/cluster.ts describes their fields.
+#pragma once
+
+#include <nlohmann/json.hpp>
+
+namespace etcdlab
+{
+
+class PageWatch;
+
+/// The nodes, links and settings of `scenario`, and the costs by formula in each of `conditions`.
+/// @throws InputError
+nlohmann::ordered_json ClusterAnswer(const nlohmann::json& question, PageWatch&);
+
+/// `scenario` after `changes` (analysis/change/README.md), as `scenario`. @throws InputError
+nlohmann::ordered_json ChangeAnswer(const nlohmann::json& question, PageWatch&);
+
+} // namespace etcdlab
