@@ -20,6 +20,7 @@ void AddReportCommand(CLI::App& app);
 void AddLadderCommand(CLI::App& app);
 void AddExplainCommand(CLI::App& app);
 void AddCheckCommand(CLI::App& app);
+void AddChangeCommand(CLI::App& app);
 void AddListCommand(CLI::App& app);
 void AddReproduceCommand(CLI::App& app);
 void AddSchemaCommand(CLI::App& app);

@@ -84,6 +84,7 @@ Execute(int argc, char** argv)
     AddExplainCommand(app);
     AddSwarmCommand(app);
     AddCheckCommand(app);
+    AddChangeCommand(app);
     AddListCommand(app);
     AddSchemaCommand(app);
     AddTrustCommand(app);

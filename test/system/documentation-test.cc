@@ -96,6 +96,7 @@ TEST_F(Documentation, EveryCommandRuns)
                            "scenarios/README.md",
                            "analysis/README.md",
                            "analysis/advise/README.md",
+                           "analysis/change/README.md",
                            "analysis/check/README.md",
                            "analysis/closed-form/README.md",
                            "analysis/command/README.md",
