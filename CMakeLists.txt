@@ -20,7 +20,7 @@ set(ETCDLAB_SIMULATED_FOLDERS
     model/simulator model/transport model/etcd model/client model/proxy model/monitoring model/kubernetes helper analysis/run)
 set(ETCDLAB_STUDIES_FOLDERS
     helper/schema analysis/compare analysis/sweep analysis/ladder analysis/trust analysis/advise
-    analysis/lab analysis/swarm analysis/report analysis/plot analysis/import)
+    analysis/lab analysis/swarm analysis/report analysis/plot analysis/import analysis/change)
 set(ETCDLAB_ANALYSIS_FOLDERS analysis/trial analysis/emulate analysis/explore analysis/command)
 
 # In contrib/ of an ns-3 tree this is one of its modules: the model and its helpers. ns-3 looks for the names of the
@@ -55,22 +55,27 @@ find_file(CHART_LIBRARY_FILE chart.min.js PATHS /usr/share/javascript/chart.js N
           REQUIRED)
 foreach(asset REPORT_STYLE=${PROJECT_SOURCE_DIR}/analysis/report/report.css
         REPORT_SCRIPT=${PROJECT_SOURCE_DIR}/analysis/report/report.js FILM_SCRIPT=${PROJECT_SOURCE_DIR}/analysis/report/film.js
-        EXPLORE_MARKUP=${PROJECT_SOURCE_DIR}/analysis/explore/explore.html CHART_LIBRARY=${CHART_LIBRARY_FILE})
+        EXPLORE_MARKUP=${PROJECT_SOURCE_DIR}/analysis/explore/page/page.html CHART_LIBRARY=${CHART_LIBRARY_FILE})
     string(REPLACE "=" ";" asset "${asset}")
     list(GET asset 0 name)
     list(GET asset 1 file)
     file(READ ${file} ${name})
     set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${file})
 endforeach()
-# The page's script is joined from its modules, without their types.
+# The page's script is joined from its modules, without their types, and its style from its sheets.
 find_program(ESBUILD_PROGRAM esbuild REQUIRED)
-file(GLOB page_modules CONFIGURE_DEPENDS analysis/explore/*.js analysis/explore/*.ts)
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${page_modules})
-execute_process(COMMAND ${ESBUILD_PROGRAM} --bundle --format=iife --target=es2022 --log-level=warning
-                        ${PROJECT_SOURCE_DIR}/analysis/explore/explore.js
-                OUTPUT_VARIABLE EXPLORE_SCRIPT COMMAND_ERROR_IS_FATAL ANY)
+file(GLOB_RECURSE page_parts CONFIGURE_DEPENDS analysis/explore/page/*.ts analysis/explore/page/*.css)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${page_parts})
+function(join_page_parts variable first)
+    execute_process(COMMAND ${ESBUILD_PROGRAM} --bundle --target=es2022 --log-level=warning ${first}
+                    WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}/analysis/explore/page OUTPUT_VARIABLE text COMMAND_ERROR_IS_FATAL ANY)
+    set(${variable} "${text}" PARENT_SCOPE)
+endfunction()
+join_page_parts(EXPLORE_SCRIPT main.ts)
+join_page_parts(EXPLORE_STYLE style/page.css)
 configure_file(analysis/report/report-assets.cc.in report-assets.cc @ONLY)
 list(APPEND ETCDLAB_STUDIES ${CMAKE_CURRENT_BINARY_DIR}/report-assets.cc)
+set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/report-assets.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
 set(ETCDLAB_DEFINITIONS ETCDLAB_VERSION="${PROJECT_VERSION}"
     # Quantiles to 16 digits will do; and valgrind, which knows no longer doubles, can run the program.

@@ -14,24 +14,23 @@ scenarios/setup.sh --page
 for package in ns3 utf8proc; do
     scenarios/debian-source.sh "$package" bookworm
 done
+sources=$(scenarios/page-sources.sh)
 cmake --preset web >/dev/null
 cmake --build --preset web
 
-# The engine tells the page. It gets a line that its readers have a right to.
+# The engine tells the page. Its readers have a right to the source, and to the licences.
 page=build/page
 mkdir -p "$page"
 cp build/web/engine.js build/web/engine.wasm "$page"
 source=$(git -c safe.directory='*' remote get-url origin 2>/dev/null | sed -nE 's|^(https?://)([^/]*@)?|\1|p' || true)
-licence="<footer>etcdlab is free software under the <a href=\"https://www.gnu.org/licenses/old-licenses/gpl-2.0.html\">GNU General
-Public License, version 2</a>. Its source: ${source:-from whoever gave you this page}.</footer>"
 node -e 'require("./build/web/engine.js")({ tell: (page) => process.stdout.write(page) })
     .then((engine) => engine.ccall("Answer", null, ["string", "string"], ["", ""]))' |
-    sed "s|</body></html>\$||" >"$page/begin"
+    sed "s|</body></html>\$||${source:+; s|\(<span id=\"source\">\)[^<]*|\1$source|}" >"$page/begin"
 end='</body></html>'
 inert() { printf '<script type="text/plain" id="%s">' "$1"; cat; echo "</script>"; } # text that nobody runs
 {
     cat "$page/begin"
-    echo "$licence"
+    inert sources <<<"$sources"
     cat LICENSE build/debian-source/utf8proc-*/LICENSE.md /usr/share/doc/nlohmann-json3-dev/copyright | inert licences
 } >"$page/page"
 { cat "$page/page"; echo "$end"; } >"$page/index.html"

@@ -70,6 +70,7 @@ if [[ ${1:-} == --tests ]]; then
         chromium                 # opens the reports as readers do
         chromium-driver python3-selenium # and plays with that page
     )
+    command -v npm >/dev/null || packages+=(npm) # fetches axe, which judges its accessibility
 fi
 
 # Debian 12 is the first with an ns-3 that is new enough; its glibc is 2.36.
@@ -82,7 +83,7 @@ if ! command -v apt-get >/dev/null ||
     system=$(sed -n 's/^PRETTY_NAME="*\([^"]*\)"*$/\1/p' /etc/os-release 2>/dev/null || uname -s)
     cat >&2 <<TEXT
 etcdlab is built on Debian 12 or newer, and this is ${system/Darwin/macOS}. What was built there runs here:
-  etcdlab.html                 the page, in any browser; \`scenarios/build-page.sh\` makes it
+  etcdlab.html                 the page, in any browser; it stands in scenarios/
   etcdlab-*-linux-*.tar.gz     the command line, on any Linux; \`cpack --preset archive\` makes it
 The README says more.
 TEXT

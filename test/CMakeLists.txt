@@ -116,14 +116,18 @@ add_test(NAME FoldersHaveNoCircles
          WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 add_test(NAME PureTestsLinkNoNs3 COMMAND sh -c "! ldd '$<TARGET_FILE:etcdlab-test-pure>' | grep libns3")
 
-# The page's modules, as Node.js runs them.
+# The page's modules, as Node.js runs them. Its stories are those of runs that the program tells.
 find_program(NODE_PROGRAM NAMES node nodejs)
+function(add_node_test name folder label)
+    add_test(NAME ${name}
+             COMMAND sh -c "rm -rf ${name} && '${ESBUILD_PROGRAM}' --bundle --platform=node --format=esm --out-extension:.js=.mjs \
+                            --log-level=warning --outdir=${name} '${CMAKE_CURRENT_SOURCE_DIR}/${folder}'/*-test.js && \
+                            '${NODE_PROGRAM}' --test ${name}/*.mjs")
+    set_tests_properties(${name} PROPERTIES LABELS ${label} ENVIRONMENT "ETCDLAB=$<TARGET_FILE:etcdlab>")
+endfunction()
 if(NODE_PROGRAM)
-    add_test(NAME PageModules
-             COMMAND sh -c "rm -rf page-tests && '${ESBUILD_PROGRAM}' --bundle --platform=node --format=esm --out-extension:.js=.mjs \
-                            --log-level=warning --outdir=page-tests '${CMAKE_CURRENT_SOURCE_DIR}'/analysis/explore/*-test.js && \
-                            '${NODE_PROGRAM}' --test page-tests/*.mjs")
-    set_tests_properties(PageModules PROPERTIES LABELS quick)
+    add_node_test(PageModules analysis/explore quick)
+    add_node_test(PageStories analysis/explore/story system)
 else()
     message(STATUS "Node.js is missing: the modules of the page are not tested")
 endif()
@@ -147,11 +151,13 @@ if(NOT ETCDLAB_SANITIZE)
              COMMAND sh -c "test \"$($0 swarm --seeds 1-6 --jobs 1)\" = \"$($0 swarm --seeds 1-6 --jobs 5)\""
              $<TARGET_FILE:etcdlab>)
     add_test(NAME ExplorePage COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/page/run.sh chromium OnProgram)
-    add_test(NAME PageInFirefox COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/page/run.sh firefox Play Answers Links Runs)
-    set_tests_properties(ExplorePage PageInFirefox PROPERTIES ENVIRONMENT "ETCDLAB=$<TARGET_FILE:etcdlab>" SKIP_RETURN_CODE 77
-                         COST 60)
+    add_test(NAME PageInFirefox COMMAND env EVERY_WAY=yes ${CMAKE_CURRENT_SOURCE_DIR}/page/run.sh firefox OnFile Motion Still)
+    add_test(NAME PageInEveryWay COMMAND env EVERY_WAY=yes ${CMAKE_CURRENT_SOURCE_DIR}/page/run.sh chromium Tour)
+    add_test(NAME PageIsOfTodaysSources COMMAND ${PROJECT_SOURCE_DIR}/scenarios/page-sources.sh --check)
+    set_tests_properties(ExplorePage PageInFirefox PageInEveryWay
+                         PROPERTIES ENVIRONMENT "ETCDLAB=$<TARGET_FILE:etcdlab>" SKIP_RETURN_CODE 77 COST 60)
     set_tests_properties(ExplorePage PROPERTIES LABELS system)
-    set_tests_properties(PageInFirefox PROPERTIES LABELS long TIMEOUT 1500)
+    set_tests_properties(PageInFirefox PageInEveryWay PageIsOfTodaysSources PROPERTIES LABELS long TIMEOUT 2400)
     add_test(NAME SameBytes COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/same-bytes.sh $<TARGET_FILE:etcdlab>)
     add_test(NAME Instructions COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/instructions.sh $<TARGET_FILE:etcdlab>)
 endif()

@@ -54,6 +54,6 @@ if ((${#pages[@]} > 0)); then
     npm ci --prefix "$tree" --no-audit --no-fund --loglevel=error
     check "$tree/node_modules/.bin/biome" lint --error-on-warnings "${pages[@]}"
     mapfile -t sources < <(printf '%s\n' "${pages[@]}" | grep '\.ts$')
-    ((${#sources[@]} == 0)) || check "$tree/node_modules/.bin/tsc" --noEmit --strict --target es2022 --lib es2022,dom "${sources[@]}"
+    ((${#sources[@]} == 0)) || check "$tree/node_modules/.bin/tsc" --noEmit --strict --target es2022 --lib es2023,dom "${sources[@]}"
 fi
 exit "$failed"

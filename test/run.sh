@@ -6,7 +6,8 @@
 #   test/run.sh release      everything, as released
 #   test/run.sh asan+ubsan   the same under the sanitizers, but for what would take hours
 #   test/run.sh              what CI has the time for: the release without its long tests (label "long": fuzzing, ns-3 built with
-#                            etcdlab in it, and Firefox), and under the sanitizers all but test/system
+#                            etcdlab in it, the page in Firefox and on every screen, and whether it is of today's sources),
+#                            and under the sanitizers all but test/system
 #
 # ETCDLAB_LINT=no leaves out the linters.
 set -euo pipefail

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The page with an engine of its own: etcdlab.html among the shipped files, where it has been built.
+// The page with an engine of its own: etcdlab.html among the shipped files.
 #pragma once
 
 #include "analysis/explore/page-request.h"

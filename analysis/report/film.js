@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Draws clusters, and plays films of what happens on them (analysis/ladder/film.h).
 "use strict";
-const etcdlab = (() => {
+(() => {
   const filled = (element, attributes, children) => {
     for (const [name, value] of Object.entries(attributes)) element.setAttribute(name, value);
     element.append(...children);
@@ -55,7 +55,7 @@ const etcdlab = (() => {
     nodes.forEach(({ name, x, y }) => place(name, { x, y }));
     lead(nodes.find(({ role }) => role === "leader")?.name);
     crop();
-    return { drawing, lines, circles, spots, place, lead, crop };
+    return { drawing, circles, spots, lead };
   };
 
   // What a film consists of, in order: messages, syncs, and changes of the leader.
@@ -66,10 +66,8 @@ const etcdlab = (() => {
   ].sort((a, b) => a.from - b.from || a.to - b.to);
 
   // A film with its controls, and the ladder beside it in step.
-  const film = (data, spots) => {
+  const film = (data) => {
     const map = drawMap(data);
-    spots?.forEach((spot, name) => map.circles.has(name) && map.place(name, spot));
-    map.crop();
     const scenes = scenesOf(data);
     const end = Math.max(data.request.latency_ms, ...scenes.map(({ to }) => to));
     const marks = [...new Set([0, ...scenes.flatMap(({ from, to }) => [from, to]), end])].sort((a, b) => a - b);
@@ -150,5 +148,4 @@ const etcdlab = (() => {
   };
 
   for (const data of document.querySelectorAll("script.film")) data.parentElement.append(film(JSON.parse(data.textContent)));
-  return { svg, html, button, short, drawMap, film };
 })();

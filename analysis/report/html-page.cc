@@ -9,14 +9,15 @@ namespace etcdlab
 
 std::string
 PageFrame(const std::string& title,
+          std::string_view style,
           const std::string& body,
           const std::vector<std::string_view>& scripts)
 {
     std::string html = "<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">\n"
                        "<meta name=\"viewport\" content=\"width=device-width\">\n<title>" +
                        EscapedHtml(title) + "</title>\n<style>\n";
-    html += ReportStyle();
-    html += "</style></head><body>\n<h1>" + EscapedHtml(title) + "</h1>\n" + body;
+    html += style;
+    html += "</style></head><body>\n" + body;
     for (const auto script : scripts)
     {
         html += (&script == &scripts.front() ? "<script>" : "\n<script>");
@@ -36,11 +37,14 @@ HtmlPage(const std::string& title, const std::string& body)
     }
     return PageFrame(
         title,
-        "<noscript><p>The tables and charts of this page need JavaScript. The files of "
-        "the results have the same figures.</p></noscript>\n"
-        "<p class=\"hint\">Drag across a chart to zoom, double-click to see all again; with "
-        "the keyboard: Tab to a chart, + and -, arrows, 0. A click on a name in a legend hides "
-        "it; so does its number on the keyboard, 1 to 9.</p>\n" +
+        ReportStyle(),
+        "<h1>" + EscapedHtml(title) +
+            "</h1>\n"
+            "<noscript><p>The tables and charts of this page need JavaScript. The files of "
+            "the results have the same figures.</p></noscript>\n"
+            "<p class=\"hint\">Drag across a chart to zoom, double-click to see all again; with "
+            "the keyboard: Tab to a chart, + and -, arrows, 0. A click on a name in a legend hides "
+            "it; so does its number on the keyboard, 1 to 9.</p>\n" +
             body,
         scripts);
 }

@@ -11,8 +11,9 @@
 namespace etcdlab
 {
 
-/// A page in the look of the reports, with its scripts.
+/// A page with its style sheet and its scripts in it.
 std::string PageFrame(const std::string& title,
+                      std::string_view style,
                       const std::string& body,
                       const std::vector<std::string_view>& scripts);
 

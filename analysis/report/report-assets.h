@@ -12,7 +12,8 @@ std::string_view ReportScript(); //!< report.js
 std::string_view FilmScript();   //!< film.js
 std::string_view ChartLibrary(); //!< Chart.js, with its licence's notice
 
-std::string_view ExploreMarkup(); //!< explore.html
-std::string_view ExploreScript(); //!< explore.js
+std::string_view ExploreMarkup(); //!< page/page.html
+std::string_view ExploreStyle();  //!< page/style/page.css, with what it imports
+std::string_view ExploreScript(); //!< page/main.ts, likewise
 
 } // namespace etcdlab

@@ -1,10 +1,10 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-only
-"""From opening a link to a changed scenario to its simulated answer, in a browser that has never seen the page.
+"""How quick scenarios/etcdlab.html is with seven members, each time in a browser that has never seen it.
 
 usage: test/benchmark/page.py [REPETITIONS]     default 10
 
-scenarios/build-page.sh builds the page. BROWSER=firefox measures in Firefox.
+BROWSER=firefox measures in Firefox.
 """
 import json
 import pathlib
@@ -13,21 +13,45 @@ import sys
 import time
 import urllib.parse
 
+sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "page"))
 import browsers  # noqa: E402
 import places  # noqa: E402
 
-SCENARIO = {"extends": "baseline", "transport": "message", "workload": {"linearizable_range": 1}, "leader": "e1"}
+SCENARIO = {"extends": "baseline", "transport": "message", "topology": {"members": 7}, "default_link": {"rtt": "120ms"},
+            "member": {"version": "3.6"}, "workload": {"rate": "1/s", "count": 21, "warmup": 0}}
+
+# Each counts in the browser, whose clock begins when the link is opened.
+MEASURES = {
+    "ms from the link to the first moving write": """
+        const look = () => (etcdlab.state.now > 0 && document.querySelector(".mark.write")
+          ? arguments[0](performance.now()) : requestAnimationFrame(look));
+        look();""",
+    "frames a second, as in life": """
+        etcdlab.player.speed = 1;
+        const begin = performance.now();
+        let frames = 0;
+        const frame = () => (++frames <= 180 ? requestAnimationFrame(frame)
+          : arguments[0](180000 / (performance.now() - begin)));
+        frame();""",
+    "ms from Kill to the new run": """
+        document.querySelector(".node.leader").click();
+        setTimeout(() => {
+          const begin = performance.now();
+          new MutationObserver(() => arguments[0](performance.now() - begin))
+            .observe(document.getElementById("events"), { childList: true });
+          document.querySelector("#menu button").click();
+        }, 700);""",
+}
 
 
-def seconds():
-    with browsers.started() as browser:
-        begin = time.monotonic()
+def measure():
+    with browsers.started(moving=True) as browser:
+        time.sleep(3)  # the browser's own start
         browser.get(places.FILE.as_uri() + "#" + urllib.parse.quote(json.dumps(SCENARIO)))
-        while browser.execute_script("return document.documentElement.dataset.simulated") != "yes":
-            time.sleep(0.01)
-        return time.monotonic() - begin
+        return [browser.execute_async_script(script) for script in MEASURES.values()]
 
 
-times = [seconds() for _ in range(int(sys.argv[1]) if len(sys.argv) > 1 else 10)]
-print(f"{statistics.median(times):.2f} s (median of {len(times)}, {min(times):.2f} to {max(times):.2f} s)")
+rows = [measure() for _ in range(int(sys.argv[1]) if len(sys.argv) > 1 else 10)]
+for what, values in zip(MEASURES, zip(*rows)):
+    print(f"{statistics.median(values):.0f} {what} (median of {len(values)}, {min(values):.0f} to {max(values):.0f})")

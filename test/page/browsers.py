@@ -14,29 +14,44 @@ CHROMIUM_FLAGS = ["headless", "disable-gpu", "disable-dev-shm-usage", "disable-q
                   "disable-background-networking", "disable-component-update"]
 
 
-def chromium(profile):
+def chromium(profile, moving):
     options = webdriver.ChromeOptions()
     for flag in CHROMIUM_FLAGS + [f"user-data-dir={profile}"] + ["no-sandbox"] * (os.geteuid() == 0):
         options.add_argument("--" + flag)
+    if not moving:
+        options.add_argument("--force-prefers-reduced-motion")
     options.set_capability("goog:loggingPrefs", {"browser": "ALL"})
     return webdriver.Chrome(options=options)
 
 
-def firefox(profile):
+def firefox(profile, moving):
     options = webdriver.FirefoxOptions()
     options.add_argument("-headless")
+    options.set_preference("ui.prefersReducedMotion", int(not moving))
     options.binary_location = shutil.which("firefox-esr") or shutil.which("firefox")
     driver = shutil.which("geckodriver")
     service = webdriver.firefox.service.Service(driver, log_path=os.path.join(profile, "geckodriver.log"))
     return webdriver.Firefox(options=options, service=service)
 
 
+def resize(browser, width, height):
+    """So that the page has this size."""
+    if browser.name != "firefox":
+        metrics = {"width": width, "height": height, "deviceScaleFactor": 1, "mobile": False}
+        browser.execute_cdp_cmd("Emulation.setDeviceMetricsOverride", metrics)
+        return
+    edges = browser.execute_script("return [outerWidth - innerWidth, outerHeight - innerHeight]")
+    browser.set_window_size(width + edges[0], height + edges[1])
+
+
 @contextlib.contextmanager
-def started(name=NAME):
+def started(name=NAME, moving=False):
+    """@param moving if not, its user prefers reduced motion"""
     with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as profile:  # the browser's last processes still write
-        browser = {"chromium": chromium, "firefox": firefox}[name](profile)
+        browser = {"chromium": chromium, "firefox": firefox}[name](profile, moving)
         try:
             browser.set_script_timeout(PATIENCE_S)
+            resize(browser, 1440, 900)
             yield browser
         finally:
             browser.quit()

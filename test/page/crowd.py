@@ -6,7 +6,7 @@ import threading
 import urllib.request
 
 from browsers import PATIENCE_S
-from page import Page
+from page import FIRST_BARS, Page
 from places import OnProgram, OnWebServer
 
 READERS = 30
@@ -38,15 +38,14 @@ class Crowd:
         for window in windows:
             self.browser.switch_to.window(window)
             self.wait_until_simulated()
-            self.assertEqual(self.find("#error").text, "")
-            self.assertNotIn("-", [simulated for _, simulated in self.latencies().values()])
+            self.assertEqual(self.bars(), FIRST_BARS)
 
 
 class CrowdOnProgram(OnProgram, Crowd, Page):
     def read(self):
         self.assertIn("</html>", self.load())
         question = {"scenario": json.dumps({"extends": "baseline"})}
-        return self.load("explain", question) + self.load("simulate", question)
+        return self.load("cluster", question) + self.load("history", question)
 
 
 class CrowdOnWebServer(OnWebServer, Crowd, Page):

@@ -36,7 +36,7 @@ class Links:
     def test_another_browser_shows_the_same(self):
         self.open()
         self.change(self.apply, CHANGED)
-        link, latencies = self.link(), self.latencies()
+        link, bars = self.link(), self.bars()
         self.assertLess(len(link.split("#")[1]), 300)
         with browsers.started("chromium") as other:  # Firefox' links, too
             self.browser, own = other, self.browser
@@ -44,20 +44,28 @@ class Links:
                 other.get(link)
                 self.wait_until_simulated()
                 self.assertEqual(self.scenario(), CHANGED)
-                self.assertEqual(self.latencies(), latencies)
+                self.assertEqual(self.bars(), bars)
             finally:
                 self.browser = own
 
     def test_what_newer_pages_add_is_kept(self):
         self.open(packed({"scenario": json.dumps(CHANGED), "places": {"e1": {"x": 100, "y": 50}}, "mood": ["good"]}))
         self.assertEqual(self.scenario(), CHANGED)
-        self.change(self.type, "#rtt-api-e1", 20)
+        self.change(self.type, "[data-key='api e1']", "20\n")
         self.assertEqual(unpacked(self.link())["mood"], ["good"])
 
     def test_a_link_that_was_cut_off_is_told(self):
         link = packed({"scenario": json.dumps(CHANGED)})
         self.open(link[:len(link) // 2])
         self.assertIn("damaged", self.find("#error").text)
+
+    def test_labs_and_stories_have_names(self):
+        self.open("lab=02-forwarding")
+        self.assertIn("through a follower", self.find("#task h2").text)
+        self.open("story=no-leader&at=6")
+        self.assertEqual(self.text("h1"), "Writes stop.")
+        self.open("story=partitoin")
+        self.assertIn("partition", self.text("#error"))
 
     def test_a_chat_breaks_a_link_into_lines(self):
         link = packed({"scenario": json.dumps(CHANGED)})

@@ -5,17 +5,29 @@ import unittest
 import urllib.parse
 
 import browsers
+import hands
+from selenium.webdriver import ActionChains
 from selenium.webdriver.common.by import By
 from selenium.webdriver.support.ui import WebDriverWait
+
+# The closed form in analysis/closed-form, on the thesis' links, with disks that cost nothing.
+FIRST_BARS = {"e1": "710 ms", "e2": "210 ms", "e3": "430 ms"}
 
 
 class Page(unittest.TestCase):
     """Its tests share a browser. A class beside it (places.py) gives the address."""
+    moving = False  # else time passes by itself
 
     @classmethod
     def setUpClass(cls):
         super().setUpClass()
-        cls.browser = cls.enterClassContext(browsers.started())
+        cls.browser = cls.enterClassContext(browsers.started(moving=cls.moving))
+        cls.hand = hands.hand(cls.browser, "mouse")
+
+    def tearDown(self):
+        if browsers.NAME == "chromium":
+            notes = self.browser.get_log("browser")
+            self.assertEqual([note["message"] for note in notes if note["source"] != "network"], [])
 
     def open(self, situation=""):
         """Open the page. @param situation what stands in its address after "#\""""
@@ -28,48 +40,70 @@ class Page(unittest.TestCase):
         self.open(urllib.parse.quote(json.dumps(scenario), safe="!'()*"))
 
     def wait(self, condition):
-        return WebDriverWait(self.browser, browsers.PATIENCE_S, poll_frequency=0.05).until(lambda _: condition())
+        return WebDriverWait(self.browser, browsers.PATIENCE_S, poll_frequency=0.02).until(lambda _: condition())
+
+    def state(self, path):
+        return self.browser.execute_script(f"return window.etcdlab?.state.{path}")
 
     def wait_until_simulated(self):
-        self.wait(lambda: self.find("html").get_attribute("data-simulated") == "yes")
+        self.wait(lambda: self.state("busy") is False)
+        # The last changes of size are drawn.
+        self.browser.execute_async_script("requestAnimationFrame(() => requestAnimationFrame(arguments[0]))")
 
     def find(self, selector):
-        return self.browser.find_element(By.CSS_SELECTOR, selector)
+        return self.wait(lambda: self.browser.find_element(By.CSS_SELECTOR, selector))
 
-    def click(self, selector, text=None):
-        """Click on an element, or on the button in it that has this text."""
-        element = self.find(selector)
-        if text:
-            [element] = [button for button in element.find_elements(By.TAG_NAME, "button") if button.text == text]
-        self.browser.execute_script("arguments[0].click()", element)
+    def texts(self, selector):
+        texts = self.browser.execute_script(
+            "return [...document.querySelectorAll(arguments[0])].map((each) => each.textContent)", selector)
+        return [" ".join(text.split()) for text in texts]
 
-    def type(self, selector, text):
-        self.browser.execute_script("""
-            const [field, text] = arguments;
-            field.value = text;
-            field.dispatchEvent(new Event("change"));""", self.find(selector), str(text))
+    def text(self, selector):
+        return " ".join(self.texts(selector))
+
+    def press(self, selector):
+        self.hand.press(self.find(selector))
+
+    def type(self, selector, *keys):
+        self.hand.enter(self.find(selector))
+        self.wait(lambda: self.browser.switch_to.active_element == self.find(selector))
+        ActionChains(self.browser).send_keys(*keys).perform()
 
     def change(self, action, *arguments):
         """Do something, and wait until the cluster after it has been simulated."""
-        self.browser.execute_script("document.documentElement.dataset.simulated = ''")
+        before = self.state("situation.scenario")
         action(*arguments)
+        self.wait(lambda: self.state("situation.scenario") != before or self.state("trouble"))
         self.wait_until_simulated()
+        self.assertEqual(self.state("trouble"), "")
+
+    def choose(self, node, item):
+        """In a node's menu."""
+        self.press(f".node[data-key='{node}']")
+        self.wait(self.find("#menu").is_displayed)
+        self.change(self.press, f"#menu button:nth-of-type({self.texts('#menu b').index(item) + 1})")
+
+    def go(self, ms):
+        self.browser.execute_script("etcdlab.player.go(arguments[0])", ms)
+
+    def step_to(self, words):
+        """Press "Next step" until the sentence has these words."""
+        while words not in (says := self.text("#says")):
+            self.assertEqual(self.find("#next").get_attribute("aria-disabled"), "false", f"no step says: {words}")
+            self.press("#next")
+            self.wait(lambda: self.text("#says") != says and not self.state("busy"))
 
     def apply(self, scenario):
-        """Type a scenario, and do not wait for what comes of it."""
-        self.type("#scenario", json.dumps(scenario))
-        self.click("#apply")
+        """Give the scenario as text, and do not wait for what comes of it."""
+        self.browser.execute_script("""
+            document.getElementById("scenario").value = arguments[0];
+            document.getElementById("apply").click();""", json.dumps(scenario))
 
     def scenario(self):
-        return json.loads(self.find("#scenario").get_attribute("value"))
+        return json.loads(self.find("#scenario").get_property("value"))
 
-    def latencies(self):
-        """What stands in the table of latencies: by formula and simulated, for each way."""
-        # At once: a simulation that goes on changes the table.
-        rows = self.browser.execute_script("""
-            const rows = [...document.querySelectorAll("#latencies tbody tr")];
-            return rows.map((row) => [...row.cells].map((cell) => cell.textContent));""")
-        return {way: cells for way, *cells in rows}
+    def bars(self):
+        return dict(zip(self.texts(".way b"), self.texts(".way .total")))
 
     def ask(self, what, **question):
         """Ask whom the page asks. Scenarios are objects here, and texts there."""
@@ -77,6 +111,6 @@ class Page(unittest.TestCase):
             question["scenario"] = json.dumps(question["scenario"])
         answer = self.browser.execute_async_script("""
             const [what, question, done] = arguments;
-            window.ask(what, question).then(done, (error) => done({ error: String(error) }));""", what, question)
+            etcdlab.ask(what, question).then(done, (error) => done({ error: String(error) }));""", what, question)
         self.assertNotIn("error", answer, what)
         return answer

@@ -26,5 +26,12 @@ if [[ $BROWSER == firefox ]]; then
     fi
 fi
 
+axe=../../build/axe
+if ! cmp --silent package-lock.json "$axe/package-lock.json" || [[ ! -d $axe/node_modules ]]; then
+    mkdir -p "$axe"
+    cp package*.json "$axe"
+    flock "$axe" npm ci --prefix "$axe" --no-audit --no-fund --loglevel=error >&2
+fi
+
 # Debian's Python has its python3-selenium.
 exec /usr/bin/python3 -B -m unittest discover --verbose --pattern '*.py' "${places[@]/#/-k}"

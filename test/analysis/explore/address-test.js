@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 import assert from "node:assert/strict";
 import { beforeEach, test } from "node:test";
-import { keepInAddress } from "../../../analysis/explore/address";
-import { fromLink } from "../../../analysis/explore/situation";
+import { keepInAddress } from "../../../analysis/explore/page/link/address";
+import { fromLink } from "../../../analysis/explore/page/link/situation";
 
 const PAGE = "file:///home/ann/etcdlab.html";
 
@@ -38,22 +38,25 @@ beforeEach(() => {
       entries.splice(at + 1, Infinity, { address: location.href, state: structuredClone(state) });
       ++at;
     },
-    replaceState: (state, _, address) => { entries[at] = { address, state: structuredClone(state) }; },
+    replaceState: (state, _, address = location.href) => { entries[at] = { address, state: structuredClone(state) }; },
   };
 });
 
-const open = async (start = { scenario: "start" }) => {
+const open = async () => {
   const shown = [];
-  const address = keepInAddress(start, (trouble) => shown.push([address.now().scenario, trouble]));
+  const address = keepInAddress((trouble) => shown.push([address.now().scenario, trouble]));
   await until(() => shown.length === 1);
   return { address, shown };
 };
 
-test("the start needs no address, but has a link", async () => {
+test("the start needs no address, and a moment no step for Undo", async () => {
   const { address, shown } = await open();
-  assert.deepEqual(shown, [["start", undefined]]);
+  assert.deepEqual(shown, [[undefined, undefined]]);
   assert.equal(location.href, PAGE);
-  assert.deepEqual(await fromLink((await address.link()).split("#")[1]), { scenario: "start" });
+  address.amend({ scenario: "start", at: 5 });
+  assert.deepEqual(await fromLink((await address.link()).split("#")[1]), { scenario: "start", at: 5 });
+  assert.equal(entries.length, 1);
+  assert.equal(address.canGoBack(), false);
 });
 
 test("the address follows a change, and Back undoes each one, however quickly they came", async () => {
@@ -67,21 +70,22 @@ test("the address follows a change, and Back undoes each one, however quickly th
     go(at - 1);
     await until(async () => (await inAddress()).scenario === scenario);
     assert.equal(address.now().scenario, scenario);
+    assert.equal(address.canGoBack(), true);
   }
   go(at - 1);
-  await until(() => shown.length === 8);
+  await until(() => shown.length === 4);
   assert.equal(location.href, PAGE);
-  assert.deepEqual(shown.map(([scenario]) => scenario), ["start", "1", "2", "3", "3", "2", "1", "start"]);
+  assert.deepEqual(shown.map(([scenario]) => scenario), [undefined, "2", "1", undefined]);
 });
 
 test("a link opens in an open page; a damaged one shows the start and says so", async () => {
-  const { address, shown } = await open({ scenario: "start", more: 1 });
+  const { address, shown } = await open();
   visit(`${PAGE}#${encodeURIComponent('{"seed": 2}')}`);
   await until(() => shown.length === 2);
-  assert.deepEqual(address.now(), { scenario: '{"seed": 2}', more: 1 });
+  assert.deepEqual(address.now(), { scenario: '{"seed": 2}' });
   visit(`${PAGE}#1abc`);
   await until(() => shown.length === 3);
-  assert.equal(shown.at(-1)[0], "start");
+  assert.equal(shown.at(-1)[0], undefined);
   assert.match(shown.at(-1)[1], /damaged/);
 });
 

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { createServer } from "node:http";
 import { after, beforeEach, test } from "node:test";
 import { gzipSync } from "node:zlib";
-import { startEngines } from "../../../analysis/explore/engines";
+import { startEngines } from "../../../analysis/explore/page/engine/engines";
 import { hide, openPage, workers } from "./browser";
 
 // An engine with the real one's interface. Its questions say what it does.

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { deflateSync } from "node:zlib";
 import { test } from "node:test";
-import { fromLink, toLink } from "../../../analysis/explore/situation";
+import { fromLink, toLink } from "../../../analysis/explore/page/link/situation";
 
 // The same numbers at every run (a linear congruential generator, Numerical Recipes' constants).
 let state = 1;
@@ -68,4 +68,10 @@ test("a damaged link is noticed, wherever it is damaged", async () => {
     `1${deflateSync('{"places":{"e1":{"x":"1"}}}').toString("base64url")}`]) {
     await assert.rejects(fromLink(wrong), /damaged/, wrong);
   }
+});
+
+test("people can write links to labs, stories and moments", async () => {
+  assert.deepEqual(await fromLink("lab=02-forwarding"), { lab: "02-forwarding" });
+  for (const at of ["5.25", "5,25", "5.25s", "5.25)."]) assert.deepEqual(await fromLink(`story=partition&at=${at}`), { story: "partition", at: 5250 });
+  for (const wrong of ["story=partition&at=soon", "at=-1", "lab=x&pinned=y"]) await assert.rejects(fromLink(wrong), /damaged/);
 });

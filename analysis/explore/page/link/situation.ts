@@ -7,18 +7,38 @@ export interface Spot {
   y: number;
 }
 
+export type Places = Record<string, Spot>;
+
+/** Bars that were pinned to compare. */
+export interface Pinned {
+  operation: string;
+  mean?: number;
+  ways: [client: string, member: string, ms: number][];
+}
+
 export interface Situation {
-  scenario?: string; // its text, as typed
-  places?: Record<string, Spot>; // of nodes on the map
-  lab?: string; // its name
+  scenario?: string; // its text, as typed; none: that of the lab, lesson or story, or the page's start
+  places?: Places; // of nodes on the map
+  at?: number; // the moment on screen
+  pinned?: Pinned;
+  lab?: string; // these three are names
+  lesson?: string;
+  story?: string;
   [more: string]: unknown; // of newer pages; kept
 }
 
 const isSituation = (value: unknown): value is Situation => {
   if (typeof value !== "object" || value === null) return false;
-  const { scenario = "", places = {}, lab = "" } = value as Record<string, unknown>;
-  return typeof scenario === "string" && typeof lab === "string" && typeof places === "object" && places !== null &&
-    Object.values(places).every((spot) => Number.isFinite(spot?.x) && Number.isFinite(spot?.y));
+  const { scenario = "", places = {}, at = 0, pinned, lab = "", lesson = "", story = "" } = value as Situation;
+  return [scenario, lab, lesson, story].every((text) => typeof text === "string") && Number.isFinite(at) && at >= 0 &&
+    typeof places === "object" && Object.values(places).every((spot) => Number.isFinite(spot?.x) && Number.isFinite(spot?.y)) &&
+    (!pinned || (Number.isFinite(pinned.mean ?? 0) && pinned.ways.every(([, , ms]) => Number.isFinite(ms))));
+};
+
+/** A link that people can write: "story=partition&at=5.2", with seconds. */
+const named = (text: string): Situation => {
+  const { at, ...names } = Object.fromEntries(new URLSearchParams(text.replace(/\W+$/, "")));
+  return at ? { ...names, at: Number(at.replace(",", ".").replace(/s$/, "")) * 1000 } : names;
 };
 
 /** What stands in a link after "#". */
@@ -54,10 +74,8 @@ export const fromLink = async (link: string): Promise<Situation> => {
     const text = decode(link);
     if (/^[\s{/]/.test(text)) return { scenario: text.replace(/\}[).,;:!?>\]"']+$/, "}") }; // a link of 0.4.0
     const [, format, letters] = text.replace(/[\s>\u00ad\u200b-\u200f\u2060]/g, "").match(/^#?(\d)([\w-]*)/) ?? [];
-    if (format === "1") {
-      const situation = JSON.parse(await unpack(letters));
-      if (isSituation(situation)) return situation;
-    }
+    const situation = format === "1" ? JSON.parse(await unpack(letters)) : /^(lab|lesson|story|at)=/.test(text) && named(text);
+    if (isSituation(situation)) return situation;
   } catch {
     // Cut off, or changed.
   }

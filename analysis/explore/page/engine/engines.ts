@@ -9,11 +9,11 @@ import { program } from "./program";
  * have ended, with `ended` and `total`.
  * @throws Error with a sentence for the page, or the signal's reason
  */
-export type Ask = (what: string, question: object, asking?: Asking) => Promise<object>;
+export type Ask = <Answer, Part = object>(what: string, question: object, asking?: Asking<Part>) => Promise<Answer>;
 
-export interface Asking {
+export interface Asking<Part> {
   signal?: AbortSignal;
-  onPartial?: (partial: object) => void;
+  onPartial?: (partial: Part) => void;
 }
 
 /** PageServer takes no larger question. */
@@ -24,14 +24,14 @@ const tabIsBack = async () => {
 };
 
 /** Asks the first engine, and the next one if that has no answer. A question that got lost while the tab was away is asked again. */
-export const askOf = (...engines: Engine[]): Ask => async (what, question, { signal, onPartial = () => undefined } = {}) => {
+export const askOf = (...engines: Engine[]): Ask => async <Answer, Part>(what: string, question: object, { signal, onPartial }: Asking<Part> = {}) => {
   const text = JSON.stringify({ ...question, live: true });
   if (new Blob([text]).size > MOST_BYTES) throw new Error("This is more than 1 MB, too large for a scenario on this page. Was it another file?");
   const ask = async () => {
     const reasons: NoAnswer[] = [];
     for (const engine of engines) {
       try {
-        return await engine(what, text, onPartial, signal);
+        return await engine(what, text, (partial) => onPartial?.(partial as Part), signal);
       } catch (error) {
         signal?.throwIfAborted();
         if (!(error instanceof NoAnswer)) throw error;
@@ -51,7 +51,7 @@ export const askOf = (...engines: Engine[]): Ask => async (what, question, { sig
       return ask();
     });
     if (status !== 200) throw new Error(answer.error);
-    return answer;
+    return answer as Answer;
   } finally {
     document.removeEventListener("visibilitychange", leave);
   }

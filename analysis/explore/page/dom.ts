@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// Making and changing elements. Texts always go in as texts.
+
+type Attributes = Record<string, string | number | boolean | undefined | (() => unknown)>;
+type Child = Node | string | false | undefined;
+
+/** A function is a listener: `click: () => …`. What is as it should be is left alone. */
+export const set = (element: Element, attributes: Attributes): void => {
+  for (const [name, value] of Object.entries(attributes)) {
+    const text = value === true ? "" : String(value);
+    if (typeof value === "function") element.addEventListener(name, value);
+    else if (value === undefined || value === false) element.removeAttribute(name);
+    else if (element.getAttribute(name) !== text) element.setAttribute(name, text);
+  }
+};
+
+const filled = <E extends Element>(element: E, attributes: Attributes, children: Child[]): E => {
+  set(element, attributes);
+  element.append(...children.filter((child) => child !== false && child !== undefined));
+  return element;
+};
+
+export const html = <Tag extends keyof HTMLElementTagNameMap>(tag: Tag, attributes: Attributes = {}, ...children: Child[]): HTMLElementTagNameMap[Tag] =>
+  filled(document.createElement(tag), attributes, children);
+
+export const svg = (tag: keyof SVGElementTagNameMap, attributes: Attributes = {}, ...children: Child[]): SVGElement =>
+  filled(document.createElementNS("http://www.w3.org/2000/svg", tag), attributes, children);
+
+export const find = <E extends Element = HTMLElement>(id: string): E => document.querySelector(`#${id}`) as E;
+
+export const press = (id: string, action: () => unknown): void => find(id).addEventListener("click", action);
+
+export const write = (element: Element, text: string): void => {
+  if (element.textContent !== text) element.textContent = text;
+};
+
+/** Replaces an element's children. The focus goes to the new one with the same `data-key`. */
+export const refill = (element: Element, children: Node[]): void => {
+  const key = element.contains(document.activeElement) && document.activeElement?.getAttribute("data-key");
+  element.replaceChildren(...children);
+  if (key) element.querySelector<HTMLElement>(`[data-key="${CSS.escape(key)}"]`)?.focus({ preventScroll: true });
+};
+
+export const clamp = (value: number, least: number, most: number): number => Math.max(least, Math.min(value, most));
+
+/** Drawings grow with the type: 1 if that has 16 px. */
+export const zoom = (): number => Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 16;
+
+export const isNarrow = (): boolean => matchMedia("(max-width: 44rem)").matches;

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// The page's first line, and its messages: Undo, Share, Present, the theme, progress and trouble.
+import { find, press, set, write } from "../dom";
+import { copyText } from "../link/copy-text";
+import type { Session } from "../session";
+import { complain, state, update, watch, watchRun } from "../state";
+
+const root = document.documentElement;
+
+let fading: number | undefined;
+export const toast = (text: string): void => {
+  write(find("toast"), text);
+  clearTimeout(fading);
+  fading = setTimeout(() => write(find("toast"), ""), 6000);
+};
+
+const share = async (session: Session) => {
+  await copyText(await session.link());
+  const local = location.protocol === "file:" || ["127.0.0.1", "localhost", "[::1]"].includes(location.hostname);
+  toast(`Link copied. It holds the cluster, all that you did to it, and this moment.${local ? " On other machines, put what follows # behind the address of any page like this." : ""}`);
+};
+
+const showTheme = () => {
+  const system = matchMedia("(prefers-color-scheme: dark)");
+  const darken = (dark?: boolean) => write(find("theme"), root.classList.toggle("dark", dark) ? "Light" : "Dark");
+  darken(system.matches);
+  system.addEventListener("change", () => darken(system.matches));
+  press("theme", () => darken(!root.classList.contains("dark")));
+};
+
+export const showHeader = (session: Session): void => {
+  root.classList.toggle("embedded", window.top !== window);
+  showTheme();
+  press("undo", () => state.canUndo && history.back());
+  press("share", () => share(session).catch(complain));
+  press("present", () => set(find("present"), { "aria-pressed": String(root.classList.toggle("present")) }));
+  press("stop", () => {
+    toast(`Stopped after ${state.progress}.`);
+    session.stop();
+  });
+  press("dismiss", () => update({ trouble: "" }));
+  watchRun(() => [], ({ run }) => write(find("description"), run.cluster.description));
+  watch(() => [state.canUndo, state.progress, state.trouble, state.busy], () => {
+    set(find("undo"), { "aria-disabled": String(!state.canUndo) });
+    write(find("progress"), state.progress);
+    write(find("error"), state.trouble);
+    find("stop").hidden = !state.progress;
+    find("trouble").hidden = !state.trouble;
+    set(root, { "data-busy": String(state.busy) });
+    if (state.run) return;
+    write(find("headline"), state.busy ? "The cluster starts." : "There is no run to show.");
+    write(find("why"), state.busy ? "" : "The scenario's text is under Settings.");
+  });
+};

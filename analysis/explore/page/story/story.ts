@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// The story of a run: a plain sentence for each step. Each follows from what the history tells.
+import { INSTANT, leaderOf, momentOf, votersOf } from "../run/members";
+import type { Run } from "../run/run";
+import { campaigns } from "./campaigns";
+import { faults } from "./faults";
+import { leaders } from "./leaders";
+import { repairs } from "./repairs";
+import { failures, firstRequests } from "./requests";
+import type { Step } from "./step";
+import { capital, count, long } from "./words";
+
+const opening = ({ lives, cluster }: Run): Step => {
+  const moment = momentOf(lives, 0);
+  const [voters, leader] = [votersOf(moment), leaderOf(moment)];
+  if (voters.length === 1) return { t: 0, says: `${voters[0]} keeps the log alone. It needs nobody, and nobody can take its place.` };
+  const often = cluster.heartbeat_ms === 100 ? "ten times a second" : `every ${long(cluster.heartbeat_ms)}`;
+  return { t: 0, says: `${capital(count(voters.length))} members keep one log. ${leader ? `${leader} leads, and says so ${often}: the small dots.` : "Nobody leads."}` };
+};
+
+/** What follows the first requests: the time line, and in a calm run an invitation. */
+const afterwards = (run: Run, last: Step, calm: boolean): Step[] => {
+  const t = last.end ?? last.t;
+  const pause = Math.min(t - last.t, (run.history.until - t) / 3);
+  const member = leaderOf(momentOf(run.lives, t));
+  const steps: Step[] = [{ t, says: "On the line below, each stroke is a request. It rises while it waits, and ends when it is answered." }];
+  if (calm && member) {
+    steps.push({ t: t + pause, end: t + 2 * pause, says: `And now kill the leader. Click ${member}, or let the next step do it.`,
+      offers: (at) => ({ do: "crash", member, at: `${Math.ceil(at)}ms`, for: `${6 * run.cluster.election_ms}ms` }) });
+  }
+  return steps;
+};
+
+export const storyOf = (run: Run): Step[] => {
+  const events = [...faults(run), ...campaigns(run), ...leaders(run), ...repairs(run), ...failures(run)].filter(({ t }) => t >= 0 && t <= run.history.until);
+  const trouble = Math.min(...events.map(({ t }) => t));
+  const first = firstRequests(run, trouble);
+  const last = first.at(-1);
+  const rest = last?.end === undefined ? [] : afterwards(run, last, events.length === 0).filter(({ t }) => t < trouble);
+  const steps = [opening(run), ...first, ...rest, ...events].sort((a, b) => a.t - b.t).filter(({ says }, i, all) => says !== all[i - 1]?.says);
+  // What happens at the same time is told one after the other.
+  for (let i = 1; i < steps.length; ++i) steps[i].t = Math.max(steps[i].t, steps[i - 1].t + INSTANT);
+  return steps;
+};

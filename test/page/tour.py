@@ -1,0 +1,115 @@
+# SPDX-License-Identifier: GPL-2.0-only
+"""All that a class does, on each screen and with each hand. With EVERY_WAY=yes, in all their combinations."""
+import itertools
+import json
+import os
+import re
+
+import browsers
+import hands
+from page import FIRST_BARS, Page
+from places import OnFile, ROOT
+from selenium.webdriver.common.keys import Keys
+
+WAYS = [((1440, 900), "Light", "mouse"), ((1024, 768), "Dark", "keyboard"), ((390, 844), "Light", "touch")]
+if os.environ.get("EVERY_WAY") == "yes":
+    WAYS = list(itertools.product(*(sorted(set(column)) for column in zip(*WAYS))))
+
+
+class TourOnFile(OnFile, Page):
+    def test_each_way(self):
+        for size, theme, hand in WAYS:
+            with self.subTest(size=size, theme=theme, hand=hand):
+                browsers.resize(self.browser, *size)
+                self.hand = hands.hand(self.browser, hand)
+                for part in (self.story, self.members, self.round_trips, self.lab):
+                    self.open()
+                    if self.text("#theme") == theme:
+                        self.browser.execute_script("document.getElementById('theme').click()")
+                    self.assert_it_fits(*size)
+                    part()
+                    self.assert_it_is_accessible()
+
+    def assert_it_fits(self, width, height):
+        inner, wide, low = self.browser.execute_script("""return [[innerWidth, innerHeight],
+            document.documentElement.scrollWidth, document.getElementById("next").getBoundingClientRect().bottom]""")
+        self.assertEqual(inner, [width, height])
+        self.assertLessEqual(wide, width)
+        self.assertLessEqual(low, height)
+
+    def assert_it_is_accessible(self):
+        self.browser.execute_script((ROOT / "build/axe/node_modules/axe-core/axe.min.js").read_text(encoding="utf-8"))
+        found = self.browser.execute_async_script("window.axe.run().then(({ violations }) => arguments[0](violations))")
+        self.assertEqual([(rule["id"], node["html"]) for rule in found for node in rule["nodes"]], [])
+
+    def role(self, member):
+        return self.text(f"[data-key={member}] em")
+
+    def trips(self):
+        return [self.find(f"[data-key='api {member}']").get_property("value") for member in FIRST_BARS]
+
+    def story(self):
+        self.assertEqual((self.text("h1"), self.bars()), ("A write takes 450 ms.", FIRST_BARS))
+        self.step_to("e1 passes it on to e2")
+        self.assertEqual(self.texts(".mark.pass text"), ["write"])
+        self.step_to("e2 is dead")
+        self.assertEqual((self.text("h1"), self.role("e2"), self.bars()["e2"]), ("Writes wait.", "dead", "dead"))
+        self.assert_it_is_accessible()
+        self.step_to("It leads now")
+        self.assertIn("leads", [self.role("e1"), self.role("e3")])
+        self.step_to("e2 starts again")
+        self.assertLess(len(self.texts("#entries tr:nth-child(2) li")), len(self.texts("#entries tr:first-child li")))
+        self.step_to("Its log is repaired")
+        self.assertIn(self.text("[data-key=e2] span").removeprefix("term "), self.texts("#entries tr:nth-child(2) li"))
+
+    def members(self):
+        self.go(2700)
+        self.press("#pin")
+        self.choose("e3", "Make it lead")
+        self.go(4800)
+        # Through e1 250 + 160 + 160, through e2 50 + 160 + 160, through e3 110 + 160.
+        self.assertEqual((self.text("h1"), self.role("e3")), ("A write takes 403 ms.", "leads"))
+        self.assertEqual(self.text("#pinned"), "Pinned: 450 ms. Now 46.7 ms less.")
+        self.choose("e1", "Kill")
+        self.assertEqual((self.text("h1"), self.role("e1")), ("A write takes 320 ms.", "dead"))
+        self.go(6800)
+        self.choose("e2", "Cut off")
+        self.assertEqual((self.text("h1"), self.role("e2")), ("Writes stop.", "cut off"))
+        self.go(9800)
+        self.choose("e1", "Start")
+        self.step_to("It leads now")
+        self.change(self.hand.drag, self.find(".event[data-key='2 0']"), 1)
+        self.assertGreater(self.state("run.history.faults[2].start"), 6800)
+        self.change(self.press, ".event[data-key='2 0']")
+        self.assertEqual([fault["type"] for fault in self.scenario()["faults"]], ["move-leader", "crash"])
+        self.press(".node[data-key=api]")
+
+    def round_trips(self):
+        e1, e2 = (self.find(f".node[data-key={member}]") for member in ("e1", "e2"))
+        before = e1.rect, e2.rect
+        self.change(self.hand.drag, e1, 3)
+        self.assertAlmostEqual(e1.rect["x"], before[0]["x"] + 3 * hands.STEP, delta=1)
+        self.assertEqual(e2.rect, before[1])
+        self.assertLess(float(self.trips()[0]), 250)
+        self.change(self.press, "#undo")
+        self.assertEqual((e1.rect, self.bars()), (before[0], FIRST_BARS))
+        self.type("[data-key='api e1']", "20", Keys.TAB, "30,0", Keys.TAB, "40 ms", Keys.ENTER)
+        self.wait_until_simulated()
+        typed = {"e1": "480 ms", "e2": "190 ms", "e3": "360 ms"}
+        self.assertEqual((self.trips(), self.bars(), e1.rect), (["20", "30", "40"], typed, before[0]))
+        self.go(1100)
+        self.press("#share")
+        self.wait(lambda: "Link copied" in self.text("#toast"))
+        self.press("#more")
+        self.assert_it_is_accessible()
+        self.open(self.browser.current_url.split("#")[1])
+        self.assertEqual((self.bars(), self.text("#clock")), (typed, "1.10 s"))
+
+    def lab(self):
+        self.change(self.press, "[data-key='01-arithmetic']")
+        answers = (ROOT / "test/system/lab-solutions/01-arithmetic/answers.json").read_text(encoding="utf-8")
+        for key, answer in json.loads(answers).items():
+            self.find(f"[name={key}]").send_keys(str(answer))
+        self.press("#check")
+        for mark in self.wait(lambda: self.texts("#points li")):
+            self.assertTrue(re.match(r"(\d+)/\1 ", mark), mark)
