@@ -76,7 +76,7 @@ Decimals(double value)
 }
 
 std::string
-Joined(const std::vector<double>& values, const std::string& separator, const std::string& unit)
+InARow(const std::vector<double>& values, const std::string& separator, const std::string& unit)
 {
     std::string text;
     for (const double value : values)
@@ -133,8 +133,8 @@ ReferenceTable(const ReferenceGroup& group, const Observer& observe)
         const bool single = figure.measured.size() == 1;
         const auto error = FixedNumber(100 * compared.error, 1);
         rows.push_back({figure.shows,
-                        Joined(figure.measured, ", ", figure.unit),
-                        Joined(compared.simulated, " to ", figure.unit),
+                        InARow(figure.measured, ", ", figure.unit),
+                        InARow(compared.simulated, " to ", figure.unit),
                         !single              ? (compared.met ? "none outside" : "some outside")
                         : compared.error > 0 ? "+" + error + " %"
                                              : error + " %",

@@ -24,7 +24,7 @@ PingNumber(std::string text)
 }
 
 Duration
-Milliseconds(const std::string& text)
+PingDuration(const std::string& text)
 {
     constexpr double NS_PER_MS = 1e6;
     return Duration(std::llround(PingNumber(text) * NS_PER_MS));
@@ -43,10 +43,10 @@ ReadTimes(const std::string& text, PingResult& result)
                           std::regex(R"([=:]\s*)" + NUMBER + slash + NUMBER + slash + NUMBER +
                                      "(?:" + slash + NUMBER + ")?\\s*ms")))
     {
-        result.least = Milliseconds(times[1]);
-        result.rtt = Milliseconds(times[2]);
-        result.greatest = Milliseconds(times[3]);
-        result.deviation = times[4].matched ? Milliseconds(times[4]) : Duration{0};
+        result.least = PingDuration(times[1]);
+        result.rtt = PingDuration(times[2]);
+        result.greatest = PingDuration(times[3]);
+        result.deviation = times[4].matched ? PingDuration(times[4]) : Duration{0};
         return times.position();
     }
     // Windows: "Minimum = 20ms, Maximum = 22ms, Average = 21ms"
@@ -54,9 +54,9 @@ ReadTimes(const std::string& text, PingResult& result)
     if (std::regex_search(
             text, times, std::regex(equals + "[^=\n]*" + equals + "[^=\n]*" + equals)))
     {
-        result.least = Milliseconds(times[1]);
-        result.greatest = Milliseconds(times[2]);
-        result.rtt = Milliseconds(times[3]);
+        result.least = PingDuration(times[1]);
+        result.greatest = PingDuration(times[2]);
+        result.rtt = PingDuration(times[3]);
         return times.position();
     }
     return std::nullopt;
