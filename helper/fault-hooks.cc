@@ -404,6 +404,18 @@ FaultHooks::SlowDisk(const std::string& member, double factor, Duration latency)
     };
 }
 
+Duration
+FaultHooks::DiskDelay(const std::string& member, Duration usual) const
+{
+    const auto holds = m_processes.find(member);
+    if (holds == m_processes.end() || holds->second.slowDisk.empty())
+    {
+        return {};
+    }
+    const auto& slow = holds->second.slowDisk.rbegin()->second;
+    return std::chrono::round<Duration>(usual * (slow.factor - 1)) + slow.latency;
+}
+
 Undo
 FaultHooks::StickDisk(const std::string& member)
 {

@@ -63,6 +63,14 @@ class FaultHooks : public FaultSite, public ApiServerSite, public RecoverySite
         return m_scope;
     }
 
+    const LinkFaults& Links() const
+    {
+        return m_links;
+    }
+
+    /// What faults add to a sync of a member's disk. @param usual how long it takes without them
+    Duration DiskDelay(const std::string& member, Duration usual) const;
+
     std::string Leader() const override;
     bool Exists(const std::string& process) const override;
     void ChangeMembers(const MemberRequest& request, Duration patience, Answer done) override;

@@ -87,21 +87,24 @@ FaultInjector::AssignStreams(std::int64_t stream)
 void
 FaultInjector::Start(const std::string& since)
 {
-    for (const auto& fault : m_schedule)
+    for (std::size_t place = 0; place < m_schedule.size(); ++place)
     {
+        const auto& fault = m_schedule[place];
         if (since.empty() || fault.since == since)
         {
-            ns3::Simulator::Schedule(ToTime(fault.at), [this, fault] { Strike(fault); });
+            ns3::Simulator::Schedule(ToTime(fault.at), [this, place] { Strike(place); });
         }
     }
 }
 
 void
-FaultInjector::Strike(const FaultConfig& fault)
+FaultInjector::Strike(std::size_t place)
 {
+    const auto fault = m_schedule[place];
     const auto struck = FaultRegistry::Make(fault.type.name)->Strike(fault, m_scope, *m_site);
     const auto number = m_log.size();
     m_log.push_back({fault.type.name, struck.target, Now(), std::nullopt});
+    m_places.push_back(place);
     Tell(m_log.back());
     if (struck.ask)
     {

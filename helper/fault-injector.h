@@ -71,11 +71,23 @@ class FaultInjector
         return m_log;
     }
 
+    /// For each fault of the log, its place in the schedule.
+    const std::vector<std::size_t>& GetPlaces() const
+    {
+        return m_places;
+    }
+
+    /// What the faults hold now; nullptr in another kind of world.
+    const FaultHooks* GetHooks() const
+    {
+        return dynamic_cast<const FaultHooks*>(m_site.get());
+    }
+
     /// Set what is called when a fault strikes, and again when it heals.
     void OnFault(std::function<void(const FaultRecord&)> handler);
 
   private:
-    void Strike(const FaultConfig& fault);
+    void Strike(std::size_t place);
     void Tell(const FaultRecord& record) const;
 
     FaultInjector(std::unique_ptr<FaultHooks> hooks);
@@ -84,6 +96,7 @@ class FaultInjector
     FaultScope m_scope;
     std::vector<FaultConfig> m_schedule;
     FaultLog m_log;
+    std::vector<std::size_t> m_places;
     ns3::Ptr<RandomStream> m_random;
     std::function<void(const FaultRecord&)> m_handler;
 };

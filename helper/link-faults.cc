@@ -8,7 +8,24 @@ Undo
 LinkFaults::Block(const std::string& from, const std::string& to)
 {
     m_wan.Block(from, to);
-    return [this, from, to] { m_wan.Unblock(from, to); };
+    return [this, from, to, hold = m_blocked.emplace(from, to)] {
+        m_wan.Unblock(from, to);
+        m_blocked.erase(hold);
+    };
+}
+
+bool
+LinkFaults::Cuts(const std::vector<std::string>& path) const
+{
+    for (std::size_t i = 1; i < path.size(); ++i)
+    {
+        const auto holds = m_directions.find({path[i - 1], path[i]});
+        if (holds != m_directions.end() && !holds->second.down.empty())
+        {
+            return true;
+        }
+    }
+    return !path.empty() && m_blocked.contains({path.front(), path.back()});
 }
 
 Undo

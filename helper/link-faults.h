@@ -10,6 +10,7 @@
 #include <set>
 #include <string>
 #include <utility>
+#include <vector>
 
 namespace etcdlab
 {
@@ -28,6 +29,9 @@ class LinkFaults
     Undo CutLink(const std::string& from, const std::string& to);
     Undo ChangeLink(const std::string& from, const std::string& to, const LinkChange& change);
 
+    /// Whether faults lose everything on a route. @param path as Routes::Path gives it
+    bool Cuts(const std::vector<std::string>& path) const;
+
   private:
     using Holder = std::uint64_t; //!< a fault's hold on something; later ones are greater
 
@@ -42,6 +46,7 @@ class LinkFaults
 
     Wan& m_wan;
     std::map<std::pair<std::string, std::string>, Direction> m_directions;
+    std::multiset<std::pair<std::string, std::string>> m_blocked; //!< from, to
     Holder m_next = 0;
 };
 

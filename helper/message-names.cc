@@ -4,12 +4,14 @@
 #include "model/etcd/kv-messages.h"
 #include "model/etcd/peer-http.h"
 #include "model/etcd/peer-stream-writer.h"
+#include "model/etcd/snapshots.h"
 #include "model/monitoring/http-server.h"
 #include "model/transport/grpc-connection.h"
 
 #include <algorithm>
 #include <array>
 #include <map>
+#include <span>
 #include <utility>
 
 namespace etcdlab
@@ -40,7 +42,7 @@ RaftTypeName(raft::MessageType type)
 
 /// The entries of all appends sent together, and the commit index of appends without entries.
 std::string
-AppendDetail(const std::vector<raft::Message>& messages)
+AppendDetail(std::span<const raft::Message> messages)
 {
     raft::Index first = 0;
     raft::Index last = 0;
@@ -68,7 +70,7 @@ AppendDetail(const std::vector<raft::Message>& messages)
 
 /// What a message says besides its type, after a comma. For several of a type, the last counts.
 std::string
-RaftDetail(const raft::Message& message, const std::vector<raft::Message>& flush)
+RaftDetail(const raft::Message& message, std::span<const raft::Message> flush)
 {
     const auto index = std::to_string(message.index);
     switch (message.type)
@@ -142,6 +144,20 @@ NameMessage(const Message* message)
         return {frame.name, frame.stream == 0 || frame.name == STATUS_METHOD, frame};
     }
     return {"peer HTTP", true};
+}
+
+std::string
+NameRaftMessage(const raft::Message& message)
+{
+    return RaftTypeName(message.type) + RaftDetail(message, {&message, 1});
+}
+
+const raft::Message*
+SnapshotIn(const MessagePtr& message)
+{
+    const auto* request = As<PeerHttpRequest>(message);
+    const auto* post = request != nullptr ? As<SnapshotPost>(request->body) : nullptr;
+    return post != nullptr ? &post->message : nullptr;
 }
 
 } // namespace etcdlab

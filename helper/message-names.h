@@ -2,6 +2,7 @@
 // Names the messages of a run for people.
 #pragma once
 
+#include "model/raft/types.h"
 #include "model/transport/grpc-connection.h"
 
 #include <string>
@@ -21,5 +22,11 @@ struct MessageName
 /// such as "3 MsgProp + MsgAppResp, has 7".
 /// @param message null for a peer's POST, or the beginning of an answer: they have none
 MessageName NameMessage(const Message* message);
+
+/// The name of a Raft message that is sent alone.
+std::string NameRaftMessage(const raft::Message& message);
+
+/// The MsgSnap that a request between members carries; nullptr for any other message.
+const raft::Message* SnapshotIn(const MessagePtr& message);
 
 } // namespace etcdlab

@@ -9,6 +9,12 @@ namespace etcdlab
 {
 
 void
+World::OnRequestBegun(BegunObservers::Observer observer)
+{
+    m_requestBegun.Add(std::move(observer));
+}
+
+void
 World::OnRequestEnded(RequestObservers::Observer observer)
 {
     m_requestEnded.Add(std::move(observer));

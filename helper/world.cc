@@ -140,6 +140,10 @@ World::BuildClients()
         const auto number = m_clients.size();
         m_clients.push_back(helper.Install(m_wan, node, EndpointsOf(node)));
         RecordWatches(*m_clients.back(), number);
+        if (m_requestBegun.AreThere())
+        {
+            m_clients.back()->OnBegun([this](const auto& record) { m_requestBegun(record); });
+        }
         if (m_requestEnded.AreThere())
         {
             m_clients.back()->OnEnded(

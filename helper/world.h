@@ -67,6 +67,10 @@ class World
 
     // Each function On… adds an observer. Call them before Run.
 
+    using BegunObservers = Observers<const RequestRecord&>;
+    /// A client makes a request. Its record has no end yet.
+    void OnRequestBegun(BegunObservers::Observer observer);
+
     using RequestObservers =
         Observers<std::uint64_t, const RequestRecord&, const Request&, const KvReply*>;
     /// A client's request has ended. Arguments: the client's number, from 0; the answer may be nullptr.
@@ -161,6 +165,18 @@ class World
         return m_network;
     }
 
+    /// nullptr without a log.
+    LoggingNetwork* GetLogging()
+    {
+        return m_logging.get();
+    }
+
+    /// nullptr without faults, or before the clients begin.
+    const FaultInjector* GetFaults() const
+    {
+        return m_faults.get();
+    }
+
     /// What faults have struck so far.
     const FaultLog& GetFaultLog() const;
 
@@ -237,6 +253,7 @@ class World
     std::vector<Endpoint> m_proxyEndpoints; //!< in the order of m_proxies
     std::vector<ns3::Ptr<KvClient>> m_clients;
     std::unique_ptr<KubernetesHelper> m_kubernetes; //!< may be nullptr: see GetKubernetes
+    BegunObservers m_requestBegun;
     RequestObservers m_requestEnded;
     WatchObservers m_watchNews;
     CpuObservers m_cpuWork;

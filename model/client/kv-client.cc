@@ -192,6 +192,12 @@ KvClient::StartProcess(std::vector<Endpoint> endpoints)
 }
 
 void
+KvClient::OnBegun(std::function<void(const RequestRecord&)> handler)
+{
+    m_begun = std::move(handler);
+}
+
+void
 KvClient::OnEnded(EndedHandler handler)
 {
     m_ended = std::move(handler);
@@ -332,6 +338,10 @@ KvClient::Send(Operation operation, bool warmup, std::uint64_t chain)
     record.requestBytes = call.bytes;
     record.method = call.method;
     record.call = call.body.get();
+    if (m_begun)
+    {
+        m_begun(record);
+    }
     const auto body = call.body;
     const bool repeatable = // clientv3/retry.go
         std::holds_alternative<RangeRequest>(static_cast<const KvCall&>(*body).request);

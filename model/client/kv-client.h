@@ -76,6 +76,9 @@ class KvClient : public Application
     /// Start it again. @param endpoints where it sends its requests from now on
     void StartProcess(std::vector<Endpoint> endpoints);
 
+    /// Called when a request is made. Its record has no end yet.
+    void OnBegun(std::function<void(const RequestRecord&)> handler);
+
     /// Called when a request has ended. `answer` is null if it failed.
     using EndedHandler =
         std::function<void(const RequestRecord&, const Request&, const KvReply* answer)>;
@@ -142,6 +145,7 @@ class KvClient : public Application
     Duration m_begin{0};
     std::function<void()> m_load;
     std::function<void()> m_done;
+    std::function<void(const RequestRecord&)> m_begun;
     EndedHandler m_ended;
     ns3::EventId m_next;
     std::int64_t m_streams = 0; //!< the first of its random streams

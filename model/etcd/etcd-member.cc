@@ -65,7 +65,15 @@ EtcdMember::GetTypeId()
                 .AddTraceSource("Ready",
                                 "The member has begun to serve clients.",
                                 ns3::MakeTraceSourceAccessor(&EtcdMember::m_readyTrace),
-                                "etcdlab::EtcdMember::ReadyTracedCallback");
+                                "etcdlab::EtcdMember::ReadyTracedCallback")
+                .AddTraceSource("Changed",
+                                "It has started or stopped, or its state in Raft may have changed.",
+                                ns3::MakeTraceSourceAccessor(&EtcdMember::m_changedTrace),
+                                "etcdlab::EtcdMember::ChangedTracedCallback")
+                .AddTraceSource("Dropped",
+                                "No stream took a message for another member: the message.",
+                                ns3::MakeTraceSourceAccessor(&EtcdMember::m_droppedTrace),
+                                "etcdlab::EtcdMember::DroppedTracedCallback");
         AttributeDeclarer(type, &EtcdMember::m_config);
         return type;
     }();
@@ -131,6 +139,19 @@ Duration
 EtcdMember::GetLastHeard() const
 {
     return m_lastHeard;
+}
+
+Duration
+EtcdMember::GetPatience() const
+{
+    return GetRaft().GetRandomizedElectionTimeout() * TickInterval();
+}
+
+Duration
+EtcdMember::GetElectionDue() const
+{
+    const auto ticks = GetRaft().GetRandomizedElectionTimeout() - GetRaft().GetElectionElapsed();
+    return m_nextTick + std::max(ticks - 1, 0) * TickInterval();
 }
 
 raft::Term
@@ -319,6 +340,7 @@ EtcdMember::AssignStreams(std::int64_t stream)
 void
 EtcdMember::DoDispose()
 {
+    m_changedTrace = {}; // the end of the simulation is no change, and listeners may be gone
     StopApplication();
     m_metrics.reset();
     m_probers.reset();

@@ -71,7 +71,8 @@ struct MemberSetup
  *
  * Attributes: the fields of MemberConfig (HeartbeatInterval, ElectionTimeout, CpuCores …).
  *
- * Trace sources: Leader, Applied, Revision, Synced, Committed, Taken, CpuWork, Heard, Ready.
+ * Trace sources: Leader, Applied, Revision, Synced, Committed, Taken, CpuWork, Heard, Ready,
+ * Changed, Dropped. Connect Changed before the member starts.
  */
 class EtcdMember : public Application
 {
@@ -96,6 +97,10 @@ class EtcdMember : public Application
     using HeardTracedCallback = void (*)(ns3::Time silence);
     /// Signature of Ready.
     using ReadyTracedCallback = void (*)();
+    /// Signature of Changed.
+    using ChangedTracedCallback = void (*)();
+    /// Signature of Dropped.
+    using DroppedTracedCallback = void (*)(const raft::Message& message);
 
     EtcdMember();
     ~EtcdMember() override;
@@ -114,6 +119,10 @@ class EtcdMember : public Application
     std::string GetLeader() const;
     /// When it last took a message from the leader it knew then, in simulated time; 0 if never.
     Duration GetLastHeard() const;
+    /// Its randomized election timeout. Only while it runs.
+    Duration GetPatience() const;
+    /// When that runs out if it hears nobody, in simulated time. Only while it runs.
+    Duration GetElectionDue() const;
     /// The term it is in; 0 before the first start.
     raft::Term GetTerm() const;
     raft::Index GetAppliedIndex() const;
@@ -325,6 +334,8 @@ class EtcdMember : public Application
     ns3::TracedCallback<const CpuWork&> m_cpuWorkTrace;
     ns3::TracedCallback<ns3::Time> m_heardTrace;
     ns3::TracedCallback<> m_readyTrace;
+    ns3::TracedCallback<> m_changedTrace;
+    ns3::TracedCallback<const raft::Message&> m_droppedTrace;
     static ns3::LogComponent g_log; //!< NS_LOG=EtcdMember
 };
 

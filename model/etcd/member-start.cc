@@ -102,7 +102,9 @@ EtcdMember::StartApplication()
                             Crash();
                         }
                     });
-                }});
+                },
+            .changed =
+                m_changedTrace.IsEmpty() ? std::function<void()>() : [this] { m_changedTrace(); }});
     m_server = std::make_unique<EtcdServer>(m_config, m_id, *m_cpu, m_storage->disk, *m_raft);
     m_server->Restore(InitialMembers(),
                       m_storage->log.Snapshot(),
@@ -155,6 +157,7 @@ EtcdMember::StartApplication()
             ToTime(TICK_ADJUST_INTERVAL), &EtcdMember::AdjustTicks, this, TICK_ADJUST_ATTEMPTS);
     }
     OnConnected();
+    m_changedTrace();
 }
 
 raft::Config
@@ -229,7 +232,8 @@ EtcdMember::StartPeers()
             .isRemoved = [this](auto peer) { return m_server->Members().IsRemoved(peer); },
             .gone = [this] { OnGone(); },
             .request = [this](const auto& request,
-                              const auto& respond) { OnPeerRequest(request, respond); }});
+                              const auto& respond) { OnPeerRequest(request, respond); },
+            .dropped = [this](const auto& message) { m_droppedTrace(message); }});
     m_probers = std::make_unique<PeerProbers>(*m_setup.network,
                                               Peer{m_setup.name, m_id, GetNode()},
                                               Others(),
@@ -272,6 +276,7 @@ EtcdMember::StopApplication()
         m_leader = raft::NO_NODE; // a process that is gone knows none
         m_leaderTrace("");
     }
+    m_changedTrace();
 }
 
 void

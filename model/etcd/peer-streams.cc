@@ -358,6 +358,10 @@ PeerStreams::Send(std::vector<raft::Message>& messages)
         {
             ++connection->sent.failures;
             m_handlers.unreachable(message.to);
+            if (m_handlers.dropped)
+            {
+                m_handlers.dropped(message);
+            }
         }
     }
     for (auto& connection : m_peers)

@@ -64,6 +64,8 @@ class PeerStreams
         std::function<void()> gone; //!< a peer says that this member has left the cluster
         /// A request of another kind has come to the peer port (PeerPort).
         std::function<void(const MessagePtr& body, PeerHttpResponder respond)> request;
+        /// A message is dropped: no stream is up, or its buffer is full. May be unset.
+        std::function<void(const raft::Message&)> dropped = {};
     };
 
     PeerStreams(Network& network,

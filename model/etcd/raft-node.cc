@@ -35,6 +35,7 @@ RaftNode::Tick()
 {
     if (m_working && std::exchange(m_ticked, true))
     {
+        TellChange(); // the election timeout ends a tick later
         return;
     }
     m_raft.Tick();
@@ -61,6 +62,10 @@ RaftNode::Step(const raft::Message& message)
         return;
     }
     m_raft.Step(message);
+    if (message.type == raft::MessageType::SNAP)
+    {
+        TellChange(); // the log shows the snapshot only until it is written
+    }
     Work();
 }
 
@@ -180,7 +185,7 @@ RaftNode::Work()
         if (m_stopped)
         {
             m_handlers.writeFailed();
-            return;
+            break;
         }
         const bool stuck = m_syncing && m_storage.disk.IsStuck();
         if (done <= Now() && !stuck)
@@ -197,6 +202,16 @@ RaftNode::Work()
         {
             AwaitWrite(done - Now());
         }
+    }
+    TellChange();
+}
+
+void
+RaftNode::TellChange() const
+{
+    if (m_handlers.changed)
+    {
+        m_handlers.changed();
     }
 }
 

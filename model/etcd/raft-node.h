@@ -40,6 +40,8 @@ class RaftNode
         std::function<Duration()> occupy;
         /// The log could not be written: end the process. May be unset if the disk is never full.
         std::function<void()> writeFailed = {};
+        /// The state of Raft may have changed. May be unset.
+        std::function<void()> changed = {};
     };
 
     /// @param config must contain the state of the log in `storage`
@@ -92,6 +94,7 @@ class RaftNode
 
   private:
     void Work();
+    void TellChange() const;
     bool SendOnlyMessages();
     /// Wait for the write in progress.
     void AwaitWrite(Duration time);

@@ -6,6 +6,7 @@
 #include <ns3/simulator.h>
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 namespace etcdlab
@@ -23,24 +24,30 @@ LogTime()
 /// Tells the other end where a message comes from, and since when it is under way.
 struct Posted : Message
 {
-    LoggedMessage entry;
+    std::list<LoggedMessage>::iterator entry;
 };
 
-class LoggedStream : public ForwardingStream
+} // namespace
+
+class LoggingNetwork::Stream : public ForwardingStream
 {
   public:
-    /// @param number tells this end from all others
-    LoggedStream(ByteStreamPtr stream, std::uint32_t node, std::uint32_t number, MessageLog& log)
+    Stream(ByteStreamPtr stream, std::uint32_t node, std::uint32_t peer, LoggingNetwork& network)
         : ForwardingStream(std::move(stream)),
           m_node(node),
-          m_number(number),
-          m_log(log)
+          m_peer(peer),
+          m_number(++network.m_ends),
+          m_owner(network)
     {
     }
 
   private:
     void Leaving(Chunk& chunk) override
     {
+        if (m_owner.m_stopped)
+        {
+            return;
+        }
         if (m_unfinished == 0)
         {
             m_begun = LogTime();
@@ -49,13 +56,14 @@ class LoggedStream : public ForwardingStream
         for (auto& mark : chunk.marks)
         {
             const auto posted = std::make_shared<Posted>();
-            posted->entry = {m_node,
-                             m_node,
-                             m_number,
-                             std::exchange(m_unfinished, 0) + mark.end - before,
-                             std::exchange(m_begun, LogTime()),
-                             {},
-                             std::move(mark.message)};
+            m_owner.m_underWay.push_back({m_node,
+                                          m_peer,
+                                          m_number,
+                                          std::exchange(m_unfinished, 0) + mark.end - before,
+                                          std::exchange(m_begun, LogTime()),
+                                          {},
+                                          std::move(mark.message)});
+            posted->entry = std::prev(m_owner.m_underWay.end());
             mark.message = posted;
             before = mark.end;
         }
@@ -66,23 +74,33 @@ class LoggedStream : public ForwardingStream
     {
         for (auto& mark : chunk.marks)
         {
-            LoggedMessage entry = std::static_pointer_cast<const Posted>(mark.message)->entry;
+            const auto* posted = As<Posted>(mark.message);
+            if (posted == nullptr)
+            {
+                continue; // sent after Stop
+            }
+            auto entry = std::move(*posted->entry);
+            m_owner.m_underWay.erase(posted->entry);
+            m_peer = entry.from;
+            m_number = std::min(entry.connection, m_number);
             entry.to = m_node;
-            entry.connection = std::min(entry.connection, m_number); // a connection has two ends
+            entry.connection = m_number;
             entry.received = LogTime();
             mark.message = entry.message;
-            m_log.push_back(std::move(entry));
+            if (!m_owner.m_wanted || m_owner.m_wanted(entry))
+            {
+                m_owner.m_log.push_back(std::move(entry));
+            }
         }
     }
 
     std::uint32_t m_node;
-    std::uint32_t m_number;
+    std::uint32_t m_peer;           //!< an end that accepts learns it from the first message
+    std::uint32_t m_number;         //!< of this end; from the first message on, the lesser of both
     std::uint32_t m_unfinished = 0; //!< bytes sent of a message that has not ended
     Duration m_begun{0};            //!< when the first of them were sent
-    MessageLog& m_log;
+    LoggingNetwork& m_owner;
 };
-
-} // namespace
 
 LoggingNetwork::LoggingNetwork(Network& network, MessageLog& log)
     : m_network(network),
@@ -91,13 +109,13 @@ LoggingNetwork::LoggingNetwork(Network& network, MessageLog& log)
 }
 
 ByteStreamPtr
-LoggingNetwork::Logged(const ByteStreamPtr& stream, std::uint32_t node)
+LoggingNetwork::Logged(const ByteStreamPtr& stream, std::uint32_t node, std::uint32_t peer)
 {
     if (!stream)
     {
         return nullptr;
     }
-    const auto logged = std::make_shared<LoggedStream>(stream, node, ++m_ends, m_log);
+    const auto logged = std::make_shared<Stream>(stream, node, peer, *this);
     logged->Start();
     return logged;
 }
@@ -110,7 +128,7 @@ LoggingNetwork::Listen(ns3::Ptr<ns3::Node> node,
 {
     m_network.Listen(
         node, port, options, [this, id = node->GetId(), accept](const ByteStreamPtr& stream) {
-            accept(Logged(stream, id));
+            accept(Logged(stream, id, id));
         });
 }
 
@@ -131,8 +149,8 @@ LoggingNetwork::Connect(ns3::Ptr<ns3::Node> from,
                       to,
                       port,
                       options,
-                      [this, id = from->GetId(), connected](const ByteStreamPtr& stream) {
-                          connected(Logged(stream, id));
+                      [this, id = from->GetId(), peer = to->GetId(), connected](const auto& stream) {
+                          connected(Logged(stream, id, peer));
                       });
 }
 

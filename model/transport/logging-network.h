@@ -4,6 +4,9 @@
 
 #include "model/transport/byte-stream.h"
 
+#include <functional>
+#include <list>
+#include <utility>
 #include <vector>
 
 namespace etcdlab
@@ -23,8 +26,8 @@ struct LoggedMessage
 
 using MessageLog = std::vector<LoggedMessage>;
 
-/// Logs the messages of another network's streams. A message that is lost with its connection is
-/// not logged. Logging does not change the course of a run.
+/// Logs the messages of another network's streams. A message that is lost with its connection
+/// stays in UnderWay. Logging does not change the course of a run.
 class LoggingNetwork : public Network
 {
   public:
@@ -42,11 +45,35 @@ class LoggingNetwork : public Network
                  StreamOptions options,
                  ConnectHandler connected) override;
 
+    /// Log only the messages for which `wanted` is true when they arrive. Empty: all.
+    void Filter(std::function<bool(const LoggedMessage&)> wanted)
+    {
+        m_wanted = std::move(wanted);
+    }
+
+    /// Ignore what is sent from now on.
+    void Stop()
+    {
+        m_stopped = true;
+    }
+
+    /// The messages that have not arrived, by `sent`. They lack `received`. If the sender had
+    /// accepted the connection and heard nothing on it yet, `to` is the sender itself.
+    const std::list<LoggedMessage>& UnderWay() const
+    {
+        return m_underWay;
+    }
+
   private:
-    ByteStreamPtr Logged(const ByteStreamPtr& stream, std::uint32_t node);
+    class Stream;
+
+    ByteStreamPtr Logged(const ByteStreamPtr& stream, std::uint32_t node, std::uint32_t peer);
 
     Network& m_network;
     MessageLog& m_log;
+    std::list<LoggedMessage> m_underWay;
+    std::function<bool(const LoggedMessage&)> m_wanted;
+    bool m_stopped = false;
     std::uint32_t m_ends = 0; //!< number of stream ends so far
 };
 

@@ -37,6 +37,8 @@ TEST(TraceSources, NameTheTypeOfTheirListeners)
         LISTENER(etcdlab::EtcdMember::AppliedTracedCallback),
         LISTENER(etcdlab::EtcdMember::CommittedTracedCallback),
         LISTENER(etcdlab::EtcdMember::HeardTracedCallback),
+        LISTENER(etcdlab::EtcdMember::ChangedTracedCallback),
+        LISTENER(etcdlab::EtcdMember::DroppedTracedCallback),
         LISTENER(etcdlab::EtcdMember::LeaderTracedCallback),
         LISTENER(etcdlab::EtcdMember::ReadyTracedCallback),
         LISTENER(etcdlab::EtcdMember::RevisionTracedCallback),
