@@ -53,6 +53,8 @@ struct LadderMessage
     bool background = false; //!< whether it would also be sent without requests
     LadderCall call = {};
     std::shared_ptr<const std::vector<raft::Message>> raft = {}; //!< null if not between members
+    std::shared_ptr<const raft::Message> snapshot = {};          //!< a MsgSnap; it is not in `raft`
+    bool lost = false; //!< it never arrives; `received` is when it would have
 };
 
 } // namespace etcdlab

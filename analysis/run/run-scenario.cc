@@ -9,6 +9,7 @@
 #include "analysis/run/run-judge.h"
 #include "analysis/run/run-metrics.h"
 #include "analysis/run/run-outcomes.h"
+#include "analysis/run/run-recorder.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/world.h"
 #include "model/simulator/clock.h"
@@ -178,6 +179,17 @@ CollectSoFar(const Scenario& scenario, World& world)
     return result;
 }
 
+/// The same, also while the judge lets the world run on. Brings the log up to date.
+RunResult
+ResultSoFar(World& world, RunRecorder* recorder, const RunResult& collected)
+{
+    if (recorder != nullptr)
+    {
+        recorder->Update();
+    }
+    return collected.requests.empty() ? CollectSoFar(world.GetScenario(), world) : collected;
+}
+
 /// @throws Violation
 [[noreturn]] void
 Accuse(const World& world, const std::vector<check::Finding>& findings)
@@ -199,39 +211,13 @@ Accuse(const World& world, const std::vector<check::Finding>& findings)
                     evidence);
 }
 
+/// @param recorder may be nullptr
+/// @param result is filled step by step, so that it has the requests if the judge finds a violation
 void
-KeepLog(World& world, RunLog& log)
+RunAndJudge(World& world, const RunWatch& watch, RunRecorder* recorder, RunResult& result)
 {
-    for (const auto& name : world.GetScenario().Nodes())
-    {
-        const auto number = world.GetWan().GetNode(name)->GetId();
-        log.nodes.resize(std::max<std::size_t>(log.nodes.size(), number + 1));
-        log.nodes[number] = name;
-    }
-    world.OnSync([&log](const auto& member, Duration takes, const auto& entries) {
-        log.syncs.push_back({member, Now(), Now() + takes, entries});
-    });
-    world.OnCommit([&log](const auto& member, Duration took) {
-        log.syncs.push_back({member, Now() - took, Now(), {}, true});
-    });
-    world.OnTaken([&log](const auto& member, const auto& call, auto id) {
-        log.taken[{member, call.get()}].push_back(id);
-    });
-    world.OnCpuWork([&log](const auto& node, const CpuWork& work) {
-        log.work.push_back({node, work});
-    });
-}
-
-} // namespace
-
-RunResult
-RunScenario(const Scenario& scenario, const RunWatch& watch)
-{
-    World world(scenario, watch.log ? &watch.log->messages : nullptr);
-    if (watch.log)
-    {
-        KeepLog(world, *watch.log);
-    }
+    const auto& scenario = world.GetScenario();
+    const auto soFar = [&] { return ResultSoFar(world, recorder, result); };
     RunMetrics metrics(world);
     std::optional<MemberSampler> sampler;
     if (watch.samples)
@@ -250,7 +236,6 @@ RunScenario(const Scenario& scenario, const RunWatch& watch)
     }
     std::vector<LinkLoad> warmup;
     world.OnLoad([&] { warmup = CollectLoad(scenario, world.GetWan()); });
-    RunResult result;
     try
     {
         ProgressLine line(scenario.name);
@@ -258,11 +243,14 @@ RunScenario(const Scenario& scenario, const RunWatch& watch)
             line.Show(ended, total);
             if (watch.look)
             {
-                watch.look(
-                    {scenario, ended, total, Now(), [&] { return CollectSoFar(scenario, world); }});
+                watch.look({scenario, ended, total, Now(), soFar});
             }
         };
         world.Run(line.Wanted() || watch.look ? look : World::Progress{});
+        if (recorder != nullptr)
+        {
+            recorder->EndLoad();
+        }
         result.facts = CollectFacts(scenario, world, world.GetEnd());
         result.load = CollectLoad(scenario, world.GetWan(), warmup);
         if (sampler)
@@ -304,6 +292,31 @@ RunScenario(const Scenario& scenario, const RunWatch& watch)
         }
         judge->Complete(*result.facts.outcomes, judgement);
     }
+}
+
+} // namespace
+
+RunResult
+RunScenario(const Scenario& scenario, const RunWatch& watch)
+{
+    World world(scenario, watch.log ? &watch.log->messages : nullptr);
+    RunResult result;
+    if (watch.log == nullptr)
+    {
+        RunAndJudge(world, watch, nullptr, result);
+        return result;
+    }
+    RunRecorder recorder(world, *watch.log);
+    try
+    {
+        RunAndJudge(world, watch, &recorder, result);
+    }
+    catch (const std::runtime_error&)
+    {
+        watch.log->unfinished = ResultSoFar(world, &recorder, result);
+        throw;
+    }
+    recorder.Update();
     return result;
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "analysis/results/request-record.h"
+#include "analysis/results/run-course.h"
 #include "analysis/results/run-log.h"
 #include "helper/scenario/scenario.h"
 #include "model/base/errors.h"
@@ -12,7 +13,7 @@
 #include <deque>
 #include <filesystem>
 #include <functional>
-#include <map>
+#include <optional>
 #include <stdexcept>
 #include <string>
 #include <utility>
@@ -21,15 +22,50 @@
 namespace etcdlab
 {
 
-/// Everything that happened in a run, message by message.
+/**
+ * Keeps the log of a long run small. It has calls, Raft's messages and syncs of logs for a window
+ * of time. Outside of that it has only landmarks (IsLandmark). It has no CPU work, no commits of
+ * backends, no answers to plain heartbeats, and nothing after the last request.
+ */
+struct LogLimit
+{
+    Duration from{0};              //!< when the window begins, since the measured load began
+    std::size_t messages = 15'000; //!< it ends after about so many; also the most landmarks outside
+};
+
+/// A call has arrived at a node.
+struct LoggedCall
+{
+    const Message* body; //!< as RequestRecord::call; later calls may have the same address
+    Duration sent;
+    std::uint32_t to;
+    bool taken = false;   //!< by a member
+    std::uint64_t id = 0; //!< that the member gave it
+};
+
+/// A message that has not arrived. Its `received` follows from the delays of the scenario's links.
+struct MissingMessage
+{
+    LoggedMessage message;
+    bool lost; //!< false: it is still under way
+};
+
+/// Everything that happened in a run, message by message. It is up to date when the run has ended
+/// or failed, and after a call of RunSoFar::result.
 struct RunLog
 {
+    std::optional<LogLimit> limit;  //!< to be set before the run; none: everything is logged
     std::vector<std::string> nodes; //!< names by number
     MessageLog messages;            //!< in order of arrival
-    std::vector<LoggedSync> syncs;  //!< in order of their start; commits in that of their end
-    std::vector<LoggedWork> work;   //!< in order of occurrence
-    /// The ids that a member gave to a call, one for each arrival. Keys: member, body of the call.
-    std::map<std::pair<std::string, const Message*>, std::deque<std::uint64_t>> taken;
+    std::vector<MissingMessage> missing;
+    std::vector<LoggedSync> syncs; //!< in order of their start; commits in that of their end
+    std::vector<LoggedWork> work;  //!< in order of occurrence
+    std::deque<LoggedCall> calls;  //!< of the whole run, in order of arrival
+    /// The proposals that leaders have appended in the whole run: LoggedCall::id, and the entry.
+    std::deque<std::pair<std::uint64_t, raft::Index>> entries;
+    RunCourse course;
+    std::vector<RequestRecord> waiting; //!< clients' requests that have not ended, by start
+    RunResult unfinished;               //!< of a run that failed: its results so far
 };
 
 /// A run that goes on.
@@ -62,7 +98,8 @@ struct RunWatch
  * acknowledged write must be in the members' stores. The results do not include this extra time.
  * With a Kubernetes cluster, clients' histories are not recorded: only the stores must agree.
  *
- * @throws RunError as World::Run
+ * @throws RunError as World::Run; with a LogLimit already when faults leave requests waiting for
+ *         some minutes, instead of an hour
  * @throws Violation if a promise was broken. It contains the seed, the faults and the shortest
  *         history that shows the problem
  * @throws what Wan::Capture throws

@@ -23,13 +23,10 @@ namespace
 class LogReader
 {
   public:
-    LogReader(RunLog& log, const std::vector<RequestRecord>& requests)
-        : m_log(log)
+    LogReader(const RunLog& log, RequestFates& requests)
+        : m_log(log),
+          m_requests(requests)
     {
-        for (const auto& request : requests)
-        {
-            m_requests[request.call].push_back(&request);
-        }
     }
 
     /// @param entry the next one of the log @return nothing if the message has more frames
@@ -46,6 +43,10 @@ class LogReader
         if (const auto batch = std::dynamic_pointer_cast<const RaftBatch>(entry.message))
         {
             message.raft = {batch, &batch->messages};
+        }
+        else if (const auto* snapshot = SnapshotIn(entry.message))
+        {
+            message.snapshot = {entry.message, snapshot};
         }
         else if (name.frame.stream != 0)
         {
@@ -91,30 +92,24 @@ class LogReader
             message.call.answer = true;
             return;
         }
-        const auto known = m_requests.find(request);
-        if (request == nullptr || known == m_requests.end())
+        const auto* fate = m_requests.Find(request, message.sent);
+        if (fate == nullptr)
         {
             return;
         }
-        // A call's memory may be reused after it. So the last request with this address counts.
-        for (const auto* record : known->second)
+        message.call.request = call->second.request = fate->record.number;
+        auto& next = m_taken[fate];
+        if (next < fate->taken.size() && m_log.nodes[fate->taken[next].to] == message.to)
         {
-            message.call.request =
-                record->start <= message.sent ? record->number : message.call.request;
-        }
-        call->second.request = message.call.request;
-        const auto taken = m_log.taken.find({message.to, request});
-        if (taken != m_log.taken.end() && !taken->second.empty())
-        {
-            message.call.id = taken->second.front();
-            taken->second.pop_front();
+            message.call.id = fate->taken[next++].id;
             const auto* kv = dynamic_cast<const KvCall*>(request);
             message.call.linearizable = kv != nullptr && IsReadOnly(kv->request);
         }
     }
 
-    RunLog& m_log;
-    std::map<const void*, std::vector<const RequestRecord*>> m_requests; //!< by address of the call
+    const RunLog& m_log;
+    RequestFates& m_requests;
+    std::map<const RequestFate*, std::size_t> m_taken; //!< how many of its `taken` were read
     std::map<Stream, Call> m_calls;
     std::map<std::tuple<std::uint32_t, std::uint32_t, std::uint32_t>, Part>
         m_parts; //!< by stream and sender
@@ -123,11 +118,12 @@ class LogReader
 } // namespace
 
 LoggedRun
-RunLogged(const Scenario& scenario, const std::function<void(const RunSoFar&)>& look)
+ReadRunLog(const RunLog& log, RunResult result)
 {
-    RunLog log;
-    LoggedRun run{RunScenario(scenario, {.log = &log, .look = look}), {}, {}, {}};
-    LogReader reader(log, run.result.requests);
+    RequestFates requests(log, result.requests);
+    LoggedRun run{std::move(result), {}, log.syncs, log.work, {}, {}, log.course};
+    run.messages.reserve(log.messages.size());
+    LogReader reader(log, requests);
     for (const auto& entry : log.messages)
     {
         if (auto message = reader.Read(entry))
@@ -135,9 +131,24 @@ RunLogged(const Scenario& scenario, const std::function<void(const RunSoFar&)>& 
             run.messages.push_back(std::move(*message));
         }
     }
-    run.syncs = std::move(log.syncs);
-    run.work = std::move(log.work);
+    for (const auto& [entry, lost] : log.missing)
+    {
+        if (auto message = reader.Read(entry))
+        {
+            message->lost = lost;
+            run.missing.push_back(std::move(*message));
+        }
+    }
+    run.requests = requests.Take();
     return run;
+}
+
+LoggedRun
+RunLogged(const Scenario& scenario, const std::function<void(const RunSoFar&)>& look)
+{
+    RunLog log;
+    auto result = RunScenario(scenario, {.log = &log, .look = look});
+    return ReadRunLog(log, std::move(result));
 }
 
 std::string

@@ -4,6 +4,7 @@
 
 #include "analysis/ladder/ladder.h"
 #include "analysis/run/run-scenario.h"
+#include "analysis/trial/request-fates.h"
 
 #include <string>
 #include <vector>
@@ -11,13 +12,20 @@
 namespace etcdlab
 {
 
+/// The history of a run. The page, films, ladders and traces draw from it.
 struct LoggedRun
 {
     RunResult result;
     std::vector<LadderMessage> messages; //!< in order of arrival
     std::vector<LoggedSync> syncs;       //!< in order of their start
     std::vector<LoggedWork> work;        //!< in order of occurrence
+    std::vector<LadderMessage> missing;  //!< those that were lost, or are still under way
+    std::vector<RequestFate> requests;   //!< by start
+    RunCourse course;
 };
+
+/// The history of a run that has ended, has failed, or goes on. @param result so far
+LoggedRun ReadRunLog(const RunLog& log, RunResult result);
 
 /// @param look see RunWatch @throws as RunScenario
 LoggedRun RunLogged(const Scenario& scenario,
