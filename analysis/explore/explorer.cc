@@ -2,6 +2,8 @@
 #include "analysis/explore/explorer.h"
 
 #include "analysis/closed-form/explain.h"
+#include "analysis/explore/cluster-answers.h"
+#include "analysis/explore/json-writer.h"
 #include "analysis/explore/page-scenario.h"
 #include "analysis/explore/simulated-answers.h"
 #include "analysis/lab/labs.h"
@@ -10,10 +12,6 @@
 #include "analysis/report/report-assets.h"
 #include "helper/scenario/document.h"
 #include "helper/scenario/read-scenario.h"
-#include "model/base/cpu-profile.h"
-#include "model/etcd/versions.h"
-#include "model/storage/disk-profile.h"
-#include "model/transport/balancer/balancer.h"
 
 #include <map>
 #include <new>
@@ -28,12 +26,6 @@ namespace
 
 using OrderedJson = nlohmann::ordered_json;
 
-std::string
-Text(const OrderedJson& json)
-{
-    return json.dump(-1, ' ', false, OrderedJson::error_handler_t::replace);
-}
-
 OrderedJson
 ExplainAnswer(const nlohmann::json& question, PageWatch&)
 {
@@ -46,36 +38,16 @@ ExplainAnswer(const nlohmann::json& question, PageWatch&)
             {"warnings", ScenarioWarnings(scenario)}};
 }
 
-/// What the page offers to choose from, by the setting's path.
-OrderedJson
-OfferedChoices()
-{
-    const auto names = [](const auto& all) {
-        auto list = OrderedJson::array();
-        for (const auto& each : all)
-        {
-            list.push_back(each.name);
-        }
-        return list;
-    };
-    auto balancers = OrderedJson::array();
-    for (const auto& [name, what] : BalancerRegistry::All())
-    {
-        balancers.push_back(name);
-    }
-    return {{"client.balancer", balancers},
-            {"member.disk", names(DiskProfiles())},
-            {"member.cpu", names(CpuProfiles())},
-            {"member.version", VersionNames(ETCD_VERSIONS)}};
-}
-
 /// @param tell see PageWatch @return the status and the answer; or what is wrong, as `error`
 std::pair<unsigned, OrderedJson>
 AnswerQuestion(const std::string& path, const nlohmann::json& question, PageWatch::Tell tell)
 {
     using Answerer = OrderedJson (*)(const nlohmann::json&, PageWatch&);
     static const std::map<std::string, Answerer> answerers = {{"explain", ExplainAnswer},
+                                                              {"cluster", ClusterAnswer},
+                                                              {"change", ChangeAnswer},
                                                               {"simulate", SimulateAnswer},
+                                                              {"history", HistoryAnswer},
                                                               {"results", ResultsAnswer},
                                                               {"film", FilmAnswer},
                                                               {"lab", LabAnswer},
@@ -123,10 +95,13 @@ Explorer::Page() const
     {
         labs.push_back({{"name", lab.name}, {"title", lab.title}});
     }
-    return PageFrame("A cluster to play with",
+    const OrderedJson given = {{"first", ShortScenario(FirstScenario({}))}, {"labs", labs}};
+    return PageFrame("etcdlab: a cluster to break",
+                     ExploreStyle(),
                      std::string(ExploreMarkup()) + m_start +
-                         DrawnElement("explore", {{"choices", OfferedChoices()}, {"labs", labs}}),
-                     {FilmScript(), ExploreScript()});
+                         "<script type=\"application/json\" id=\"given\">" + JsonInPage(given) +
+                         "</script>\n",
+                     {ExploreScript()});
 }
 
 PageAnswer
@@ -143,13 +118,15 @@ Explorer::Answer(const PageRequest& request, const TellPage& tell) const
     PageWatch::Tell tellPart;
     if (live && tell)
     {
-        tellPart = [&tell](const OrderedJson& known) { tell(Text({{"partial", known}}) + "\n"); };
+        tellPart = [&tell](const OrderedJson& known) {
+            tell(AnswerText({{"partial", known}}) + "\n");
+        };
     }
     const auto [status, answer] = AnswerQuestion(request.path, question, std::move(tellPart));
     return live ? PageAnswer{200,
                              "application/x-ndjson",
-                             Text({{"status", status}, {"answer", answer}}) + "\n"}
-                : PageAnswer{status, "application/json", Text(answer)};
+                             AnswerText({{"status", status}, {"answer", answer}}) + "\n"}
+                : PageAnswer{status, "application/json", AnswerText(answer)};
 }
 
 } // namespace etcdlab

@@ -18,7 +18,10 @@ namespace etcdlab
  * |---|---|---|
  * | | | the page (a GET) |
  * | explain | | `map` (film.h), `forms` (ExplainJson), `settings` (EffectiveScenario), `warnings` |
+ * | cluster | `conditions` | nodes, links, settings and costs (page/run/cluster.ts) |
+ * | change | `changes` (analysis/change/README.md) | `scenario`: the text after them |
  * | simulate | | `text` (run-text.h), `summary` (summary.h) |
+ * | history | `from`: ms, 0 if left out | `Told` (page/run/history.ts): `history`, and as "simulate" or `trouble` |
  * | results | | `files`: those that `etcdlab run` writes, by name |
  * | film | `of`: "slowest", "first" or "leader-loss" | a film (film.h) |
  * | lab | `lab`: its name | `title`, `text`, `hints`, `questions`, `may_change`, `scenario` |
@@ -30,7 +33,7 @@ namespace etcdlab
  * With `"live": true` in the question, the answer is lines of JSON (application/x-ndjson):
  * `{"partial": {…}}` up to four times a second, then `{"status": 200, "answer": {…}}`. A partial answer has `ended`
  * and `total` (0: unknown), the requests of the simulation that goes on; that to "simulate" also has the
- * answer's fields for the requests that have ended.
+ * answer's fields for the requests that have ended. So have the 1st, 2nd, 4th, 8th … to "history".
  */
 class Explorer
 {

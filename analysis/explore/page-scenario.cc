@@ -5,6 +5,7 @@
 #include "helper/scenario/document.h"
 #include "helper/scenario/read-scenario.h"
 
+#include <algorithm>
 #include <stdexcept>
 #include <string_view>
 #include <utility>
@@ -45,7 +46,19 @@ Difference(const OrderedJson& json, const OrderedJson& defaults)
 Scenario
 FirstScenario(std::vector<std::string> settings)
 {
-    settings.insert(settings.begin(), {"transport=message", "workload.linearizable_range=1"});
+    // A rate excludes the settings of a closed loop.
+    const bool closedLoop = std::any_of(settings.begin(), settings.end(), [](const auto& setting) {
+        return setting.starts_with("workload") &&
+               (setting.find("concurrency") != std::string::npos ||
+                setting.find("think_time") != std::string::npos);
+    });
+    settings.insert(settings.begin(),
+                    {"description=One API server and three etcd members, far apart",
+                     "transport=message",
+                     "member.version=3.6",
+                     closedLoop ? "workload.rate=0/s" : "workload.rate=1/s",
+                     "workload.count=21",
+                     "workload.warmup=0"});
     return ReadScenarioFile("baseline", settings);
 }
 

@@ -12,8 +12,8 @@
 namespace etcdlab
 {
 
-/// What the page begins with if nothing else was asked for: the thesis' topology, with writes and
-/// reads. @param settings as for ReadScenarioFile
+/// What the page begins with if nothing else was asked for: the thesis' topology, with one write a
+/// second, through e1, e2 and e3 in turn. @param settings as for ReadScenarioFile
 Scenario FirstScenario(std::vector<std::string> settings);
 
 /// A scenario's text without defaults, if the rest still says all of it.

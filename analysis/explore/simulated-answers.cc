@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/explore/simulated-answers.h"
 
+#include "analysis/explore/history-json.h"
 #include "analysis/explore/page-scenario.h"
 #include "analysis/lab/labs.h"
 #include "analysis/ladder/film.h"
@@ -8,7 +9,12 @@
 #include "analysis/results/load-begin.h"
 #include "analysis/results/summary.h"
 #include "analysis/trial/run-logged.h"
+#include "helper/scenario/document.h"
 #include "helper/scenario/read-scenario.h"
+
+#include <algorithm>
+#include <bit>
+#include <cmath>
 
 namespace etcdlab
 {
@@ -26,6 +32,27 @@ FiguresOf(const RunResult& result)
             {"summary", SummaryJson(summary)}};
 }
 
+OrderedJson
+FiguresSoFar(const RunSoFar& run, const RunResult& result)
+{
+    auto figures = FiguresOf(result);
+    const auto text = figures["text"].get<std::string>();
+    figures["text"] = "So far, " + HowFar(run) + "." + text.substr(text.find('\n'));
+    return figures;
+}
+
+/// A question's `from`. The window cannot begin before the load: nobody knows then when that is.
+Duration
+WindowFrom(const nlohmann::json& question)
+{
+    const auto from = question.value("from", nlohmann::json(0));
+    if (!from.is_number())
+    {
+        throw InputError("from: expected a number of milliseconds, found " + Found(from));
+    }
+    return Duration(std::llround(std::clamp(from.get<double>() * 1e6, 0.0, LONGEST_FAULT)));
+}
+
 LabSimulation
 RunsFor(PageWatch& watch)
 {
@@ -39,13 +66,45 @@ RunsFor(PageWatch& watch)
 OrderedJson
 SimulateAnswer(const nlohmann::json& question, PageWatch& watch)
 {
-    const auto soFar = [](const RunSoFar& run) {
-        auto figures = FiguresOf(run.result());
-        const auto text = figures["text"].get<std::string>();
-        figures["text"] = "So far, " + HowFar(run) + "." + text.substr(text.find('\n'));
-        return figures;
-    };
+    const auto soFar = [](const RunSoFar& run) { return FiguresSoFar(run, run.result()); };
     return FiguresOf(RunScenario(ScenarioOf(question), {.look = watch.Look(soFar)}));
+}
+
+OrderedJson
+HistoryAnswer(const nlohmann::json& question, PageWatch& watch)
+{
+    const auto scenario = ScenarioOf(question);
+    RunLog log;
+    log.limit = {.from = WindowFrom(question)};
+    unsigned parts = 0;
+    const auto soFar = [&](const RunSoFar& run) {
+        if (!std::has_single_bit(++parts))
+        {
+            return OrderedJson::object();
+        }
+        const auto logged = ReadRunLog(log, run.result());
+        auto told = FiguresSoFar(run, logged.result);
+        told["history"] = HistoryJson(logged);
+        return told;
+    };
+    OrderedJson told;
+    RunResult result;
+    try
+    {
+        result = RunScenario(scenario, {.log = &log, .look = watch.Look(soFar)});
+        told = FiguresOf(result);
+    }
+    catch (const std::runtime_error& error)
+    {
+        if (log.nodes.empty())
+        {
+            throw; // no run has begun
+        }
+        told["trouble"] = error.what();
+        result = std::move(log.unfinished);
+    }
+    told["history"] = HistoryJson(ReadRunLog(log, std::move(result)));
+    return told;
 }
 
 OrderedJson

@@ -16,4 +16,8 @@ nlohmann::ordered_json FilmAnswer(const nlohmann::json& question, PageWatch& wat
 nlohmann::ordered_json LabAnswer(const nlohmann::json& question, PageWatch& watch);
 nlohmann::ordered_json CheckAnswer(const nlohmann::json& question, PageWatch& watch);
 
+/// A run that fails or takes too much is answered, too, with `trouble`. Write the answer with
+/// AnswerText (json-writer.h). @throws InputError
+nlohmann::ordered_json HistoryAnswer(const nlohmann::json& question, PageWatch& watch);
+
 } // namespace etcdlab
