@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-only
-"""How quick scenarios/etcdlab.html is with seven members, each time in a browser that has never seen it.
+"""How quick the page is with seven members, and with tables; each time in a browser that has never seen it.
 
 usage: test/benchmark/page.py [REPETITIONS]     default 10
 
@@ -43,6 +43,18 @@ MEASURES = {
           document.querySelector("#menu button").click();
         }, 700);""",
 }
+# Sites on a spiral, 1 ms for each unit of distance.
+TABLE = """
+    const spots = Array.from({ length: %d }, (_, i) => [Math.cos, Math.sin].map((part) => 3 * i * part(i)));
+    const table = spots.flatMap(([x, y], i) => spots.slice(0, i)
+      .map(([u, v], j) => `site-${i},site-${j},${Math.hypot(x - u, y - v).toFixed(1)}`)).join("\\n");
+    etcdlab.session.open({}).then(() => setTimeout(() => {
+      const begin = performance.now();
+      new MutationObserver(() => arguments[0](performance.now() - begin))
+        .observe(document.getElementById("sites"), { childList: true });
+      etcdlab.session.open({ view: "sites", sites: { table } });
+    }, 700));"""
+MEASURES |= {f"ms from a table of {sites} sites to its answer and map": TABLE % sites for sites in (50, 15, 5)}
 
 
 def measure():

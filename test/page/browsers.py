@@ -28,6 +28,13 @@ def firefox(profile, moving):
     options = webdriver.FirefoxOptions()
     options.add_argument("-headless")
     options.set_preference("ui.prefersReducedMotion", int(not moving))
+    # Its window is as narrow as a phone only without its toolbars.
+    os.mkdir(os.path.join(profile, "chrome"))
+    with open(os.path.join(profile, "chrome/userChrome.css"), "w", encoding="utf-8") as style:
+        style.write(":root { min-width: 0 !important } #navigator-toolbox { display: none !important }")
+    options.set_preference("toolkit.legacyUserProfileCustomizations.stylesheets", True)
+    options.add_argument("-profile")
+    options.add_argument(profile)
     options.binary_location = shutil.which("firefox-esr") or shutil.which("firefox")
     driver = shutil.which("geckodriver")
     service = webdriver.firefox.service.Service(driver, log_path=os.path.join(profile, "geckodriver.log"))

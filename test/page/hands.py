@@ -35,7 +35,7 @@ class Keyboard:
     AHEAD = """
         const [goal, at] = [arguments[0], document.activeElement];
         const stops = [...document.querySelectorAll("button, input, select, textarea, summary, [tabindex='0']")]
-          .filter((each) => each.getClientRects().length > 0);
+          .filter((each) => each.tabIndex >= 0 && each.getClientRects().length > 0);
         return stops.indexOf(goal) - stops.indexOf(at);"""
 
     def __init__(self, browser):

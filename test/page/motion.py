@@ -55,4 +55,4 @@ class StillOnProgram(OnProgram, Page):
         self.assertGreater(work["marks"], 300 * 6)  # a heartbeat is always under way to each follower
         # A mark has a place and a tail (3), and comes and goes (1); six timers; a runner, the future and the clock (5).
         self.assertLess(work["changes"], 4 * work["marks"] + 300 * (6 + 5))
-        self.assertLessEqual(work["sizes"], 1)  # the bars, for the step that it begins in
+        self.assertEqual(work["sizes"], 0)

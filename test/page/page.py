@@ -78,8 +78,8 @@ class Page(unittest.TestCase):
         self.assertEqual(self.state("trouble"), "")
 
     def choose(self, node, item):
-        """In a node's menu."""
-        self.press(f".node[data-key='{node}']")
+        """In the menu of a node or a site."""
+        self.press(f":is(.node, .site)[data-key='{node}']")
         self.wait(self.find("#menu").is_displayed)
         self.change(self.press, f"#menu button:nth-of-type({self.texts('#menu b').index(item) + 1})")
 

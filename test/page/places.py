@@ -29,10 +29,11 @@ def need(built):
 
 class OnProgram:
     """`etcdlab explore` serves it, and answers."""
+    arguments = []
 
     @classmethod
     def setUpClass(cls):
-        serve(cls, [PROGRAM, "explore", "--no-browser"])
+        serve(cls, [PROGRAM, "explore", "--no-browser", *cls.arguments])
         super().setUpClass()
 
 

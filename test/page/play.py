@@ -91,6 +91,15 @@ class Play:
         self.assertEqual(self.find("[data-key='api e1']").get_property("value"), "250")
         self.apply({"leeder": 1})
         self.wait(lambda: 'did you mean "leader"' in self.text("#error"))
+        self.wait_until_simulated()
+        self.assertEqual((self.text("h1"), self.find("#ways").is_displayed()), ("There is no run to show.", False))
+        self.press("#dismiss")
+        self.change(self.press, "#undo")
+        self.assertEqual((self.text("h1"), self.bars()), ("A write takes 450 ms.", FIRST_BARS))
+
+    def test_a_cluster_that_elects_nobody(self):
+        self.open("lab=07-timers")
+        self.assertEqual(self.text("h1"), "No request is ever sent.")
 
 
 class PlayOnProgram(OnProgram, Play, Page):

@@ -33,7 +33,7 @@ class LongRuns:
         self.open_scenario({"extends": "baseline", "transport": "message",
                             "workload": {"rate": "100/s", "count": 4000}})
         self.assertLess(self.state("run.history.window[1]"), 39000)
-        self.go(39000)
+        self.go(39000.0007)
         self.wait_until_simulated()
         self.assertTrue(self.texts(".mark.copy"))
 

@@ -22,7 +22,7 @@ class TourOnFile(OnFile, Page):
             with self.subTest(size=size, theme=theme, hand=hand):
                 browsers.resize(self.browser, *size)
                 self.hand = hands.hand(self.browser, hand)
-                for part in (self.story, self.members, self.round_trips, self.lab):
+                for part in (self.story, self.members, self.round_trips, self.lab, self.sites):
                     self.open()
                     if self.text("#theme") == theme:
                         self.browser.execute_script("document.getElementById('theme').click()")
@@ -32,7 +32,7 @@ class TourOnFile(OnFile, Page):
 
     def assert_it_fits(self, width, height):
         inner, wide, low = self.browser.execute_script("""return [[innerWidth, innerHeight],
-            document.documentElement.scrollWidth, document.getElementById("next").getBoundingClientRect().bottom]""")
+            document.documentElement.scrollWidth, document.getElementById("play").getBoundingClientRect().bottom]""")
         self.assertEqual(inner, [width, height])
         self.assertLessEqual(wide, width)
         self.assertLessEqual(low, height)
@@ -113,3 +113,26 @@ class TourOnFile(OnFile, Page):
         self.press("#check")
         for mark in self.wait(lambda: self.texts("#points li")):
             self.assertTrue(re.match(r"(\d+)/\1 ", mark), mark)
+
+    def sites(self):
+        self.change(self.press, "#to-sites")
+        self.assertEqual(self.text("h1"), "Members go to frankfurt, amsterdam and london.")
+        self.assert_it_fits(*self.browser.execute_script("return [innerWidth, innerHeight]"))
+        self.choose("london", "Make it lead")
+        # 6.3 ms for a majority with amsterdam, after 12.4 and 6.3 ms to london and back.
+        self.assertEqual(self.texts(".cost b"), ["18.7 ms", "12.6 ms", "6.31 ms"])
+        self.change(self.press, ".cut[data-key=london]")
+        self.assertRegex(self.text("h1"), r"Writes go on, [12]\.\d s later")
+        self.assertEqual(sorted(self.texts(".cost b")), ["14.2 ms", "7.11 ms", "no power"])
+        self.assert_it_is_accessible()
+        self.press(".cut[data-key=london]")
+        self.wait(lambda: "nobody gives the lead back" in self.text("#says"))
+        self.press("#own-table")
+        self.press("#examples [data-key=two-sites]")
+        self.wait(lambda: "2 sites" in self.text("#read"))
+        self.assert_it_is_accessible()
+        self.change(self.press, "#use")
+        self.assertIn("Two sites do not survive", self.text("h1"))
+        self.change(self.press, ".wanted")
+        self.assertIn("Any one site may die", self.text("#why"))
+        self.press("#to-type")

@@ -41,6 +41,26 @@ export const refill = (element: Element, children: Node[]): void => {
   if (key) element.querySelector<HTMLElement>(`[data-key="${CSS.escape(key)}"]`)?.focus({ preventScroll: true });
 };
 
+/**
+ * The same for what changes by itself, while somebody may be pressing it: nodes stay, with their listeners, and take over what differs.
+ * So equal keys must mean equal listeners.
+ */
+export const renew = (element: Element, children: Node[]): void => {
+  const kindOf = (node: Node) => `${node.nodeName} ${(node as HTMLElement).dataset?.key}`;
+  const old = [...element.childNodes];
+  if (String(old.map(kindOf)) !== String(children.map(kindOf))) {
+    refill(element, children);
+    return;
+  }
+  for (const [i, next] of children.entries()) {
+    const node = old[i];
+    if (node instanceof Element && next instanceof Element) {
+      for (const name of [...node.getAttributeNames(), ...next.getAttributeNames()]) set(node, { [name]: next.getAttribute(name) ?? false });
+      renew(node, [...next.childNodes]);
+    } else if (node.nodeValue !== next.nodeValue) node.nodeValue = next.nodeValue;
+  }
+};
+
 export const clamp = (value: number, least: number, most: number): number => Math.max(least, Math.min(value, most));
 
 /** Drawings grow with the type: 1 if that has 16 px. */

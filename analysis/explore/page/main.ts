@@ -3,7 +3,9 @@
 import { find } from "./dom";
 import { startEngines } from "./engine/engines";
 import { type Listed, showLessons } from "./lessons/panel";
+import type { Situation } from "./link/situation";
 import { ClusterMap } from "./map/map";
+import { Menu } from "./map/menu";
 import { showAnswer } from "./parts/answer";
 import { showControls } from "./parts/controls";
 import { showHeader } from "./parts/header";
@@ -12,24 +14,33 @@ import { showSettings } from "./parts/settings";
 import { showTimeLine } from "./parts/time-line";
 import { Player } from "./player";
 import { Session } from "./session";
+import { Adviser } from "./sites/adviser";
+import { examplesOf } from "./sites/tables";
+import { showSites } from "./sites/view";
+import { completer } from "./starts";
 import { state, update } from "./state";
 
-const start: { scenario: string; program?: boolean; engine?: boolean } = JSON.parse(find("start").textContent ?? "");
-const given: { first: string; labs: Listed[] } = JSON.parse(find("given").textContent ?? "");
+const start: Situation & { program?: boolean; engine?: boolean } = JSON.parse(find("start").textContent ?? "");
+const given: { first: string; labs: Listed[]; tables: Record<string, string> } = JSON.parse(find("given").textContent ?? "");
 
 const ask = startEngines(start.program, start.engine);
-const session = new Session(ask, start.scenario, given.first);
+const adviser = new Adviser(ask);
+const examples = examplesOf(given.tables);
+const session = new Session(ask, completer(ask, adviser, start, given.first, examples));
 const player = new Player(session);
+const menu = new Menu(find("menu"));
 
 showHeader(session);
 showAnswer(session);
 showLogs();
 showControls(player);
+showSites(session, player, adviser, menu, examples);
 showTimeLine(session, player);
-new ClusterMap(session, player);
+new ClusterMap(session, player, menu);
 showLessons(session, player, ask, given.labs);
 showSettings(session);
-new ResizeObserver(() => requestAnimationFrame(() => update({ size: state.size + 1 }))).observe(find("map"));
+const sizes = new ResizeObserver(() => requestAnimationFrame(() => update({ size: state.size + 1 })));
+for (const map of document.querySelectorAll(".map")) sizes.observe(map);
 player.goOn();
 
 Object.assign(window, { etcdlab: { ask, state, session, player } }); // for the browser's console, and for tests

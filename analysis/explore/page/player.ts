@@ -38,6 +38,12 @@ export class Player {
     update({ playing: false, now: Math.max(0, Math.min(now, this.until())) });
   }
 
+  /** Plays from one moment to another. If nothing may move, it shows one of them, `shown` of the way. */
+  playPart(from: number, to: number, shown = 1): void {
+    this.halt = Math.min(to, this.until());
+    update(still.matches ? { playing: false, now: from + shown * (this.halt - from) } : { playing: true, now: from });
+  }
+
   /** Goes to the first step from a time on: that of what somebody has just done. */
   reach(t: number): void {
     this.go(state.steps.slice(1).find((step) => step.t >= t && step.t < t + 1)?.t ?? t);
@@ -69,13 +75,12 @@ export class Player {
   }
 
   private show(step?: Step) {
-    if (!step) return;
-    this.halt = this.endOf(step);
-    update(still.matches ? { playing: false, now: step.t + 0.6 * (this.halt - step.t) } : { playing: true, now: step.t });
+    if (step) this.playPart(step.t, this.endOf(step), 0.6);
   }
 
   /** The moment after `passed` ms of the reader's time. At reading speed no step is left out. */
   private later(passed: number) {
+    if (state.situation.view === "sites") return state.now + passed;
     if (this.speed > 0) return state.now + passed * this.speed;
     const step = latest(state.steps, state.now);
     const idle = Math.min(0.4, this.until() / 20000); // the shortest run lasts 20 s

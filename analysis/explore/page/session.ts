@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // From what people do to what the page shows: a change makes a scenario, that goes into the address, and the address is simulated.
 import type { Ask } from "./engine/engines";
-import { STORIES } from "./lessons/stories";
 import { type Address, keepInAddress } from "./link/address";
 import type { Situation } from "./link/situation";
 import { placesOf } from "./map/places";
 import type { Change, Cluster } from "./run/cluster";
 import type { Told } from "./run/history";
 import { courseOf } from "./run/run";
+import type { Complete } from "./starts";
 import { complain, state, update, watch, watchRun } from "./state";
 import { storyOf } from "./story/story";
 
@@ -19,18 +19,19 @@ export class Session {
   private turn: Promise<unknown> = Promise.resolve(); // changes wait for each other
   private waiting = 0; // changes
   private simulation?: Promise<void>;
-  private asked?: string; // the scenario that was simulated last
+  private asked?: string; // the scenario that was simulated last, unless that failed
+  private from = 0; // and from when its messages were asked for
   private drafted?: Change[];
   private drafting = false;
 
-  /** @param first the scenario of lessons and stories */
-  constructor(private readonly engine: Ask, readonly start: string, private readonly first: string) {
+  constructor(private readonly engine: Ask, private readonly complete: Complete) {
     this.address = keepInAddress((trouble = "") => {
       const situation = this.address.now();
       update({ trouble, now: situation.at ?? 0, ...(situation.at ? { playing: false } : {}) });
       this.inTurn(async () => {
-        const scenario = await this.scenarioOf(situation).catch((error) => { complain(error); return start; });
-        if (situation === this.address.now()) this.show({ ...situation, scenario });
+        const whole = await complete(situation).catch((error) => { complain(error); return complete({}); });
+        if (whole.view === "sites") update({ playing: false });
+        if (situation === this.address.now()) this.show(whole);
       });
     });
     let resting: number | undefined;
@@ -39,9 +40,10 @@ export class Session {
       if (!state.playing && state.run) resting = setTimeout(() => state.busy || this.keepMoment(), 500);
     });
     // Of a long run the engine tells the messages for a part of the time.
-    watchRun(({ now, busy }) => [now, busy], ({ run: { history }, now, busy, trouble }) => {
-      const outside = now < history.window[0] || now > history.window[1];
-      if (outside && !busy && !trouble && !this.questions.signal.aborted) this.simulate(now);
+    watchRun(({ now, busy }) => [now, busy], ({ run: { history }, now, busy }) => {
+      const [begin, end] = history.window;
+      const from = Math.max(0, Math.floor(now < begin ? now - (end - begin) / 3 : now)); // who goes back may go further
+      if ((now < begin || now > end) && from !== this.from && !busy && this.asked && !this.questions.signal.aborted) this.simulate(from);
     });
   }
 
@@ -65,7 +67,7 @@ export class Session {
     this.drafted = undefined;
     update({ trouble: "" });
     const done = await this.inTurn(async () => this.become({ ...state.situation, ...more, scenario: await this.changed(changes) }));
-    if (!done) this.show(state.situation);
+    if (!done && this.asked) this.show(state.situation);
     await this.simulation;
     return done;
   }
@@ -83,10 +85,10 @@ export class Session {
     if (this.drafted !== changes) this.draft(this.drafted);
   }
 
-  /** Begins with another situation. Without a scenario it has that of its lab, lesson or story. */
+  /** Begins with another situation. */
   async open(situation: Situation): Promise<void> {
     update({ trouble: "" });
-    await this.inTurn(async () => this.become({ ...situation, scenario: await this.scenarioOf(situation) }, 0));
+    await this.inTurn(async () => this.become(await this.complete(situation), 0));
     await this.simulation;
   }
 
@@ -110,17 +112,8 @@ export class Session {
     this.note({ at: state.now || undefined });
   }
 
-  private async changed(changes: Change[], scenario = state.situation.scenario): Promise<string> {
-    return (await this.engine<{ scenario: string }>("change", { scenario, changes })).scenario;
-  }
-
-  private async scenarioOf({ scenario, lab, lesson, story }: Situation): Promise<string> {
-    if (scenario !== undefined) return scenario;
-    if (lab) return (await this.engine<{ scenario: string }>("lab", { lab })).scenario;
-    if (!story) return lesson ? this.first : this.start;
-    const known = STORIES.find(({ name }) => name === story);
-    if (!known) throw new Error(`There is no story "${story}". There are: ${STORIES.map(({ name }) => name).join(", ")}.`);
-    return this.changed([{ do: "set", path: "description", value: known.title }, ...known.changes], this.first);
+  private async changed(changes: Change[]): Promise<string> {
+    return (await this.engine<{ scenario: string }>("change", { scenario: state.situation.scenario, changes })).scenario;
   }
 
   private inTurn(task: () => Promise<void>): Promise<boolean> {
@@ -149,13 +142,13 @@ export class Session {
     update({ situation, canUndo: this.address.canGoBack() });
     if (situation.scenario !== this.asked || this.questions.signal.aborted) {
       this.stop();
-      this.simulate(state.run && state.now >= state.run.history.window[0] ? state.run.history.window[0] : 0);
+      this.simulate(state.now >= this.from ? this.from : 0);
     } else if (state.run && !this.simulation) update({ draft: undefined, places: placesOf(state.run.cluster, situation.places) });
   }
 
   private simulate(from: number) {
     const { scenario } = state.situation;
-    this.asked = scenario;
+    [this.asked, this.from] = [scenario, from];
     let taken = 0;
     const take = async (told: Told, whole: boolean) => {
       const [own, course] = [++taken, courseOf(told)];
@@ -168,7 +161,11 @@ export class Session {
       if (whole) update({ now: Math.min(state.now, told.history.until) });
     };
     const simulation = this.ask<Told>("history", { from }, (known) => known.history && known.history.until >= state.now && take(known as Told, false).catch(complain))
-      .then((told) => take(told, true)).catch(complain).finally(() => {
+      .then((told) => take(told, true)).catch((error) => {
+        if (error.name === "AbortError" || this.asked !== scenario) return;
+        this.asked = undefined;
+        update({ trouble: error.message, run: undefined, steps: [], playing: false }); // the old run is not this scenario's
+      }).finally(() => {
         if (this.simulation === simulation) this.simulation = undefined;
         this.tellBusy();
       });

@@ -3,6 +3,7 @@
 import type { Places, Situation } from "./link/situation";
 import type { Cluster } from "./run/cluster";
 import type { Operation, Run } from "./run/run";
+import type { Advice } from "./sites/advice";
 import type { Step } from "./story/step";
 
 export interface State {
@@ -12,6 +13,8 @@ export interface State {
   steps: Step[];
   places: Places; // of all nodes of that run
   draft?: Cluster; // while a node is dragged
+  advice?: Advice; // for the situation's table
+  confirming: boolean; // its simulation goes on
   now: number; // the moment on screen
   playing: boolean;
   busy: boolean; // the run is not yet that of the situation
@@ -25,7 +28,7 @@ export interface State {
 /** The state once there is a run. */
 export type Shown = Readonly<State> & { run: Run };
 
-const current: State = { situation: {}, canUndo: false, steps: [], places: {}, now: 0, playing: false, busy: true, progress: "", trouble: "", size: 0 };
+const current: State = { situation: {}, canUndo: false, steps: [], places: {}, confirming: false, now: 0, playing: false, busy: true, progress: "", trouble: "", size: 0 };
 export const state: Readonly<State> = current;
 
 const watchers: (() => void)[] = [];
@@ -55,6 +58,10 @@ export const watch = (of: () => unknown[], draw: () => void): void => {
 /** The same for parts that show a run. A new run and a new size count as changes. */
 export const watchRun = (of: (shown: Shown) => unknown[], draw: (shown: Shown) => void): void =>
   watch(() => (state.run ? [state.run, state.size, ...of(state as Shown)] : []), () => state.run && draw(state as Shown));
+
+/** The same for parts that the view of sites does not have. */
+export const watchCluster = (of: (shown: Shown) => unknown[], draw: (shown: Shown) => void): void =>
+  watchRun((shown) => (shown.situation.view === "sites" ? [] : [true, ...of(shown)]), (shown) => shown.situation.view === "sites" || draw(shown));
 
 export const complain = (error: Error): void => {
   if (error.name !== "AbortError") update({ trouble: error.message });

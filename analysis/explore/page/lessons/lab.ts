@@ -35,8 +35,9 @@ export const labView = (session: Session, name: string, { title, text, hints, qu
     marks.scrollIntoView({ block: "nearest" });
     if (lines.every(({ points, of }) => points === of)) solved();
   };
-  const allowed = may_change.length > 0 ? ` You may change ${may_change.join(", ")}.` : "";
-  return [html("h2", {}, title), ...text.map(paragraph), html("small", {}, `The scenario, its results and their files are under Settings.${allowed}`),
+  const allowed = may_change.length > 0 ? ` There you may change ${may_change.join(", ")}. What you do to a member on the map is a fault, which is not allowed.` : "";
+  const commands = text.some((each) => each.includes("`etcdlab ")) ? " Commands need the program; the map shows what a ladder does." : "";
+  return [html("h2", {}, title), ...text.map(paragraph), html("small", {}, `The scenario, its results and their files are under Settings.${allowed}${commands}`),
     ...hints.map((hint, i) => html("details", {}, html("summary", {}, `Hint ${i + 1}`), paragraph(hint))),
     ...questions.map(({ ask }, i) => html("label", { class: "asked" }, ask, fields[i])),
     html("button", { id: "check", class: "framed", click: () => check().catch(complain) }, "Check"), marks];

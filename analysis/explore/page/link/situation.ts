@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // What a link holds, and the link: "#1" and zlib's bytes of the JSON. They have a checksum, so that a damaged link is noticed.
+import type { AdviceQuestion } from "../sites/advice";
 import { fromBase64, through, toBase64 } from "./bytes";
 
 export interface Spot {
@@ -17,13 +18,19 @@ export interface Pinned {
 }
 
 export interface Situation {
-  scenario?: string; // its text, as typed; none: that of the lab, lesson or story, or the page's start
+  scenario?: string; // its text, as typed; none: see starts.ts
   places?: Places; // of nodes on the map
   at?: number; // the moment on screen
   pinned?: Pinned;
-  lab?: string; // these three are names
+  lab?: string; // these four are names
   lesson?: string;
   story?: string;
+  table?: string;
+  view?: "sites"; // else the cluster's messages
+  sites?: AdviceQuestion;
+  choice?: string; // the placement; none: the best
+  leads?: string; // the site that leads at first; none: the best
+  lost?: string; // the site whose power is cut
   [more: string]: unknown; // of newer pages; kept
 }
 
@@ -74,7 +81,7 @@ export const fromLink = async (link: string): Promise<Situation> => {
     const text = decode(link);
     if (/^[\s{/]/.test(text)) return { scenario: text.replace(/\}[).,;:!?>\]"']+$/, "}") }; // a link of 0.4.0
     const [, format, letters] = text.replace(/[\s>\u00ad\u200b-\u200f\u2060]/g, "").match(/^#?(\d)([\w-]*)/) ?? [];
-    const situation = format === "1" ? JSON.parse(await unpack(letters)) : /^(lab|lesson|story|at)=/.test(text) && named(text);
+    const situation = format === "1" ? JSON.parse(await unpack(letters)) : /^(lab|lesson|story|table|at)=/.test(text) && named(text);
     if (isSituation(situation)) return situation;
   } catch {
     // Cut off, or changed.

@@ -3,7 +3,7 @@
 import { clamp, html, set, svg } from "../dom";
 import type { Spot } from "../link/situation";
 import type { Link } from "../run/cluster";
-import { distance } from "./places";
+import { between, distance } from "./places";
 import type { Sheet } from "./sheet";
 
 export interface LinkView {
@@ -30,11 +30,6 @@ export const linkView = ({ ends }: Link, typed: (text: string) => void): LinkVie
     fit();
   };
   return { ends, line: svg("line", { class: "link" }), label: html("label", { class: "trip" }, input, html("span", {}, "ms")), show };
-};
-
-const between = (a: Spot, b: Spot, part: number, aside = 0): Spot => {
-  const [dx, dy, length] = [b.x - a.x, b.y - a.y, distance(a, b) || 1];
-  return { x: a.x + dx * part - (dy / length) * aside, y: a.y + dy * part + (dx / length) * aside };
 };
 
 const fromLine = (spot: Spot, [a, b]: Spot[]) =>

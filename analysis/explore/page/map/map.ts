@@ -7,18 +7,17 @@ import type { Player } from "../player";
 import type { Change, Cluster, ClusterNode } from "../run/cluster";
 import { momentOf } from "../run/members";
 import type { Session } from "../session";
-import { type Shown, state, update, watchRun } from "../state";
+import { type Shown, state, update, watchCluster } from "../state";
 import { capital, clientName, seconds } from "../story/words";
 import { type Action, actionsFor, addMember } from "./actions";
 import { type LinkView, linkView, placeLinks } from "./links";
 import { Marks } from "./marks";
-import { Menu } from "./menu";
+import type { Menu } from "./menu";
 import { type NodeView, nodeView } from "./node";
 import { tripsAfterMove } from "./places";
 import { sheetOf } from "./sheet";
 
 export class ClusterMap {
-  private readonly menu = new Menu(find("menu"));
   private readonly marks = new Marks(find<SVGElement>("marks"), find("tip"));
   private shape = ""; // elements stay while this does: somebody may be typing in one, or dragging it
   private nodes = new Map<string, NodeView>();
@@ -26,14 +25,14 @@ export class ClusterMap {
   private sheet = sheetOf(find("map"));
   private spots: Record<string, Spot> = {};
 
-  constructor(private readonly session: Session, private readonly player: Player) {
-    watchRun(() => [], ({ run }) => this.build(run.cluster));
+  constructor(private readonly session: Session, private readonly player: Player, private readonly menu: Menu) {
+    watchCluster(() => [], ({ run }) => this.build(run.cluster));
     // While changes wait for their run, fields keep what was typed.
-    watchRun(({ draft, busy }) => [draft, busy], ({ run, draft, busy, progress }) => {
+    watchCluster(({ draft, busy }) => [draft, busy], ({ run, draft, busy, progress }) => {
       if (draft || !busy || progress) this.showTrips(draft ?? run.cluster);
     });
-    watchRun(({ places }) => [places], (shown) => this.place(shown));
-    watchRun(({ now, places, playing }) => [now, places, playing], (shown) => this.draw(shown));
+    watchCluster(({ places }) => [places], (shown) => this.place(shown));
+    watchCluster(({ now, places, playing }) => [now, places, playing], (shown) => this.draw(shown));
     press("add", () => state.run && !state.busy && this.act(addMember(state.run.cluster, state.places)));
     if (matchMedia("(pointer: coarse)").matches) write(find("hint"), "Tap a member to kill it. Drag it.");
   }
@@ -44,8 +43,8 @@ export class ClusterMap {
 
   private async act(action: Action | false) {
     if (!action) return;
-    const [, , ...changes] = action;
-    if (!(await this.change(changes))) return;
+    const [[, , ...changes], { now }] = [action, state];
+    if (!(await this.change(changes)) || state.now !== now) return;
     if ("at" in changes[0] && changes[0].at) this.player.reach(Number.parseFloat(changes[0].at));
     this.player.goOn();
   }

@@ -11,6 +11,12 @@ const AXES = ["x", "y"] as const;
 
 export const distance = (a: Spot, b: Spot): number => Math.hypot(a.x - b.x, a.y - b.y);
 
+/** A part of the way from one spot to another, and `aside` to the right. */
+export const between = (a: Spot, b: Spot, part: number, aside = 0): Spot => {
+  const [dx, dy, length] = [b.x - a.x, b.y - a.y, distance(a, b) || 1];
+  return { x: a.x + dx * part - (dy / length) * aside, y: a.y + dy * part + (dx / length) * aside };
+};
+
 export const rounded = ({ x, y }: Spot): Spot => ({ x: Math.round(x * 10) / 10, y: Math.round(y * 10) / 10 });
 
 /** Moves two spots a part of the way to a distance. */
@@ -40,17 +46,22 @@ const fitted = (spots: Spot[]): Spot[] => {
   return best;
 };
 
-const layOut = ({ nodes, links }: Cluster): Places => {
-  const longest = Math.max(...links.map(({ rtt_ms }) => rtt_ms)) || 1;
-  const index = (name: string) => nodes.findIndex((node) => node.name === name);
-  const wanted = links.map(({ ends, rtt_ms }) => [...ends.map(index), 15 + (85 * rtt_ms) / longest]);
-  // Springs can get stuck, so they begin several times.
-  const tries = [1, 2, 2.4, 4].map((angle) => {
-    const spots = nodes.map((_, i) => ({ x: 50 * Math.cos(i * i * angle), y: 50 * Math.sin(i * i * angle) }));
-    for (let part = 0.4; part > 0.005; part *= 0.96) for (const [a, b, length] of wanted) relax(spots[a], spots[b], length, part);
-    return { spots, strain: sum(wanted.map(([a, b, length]) => (distance(spots[a], spots[b]) - length) ** 2)) };
+/** So many spots in the frame. @param trips the numbers of two spots, and the round trip between them */
+export const arranged = (count: number, trips: number[][]): Spot[] => {
+  const longest = trips.reduce((most, [, , rtt]) => Math.max(most, rtt), 0) || 1;
+  const wanted = trips.map(([a, b, rtt]) => ({ a, b, length: 15 + (85 * rtt) / longest }));
+  // Few springs can get stuck, so they begin several times, and come to rest slowly.
+  const few = count <= 12;
+  const tries = (few ? [1, 2, 2.4, 4] : [2.4]).map((angle) => {
+    const spots = Array.from({ length: count }, (_, i) => ({ x: 50 * Math.cos(i * i * angle), y: 50 * Math.sin(i * i * angle) }));
+    for (let part = 0.4; part > 0.005; part *= few ? 0.96 : 0.8) for (const { a, b, length } of wanted) relax(spots[a], spots[b], length, part);
+    return { spots, strain: sum(wanted.map(({ a, b, length }) => (distance(spots[a], spots[b]) - length) ** 2)) };
   });
-  const spots = fitted(tries.reduce((one, other) => (other.strain < one.strain - 1 ? other : one)).spots);
+  return fitted(tries.reduce((one, other) => (other.strain < one.strain - 1 ? other : one)).spots);
+};
+
+const layOut = ({ nodes, links }: Cluster): Places => {
+  const spots = arranged(nodes.length, links.map(({ ends, rtt_ms }) => [...ends.map((name) => nodes.findIndex((node) => node.name === name)), rtt_ms]));
   for (let round = 0; round < 60; ++round) {
     for (const a of spots) for (const b of spots) if (a !== b && distance(a, b) < NEAREST) relax(a, b, NEAREST, 0.2);
     for (const spot of spots) for (const axis of AXES) spot[axis] = Math.max(0, Math.min(spot[axis], FRAME[axis]));

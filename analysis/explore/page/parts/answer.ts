@@ -6,7 +6,7 @@ import { ailmentOf } from "../map/node";
 import { latest, momentOf, votersOf } from "../run/members";
 import { meanOf, type Operation, waysAt } from "../run/run";
 import type { Session } from "../session";
-import { type Shown, state, update, watchRun } from "../state";
+import { type Shown, state, update, watchCluster } from "../state";
 import { headlineAt } from "../story/headline";
 import { clientsOf, ms } from "../story/words";
 import { type Bar, barFor } from "./bars";
@@ -34,7 +34,7 @@ const drawChoices = (shown: Shown) => {
   ]);
 };
 
-const drawCosts = (shown: Shown): Map<string, Bar> => {
+const drawCosts = (shown: Shown, width: number): Map<string, Bar> => {
   const { run, now, draft, situation: { pinned } } = shown;
   const operation = operationOf(shown);
   const ways = waysAt(run, now, operation, draft);
@@ -44,7 +44,7 @@ const drawCosts = (shown: Shown): Map<string, Bar> => {
   write(find("pinned"), pinned ? difference(pinned, operation, meanOf(ways)) : "");
   write(find("pin"), pinned ? "Unpin" : "Pin to compare");
   const longest = Math.max(0, ...ways.map((way) => way.ms), ...(pinned?.ways.map(([, , time]) => time) ?? [])) || 4 * run.cluster.election_ms;
-  const scale = { longest, width: find("ways").clientWidth / zoom() - 150 };
+  const scale = { longest, width };
   const bars = new Map(votersOf(momentOf(run.lives, now)).map((member) => {
     const own = (client: string, via: string) => via === member && client === clientFor(shown, member);
     return [member, barFor(member, ways.find((way) => own(way.client, way.member)), pinned?.ways.find(([client, via]) => own(client, via))?.[2], scale)];
@@ -57,10 +57,13 @@ const drawCosts = (shown: Shown): Map<string, Bar> => {
 
 export const showAnswer = (session: Session): void => {
   let bars = new Map<string, Bar>();
-  watchRun(({ operation, client }) => [operation, client], drawChoices);
-  watchRun(({ run, now, draft, operation, client, situation, steps }) => [latest(run.phases, now), latest(steps, now), draft, operation, client, situation.pinned],
-    (shown) => { bars = drawCosts(shown); });
-  watchRun(({ now }) => [now, bars], (shown) => {
+  watchCluster(({ operation, client }) => [operation, client], drawChoices);
+  let width = 0;
+  watchCluster(() => [], () => { width = find("ways").clientWidth / zoom() - 150; });
+  // Each second, too: a balancer may turn to another member at any time.
+  watchCluster(({ run, now, draft, operation, client, situation, steps }) =>
+    [latest(run.phases, now), latest(steps, now), Math.floor(now / 1000), draft, operation, client, situation.pinned], (shown) => { bars = drawCosts(shown, width); });
+  watchCluster(({ now }) => [now, bars], (shown) => {
     const { run, now } = shown;
     const [moment, writes] = [momentOf(run.lives, now), operationOf(shown) === "write"];
     const open = run.history.requests.filter((request) => request.start <= now && now < request.end && request.write === writes);

@@ -3,7 +3,7 @@
 import { find, press, set, write } from "../dom";
 import type { Player } from "../player";
 import { latest } from "../run/members";
-import { state, watch, watchRun } from "../state";
+import { state, watch, watchCluster } from "../state";
 
 /** The button that a key presses. Presenters' remotes have the Page keys. */
 const KEYS: Record<string, string | undefined> = { ArrowRight: "next", PageDown: "next", ArrowLeft: "back", PageUp: "back", " ": "play", z: "undo", f: "present" };
@@ -11,14 +11,14 @@ const KEYS: Record<string, string | undefined> = { ArrowRight: "next", PageDown:
 const onKey = (event: KeyboardEvent) => {
   const [target, button] = [event.target as Element, KEYS[event.key]];
   const taken = target.id === "moment" ? event.key.startsWith("Arrow")
-    : target.closest("input, select, textarea, #settings") || (event.key === " " && target.matches("button, summary"));
-  if (!button || taken || event.ctrlKey || event.metaKey || event.altKey || event.shiftKey) return;
+    : target.closest("input, select, textarea, dialog, #settings, #take") || (event.key === " " && target.matches("button, summary"));
+  if (!button || !find(button).offsetParent || taken || event.ctrlKey || event.metaKey || event.altKey || event.shiftKey) return;
   event.preventDefault();
   find(button).click();
 };
 
 export const showControls = (player: Player): void => {
-  watchRun(({ steps, now }) => [latest(steps, now)], ({ steps, now }) => {
+  watchCluster(({ steps, now }) => [latest(steps, now)], ({ steps, now }) => {
     const step = latest(steps, now);
     write(find("says"), step.says);
     set(find("next"), { "aria-disabled": String(step === steps.at(-1) && !step.offers) });

@@ -3,7 +3,7 @@
 import { find, press, set, write } from "../dom";
 import { copyText } from "../link/copy-text";
 import type { Session } from "../session";
-import { complain, state, update, watch, watchRun } from "../state";
+import { complain, state, update, watch, watchCluster } from "../state";
 
 const root = document.documentElement;
 
@@ -30,8 +30,12 @@ const showTheme = () => {
 
 export const showHeader = (session: Session): void => {
   root.classList.toggle("embedded", window.top !== window);
+  watch(() => [state.situation.view], () => root.classList.toggle("sites", state.situation.view === "sites"));
   showTheme();
-  press("undo", () => state.canUndo && history.back());
+  press("undo", () => {
+    if (state.canUndo) history.back();
+    update({ canUndo: false }); // until the browser is there
+  });
   press("share", () => share(session).catch(complain));
   press("present", () => set(find("present"), { "aria-pressed": String(root.classList.toggle("present")) }));
   press("stop", () => {
@@ -39,15 +43,15 @@ export const showHeader = (session: Session): void => {
     session.stop();
   });
   press("dismiss", () => update({ trouble: "" }));
-  watchRun(() => [], ({ run }) => write(find("description"), run.cluster.description));
-  watch(() => [state.canUndo, state.progress, state.trouble, state.busy], () => {
+  watchCluster(() => [], ({ run }) => write(find("description"), run.cluster.description));
+  watch(() => [state.canUndo, state.progress, state.trouble, state.busy, state.run], () => {
     set(find("undo"), { "aria-disabled": String(!state.canUndo) });
     write(find("progress"), state.progress);
     write(find("error"), state.trouble);
     find("stop").hidden = !state.progress;
     find("trouble").hidden = !state.trouble;
-    set(root, { "data-busy": String(state.busy) });
-    if (state.run) return;
+    set(root, { "data-empty": !state.run });
+    if (state.run || (state.advice && state.situation.view === "sites")) return;
     write(find("headline"), state.busy ? "The cluster starts." : "There is no run to show.");
     write(find("why"), state.busy ? "" : "The scenario's text is under Settings.");
   });

@@ -3,7 +3,7 @@
 import { find, html, zoom } from "../dom";
 import type { Member } from "../run/history";
 import { momentOf, termAt } from "../run/members";
-import { watchRun } from "../state";
+import { watchCluster } from "../state";
 
 const BOX = 29.2; // px, with its gap
 
@@ -15,8 +15,8 @@ const box = (member: Member, entry: number) => {
 
 export const showLogs = (): void => {
   let room = 0;
-  watchRun(() => [], () => { room = Math.floor((find("logs").clientWidth / zoom() - 110) / BOX); });
-  watchRun(({ run, now }) => [...momentOf(run.lives, now).values()].flatMap(({ last, commit, terms }) => [last, commit, terms]), ({ run, now }) => {
+  watchCluster(() => [], () => { room = Math.floor((find("logs").clientWidth / zoom() - 110) / BOX); });
+  watchCluster(({ run, now }) => [...momentOf(run.lives, now).values()].flatMap(({ last, commit, terms }) => [last, commit, terms]), ({ run, now }) => {
     const moment = momentOf(run.lives, now);
     const atBegin = [...momentOf(run.lives, 0).values()].map(({ commit }) => commit); // what set the cluster up is left out
     const longest = Math.max(...[...moment.values()].map(({ last }) => last));

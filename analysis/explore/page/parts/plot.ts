@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// A whole run on one axis: a stroke for each request, and below a lane for each member.
+// A whole run on one axis: a stroke or a dot for each request, and below a lane for each member.
 import { svg } from "../dom";
 import type { History } from "../run/history";
-import type { Lives, Turn } from "../run/members";
+import type { Turn } from "../run/members";
+import { outagesOf, type Run, waysAt } from "../run/run";
+import { ms, seconds } from "../story/words";
 
 export interface Plot {
   parts: SVGElement[];
@@ -39,6 +41,24 @@ const strokes = ({ requests, until }: History, xOf: Plot["xOf"], top: number): S
     svg("g", { class: shown.length > (xOf(until) - xOf(0)) / 8 && "dense" }, ...Object.entries(paths).map(([kind, d]) => svg("path", { class: kind, d })))];
 };
 
+/** A dot for each write that did not have to wait, what they cost in each phase, and the times without any. */
+const dots = (run: Run, xOf: Plot["xOf"], top: number): SVGElement[] => {
+  const levels = run.phases.map(({ t }) => waysAt(run, t, "write").filter(({ share }) => share > 0).map((way) => way.ms).sort((a, b) => b - a));
+  const most = 1.1 * Math.max(...levels.flat());
+  const y = (cost: number) => top * (1 - (0.95 * cost) / most);
+  const quick = run.history.requests.filter(({ outcome, start, end }) => outcome === "ok" && start >= 0 && end - start < most);
+  const said = (x: number, at: number, text: string, anchor: string) => svg("text", { class: "said", x, y: at, dy: "0.35em", "text-anchor": anchor }, text);
+  const figures = run.phases.flatMap(({ t, to }, i) => {
+    const [left, right] = [xOf(t), xOf(Math.min(to, run.history.until))];
+    const apart = levels[i].reduce((kept: number[], cost) => (kept.every((other) => y(cost) - y(other) > top / 4.2) ? kept.concat(cost) : kept), []);
+    return i > 0 && right - left < 1.2 * top ? [] : apart.map((cost) => said(i === 0 ? left - 6 : right - 6, y(cost), ms(cost), "end"));
+  });
+  const gaps = outagesOf(run).flatMap(([from, to]) => [
+    svg("rect", { class: "gap", x: xOf(from), y: 2, width: xOf(to) - xOf(from), height: top - 2 }), said(xOf((from + to) / 2), top / 2, seconds(to - from), "middle")]);
+  const hatching = svg("pattern", { id: "hatching", width: 7, height: 7, patternUnits: "userSpaceOnUse", patternTransform: "rotate(45)" }, svg("path", { d: "M1 0v7" }));
+  return [hatching, svg("path", { class: "end dots", d: quick.map(({ start, end }) => `M${xOf(end).toFixed(1)} ${y(end - start).toFixed(1)}h0`).join("") }), ...gaps, ...figures];
+};
+
 const lane = (life: Turn[], until: number, xOf: Plot["xOf"], y: number, thick: number): SVGElement[] => {
   const turns = life.filter(({ was, is }, i) => i === 0 || was.up !== is.up || was.role !== is.role || was.term !== is.term);
   return turns.flatMap(({ t, is: { up, role, term } }, i) => {
@@ -52,10 +72,12 @@ const lane = (life: Turn[], until: number, xOf: Plot["xOf"], y: number, thick: n
   });
 };
 
-export const plotOf = (history: History, lives: Lives, width: number, zoom: number): Plot => {
+/** @param siteOf given if the plot is about sites: it has their names then, and dots */
+export const plotOf = (run: Run, width: number, zoom: number, siteOf?: (member: string) => string | undefined): Plot => {
+  const { history, lives } = run;
   const names = [...lives.keys()];
-  const label = (name: string) => (name.length > 10 ? `${name.slice(0, 9)}…` : name);
-  const gutter = Math.max(42, ...names.map((name) => 7 * label(name).length + 6)) * zoom;
+  const label = (name: string) => (siteOf?.(name) ?? name).replace(width > 600 ? /^(.{19}).{2,}/su : /^(.{9}).{2,}/su, "$1…");
+  const gutter = Math.max(siteOf ? 56 : 42, ...names.map((name) => 6.6 * label(name).length + 10)) * zoom;
   const [top, pitch, foot] = [50, names.length > 4 ? 14 : 17, 18].map((size) => size * zoom);
   const height = top + 10 + names.length * pitch + foot;
   const xOf = (t: number) => gutter + (t / (history.until || 1)) * (width - gutter);
@@ -64,5 +86,5 @@ export const plotOf = (history: History, lives: Lives, width: number, zoom: numb
   const ticks = Array.from({ length: history.until / step + 1 }, (_, i): Plot["ticks"][number] =>
     [xOf(i * step), svg("text", { x: xOf(i * step), y: height - 3, "text-anchor": width - xOf(i * step) < 24 ? "end" : "middle" }, timeText(i * step, step))]);
   const lanes = [...lives].flatMap(([name, life]) => [svg("text", { y: yOf(name), dy: "0.35em" }, label(name)), ...lane(life, history.until, xOf, yOf(name), pitch - 3)]);
-  return { parts: [...strokes(history, xOf, top), ...lanes, ...ticks.map(([, text]) => text)], ticks, height, foot, xOf, yOf };
+  return { parts: [...(siteOf ? dots(run, xOf, top) : strokes(history, xOf, top)), ...lanes, ...ticks.map(([, text]) => text)], ticks, height, foot, xOf, yOf };
 };

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // What few people need, in a drawer: settings, the run's results, and the scenario as text.
 import { find, html, press, refill, set, write } from "../dom";
+import { fileLink, onPicked } from "../files";
 import { copyText } from "../link/copy-text";
 import type { Setting } from "../run/cluster";
 import type { Session } from "../session";
@@ -39,21 +40,13 @@ const showFields = (session: Session) => {
   });
 };
 
-const fileLink = (name: string, text: string) => html("a", { download: name, href: URL.createObjectURL(new Blob([text], { type: "application/octet-stream" })) }, name);
-
 const showFiles = (files: Record<string, string>) => {
   for (const link of find("files").querySelectorAll("a")) URL.revokeObjectURL(link.href);
   find("files").replaceChildren(...Object.entries(files).map(([name, text]) => fileLink(name, text)));
 };
 
-/** Windows' programs save texts in UTF-16, too. */
-const textOf = async (file: File) => {
-  const bytes = new Uint8Array(await file.arrayBuffer());
-  return new TextDecoder(bytes[0] === 0xff ? "utf-16le" : bytes[0] === 0xfe ? "utf-16be" : "utf-8").decode(bytes);
-};
-
 const showText = (session: Session) => {
-  const [text, picker] = [find<HTMLTextAreaElement>("scenario"), find<HTMLInputElement>("file")];
+  const text = find<HTMLTextAreaElement>("scenario");
   const take = (scenario: string) => session.open({ ...state.situation, scenario, places: undefined, story: undefined });
   watch(() => [state.situation.scenario], () => {
     text.value = state.situation.scenario ?? "";
@@ -62,11 +55,7 @@ const showText = (session: Session) => {
   set(text, { change: () => take(text.value) }); // before another button takes effect
   press("apply", () => take(text.value));
   press("save", () => fileLink("scenario.json", `${text.value.trimEnd()}\n`).click());
-  press("open", () => picker.click());
-  picker.addEventListener("change", async () => {
-    for (const file of picker.files ?? []) take(await textOf(file));
-    picker.value = "";
-  });
+  onPicked("open", "file", take);
 };
 
 export const showSettings = (session: Session): void => {

@@ -5,10 +5,11 @@ import { grab } from "../grab";
 import { timeText } from "../map/actions";
 import type { Player } from "../player";
 import type { Fault } from "../run/history";
-import { latest } from "../run/members";
 import type { Run } from "../run/run";
 import type { Session } from "../session";
-import { watchRun } from "../state";
+import { placed } from "../sites/decisions";
+import { siteOf } from "../sites/placement";
+import { state, watchRun } from "../state";
 import { seconds } from "../story/words";
 import { type Plot, plotOf } from "./plot";
 
@@ -29,6 +30,7 @@ const marksOf = (session: Session, run: Run, plot: Plot, { index: fault, type, t
     }, sign);
     if (fault === undefined) return mark;
     const takeBack = () => {
+      if (state.busy && !state.progress) return; // the number of the fault may be another's by now
       find("moment").focus({ preventScroll: true });
       session.change([{ do: ends ? "end-fault" : "drop-fault", fault }]);
     };
@@ -46,21 +48,22 @@ const NOTCHES = 2000;
 export const showTimeLine = (session: Session, player: Player): void => {
   const slider = find<HTMLInputElement>("moment");
   let plot: Plot;
-  watchRun(() => [], ({ run }) => {
-    plot = plotOf(run.history, run.lives, find("plot").clientWidth, zoom());
+  watchRun(() => [placed()?.choice.name], ({ run }) => {
+    const choice = placed()?.choice;
+    plot = plotOf(run, find("plot").clientWidth, zoom(), choice && ((member) => siteOf(choice, member)?.name));
     set(find("plot"), { style: `height:${plot.height}px;--gutter:${plot.xOf(0)}px;--foot:${plot.foot}px` });
     find("course").replaceChildren(...plot.parts);
     refill(find("events"), run.history.faults.flatMap((fault) => marksOf(session, run, plot, fault)));
     slider.max = String(NOTCHES);
     slider.oninput = () => player.go((slider.valueAsNumber / NOTCHES) * run.history.until);
   });
-  watchRun(({ now, playing }) => [now, playing], ({ run: { history: { until } }, now, steps, playing }) => {
+  watchRun(({ now, playing }) => [now, playing, plot], ({ run: { history: { until } }, now, playing }) => {
     const [x, time] = [plot.xOf(now), until < 2000 ? `${now.toFixed(2)} ms` : seconds(now, 2)];
-    set(find("future"), { style: `transform:translateX(${x.toFixed(1)}px)` });
+    set(find("future"), { style: `transform:translateX(${x.toFixed(1)}px)`, "data-still": now === 0 });
     set(find("clock"), { style: `transform:translateX(calc(${Math.min(x, plot.xOf(until) - 26).toFixed(1)}px - 50%))` });
     write(find("clock"), time);
     for (const [at, text] of plot.ticks) set(text, { visibility: Math.abs(at - x) < 3 * plot.foot && "hidden" });
     slider.valueAsNumber = (now / (until || 1)) * NOTCHES;
-    set(slider, { "aria-valuetext": `${playing ? "Playing" : time}. ${latest(steps, now).says}` });
+    set(slider, { "aria-valuetext": `${playing ? "Playing" : time}. ${find("says").textContent}` });
   });
 };

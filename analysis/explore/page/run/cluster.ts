@@ -62,6 +62,7 @@ export type Strike = "crash" | "pause" | "cut-off" | "slow-disk" | "move-leader"
 /** Times and round trips are texts with a unit, as in scenarios: "3380ms". `fault` is an index in the scenario's list. */
 export type Change =
   | { do: Strike; member: string; at: string; for?: string }
+  | { do: "site-loss"; site: string; at: string; for?: string }
   | { do: "end-fault"; fault: number; at?: string } // without `at` it never ends
   | { do: "move-fault"; fault: number; at: string }
   | { do: "drop-fault"; fault: number }

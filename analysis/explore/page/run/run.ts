@@ -63,13 +63,23 @@ const ENOUGH = 3;
 /** What the run's requests took on a way: the mean of a calm run, as in its results; the median of a phase. */
 const simulated = ({ history, summary, phases, cluster }: Run, phase: Phase, operation: Operation, way: Way): number | undefined => {
   const [from, to] = [Math.max(phase.t, history.window[0]), Math.min(phase.to, history.window[1])];
-  const requests = history.requests.filter(({ write, client, via, outcome, start, end }) =>
-    write === (operation === "write") && client === way.client && via === way.member && outcome === "ok" && start >= from && end <= to);
-  const times = requests.map(({ start, end }) => end - start).sort((a, b) => a - b);
+  const requests = history.requests.filter(({ write, client, via, outcome, start }) =>
+    write === (operation === "write") && client === way.client && via === way.member && outcome === "ok" && start >= from && start < to);
+  // What was sent before a phase's first answer may have waited for the way to open.
+  const open = phase === phases[0] ? 0 : requests[0]?.end;
+  const times = requests.filter(({ start }) => start >= open).map(({ start, end }) => end - start).sort((a, b) => a - b);
   if (phases.length > 1) return times.length < ENOUGH ? undefined : times[Math.floor((times.length - 1) / 2)];
   if (times.length === 0) return undefined;
   const alike = cluster.nodes.filter(({ api }) => api).length === 1 && requests.every((each) => each.operation === requests[0].operation);
   return (alike && summary?.latency_ms?.[requests[0].operation]?.[way.member]?.mean) || sum(times) / times.length;
+};
+
+/** The member that gets a client's next requests, if one gets them all. Balancers that keep to one may keep to the wrong one. */
+const keptTo = ({ history }: Run, from: number, to: number, operation: Operation, client: string): string | undefined => {
+  const own = history.requests.filter((each) => each.client === client && each.write === (operation === "write") && each.via && each.start < to);
+  const next = own.findIndex(({ start }) => start >= from);
+  const vias = (next < 0 ? [] : own.slice(next, next + ENOUGH)).map(({ via }) => via);
+  return vias.every((via) => via === vias[0]) ? vias[0] : undefined;
 };
 
 /**
@@ -81,9 +91,13 @@ export const waysAt = (run: Run, t: number, operation: Operation, draft: Cluster
   const { condition } = phase;
   if (condition === undefined) return [];
   const moment = momentOf(run.lives, t);
-  return run.cluster.costs[condition][operation].map((way, i) => {
+  const ways = run.cluster.costs[condition][operation];
+  const since = Math.max(phase.t, Math.min(t, run.history.requests.findLast(({ start }) => start < phase.to)?.start ?? t));
+  const kept = new Map(ways.filter(({ share }) => share === 1).map(({ client }) => [client, keptTo(run, since, phase.to, operation, client)]));
+  return ways.map((way, i) => {
+    const share = kept.get(way.client) ? Number(kept.get(way.client) === way.member) : way.share;
     const drafted = draft.costs[condition]?.[operation][i] ?? way;
-    return { ...drafted, ms: (simulated(run, phase, operation, way) ?? way.total_ms) + drafted.total_ms - way.total_ms };
+    return { ...drafted, share, ms: (simulated(run, phase, operation, way) ?? way.total_ms) + drafted.total_ms - way.total_ms };
   }).filter(({ client, member }) => run.cluster.endpoints === "proxy" || !moment.get(member)?.apart.includes(client));
 };
 
@@ -92,3 +106,10 @@ export const meanOf = (ways: TakenWay[]): number | undefined => {
   const used = sum(ways.map(({ share }) => share));
   return used > 0 ? sum(ways.map(({ share, ms }) => share * ms)) / used : undefined;
 };
+
+/** Each time from when nobody leads a majority to the first write that is answered under the next leader. */
+export const outagesOf = ({ phases, history: { requests, until } }: Course): [from: number, to: number][] =>
+  phases.filter(({ condition }, i) => condition === undefined && phases[i - 1]?.condition !== undefined).map(({ t }) => {
+    const led = phases.find((phase) => phase.t > t && phase.condition !== undefined)?.t ?? until;
+    return [t, Math.min(until, ...requests.filter(({ write, outcome, end }) => write && outcome === "ok" && end >= led).map(({ end }) => end))];
+  });

@@ -74,7 +74,8 @@ const tell = (run: Run, campaign: Campaign, all: Campaign[]): Step[] => {
   const over = run.history.messages.findLast(({ kind, to, term, lost, arrives }) => kind === "over" && to === name && term === is.term - 1 && !lost && arrives <= t);
   if (over && was.role === "follower" && !pre) {
     return [{ t: over.sent, says: `${name} has the whole log. ${over.from} tells it to take over.` },
-      { t, says: `${name} asks for votes at once, in term ${is.term}. In a hand-over the others vote although they have a leader.` }];
+      { t, says: `${name} asks for votes at once, in term ${is.term}. In a hand-over the others may vote although they have a leader.` },
+      ...(succeeds ? [] : refusal(run, campaign))];
   }
   const asks = pre ? "asks whether it would get the votes" : `asks for votes in term ${is.term}`;
   if (!succeeds && reachOf(moment, name).length < majorityOf(moment)) {

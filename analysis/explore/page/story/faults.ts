@@ -44,6 +44,19 @@ const partition = (run: Run, { start, members, target }: Fault): string => {
   return `${list(members)} ${members.length === 1 ? "is" : "are"} cut off from ${list(others)}${asked}. ${consequence(run, start)}`;
 };
 
+/** Who is asked to hand over, if that is somebody else. */
+export const handsOver = (run: Run, { start, target }: Fault): string | undefined => {
+  const leader = leaderOf(momentOf(run.lives, start - INSTANT));
+  return leader === target ? undefined : leader;
+};
+
+/** etcd raft/raft.go:tickHeartbeat, abortLeaderTransfer */
+const givesUp = (run: Run, fault: Fault): Step[] => {
+  const [t, leader] = [fault.start + run.cluster.election_ms, handsOver(run, fault)];
+  const stays = leader && run.lives.get(leader)?.every((turn) => turn.t < fault.start || turn.t > t || turn.is.role === "leader");
+  return fault.type === "move-leader" && stays ? [{ t, says: `${fault.target} has not taken over within an election timeout. ${leader} goes on leading.` }] : [];
+};
+
 const handOver = (run: Run, { start, target }: Fault): string => {
   const leader = leaderOf(momentOf(run.lives, start - INSTANT));
   if (!leader) return `${target} is to lead, but nobody leads a majority and could hand over.`;
@@ -56,6 +69,7 @@ const sentences = (run: Run, fault: Fault): [start: string, end?: string] => {
   const { type, target, start, members, result } = fault;
   const follows = members.length > 0 ? consequence(run, start) : "";
   const answer = (done: string) => (result === "ok" ? done : result && `etcd refuses: "${result}".`);
+  const learns = run.lives.get(target)?.find(({ t, is }) => t >= start && is.seat !== "none")?.is.seat === "learner";
   switch (type) {
     case "crash": return members.length > 0 ? [`${target} is dead. ${follows}`] : [`The ${target} is dead.`, `The ${target} starts again.`];
     case "site-loss": return [`${target} has no power. ${follows}`, `${target} has power again.`];
@@ -69,7 +83,7 @@ const sentences = (run: Run, fault: Fault): [start: string, end?: string] => {
     case "link-down": return [`The link ${target} loses every packet.`, `The link ${target} works again.`];
     case "link-change": return [`The link ${target} changes.`, `The link ${target} is as before.`];
     case "defrag": return [`${target} is defragmented. It answers no client meanwhile, but its log goes on.`, `${target} answers again.`];
-    case "add-member": return [`The leader is asked to add ${target}.`, answer(`${target} belongs to the cluster now.`)];
+    case "add-member": return [`The leader is asked to add ${target}.`, answer(`${target} belongs to the cluster now${learns ? ", as a learner: it gets the log, and has no vote" : ""}.`)];
     case "promote-member": return [`The leader is asked to give the learner ${target} a vote.`, answer(`${target} has a vote now.`)];
     case "remove-member": return [`The leader is asked to remove ${target}.`, answer(`${target} is no member any more.`)];
     case "force-new-cluster": return [`${target} is started with --force-new-cluster: it keeps its data, and removes all others.`];
@@ -88,7 +102,9 @@ const starts = (run: Run): Step[] => turnsOf(run.lives, ({ was, is }) => is.up &
 export const faults = (run: Run): Step[] => [
   ...run.history.faults.filter(({ target }) => target !== "").flatMap((fault) => {
     const [start, end] = sentences(run, fault);
-    return [{ t: fault.start, says: start.trim() }, ...slowWrite(run, fault), ...(end && fault.end !== undefined ? [{ t: fault.end, says: end }] : [])];
+    const dead = ["pause", "partition", "slow-disk", "stuck-disk"].includes(fault.type) && fault.members.length === 1 && !momentOf(run.lives, fault.end ?? 0).get(fault.members[0])?.up;
+    const ends = end && fault.end !== undefined && !dead ? [{ t: fault.end, says: end }] : [];
+    return [{ t: fault.start, says: start.trim() }, ...slowWrite(run, fault), ...givesUp(run, fault), ...ends];
   }),
   ...starts(run),
 ];

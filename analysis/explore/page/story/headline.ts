@@ -2,6 +2,7 @@
 // The answer for a moment, and its reason.
 import { largestGroup, latest, leaderOf, majorityOf, type Moment, momentOf, namesOf, reachOf, votersOf } from "../run/members";
 import { meanOf, type Operation, type Run, type TakenWay } from "../run/run";
+import { handsOver } from "./faults";
 import { capital, count, list, ms } from "./words";
 
 export type Headline = [answer: string, why: string];
@@ -27,7 +28,7 @@ const duty = ({ cluster }: Run, operation: Operation, leader: string, others: nu
 };
 
 /** Whether the run's reads are answered by the member that is asked, from what it has. */
-export const readsAreLocal = ({ history }: Run): boolean => {
+const readsAreLocal = ({ history }: Run): boolean => {
   const reads = history.requests.filter(({ write }) => !write);
   return reads.length > 0 && reads.every(({ operation }) => operation === "serializable_range");
 };
@@ -36,15 +37,24 @@ export const headlineAt = (run: Run, t: number, operation: Operation, ways: Take
   const [moment, mean, what] = [momentOf(run.lives, t), meanOf(ways), `${capital(operation)}s`];
   const leader = leaderOf(moment);
   const answer = `A ${operation} takes ${ms(mean ?? 0)}.`;
+  if (run.trouble && run.history.requests.length === 0) return ["No request is ever sent.", `${capital(run.trouble)}.`];
   if (operation === "read" && readsAreLocal(run)) {
     return [mean === undefined ? "Reads need no leader." : answer, "They are serializable: a member answers from what it has, which may be old."];
   }
   if (leader === undefined) return withoutLeader(moment, what);
+  const begun = run.history.faults.filter(({ start }) => start <= t);
+  const heir = begun.findLast((fault) => fault.type === "move-leader" && t < fault.start + run.cluster.election_ms && handsOver(run, fault) === leader);
+  if (heir && operation === "write") return ["Writes are refused.", `${leader} accepts none while it tries to hand over to ${heir.target}.`];
   if (mean === undefined) return [`${what} get no answer.`, `${leader} leads a majority, but no ${operation} reaches one of its members.`];
   const [phase, reach] = [latest(run.phases, t), reachOf(moment, leader)];
   const inVain = namesOf(moment, ({ up, seat }, name) => up && seat === "voter" && !reach.includes(name) &&
     run.history.requests.some(({ via, start, end }) => via === name && end > phase.t && start < phase.to));
   if (inVain.length > 0) return [answer, `That is through ${list(reach)}. Those that are sent to ${list(inVain)} wait, and may fail.`];
+  const defrag = begun.find(({ type, end = Infinity }) => type === "defrag" && t < end);
+  if (defrag) {
+    const others = meanOf(ways.filter(({ member }) => member !== defrag.target));
+    return [others === undefined ? `${what} wait.` : `A ${operation} takes ${ms(others)}.`, `Those that are sent to ${defrag.target} wait until it is defragmented.`];
+  }
   const several = ways.filter(({ share }) => share > 0).length > 1;
-  return [answer, `${several ? "That is the average. Each" : "It"} ${duty(run, operation, leader, majorityOf(moment) - 1)}`];
+  return [answer, `${several ? `That is ${run.phases.length > 1 ? "typical" : "the average"}. Each` : "It"} ${duty(run, operation, leader, majorityOf(moment) - 1)}`];
 };

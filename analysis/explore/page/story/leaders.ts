@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The story of leaders: who wins, what that changes, and who steps down.
-import { latest, majorityOf, momentOf, type Turn, turnsOf, votersOf } from "../run/members";
+import { INSTANT, latest, majorityOf, momentOf, namesOf, type Turn, turnsOf, votersOf } from "../run/members";
 import { meanOf, type Run, waysAt } from "../run/run";
 import type { Step } from "./step";
 import { count, long, ms } from "./words";
@@ -24,13 +24,15 @@ const wins = (run: Run, { t, name, is }: Turn): Step[] => {
   return steps;
 };
 
-const stepsDown = ({ t, name, was, is }: Turn): Step => ({
-  t,
-  says: is.term > was.term ? `${name} hears of term ${is.term}, which is later than its own. It leads no longer.`
-    : `${name} has heard from no majority for an election timeout, and gives up leading.`,
-});
+const stepsDown = (run: Run, { t, name, was, is }: Turn): Step => {
+  if (is.term === was.term) return { t, says: `${name} has heard from no majority for an election timeout, and gives up leading.` };
+  const ahead = namesOf(momentOf(run.lives, t - INSTANT), ({ term }) => term === is.term);
+  const alone = ahead.length === 1 && !run.history.messages.some(({ kind, term }) => kind === "over" && term === was.term);
+  return { t, says: alone ? `${name} hears of term ${is.term}, which ${ahead[0]} began alone. A later term deposes even a leader that a majority follows.`
+    : `${name} hears of term ${is.term}, which is later than its own. It leads no longer.` };
+};
 
 export const leaders = (run: Run): Step[] => [
   ...turnsOf(run.lives, ({ was, is }) => is.role === "leader" && was.role !== "leader").flatMap((turn) => wins(run, turn)),
-  ...turnsOf(run.lives, ({ was, is }) => was.role === "leader" && is.role !== "leader" && is.up && is.seat === "voter").map(stepsDown),
+  ...turnsOf(run.lives, ({ was, is }) => was.role === "leader" && is.role !== "leader" && is.up && is.seat === "voter").map((turn) => stepsDown(run, turn)),
 ];

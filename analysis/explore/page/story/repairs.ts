@@ -24,6 +24,7 @@ const catchesUp = (run: Run, back: Turn): Step[] => {
   const later = run.lives.get(name)?.filter(({ t }) => t >= back.t) ?? [];
   const grows = later.find(({ was, is }) => !works(is) || (was.up && is.last !== was.last));
   if (!grows?.is.leader || grows.is.role === "leader" || !works(grows.is) || isSnapshot(grows) || isOverwritten(grows)) return [];
+  if (works(back.was) && !back.was.apart.includes(grows.is.leader)) return []; // it is another one who comes back
   const moment = momentOf(run.lives, back.t);
   const goal = moment.get(leaderOf(moment) ?? name)?.last ?? 0;
   const whole = later.find(({ is }) => is.last >= goal);

@@ -102,21 +102,24 @@ export const firstRequests = (run: Run, until: number): Step[] => {
 
 const causeOfFailure = (run: Run, { id, via, start, end }: Request): string => {
   if (!via) return "It reached no member.";
-  const moment = momentOf(run.lives, start);
+  const [moment, later] = [momentOf(run.lives, start), momentOf(run.lives, end).get(via)];
   const member = moment.get(via);
-  if (!member?.up || run.lives.get(via)?.some(({ t, is }) => t >= start && t <= end && !is.up)) return `${via}, which was asked, had died.`;
-  if (member.paused) return `${via}, which was asked, stood still.`;
-  if (reachOf(moment, via).length < majorityOf(moment)) return `${via}, which was asked, reached no majority.`;
-  const pass = run.history.messages.find(({ kind, request, lost }) => kind === "pass" && request === id && lost);
-  return pass ? `${via} passed it on to ${pass.to}, where it never arrived.` : "";
+  if (later?.seat === "none") return `${via}, which was asked, has been removed.`;
+  if (member?.paused || member?.stuck) return `${via}, which was asked, stood still.`;
+  if (member?.up && reachOf(moment, via).length < majorityOf(moment)) return `${via}, which was asked, reached no majority.`;
+  if (!member?.up || run.lives.get(via)?.some(({ t, is }) => t >= start && t <= end && !is.up)) return `${via}, which was asked, had stopped.`;
+  const pass = run.history.messages.find(({ kind, request }) => kind === "pass" && request === id);
+  if (pass?.lost) return `${via} passed it on to ${pass.to}, where it never arrived.`;
+  return pass && momentOf(run.lives, pass.arrives).get(pass.to)?.paused ? `${via} passed it on to ${pass.to}, which stood still.` : "";
 };
 
 /** The first request that fails after each fault. */
 export const failures = (run: Run): Step[] => {
   const failed = run.history.requests.filter(({ outcome, start }) => start >= 0 && outcome !== "ok" && outcome !== "waits").sort((a, b) => a.end - b.end);
   const firsts = [0, ...run.history.faults.map(({ start }) => start)].flatMap((t) => failed.find(({ end }) => end >= t) ?? []);
-  return [...new Set(firsts)].map((request) => ({
-    t: request.end,
-    says: `A ${wordFor(request)} fails, after ${long(request.end - request.start)}. ${causeOfFailure(run, request) || `The error is "${request.outcome}".`}`,
-  }));
+  return [...new Set(firsts)].map((request) => {
+    const cause = causeOfFailure(run, request) || `The error is "${request.outcome}".`;
+    const doubt = request.entry ? " Its sender can't tell whether it was written." : "";
+    return { t: request.end, says: `A ${wordFor(request)} fails, after ${long(request.end - request.start)}. ${cause}${doubt}` };
+  });
 };

@@ -55,16 +55,33 @@ test("whom the API server asks follows from its balancer", async () => {
 
 test("a member that was cut off deposes the leader only without PreVote", async () => {
   const cut = { do: "cut-off", member: "e1", at: "2.8s", for: "5s" };
-  assertTells(await runOf([set("member.version", "3.4"), cut]), "each further try raises its term", "e2 hears of term");
+  assertTells(await runOf([set("member.version", "3.4"), cut]), "each further try raises its term", "e2 hears of term .*, which e1 began alone");
   assert.doesNotMatch(textOf(await runOf([cut])), /hears of term|leads now/);
 });
 
 test("the headline is that of the moment", async () => {
   const run = await runOf([{ do: "pause", member: "e1", at: "2.8s", for: "5s" }, { do: "crash", member: "e2", at: "6s" }]);
-  assert.match(headline(run, 2799), /^A write takes 450 ms. That is the average/);
+  assert.match(headline(run, 2799), /^A write takes 450 ms. That is typical/);
   assert.equal(headline(run, 2800), "A write takes 320 ms. That is through e2 and e3. Those that are sent to e1 wait, and may fail.");
   assert.equal(headline(run, 6000), "Writes stop. It takes two of three members, and none reaches another.");
   assert.match(headline(run, 7800), /^Writes wait. Nobody leads. But e1 and e3 are a majority/);
+});
+
+test("a client that keeps to the old leader pays for it", async () => {
+  const run = await runOf([set("client.balancer", "leader-aware"), { do: "move-leader", member: "e3", at: "5.6s" }]);
+  assert.match(headline(run, 9000), /^A write takes 370 ms/); // 50 to e2, 160 to e3, 160 for a majority
+});
+
+test("a hand-over that can't succeed ends", async () => {
+  const run = await runOf([{ do: "cut-off", member: "e3", at: "2.8s" }, { do: "move-leader", member: "e3", at: "3.9s" }]);
+  assertTells(run, "e3 has not taken over");
+  assert.deepEqual([4000, 5000].map((t) => headline(run, t).startsWith("Writes are refused")), [true, false]);
+});
+
+test("only who was away comes back", async () => {
+  const away = (what, member) => ({ do: what, member, at: "2.8s", for: "5s" });
+  assert.doesNotMatch(textOf(await runOf([away("pause", "e1"), { do: "crash", member: "e1", at: "4s" }])), /e1 goes on/);
+  assert.doesNotMatch(textOf(await runOf([away("cut-off", "e2")], '{"extends": "stacked", "transport": "message"}')), /e[13] has caught up/);
 });
 
 test("lessons are solved by their solutions, and not by what comes close", async () => {
