@@ -27,6 +27,7 @@ ChangeRuleCalled(const std::string& name)
         {"cut-off", StrikeMember, {"member", "at", "for"}},
         {"slow-disk", StrikeMember, {"member", "at", "for"}},
         {"move-leader", StrikeMember, {"member", "at", "for"}},
+        {"site-loss", LoseSite, {"site", "at", "for"}},
         {"end-fault", EndFault, {"fault", "at"}},
         {"move-fault", MoveFault, {"fault", "at"}},
         {"drop-fault", DropFault, {"fault"}},

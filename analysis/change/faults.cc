@@ -4,6 +4,8 @@
 #include "analysis/change/run-length.h"
 #include "model/base/contains.h"
 
+#include <functional>
+
 namespace etcdlab
 {
 
@@ -67,15 +69,15 @@ AskedFault(const Scenario& scenario, const AskedChange& change)
                      (count == 0 ? "none" : std::to_string(count) + ", counted from 0"));
 }
 
-} // namespace
-
+/// Append a fault at the times that a change asks for. It replaces rivals that begin while it lasts.
 void
-StrikeMember(ScenarioDraft& draft, const AskedChange& change)
+AppendStrike(ScenarioDraft& draft,
+             const AskedChange& change,
+             nlohmann::json fault,
+             const std::function<bool(const FaultConfig&)>& isRival)
 {
     const auto scenario = draft.Read();
-    const auto member = change.OneOf("member", "member", scenario.AllMembers());
     const auto at = change.Time("at");
-    auto fault = FaultOfStrike(scenario, change.Text("do"), member);
     const auto type = fault["type"].get<std::string>();
     fault["at"] = Format(at);
     auto end = type == "move-leader" ? at : Duration::max();
@@ -90,13 +92,46 @@ StrikeMember(ScenarioDraft& draft, const AskedChange& change)
         const auto& other = scenario.faults[i];
         const auto start = StartOfFault(scenario, other).at;
         const bool collides = start == at ? other.type.name == type : start > at && start < end;
-        if (collides && StrikesOnly(other, member))
+        if (collides && isRival(other))
         {
             faults.erase(i);
         }
     }
     faults.push_back(fault);
     LetRunOutlast(draft.Edit(), scenario, end == Duration::max() ? at : end);
+}
+
+} // namespace
+
+void
+StrikeMember(ScenarioDraft& draft, const AskedChange& change)
+{
+    const auto scenario = draft.Read();
+    const auto member = change.OneOf("member", "member", scenario.AllMembers());
+    AppendStrike(draft,
+                 change,
+                 FaultOfStrike(scenario, change.Text("do"), member),
+                 [&](const FaultConfig& other) { return StrikesOnly(other, member); });
+}
+
+void
+LoseSite(ScenarioDraft& draft, const AskedChange& change)
+{
+    const auto scenario = draft.Read();
+    std::vector<std::string> sites;
+    for (const auto& [name, nodes] : scenario.topology.sites)
+    {
+        sites.push_back(name);
+    }
+    if (sites.empty())
+    {
+        throw InputError("this scenario has no sites: topology.sites says where nodes stand");
+    }
+    const auto site = change.OneOf("site", "site", sites);
+    AppendStrike(
+        draft, change, {{"type", "site-loss"}, {"target", site}}, [&](const FaultConfig& other) {
+            return other.type.name == "site-loss" && other.Target() == site;
+        });
 }
 
 void

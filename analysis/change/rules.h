@@ -10,6 +10,7 @@ namespace etcdlab
 
 // faults.cc
 void StrikeMember(ScenarioDraft& draft, const AskedChange& change);
+void LoseSite(ScenarioDraft& draft, const AskedChange& change);
 void EndFault(ScenarioDraft& draft, const AskedChange& change);
 void MoveFault(ScenarioDraft& draft, const AskedChange& change);
 void DropFault(ScenarioDraft& draft, const AskedChange& change);

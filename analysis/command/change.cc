@@ -25,6 +25,7 @@ struct ChangeOptions
 constexpr const char* CHANGE_FOOTER = R"(Changes:
     crash, pause, cut-off, slow-disk   member=NAME at=TIME [for=TIME]
     move-leader                        member=NAME at=TIME
+    site-loss                          site=NAME at=TIME [for=TIME]
     end-fault                          fault=INDEX [at=TIME]
     move-fault                         fault=INDEX at=TIME
     drop-fault                         fault=INDEX

@@ -197,6 +197,22 @@ TEST(ScenarioChange, AReasonNamesNoPlaceInAText)
     }
 }
 
+TEST(SiteLossChange, ReplacesThoseThatWouldBeginMeanwhile)
+{
+    const std::string sites =
+        R"({"default_link": {"rtt": "1ms"}, "topology": {"sites": {"a": "e1", "b": "e2"}}})";
+    const auto faults =
+        ScenarioAfter(sites,
+                      "site-loss site=a at=3s site-loss site=b at=3s site-loss site=a at=2s for=6s")
+            .faults;
+    ASSERT_EQ(faults.size(), 2U);
+    EXPECT_EQ(faults[0].Target(), "b");
+    EXPECT_EQ(faults[1].type.name, "site-loss");
+    EXPECT_EQ(faults[1].Lasts(), Duration(std::chrono::seconds(6)));
+    EXPECT_THROW(TextAfter(sites, "site-loss site=c at=1s"), InputError);
+    EXPECT_THROW(TextAfter("baseline", "site-loss site=a at=1s"), InputError);
+}
+
 } // namespace
 
 } // namespace etcdlab
