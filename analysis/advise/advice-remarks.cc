@@ -3,6 +3,8 @@
 
 #include "analysis/advise/leader-remarks.h"
 #include "analysis/advise/ready-to-type.h"
+#include "analysis/advise/third-site.h"
+#include "analysis/advise/verdicts.h"
 #include "analysis/results/mean-interval.h"
 #include "analysis/results/text.h"
 
@@ -14,22 +16,10 @@ namespace etcdlab
 namespace
 {
 
-using namespace std::chrono_literals;
-
-/// Red Hat asks for this between etcd members of OpenShift, network and disk together (its customer
-/// portal, article 3220991; issues.redhat.com, OCPSTRAT-1706).
-constexpr Duration OPENSHIFT_LIMIT = 100ms;
-
 std::string
 Ms(double value)
 {
     return FixedNumber(value, 1) + " ms";
-}
-
-std::string
-Short(Duration time)
-{
-    return TrimmedNumber(Milliseconds(time), 1) + " ms";
 }
 
 /// Whether pairs of runs show that one choice is slower than the other.
@@ -71,7 +61,7 @@ bool
 CanLoseMajority(const Choice& choice)
 {
     return std::any_of(choice.losses.begin(), choice.losses.end(), [](const auto& loss) {
-        return loss.takes.find("members") != std::string::npos;
+        return loss.TakesMajority();
     });
 }
 
@@ -79,12 +69,12 @@ CanLoseMajority(const Choice& choice)
 std::string
 BeginningAnew(const Choice& best)
 {
-    if (!CanLoseMajority(best))
+    std::string text;
+    for (const auto& loss : best.losses)
     {
-        return "";
+        text += loss.TakesMajority() ? WayOutOf(best, loss) + "\n" : "";
     }
-    return "If the majority never comes back, an operator begins anew with what is left, and may "
-           "lose writes. Try it: etcdlab run two-sites\n";
+    return text.empty() ? "" : text + "Try it: etcdlab run two-sites\n";
 }
 
 /// What would survive the loss of any site, if too few members are left without one of them.
@@ -100,30 +90,36 @@ WayOut(const Choice& best, const AdviceQuestion& question)
         return "Three members at three sites survive the loss of any one.\n";
     }
     return std::string("At ") + (question.sites == 1 ? "one site" : "two sites") +
-           " no placement survives the loss of any: too few members are left without one of them. "
-           "A third site with one\nmember changes that, if there are API servers at more than one. "
-           "It may be far away. While the other two live and one\nof them leads, their writes only "
-           "wait for each other, and up to 100 ms etcd's default timers hold.\n";
+           " no placement survives the loss of any: too few members are left without one of "
+           "them.\n" +
+           ThirdSiteText(best.timers.heartbeat) + "\n";
 }
 
 std::string
 Ties(const std::vector<Choice>& choices, const AdviceQuestion& question)
 {
     std::string ties;
+    std::string unsure;
     const auto& best = choices.front();
     for (std::size_t i = 1; i < choices.size(); ++i)
     {
         const auto& other = choices[i];
-        if (other.failure.empty() && other.Fatal() == best.Fatal() && !ToldApart(other, best))
+        if (IsAsGood(other, best))
         {
             ties += (ties.empty() ? "" : " | ") + other.name;
         }
+        else if (other.failure.empty() && other.Fatal() == best.Fatal() && !ToldApart(other, best))
+        {
+            unsure += (unsure.empty() ? "" : " | ") + other.name;
+        }
     }
-    return ties.empty() ? ""
-           : question.replications == 1
-               ? "With one run each, differences of latency are not judged.\n"
-               : "Not slower, as far as " + std::to_string(question.replications) +
-                     " runs can tell: " + ties + ".\n";
+    const auto within = FixedNumber(100 * AS_GOOD_WITHIN, 0);
+    const auto doubt = question.replications == 1
+                           ? "With one run each, differences of latency may be chance.\n"
+                           : "Slower, but with " + std::to_string(question.replications) +
+                                 " runs that may be chance: " + unsure + ".\n";
+    return (ties.empty() ? "" : "As good, within " + within + " %: " + ties + ".\n") +
+           (unsure.empty() ? "" : doubt);
 }
 
 std::string
@@ -142,15 +138,6 @@ FreeText(const Choice& best)
            (both || !disks ? " --set member.cpu=server" : "") + ".\n";
 }
 
-/// What it costs that etcd moves the leader, ms; 0 if that is less than one in a hundred.
-double
-GainOfMoving(const Choice& choice)
-{
-    const double fastest = choice.FastestLeader().Mean();
-    const double gain = choice.SlowestLeader().Mean() - fastest;
-    return gain < 0.01 * fastest ? 0 : gain;
-}
-
 std::string
 LeaderText(const Choice& best)
 {
@@ -164,23 +151,17 @@ LeaderText(const Choice& best)
 }
 
 std::string
-TimersText(const TimerFacts& timers)
+TimersText(const Choice& best)
 {
+    const auto& timers = best.timers;
     std::string text = "Timers: --heartbeat-interval " +
                        TrimmedNumber(Milliseconds(timers.heartbeat), 0) + " --election-timeout " +
                        TrimmedNumber(Milliseconds(timers.election), 0);
-    const auto furthest = timers.between.empty()
-                              ? "a single member"
-                              : Short(timers.longestRtt) + " between " + timers.between;
-    text += timers.heartbeat == 100ms && timers.election == 1s
-                ? ", etcd's defaults, suit " + furthest
-                : ", because of " + furthest;
-    text += " (etcd's tuning guide: one round trip, and ten).\n";
-    if (timers.longestRtt >= OPENSHIFT_LIMIT)
+    text += (AreDefaults(timers) ? ", etcd's defaults, suit " : ", because of ") +
+            LongestWayText(timers) + " (etcd's tuning guide: one round trip, and ten).\n";
+    if (const auto limits = LimitsPassedBy(best); !limits.empty())
     {
-        text += "Beyond a published limit: for OpenShift, Red Hat asks for less than " +
-                Short(OPENSHIFT_LIMIT) +
-                " between members, network and disk together (article 3220991).\n";
+        text += "Beyond a published limit: " + limits.front().says + "\n";
     }
     return text;
 }
@@ -190,8 +171,9 @@ TimersText(const TimerFacts& timers)
 std::string
 AdviceAnswer(const Choice& best, const AdviceQuestion& question)
 {
-    return "Best is " + best.name + ": a " + question.operation + " takes " +
-           LatencyByLeader(best) + ", and " + Survival(best, question.unit) + ".";
+    return (question.with.empty() ? "Best is " : "With " + question.with + ", best is ") +
+           best.name + ": a " + question.operation + " takes " + LatencyByLeader(best) + ", and " +
+           Survival(best, question.unit) + ".";
 }
 
 std::string
@@ -199,8 +181,7 @@ AdviceRemarks(const std::vector<Choice>& choices, const AdviceQuestion& question
 {
     const auto& best = choices.front();
     return WayOut(best, question) + BeginningAnew(best) + Ties(choices, question) +
-           ApiServersText(best, question) + FreeText(best) + LeaderText(best) +
-           TimersText(best.timers);
+           ApiServersText(best, question) + FreeText(best) + LeaderText(best) + TimersText(best);
 }
 
 std::string

@@ -2,10 +2,12 @@
 #include "analysis/advise/advice.h"
 
 #include "analysis/advise/advice-remarks.h"
+#include "analysis/advise/leader-remarks.h"
 #include "analysis/results/mean-interval.h"
 #include "analysis/results/text.h"
 
 #include <algorithm>
+#include <cmath>
 #include <numeric>
 #include <tuple>
 
@@ -21,10 +23,17 @@ MeanOf(const std::vector<double>& values)
     return IntervalOfMean(values, ADVICE_CONFIDENCE).mean;
 }
 
+/// A latency as tables show it.
+double
+InHundredths(double ms)
+{
+    return std::round(100 * ms);
+}
+
 bool
 Faster(const LeaderFigures& a, const LeaderFigures& b)
 {
-    return a.Mean() < b.Mean();
+    return InHundredths(a.Mean()) < InHundredths(b.Mean());
 }
 
 std::string
@@ -35,6 +44,10 @@ ChoicesTable(const std::vector<Choice>& choices, const AdviceQuestion& question)
                                                    question.operation + ", ms",
                                                    "best leader",
                                                    "worst leader"}};
+    if (question.priced)
+    {
+        rows[0].push_back("$ per million writes");
+    }
     for (const auto& choice : choices)
     {
         if (!choice.failure.empty())
@@ -53,6 +66,10 @@ ChoicesTable(const std::vector<Choice>& choices, const AdviceQuestion& question)
                                                   : ""),
              FixedNumber(fastest.Mean(), 2) + " " + fastest.leader,
              FixedNumber(slowest.Mean(), 2) + " " + slowest.leader});
+        if (question.priced)
+        {
+            rows.back().push_back(FixedNumber(choice.dollarsPerMillion.value_or(NAN), 2));
+        }
     }
     return rows.size() == 1 ? "" : AlignedColumns(rows, 1);
 }
@@ -73,7 +90,7 @@ LossesTable(const std::vector<Choice>& choices, const AdviceQuestion& question)
                             stop ? "stop: it has " + loss.takes : "go on",
                             stop ? "-" : FixedNumber(loss.Pause(), 1),
                             stop ? "-" : FixedNumber(loss.LongestPause(), 1),
-                            stop ? "-" : FixedNumber(loss.Mean(), 2)});
+                            stop ? "-" : LatencyAfter(loss)});
             name = "";
         }
     }
@@ -86,6 +103,12 @@ double
 LeaderFigures::Mean() const
 {
     return MeanOf(means);
+}
+
+bool
+LossFigures::TakesMajority() const
+{
+    return takes.find("members") != std::string::npos;
 }
 
 double
@@ -183,8 +206,8 @@ void
 Rank(std::vector<Choice>& choices)
 {
     std::stable_sort(choices.begin(), choices.end(), [](const Choice& a, const Choice& b) {
-        return std::make_tuple(!a.failure.empty(), a.Fatal(), a.Mean()) <
-               std::make_tuple(!b.failure.empty(), b.Fatal(), b.Mean());
+        return std::make_tuple(!a.failure.empty(), a.Fatal(), InHundredths(a.Mean())) <
+               std::make_tuple(!b.failure.empty(), b.Fatal(), InHundredths(b.Mean()));
     });
 }
 
@@ -208,49 +231,6 @@ AdviceText(const std::vector<Choice>& choices, const AdviceQuestion& question, s
            " choices, those that survive most and are fastest by the closed form; " +
            std::to_string(question.replications) + " x each leader, and each loss " +
            std::to_string(LOSSES_SIMULATED) + " x.\n";
-}
-
-nlohmann::ordered_json
-AdviceJson(const std::vector<Choice>& choices, const AdviceQuestion& question)
-{
-    auto list = nlohmann::ordered_json::array();
-    for (const auto& choice : choices)
-    {
-        nlohmann::ordered_json one = {{"name", choice.name}};
-        if (!choice.failure.empty())
-        {
-            one["failure"] = choice.failure;
-            list.push_back(one);
-            continue;
-        }
-        one["mean_ms"] = choice.Mean();
-        one["endpoints"] = choice.endpoints;
-        for (const auto& leader : choice.leaders)
-        {
-            one["leaders"][leader.leader] = {
-                {"mean_ms", leader.Mean()},
-                {"share_of_elections", leader.weight / choice.Voters()}};
-        }
-        for (const auto& loss : choice.losses)
-        {
-            auto& entry = one["losses"][loss.site] = {{"writes_go_on", loss.takes.empty()}};
-            if (!loss.takes.empty())
-            {
-                entry["takes"] = loss.takes;
-            }
-            else
-            {
-                entry["pause_s"] = loss.Pause();
-                entry["longest_pause_s"] = loss.LongestPause();
-                entry["mean_ms"] = loss.Mean();
-            }
-        }
-        one["heartbeat_interval_ms"] = Milliseconds(choice.timers.heartbeat);
-        one["election_timeout_ms"] = Milliseconds(choice.timers.election);
-        list.push_back(one);
-    }
-    const bool answered = !choices.empty() && choices.front().failure.empty();
-    return {{"answer", answered ? AdviceAnswer(choices.front(), question) : ""}, {"choices", list}};
 }
 
 } // namespace etcdlab

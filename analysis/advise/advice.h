@@ -4,11 +4,10 @@
 
 #include "model/base/units.h"
 
-#include <nlohmann/json.hpp>
-
 #include <algorithm>
 #include <chrono>
 #include <cstddef>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -25,6 +24,8 @@ struct LeaderFigures
     std::string leader;        //!< the member's site, or its name if it has none
     std::vector<double> means; //!< by replication, ms
     double weight = 1;         //!< how many members stand there, any of which may be elected
+    std::string member = {};   //!< the one that stands for them
+    std::map<std::string, double> from = {}; //!< by the API server's site; ms, by formula
 
     double Mean() const; //!< ms
 };
@@ -39,7 +40,9 @@ struct LossFigures
     /// The longest time that an API server elsewhere had no write answered, by simulated loss.
     std::vector<double> pauses = {};
     std::vector<double> means = {}; //!< latency of the writes after that, ms
+    std::vector<LeaderFigures> leaders = {}; //!< those that may lead then, by formula
 
+    bool TakesMajority() const;
     double Pause() const; //!< the mean of `pauses`
     double LongestPause() const;
     double Mean() const; //!< ms
@@ -63,6 +66,24 @@ struct TimerFacts
     std::string between; //!< "fra and ams"
 };
 
+/// A site with members or API servers.
+struct SiteFacts
+{
+    std::string name;       //!< as in the table
+    std::string inScenario; //!< see SiteNamesInScenarios
+    std::vector<std::string> members = {};
+    std::vector<std::string> apiServers = {}; //!< their nodes
+    Duration toNext{0}; //!< the round trip from its first node to the nearest other member
+};
+
+/// The round trip between the members of two sites.
+struct SiteTrip
+{
+    std::string first;
+    std::string second;
+    Duration rtt{0};
+};
+
 /// A possible cluster and its results.
 struct Choice
 {
@@ -74,6 +95,11 @@ struct Choice
     std::string endpoints = {};            //!< whom API servers use: see Scenario::Endpoints
     std::string failure;                   //!< why there is no result; empty: there is one
     bool violated = false; //!< whether the reason is a broken promise of Raft or etcd
+    bool simulated = false;            //!< false: all figures are those of the formula
+    std::vector<SiteFacts> sites = {}; //!< in the order of the members
+    std::vector<SiteTrip> trips = {};
+    std::optional<double> dollarsPerMillion = {}; //!< see PriceOfWrites
+    std::size_t alternative = 0;                  //!< its place among those that were judged
 
     /// How many members may lead.
     double Voters() const;
@@ -97,6 +123,8 @@ struct AdviceQuestion
     std::size_t sites = 0;         //!< how many there are to build at; 0: not known
     std::size_t keep = 10;         //!< how many choices to simulate
     std::size_t replications = 3;
+    std::string with = {}; //!< the site that must have a member; empty: none
+    bool priced = false;   //!< whether traffic between sites has a price
 };
 
 /// What the closed form and quorum arithmetic say of a choice, before it is simulated.
@@ -111,6 +139,7 @@ struct Estimate
 std::vector<std::size_t> Shortlist(const std::vector<Estimate>& estimates, std::size_t keep);
 
 /// Sort choices: those with the fewest fatal losses first, then by latency. Failed ones come last.
+/// Latencies count as they are shown, to 0.01 ms, so that mirrored choices keep their order.
 void Rank(std::vector<Choice>& choices);
 
 /**
@@ -126,9 +155,5 @@ void Rank(std::vector<Choice>& choices);
 std::string AdviceText(const std::vector<Choice>& choices,
                        const AdviceQuestion& question,
                        std::size_t all);
-
-/// The same as data: {"answer": "…", "choices": [{"name", "mean_ms", "leaders", "losses", …}]}
-nlohmann::ordered_json AdviceJson(const std::vector<Choice>& choices,
-                                  const AdviceQuestion& question);
 
 } // namespace etcdlab

@@ -178,6 +178,13 @@ class SiteSearch
                std::pair(fatal, time) < std::pair(m_best.rbegin()->fatal, m_best.rbegin()->time);
     }
 
+    /// Whether the site that must have a member can still get one, if the next one stands here.
+    bool LeavesRoom(std::size_t site, std::size_t missing) const
+    {
+        const auto& with = m_question.with;
+        return !with || site == *with || (site < *with ? missing > 1 : CountAt(*with) > 0);
+    }
+
     /// Try all sites for the next member, from one on.
     void Extend(std::size_t from)
     {
@@ -197,7 +204,7 @@ class SiteSearch
         for (auto site = from; site < m_sites.size(); ++site)
         {
             if (m_toChosen[site] + m_sites[site].apiServers < FAR &&
-                CountAt(site) < m_mostAtOneSite &&
+                CountAt(site) < m_mostAtOneSite && LeavesRoom(site, missing) &&
                 IsGoodEnough(fatal, before + LeastFor(site, missing)))
             {
                 m_chosen.push_back(site);
@@ -272,6 +279,7 @@ CountChoices(std::size_t sites, const PlacementQuestion& question)
                 ways[members] += ways[members - here];
             }
         }
+        ways[0] = question.with ? 0 : 1; // the first site stands for the one that needs a member
     }
     return ways[question.members];
 }

@@ -27,6 +27,20 @@ CountOutside(const Scenario& scenario,
 
 } // namespace
 
+std::string
+Alternative::Called(const std::string& site) const
+{
+    const auto found = called.find(site);
+    return found == called.end() ? site : found->second;
+}
+
+std::string
+Alternative::PlaceOf(const std::string& node) const
+{
+    const auto site = scenario.topology.SiteOf(node);
+    return site.empty() ? node : Called(site);
+}
+
 void
 MakeMembersSites(Scenario& scenario)
 {

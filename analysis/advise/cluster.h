@@ -16,6 +16,16 @@ struct Alternative
 {
     std::string name;
     Scenario scenario;
+    std::string text = {}; //!< the scenario as short JSON; empty: none is at hand
+    /// What the table calls the sites that have other names in the scenario.
+    std::map<std::string, std::string> called = {};
+    /// The scenario's own sites, if MakeMembersSites has replaced them.
+    std::optional<std::map<std::string, std::vector<std::string>>> ownSites = {};
+
+    /// A site of the scenario, as people call it.
+    std::string Called(const std::string& site) const;
+    /// The same for a node's site. A node without one stands for itself.
+    std::string PlaceOf(const std::string& node) const;
 };
 
 /// Make each member's node a site of its own. Its name tells where it stood: "fra (e1)".

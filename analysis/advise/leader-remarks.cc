@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/advise/leader-remarks.h"
 
+#include "analysis/advise/verdicts.h"
 #include "analysis/results/text.h"
 
 #include <algorithm>
@@ -61,6 +62,28 @@ LatencyByLeader(const Choice& best)
     fast.erase(slow, fast.end());
     return WhileTheyLead(fast, best.Voters()) + " elections), " +
            WhileTheyLead(others, best.Voters()) + ")";
+}
+
+std::string
+LatencyAfter(const LossFigures& loss)
+{
+    auto sorted = loss.leaders;
+    std::stable_sort(sorted.begin(), sorted.end(), IsFaster);
+    if (sorted.empty() || sorted.back().Mean() <= (1 + AS_GOOD_WITHIN) * sorted.front().Mean())
+    {
+        return FixedNumber(loss.Mean(), 2);
+    }
+    return FixedNumber(sorted.front().Mean(), 2) + " if " + sorted.front().leader + " leads, " +
+           (sorted.size() > 2 ? "up to " : "") + FixedNumber(sorted.back().Mean(), 2) + " if " +
+           sorted.back().leader;
+}
+
+double
+GainOfMoving(const Choice& choice)
+{
+    const double fastest = choice.FastestLeader().Mean();
+    const double gain = choice.SlowestLeader().Mean() - fastest;
+    return gain < 0.01 * fastest ? 0 : gain;
 }
 
 std::string

@@ -3,6 +3,7 @@
 
 #include "analysis/advise/advice.h"
 #include "analysis/advise/choose-sites.h"
+#include "analysis/advise/site-names.h"
 #include "helper/topology/topology.h"
 #include "model/base/contains.h"
 
@@ -10,6 +11,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <set>
 #include <stdexcept>
 
 namespace etcdlab
@@ -100,8 +102,13 @@ AddChoicesOfMasters(const RttMatrix& matrix,
     {
         return;
     }
+    const auto sorted = std::ssize(choices);
     auto others = question;
     others.members -= servers.size();
+    if (others.with && HasIndex(servers, *others.with))
+    {
+        others.with.reset();
+    }
     for (auto chosen : others.members == 0 ? std::vector<ChosenSites>{{}}
                                            : ChooseSites(matrix, others))
     {
@@ -112,7 +119,8 @@ AddChoicesOfMasters(const RttMatrix& matrix,
                 return matrix.rtt[a][b] != UNKNOWN_RTT;
             });
         });
-        if (known && std::find(choices.begin(), choices.end(), chosen) == choices.end())
+        if (known && (!question.with || HasIndex(chosen, *question.with)) &&
+            !std::binary_search(choices.begin(), choices.begin() + sorted, chosen))
         {
             choices.push_back(chosen);
         }
@@ -205,10 +213,15 @@ ScenarioOf(const RttMatrix& matrix,
         .dump();
 }
 
-} // namespace
+/// Where the members and the API servers of a cluster stand.
+struct ClusterPlaces
+{
+    ChosenSites members;
+    ApiServerPlaces apiServers;
+};
 
-std::vector<Placement>
-MakePlacements(const RttMatrix& matrix, const PlacementQuestion& question)
+std::vector<ClusterPlaces>
+PlaceClusters(const RttMatrix& matrix, const PlacementQuestion& question)
 {
     auto choices = ChooseSites(matrix, question);
     AddChoicesOfMasters(matrix, question, choices);
@@ -217,13 +230,12 @@ MakePlacements(const RttMatrix& matrix, const PlacementQuestion& question)
         throw std::invalid_argument("expected round-trip times between all sites of a cluster, found too "
                                     "few for one: the API servers' sites need some, too");
     }
-    std::vector<Placement> placements;
+    std::vector<ClusterPlaces> placements;
     for (const auto& chosen : choices)
     {
         if (const auto places = PlaceApiServers(question, chosen))
         {
-            placements.push_back(
-                {NameOf(matrix, chosen), ScenarioOf(matrix, question, chosen, *places)});
+            placements.push_back({chosen, *places});
         }
     }
     if (placements.empty())
@@ -233,6 +245,106 @@ MakePlacements(const RttMatrix& matrix, const PlacementQuestion& question)
             "--topology external");
     }
     return placements;
+}
+
+/// How many sites' losses stop writes.
+std::size_t
+CountFatalSites(const ChosenSites& members, const std::vector<std::size_t>& servers)
+{
+    std::set<std::size_t> fatal;
+    for (const auto site : members)
+    {
+        if (2 * std::count(members.begin(), members.end(), site) >= std::ssize(members))
+        {
+            fatal.insert(site);
+        }
+    }
+    if (std::count(servers.begin(), servers.end(), servers.front()) == std::ssize(servers))
+    {
+        fatal.insert(servers.front());
+    }
+    return fatal.size();
+}
+
+/// A write's time as in choose-sites.h, summed over leaders, API servers and a turn of all members.
+Duration
+SumOfWrites(const RttMatrix& matrix,
+            const ClusterPlaces& cluster,
+            const std::vector<std::size_t>& servers)
+{
+    const auto& [members, places] = cluster;
+    Duration sum{0};
+    std::vector<Duration> toLeader(members.size());
+    for (std::size_t leader = 0; leader < members.size(); ++leader)
+    {
+        for (std::size_t m = 0; m < members.size(); ++m)
+        {
+            toLeader[m] = m == leader ? Duration(0) : matrix.rtt[members[m]][members[leader]];
+        }
+        for (std::size_t s = 0; s < servers.size(); ++s)
+        {
+            for (std::size_t m = 0; m < members.size(); ++m)
+            {
+                sum += places.stacked ? toLeader[places.masters.empty() ? s : places.masters[s]]
+                                      : matrix.rtt[servers[s]][members[m]] + toLeader[m];
+            }
+        }
+        std::sort(toLeader.begin(), toLeader.end());
+        sum += toLeader[members.size() / 2] * std::ssize(servers) * std::ssize(members);
+    }
+    return sum;
+}
+
+/// The indices of the clusters that question.best asks for.
+std::set<std::size_t>
+BestByRoundTrips(const RttMatrix& matrix,
+                 const PlacementQuestion& question,
+                 const std::vector<ClusterPlaces>& clusters)
+{
+    std::vector<std::tuple<std::size_t, Duration, std::size_t>> order;
+    for (const auto& cluster : clusters)
+    {
+        const auto& servers = question.apiServers.empty() ? cluster.members : question.apiServers;
+        order.emplace_back(CountFatalSites(cluster.members, servers),
+                           SumOfWrites(matrix, cluster, servers),
+                           order.size());
+    }
+    std::sort(order.begin(), order.end());
+    std::set<std::size_t> best;
+    for (std::size_t i = 0; i < order.size() && (question.best == 0 || i < question.best); ++i)
+    {
+        best.insert(std::get<2>(order[i]));
+    }
+    return best;
+}
+
+} // namespace
+
+std::vector<Placement>
+MakePlacements(const RttMatrix& matrix, const PlacementQuestion& question)
+{
+    auto search = question;
+    if (question.best > 0 && question.apiServers.empty() && question.topology != "external")
+    {
+        search.most = question.best; // ChooseSites has the exact times of such clusters
+    }
+    const auto clusters = PlaceClusters(matrix, search);
+    const RttMatrix renamed{SiteNamesInScenarios(matrix.sites), matrix.rtt};
+    std::vector<Placement> placements;
+    for (const auto i : BestByRoundTrips(matrix, question, clusters))
+    {
+        const auto& [chosen, places] = clusters[i];
+        placements.push_back(
+            {NameOf(matrix, chosen), ScenarioOf(renamed, question, chosen, places)});
+    }
+    return placements;
+}
+
+std::uint64_t
+CountPlacements(const RttMatrix& matrix, const PlacementQuestion& question)
+{
+    const auto found = PlaceClusters(matrix, question).size();
+    return found < question.most ? found : CountChoices(matrix.sites.size(), question);
 }
 
 } // namespace etcdlab

@@ -5,6 +5,8 @@
 #include "analysis/advise/rtt-matrix.h"
 
 #include <cstddef>
+#include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -32,13 +34,17 @@ struct PlacementQuestion
     /// "stacked": each API server runs on a member's node, and uses that member. "external": they
     /// have nodes of their own, and use all members. Empty: what such a cluster does, see MakePlacements
     std::string topology = {};
+    std::optional<std::size_t> with = {}; //!< a site that must have a member
+    /// Of the `most`, make only so many: those that survive most losses of sites, then those with
+    /// the fastest writes by round trips alone. 0: all
+    std::size_t best = 0;
 };
 
 /// A cluster with its members at some of the sites.
 struct Placement
 {
     std::string name;     //!< "fra, ams x2"
-    std::string scenario; //!< JSON, without a leader
+    std::string scenario; //!< JSON, without a leader; see SiteNamesInScenarios
 };
 
 /**
@@ -57,5 +63,8 @@ struct Placement
  * @throws std::invalid_argument if too few sites have times between them, or members for the API servers
  */
 std::vector<Placement> MakePlacements(const RttMatrix& matrix, const PlacementQuestion& question);
+
+/// How many placements there are to choose from, whatever question.most and question.best say.
+std::uint64_t CountPlacements(const RttMatrix& matrix, const PlacementQuestion& question);
 
 } // namespace etcdlab

@@ -9,6 +9,16 @@
 namespace etcdlab
 {
 
+/// The same timers as three programs take them, a line each.
+struct TypedTimers
+{
+    std::string etcd;    //!< flags
+    std::string kubeadm; //!< in a ClusterConfiguration
+    std::string k3s;     //!< in config.yaml, also that of rke2
+};
+
+TypedTimers TimersToType(Duration heartbeat, Duration election);
+
 /**
  * How to set timers of etcd, kubeadm and k3s, and how to move the leader. Every line that is to be
  * typed is indented.

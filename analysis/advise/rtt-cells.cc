@@ -36,10 +36,22 @@ struct TimeText
     std::string unit;   //!< may be empty
 };
 
+/// Whether a cell is as "7" or "7.1". Most are, and need no folding of Unicode, which is slow.
+bool
+IsPlainDecimal(const std::string& cell)
+{
+    return !cell.empty() && cell.front() != '.' && cell.find('.') == cell.rfind('.') &&
+           cell.find_first_not_of("0123456789.") == cell.npos;
+}
+
 /// Nothing if the cell is no time.
 std::optional<TimeText>
 SplitTime(const std::string& cell)
 {
+    if (IsPlainDecimal(cell))
+    {
+        return TimeText{cell, ""};
+    }
     auto text = NameKey(cell); // one form for blanks, digits and units
     std::erase(text, ' ');
     if (std::count(text.begin(), text.end(), '/') >= 2) // min/avg/max
@@ -89,7 +101,8 @@ IsMissing(const std::string& cell)
         return text.find_first_not_of('-') == text.npos;
     };
     constexpr std::size_t LONGEST = 11;
-    return cell.size() <= LONGEST && (Contains(missing, NameKey(cell)) || isDash(cell));
+    return cell.size() <= LONGEST && !IsPlainDecimal(cell) &&
+           (Contains(missing, NameKey(cell)) || isDash(cell));
 }
 
 bool

@@ -244,6 +244,10 @@ ReadRttSamples(std::string_view text, const std::string& label)
         {
             std::replace_if(
                 cell.begin(), cell.end(), [](unsigned char c) { return c < ' '; }, ' ');
+            if (cell.size() > 4 && cell.starts_with("**") && cell.ends_with("**")) // Markdown: bold
+            {
+                cell = cell.substr(2, cell.size() - 4);
+            }
         }
     }
     return SampleReader(rows, label).Read();

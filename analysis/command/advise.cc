@@ -3,11 +3,10 @@
 #include "analysis/advise/advice-plan.h"
 #include "analysis/advise/advice-remarks.h"
 #include "analysis/advise/advice.h"
-#include "analysis/advise/choose-sites.h"
-#include "analysis/advise/cluster.h"
-#include "analysis/advise/placements.h"
+#include "analysis/advise/alternatives.h"
 #include "analysis/command/advise-timers.h"
 #include "analysis/command/commands.h"
+#include "analysis/explore/advice-answer.h"
 #include "analysis/trial/message-order.h"
 #include "analysis/trial/simulate-choices.h"
 #include "analysis/trial/simulate-clients.h"
@@ -31,24 +30,13 @@ namespace etcdlab
 namespace
 {
 
-struct AdviseOptions
+struct AdviseOptions : AdviceInput
 {
-    std::string input;   //!< a plan, or a table of round-trip times
-    std::string content; //!< of that file: it may be a pipe
-    std::vector<std::string> apiServers;
-    PlacementQuestion placement;
-    std::vector<std::string> settings;
-    AdviceQuestion question;
     Duration proxyRestart = PROXY_RESTART;
     std::string output; //!< a file for the best choice's scenario; empty: none
     TimersOptions timers;
     bool json = false;
     std::size_t jobs = std::max(1U, std::thread::hardware_concurrency());
-
-    bool HasTable() const
-    {
-        return IsRttTable(content);
-    }
 };
 
 /// Timers are for a scenario, or for a table. Everything else is for a plan or a table.
@@ -59,28 +47,20 @@ InputFile(const AdviseOptions& options)
     {
         try
         {
-            return FileCalled(options.input, "plan");
+            return FileCalled(options.label, "plan");
         }
         catch (const InputError&)
         {
-            return FileCalled(options.input, "scenario");
+            return FileCalled(options.label, "scenario");
         }
     }
-    return FileCalled(options.input, "plan");
+    return FileCalled(options.label, "plan");
 }
-
-/// The clusters to choose from. A table allows thousands, so each is read when it is asked for.
-struct Alternatives
-{
-    std::size_t count = 0;
-    std::function<Alternative(std::size_t)> read;
-    std::size_t all = count; //!< with those that are slower by their round trips alone
-};
 
 Alternatives
 AlternativesOfPlan(const AdviseOptions& options)
 {
-    const auto plan = ReadAdvicePlan(options.content, options.input);
+    const auto plan = ReadAdvicePlan(options.content, options.label);
     return {plan.points.size(), [plan, own = options.settings](std::size_t i) -> Alternative {
                 auto settings = plan.points[i].settings;
                 settings.insert(settings.end(), own.begin(), own.end());
@@ -96,170 +76,77 @@ AlternativesOfPlan(const AdviseOptions& options)
             }};
 }
 
-/// The indices of sites given by name; "all": all of them.
-std::vector<std::size_t>
-SitesCalled(const std::vector<std::string>& names, const RttMatrix& matrix)
+/// The input's table, if it is one. Prints its doubts.
+std::optional<RttMatrix>
+TableToAdviseOn(const AdviseOptions& options)
 {
-    std::vector<std::size_t> found;
-    for (const auto& name : names == std::vector<std::string>{"all"} ? matrix.sites : names)
+    if (!IsRttTable(options.content))
     {
-        const auto site = matrix.SiteCalled(name);
-        if (site == matrix.sites.size())
+        if (!options.question.with.empty())
         {
-            throw InputError("--api-server: " + UnknownName(name, matrix.sites));
+            throw InputError("--with: expected a table of round-trip times, found JSON");
         }
-        found.push_back(site);
+        return std::nullopt;
     }
-    return found;
-}
-
-/// Read a cluster made of a table. Who sets its topology is told the options for that.
-Scenario
-ReadPlacement(const std::string& text, const std::vector<std::string>& settings)
-{
-    try
-    {
-        return ReadScenarioText(text, "advice", settings);
-    }
-    catch (const InputError& error)
-    {
-        const bool places = std::any_of(settings.begin(), settings.end(), [](const auto& each) {
-            return each.starts_with("topology");
-        });
-        throw places ? InputError(error.what() +
-                                  std::string("; with a table, --members and --api-server say it"))
-                     : error;
-    }
-}
-
-Alternatives
-AlternativesOfTable(AdviseOptions& options)
-{
-    const auto matrix = ReadRttMatrix(options.content, options.input);
+    auto matrix = ReadRttMatrix(options.content, options.label);
     for (const auto& doubt : matrix.doubts)
     {
-        std::cerr << options.input << ": warning: " << doubt << "\n";
+        std::cerr << options.label << ": warning: " << doubt << "\n";
     }
-    options.question.sites = matrix.sites.size();
-    options.placement.apiServers = SitesCalled(options.apiServers, matrix);
-    options.placement.most = std::max(options.placement.most, options.question.keep);
-    try
-    {
-        const auto placements = MakePlacements(matrix, options.placement);
-        const auto all = placements.size() < options.placement.most
-                             ? placements.size()
-                             : CountChoices(matrix.sites.size(), options.placement);
-        return {placements.size(),
-                [placements, own = options.settings](std::size_t i) {
-                    const auto& [name, scenario] = placements[i];
-                    return Alternative{name, ReadPlacement(scenario, own)};
-                },
-                all};
-    }
-    catch (const std::invalid_argument& error)
-    {
-        throw InputError(options.input + ": " + error.what());
-    }
+    return matrix;
 }
 
 /// The cluster whose timers are asked for: a scenario, or what the closed form likes best of a table.
 Alternative
 ClusterForTimers(AdviseOptions& options)
 {
-    if (!options.HasTable())
+    if (const auto matrix = TableToAdviseOn(options))
     {
-        auto scenario = ReadScenarioText(options.content, options.input, options.settings);
-        return {scenario.name, std::move(scenario)};
+        return BestByFormula(AlternativesOfTable(*matrix, options), options.question.operation);
     }
-    const auto alternatives = AlternativesOfTable(options);
-    std::vector<Estimate> estimates;
-    for (std::size_t i = 0; i < alternatives.count; ++i)
-    {
-        estimates.push_back(EstimateOf(alternatives.read(i).scenario, options.question.operation));
-    }
-    return alternatives.read(Shortlist(estimates, 1).front());
+    auto scenario = ReadScenarioText(options.content, options.label, options.settings);
+    return {scenario.name, std::move(scenario)};
 }
 
 void
-Advise(AdviseOptions& options)
+AdviseOnTimers(AdviseOptions& options)
 {
-    if (options.timers.asked)
+    const auto cluster = ClusterForTimers(options);
+    AdviseTimers(cluster.name, cluster.scenario, options.timers, options.json, options.jobs);
+    if (const auto warning = MessageOrderWarning(cluster.scenario); !warning.empty())
     {
-        const auto [name, scenario] = ClusterForTimers(options);
-        AdviseTimers(name, scenario, options.timers, options.json, options.jobs);
-        if (const auto warning = MessageOrderWarning(scenario); !warning.empty())
-        {
-            std::cerr << options.input << ": warning: " << warning << "\n";
-        }
-        return;
+        std::cerr << options.label << ": warning: " << warning << "\n";
     }
-    const auto& operation = options.question.operation;
-    const auto operations = OperationNames();
-    if (!Contains(operations, operation))
+}
+
+/// What is found out about the best choice only, with its best leader.
+struct MoreOfTheBest
+{
+    std::vector<ClientFigures> clients = {};
+    std::string warning = {};
+};
+
+/// Save the best choice if that is asked for, and compare its clients.
+MoreOfTheBest
+GoOnWithTheBest(const Choice& best, Scenario scenario, const AdviseOptions& options)
+{
+    if (!best.failure.empty())
     {
-        throw InputError("--operation: " + UnknownName(operation, operations));
+        return {};
     }
-    const auto alternatives =
-        options.HasTable() ? AlternativesOfTable(options) : AlternativesOfPlan(options);
-    const auto read = [&](std::size_t i) {
-        auto alternative = alternatives.read(i);
-        CheckClientWays(alternative.scenario, options.input + ": " + alternative.name);
-        if (alternative.scenario.topology.sites.empty() ||
-            options.placement.survives == Survives::MEMBER)
-        {
-            options.question.unit = "member";
-            MakeMembersSites(alternative.scenario);
-        }
-        return alternative;
-    };
-    std::vector<Estimate> estimates;
-    for (std::size_t i = 0; i < alternatives.count; ++i)
+    if (!options.output.empty())
     {
-        estimates.push_back(EstimateOf(read(i).scenario, operation));
+        scenario.name = std::filesystem::path(options.output).stem().string();
+        WriteFileAtomically(options.output, EffectiveScenario(scenario));
     }
-    const auto kept = Shortlist(estimates, options.question.keep);
-    std::vector<Alternative> shortlist;
-    for (const std::size_t i : kept)
-    {
-        shortlist.push_back(read(i));
-    }
-    auto choices = SimulateChoices(shortlist, options.question, options.jobs);
-    Rank(choices);
-    std::string warning;
-    std::vector<ClientFigures> clients; // of the best choice, with its best leader
-    if (choices.front().failure.empty())
-    {
-        const auto best = std::find_if(shortlist.begin(), shortlist.end(), [&](const auto& each) {
-            return each.name == choices.front().name;
-        });
-        auto scenario = alternatives.read(kept[best - shortlist.begin()]).scenario;
-        if (!options.output.empty())
-        {
-            scenario.name = std::filesystem::path(options.output).stem().string();
-            WriteFileAtomically(options.output, EffectiveScenario(scenario));
-        }
-        scenario.leader = LeaderAt(best->scenario, choices.front().FastestLeader().leader);
-        clients = SimulateClients(scenario, options.proxyRestart, options.jobs);
-        warning = MessageOrderWarning(scenario);
-    }
-    if (options.json)
-    {
-        auto json = AdviceJson(choices, options.question);
-        json["clients"] = ClientWaysJson(clients);
-        if (!warning.empty())
-        {
-            json["warnings"] = std::vector<std::string>{warning};
-        }
-        PrintJson(json);
-    }
-    else
-    {
-        const auto typed = AdviceToType(choices.front());
-        std::cout << AdviceText(choices, options.question, alternatives.all)
-                  << (clients.empty() ? "" : "\n" + ClientWaysText(choices.front().name, clients))
-                  << (typed.empty() ? "" : "\n" + typed)
-                  << (warning.empty() ? "" : "\nWarning: " + warning + "\n");
-    }
+    scenario.leader = best.FastestLeader().member;
+    return {SimulateClients(scenario, options.proxyRestart, options.jobs),
+            MessageOrderWarning(scenario)};
+}
+
+void
+ThrowFailuresOfChoices(const std::vector<Choice>& choices)
+{
     if (std::any_of(
             choices.begin(), choices.end(), [](const Choice& choice) { return choice.violated; }))
     {
@@ -273,6 +160,44 @@ Advise(AdviseOptions& options)
     }
 }
 
+void
+Advise(AdviseOptions& options)
+{
+    if (const auto names = OperationNames(); !Contains(names, options.question.operation))
+    {
+        throw InputError("--operation: " + UnknownName(options.question.operation, names));
+    }
+    const auto matrix = TableToAdviseOn(options);
+    const auto alternatives =
+        matrix ? AlternativesOfTable(*matrix, options) : AlternativesOfPlan(options);
+    const auto [clusters, indices] = FinalistsOf(alternatives, options);
+    auto choices = SimulateChoices(clusters, options.question, options.jobs);
+    Rank(choices);
+    const auto& best = choices.front();
+    const auto [clients, warning] =
+        GoOnWithTheBest(best, alternatives.read(indices[best.alternative]).scenario, options);
+    if (options.json)
+    {
+        auto json = WholeAdviceJson(choices, clusters, options, matrix);
+        json["clients"] = ClientWaysJson(clients);
+        if (!warning.empty())
+        {
+            json["warnings"] = std::vector<std::string>{warning};
+        }
+        PrintJson(json);
+    }
+    else
+    {
+        const auto all = matrix ? CountPlacements(*matrix, options.placement) : alternatives.count;
+        const auto typed = AdviceToType(best);
+        std::cout << AdviceText(choices, options.question, all)
+                  << (clients.empty() ? "" : "\n" + ClientWaysText(best.name, clients))
+                  << (typed.empty() ? "" : "\n" + typed)
+                  << (warning.empty() ? "" : "\nWarning: " + warning + "\n");
+    }
+    ThrowFailuresOfChoices(choices);
+}
+
 } // namespace
 
 void
@@ -283,7 +208,7 @@ AddAdviseCommand(CLI::App& app)
         "advise", "Which cluster to build: what it survives, and what a write costs there");
     command
         ->add_option("plan",
-                     options->input,
+                     options->label,
                      "a table of round-trip times between sites, or a plan of choices (JSON); or a "
                      "shipped one's name")
         ->required();
@@ -297,6 +222,9 @@ AddAdviseCommand(CLI::App& app)
         ->type_name("SITE")
         ->take_all()
         ->expected(1);
+    command
+        ->add_option("--with", options->question.with, "of a table: a site that must have a member")
+        ->type_name("SITE");
     command
         ->add_option("--topology",
                      options->placement.topology,
@@ -354,9 +282,9 @@ AddAdviseCommand(CLI::App& app)
         "  etcdlab advise where-to-lead\n"
         "  etcdlab advise lan --timers --set default_link.loss=0.1%");
     command->callback([options] {
-        options->input = InputFile(*options).string();
-        options->content = ReadInputFile(options->input);
-        Advise(*options);
+        options->label = InputFile(*options).string();
+        options->content = ReadInputFile(options->label);
+        options->timers.asked ? AdviseOnTimers(*options) : Advise(*options);
     });
 }
 

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab explore: a page on which a cluster can be changed, watched and broken.
-#include "analysis/advise/advice.h"
-#include "analysis/advise/cluster.h"
-#include "analysis/advise/placements.h"
+#include "analysis/advise/alternatives.h"
 #include "analysis/command/commands.h"
 #include "analysis/explore/built-page.h"
 #include "analysis/explore/explorer.h"
@@ -37,34 +35,49 @@ struct ExploreOptions
     std::optional<std::string> save; //!< file for the page; none: serve it
 };
 
-/// Members at those sites of a table of round trips where a write is quickest by formula.
-Scenario
-BestPlacement(const ExploreOptions& options, const std::string& table)
+/// What the page begins with.
+struct PageStart
 {
-    const auto matrix = ReadRttMatrix(table, options.file);
-    std::vector<Scenario> scenarios;
-    std::vector<Estimate> estimates;
-    for (const auto& placement : MakePlacements(matrix, {}))
-    {
-        scenarios.push_back(ReadScenarioText(placement.scenario, "advice", options.settings));
-        estimates.push_back(EstimateOf(scenarios.back(), "put"));
-    }
-    return scenarios.at(Shortlist(estimates, 1).front());
+    Scenario scenario;
+    StartSites sites = {};
+};
+
+/// A table of round trips, and members at those of its sites where a write is quickest by formula.
+PageStart
+StartOfTable(const ExploreOptions& options, const std::string& table)
+{
+    AdviceInput input{.label = options.file, .content = table, .settings = options.settings};
+    const auto alternatives = AlternativesOfTable(ReadRttMatrix(table, options.file), input);
+    return {BestByFormula(alternatives, "put").scenario, {table, options.settings}};
 }
 
-Scenario
+/// The file of a scenario, of results or of a table.
+std::filesystem::path
+FileToExplore(const std::string& name)
+{
+    if (std::filesystem::is_directory(name))
+    {
+        return std::filesystem::path(name) / "scenario.json";
+    }
+    const auto plans = ShippedFiles("plan");
+    const auto plan = plans.find(name);
+    const bool shippedTable = plan != plans.end() && plan->second.extension() == ".csv" &&
+                              !ShippedFiles("scenario").contains(name);
+    return FileCalled(name, shippedTable ? "plan" : "scenario");
+}
+
+PageStart
 StartOf(const ExploreOptions& options)
 {
     if (options.file.empty())
     {
-        return FirstScenario(options.settings);
+        return {FirstScenario(options.settings)};
     }
-    const auto file = std::filesystem::is_directory(options.file)
-                          ? std::filesystem::path(options.file) / "scenario.json"
-                          : FileCalled(options.file, "scenario");
+    const auto file = FileToExplore(options.file);
     const auto content = ReadInputFile(file);
-    return IsRttTable(content) ? BestPlacement(options, content)
-                               : ReadScenarioText(content, file.string(), options.settings);
+    return IsRttTable(content)
+               ? StartOfTable(options, content)
+               : PageStart{ReadScenarioText(content, file.string(), options.settings)};
 }
 
 /// Write the page with its own engine.
@@ -77,7 +90,8 @@ SavePage(const ExploreOptions& options)
         throw InputError("--save " + Quoted(file) +
                          ": expected a file for the page, as cluster.html, which browsers open");
     }
-    WriteFileAtomically(file, BuiltPage(StartOf(options)));
+    const auto start = StartOf(options);
+    WriteFileAtomically(file, BuiltPage(start.scenario, start.sites));
     std::cout << file
               << " has the cluster to play with: any browser opens it, without a network.\n";
 }
@@ -90,7 +104,8 @@ Explore(const ExploreOptions& options)
         SavePage(options);
         return;
     }
-    const Explorer explorer(StartOf(options), true, HasBuiltPage());
+    const auto start = StartOf(options);
+    const Explorer explorer(start.scenario, true, HasBuiltPage(), start.sites);
     PageServer server(options.listen, options.port);
     const auto address = server.Address();
     std::cout << "A cluster to play with: " << address << "\nCtrl-C ends it." << std::endl;

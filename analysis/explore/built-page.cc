@@ -71,7 +71,7 @@ HasBuiltPage()
 }
 
 std::string
-BuiltPage(const Scenario& start)
+BuiltPage(const Scenario& start, const StartSites& sites)
 {
     const auto path = BuiltPagePath();
     if (!HasBuiltPage())
@@ -80,7 +80,7 @@ BuiltPage(const Scenario& start)
                          ", where scenarios/build-page.sh of etcdlab's source puts it");
     }
     static_cast<void>(ScenarioOf({{"scenario", ShortScenario(start)}})); // as the page will read it
-    return WithStart(ReadFile(path), StartElement(start, false));
+    return WithStart(ReadFile(path), StartElement(start, false, false, sites));
 }
 
 PageAnswer

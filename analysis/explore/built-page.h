@@ -3,7 +3,7 @@
 #pragma once
 
 #include "analysis/explore/page-request.h"
-#include "helper/scenario/scenario.h"
+#include "analysis/explore/page-scenario.h"
 
 #include <string>
 
@@ -15,7 +15,7 @@ bool HasBuiltPage();
 
 /// That page, with another scenario to begin with.
 /// @throws InputError if there is no such page, or if the scenario needs other files
-std::string BuiltPage(const Scenario& start);
+std::string BuiltPage(const Scenario& start, const StartSites& sites = {});
 
 /// engine.js or engine.wasm out of that page: with them, a page goes on after the program has ended.
 /// The status is 404 if there is no such part, or no such page.

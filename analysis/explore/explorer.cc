@@ -2,6 +2,7 @@
 #include "analysis/explore/explorer.h"
 
 #include "analysis/closed-form/explain.h"
+#include "analysis/explore/advice-answer.h"
 #include "analysis/explore/cluster-answers.h"
 #include "analysis/explore/json-writer.h"
 #include "analysis/explore/page-scenario.h"
@@ -12,6 +13,8 @@
 #include "analysis/report/report-assets.h"
 #include "helper/scenario/document.h"
 #include "helper/scenario/read-scenario.h"
+#include "helper/scenario/shipped.h"
+#include "model/base/file.h"
 
 #include <map>
 #include <new>
@@ -50,6 +53,7 @@ AnswerQuestion(const std::string& path, const nlohmann::json& question, PageWatc
                                                               {"history", HistoryAnswer},
                                                               {"results", ResultsAnswer},
                                                               {"film", FilmAnswer},
+                                                              {"advise", AdviseAnswer},
                                                               {"lab", LabAnswer},
                                                               {"check", CheckAnswer}};
     const auto answerer = answerers.find(path);
@@ -82,8 +86,8 @@ AnswerQuestion(const std::string& path, const nlohmann::json& question, PageWatc
 
 } // namespace
 
-Explorer::Explorer(const Scenario& start, bool program, bool engine)
-    : m_start(StartElement(start, program, engine))
+Explorer::Explorer(const Scenario& start, bool program, bool engine, const StartSites& sites)
+    : m_start(StartElement(start, program, engine, sites))
 {
 }
 
@@ -95,7 +99,11 @@ Explorer::Page() const
     {
         labs.push_back({{"name", lab.name}, {"title", lab.title}});
     }
-    const OrderedJson given = {{"first", ShortScenario(FirstScenario({}))}, {"labs", labs}};
+    OrderedJson given = {{"first", ShortScenario(FirstScenario({}))}, {"labs", labs}};
+    for (const std::string name : {"regions", "three-regions"})
+    {
+        given["tables"][name] = ReadFile(ShippedDirectory() / "plans" / (name + ".csv"));
+    }
     return PageFrame("etcdlab: a cluster to break",
                      ExploreStyle(),
                      std::string(ExploreMarkup()) + m_start +

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "analysis/explore/page-request.h"
-#include "helper/scenario/scenario.h"
+#include "analysis/explore/page-scenario.h"
 
 #include <string>
 
@@ -24,6 +24,7 @@ namespace etcdlab
  * | history | `from`: ms, 0 if left out | `Told` (page/run/history.ts): `history`, and as "simulate" or `trouble` |
  * | results | | `files`: those that `etcdlab run` writes, by name |
  * | film | `of`: "slowest", "first" or "leader-loss" | a film (film.h) |
+ * | advise | no `scenario`, but `AdviceQuestion` and `simulate` | `Advice` (page/sites/advice.ts), also as each partial answer |
  * | lab | `lab`: its name | `title`, `text`, `hints`, `questions`, `may_change`, `scenario` |
  * | check | `lab`, `answers` | `lines`: what, points, of, says |
  *
@@ -39,8 +40,11 @@ class Explorer
 {
   public:
     /// @param start the scenario that the page begins with
-    /// @param program, engine see StartElement
-    explicit Explorer(const Scenario& start, bool program = false, bool engine = false);
+    /// @param program, engine, sites see StartElement
+    explicit Explorer(const Scenario& start,
+                      bool program = false,
+                      bool engine = false,
+                      const StartSites& sites = {});
 
     /// @param tell gets the lines of a live answer but the last, which is returned; empty: they are left out
     PageAnswer Answer(const PageRequest& request, const TellPage& tell = {}) const;

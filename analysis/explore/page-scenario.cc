@@ -3,6 +3,7 @@
 
 #include "analysis/report/html-page.h"
 #include "helper/scenario/document.h"
+#include "helper/scenario/layers.h"
 #include "helper/scenario/read-scenario.h"
 
 #include <algorithm>
@@ -121,10 +122,35 @@ ScenarioOf(const nlohmann::json& question)
     return ReadScenarioText(text, "scenario");
 }
 
+void
+RefuseFilesIn(const std::vector<std::string>& settings)
+{
+    auto document = ParseDocument("{}", "settings");
+    for (const auto& setting : settings)
+    {
+        // Links name no files, and only those that are there can be removed.
+        if (!setting.starts_with("links") && !setting.starts_with("/links"))
+        {
+            ApplySetting(document, setting);
+        }
+    }
+    for (const char* pointer : {"/workload/log", "/kubernetes/profile"})
+    {
+        if (document.value.contains(nlohmann::json::json_pointer(pointer)))
+        {
+            document.Fail(pointer, "names a file, and this page reads no files");
+        }
+    }
+}
+
 std::string
-StartElement(const Scenario& start, bool program, bool engine)
+StartElement(const Scenario& start, bool program, bool engine, const StartSites& sites)
 {
     OrderedJson json = {{"scenario", ShortScenario(start)}};
+    if (!sites.table.empty())
+    {
+        json["sites"] = {{"table", sites.table}, {"settings", sites.settings}};
+    }
     if (program)
     {
         json["program"] = true;

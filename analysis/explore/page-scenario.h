@@ -22,14 +22,28 @@ std::string ShortScenario(const Scenario& scenario);
 /// The scenario of a question. It can name what is shipped, but no files. @throws InputError
 Scenario ScenarioOf(const nlohmann::json& question);
 
+/// Check that no setting, as `--set` takes it, names a file. @throws InputError
+void RefuseFilesIn(const std::vector<std::string>& settings);
+
+/// The table of round trips that the page begins with.
+struct StartSites
+{
+    std::string table = {}; //!< its text; empty: none
+    std::vector<std::string> settings = {};
+};
+
 /**
  * The element of the page that has its first scenario:
  * `<script type="application/json" id="start">{"scenario": "…"}</script>`.
  *
  * @param program whether a program serves the page and answers it; then there is also `"program": true`
  * @param engine whether that program has an engine for the page, too (EnginePart); likewise `"engine": true`
+ * @param sites with a table there is also `"sites": {"table", "settings"}`
  */
-std::string StartElement(const Scenario& start, bool program, bool engine = false);
+std::string StartElement(const Scenario& start,
+                         bool program,
+                         bool engine = false,
+                         const StartSites& sites = {});
 
 /// The same page with another such element. @throws std::invalid_argument if it has none
 std::string WithStart(std::string page, const std::string& element);

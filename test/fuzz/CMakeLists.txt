@@ -34,7 +34,7 @@ foreach(file
         analysis/sweep/design analysis/sweep/expression analysis/sweep/formula analysis/sweep/plan-range helper/scenario/plan-reader analysis/sweep/plan-value
         analysis/advise/placements analysis/advise/choose-sites analysis/results/name-key analysis/results/interruptions
         analysis/sweep/axes analysis/sweep/plan analysis/sweep/points analysis/sweep/idle-parameters
-        analysis/sweep/columns)
+        analysis/sweep/columns analysis/advise/site-names)
     list(APPEND sources ${root}/${file}.cc)
 endforeach()
 add_library(etcdlab-readers OBJECT ${sources})

@@ -77,6 +77,8 @@ TEST_F(ExploreProgram, SavesThePageWithAnyStart)
     const auto start = nlohmann::json::parse(EffectiveStart("page.html"));
     EXPECT_EQ(start.at("topology").at("sites").dump(),
               R"({"ams":["e2"],"fra":["e1"],"par":["e3"]})");
+    EXPECT_NE(Contents(m_directory / "page.html").find(R"("sites":{"table":"rtt,fra,ams,)"),
+              std::string::npos);
 }
 
 TEST_F(ExploreProgram, SaysWhyItSavesNoPage)

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab advise as people use it.
+#include "analysis/explore/advice-answer.h"
 #include "test/system/program-fixture.h"
 
 #include <gtest/gtest.h>
@@ -117,7 +118,7 @@ TEST_F(Program, AdviseSaysThatNothingSurvivesWithTwoSites)
     const bool south = Has(run.out, "writes stop while south is lost"); // they are equal
     EXPECT_TRUE(south || Has(run.out, "writes stop while north is lost")) << run.out;
     EXPECT_TRUE(Has(run.out, "is lost, which has 2 of 3 members")) << run.out;
-    EXPECT_TRUE(Has(run.out, "A third site with one\nmember changes that")) << run.out;
+    EXPECT_TRUE(Has(run.out, "A third site changes that")) << run.out;
 }
 
 // Masters 2 ms apart, each using its own member. While dc1 leads, its API server waits 2 ms for dc2, and that of dc2 1 + 2 + 1 ms: 3 on
@@ -135,6 +136,7 @@ TEST_F(Program, AdviseTellsWitnessesFromMasters)
         0U)
         << run.out;
     EXPECT_TRUE(Has(run.out, "move-leader gains up to 78.0 ms")) << run.out;
+    EXPECT_TRUE(Has(run.out, "42.01 if dc2 leads, 84.02 if witness")) << run.out;
     const auto external = Run(advise + " --topology external --json");
     ASSERT_EQ(external.code, 0) << external.err;
     EXPECT_GT(json::parse(external.out)["choices"][0]["mean_ms"], 40);
@@ -178,6 +180,13 @@ TEST_F(Program, AdviceIsAScenarioToGoOnWith)
     ASSERT_EQ(Run("advise rtt.csv -n 1 --set workload.count=30 --out best.json").code, 0);
     const auto run = Run("run best.json");
     EXPECT_EQ(run.code, 0) << run.err;
+}
+
+TEST_F(Program, AdviceOnAPlanHasScenariosToo)
+{
+    const auto advice = json::parse(Run("advise where-to-lead -k 1 -n 1 --json").out);
+    Write("best.json", advice["choices"][0]["scenario"].dump());
+    EXPECT_EQ(Run("check best.json").code, 0);
 }
 
 TEST_F(Program, AdviceNamesWhatIsWrongWithItsInput)
@@ -241,6 +250,17 @@ TEST_F(Program, AdviseOnTimersNeedsThreeMembers)
     const auto run = Run("advise lan --timers --set 'topology.members=[\"e1\"]' --set leader=e1");
     EXPECT_EQ(run.code, 2);
     EXPECT_TRUE(Has(run.err, "expected at least 3")) << run.err;
+}
+
+TEST_F(Program, AdviseSaysWhatThePageIsTold)
+{
+    const std::string table = ",a,b\na,,2\n";
+    Write("rtt.csv", table);
+    auto printed = json::parse(Run("advise rtt.csv --json --with b --price-per-gb 0.02").out);
+    printed.erase("clients");
+    etcdlab::PageWatch watch({}, std::chrono::hours(1));
+    const json asked = {{"table", table}, {"with", "b"}, {"price_per_gb", 0.02}, {"simulate", true}};
+    EXPECT_EQ(json(etcdlab::AdviseAnswer(asked, watch)), printed);
 }
 
 } // namespace

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Advice: who is simulated, and what follows from it.
+#include "analysis/advise/advice-json.h"
 #include "analysis/advise/advice-plan.h"
 #include "analysis/advise/advice.h"
 #include "helper/scenario/read-scenario.h"
@@ -33,6 +34,7 @@ MakeChoice(const std::string& name, std::vector<double> means, const std::string
     choice.name = name;
     choice.leaders = {{"a", std::move(means)}};
     choice.losses = {{"a", taken, {1.5}, {9}}, {"b", "", {0.4, 0.6}, {8}}};
+    choice.sites = {{"a", "a", {"e1", "e2"}}, {"b", "b", {"e3"}}};
     choice.timers = DEFAULT_TIMERS;
     return choice;
 }
@@ -56,7 +58,7 @@ TEST(Advice, SurvivalCountsBeforeLatency)
     const auto text = AdviceText(choices, {.replications = 2}, 3);
     EXPECT_EQ(FirstLine(text),
               "Best is safe: a put takes 11.0 ms, and writes go on when any one site is lost.");
-    EXPECT_EQ(text.find("runs can tell"), std::string::npos) << "less survives with fast: no tie";
+    EXPECT_EQ(text.find("As good"), std::string::npos) << "less survives with fast: no tie";
     EXPECT_NE(text.find("Not judged: broken: no put succeeded\n"), std::string::npos);
 }
 
@@ -67,27 +69,31 @@ TEST(Advice, TwoSitesAreToldWhatAThirdWouldChange)
     EXPECT_EQ(FirstLine(text),
               "Best is a x2, b: a put takes 9.0 ms, and writes stop while a is lost, which has 2 of "
               "3 members.");
-    EXPECT_NE(text.find("A third site with one\nmember changes that"), std::string::npos) << text;
+    EXPECT_NE(text.find("A third site changes that"), std::string::npos) << text;
     EXPECT_NE(
         text.find(
-            "begins anew with what is left, and may lose writes. Try it: etcdlab run two-sites\n"),
+            "Writes that only a had are lost.\nTry it: etcdlab run two-sites\n"),
         std::string::npos)
         << text;
 }
 
-// Student's t with one degree of freedom is 12.706 at 97.5 %. "as good" is 0 and 0.5 ms slower, 0.25 +- 3.18, which is nothing
-// certain; "slow" is 1 ms slower with either seed, which is.
+// Student's t with one degree of freedom is 12.706 at 97.5 %. "unsure" is 0 and 2 ms slower, 1 +- 12.7, which is nothing
+// certain; "slow" is 0.6 ms slower with either seed, which is. 5 % of 11 ms are 0.55 ms.
 TEST(Advice, TiesAreSaidToBeTiesAndOneSeedSaysNothing)
 {
     const std::vector<Choice> two = {MakeChoice("best", {10, 12}),
-                                     MakeChoice("as good", {10, 12.5}),
-                                     MakeChoice("slow", {11, 13})};
-    EXPECT_NE(AdviceText(two, {.replications = 2}, 3)
-                  .find("Not slower, as far as 2 runs can tell: as good.\n"),
+                                     MakeChoice("tie", {10.5, 12.5}),
+                                     MakeChoice("slow", {10.6, 12.6}),
+                                     MakeChoice("unsure", {10, 14})};
+    EXPECT_NE(AdviceText(two, {.replications = 2}, 4)
+                  .find("As good, within 5 %: tie.\n"
+                        "Slower, but with 2 runs that may be chance: unsure.\n"),
               std::string::npos);
+    EXPECT_EQ(AdviceJson(two, {})["choices"][1]["as_good"], true);
+    EXPECT_EQ(AdviceJson(two, {})["choices"][2]["as_good"], false);
     const std::vector<Choice> one = {MakeChoice("best", {1}), MakeChoice("slow", {17.9})};
     EXPECT_NE(AdviceText(one, {.replications = 1}, 2)
-                  .find("With one run each, differences of latency are not judged.\n"),
+                  .find("With one run each, differences of latency may be chance.\n"),
               std::string::npos);
 }
 
@@ -96,6 +102,7 @@ TEST(Advice, TheLeadersShareIsSaidAndSoAreTimersBeyondPublishedLimits)
     auto choice = MakeChoice("a, b, c", {10});
     choice.leaders.push_back({"c", {14}});
     choice.timers = {150ms, 1500ms, 149'500us, "a and c"};
+    choice.trips = {{"a", "c", 149'500us}};
     const auto text = AdviceText({choice}, {.replications = 1}, 1);
     EXPECT_NE(
         text.find("10.0 ms if it is at a, 14.0 ms at c: etcdctl move-leader gains up to 4.0 ms."),
@@ -145,8 +152,8 @@ TEST(Advice, IsDataToo)
 {
     const auto json = AdviceJson({MakeChoice("a, b", {2.5}, "2 of 3 members")}, {});
     EXPECT_EQ(json["choices"][0]["mean_ms"], 2.5);
-    EXPECT_EQ(json["choices"][0]["losses"]["a"],
-              nlohmann::ordered_json({{"writes_go_on", false}, {"takes", "2 of 3 members"}}));
+    EXPECT_EQ(json["choices"][0]["losses"]["a"]["writes_go_on"], false);
+    EXPECT_EQ(json["choices"][0]["losses"]["a"]["takes"], "2 of 3 members");
     EXPECT_EQ(json["choices"][0]["losses"]["b"]["pause_s"], 0.5);
     EXPECT_EQ(json["choices"][0]["losses"]["b"]["longest_pause_s"], 0.6);
 }

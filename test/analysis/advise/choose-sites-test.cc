@@ -128,6 +128,41 @@ TEST(ChosenSites, ShareASiteWhereTooFewHaveTimes)
               (std::vector<ChosenSites>{{0, 0, 1}, {0, 1, 1}, {2, 2, 3}, {2, 3, 3}}));
 }
 
+TEST(ChosenSites, TheBestByRoundTripsAreTheBestByClosedForm)
+{
+    const auto matrix = SitesOnAMap(7);
+    for (auto question : std::vector<PlacementQuestion>{{},
+                                                        {.topology = "external"},
+                                                        {.apiServers = {1, 6}},
+                                                        {.members = 4, .apiServers = {1, 2, 6}},
+                                                        {.with = 3}})
+    {
+        const auto all = MeansOf(matrix, question);
+        question.best = 8;
+        const auto best = MeansOf(matrix, question);
+        ASSERT_EQ(best.size(), 8U);
+        for (std::size_t i = 0; i < best.size(); ++i)
+        {
+            EXPECT_NEAR(best[i], all[i], 1e-4) << i;
+        }
+    }
+}
+
+// Two of the other six sites: 6 · 5 / 2.
+TEST(ChosenSites, HaveTheSiteThatIsAskedFor)
+{
+    for (const std::size_t site : {0, 3, 6})
+    {
+        const auto found = ChooseSites(SitesOnAMap(7), {.with = site});
+        EXPECT_EQ(found.size(), 15U);
+        EXPECT_EQ(CountChoices(7, {.with = site}), 15U);
+        for (const auto& sites : found)
+        {
+            EXPECT_EQ(std::count(sites.begin(), sites.end(), site), 1);
+        }
+    }
+}
+
 } // namespace
 
 } // namespace etcdlab

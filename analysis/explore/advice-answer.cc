@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/explore/advice-answer.h"
+
+#include "analysis/advise/advice-json.h"
+#include "analysis/advise/formula-choices.h"
+#include "analysis/advise/third-site.h"
+#include "analysis/explore/page-scenario.h"
+#include "analysis/trial/choice-trials.h"
+#include "helper/scenario/document.h"
+
+namespace etcdlab
+{
+
+namespace
+{
+
+AdviceInput
+AskedAdvice(const nlohmann::json& question)
+{
+    AdviceInput input{.label = "table",
+                      .content = question.value("table", ""),
+                      .apiServers = question.value("api_servers", std::vector<std::string>{}),
+                      .settings = question.value("settings", std::vector<std::string>{})};
+    if (!IsRttTable(input.content))
+    {
+        throw InputError("table: expected round-trip times between sites, found JSON");
+    }
+    RefuseFilesIn(input.settings);
+    const auto members = question.value("members", nlohmann::json(input.placement.members));
+    if (!members.is_number_integer() || members.get<double>() < 1 ||
+        members.get<double>() > MOST_MEMBERS)
+    {
+        throw InputError("members: expected 1 to " + std::to_string(MOST_MEMBERS) + ", found " +
+                         Found(members));
+    }
+    const auto price = question.value("price_per_gb", nlohmann::json(0));
+    if (!price.is_number() || price.get<double>() < 0)
+    {
+        throw InputError("price_per_gb: expected dollars, 0 or more, found " + Found(price));
+    }
+    input.placement.members = members.get<std::size_t>();
+    input.placement.pricePerGb = price.get<double>();
+    input.question.with = question.value("with", "");
+    return input;
+}
+
+nlohmann::ordered_json
+ScenarioOfCluster(const Alternative& cluster)
+{
+    if (!cluster.text.empty())
+    {
+        return nlohmann::ordered_json::parse(cluster.text);
+    }
+    auto scenario = cluster.scenario;
+    scenario.topology.sites = cluster.ownSites.value_or(scenario.topology.sites);
+    return nlohmann::ordered_json::parse(ShortScenario(scenario));
+}
+
+} // namespace
+
+nlohmann::ordered_json
+WholeAdviceJson(std::vector<Choice> choices,
+                const std::vector<Alternative>& clusters,
+                const AdviceInput& input,
+                const std::optional<RttMatrix>& matrix)
+{
+    Rank(choices);
+    auto json = AdviceJson(choices, input.question);
+    for (std::size_t i = 0; i < choices.size() && choices[i].failure.empty(); ++i)
+    {
+        json["choices"][i]["scenario"] = ScenarioOfCluster(clusters[choices[i].alternative]);
+    }
+    if (matrix)
+    {
+        json["table"] = RttMatrixJson(*matrix);
+        if (matrix->sites.size() == 2)
+        {
+            json["third_site"] = ThirdSiteJson(*matrix, input.placement.members);
+        }
+    }
+    return json;
+}
+
+nlohmann::ordered_json
+AdviseAnswer(const nlohmann::json& question, PageWatch& watch)
+{
+    auto input = AskedAdvice(question);
+    const auto matrix = ReadRttMatrix(input.content, input.label);
+    const auto clusters = FinalistsOf(AlternativesOfTable(matrix, input), input).clusters;
+    auto choices = ChoicesByFormula(clusters, input.question);
+    const auto advice = [&] { return WholeAdviceJson(choices, clusters, input, matrix); };
+    if (!question.value("simulate", false))
+    {
+        return advice();
+    }
+    auto bestFirst = choices;
+    Rank(bestFirst);
+    const RunWatch runs{.look = watch.Look([&](const RunSoFar&) { return advice(); })};
+    try
+    {
+        for (const auto& choice : bestFirst)
+        {
+            const auto i = choice.alternative;
+            choices[i] = SimulatedChoice(choice, clusters[i].scenario, input.question, runs);
+        }
+    }
+    catch (const TooMuch&)
+    {
+        // Each choice says whether it was simulated.
+    }
+    return advice();
+}
+
+} // namespace etcdlab

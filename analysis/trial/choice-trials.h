@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// The simulations of one choice. They need no processes, so a browser can run them, too.
+#pragma once
+
+#include "analysis/advise/cluster.h"
+#include "analysis/run/run-scenario.h"
+#include "analysis/trial/tried-run.h"
+
+namespace etcdlab
+{
+
+/// One simulation of a cluster.
+struct ChoiceTrial
+{
+    std::size_t index = 0; //!< in Choice::losses if a site is lost, else in Choice::leaders
+    std::string leader;    //!< who leads at first
+    std::size_t replication = 0;
+    std::string lostSite = {}; //!< loses its power for good; empty: none
+};
+
+/// The simulations that a choice by formula needs. It loses the figures that they will replace.
+std::vector<ChoiceTrial> BeginTrials(Choice& choice,
+                                     const Scenario& scenario,
+                                     const AdviceQuestion& question);
+
+/// Simulate. @return as TryRun
+std::string RunChoiceTrial(const Scenario& scenario,
+                           const ChoiceTrial& trial,
+                           const std::string& operation,
+                           const RunWatch& watch = {});
+
+/// Give a choice the figures of a simulation, or its failure.
+void TakeTrial(Choice& choice, const ChoiceTrial& trial, const TriedRun& run);
+
+/// All three steps, in this process. @throws what `watch.look` throws
+Choice SimulatedChoice(Choice choice,
+                       const Scenario& scenario,
+                       const AdviceQuestion& question,
+                       const RunWatch& watch);
+
+} // namespace etcdlab
