@@ -7,6 +7,7 @@
 #include "helper/scenario/read-scenario.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <stdexcept>
 #include <string_view>
 #include <utility>
@@ -106,13 +107,17 @@ ScenarioOf(const nlohmann::json& question)
 {
     const auto text = question.value("scenario", "{}");
     const auto document = ParseDocument(text, "scenario");
-    // Names of what is shipped have no "/" and no ".".
+    // Names of what is shipped have no "/" and no ".". A file of such a name would be taken first.
+    const auto isFile = [](const std::string& name) {
+        std::error_code unknown;
+        return name.find_first_of("/.") != std::string::npos ||
+               std::filesystem::is_regular_file(name, unknown);
+    };
     for (const char* pointer : {"/extends", "/workload/log", "/kubernetes/profile"})
     {
         const nlohmann::json::json_pointer at(pointer);
         if (document.value.is_object() && document.value.contains(at) &&
-            document.value.at(at).is_string() &&
-            document.value.at(at).get<std::string>().find_first_of("/.") != std::string::npos)
+            document.value.at(at).is_string() && isFile(document.value.at(at).get<std::string>()))
         {
             document.Fail(pointer,
                           "expected the name of something shipped, found " +

@@ -34,7 +34,7 @@ MEASURES = {
         const frame = () => (++frames <= 180 ? requestAnimationFrame(frame)
           : arguments[0](180000 / (performance.now() - begin)));
         frame();""",
-    "ms from Kill to the new run": """
+    "ms from Kill, 0.7 s after its menu opened, to the new run": """
         document.querySelector(".node.leader").click();
         setTimeout(() => {
           const begin = performance.now();

@@ -35,6 +35,7 @@ class SitesOnFile(OnFile, Sites):
         self.change(self.press, "#use")
         self.assertEqual(self.text("h1"), "Members go to Zürich, Genève and Milano.")
         self.assertEqual(self.texts(".elsewhere"), ["<b>Wien"])
+        (self.directory / "table.csv").write_text(ALPS, encoding="utf-8")
         expected = json.loads(self.program("advise", "table.csv", "--json"))
         self.wait(lambda: "Confirmed" in self.text("#remarks"))
         shown = json.loads(self.browser.execute_script("return JSON.stringify(etcdlab.state.advice)"))

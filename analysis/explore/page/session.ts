@@ -13,6 +13,9 @@ import { storyOf } from "./story/story";
 
 type Progress = Partial<Told> & { ended: number; total: number };
 
+/** Only a run with so few requests is simulated on a guess: a change has to wait for it. */
+const FEW_REQUESTS = 100;
+
 export class Session {
   private readonly address: Address;
   private questions = new AbortController(); // they end with the scenario that they are about, and with Stop
@@ -21,6 +24,7 @@ export class Session {
   private simulation?: Promise<void>;
   private asked?: string; // the scenario that was simulated last, unless that failed
   private from = 0; // and from when its messages were asked for
+  private prepared?: { scenario: string; told: Told };
   private drafted?: Change[];
   private drafting = false;
 
@@ -70,6 +74,15 @@ export class Session {
     if (!done && this.asked) this.show(state.situation);
     await this.simulation;
     return done;
+  }
+
+  /** Simulates changes that are likely to be asked for next, while somebody reads a menu. */
+  prepare(changes: Change[]): void {
+    if (state.busy || !state.run || state.run.history.requests.length > FEW_REQUESTS) return;
+    this.turn = this.turn.then(async () => {
+      const scenario = await this.changed(changes);
+      this.prepared = { scenario, told: await this.engine<Told>("history", { scenario }, { signal: AbortSignal.timeout(1000) }) };
+    }).catch(() => undefined); // the change itself will say why
   }
 
   /** Shows what changes would cost, without making them. Of those that come meanwhile only the last is worked out. */
@@ -142,8 +155,14 @@ export class Session {
     update({ situation, canUndo: this.address.canGoBack() });
     if (situation.scenario !== this.asked || this.questions.signal.aborted) {
       this.stop();
+      this.questions = new AbortController();
       this.simulate(state.now >= this.from ? this.from : 0);
     } else if (state.run && !this.simulation) update({ draft: undefined, places: placesOf(state.run.cluster, situation.places) });
+  }
+
+  private async historyOf(scenario: string | undefined, from: number, soFar: (told: Told) => void): Promise<Told> {
+    if (this.prepared && this.prepared.scenario === scenario && from === 0) return this.prepared.told;
+    return this.ask<Told>("history", { from }, (known) => known.history && known.history.until >= state.now && soFar(known as Told));
   }
 
   private simulate(from: number) {
@@ -155,20 +174,19 @@ export class Session {
       const cluster = await this.engine<Cluster>("cluster", { scenario, conditions: course.conditions });
       if (own !== taken || this.asked !== scenario) return;
       const run = { ...course, cluster };
-      update({ run, steps: storyOf(run), draft: undefined });
       // A node that is on its way to another place stays there.
-      update({ places: placesOf(cluster, this.drafted || this.waiting > 0 ? state.places : state.situation.places) });
-      if (whole) update({ now: Math.min(state.now, told.history.until) });
+      const places = placesOf(cluster, this.drafted || this.waiting > 0 ? state.places : state.situation.places);
+      update({ run, steps: storyOf(run), draft: undefined, places, now: whole ? Math.min(state.now, told.history.until) : state.now });
     };
-    const simulation = this.ask<Told>("history", { from }, (known) => known.history && known.history.until >= state.now && take(known as Told, false).catch(complain))
-      .then((told) => take(told, true)).catch((error) => {
-        if (error.name === "AbortError" || this.asked !== scenario) return;
-        this.asked = undefined;
-        update({ trouble: error.message, run: undefined, steps: [], playing: false }); // the old run is not this scenario's
-      }).finally(() => {
-        if (this.simulation === simulation) this.simulation = undefined;
-        this.tellBusy();
-      });
+    const fail = (error: Error) => {
+      if (error.name === "AbortError" || this.asked !== scenario) return;
+      this.asked = undefined;
+      update({ trouble: error.message, run: undefined, steps: [], playing: false }); // the old run is not this scenario's
+    };
+    const simulation = this.historyOf(scenario, from, (told) => take(told, false).catch(complain)).then((told) => take(told, true)).catch(fail).finally(() => {
+      if (this.simulation === simulation) this.simulation = undefined;
+      this.tellBusy();
+    });
     this.simulation = simulation;
     this.tellBusy();
   }

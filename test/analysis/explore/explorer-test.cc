@@ -62,6 +62,14 @@ TEST(Explorer, ALiveAnswerEndsWithItsStatus)
     EXPECT_EQ(AskLive("simulat", Json::object()).back().at("status"), 404);
 }
 
+TEST(Explorer, ReadsNoFileWhoseNameLooksLikeAShippedOne)
+{
+    WriteFileAtomically("not-shipped", SMALL);
+    const auto told = AskLive("cluster", {{"scenario", R"({"extends": "not-shipped"})"}}).back();
+    std::filesystem::remove("not-shipped");
+    EXPECT_NE(told.dump().find("this page reads no files"), std::string::npos) << told;
+}
+
 TEST(Explorer, AnOrdinaryQuestionHasOneObjectForAnAnswer)
 {
     const Explorer explorer(ReadScenarioText(SMALL, "scenario"));

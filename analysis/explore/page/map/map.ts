@@ -77,7 +77,9 @@ export class ClusterMap {
     const { run, now, places } = state as Shown;
     this.player.play(false);
     const title = node.member ? `${node.name}, at ${seconds(now, 2)}` : node.api ? capital(clientName(run.cluster, node.name)) : node.name;
-    this.menu.open(element, title, actionsFor(run, node, now, places).map((action) => [action[0], action[1], () => this.act(action)]));
+    const actions = actionsFor(run, node, now, places);
+    this.menu.open(element, title, actions.map((action) => [action[0], action[1], () => this.act(action)]));
+    for (const [, , ...changes] of actions.slice(0, 1)) this.session.prepare(changes);
   }
 
   private take(name: string): Drag {

@@ -17,12 +17,14 @@ export const pairsOf = <T>(all: T[]): [T, T][] => all.flatMap((a, i) => all.slic
 
 /** Small boxes along the part of a link that can be seen. */
 export const along = (a: Box, b: Box): Box[] => {
-  const steps = Math.ceil(distance(a, b) / 12);
-  return Array.from({ length: steps }, (_, i) => ({ ...between(a, b, i / steps), wide: 5, high: 5 })).filter((dot) => gapOf(dot, a) > -5 && gapOf(dot, b) > -5);
+  const dots: Box[] = [];
+  for (let part = 0, step = 12 / distance(a, b); part < 1; part += step) dots.push({ x: a.x + (b.x - a.x) * part, y: a.y + (b.y - a.y) * part, wide: 5, high: 5 });
+  return dots.filter((dot) => gapOf(dot, a) > -5 && gapOf(dot, b) > -5);
 };
 
 /** By how much outlines are too close to each other, or to the links of others. */
 const crowding = (boxes: Box[], gap: number) => sum(pairsOf(boxes).map(([a, b]) => {
+  if (gapOf(a, b) < 0) return 10 * (gap - gapOf(a, b)); // worse than any hidden link
   const dots = along(a, b);
   const hidden = boxes.filter((other) => other !== a && other !== b).map((other) => Math.max(0, ...dots.map((dot) => gap / 4 - gapOf(dot, other))));
   return 3 * Math.max(0, gap - gapOf(a, b)) + sum(hidden);
@@ -54,7 +56,7 @@ export const spreadOut = (boxes: Box[], size: Spot, gap: number): Box[] => {
 export const nearestFree = (box: Box, taken: Box[], size: Spot, reach: number): Box | undefined => {
   for (let radius = 0; radius <= reach; radius += 4 + radius / 8) {
     for (let i = 0; i < 16; ++i) {
-      const tried = { ...box, x: box.x + radius * Math.sin((i * Math.PI) / 8), y: box.y - radius * Math.cos((i * Math.PI) / 8) };
+      const tried = { x: box.x + radius * Math.sin((i * Math.PI) / 8), y: box.y - radius * Math.cos((i * Math.PI) / 8), wide: box.wide, high: box.high };
       const inside = Math.abs(tried.x - size.x / 2) + box.wide < size.x / 2 && Math.abs(tried.y - size.y / 2) + box.high < size.y / 2;
       if (inside && taken.every((other) => gapOf(tried, other) >= 0)) return tried;
     }
