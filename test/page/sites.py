@@ -62,6 +62,9 @@ class SitesOnFile(OnFile, Sites):
         seen = self.text("h1, #says, .cost")
         self.open(self.browser.execute_async_script("etcdlab.session.link().then(arguments[0])").split("#")[1])
         self.wait(lambda: self.text("h1, #says, .cost") == seen)
+        leader = self.text("#says").split()[0]
+        self.change(self.press, f".cut[data-key={leader}]")  # a new run, which the leader on screen begins
+        self.assertIn("later", self.text("h1"))
         self.choose("witness", "Give it an API server")
         self.assertEqual(len(self.texts(".api")), 3)
 

@@ -26,7 +26,7 @@ const tabIsBack = async () => {
 /** Asks the first engine, and the next one if that has no answer. A question that got lost while the tab was away is asked again. */
 export const askOf = (...engines: Engine[]): Ask => async <Answer, Part>(what: string, question: object, { signal, onPartial }: Asking<Part> = {}) => {
   const text = JSON.stringify({ ...question, live: true });
-  if (new Blob([text]).size > MOST_BYTES) throw new Error("This is more than 1 MB, too large for a scenario on this page. Was it another file?");
+  if (new TextEncoder().encode(text).length > MOST_BYTES) throw new Error("This is more than 1 MB, too large for a scenario on this page. Was it another file?");
   const ask = async () => {
     const reasons: NoAnswer[] = [];
     for (const engine of engines) {

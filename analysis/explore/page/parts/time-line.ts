@@ -8,7 +8,7 @@ import type { Fault } from "../run/history";
 import type { Run } from "../run/run";
 import type { Session } from "../session";
 import { placed } from "../sites/decisions";
-import { siteOf } from "../sites/placement";
+import { laneName } from "../sites/placement";
 import { state, watchRun } from "../state";
 import { seconds } from "../story/words";
 import { type Plot, plotOf } from "./plot";
@@ -50,7 +50,7 @@ export const showTimeLine = (session: Session, player: Player): void => {
   let plot: Plot;
   watchRun(() => [placed()?.choice.name], ({ run }) => {
     const choice = placed()?.choice;
-    plot = plotOf(run, find("plot").clientWidth, zoom(), choice && ((member) => siteOf(choice, member)?.name));
+    plot = plotOf(run, find("plot").clientWidth, zoom(), choice && ((member) => laneName(choice, member)));
     set(find("plot"), { style: `height:${plot.height}px;--gutter:${plot.xOf(0)}px;--foot:${plot.foot}px` });
     find("course").replaceChildren(...plot.parts);
     refill(find("events"), run.history.faults.flatMap((fault) => marksOf(session, run, plot, fault)));

@@ -36,6 +36,7 @@ export interface Choice {
   name: string;
   sites: Site[]; // those with a member or an API server
   scenario: object; // short, without a leader
+  endpoints: "all" | "local" | "proxy"; // of API servers
   simulated: boolean; // else its figures are the formula's
   mean_ms: number;
   leaders: Record<string, Leader>;
@@ -55,5 +56,5 @@ export interface Advice {
   table: { sites: string[]; rtt_ms: (number | null)[][]; warnings: string[] };
   choices: Choice[]; // best first
   /** Of a table with two sites: the question with a third one, and what that would change. */
-  third_site?: { table: string; api_servers: string[]; within_ms: number; says: string };
+  third_site?: { table: string; api_servers: string[]; assumed_ms: number; within_ms: number; says: string };
 }

@@ -6,14 +6,14 @@ import { capital, list, ms } from "../story/words";
 import type { Choice } from "./advice";
 import { type Decisions, type Placed, placed, watchSites } from "./decisions";
 import { byCost, choicesOf, sitesAt } from "./placement";
-import { counted, fatalOf, spread } from "./sentences";
+import { counted, spread } from "./sentences";
 
 const row = (choice: Choice, most: number, checked: boolean, leader: string | undefined, click: () => unknown) => {
   const leaders = byCost(choice.leaders);
   const [low, high] = [leaders[0], leaders[leaders.length - 1]].map(([, cost]) => (100 * cost) / most);
   const dots = leaders.map(([site, cost]) => html("u", { class: checked && site === leader && "leads", style: `left:${(100 * cost) / most}%`, title: `${ms(cost)} if ${site} leads` }));
   return html("button", { class: "choice", role: "radio", "aria-checked": String(checked), tabindex: checked ? 0 : -1, "data-key": choice.name, click },
-    html("span", {}, html("b", {}, counted(choice).join(", ")), " ", html("small", { class: fatalOf(choice).length > 0 && "bad" }, choice.reason)),
+    html("span", {}, html("b", {}, counted(choice).join(", ")), " ", html("small", { class: choice.reason.includes("must not die") && "bad" }, choice.reason)),
     html("span", { class: "scale", "aria-hidden": "true" }, html("i", { style: `left:${low}%;width:${high - low}%` }), ...dots), " ",
     html("span", { class: choice.simulated ? "total" : "total estimate" }, spread(choice.leaders, "–")));
 };
@@ -23,7 +23,7 @@ const remarks = ({ advice: { choices }, choice: { free_of_charge, dollars_per_mi
   return [
     free_of_charge.length > 0 && `${capital(list(free_of_charge))} take no time here.`,
     dollars_per_million !== undefined && `Traffic: $${dollars_per_million.toFixed(2)} for a million writes.`,
-    simulated === choices.length ? "Confirmed by simulation." : `By formula; ${simulated} of ${choices.length} are simulated${state.confirming ? " …" : "."}`,
+    simulated === choices.length ? "Confirmed by simulation." : `By formula; simulated: ${simulated} of ${choices.length}${state.confirming ? " …" : "."}`,
   ].filter(Boolean).join(" ");
 };
 

@@ -2,6 +2,7 @@
 // What people decide about sites. Each decision opens a situation, from which the scenario follows.
 import type { Situation } from "../link/situation";
 import type { Item } from "../map/menu";
+import { toast } from "../parts/header";
 import type { Player } from "../player";
 import type { Run } from "../run/run";
 import type { Session } from "../session";
@@ -59,7 +60,9 @@ export class Decisions {
 
   addThird(): void {
     const third = state.advice?.third_site;
-    if (third) this.ask({ table: third.table, api_servers: third.api_servers });
+    if (!third) return;
+    this.ask({ table: third.table, api_servers: third.api_servers });
+    toast(`The third site is taken to be ${ms(third.assumed_ms)} away. Put its true round trips into the table.`);
   }
 
   /** Whether a site has no power at the moment on screen, or is about to lose it. */
@@ -74,20 +77,20 @@ export class Decisions {
       const end = this.cut()?.end ?? Infinity;
       return end === Infinity ? this.open({}) : this.player.playPart(end, Infinity);
     }
-    await this.open({ lost: name, leads: this.firstLeader() });
+    await this.open({ lost: name, leads: this.leader() ?? state.situation.leads });
     const cut = this.cut();
     if (cut) this.player.playPart(cut.start - 500, Math.min(cut.end - 100, (cut.answered ?? cut.start) + 2000));
   }
 
-  itemsFor({ choice, run }: Placed, { name, members, api_servers }: Site): Item[] {
+  itemsFor({ choice }: Placed, { name, members, api_servers }: Site): Item[] {
     const { writes_go_on, pause_s, longest_pause_s = 0 } = choice.losses[name];
     const outcome = !writes_go_on ? "writes stop until it is back"
       : pause_s && members.length > 0 ? `if it leads, writes go on after ${seconds(1000 * pause_s)}, at most ${seconds(1000 * longest_pause_s)}` : "writes go on";
     const others = choice.sites.filter((site) => site.name !== name).flatMap((site) => site.api_servers.map(() => site.name));
-    const leads = run && sitesAt(run, choice, state.now).leader?.name === name;
+    const mayLead = members.length > 0 && this.leader() !== name && !choice.sites.some((site) => this.isCut(site.name));
     const items: (Item | false)[] = [
       this.isCut(name) ? ["Power back", "it starts, and gets what it missed", () => this.switchPower(name)] : ["Cut the power", outcome, () => this.switchPower(name)],
-      members.length > 0 && !leads && ["Make it lead", `a write takes ${ms(choice.leaders[name].mean_ms)} then`, () => this.open({ leads: name })],
+      mayLead && ["Make it lead", `a write takes ${ms(choice.leaders[name].mean_ms)} then`, () => this.open({ leads: name })],
       api_servers.length === 0 ? ["Give it an API server", "writes begin there, too", () => this.ask({ api_servers: [...others, name] }, choice.name)]
         : others.length > 0 && ["Take its API server away", "a member alone is enough to vote", () => this.ask({ api_servers: others }, choice.name)],
     ];
@@ -96,13 +99,13 @@ export class Decisions {
 
   /** A run without a power cut has nothing to play: then the leader's site loses its power. */
   cutIfCalm(): void {
-    const leader = this.firstLeader();
+    const leader = this.leader();
     if (leader && !this.cut()) this.switchPower(leader);
   }
 
-  private firstLeader() {
+  private leader() {
     const now = placed();
-    return now?.run && sitesAt(now.run, now.choice, 0).leader?.name;
+    return now?.run && sitesAt(now.run, now.choice, state.now).leader?.name;
   }
 
   private cut() {

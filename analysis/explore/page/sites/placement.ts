@@ -16,6 +16,12 @@ export const byCost = (leaders: Record<string, Leader> = {}): [site: string, ms:
 
 export const siteOf = ({ sites }: Choice, node?: string): Site | undefined => sites.find((site) => [...site.members, ...site.api_servers].includes(node ?? ""));
 
+/** A member is called as its site, with its own name if others stand there, too. */
+export const laneName = (choice: Choice, member: string): string | undefined => {
+  const site = siteOf(choice, member);
+  return site && site.members.length > 1 ? `${member} ${site.name}` : site?.name;
+};
+
 export const tripOf = ({ table: { sites, rtt_ms } }: Advice, a: string, b: string): number | undefined => rtt_ms[sites.indexOf(a)]?.[sites.indexOf(b)] ?? undefined;
 
 /** What makes a run of a placement's scenario: ten writes a second, and perhaps a power cut after 2 s, for six election timeouts. */

@@ -62,7 +62,8 @@ export class SiteMap {
     this.elements = new Map([...outlines, ...others.map((name): [string, HTMLElement] =>
       [name, html("button", { class: "elsewhere", "data-key": name, title: `Put a member in ${name}`, click: () => this.decisions.include(name) }, name)])]);
     set(find("site-map"), { "data-crowded": others.length > 12, "data-many": choice.sites.flatMap(({ members }) => members).length > 3 });
-    write(find("limit"), choice.limits.map(({ says }) => says).join(" "));
+    const guessed = advice.table.rtt_ms.flat().includes(null) ? ["Some times are missing, so some places on this map are guessed."] : [];
+    write(find("limit"), [...new Set(choice.limits.map(({ says }) => says)), ...guessed].join(" "));
     refill(find("sites"), [...this.elements.values()]);
     this.place({ advice, choice }, outlines.length);
   }

@@ -21,7 +21,7 @@ const showPower = (decisions: Decisions) => watchSites(() => placed()?.choice.si
     const [{ writes_go_on, pause_s, leaders }, isCut] = [choice.losses[name], decisions.isCut(name)];
     const outcome = isCut ? ["power back"] : !writes_go_on ? ["writes stop"]
       : [pause_s && members.length > 0 ? seconds(1000 * pause_s) : "go on", html("span", {}, `, then ${spread(leaders, " or ")}`)];
-    return html("button", { class: "cut", "data-key": name, "aria-pressed": String(isCut), click: () => decisions.switchPower(name) },
+    return html("button", { class: "cut", title: name, "data-key": name, "aria-pressed": String(isCut), click: () => decisions.switchPower(name) },
       name, " ", html("small", { class: !isCut && !writes_go_on && "bad" }, ...outcome));
   })));
 
@@ -32,11 +32,16 @@ export const showSites = (session: Session, player: Player, adviser: Adviser, me
     for (const [i, id] of ["headline", "why", "says"].entries()) write(find(id), said[i] ?? "");
   });
   watchSites(() => [], ({ advice: { table, third_site } }) => {
-    write(find("description"), examples.find(({ question }) => question.table === state.situation.sites?.table)?.title ?? `${table.sites.length} sites`);
+    write(find("description"), examples.find(({ question }) => question.table === state.situation.sites?.table)?.title ?? "Your table");
     find("third").hidden = !third_site;
     find("doubts").hidden = table.warnings.length === 0;
   });
-  watch(() => [state.situation.sites], () => write(find("to-sites"), state.situation.sites ? "‹ Sites" : "Sites"));
+  let sites = examples[0].question; // the last table: lessons have none
+  watch(() => [state.situation.sites], () => {
+    sites = state.situation.sites ?? sites;
+    write(find("to-sites"), state.situation.sites ? "‹ Sites" : "Sites");
+  });
+  addEventListener("beforeprint", () => placed() && player.go(0)); // on paper the headline is the decision
   showChoices(decisions);
   showPower(decisions);
   new SiteMap(decisions, menu);
@@ -49,7 +54,7 @@ export const showSites = (session: Session, player: Player, adviser: Adviser, me
     find("take").focus({ preventScroll: true });
   });
   press("to-sites", async () => {
-    await decisions.open({ sites: state.situation.sites ?? examples[0].question });
+    await decisions.open({ sites });
     find("to-write").focus({ preventScroll: true });
   });
   press("to-write", async () => {
