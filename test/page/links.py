@@ -7,6 +7,7 @@ import zlib
 import browsers
 from page import Page
 from places import OnFile, OnProgram
+from selenium.webdriver.common.keys import Keys
 
 CHANGED = {"extends": "baseline", "transport": "message", "leader": "e1",
            "description": "Zürich & <b>\"Genève\"</b> 50% #1"}
@@ -51,7 +52,7 @@ class Links:
     def test_what_newer_pages_add_is_kept(self):
         self.open(packed({"scenario": json.dumps(CHANGED), "places": {"e1": {"x": 100, "y": 50}}, "mood": ["good"]}))
         self.assertEqual(self.scenario(), CHANGED)
-        self.change(self.type, "[data-key='api e1']", "20\n")
+        self.change(self.type, "[data-key='api e1']", "20", Keys.ENTER)
         self.assertEqual(unpacked(self.link())["mood"], ["good"])
 
     def test_a_link_that_was_cut_off_is_told(self):

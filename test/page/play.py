@@ -2,6 +2,7 @@
 """The page does what its buttons say, wherever it is."""
 import json
 import pathlib
+import re
 import subprocess
 import tempfile
 
@@ -23,7 +24,7 @@ class Play:
         self.assertEqual(self.bars()["e1"], "180 ms")  # 20 + 160 to e3 and back
         # No formula knows what these disks do under this load.
         self.change(Select(self.find("[data-key='member.disk']")).select_by_value, "hdd")
-        self.change(self.find("[data-key='workload.rate']").send_keys, Keys.CONTROL, "a", Keys.NULL, "200", Keys.ENTER)
+        self.change(self.type, "[data-key='workload.rate']", Keys.END, Keys.BACKSPACE * len("1/s"), "200", Keys.ENTER)
         with tempfile.TemporaryDirectory() as directory:
             path = pathlib.Path(directory)
             (path / "saved.json").write_text(json.dumps(self.scenario()), encoding="utf-8")
@@ -63,6 +64,12 @@ class Play:
         self.go(200)
         ActionChains(self.browser, duration=0).move_to_element(self.find(".mark.pass circle")).perform()
         self.assertRegex(self.wait(lambda: self.text("#tip")), r"^MsgProp.*: e1 to e2, 1\d\d\d bytes, 150 ms$")
+
+    def test_nothing_creeps_across_a_cut(self):
+        self.open("story=partition&at=8")
+        marks = self.browser.execute_script("return [...document.querySelectorAll('.mark')].map((m) => m.ariaLabel)")
+        self.assertTrue(marks)
+        self.assertEqual([mark for mark in marks if re.search(r"(e2 to e|e\d to e2).*ms$", mark)], [])
 
     def test_a_lesson_marks_itself(self):
         self.press("[data-key=hops]")

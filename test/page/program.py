@@ -2,6 +2,7 @@
 """The program ends, and its page stays open."""
 from page import Page
 from places import OnProgram
+from selenium.webdriver.common.keys import Keys
 
 
 class EndOnProgram(OnProgram, Page):
@@ -16,5 +17,5 @@ class EndOnProgram(OnProgram, Page):
         self.open()
         self.wait(lambda: {"engine.js", "engine.wasm"} <= {name.split("/")[-1] for name in self.loaded()})
         self.end_program()
-        self.change(self.type, "[data-key='api e1']", "20\n")
+        self.change(self.type, "[data-key='api e1']", "20", Keys.ENTER)
         self.assertEqual(self.bars()["e1"], "480 ms")

@@ -54,6 +54,13 @@ const isAwaited = (run: Run, { kind, to, n = 0, sent, arrives, lost, request }: 
 /** A lost message stays to be seen for as long again as it flew. */
 const goneAt = ({ kind, lost, sent, arrives }: Message) => (lost && kind !== "beat" ? 2 * arrives - sent : arrives);
 
+/** What TCP delivers after a cut has healed flies only then, and does not creep across the cut. */
+const leavesAt = ({ history, cluster }: Run, { from, to, sent, arrives, lost }: Message) => {
+  const healed = !lost && history.faults.some(({ type, end = Infinity }) => ["partition", "link-down"].includes(type) && sent < end && end < arrives);
+  const link = healed && cluster.links.find(({ ends }) => ends.includes(from) && ends.includes(to));
+  return link ? Math.max(sent, arrives - link.rtt_ms / 2) : sent;
+};
+
 const factsOf = ({ name, from, to, term, bytes, sent, arrives, lost }: Message) =>
   `${name}: ${from} to ${to}${term ? `, term ${term}` : ""}, ${bytes} bytes, ${lost ? "lost" : ms(arrives - sent)}`;
 
@@ -66,7 +73,8 @@ export class Marks {
 
   /** @param resting whether the keyboard can go from mark to mark */
   draw(run: Run, now: number, resting: boolean, spots: Record<string, Spot>, sheet: Sheet): void {
-    const flying = new Set(run.history.messages.filter((each) => each.sent <= now && now < goneAt(each) && each.from !== each.to).slice(0, MOST_MARKS));
+    const flying = new Set(run.history.messages
+      .filter((each) => each.sent <= now && now < goneAt(each) && each.from !== each.to && leavesAt(run, each) <= now).slice(0, MOST_MARKS));
     for (const [message, mark] of this.shown) {
       if (flying.has(message)) continue;
       mark.remove();
@@ -77,7 +85,7 @@ export class Marks {
     for (const message of flying) {
       const mark = this.shown.get(message) ?? this.make(run, message);
       const [style, shape, word] = now >= message.arrives ? LOST : LOOKS[message.kind];
-      const spot = this.move(mark, message, now, [spots[message.from], spots[message.to]], sheet);
+      const spot = this.move(mark, { ...message, sent: leavesAt(run, message) }, now, [spots[message.from], spots[message.to]], sheet);
       const silent = !word || "idle" in mark.dataset || said.some(([other, where]) => other === word && distance(spot, where) < 70);
       if (!silent) said.push([word, spot]);
       set(mark, { class: `mark ${style}`, tabindex: resting && word !== "" && 0 });

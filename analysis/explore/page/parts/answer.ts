@@ -71,7 +71,7 @@ export const showAnswer = (session: Session): void => {
       const own = open.filter(({ via, client }) => via === name && client === clientFor(shown, name));
       // A request that went astray in an earlier phase does not hide what the way costs now.
       const phase = latest(run.phases, now);
-      const request = own.find(({ start, outcome }) => phase.condition === undefined || start >= phase.t || outcome === "ok");
+      const request = own.find(({ start, end }) => phase.condition === undefined || start >= phase.t || end < phase.t + run.cluster.election_ms);
       const member = moment.get(name);
       bar.draw(request && member?.up ? now - request.start : undefined, member ? ailmentOf(moment, member).split(",")[0] : "");
     }

@@ -44,7 +44,7 @@ export const showOwnTable = (adviser: Adviser, decisions: Decisions, examples: E
     text.select();
     read();
   };
-  dialog.addEventListener("input", read);
+  for (const field of [text, price]) field.addEventListener("input", read);
   find("examples").append(...examples.map(({ name, title, question }) => html("button", { class: "framed", "data-key": name, click: () => open(question) }, title)));
   for (const id of ["own-table", "doubts"]) press(id, () => open(state.situation.sites));
   press("leave", () => dialog.close());
