@@ -2,10 +2,11 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """Makes the README's moving picture of scenarios/etcdlab.html: a write, the leader's death, the election.
 
-Needs what the page's tests need, and Debian's python3-pil, fonts-urw-base35 and fonts-liberation.
+Needs what the page's tests need, and Debian's python3-pil, gifsicle, fonts-urw-base35 and fonts-liberation.
 """
 import io
 import pathlib
+import subprocess
 import sys
 
 from PIL import Image
@@ -48,5 +49,7 @@ with browsers.started() as browser:
     taken = list(frames(reader))
 palette = palette_of(taken[FRAMES // 2::3 * FRAMES])
 film = [picture.quantize(palette=palette, dither=Image.Dither.NONE) for picture in taken]
-film[0].save(places.ROOT / "analysis/explore/explore.png", save_all=True, append_images=film[1:], optimize=True,
+path = places.ROOT / "analysis/explore/explore.gif"
+film[0].save(path, save_all=True, append_images=film[1:], loop=0,
              duration=[REST_MS if i % FRAMES == FRAMES - 1 else FRAME_MS for i in range(len(film))])
+subprocess.run(["gifsicle", "--batch", "--optimize=3", path], check=True)
