@@ -66,7 +66,8 @@ ChangedScenario(const Document& layers,
     for (const auto& fields : changes)
     {
         const AskedChange change(fields);
-        const auto& rule = ChangeRuleCalled(change.Text("do"));
+        const auto kind = change.Text("do");
+        const auto& rule = ChangeRuleCalled(kind);
         for (const auto& [key, value] : fields.items())
         {
             if (key != "do" && !Contains(rule.keys, key))

@@ -136,10 +136,10 @@ ScenarioDraft::RefuseNewFiles() const
 }
 
 const nlohmann::json&
-WrittenAt(const nlohmann::json& written, const std::string& pointer)
+WrittenAt(const nlohmann::json& written, std::string_view pointer)
 {
     static const nlohmann::json none;
-    const nlohmann::json::json_pointer at(pointer);
+    const nlohmann::json::json_pointer at{std::string(pointer)};
     return written.contains(at) ? written.at(at) : none;
 }
 

@@ -40,7 +40,7 @@ class ScenarioDraft
 };
 
 /// The value at a JSON pointer; null if there is none.
-const nlohmann::json& WrittenAt(const nlohmann::json& written, const std::string& pointer);
+const nlohmann::json& WrittenAt(const nlohmann::json& written, std::string_view pointer);
 
 /// Remove a key from the object at a JSON pointer, if both are there.
 void Unwrite(nlohmann::json& written, const std::string& pointer, const std::string& key);
