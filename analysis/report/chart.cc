@@ -57,6 +57,24 @@ Chart::Series(const std::string& name)
     return found != series.end() ? *found : series.emplace_back(ChartSeries{.name = name});
 }
 
+ReportPart
+ChartPart(const Chart& chart)
+{
+    constexpr std::array<const char*, 4> KINDS = {"lines", "steps", "points", "areas"};
+    if (std::all_of(chart.series.begin(), chart.series.end(), [](const auto& series) {
+            return series.points.empty();
+        }))
+    {
+        return {};
+    }
+    return {{"kind", KINDS.at(static_cast<std::size_t>(chart.kind))},
+            {"x", chart.x},
+            {"y", chart.y},
+            {"series", chart.series},
+            {"title", chart.title},
+            {"text", chart.text}};
+}
+
 std::string
 ChartElement(const Chart& chart)
 {

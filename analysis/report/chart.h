@@ -2,6 +2,8 @@
 // What a chart of a report shows. The page's script (report.js) draws it.
 #pragma once
 
+#include "analysis/report/report.h"
+
 #include <string>
 #include <utility>
 #include <vector>
@@ -67,5 +69,8 @@ struct Chart
  *      "categories": ["…", …], "title", "text"}
  */
 std::string ChartElement(const Chart& chart);
+
+/// Null without any point.
+ReportPart ChartPart(const Chart& chart);
 
 } // namespace etcdlab
