@@ -53,7 +53,7 @@ Chosen(ReportedSweep sweep, const PlotChoice& choice)
         {
             throw InputError(Unknown("value of " + name, wanted, known));
         }
-        std::erase_if(sweep.points, [&, parameter = parameter](const auto& point) {
+        std::erase_if(sweep.points, [parameter, &wanted = wanted](const auto& point) {
             return ValueText(point.values[parameter]) != wanted;
         });
     }
