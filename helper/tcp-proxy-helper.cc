@@ -45,7 +45,10 @@ TcpProxyHelper::Install(const Wan& wan, const std::string& node)
 Endpoint
 TcpProxyHelper::GetEndpoint(const Wan& wan, const std::string& node) const
 {
-    return {"proxy@" + node, wan.GetNode(node), static_cast<std::uint16_t>(m_config.listenPort)};
+    return {.name = "proxy@" + node,
+            .node = wan.GetNode(node),
+            .port = static_cast<std::uint16_t>(m_config.listenPort),
+            .relays = true};
 }
 
 } // namespace etcdlab

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab schema: prints the JSON Schema of scenarios.
 #include "analysis/command/commands.h"
+#include "analysis/results/result-key.h"
 #include "helper/scenario/read-profile.h"
 #include "helper/schema/scenario-reference.h"
 
@@ -24,7 +25,17 @@ AddSchemaCommand(CLI::App& app)
         command->add_flag("--profiles", *profiles, "that of workload profiles instead");
     command->add_flag("--reference", *reference, "the keys as a page of Markdown instead")
         ->excludes(ofProfiles);
-    command->callback([profiles, reference] {
+    auto* results = command->add_flag("--results", "the figures and columns of results instead");
+    command->callback([profiles, reference, results] {
+        if (results->count() > 0)
+        {
+            if (*profiles || *reference) // not excludes(): the help would list several in any order
+            {
+                throw CLI::ExcludesError("--results", *profiles ? "--profiles" : "--reference");
+            }
+            std::cout << FiguresPage();
+            return;
+        }
         const auto schema = *profiles ? ProfileSchema() : ScenarioSchema();
         std::cout << (*reference ? ScenarioReference(schema) : schema);
     });

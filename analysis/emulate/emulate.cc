@@ -6,6 +6,7 @@
 #include "analysis/emulate/real-clients.h"
 #include "analysis/emulate/real-proxies.h"
 #include "analysis/run/link-traffic.h"
+#include "analysis/run/logged-faults.h"
 #include "helper/fault-injector.h"
 #include "helper/random-streams.h"
 #include "helper/scenario/read-scenario.h"
@@ -110,6 +111,7 @@ class Emulation
         if (m_faults)
         {
             m_record.faults = m_faults->GetLog();
+            m_record.struck = LoggedFaults(m_scenario, m_faults.get());
         }
         return MakeResult(m_scenario, m_record, m_cluster, m_wan);
     }

@@ -118,6 +118,7 @@ MakeResult(const Scenario& scenario,
     facts.outcomes = MakeOutcomes(
         result.requests, leaders.elections, leaders.reigns, reads, facts.simulatedTime);
     facts.outcomes->memberChanges = MemberChangesOf(record.faults);
+    facts.faults = record.struck;
     facts.firstLeader = FirstLeader(result);
     const auto late = wan.GetLateness();
     facts.emulation = record.facts;

@@ -25,7 +25,8 @@ struct EmulationRecord
     std::string leader;                               //!< in the end
     std::vector<LinkLoad> warmup;                     //!< what links had carried before the load
     FaultLog faults;
-    EmulationFacts facts; //!< without the packets' lateness
+    std::vector<LoggedFault> struck = {}; //!< the same, with their members
+    EmulationFacts facts;                 //!< without the packets' lateness
 };
 
 RunResult MakeResult(const Scenario& scenario,

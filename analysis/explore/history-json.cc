@@ -92,7 +92,7 @@ WriteRequestFates(JsonWriter& out, const LoggedRun& run)
         const auto& record = fate.record;
         out.Open('{').Key("id").Value(record.number).Key("client").Value(record.client);
         out.Key("write").Value(ToldAsWrite(record)).Key("operation").Value(record.operation);
-        out.Key("via").Value(fate.via).Key("start").Value(record.start - run.course.begin);
+        out.Key("via").Value(record.member).Key("start").Value(record.start - run.course.begin);
         out.Key("end").Value(record.end - run.course.begin).Key("outcome").Value(record.outcome);
         if (fate.entry != 0)
         {

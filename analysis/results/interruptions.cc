@@ -117,7 +117,7 @@ class Ordinary
 
     bool IsLong(const RequestRecord* request) const
     {
-        const auto most = m_far.contains(request->member)
+        const auto most = IsAnswered(request) && m_far.contains(request->member)
                               ? std::max(m_threshold, FARTHEST + m_medians)
                               : m_threshold;
         const auto size = SizeOf(request);

@@ -93,6 +93,12 @@ class JsonNode
         return m_json.get<std::string>();
     }
 
+    bool Flag() const
+    {
+        Expect(m_json.is_boolean(), "true or false");
+        return m_json.get<bool>();
+    }
+
     double Number() const
     {
         Expect(m_json.is_number(), "a number");

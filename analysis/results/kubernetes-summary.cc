@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/results/kubernetes-summary.h"
 
+#include "analysis/results/summary-visitor.h"
 #include "analysis/results/text.h"
 
 #include <algorithm>
@@ -8,52 +9,6 @@
 
 namespace etcdlab
 {
-
-namespace
-{
-
-using OrderedJson = nlohmann::ordered_json;
-
-OrderedJson
-ReleaseJson(const kube::ReleaseResult& release)
-{
-    OrderedJson json = {{"wall_s", ToSeconds(release.end - release.start)},
-                        {"error", release.error},
-                        {"requests", release.Requests()}};
-    auto& phases = json["phases"] = OrderedJson::object();
-    for (const auto& phase : release.phases)
-    {
-        phases[phase.name] = {{"start_s", ToSeconds(phase.start)},
-                              {"duration_s", ToSeconds(phase.end - phase.start)},
-                              {"requests", phase.requests},
-                              {"refused", phase.refused},
-                              {"retried", phase.retried}};
-    }
-    return json;
-}
-
-kube::ReleaseResult
-ReadRelease(const std::string& name, const JsonNode& node)
-{
-    kube::ReleaseResult release;
-    release.release = name;
-    release.end = node.At("wall_s").FromSeconds();
-    release.error = node.At("error").Text();
-    release.ended = true;
-    for (const auto& [phase, each] : node.At("phases").Items())
-    {
-        const auto start = each.At("start_s").FromSeconds();
-        release.phases.push_back({phase,
-                                  start,
-                                  start + each.At("duration_s").FromSeconds(),
-                                  each.At("requests").Count(),
-                                  each.At("refused").Count(),
-                                  each.At("retried").Count()});
-    }
-    return release;
-}
-
-} // namespace
 
 KubernetesSummary
 MakeKubernetesSummary(const KubernetesResult& result)
@@ -101,65 +56,54 @@ MakeKubernetesSummary(const KubernetesResult& result)
     return summary;
 }
 
-OrderedJson
-KubernetesJson(const KubernetesSummary& summary)
+void
+Describe(SummaryVisitor& v, kube::PhaseResult& p)
 {
-    OrderedJson json = {
-        {"wall_s", summary.wall ? OrderedJson(ToSeconds(*summary.wall)) : OrderedJson()},
-        {"connections", OrderedJson::object()},
-        {"watches", summary.watches},
-        {"releases", OrderedJson::object()},
-        {"etcd_requests", OrderedJson::object()},
-        {"pods", summary.pods}};
-    for (const auto& [member, connections] : summary.connections)
-    {
-        json["connections"][member] = connections;
-    }
-    for (const auto& release : summary.releases)
-    {
-        json["releases"][release.release] = ReleaseJson(release);
-    }
-    for (const auto& [origin, traffic] : summary.origins)
-    {
-        json["etcd_requests"][origin] = {{"reads", traffic.reads},
-                                         {"writes", traffic.writes},
-                                         {"others", traffic.others},
-                                         {"request_bytes", traffic.requestBytes},
-                                         {"response_bytes", traffic.responseBytes}};
-    }
-    return json;
+    auto duration = p.end - p.start;
+    v.Field({"start_s", "s", "from when the releases began"}, p.start);
+    v.Field({"duration_s", "s", "how long the phase took"}, duration);
+    v.Field({"requests", "", "to the API server, repeated ones included"}, p.requests);
+    v.Field({"refused", "", "of these, answered with an expected error (404, 409)"}, p.refused);
+    v.Field({"retried", "", "of these, made again because no answer came"}, p.retried);
+    p.end = p.start + duration;
 }
 
-KubernetesSummary
-ReadKubernetes(const JsonNode& node)
+void
+Describe(SummaryVisitor& v, kube::ReleaseResult& r)
 {
-    KubernetesSummary summary;
-    if (!node.At("wall_s").IsNull())
-    {
-        summary.wall = node.At("wall_s").FromSeconds();
-    }
-    for (const auto& [member, connections] : node.At("connections").Items())
-    {
-        summary.connections.emplace_back(member, connections.Count());
-    }
-    summary.watches = node.At("watches").Count();
-    for (const auto& [name, release] : node.At("releases").Items())
-    {
-        summary.releases.push_back(ReadRelease(name, release));
-    }
-    for (const auto& [origin, traffic] : node.At("etcd_requests").Items())
-    {
-        summary.origins[origin] = {traffic.At("reads").Count(),
-                                   traffic.At("writes").Count(),
-                                   traffic.At("others").Count(),
-                                   traffic.At("request_bytes").Count(),
-                                   traffic.At("response_bytes").Count()};
-    }
-    for (const auto& [phase, pods] : node.At("pods").Items())
-    {
-        summary.pods[phase] = pods.Count();
-    }
-    return summary;
+    auto duration = r.end - r.start;
+    v.Field({"wall_s", "s", "how long the release took"}, duration);
+    v.Field({"error", "", "the phase and what failed; empty: nothing"}, r.error);
+    v.Derived({"requests", "", "to the API server, in all phases"}, r.Requests());
+    v.Named("phases", {"<phase>"}, r.phases, &kube::PhaseResult::name);
+    r.end = r.start + duration;
+    r.ended = true;
+}
+
+void
+Describe(SummaryVisitor& v, OriginTraffic& t)
+{
+    v.Field({"reads", "", "Range"}, t.reads);
+    v.Field({"writes", "", "Txn"}, t.writes);
+    v.Field({"others", "", "LeaseGrant, Status, Compact"}, t.others);
+    v.Field({"request_bytes", "bytes", "protobuf"}, t.requestBytes);
+    v.Field({"response_bytes", "bytes", "protobuf, without watches"}, t.responseBytes);
+}
+
+void
+Describe(SummaryVisitor& v, KubernetesSummary& k)
+{
+    v.Group({"wall_s", "s", "until the last release ended; null if there was none, or one failed"},
+            InFile::ALWAYS,
+            [&] { v.Value(&k.wall); });
+    v.Named("connections",
+            {"<member>", "", "of the API servers, at the end"},
+            k.connections,
+            &std::pair<std::string, std::uint64_t>::first);
+    v.Field({"watches", "", "of the API servers, at the end"}, k.watches);
+    v.Named("releases", {"<release>"}, k.releases, &kube::ReleaseResult::release);
+    v.Map("etcd_requests", {"<component>", "", "the requests to etcd that it caused"}, k.origins);
+    v.Map("pods", {"<phase>", "", "pods at the end"}, k.pods);
 }
 
 std::string

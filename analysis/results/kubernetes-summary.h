@@ -40,20 +40,6 @@ struct KubernetesSummary
 
 KubernetesSummary MakeKubernetesSummary(const KubernetesResult& result);
 
-/**
- *     {
- *       "wall_s": 122.4 | null, "connections": {"<member>": 83, …}, "watches": 75,
- *       "releases": {"<release>": {"wall_s", "error", "requests",
- *                                  "phases": {"<phase>": {"start_s", "duration_s", "requests", "refused", "retried"}, …}}, …},
- *       "etcd_requests": {"<origin>": {"reads", "writes", "others", "request_bytes", "response_bytes"}, …},
- *       "pods": {"<phase>": 14, …}
- *     }
- */
-nlohmann::ordered_json KubernetesJson(const KubernetesSummary& summary);
-
-/// Read what KubernetesJson has written. @throws FileError
-KubernetesSummary ReadKubernetes(const JsonNode& node);
-
 /// A text for terminals: a line for each release, with its longest phases.
 std::string ReleasesText(const KubernetesSummary& summary);
 

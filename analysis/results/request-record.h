@@ -3,6 +3,7 @@
 #pragma once
 
 #include "analysis/results/outcomes.h"
+#include "analysis/results/run-course.h"
 #include "analysis/results/traffic.h"
 #include "helper/scenario/scenario.h"
 #include "model/base/units.h"
@@ -51,8 +52,8 @@ struct MemberSample
     std::uint64_t walBytes = 0; //!< so far, like the next two; see MemberResult
     std::uint64_t clientReceivedBytes = 0;
     std::uint64_t clientSentBytes = 0;
-    std::uint64_t dbBytes = 0;      //!< the store's file
-    std::uint64_t dbInUseBytes = 0; //!< of it, what is not free
+    std::optional<std::uint64_t> dbBytes = {};      //!< the store's file; 0.1.0 did not record it
+    std::optional<std::uint64_t> dbInUseBytes = {}; //!< of it, what is not free
 };
 
 /// The traffic from one member to another.
@@ -83,7 +84,7 @@ struct EmulationFacts
     std::string kernel;            //!< Linux's release
     std::string congestionControl; //!< of TCP, on every host
     std::uint64_t packets = 0;     //!< that arrived
-    Duration lateP99{0};           //!< 99 of 100 packets arrived no later than this after their time
+    Duration lateP99{0}; //!< 99 of 100 packets arrived no later than this after their time
     Duration lateLongest{0};
     bool operator==(const EmulationFacts&) const = default;
 
@@ -112,6 +113,7 @@ struct RunFacts
     std::vector<LinkTraffic> links;    //!< both directions of each link, by `from`, then `to`
     std::optional<Outcomes> outcomes;  //!< older results without faults have none
     std::optional<EmulationFacts> emulation = {}; //!< only of real members
+    std::vector<LoggedFault> faults = {};         //!< as they stood when the load ended, by start
     bool operator==(const RunFacts&) const = default;
 };
 

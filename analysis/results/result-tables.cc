@@ -1,186 +1,220 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/results/result-tables.h"
 
-#include <charconv>
-#include <cmath>
-#include <cstdint>
+#include "analysis/results/summary.h"
+#include "analysis/results/table-visitors.h"
+#include "model/base/errors.h"
+#include "model/storage/wal.h"
+
+#include <algorithm>
 
 namespace etcdlab
 {
 
-std::vector<std::string>
-TakeCsvLine(std::string_view& text)
-{
-    std::vector<std::string> cells(1);
-    bool quoted = false;
-    std::size_t i = 0;
-    for (; i < text.size(); ++i)
-    {
-        const char c = text[i];
-        if (c == '"')
-        {
-            const bool again = quoted && i + 1 < text.size() && text[i + 1] == '"';
-            if (again)
-            {
-                cells.back() += c;
-                ++i;
-            }
-            else
-            {
-                quoted = !quoted;
-            }
-        }
-        else if (c == ',' && !quoted)
-        {
-            cells.emplace_back();
-        }
-        else if (c == '\n' && !quoted)
-        {
-            break;
-        }
-        else
-        {
-            cells.back() += c;
-        }
-    }
-    text.remove_prefix(std::min(i + 1, text.size()));
-    return cells;
-}
-
 namespace
 {
 
-class TableReader
-{
-  public:
-    TableReader(std::string_view text, const std::filesystem::path& origin, std::size_t columns)
-        : m_text(text),
-          m_origin(origin),
-          m_columns(columns)
-    {
-        Next();
-    }
-
-    /// Go to the next row. @return whether there is one
-    bool Next()
-    {
-        if (m_text.empty())
-        {
-            return false;
-        }
-        m_cells = TakeCsvLine(m_text);
-        ++m_row;
-        if (m_cells.size() != m_columns)
-        {
-            Fail("expected " + std::to_string(m_columns) + " columns, found " +
-                 std::to_string(m_cells.size()));
-        }
-        return true;
-    }
-
-    const std::string& Text(std::size_t column) const
-    {
-        return m_cells[column];
-    }
-
-    double Number(std::size_t column) const
-    {
-        const auto& cell = m_cells[column];
-        double value = 0;
-        const auto [end, error] = std::from_chars(cell.data(), cell.data() + cell.size(), value);
-        if (error != std::errc() || end != cell.data() + cell.size() || !std::isfinite(value))
-        {
-            Fail("expected a number, found \"" + cell + "\"");
-        }
-        return value;
-    }
-
-    Duration Time(std::size_t column, double nanoseconds) const
-    {
-        return Duration(std::llround(Number(column) * nanoseconds));
-    }
-
-  private:
-    [[noreturn]] void Fail(const std::string& what) const
-    {
-        throw FileError(m_origin, "row " + std::to_string(m_row) + ": " + what);
-    }
-
-    std::string_view m_text;
-    std::filesystem::path m_origin;
-    std::size_t m_columns;
-    std::size_t m_row = 0;
-    std::vector<std::string> m_cells;
+constexpr auto REQUESTS_CSV = [](auto& v, auto& r) {
+    v.Field({"number", "", "counts the requests from 1, in the order of their starts"}, r.number);
+    v.Field({"client", "", "the node that asked", "<node>"}, r.client);
+    v.Field({"member", "", "who answered, or whom a failed request was last sent to", "<member>"},
+            r.member);
+    v.Field({"operation", "", "what was asked", "<operation>"}, r.operation);
+    v.Field({"start_ms", "ms", "when the client called"}, r.start);
+    v.Field({"end_ms", "ms", "when the answer came or the call failed"}, r.end);
+    v.Derived({"latency_ms", "ms", "from the start to the end"}, r.end - r.start);
+    v.Field({"request_bytes", "bytes", "protobuf"}, r.requestBytes);
+    v.Field({"response_bytes", "bytes", "protobuf; 0 without an answer"}, r.responseBytes);
+    v.Field({"outcome", "", "`ok` or the error"}, r.outcome);
+    v.Field({"warmup", "", "1 in the warm-up, 0 if it is measured"}, r.warmup);
 };
 
-} // namespace
+constexpr auto MEMBERS_CSV = [](auto& v, auto& s) {
+    v.Field({"time_s", "s", "simulated time"}, s.time);
+    v.Field({"member", "", "its name", "<member>"}, s.member);
+    v.Field({"up", "", "0 while its process is gone, else 1"}, s.up);
+    v.Field({"term", "", "of Raft"}, s.term);
+    v.Field({"leader", "", "whom it takes for the leader", "<member>"}, s.leader);
+    v.Field({"wal_bytes", "bytes", "written to its log so far"}, s.walBytes);
+    v.Derived({"wal_allocated_bytes",
+               "bytes",
+               "what the log takes on the disk: segments of 64 000 000 bytes, those begun and one "
+               "that etcd has ready"},
+              wal::AllocatedBytes(s.walBytes));
+    v.Field({"client_received_bytes", "bytes", "protobuf, so far"}, s.clientReceivedBytes);
+    v.Field({"client_sent_bytes", "bytes", "protobuf, so far"}, s.clientSentBytes);
+    v.Field({"db_bytes", "bytes", "the store's file"}, s.dbBytes);
+    v.Field({"db_in_use_bytes", "bytes", "what of it is not free"}, s.dbInUseBytes);
+};
 
-std::vector<RequestRecord>
-ParseRequests(std::string_view text, const std::filesystem::path& origin)
-{
-    constexpr std::size_t COLUMNS = 11;
-    constexpr double NS_PER_MS = 1e6;
-    TableReader table(text, origin, COLUMNS);
-    std::vector<RequestRecord> requests;
-    while (table.Next())
+/// The measured log that the model is compared with lacks the last three columns.
+constexpr auto ETCD_REQUESTS_CSV = [](auto& v, auto& r) {
+    v.Field({"t_s", "s", "when the API server called"}, r.start);
+    v.Field({"rpc", "", "`Range`, `Txn`, `LeaseGrant`, `Status` or `Compact`"}, r.rpc);
+    v.Field({"operation", "", "more exactly: `Range-list`, `Txn-create` and so on"}, r.kind);
+    v.Field({"resource", "", "as in the key, behind `/registry/`"}, r.resource);
+    v.Field({"origin", "", "the component that caused it"}, r.origin);
+    v.Field({"request_bytes", "bytes", "protobuf"}, r.requestBytes);
+    v.Field({"response_bytes", "bytes", "protobuf; 0 without an answer"}, r.responseBytes);
+    v.Field({"response_count", "", "keys in the answer, or counted by it; -1: `Status`"}, r.count);
+    v.Derived({"latency_ms", "ms", "until the answer came or the call failed"}, r.end - r.start);
+    v.Derived({"member", "", "who answered", "<member>"}, r.outcome == "ok" ? r.member : "");
+    v.Field({"outcome", "", "`ok` or the error"}, r.outcome);
+};
+
+constexpr auto API_REQUESTS_CSV = [](auto& v, auto& r) {
+    v.Field({"component", "", "who asked the API server"}, r.component);
+    v.Field({"start_s", "s", "when it called"}, r.start);
+    v.Derived({"duration_s", "s", "until it had the answer"}, r.end - r.start);
+    v.Field({"status", "", "of HTTP"}, r.status);
+    v.Field({"verb", "", "`GET`, `LIST`, `POST`, `PUT`, `PATCH` or `DELETE`"}, r.verb);
+    v.Field({"resource", "", "the object's type"}, r.resource);
+    v.Field({"namespace", "", "of the object"}, r.nameSpace);
+    v.Field({"name", "", "of the object"}, r.name);
+    v.Field({"request_bytes", "bytes", "of the object that was sent, as stored"}, r.requestBytes);
+};
+
+constexpr auto PODS_CSV = [](auto& v, auto& p) {
+    v.Field({"time_s", "s", "when a number changed"}, p.time);
+    for (std::size_t i = 0; i < p.pods.size(); ++i)
     {
-        RequestRecord& request = requests.emplace_back();
-        request.number = static_cast<std::uint64_t>(table.Number(0));
-        request.client = table.Text(1);
-        request.member = table.Text(2);
-        request.operation = table.Text(3);
-        request.start = table.Time(4, NS_PER_MS);
-        request.end = table.Time(5, NS_PER_MS);
-        request.requestBytes = static_cast<std::uint32_t>(table.Number(7));
-        request.responseBytes = static_cast<std::uint32_t>(table.Number(8));
-        request.outcome = table.Text(9);
-        request.warmup = table.Text(10) == "1";
+        v.Field({kube::DISPLAY_PHASES[i], "", "pods in this phase"}, p.pods[i]);
+    }
+};
+
+/// Find the columns in the header, and call `take` for each row below it. @throws FileError
+void
+ReadResultRows(std::string_view text,
+               const std::filesystem::path& origin,
+               const ColumnLister& wanted,
+               const std::function<void(ColumnReader&)>& take)
+{
+    std::size_t width = 0;
+    std::vector<std::size_t> places;
+    const auto read = [&](const TableRow& row) {
+        if (width == 0)
+        {
+            width = row.cells.size();
+            const TableColumns columns({row}, wanted.needed, "");
+            for (const auto& name : wanted.read)
+            {
+                places.push_back(columns.Find(name).value_or(width));
+            }
+            return;
+        }
+        ColumnReader reader{row, places.data(), origin};
+        if (row.cells.size() != width)
+        {
+            reader.Fail("expected " + std::to_string(width) + " columns, found " +
+                        std::to_string(row.cells.size()));
+        }
+        take(reader);
+    };
+    try
+    {
+        ReadTable(text, "", read);
+    }
+    catch (const InputError& error) // ":LINE: REASON"; all damaged results have one exit code
+    {
+        const std::string what = error.what();
+        const auto reason = what.find(": ");
+        throw FileError(origin.string() + what.substr(0, reason), what.substr(reason + 2));
+    }
+}
+
+template <class Record>
+std::vector<Record>
+ReadResultTable(const auto& describe, std::string_view text, const std::filesystem::path& origin)
+{
+    std::vector<Record> records;
+    ReadResultRows(text, origin, ListColumns<Record>(describe), [&](ColumnReader& reader) {
+        describe(reader, records.emplace_back());
+    });
+    return records;
+}
+
+/// By start, with times that count from `begin`.
+auto
+SortedSince(auto requests, Duration begin)
+{
+    std::stable_sort(requests.begin(), requests.end(), [](const auto& a, const auto& b) {
+        return a.start < b.start;
+    });
+    for (auto& request : requests)
+    {
+        request.start -= begin;
+        request.end -= begin;
     }
     return requests;
 }
 
-std::vector<kube::PodCounts>
-ParsePods(std::string_view text, const std::filesystem::path& origin)
+} // namespace
+
+std::vector<ListedTable>
+ResultTables()
 {
-    constexpr double NS_PER_S = 1e9;
-    TableReader table(text, origin, kube::DISPLAY_PHASES.size() + 1);
-    std::vector<kube::PodCounts> rows;
-    while (table.Next())
+    return {{"requests.csv", ListColumns<RequestRecord>(REQUESTS_CSV).columns},
+            {"members.csv", ListColumns<MemberSample>(MEMBERS_CSV).columns},
+            {"etcd-requests.csv", ListColumns<kube::EtcdRequest>(ETCD_REQUESTS_CSV).columns},
+            {"api-requests.csv", ListColumns<kube::ApiRequest>(API_REQUESTS_CSV).columns},
+            {"pods.csv", ListColumns<kube::PodCounts>(PODS_CSV).columns}};
+}
+
+std::string
+RequestsCsv(const std::vector<RequestRecord>& requests)
+{
+    return WriteColumns(REQUESTS_CSV, requests);
+}
+
+std::string
+MembersCsv(const std::vector<MemberSample>& samples)
+{
+    return WriteColumns(MEMBERS_CSV, samples);
+}
+
+std::string
+kube::EtcdRequestsText(std::vector<EtcdRequest> requests, Duration begin)
+{
+    return WriteColumns(ETCD_REQUESTS_CSV, SortedSince(std::move(requests), begin));
+}
+
+std::string
+kube::ApiRequestsText(std::vector<ApiRequest> requests, Duration begin)
+{
+    return WriteColumns(API_REQUESTS_CSV, SortedSince(std::move(requests), begin));
+}
+
+std::string
+kube::PodsCsv(const std::vector<PodCounts>& rows, Duration begin)
+{
+    std::vector<PodCounts> since;
+    for (const auto& row : rows)
     {
-        auto& row = rows.emplace_back();
-        row.time = table.Time(0, NS_PER_S);
-        for (std::size_t i = 0; i < row.pods.size(); ++i)
+        if (row.time <= begin)
         {
-            row.pods[i] = static_cast<int>(table.Number(i + 1));
+            since.clear();
         }
+        since.push_back({std::max(row.time - begin, Duration(0)), row.pods});
     }
-    return rows;
+    return WriteColumns(PODS_CSV, since);
+}
+
+std::vector<RequestRecord>
+ParseRequests(std::string_view text, const std::filesystem::path& origin)
+{
+    return ReadResultTable<RequestRecord>(REQUESTS_CSV, text, origin);
 }
 
 std::vector<MemberSample>
 ParseMembers(std::string_view text, const std::filesystem::path& origin)
 {
-    constexpr std::size_t COLUMNS = 11;
-    constexpr double NS_PER_S = 1e9;
-    TableReader table(text, origin, COLUMNS);
-    const auto count = [&table](std::size_t column) {
-        return static_cast<std::uint64_t>(table.Number(column));
-    };
-    std::vector<MemberSample> samples;
-    while (table.Next())
-    {
-        samples.push_back({.time = table.Time(0, NS_PER_S),
-                           .member = table.Text(1),
-                           .up = table.Text(2) == "1",
-                           .term = count(3),
-                           .leader = table.Text(4),
-                           .walBytes = count(5),
-                           .clientReceivedBytes = count(7),
-                           .clientSentBytes = count(8),
-                           .dbBytes = count(9),
-                           .dbInUseBytes = count(10)});
-    }
-    return samples;
+    return ReadResultTable<MemberSample>(MEMBERS_CSV, text, origin);
+}
+
+std::vector<kube::PodCounts>
+ParsePods(std::string_view text, const std::filesystem::path& origin)
+{
+    return ReadResultTable<kube::PodCounts>(PODS_CSV, text, origin);
 }
 
 } // namespace etcdlab

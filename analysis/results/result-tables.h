@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// Reads the CSV files beside summary.json.
+// Writes and reads the CSV files beside summary.json.
+//
+// Readers find columns by their names, and ignore unknown ones. A column that an older release
+// lacks leaves its field empty.
 #pragma once
 
 #include "analysis/results/request-record.h"
@@ -13,9 +16,6 @@
 namespace etcdlab
 {
 
-/// Take the first line off a table: its cells, without the quotes of RFC 4180. A cell may have line ends.
-std::vector<std::string> TakeCsvLine(std::string_view& text);
-
 /// Read the output of RequestsCsv. @throws FileError with the line
 std::vector<RequestRecord> ParseRequests(std::string_view text,
                                          const std::filesystem::path& origin);
@@ -25,5 +25,19 @@ std::vector<kube::PodCounts> ParsePods(std::string_view text, const std::filesys
 
 /// Read the output of MembersCsv. @throws FileError with the line
 std::vector<MemberSample> ParseMembers(std::string_view text, const std::filesystem::path& origin);
+
+namespace kube
+{
+
+/// etcd-requests.csv, sorted by start. Seconds count from `begin`.
+std::string EtcdRequestsText(std::vector<EtcdRequest> requests, Duration begin);
+
+/// api-requests.csv, likewise.
+std::string ApiRequestsText(std::vector<ApiRequest> requests, Duration begin);
+
+/// pods.csv. Seconds count from `begin`. Of the rows before it only the last is there, at time 0.
+std::string PodsCsv(const std::vector<PodCounts>& rows, Duration begin);
+
+} // namespace kube
 
 } // namespace etcdlab

@@ -64,6 +64,7 @@ struct LoggedFault
     FaultRecord record;
     std::optional<std::size_t> index; //!< in the scenario's faults; a random one has none
     std::vector<std::string> members; //!< whom it struck; of a partition, the smallest group
+    bool operator==(const LoggedFault&) const = default;
 };
 
 struct RunCourse

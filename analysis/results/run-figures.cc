@@ -5,6 +5,7 @@
 #include "analysis/results/summary.h"
 #include "helper/scenario/document.h"
 #include "model/base/nearest.h"
+#include "model/base/table.h"
 
 #include <algorithm>
 #include <numeric>
@@ -93,8 +94,8 @@ StatisticOf(std::vector<double> values, const std::string& statistic)
 Json
 FromTable(const FigurePath& path, const std::string& text)
 {
-    std::string_view rest = text;
-    const auto columns = TakeCsvLine(rest);
+    const auto header = ReadTable(text.substr(0, text.find('\n')), path.file);
+    const auto columns = header.empty() ? std::vector<std::string>{} : header.front().cells;
     const auto column = [&](const std::string& name) {
         const auto found = std::find(columns.begin(), columns.end(), name);
         if (found == columns.end())
@@ -112,10 +113,10 @@ FromTable(const FigurePath& path, const std::string& text)
         wanted.emplace_back(column(key->substr(0, equals)), key->substr(equals + 1));
     }
     std::vector<double> values;
-    while (!rest.empty())
-    {
-        const auto cells = TakeCsvLine(rest);
-        if (std::all_of(wanted.begin(), wanted.end(), [&cells](const auto& condition) {
+    ReadTable(text, path.file, [&](const TableRow& row) {
+        const auto& cells = row.cells;
+        if (row.line > 1 &&
+            std::all_of(wanted.begin(), wanted.end(), [&cells](const auto& condition) {
                 return cells.at(condition.first) == condition.second;
             }))
         {
@@ -127,7 +128,7 @@ FromTable(const FigurePath& path, const std::string& text)
             }
             values.push_back(value.is_number() ? value.get<double>() : 0);
         }
-    }
+    });
     if (path.keys.back() == "count")
     {
         return values.size();

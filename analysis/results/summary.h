@@ -50,31 +50,7 @@ struct Summary
 Summary MakeSummary(const RunResult& result, const std::vector<std::string>& quantiles = {});
 
 /**
- * A summary as JSON. The keys always have this order:
- *
- *     {
- *       "scenario": "baseline", "version": "0.1.0", "seed": 1, "accounting": "etcd" | "thesis",
- *       "simulated_time_s": 150.2, "leader": "e2",
- *       "requests": {"ok": 300, "failed": 0, "warmup": 30, "warmup_failed": 0},
- *       "failures": {"<outcome>": 2, …},
- *       "throughput_per_s": 2.22,
- *       "latency_ms": {"<operation>": {"all": STATISTICS, "<member>": STATISTICS, …}, …},
- *       "emulation": {"etcd", "kernel", "congestion_control", "packets", "late_p99_ms",
- *                     "late_longest_ms", "on_time"},         (only of real members)
- *       "latency_with_timeouts_ms": {"<operation>": STATISTICS, …},
- *       "watch_delay_ms": {"<client>": STATISTICS, …},       (only if there were watches)
- *       "members": {"<member>": {"wal_bytes", "wal_fsyncs", "applied_index", "revision",
- *                                "client_received_bytes", "client_sent_bytes",
- *                                "client_received_wire_bytes", "client_sent_wire_bytes",
- *                                "site" (if it stands in one)}, …},
- *       "peer_links": {"<from>": {"<to>": {"messages", "protobuf_bytes", "wire_bytes"}, …}, …},
- *       "links": {"<from>": {"<to>": {"packets", "ip_bytes"}, …}, …},
- *       "traffic": TrafficJson,
- *       "kubernetes": KubernetesJson,                         (only of scenarios with a cluster)
- *       "metrics": {"<metric>": {"<of what>": 0.25, …}, …},   (only if the scenario asks for some)
- *       "outcomes": OutcomesJson
- *     }
- *     STATISTICS = {"count", "mean", "p50", "p90", "p99", "min", "max"}, then further quantiles
+ * A summary as JSON. figures.md lists the keys in their order.
  *
  * Numbers have at most six decimals (nine for seconds): they are exact to a nanosecond, and are
  * printed as the shortest decimal that reads back. Operations have the order of OperationNames();
@@ -86,7 +62,7 @@ nlohmann::ordered_json SummaryJson(const Summary& summary);
 /// UTF-8 are replaced.
 std::string SummaryText(const Summary& summary);
 
-/// Read the output of SummaryText.
+/// Read the output of SummaryText, of any release. Unknown keys are ignored.
 /// @param origin the file's name, for the error
 /// @throws FileError with the wrong key
 Summary ParseSummary(std::string_view text, const std::filesystem::path& origin);
@@ -97,21 +73,12 @@ Summary ReadSummary(const std::filesystem::path& path);
 /**
  * requests.csv: a header, then a line for each request in the given order. Lines end with "\n".
  *
- *     number,client,member,operation,start_ms,end_ms,latency_ms,request_bytes,response_bytes,
- *         outcome,warmup
- *     1,api,e1,put,1000.000000,1710.000000,710.000000,1070,28,ok,0
- *
  * Times have six decimals (whole nanoseconds). Fields with a comma, quote, CR or LF are quoted as
  * in RFC 4180, section 2, rules 5 to 7.
  */
 std::string RequestsCsv(const std::vector<RequestRecord>& requests);
 
-/**
- * members.csv: a header, then a line for each sample in the given order. `up` is 0 or 1.
- *
- *     time_s,member,up,term,leader,wal_bytes,wal_allocated_bytes,client_received_bytes,client_sent_bytes,db_bytes,db_in_use_bytes
- *     1.280000,e1,1,2,e2,16448,128000000,10690,280,9000,8000
- */
+/// members.csv: a header, then a line for each sample in the given order.
 std::string MembersCsv(const std::vector<MemberSample>& samples);
 
 /// The run's result files, by name, as far as it has them. Each is written when it is asked for.

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/results/traffic.h"
 
+#include "analysis/results/summary-visitor.h"
+
 #include <cmath>
 
 namespace etcdlab
@@ -28,40 +30,22 @@ Add(const LinkLoad& link, bool reversed, PairTraffic& to)
     }
 }
 
-nlohmann::ordered_json
-PairsJson(const std::map<NodePair, PairTraffic>& pairs)
+void
+DescribePairs(SummaryVisitor& v, std::string_view kind, std::map<NodePair, PairTraffic>& traffic)
 {
-    auto json = nlohmann::ordered_json::object();
-    for (const auto& [ends, pair] : pairs)
+    std::vector<NodePair> pairs;
+    for (const auto& entry : traffic)
     {
-        auto& entry = json[ends.first][ends.second];
-        entry = {{"bytes_there", pair.bytesThere}, {"bytes_back", pair.bytesBack}};
-        if (pair.price)
-        {
-            entry["price"] = *pair.price;
-        }
+        pairs.push_back(entry.first);
     }
-    return json;
-}
-
-std::map<NodePair, PairTraffic>
-ReadPairs(const JsonNode& node)
-{
-    std::map<NodePair, PairTraffic> pairs;
-    for (const auto& [first, others] : node.Items())
-    {
-        for (const auto& [second, entry] : others.Items())
-        {
-            auto& pair = pairs[{first, second}];
-            pair.bytesThere = entry.At("bytes_there").Count();
-            pair.bytesBack = entry.At("bytes_back").Count();
-            if (entry.Has("price"))
-            {
-                pair.price = entry.At("price").Number();
-            }
-        }
-    }
-    return pairs;
+    v.Pairs(kind, pairs, [&](const NodePair& ends, std::size_t) {
+        auto& p = traffic[ends];
+        v.Group({ends.second, "", "each pair once, by the alphabet"}, InFile::ALWAYS, [&] {
+            v.Field({"bytes_there", "bytes", "from the first to the second"}, p.bytesThere);
+            v.Field({"bytes_back", "bytes", "from the second to the first"}, p.bytesBack);
+            v.Field({"price", "US dollars", "of both, if there is one"}, p.price);
+        });
+    });
 }
 
 } // namespace
@@ -99,46 +83,25 @@ MakeTraffic(const std::vector<LinkLoad>& links, std::uint64_t requests)
     return traffic;
 }
 
-nlohmann::ordered_json
-TrafficJson(const Traffic& traffic)
+void
+Describe(SummaryVisitor& v, Traffic& t)
 {
-    nlohmann::ordered_json json = {{"bytes", traffic.bytes}};
-    if (!traffic.sites.empty())
-    {
-        json["bytes_between_sites"] = traffic.bytesBetweenSites;
-        json["bytes_between_sites_per_request"] = traffic.bytesBetweenSitesPerRequest;
-    }
-    if (traffic.price)
-    {
-        json["price"] = *traffic.price;
-        json["price_per_million_requests"] = traffic.pricePerMillionRequests;
-    }
-    json["links"] = PairsJson(traffic.links);
-    if (!traffic.sites.empty())
-    {
-        json["sites"] = PairsJson(traffic.sites);
-    }
-    return json;
-}
-
-Traffic
-ReadTraffic(const JsonNode& node)
-{
-    Traffic traffic;
-    traffic.bytes = node.At("bytes").Count();
-    traffic.links = ReadPairs(node.At("links"));
-    if (node.Has("sites"))
-    {
-        traffic.sites = ReadPairs(node.At("sites"));
-        traffic.bytesBetweenSites = node.At("bytes_between_sites").Count();
-        traffic.bytesBetweenSitesPerRequest = node.At("bytes_between_sites_per_request").Count();
-    }
-    if (node.Has("price"))
-    {
-        traffic.price = node.At("price").Number();
-        traffic.pricePerMillionRequests = node.At("price_per_million_requests").Number();
-    }
-    return traffic;
+    const auto withSites = OnlyIf(!t.sites.empty());
+    v.Field({"bytes", "bytes", "over all links, counted like `ip_bytes`"}, t.bytes);
+    v.Field({"bytes_between_sites",
+             "bytes",
+             "only with [sites](../../scenarios/README.md#sites-and-layouts)"},
+            t.bytesBetweenSites,
+            withSites);
+    v.Field({"bytes_between_sites_per_request", "bytes", "the same for one measured request"},
+            t.bytesBetweenSitesPerRequest,
+            withSites);
+    v.Field({"price", "US dollars", "only if a link has a `price_per_gb`"}, t.price);
+    v.Field({"price_per_million_requests", "US dollars", "the same for a million requests"},
+            t.pricePerMillionRequests,
+            OnlyIf(t.price.has_value()));
+    v.Group({"links"}, InFile::ALWAYS, [&] { DescribePairs(v, "<node>", t.links); });
+    v.Group({"sites"}, withSites, [&] { DescribePairs(v, "<site>", t.sites); });
 }
 
 } // namespace etcdlab

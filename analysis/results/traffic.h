@@ -49,23 +49,7 @@ struct Traffic
 /// @param requests how many were measured
 Traffic MakeTraffic(const std::vector<LinkLoad>& links, std::uint64_t requests);
 
-/**
- *     {
- *       "bytes": 20800000,
- *       "bytes_between_sites": 13900000, "bytes_between_sites_per_request": 139000,
- *                                                      (only if links join sites)
- *       "price": 0.000278, "price_per_million_requests": 2.78,
- *                                                      (only if a link has a price)
- *       "links": {"<node>": {"<node>": PAIR, …}, …},
- *       "sites": {"<site>": {"<site>": PAIR, …}, …}    (only if links join sites)
- *     }
- *     PAIR = {"bytes_there", "bytes_back", "price" (if it has one)}
- *
- * Each pair stands there once, the name first that comes first by its letters.
- */
+/// As `traffic` in summary.json.
 nlohmann::ordered_json TrafficJson(const Traffic& traffic);
-
-/// Read what TrafficJson has written. @throws FileError
-Traffic ReadTraffic(const JsonNode& node);
 
 } // namespace etcdlab

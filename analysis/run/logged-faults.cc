@@ -47,13 +47,16 @@ MembersStruck(const FaultRecord& fault, const Scenario& scenario)
 } // namespace
 
 std::vector<LoggedFault>
-LoggedFaults(const World& world)
+LoggedFaults(const Scenario& scenario, const FaultInjector* injector)
 {
-    const auto& scenario = world.GetScenario();
-    std::vector<LoggedFault> faults;
-    for (const auto& record : world.GetFaultLog())
+    if (injector == nullptr)
     {
-        const auto place = world.GetFaults()->GetPlaces()[faults.size()];
+        return {};
+    }
+    std::vector<LoggedFault> faults;
+    for (const auto& record : injector->GetLog())
+    {
+        const auto place = injector->GetPlaces()[faults.size()];
         faults.push_back({record,
                           place < scenario.faults.size() ? std::optional(place) : std::nullopt,
                           MembersStruck(record, scenario)});

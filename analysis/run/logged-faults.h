@@ -3,14 +3,15 @@
 #pragma once
 
 #include "analysis/results/run-course.h"
-#include "helper/world.h"
+#include "helper/fault-injector.h"
+#include "helper/scenario/scenario.h"
 
 #include <vector>
 
 namespace etcdlab
 {
 
-/// The faults that have struck so far, by start.
-std::vector<LoggedFault> LoggedFaults(const World& world);
+/// The faults that have struck so far, by start. @param injector nullptr: there are none
+std::vector<LoggedFault> LoggedFaults(const Scenario& scenario, const FaultInjector* injector);
 
 } // namespace etcdlab

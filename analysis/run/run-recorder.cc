@@ -296,11 +296,13 @@ RunRecorder::Update()
         course.until = std::min(Now(), std::max(m_lastCause + AFTERMATH, m_lastEnd));
     }
     course.window = {std::min(m_window.start, course.until), std::min(m_window.end, course.until)};
-    course.faults = LoggedFaults(m_world);
+    course.faults = LoggedFaults(m_world.GetScenario(), m_world.GetFaults());
     m_log.waiting.clear();
     for (const auto& [call, record] : m_waiting)
     {
-        m_log.waiting.push_back(record);
+        // The client keeps a call's body until the request ends.
+        m_log.waiting.emplace_back(record).member =
+            static_cast<const CallBody*>(static_cast<const Message*>(call))->sentTo;
     }
     std::sort(m_log.waiting.begin(), m_log.waiting.end(), [](const auto& a, const auto& b) {
         return a.number < b.number;
@@ -318,9 +320,7 @@ RunRecorder::UpdateMissing()
         const bool lost = Now() > due + HOPELESSLY_LATE ||
                           m_members.IsCut(m_log.nodes[entry.from], m_log.nodes[entry.to]);
         entry.received = lost ? due : std::max(due, Now());
-        // A call outside the window still tells whom its request asked.
-        if (InWindow(entry.sent, entry.received) || HasLandmark(entry.message) ||
-            FrameIn(entry).request != nullptr)
+        if (InWindow(entry.sent, entry.received) || HasLandmark(entry.message))
         {
             m_log.missing.push_back({std::move(entry), lost});
         }

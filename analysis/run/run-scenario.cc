@@ -5,6 +5,7 @@
 #include "analysis/results/fault-table.h"
 #include "analysis/results/summary.h"
 #include "analysis/run/link-traffic.h"
+#include "analysis/run/logged-faults.h"
 #include "analysis/run/member-sampler.h"
 #include "analysis/run/run-judge.h"
 #include "analysis/run/run-metrics.h"
@@ -160,6 +161,7 @@ CollectFacts(const Scenario& scenario, World& world, Duration time)
     }
     facts.peers = CollectPeers(world.GetMembers());
     facts.links = CollectLinks(world.GetWan());
+    facts.faults = LoggedFaults(scenario, world.GetFaults());
     return facts;
 }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/sweep/possible-figures.h"
 
-#include "analysis/results/result-tables.h"
+#include "analysis/results/result-key.h"
 #include "analysis/results/summary.h"
 #include "helper/scenario/document.h"
 #include "model/base/contains.h"
@@ -9,6 +9,7 @@
 #include "model/fault/fault-type.h"
 
 #include <algorithm>
+#include <span>
 
 namespace etcdlab
 {
@@ -18,12 +19,12 @@ namespace
 
 using Json = nlohmann::json;
 
-// Kinds of names. Results have names of these kinds where the run that has everything has the kind.
+// The kinds of names that scenarios tell. Of other kinds, as errors and releases, any name may occur.
 const std::string OPERATION = "<operation>";
 const std::string NODE = "<node>";
+const std::string MEMBER_KIND = "<member>"; // counts as NODE
 const std::string SITE = "<site>";
 const std::string METRIC = "<metric>";
-const std::string ANY = "<any>"; // errors, releases, phases, what a metric has values of
 
 bool
 IsKind(const std::string& key)
@@ -31,97 +32,22 @@ IsKind(const std::string& key)
     return key.starts_with('<') && key.ends_with('>');
 }
 
-Outcomes
-AllOutcomes()
+/// Add a key of summary.json, from this step of its path on.
+void
+AddPossible(Json& to, std::span<const std::string> path, const std::vector<std::string>& quantiles)
 {
-    Outcomes outcomes;
-    outcomes.all.windows = {{}};
-    outcomes.writes.windows = {{}};
-    outcomes.silences[NODE] = {};
-    outcomes.elections = {{}};
-    outcomes.reigns = {{}};
-    outcomes.serializable[ALL_MEMBERS] = {};
-    outcomes.serializable[NODE] = {};
-    outcomes.verdict = "ok";
-    outcomes.undecided = {"key"};
-    outcomes.followed = true;
-    outcomes.memberChanges = {{}};
-    outcomes.memberChanges.front().end = Duration(0);
-    return outcomes;
-}
-
-KubernetesSummary
-AllOfKubernetes()
-{
-    KubernetesSummary kubernetes;
-    kubernetes.wall = Duration(0);
-    kubernetes.releases = {{}};
-    kubernetes.releases.front().release = ANY;
-    kubernetes.releases.front().phases = {{}};
-    kubernetes.releases.front().phases.front().name = ANY;
-    kubernetes.origins[ANY] = {};
-    kubernetes.connections = {{NODE, 0}};
-    kubernetes.pods[ANY] = 0;
-    return kubernetes;
-}
-
-/// The summary of a run that has everything.
-Summary
-WholeSummary(const std::vector<std::string>& quantiles)
-{
-    LatencyStatistics statistics;
-    for (const auto& name : quantiles)
+    if (path.empty())
     {
-        statistics.quantiles[name] = 0;
+        return;
     }
-    Summary all;
-    all.facts.freeOfCharge = {"disks"};
-    all.facts.firstLeader = NODE;
-    all.facts.members = {{}};
-    all.facts.members.front().name = NODE;
-    all.facts.members.front().site = SITE;
-    all.facts.peers = {{}};
-    all.facts.peers.front().from = all.facts.peers.front().to = NODE;
-    all.facts.links = {{}};
-    all.facts.links.front().from = all.facts.links.front().to = NODE;
-    all.facts.outcomes = AllOutcomes();
-    all.failures[ANY] = 0;
-    all.latency[OPERATION] = {{ALL_MEMBERS, statistics}, {NODE, statistics}};
-    all.latencyWithTimeouts[OPERATION] = statistics;
-    all.watchDelay[NODE] = statistics;
-    all.traffic.price = 0;
-    all.traffic.links[{NODE, NODE}].price = 0;
-    all.traffic.sites[{SITE, SITE}].price = 0;
-    all.kubernetes = AllOfKubernetes();
-    all.metrics[METRIC][ANY] = 0;
-    return all;
-}
-
-/// The tables of a run that has everything, with a row each.
-std::map<std::string, std::function<std::string()>>
-WholeTables()
-{
-    return {{"requests.csv",
-             [] {
-                 RequestRecord request;
-                 request.operation = OPERATION;
-                 request.client = request.member = NODE;
-                 return RequestsCsv({request});
-             }},
-            {"members.csv",
-             [] {
-                 MemberSample sample;
-                 sample.member = sample.leader = NODE;
-                 return MembersCsv({sample});
-             }},
-            {"etcd-requests.csv",
-             [] {
-                 kube::EtcdRequest request;
-                 request.member = NODE;
-                 return kube::EtcdRequestsText({request}, {});
-             }},
-            {"api-requests.csv", [] { return kube::ApiRequestsText({{}}, {}); }},
-            {"pods.csv", [] { return kube::PodsCsv({{}}, {}); }}};
+    const auto& step = path.front();
+    const auto names = step == "<quantile>"    ? quantiles
+                       : step == MEMBER_OR_ALL ? std::vector<std::string>{NODE, ALL_MEMBERS}
+                                               : std::vector{step == MEMBER_KIND ? NODE : step};
+    for (const auto& name : names)
+    {
+        AddPossible(name == "0" ? to[0] : to[name], path.subspan(1), quantiles);
+    }
 }
 
 void
@@ -135,9 +61,14 @@ AddNames(const std::vector<std::string>& names, std::vector<std::string>& all)
 } // namespace
 
 PossibleFigures::PossibleFigures(const Sweep& sweep)
-    : m_sweep(sweep),
-      m_all{SummaryJson(WholeSummary(QuantilesOf(sweep.plan.metrics))), WholeTables()}
+    : m_sweep(sweep)
 {
+    const auto quantiles = QuantilesOf(sweep.plan.metrics);
+    for (const auto& key : SummaryKeys())
+    {
+        AddPossible(m_summary, key.path, quantiles);
+    }
+    m_summary.erase("emulation"); // sweeps simulate
     AddNames(OperationNames(), m_names[OPERATION]);
     AddNames(LoggedOperations(), m_names[OPERATION]);
 }
@@ -151,7 +82,7 @@ PossibleFigures::Objection(const FigurePath& path)
 std::string
 PossibleFigures::InSummary(const FigurePath& path)
 {
-    const Json* here = &m_all.summary;
+    const Json* here = &m_summary;
     for (const auto& key : path.keys)
     {
         if (here->is_array())
@@ -185,20 +116,25 @@ PossibleFigures::InSummary(const FigurePath& path)
 std::string
 PossibleFigures::InTable(const FigurePath& path)
 {
-    const auto file = m_all.files.find(path.file);
-    if (file == m_all.files.end())
+    std::vector<std::string> tables;
+    std::vector<ListedKey> listed;
+    for (auto& table : ResultTables())
     {
-        std::vector<std::string> tables;
-        for (const auto& [name, text] : m_all.files)
+        tables.push_back(table.file);
+        if (table.file == path.file)
         {
-            tables.push_back(name);
+            listed = std::move(table.columns);
         }
+    }
+    if (listed.empty())
+    {
         return Unknown("table", path.file, tables);
     }
-    const auto text = file->second();
-    std::string_view rest = text;
-    const auto columns = TakeCsvLine(rest);
-    const auto cells = TakeCsvLine(rest);
+    std::vector<std::string> columns;
+    for (const auto& column : listed)
+    {
+        columns.push_back(column.path.front());
+    }
     for (auto key = path.keys.begin(); key != path.keys.end() - 1; ++key)
     {
         const auto equals = key->find('=');
@@ -207,14 +143,14 @@ PossibleFigures::InTable(const FigurePath& path)
         {
             return Unknown("column", key->substr(0, equals), columns);
         }
-        const auto& cell = cells.at(static_cast<std::size_t>(column - columns.begin()));
+        const auto& about = listed.at(static_cast<std::size_t>(column - columns.begin()));
+        const auto kind = about.kind == MEMBER_KIND ? NODE : std::string(about.kind);
         const bool condition = key != path.keys.end() - 2;
-        if (condition && IsKind(cell) && !Has(cell, key->substr(equals + 1)))
+        if (condition && !Has(kind, key->substr(equals + 1)))
         {
-            return Unknown(*column, key->substr(equals + 1), m_names[cell]);
+            return Unknown(*column, key->substr(equals + 1), m_names[kind]);
         }
-        if (!condition && path.keys.back() != "count" &&
-            !Json::parse(cell, nullptr, false).is_number())
+        if (!condition && path.keys.back() != "count" && about.isText)
         {
             return "expected a column of numbers, found " + Quoted(*column);
         }
@@ -225,7 +161,7 @@ PossibleFigures::InTable(const FigurePath& path)
 bool
 PossibleFigures::Has(const std::string& kind, const std::string& name)
 {
-    if (kind == ANY || name.empty())
+    if ((kind != OPERATION && kind != NODE && kind != SITE && kind != METRIC) || name.empty())
     {
         return true;
     }

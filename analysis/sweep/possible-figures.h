@@ -34,7 +34,7 @@ class PossibleFigures
     std::vector<std::string> NamesOf(const nlohmann::json& object) const;
 
     const Sweep& m_sweep;
-    RunFigures m_all; //!< a run that has everything; a kind of names stands for each of them
+    nlohmann::json m_summary; //!< has every figure; a kind of names stands for each of them
     std::map<std::string, std::vector<std::string>> m_names; //!< by kind, of the points looked at
     std::size_t m_looked = 0;                                //!< so many points
 };

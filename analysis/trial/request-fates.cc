@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/trial/request-fates.h"
 
-#include "helper/message-names.h"
-
 #include <algorithm>
-#include <set>
 #include <utility>
 
 namespace etcdlab
@@ -87,7 +84,7 @@ RequestFates::Choose(const RunLog& log, const std::vector<RequestRecord>& ended)
         if (told[i])
         {
             m_byCall[all[i]->call].push_back(m_fates.size());
-            m_fates.push_back({*all[i], all[i]->member});
+            m_fates.push_back({*all[i]});
             m_fates.back().record.number = i + 1;
         }
     }
@@ -118,32 +115,12 @@ RequestFates::Find(const Message* body, Duration sent)
 void
 RequestFates::FollowCalls(const RunLog& log)
 {
-    std::set<std::string> members;
-    for (const auto& state : log.course.states)
+    for (const auto& call : log.calls)
     {
-        members.insert(state.member);
-    }
-    std::unordered_map<const RequestFate*, Duration> lastSent;
-    const auto follow = [&](const LoggedCall& call) {
-        auto* fate = Find(call.body, call.sent);
-        if (fate == nullptr || !members.contains(log.nodes[call.to]))
-        {
-            return;
-        }
-        if (call.taken)
+        if (auto* fate = call.taken ? Find(call.body, call.sent) : nullptr)
         {
             fate->taken.push_back(call);
         }
-        if (fate->record.member.empty() && call.sent >= lastSent[fate])
-        {
-            lastSent[fate] = call.sent;
-            fate->via = log.nodes[call.to];
-        }
-    };
-    std::for_each(log.calls.begin(), log.calls.end(), follow);
-    for (const auto& [entry, lost] : log.missing)
-    {
-        follow({NameMessage(entry.message.get()).frame.request, entry.sent, entry.to});
     }
 }
 

@@ -17,7 +17,6 @@ inline constexpr const char* OUTCOME_WAITS = "waits";
 struct RequestFate
 {
     RequestRecord record;               //!< one that waits ends at RunCourse::until
-    std::string via = {};               //!< the member that it was last sent to; empty: none
     raft::Index entry = 0;              //!< that a leader made of it, committed or not; 0: none
     std::vector<LoggedCall> taken = {}; //!< its calls that members took, by arrival
 };

@@ -66,16 +66,21 @@ class TableReader
     std::vector<TableRow> Read()
     {
         std::vector<TableRow> rows;
+        Read([&rows](TableRow&& row) { rows.push_back(std::move(row)); });
+        return rows;
+    }
+
+    void Read(const std::function<void(TableRow&&)>& take)
+    {
         while (m_at < m_text.size())
         {
             auto row = ReadRow();
             const auto& cells = row.cells;
             if (std::any_of(cells.begin(), cells.end(), [](const auto& c) { return !c.empty(); }))
             {
-                rows.push_back(std::move(row));
+                take(std::move(row));
             }
         }
-        return rows;
     }
 
   private:
@@ -231,17 +236,9 @@ InLowerCase(std::string_view text)
     return lower;
 }
 
-} // namespace
-
-const std::string&
-TableRow::At(std::size_t column) const
-{
-    static const std::string none;
-    return column < cells.size() ? cells[column] : none;
-}
-
-std::vector<TableRow>
-ReadTable(std::string_view text, const std::string& label)
+/// Without a byte order mark. @throws InputError if it is no text
+std::string_view
+TextOfTable(std::string_view text, const std::string& label)
 {
     if (text.starts_with("PK\3\4")) // a zip archive, as .xlsx and .ods are
     {
@@ -255,7 +252,32 @@ ReadTable(std::string_view text, const std::string& label)
                          ": save the table as UTF-8");
     }
     text.remove_prefix(text.starts_with(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK.size() : 0);
+    return text;
+}
+
+} // namespace
+
+const std::string&
+TableRow::At(std::size_t column) const
+{
+    static const std::string none;
+    return column < cells.size() ? cells[column] : none;
+}
+
+std::vector<TableRow>
+ReadTable(std::string_view text, const std::string& label)
+{
+    text = TextOfTable(text, label);
     return TableReader(text, SeparatorOf(text)).Read();
+}
+
+void
+ReadTable(std::string_view text,
+          const std::string& label,
+          const std::function<void(TableRow&&)>& take)
+{
+    text = TextOfTable(text, label);
+    TableReader(text, SeparatorOf(text.substr(0, text.find_first_of(LINE_ENDS)))).Read(take);
 }
 
 TableColumns::TableColumns(const std::vector<TableRow>& rows,

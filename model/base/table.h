@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstddef>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -34,6 +35,11 @@ struct TableRow
  * @throws InputError if the text is not UTF-8, with file and line
  */
 std::vector<TableRow> ReadTable(std::string_view text, const std::string& label);
+
+/// The same row by row, for long tables. The first line is the header, and tells the separator.
+void ReadTable(std::string_view text,
+               const std::string& label,
+               const std::function<void(TableRow&&)>& take);
 
 /// Finds the columns of a table by their names, in any order. Case does not count.
 class TableColumns

@@ -347,13 +347,13 @@ KvClient::Send(Operation operation, bool warmup, std::uint64_t chain)
         std::holds_alternative<RangeRequest>(static_cast<const KvCall&>(*body).request);
     m_interceptor->Call(
         std::move(call), repeatable, [this, record, body, chain](const RpcResult& result) {
-            Ended(record, static_cast<const KvCall&>(*body).request, result, chain);
+            Ended(record, static_cast<const KvCall&>(*body), result, chain);
         });
 }
 
 void
 KvClient::Ended(RequestRecord record,
-                const Request& request,
+                const KvCall& call,
                 const RpcResult& result,
                 std::uint64_t chain)
 {
@@ -363,10 +363,11 @@ KvClient::Ended(RequestRecord record,
     if (reply != nullptr)
     {
         record.member = reply->member;
-        m_workload->OnResponse(request, reply->response);
+        m_workload->OnResponse(call.request, reply->response);
     }
     else
     {
+        record.member = call.sentTo;
         record.outcome = result.response.error.empty()
                              ? std::string(GrpcCodeName(result.response.code))
                              : result.response.error;
@@ -378,7 +379,7 @@ KvClient::Ended(RequestRecord record,
     m_requestTrace(record);
     if (m_ended)
     {
-        m_ended(record, request, reply);
+        m_ended(record, call.request, reply);
     }
     if (m_power && record.start >= m_powerSince)
     {

@@ -117,7 +117,7 @@ class KvClient : public Application
     void IssueAtRate();
     void Send(Operation operation, bool warmup, std::uint64_t chain);
     void Ended(RequestRecord record,
-               const Request& request,
+               const KvCall& call,
                const RpcResult& result,
                std::uint64_t chain);
     /// A request is over: make the next one, or report that there are no more.

@@ -20,7 +20,7 @@ inline constexpr std::string_view STATUS_METHOD = "/etcdserverpb.Maintenance/Sta
 std::string_view MethodOf(const Request& request);
 
 /// Body of a KV call.
-struct KvCall : Message
+struct KvCall : CallBody
 {
     explicit KvCall(Request kvRequest)
         : request(std::move(kvRequest))

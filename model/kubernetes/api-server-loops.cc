@@ -199,23 +199,23 @@ ApiServerLoops::AskStatus(std::size_t endpoint)
     record.rpc = record.kind = "Status";
     record.origin = ORIGIN_SIZE;
     record.count = -1;
-    const auto body = std::make_shared<Message>(); // empty: its address identifies the call
+    const auto body = std::make_shared<CallBody>(); // empty: its address identifies the call
     record.method = STATUS_METHOD;
     record.call = body.get();
     channel->Start();
     channel->Call({STATUS_METHOD, 0, body, false},
-                  [this, alive = m_alive, endpoint, record](const RpcResult& result) mutable {
+                  [this, alive = m_alive, endpoint, record, body](const RpcResult& result) mutable {
                       if (!*alive)
                       {
                           return;
                       }
                       record.end = Now();
                       record.responseBytes = result.response.bytes;
+                      record.member = RequestLog::Name(body->sentTo);
                       record.outcome = result.Ok() ? "ok" : RequestLog::Name(result.response.error);
                       if (const auto* reply =
                               dynamic_cast<const StatusReply*>(result.response.body.get()))
                       {
-                          record.member = RequestLog::Name(reply->member);
                           m_progressWhenSynced[endpoint] = reply->version.progressWhenSynced;
                       }
                       m_server.Log().Add(record);

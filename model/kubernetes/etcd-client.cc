@@ -193,6 +193,7 @@ EtcdClient::Ended(Pending& pending, const RpcResult& result)
     }
     else
     {
+        record.member = RequestLog::Name(static_cast<const KvCall&>(*pending.request.body).sentTo);
         record.outcome = RequestLog::Name(answer.error.empty() ? GrpcCodeName(answer.code)
                                                                : std::string_view(answer.error));
     }

@@ -20,6 +20,7 @@ ns3::LogComponent TcpProxy::g_log("TcpProxy", __FILE__);
 struct TcpProxy::Direction
 {
     ByteStreamPtr to;
+    std::string server;       //!< its name; empty: it leads to the client
     std::deque<Chunk> pieces; //!< received and not passed on; the first is being worked on
     bool working = false;
     std::optional<StreamEnd> end; //!< passed on after the pieces
@@ -312,6 +313,7 @@ TcpProxy::Opened(const PairPtr& pair, ByteStreamPtr target)
     NS_LOG_INFO("relays a connection to " << m_view.targets[*pair->goal]);
     pair->timer.Cancel();
     pair->target = std::move(target);
+    pair->toTarget.server = m_view.targets[*pair->goal];
     Follow(pair, false);
     if (pair->waiting.bytes > 0)
     {
@@ -405,6 +407,13 @@ TcpProxy::PassOn(Direction& direction)
     direction.pieces.pop_front();
     m_relayedBytes += piece.bytes;
     m_relayedTrace(piece.bytes);
+    for (const auto& mark : piece.marks)
+    {
+        if (!direction.server.empty() && mark.message)
+        {
+            mark.message->NoteServer(direction.server);
+        }
+    }
     direction.to->Send(std::move(piece));
 }
 

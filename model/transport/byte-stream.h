@@ -13,6 +13,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <string>
 #include <typeinfo>
 #include <utility>
 #include <vector>
@@ -25,6 +26,9 @@ class Message
 {
   public:
     virtual ~Message() = default;
+
+    /// Channels and relays tell a message the server that they send it to. Only records use that.
+    virtual void NoteServer(const std::string& /*name*/) const {}
 };
 
 using MessagePtr = std::shared_ptr<const Message>;

@@ -40,6 +40,10 @@ GrpcChannel::Impl::Send(std::size_t i, Pending next)
 {
     Transport& transport = *subConns[i].transport;
     traffic.sent += next.request.bytes;
+    if (next.request.body && !endpoints[i].relays)
+    {
+        next.request.body->NoteServer(endpoints[i].name);
+    }
     const std::uint32_t id = std::exchange(transport.nextId, transport.nextId + 2);
     const std::uint32_t bytes = transport.connection->SendRequest(id, next.request);
     transport.calls.emplace(

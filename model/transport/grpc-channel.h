@@ -25,6 +25,7 @@ struct Endpoint
     std::string name;
     ns3::Ptr<ns3::Node> node;
     std::uint16_t port = 0;
+    bool relays = false; //!< it is a proxy, not a server
 };
 
 /// How a call ended.

@@ -69,6 +69,14 @@ struct GrpcConnection::RequestFrame : Frame
     {
     }
 
+    void NoteServer(const std::string& name) const override
+    {
+        if (request.body)
+        {
+            request.body->NoteServer(name);
+        }
+    }
+
     RpcRequest request;
 };
 

@@ -47,6 +47,17 @@ struct RpcRequest
     bool write = false;      //!< is to change something; some balancers send it to the leader
 };
 
+/// Body of a call whose record names a server even if none answers.
+struct CallBody : Message
+{
+    void NoteServer(const std::string& name) const override
+    {
+        sentTo = name;
+    }
+
+    mutable std::string sentTo; //!< the last server, also behind a proxy; not on the wire
+};
+
 /// The server's answer.
 struct RpcResponse
 {

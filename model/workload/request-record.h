@@ -23,7 +23,7 @@ struct RequestRecord
     Duration end{0};          //!< when the answer arrived or the call failed
     std::string operation;    //!< "put", "linearizable_range", … as in workload settings
     std::string client;       //!< the client's node
-    std::string member;       //!< the member that answered, also behind a proxy; empty if none did
+    std::string member;       //!< that answered, or that it was last sent to; empty: none
     std::uint32_t requestBytes = 0;  //!< protobuf message, without gRPC and HTTP/2
     std::uint32_t responseBytes = 0; //!< likewise; 0 if there was no answer
     std::string outcome = "ok";      //!< "ok", or the error's name

@@ -24,10 +24,10 @@ file(GLOB sources CONFIGURE_DEPENDS ${root}/model/base/*.cc ${root}/model/fault/
      ${root}/analysis/import/*.cc ${root}/analysis/advise/rtt-*.cc)
 foreach(file
         model/etcd/wire/replay-log model/etcd/wire/wire-size
-        model/kubernetes/profile/profile model/kubernetes/profile/pod-counts model/kubernetes/api/request-log model/kubernetes/api/resource-type
+        model/kubernetes/profile/profile model/kubernetes/api/request-log model/kubernetes/api/resource-type
         model/monitoring/exposition/metric-page model/monitoring/exposition/scrape
         model/storage/disk-profile model/storage/sync-times model/storage/wal model/etcd/store/retention
-        analysis/closed-form/closed-form analysis/trust/fit analysis/closed-form/message-sizes analysis/results/read-summary
+        analysis/closed-form/closed-form analysis/trust/fit analysis/closed-form/message-sizes analysis/results/summary-visitor
         analysis/results/make-summary analysis/results/outcomes analysis/results/outcomes-json analysis/results/stale-reads
         analysis/results/traffic analysis/results/reference analysis/results/run-figures analysis/results/result-tables analysis/results/result-files analysis/results/statistics analysis/results/summary
         analysis/swarm/swarm-report analysis/results/targets analysis/results/text analysis/results/kubernetes-summary

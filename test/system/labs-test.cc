@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Every shipped lab: its solution earns all points, and wrong answers are told what is wrong with them.
 #include "analysis/lab/labs.h"
-#include "analysis/results/result-tables.h"
 #include "analysis/run/run-scenario.h"
 #include "helper/scenario/read-scenario.h"
+#include "model/base/table.h"
 #include "test/system/program-fixture.h"
 
 #include <nlohmann/json.hpp>
@@ -230,15 +230,12 @@ TEST_F(LabProgram, MarksAClassAtOnce)
     EXPECT_EQ(run.code, 0) << run.err;
     EXPECT_NE(run.out.find("s39: was given out to s10"), std::string::npos) << run.out;
 
-    std::string_view rest;
-    const auto csv = Contents(m_directory / "marks.csv");
-    rest = csv;
-    EXPECT_EQ(TakeCsvLine(rest).size(), 6U + 5);
+    const auto rows = ReadTable(Contents(m_directory / "marks.csv"), "marks.csv");
+    EXPECT_EQ(rows.at(0).cells.size(), 6U + 5);
     std::size_t students = 0;
-    while (!rest.empty())
+    while (students + 1 < rows.size())
     {
-        const auto cells = TakeCsvLine(rest);
-        ++students;
+        const auto& cells = rows[++students].cells;
         const auto points = std::stoul(cells.at(7));
         if (cells[0] == "s39" || cells[0] == "s35")
         {

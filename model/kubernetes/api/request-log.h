@@ -23,7 +23,7 @@ struct EtcdRequest
                                      //!< "Txn-create", "Txn-update", "Txn-delete" …
     std::string_view resource;       //!< as in the key, behind /registry/
     std::string_view origin;         //!< the component that caused it
-    std::string_view member;         //!< the one that answered
+    std::string_view member;         //!< as in RequestRecord
     std::string_view outcome;        //!< "ok" or the error
     std::uint32_t requestBytes = 0;  //!< protobuf
     std::uint32_t responseBytes = 0; //!< protobuf; 0 if there was no answer
@@ -84,17 +84,5 @@ class RequestLog
     std::vector<ApiRequest> m_api;
     std::uint64_t m_ended = 0;
 };
-
-/**
- * etcd-requests.csv, sorted by start; seconds count from `begin`. The measured log that the model
- * is compared with lacks the last three columns:
- *
- *     t_s,rpc,operation,resource,origin,request_bytes,response_bytes,response_count,
- *     latency_ms,member,outcome
- */
-std::string EtcdRequestsText(std::vector<EtcdRequest> requests, Duration begin);
-
-/// api-requests.csv: component,start_s,duration_s,status,verb,resource,namespace,name,request_bytes
-std::string ApiRequestsText(std::vector<ApiRequest> requests, Duration begin);
 
 } // namespace etcdlab::kube

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The number of pods in each phase over time, as a table.
+// The number of pods in each phase over time.
 #pragma once
 
 #include "model/base/units.h"
@@ -46,11 +46,5 @@ struct PodCounts
     Duration time{0};
     std::array<int, DISPLAY_PHASES.size()> pods{};
 };
-
-/**
- * pods.csv: `time_s` and a column for each of DISPLAY_PHASES. Each change has a row; seconds count
- * from `begin`. Of the rows before `begin` only the last one is there, at time 0.
- */
-std::string PodsCsv(const std::vector<PodCounts>& rows, Duration begin);
 
 } // namespace etcdlab::kube

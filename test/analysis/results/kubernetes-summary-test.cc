@@ -77,7 +77,10 @@ TEST(KubernetesSummaryTest, ThereIsNoWallTimeIfAReleaseFailedOrHasNotEnded)
     unfinished.releases[0].ended = false;
     EXPECT_EQ(MakeKubernetesSummary(unfinished).wall, std::nullopt);
     EXPECT_EQ(MakeKubernetesSummary({}).wall, std::nullopt);
-    EXPECT_TRUE(KubernetesJson(MakeKubernetesSummary(failed))["wall_s"].is_null());
+    Summary summary;
+    summary.kubernetes = MakeKubernetesSummary(failed);
+    EXPECT_TRUE(SummaryJson(summary)["kubernetes"].at("wall_s").is_null());
+    EXPECT_EQ(ParseSummary(SummaryText(summary), "x").kubernetes->wall, std::nullopt);
 }
 
 TEST(KubernetesSummaryTest, ItsJsonReadsBackAsTheSame)
@@ -85,7 +88,7 @@ TEST(KubernetesSummaryTest, ItsJsonReadsBackAsTheSame)
     Summary summary;
     summary.kubernetes = MakeKubernetesSummary(TwoReleases());
     EXPECT_EQ(ParseSummary(SummaryText(summary), "summary.json").kubernetes, summary.kubernetes);
-    const auto json = KubernetesJson(*summary.kubernetes);
+    const auto json = SummaryJson(summary)["kubernetes"];
     EXPECT_EQ(json["wall_s"], 25.0);
     EXPECT_EQ(json["releases"]["a"]["phases"]["create"]["start_s"], 4.0);
     EXPECT_EQ(json["releases"]["a"]["phases"]["create"]["duration_s"], 16.0);

@@ -56,10 +56,23 @@ TEST(ResultTables, WhatIsWrongIsSaidWithItsRow)
         return std::string("nothing");
     };
     const auto header = kube::PodsCsv({}, Duration{0});
-    EXPECT_EQ(message(header + "1,2\n"), "pods.csv: row 2: expected 12 columns, found 2");
+    EXPECT_EQ(message(header + "1,2\n"), "pods.csv:2: expected 12 columns, found 2");
     EXPECT_EQ(message(header + "1,x,0,0,0,0,0,0,0,0,0,0\n"),
-              "pods.csv: row 2: expected a number, found \"x\"");
+              "pods.csv:2: waiting: expected a count, found \"x\"");
+    EXPECT_EQ(message(header + "1e99,0,0,0,0,0,0,0,0,0,0,0\n"),
+              "pods.csv:2: time_s: expected a time, found \"1e99\"");
+    EXPECT_EQ(message("time_s,wating\n"),
+              "pods.csv:1: expected a column \"waiting\", found \"wating\"");
     EXPECT_EQ(message(header), "nothing");
+}
+
+TEST(ResultTables, ColumnsAreFoundByTheirNames)
+{
+    const auto read = ParseMembers(
+        "note;client_sent_bytes;client_received_bytes;wal_bytes;leader;term;up;member;time_s\r\n"
+        "mine;1;2.0;3;e2;4;0;e1;1.5\r\n",
+        "members.csv");
+    EXPECT_TRUE(MembersCsv(read).ends_with("\n1.500000,e1,0,4,e2,3,128000000,2,1,,\n"));
 }
 
 TEST(ResultTables, MembersAreReadAsTheyWereWritten)
@@ -79,7 +92,7 @@ TEST(ResultTables, MembersAreReadAsTheyWereWritten)
               "time_s,member,up,term,leader,wal_bytes,wal_allocated_bytes,client_received_bytes,"
               "client_sent_bytes,db_bytes,db_in_use_bytes\n"
               "1.280000,e1,1,2,e2,64000000,192000000,10690,280,9000,8000\n"
-              "0.000000,e2,0,0,,0,128000000,0,0,0,0\n");
+              "0.000000,e2,0,0,,0,128000000,0,0,,\n");
     EXPECT_EQ(MembersCsv(ParseMembers(text, "members.csv")), text);
 }
 

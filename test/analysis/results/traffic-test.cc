@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/results/summary.h"
 #include "analysis/results/traffic.h"
 
 #include <gtest/gtest.h>
@@ -37,10 +38,9 @@ TEST(Traffic, ReadBackItIsTheSame)
 {
     for (const auto& links : {Links(), {Links()[2]}, {}})
     {
-        const auto written = MakeTraffic(links, 3);
-        const auto json = TrafficJson(written);
-        const std::filesystem::path origin = "x";
-        EXPECT_EQ(ReadTraffic(JsonNode(json, "", origin)), written) << json;
+        Summary written;
+        written.traffic = MakeTraffic(links, 3);
+        EXPECT_EQ(ParseSummary(SummaryText(written), "x").traffic, written.traffic);
     }
 }
 

@@ -37,6 +37,7 @@ TEST(PossibleFigures, ARunMayLackWhatAnotherOneHas)
                              "/outcomes/elections",
                              "/outcomes/leaders/3/end_ms",
                              "/outcomes/writes_lost",
+                             "/faults/0/start_ms",
                              "members.csv/member=e5/wal_bytes/max",
                              "requests.csv/operation=txn/client=api/latency_ms/p99",
                              "etcd-requests.csv/origin=kubelet/latency_ms/mean",

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The small parts of an API server that need no network.
+#include "analysis/results/result-tables.h"
 #include "model/kubernetes/api/request-log.h"
 #include "model/kubernetes/api/resource-type.h"
 #include "model/kubernetes/api/service-ip-range.h"

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/results/result-tables.h"
 #include "model/kubernetes/profile/pod-counts.h"
 
 #include <gtest/gtest.h>

@@ -1,0 +1,175 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// Writes, reads and lists the columns that a table describes.
+//
+// A description takes a visitor and a row. It calls Field for each column that is a field of the
+// row, and Derived for one that follows from others. A file may lack the column of an optional field.
+#pragma once
+
+#include "analysis/results/result-key.h"
+#include "model/base/csv-rows.h"
+#include "model/base/file.h"
+#include "model/base/table.h"
+
+#include <charconv>
+#include <cmath>
+#include <limits>
+#include <type_traits>
+
+namespace etcdlab
+{
+
+struct ColumnLister
+{
+    std::vector<ListedKey> columns;
+    std::vector<std::string> read;   //!< the names of fields
+    std::vector<std::string> needed; //!< those that are not optional
+
+    template <class T>
+    void Field(const ResultKey& key, const T& field)
+    {
+        Field(key, std::optional(field));
+        needed.emplace_back(key.name);
+    }
+
+    template <class T>
+    void Field(const ResultKey& key, const std::optional<T>&)
+    {
+        Derived(key, T{});
+        read.emplace_back(key.name);
+    }
+
+    template <class T>
+    void Derived(const ResultKey& key, const T&)
+    {
+        const bool isText = std::is_convertible_v<T, std::string_view>;
+        columns.push_back({{std::string(key.name)}, key.unit, key.meaning, key.kind, isText});
+    }
+};
+
+struct ColumnWriter
+{
+    CsvRows rows;
+
+    template <class T>
+    void Field(const ResultKey& key, const T& field)
+    {
+        if constexpr (std::is_same_v<T, Duration>)
+        {
+            key.unit == "s" ? rows.AddSeconds(field) : rows.Add(field);
+        }
+        else if constexpr (std::is_same_v<T, bool>)
+        {
+            rows.Add(field ? 1 : 0);
+        }
+        else
+        {
+            rows.Add(field);
+        }
+    }
+
+    template <class T>
+    void Field(const ResultKey& key, const std::optional<T>& field)
+    {
+        field ? Field(key, *field) : Field(key, std::string_view(""));
+    }
+
+    void Derived(const ResultKey& key, const auto& value)
+    {
+        Field(key, value);
+    }
+};
+
+/// Reads one row.
+struct ColumnReader
+{
+    const TableRow& row;
+    const std::size_t* place; //!< of the next field's cell; beyond the row if there is none
+    const std::filesystem::path& origin;
+
+    void Field(const ResultKey&, std::string& field)
+    {
+        field = row.At(*place++);
+    }
+
+    void Field(const ResultKey& key, Duration& field)
+    {
+        const double nanoseconds = key.unit == "s" ? 1e9 : 1e6;
+        constexpr double LONGEST = 4e18; // the difference of two times fits a Duration, too
+        field = Duration(std::llround(
+            Number(key, -LONGEST / nanoseconds, LONGEST / nanoseconds, "a time") * nanoseconds));
+    }
+
+    void Field(const ResultKey& key, bool& field)
+    {
+        field = Number(key, 0, 1, "0 or 1") == 1;
+    }
+
+    template <std::integral T>
+    void Field(const ResultKey& key, T& field)
+    {
+        field = Number(key, T{0}, std::numeric_limits<T>::max(), "a count");
+    }
+
+    template <class T>
+    void Field(const ResultKey& key, std::optional<T>& field)
+    {
+        if (row.At(*place).empty())
+        {
+            ++place;
+            return;
+        }
+        Field(key, field.emplace());
+    }
+
+    void Derived(const ResultKey&, const auto&) {}
+
+    template <class T>
+    T Number(const ResultKey& key, T least, T most, const char* expected)
+    {
+        const auto& cell = row.At(*place++);
+        T value = 0;
+        const auto [end, error] = std::from_chars(cell.data(), cell.data() + cell.size(), value);
+        const std::string_view rest(end, cell.data() + cell.size()); // pandas writes counts as 7.0
+        if (error != std::errc() || !(rest.empty() || rest == ".0") ||
+            !(value >= least && value <= most))
+        {
+            Fail(std::string(key.name) + ": expected " + expected + ", found \"" + cell + "\"");
+        }
+        return value;
+    }
+
+    [[noreturn]] void Fail(const std::string& what) const
+    {
+        throw FileError(origin.string() + ":" + std::to_string(row.line), what);
+    }
+};
+
+template <class Record>
+ColumnLister
+ListColumns(const auto& describe)
+{
+    ColumnLister lister;
+    const Record record{};
+    describe(lister, record);
+    return lister;
+}
+
+template <class Record>
+std::string
+WriteColumns(const auto& describe, const std::vector<Record>& records)
+{
+    std::string header;
+    for (const auto& column : ListColumns<Record>(describe).columns)
+    {
+        header += (header.empty() ? "" : ",") + column.path.front();
+    }
+    ColumnWriter writer{CsvRows(header)};
+    for (const auto& record : records)
+    {
+        describe(writer, record);
+        writer.rows.EndRow();
+    }
+    return writer.rows.Take();
+}
+
+} // namespace etcdlab
