@@ -62,7 +62,7 @@ SyncTimesOf(const ScrapedHistogram& histogram)
         }
         (sum / SAMPLES > histogram.sum / histogram.count ? high : low) = median;
     }
-    quantiles.front().second = ParseDuration(ThreeDigits(high));
+    quantiles.front().second = ParseDuration(RoundedTime(high));
     return SyncTimesText(quantiles);
 }
 

@@ -182,7 +182,7 @@ class Importer
         const auto measured = MeasuredPeerLinks(m_evidence.members, m_members);
         for (const auto& [link, seconds] : measured.seconds)
         {
-            m_scenario["links"][link] = {{"rtt", ThreeDigits(seconds)}};
+            m_scenario["links"][link] = {{"rtt", RoundedTime(seconds)}};
         }
         if (!measured.seconds.empty())
         {

@@ -89,7 +89,7 @@ MeasuredPeerLinks(const std::vector<ClusterEvidence::Member>& pages, const Clust
     }
     links.assumed.push_back(
         trips.tls ? "members speak TLS " + std::string(tls13 ? "1.3" : "1.2") +
-                        " with each other, whose handshakes take " + ThreeDigits(trips.opening) +
+                        " with each other, whose handshakes take " + RoundedTime(trips.opening) +
                         " of work: this explains their probers' times best. `ping` tells for sure"
                   : "members do not speak TLS with each other: this explains their probers' times "
                     "best. `ping` tells for sure");

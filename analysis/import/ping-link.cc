@@ -31,11 +31,11 @@ LinkOfPing(const PingResult& ping)
     nlohmann::ordered_json link;
     if (constexpr double SEEN = 1e-6; jitter >= SEEN)
     {
-        link = {{"rtt", ThreeDigits(mean - jitter * 4 / 3)}, {"jitter", ThreeDigits(jitter)}};
+        link = {{"rtt", RoundedTime(mean - jitter * 4 / 3)}, {"jitter", RoundedTime(jitter)}};
     }
     else
     {
-        link = {{"rtt", ThreeDigits(mean)}};
+        link = {{"rtt", RoundedTime(mean)}};
     }
     if (const double loss = ping.loss.value_or(0); loss > 0)
     {

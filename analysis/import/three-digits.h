@@ -13,7 +13,7 @@ namespace etcdlab
 
 /// Three digits of a duration, at least 1 us: the pages tell no more.
 inline std::string
-ThreeDigits(double seconds)
+RoundedTime(double seconds)
 {
     constexpr double LONGEST = 3600;
     seconds = std::min(std::max(0.0, seconds), LONGEST);
