@@ -103,7 +103,7 @@ class SummaryReader : public SummaryVisitor
     {
         auto& [node, elements, next] = m_path.back();
         const std::string name(key.name);
-        if (in != InFile::ALWAYS && !node.Has(name))
+        if (in == InFile::DERIVED || (in != InFile::ALWAYS && !node.Has(name)))
         {
             return false;
         }

@@ -24,8 +24,9 @@ namespace etcdlab
 enum class InFile
 {
     ALWAYS,
-    NEWER, //!< written, but an older release or another run lacks it
-    NOT,   //!< not written for this run
+    NEWER,   //!< written, but an older release or another run lacks it
+    NOT,     //!< not written for this run
+    DERIVED, //!< written, and never read
 };
 
 constexpr InFile
@@ -60,7 +61,7 @@ class SummaryVisitor
     template <class T>
     void Derived(const ResultKey& key, T value)
     {
-        Field(key, value, InFile::NEWER);
+        Field(key, value, InFile::DERIVED);
     }
 
     /// An object. `inside` describes its keys. @return whether the file has it

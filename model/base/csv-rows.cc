@@ -3,6 +3,7 @@
 
 #include "model/base/file.h"
 
+#include <algorithm>
 #include <cstdio>
 #include <utility>
 
@@ -40,7 +41,9 @@ CsvRows&
 CsvRows::Add(std::string_view text)
 {
     Separate();
-    if (text.find_first_of(",\"\r\n") == std::string_view::npos)
+    // find_first_of would call memchr for each character.
+    const auto isSpecial = [](char c) { return c == ',' || c == '"' || c == '\r' || c == '\n'; };
+    if (std::none_of(text.begin(), text.end(), isSpecial))
     {
         m_text += text;
     }
