@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab compare: compares scenarios or results.
 #include "analysis/command/commands.h"
+#include "analysis/compare/comparison-headline.h"
 #include "analysis/compare/comparison.h"
 #include "analysis/compare/paired-comparison.h"
 #include "analysis/process/interruption.h"
-#include "analysis/results/reference.h"
 #include "analysis/results/replications.h"
 #include "analysis/results/summary.h"
 #include "analysis/run/run-scenario.h"
 #include "analysis/sweep/progress.h"
-#include "analysis/trial/observe.h"
 #include "analysis/trial/simulate-clients.h"
+#include "analysis/trial/simulate-measured.h"
 #include "analysis/trial/tried-run.h"
 #include "helper/scenario/read-scenario.h"
 
@@ -120,20 +120,42 @@ SummaryOf(const Input& input)
     return MakeSummary(result);
 }
 
-/// Print runs side by side, one of each scenario.
-void
-PrintSingleRuns(const std::vector<Summary>& runs, bool json)
+/// The scenario that was run, or that stands beside a result.
+std::optional<Scenario>
+ScenarioOfInput(const Input& input)
 {
+    const auto saved = input.directory / "scenario.json";
+    return input.scenario || !fs::exists(saved) ? input.scenario : ReadScenarioFile(saved);
+}
+
+/// Print the answer, then the runs side by side. @param runs by input, then by seed
+void
+PrintComparison(const std::vector<Input>& inputs,
+                const std::vector<std::vector<Summary>>& runs,
+                const std::vector<MissingSeed>& missing,
+                bool json)
+{
+    std::vector<Side> sides;
+    std::vector<Summary> firsts;
+    nlohmann::ordered_json all;
+    for (std::size_t i = 0; i < inputs.size(); ++i)
+    {
+        sides.push_back({ScenarioOfInput(inputs[i]), runs[i]});
+        firsts.push_back(runs[i].front());
+        all["runs"].push_back(SummaryJson(runs[i].front()));
+    }
+    const bool seeds = runs[0].size() > 1;
+    const auto headline = AnswerComparison(sides).headline;
     if (!json)
     {
-        std::cout << CompareSummaries(runs) << std::flush;
+        std::cout << headline.Text() << "\n"
+                  << (seeds ? CompareReplications(runs, missing) : CompareSummaries(firsts))
+                  << std::flush;
         return;
     }
-    nlohmann::ordered_json all = {{"runs", nlohmann::ordered_json::array()}};
-    for (const auto& run : runs)
-    {
-        all["runs"].push_back(SummaryJson(run));
-    }
+    all = seeds ? ReplicationsJson(runs, missing) : all;
+    all["answer"] = headline.sentence;
+    all["factors"] = FactorsJson(sides);
     PrintJson(all);
 }
 
@@ -198,22 +220,9 @@ class Replications
             missing.push_back(
                 {m_inputs[0].scenario->seed + i, seed.why.empty() ? "interrupted" : seed.why});
         }
-        if (runs[0].size() > 1 && json)
+        if (!runs[0].empty())
         {
-            PrintJson(ReplicationsJson(runs, missing));
-        }
-        else if (runs[0].size() > 1)
-        {
-            std::cout << CompareReplications(runs, missing) << std::flush;
-        }
-        else if (runs[0].size() == 1)
-        {
-            std::vector<Summary> alone;
-            for (const auto& run : runs)
-            {
-                alone.push_back(run.front());
-            }
-            PrintSingleRuns(alone, json);
+            PrintComparison(m_inputs, runs, missing, json);
         }
         if (!missing.empty())
         {
@@ -347,43 +356,20 @@ IsMeasured(const CompareOptions& options)
     return options.inputs.size() == 1 && options.inputs.front().ends_with(".measured.json");
 }
 
-/// Simulate what was measured, and set both side by side.
-void
-CompareWithMeasured(const std::filesystem::path& path)
-{
-    auto reference = ReadReference(path);
-    Observatory observatory(1);
-    for (auto& group : reference.groups)
-    {
-        for (auto& figure : group.figures)
-        {
-            if (figure.run.scenario.ends_with(".json")) // others are shipped
-            {
-                figure.run.scenario = (path.parent_path() / figure.run.scenario).string();
-            }
-        }
-        std::cout << group.title << "\n\n"
-                  << ReferenceTable(
-                         group,
-                         [&](const auto& each) -> const auto& { return observatory.Observe(each); })
-                  << "\n";
-    }
-}
-
 void
 CompareRuns(const CompareOptions& options)
 {
     if (IsMeasured(options))
     {
-        CompareWithMeasured(options.inputs.front());
+        std::cout << MeasuredClusterText(SimulateMeasured(options.inputs.front()));
         return;
     }
-    if (options.inputs.size() < 2)
+    if (options.inputs.size() < 2 && options.replications < 2)
     {
-        throw InputError(
-            "compare: expected two scenarios or results or more, or one and --clients; "
-            "found one: " +
-            options.inputs.front());
+        throw InputError("compare: expected two scenarios or results or more, or one and --clients "
+                         "or --replications; "
+                         "found one: " +
+                         options.inputs.front());
     }
     const auto inputs = ReadInputs(options);
     CheckDirectories(inputs);
@@ -405,12 +391,12 @@ CompareRuns(const CompareOptions& options)
         RunReplications(inputs, options);
         return;
     }
-    std::vector<Summary> runs;
+    std::vector<std::vector<Summary>> runs;
     for (const auto& input : inputs)
     {
-        runs.push_back(SummaryOf(input));
+        runs.push_back({SummaryOf(input)});
     }
-    PrintSingleRuns(runs, options.json);
+    PrintComparison(inputs, runs, {}, options.json);
 }
 
 } // namespace

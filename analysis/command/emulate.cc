@@ -7,7 +7,6 @@
 #include "analysis/emulate/machine-costs.h"
 #include "analysis/emulate/side-by-side.h"
 #include "analysis/report/run-text.h"
-#include "analysis/results/load-begin.h"
 #include "analysis/results/summary.h"
 #include "analysis/results/text.h"
 #include "analysis/run/run-scenario.h"
@@ -88,7 +87,7 @@ Run(const EmulateOptions& options)
         return;
     }
     std::cout << (costs ? CompareText(scenario, summary, *costs)
-                        : RunText(summary, LoadBeginText(result.requests)))
+                        : RunText(summary, result.requests))
               << "\nResults: " << directory << "/{summary.json,requests.csv,scenario.json}\n";
 }
 

@@ -1,18 +1,17 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab report: writes results as an HTML page.
 #include "analysis/command/commands.h"
-#include "analysis/report/run-page.h"
-#include "analysis/report/sweep-page.h"
-#include "analysis/results/replications.h"
-#include "analysis/results/text.h"
+#include "analysis/report/bars.h"
+#include "analysis/report/measured-report.h"
+#include "analysis/report/run-report.h"
+#include "analysis/report/sweep-report.h"
 #include "analysis/sweep/store.h"
 #include "analysis/trial/run-logged.h"
-#include "helper/scenario/read-scenario.h"
-#include "helper/scenario/shipped.h"
+#include "analysis/trial/simulate-measured.h"
 
 #include <algorithm>
+#include <fstream>
 #include <iostream>
-#include <map>
 #include <memory>
 
 namespace etcdlab
@@ -30,137 +29,70 @@ struct ReportOptions
     std::string ladder;
 };
 
-/// Prometheus' page Targets as rows of a table, from targets.json.
-std::vector<std::vector<std::string>>
-ReadTargets(const fs::path& path)
+/// Results do not contain messages, so the run is repeated.
+ReportDetail
+LadderDetail(const ReportedRun& run, const std::string& which)
 {
-    nlohmann::ordered_json json;
-    try
+    const auto refusal = run.summary.facts.scenario + ": --ladder makes the run again: ";
+    if (!run.WhyNotRepeatable().empty())
     {
-        json = nlohmann::ordered_json::parse(ReadFile(path));
-    }
-    catch (const nlohmann::json::exception& error)
-    {
-        throw FileError(path, error.what());
-    }
-    std::vector<std::vector<std::string>> rows = {
-        {"endpoint", "state", "labels", "last scrape, s", "duration, s", "error"}};
-    const auto number = [](const JsonNode& node) {
-        return node.IsNull() ? "-" : TrimmedNumber(node.Number(), 3);
-    };
-    for (const auto& target : JsonNode(json, "", path).Elements())
-    {
-        rows.push_back({target.At("endpoint").Text(),
-                        target.At("state").Text(),
-                        "instance=\"" + target.At("labels").At("instance").Text() + "\",job=\"" +
-                            target.At("labels").At("job").Text() + "\"",
-                        number(target.At("last_scrape")),
-                        number(target.At("scrape_duration")),
-                        target.At("error").Text()});
-    }
-    return rows;
-}
-
-/// Reference figures measured for this scenario, with any seed.
-std::vector<ReferenceGroup>
-MeasuredOf(const Scenario& scenario)
-{
-    const auto shipped = ShippedDirectory() / (scenario.name + ".json");
-    if (!fs::exists(shipped))
-    {
-        return {};
-    }
-    std::map<Observation, bool> same;
-    const auto isOf = [&](const Observation& run) {
-        if (run.kind != "run" || run.scenario != scenario.name)
-        {
-            return false;
-        }
-        const auto [known, isNew] = same.emplace(run, false);
-        if (isNew)
-        {
-            auto original = ReadScenarioFile(shipped.string(), run.settings);
-            original.seed = scenario.seed;
-            known->second = original == scenario;
-        }
-        return known->second;
-    };
-    std::vector<ReferenceGroup> groups;
-    for (const auto& reference : ReadReferences(ShippedDirectory() / "reference"))
-    {
-        for (auto group : reference.groups)
-        {
-            std::erase_if(group.figures, [&isOf](const ReferenceFigure& figure) {
-                return !figure.less.scenario.empty() || figure.measured.size() != 1 ||
-                       !isOf(figure.run);
-            });
-            if (!group.figures.empty())
-            {
-                groups.push_back(std::move(group));
-            }
-        }
-    }
-    return groups;
-}
-
-ReportedRun
-ReadRun(const fs::path& result)
-{
-    ReportedRun run;
-    run.summary = ReadSummary(result);
-    const auto directory = fs::is_directory(result) ? result : fs::absolute(result).parent_path();
-    run.replications = ReadReplications(directory);
-    const auto there = [&directory](const char* file) { return fs::exists(directory / file); };
-    if (there("scenario.json"))
-    {
-        run.scenario = ReadScenarioFile((directory / "scenario.json").string(), {});
-        run.references = MeasuredOf(*run.scenario);
-    }
-    if (there("requests.csv"))
-    {
-        const auto path = directory / "requests.csv";
-        run.requests = ParseRequests(ReadFile(path), path);
-    }
-    if (there("pods.csv"))
-    {
-        const auto path = directory / "pods.csv";
-        run.pods = ParsePods(ReadFile(path), path);
-    }
-    if (there("targets.json"))
-    {
-        run.targets = ReadTargets(directory / "targets.json");
-    }
-    if (there("members.csv"))
-    {
-        const auto path = directory / "members.csv";
-        run.samples = ParseMembers(ReadFile(path), path);
-    }
-    return run;
-}
-
-/// Results do not contain messages, so the run is repeated. With the same version it is identical.
-Ladder
-LadderOf(const ReportedRun& run, const std::string& result, const std::string& which)
-{
-    if (!run.scenario || run.summary.facts.version != ETCDLAB_VERSION)
-    {
-        throw InputError(
-            result +
-            ": --ladder makes the run again: expected a scenario.json and results of "
-            "version " ETCDLAB_VERSION ", found " +
-            (run.scenario ? "version " + run.summary.facts.version : "no scenario.json"));
+        throw InputError(refusal + run.WhyNotRepeatable());
     }
     const auto logged = RunLogged(*run.scenario);
-    if (MakeSummary(logged.result) != run.summary)
+    if (MakeSummary(logged.result).latency != run.summary.latency)
     {
-        throw InputError(result + ": --ladder makes the run again: its scenario.json gives "
-                                  "another result than its summary.json says");
+        throw InputError(refusal +
+                         "its scenario.json gives another result than its summary.json says");
     }
-    return MakeLadder(ChooseRequest(logged.result.requests, which, "--ladder"),
-                      logged.result.requests,
-                      run.scenario->Nodes(),
-                      logged.messages,
-                      logged.syncs);
+    const auto& requests = logged.result.requests;
+    const auto& request = ChooseRequest(requests, which, "--ladder");
+    const auto ladder =
+        MakeLadder(request, requests, run.scenario->Nodes(), logged.messages, logged.syncs);
+    const Bar hops{"all hops", Milliseconds(request.end - request.start), {}, ladder.hops};
+    return {"A request, message by message",
+            RequestName(request),
+            {DrawingPart(LadderSvg(ladder)), BarsPart({"ms", "", {{"", "", {hops}}}})}};
+}
+
+/// The film, or a word on why there is none.
+ReportDetail
+FilmOrWord(const ReportedRun& run, const std::string& which)
+{
+    auto why = run.WhyNotRepeatable();
+    if (why.empty())
+    {
+        const auto chosen = which.empty() || run.requests.empty()
+                                ? std::nullopt
+                                : std::optional(ChooseRequest(run.requests, which, "--ladder"));
+        //FILM
+        why = "their scenario.json gives another run than the results say";
+    }
+    return {"No film",
+            why,
+            {ScreenOnly(
+                TextPart("Results do not hold messages. A film needs the same run once more."))}};
+}
+
+Report
+ReportOfRuns(const ReportOptions& options)
+{
+    constexpr std::size_t MOST_FILMS = 4;
+    std::vector<ReportedRun> runs;
+    std::transform(
+        options.results.begin(), options.results.end(), std::back_inserter(runs), ReadReportedRun);
+    runs = JoinReplications(runs);
+    for (auto& run : runs)
+    {
+        if (!options.ladder.empty())
+        {
+            run.replays.push_back(LadderDetail(run, options.ladder));
+        }
+        if (!options.ladder.empty() || runs.size() <= MOST_FILMS)
+        {
+            run.replays.push_back(FilmOrWord(run, options.ladder));
+        }
+    }
+    return RunsReport(runs, [](const Scenario& scenario) { return RunScenario(scenario); });
 }
 
 /// Whether a file is a sweep's database instead of a run's results.
@@ -168,38 +100,42 @@ bool
 IsSweep(const fs::path& result)
 {
     constexpr std::string_view SQLITE = "SQLite format 3"; // followed by a zero byte
-    return fs::is_regular_file(result) && ReadFile(result).substr(0, SQLITE.size()) == SQLITE;
+    std::string begin(SQLITE.size(), ' ');
+    return fs::is_regular_file(result) && std::ifstream(result).read(begin.data(), SQLITE.size()) &&
+           begin == SQLITE;
+}
+
+Report
+ReportOf(const ReportOptions& options)
+{
+    const auto& files = options.results;
+    const auto other = std::find_if(files.begin(), files.end(), [](const auto& file) {
+        return IsSweep(file) || file.ends_with(".measured.json");
+    });
+    if (other == files.end())
+    {
+        return ReportOfRuns(options);
+    }
+    const std::string kind = IsSweep(*other) ? "sweep" : "measured cluster";
+    if (files.size() > 1)
+    {
+        throw InputError("a report is of one " + kind + ", or of runs: found " +
+                         std::to_string(files.size()) + " results, with a " + kind + " among them");
+    }
+    if (!options.ladder.empty())
+    {
+        throw InputError("--ladder: expected results of runs, found a " + kind);
+    }
+    return IsSweep(*other) ? SweepReport(ReadReportedSweep(*other), *other)
+                           : MeasuredReport(SimulateMeasured(*other));
 }
 
 void
 WriteReport(const ReportOptions& options)
 {
-    if (std::any_of(options.results.begin(), options.results.end(), IsSweep))
-    {
-        if (options.results.size() > 1)
-        {
-            throw InputError("a report is of one sweep, or of runs: found " +
-                             std::to_string(options.results.size()) +
-                             " results, with a sweep among them");
-        }
-        if (!options.ladder.empty())
-        {
-            throw InputError("--ladder: expected results of runs, found a sweep");
-        }
-        WriteFileAtomically(options.file, SweepPage(ReadReportedSweep(options.results.front())));
-        std::cout << "Report: " << options.file << "\n";
-        return;
-    }
-    std::vector<ReportedRun> runs;
-    for (const auto& result : options.results)
-    {
-        runs.push_back(ReadRun(result));
-        if (!options.ladder.empty())
-        {
-            runs.back().ladder = LadderOf(runs.back(), result, options.ladder);
-        }
-    }
-    WriteFileAtomically(options.file, ReportPage(runs));
+    const auto report = ReportOf(options);
+    std::cout << report.headline.sentence << "\n" << std::flush;
+    WriteFileAtomically(options.file, ReportHtml(report));
     std::cout << "Report: " << options.file << "\n";
 }
 
@@ -213,7 +149,8 @@ AddReportCommand(CLI::App& app)
     command
         ->add_option("results",
                      options->results,
-                     "result directories, or their summary.json; or the file of a sweep")
+                     "result directories, or their summary.json; or the file of a sweep; or "
+                     "CLUSTER.measured.json")
         ->required()
         ->check(CLI::ExistingPath)
         ->expected(1, 100);

@@ -2,7 +2,6 @@
 // etcdlab run: simulates a scenario and saves the results.
 #include "analysis/command/commands.h"
 #include "analysis/report/run-text.h"
-#include "analysis/results/load-begin.h"
 #include "analysis/results/summary.h"
 #include "analysis/results/targets.h"
 #include "analysis/run/run-scenario.h"
@@ -107,7 +106,7 @@ Run(const RunOptions& options)
     }
     else
     {
-        std::cout << RunText(summary, LoadBeginText(result.requests))
+        std::cout << RunText(summary, result.requests)
                   << FurtherText(result, summary, directory.string());
     }
     if (summary.ok == 0)
@@ -131,7 +130,7 @@ AddRunCommand(CLI::App& app)
         "--pcap", options->capture, "directory for the packets of each link, for Wireshark [none]");
     AddJsonOption(*command, options->json);
     command->footer(
-        "The first line says whether it worked. --json prints summary.json.\n\n"
+        "The first line says what happened. --json prints summary.json.\n\n"
         "Writes summary.json (latencies per operation and member, bytes, syncs), requests.csv (a "
         "row\n"
         "per request), members.csv (logs, traffic and leaders over time) and scenario.json (the\n"

@@ -235,9 +235,9 @@ ReplicationsJson(const std::vector<Replications>& runs, const std::vector<Missin
 std::string
 CompareReplications(const std::vector<Replications>& runs, const std::vector<MissingSeed>& missing)
 {
-    if (runs.size() < 2 || runs[0].size() < 2)
+    if (runs.empty() || runs[0].size() < 2)
     {
-        throw std::invalid_argument("pairs take two scenarios and two seeds at least");
+        throw std::invalid_argument("intervals take a scenario and two seeds at least");
     }
     for (const auto& replications : runs)
     {

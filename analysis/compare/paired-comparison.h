@@ -21,7 +21,7 @@ struct MissingSeed
 };
 
 /**
- * Compare two or more scenarios that ran with the same seeds. Runs with the same seed draw the same
+ * Compare scenarios that ran with the same seeds. Runs with the same seed draw the same
  * random numbers for the same things (common random numbers). So the differences between them vary
  * less than the runs themselves. Intervals are for these differences.
  *
@@ -45,7 +45,7 @@ struct MissingSeed
  *
  * @param runs by scenario, then by seed, in the same order
  * @param missing the missing seeds, in order
- * @throws std::invalid_argument with fewer than two scenarios or seeds, or if a scenario lacks runs
+ * @throws std::invalid_argument with fewer than two seeds, or if a scenario lacks runs
  */
 std::string CompareReplications(const std::vector<std::vector<Summary>>& runs,
                                 const std::vector<MissingSeed>& missing = {});

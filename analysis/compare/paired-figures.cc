@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/compare/paired-figures.h"
 
-#include "analysis/compare/comparison.h"
 #include "analysis/results/text.h"
 
 #include <algorithm>
@@ -77,13 +76,6 @@ std::optional<MeanInterval>
 RatioOf(const Replications& one, const Replications& other, const RunFigure& figure)
 {
     return OfPairs(one, other, figure, [](double a, double b) { return a / b; });
-}
-
-std::optional<MeanInterval>
-DifferenceOfMeans(const Replications& one, const Replications& other, const std::string& operation)
-{
-    return DifferenceOf(
-        one, other, [&](const Summary& run) { return MeanWithTimeouts(run, operation); });
 }
 
 } // namespace etcdlab

@@ -35,10 +35,4 @@ std::optional<MeanInterval> RatioOf(const std::vector<Summary>& one,
 /// "240.00 +- 0.10"
 std::string IntervalText(const MeanInterval& interval);
 
-/// How much longer an operation takes in `one`, in ms, with requests that timed out. Nothing if a run
-/// has no such requests.
-std::optional<MeanInterval> DifferenceOfMeans(const std::vector<Summary>& one,
-                                              const std::vector<Summary>& other,
-                                              const std::string& operation);
-
 } // namespace etcdlab

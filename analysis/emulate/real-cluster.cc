@@ -345,9 +345,10 @@ RealCluster::History(std::chrono::system_clock::time_point begin, Duration end) 
         std::string followed; // by a majority, with itself
         for (const auto& [candidate, own] : follows)
         {
-            const auto votes = std::count_if(follows.begin(), follows.end(), [id = candidate](const auto& each) {
-                return each.second == id;
-            });
+            const auto votes =
+                std::count_if(follows.begin(), follows.end(), [id = candidate](const auto& each) {
+                    return each.second == id;
+                });
             followed = own == candidate && 2 * static_cast<std::size_t>(votes) > m_members.size()
                            ? candidate
                            : followed;

@@ -28,7 +28,7 @@ OrderedJson
 FiguresOf(const RunResult& result)
 {
     const auto summary = MakeSummary(result);
-    return {{"text", RunText(summary, LoadBeginText(result.requests))},
+    return {{"text", RunText(summary, result.requests)},
             {"summary", SummaryJson(summary)}};
 }
 
@@ -37,7 +37,7 @@ FiguresSoFar(const RunSoFar& run, const RunResult& result)
 {
     auto figures = FiguresOf(result);
     const auto text = figures["text"].get<std::string>();
-    figures["text"] = "So far, " + HowFar(run) + "." + text.substr(text.find('\n'));
+    figures["text"] = "So far, " + HowFar(run) + "." + text.substr(std::min(text.find("\n\n"), text.size()));
     return figures;
 }
 

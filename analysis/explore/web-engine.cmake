@@ -59,7 +59,7 @@ add_library(utf8proc OBJECT ${utf8proc}/utf8proc.c)
 
 # Of what people do with results, the page needs this. Where it begins to need more, the linker names that.
 set(studies ${ETCDLAB_STUDIES} ${ETCDLAB_ANALYSIS})
-list(FILTER studies INCLUDE REGEX "analysis/(advise|change|compare|explore|lab|ladder)/|/(html-page|run-text|run-logged|request-fates|report-assets)\\.cc$|\
+list(FILTER studies INCLUDE REGEX "analysis/(advise|change|compare|explore|lab|ladder)/|/(html-page|run-text|run-headline|fault-words|run-logged|request-fates|report-assets)\\.cc$|\
 trial/(choice-trials|tried-run)\\.cc$|sweep/(expression|formula|plan-range|plan-value|run-row)\\.cc$")
 list(FILTER studies EXCLUDE REGEX "/(page-server|built-page)\\.cc$|advise/(advice-plan|disk-silences|false-elections|timers)\\.cc$")
 

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/report/chart.h"
 
-#include "analysis/report/html-page.h"
-
 #include <algorithm>
 #include <array>
 #include <cstdio>
@@ -25,8 +23,7 @@ Shortened(double value)
 
 } // namespace
 
-// The JSON library calls these two for the elements of a list.
-
+/// The JSON library calls this for the elements of a list.
 static void
 to_json(nlohmann::ordered_json& json, const ChartSeries& series)
 {
@@ -40,13 +37,6 @@ to_json(nlohmann::ordered_json& json, const ChartSeries& series)
         json["half_widths"].push_back(Shortened(half));
     }
     json["hue"] = series.hue.empty() ? series.name : series.hue;
-    json["ticks"] = series.isTicks;
-}
-
-static void
-to_json(nlohmann::ordered_json& json, const ChartBand& band)
-{
-    json = {{"from", Shortened(band.from)}, {"to", Shortened(band.to)}, {"label", band.label}};
 }
 
 ChartSeries&
@@ -73,28 +63,6 @@ ChartPart(const Chart& chart)
             {"series", chart.series},
             {"title", chart.title},
             {"text", chart.text}};
-}
-
-std::string
-ChartElement(const Chart& chart)
-{
-    constexpr std::array<const char*, 5> KINDS = {"lines", "steps", "points", "areas", "stacks"};
-    if (std::all_of(chart.series.begin(), chart.series.end(), [](const auto& series) {
-            return series.points.empty();
-        }))
-    {
-        return "";
-    }
-    return DrawnElement("chart",
-                        {{"kind", KINDS.at(static_cast<std::size_t>(chart.kind))},
-                         {"x", chart.x},
-                         {"y", chart.y},
-                         {"series", chart.series},
-                         {"bands", chart.bands},
-                         {"leaders", chart.leaders},
-                         {"categories", chart.categories},
-                         {"title", chart.title},
-                         {"text", chart.text}});
 }
 
 } // namespace etcdlab

@@ -1,13 +1,17 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/report/reported-run.h"
 
-#include "analysis/closed-form/explain.h"
-#include "analysis/compare/comparison.h"
-#include "analysis/results/text.h"
+#include "analysis/results/json-node.h"
+#include "analysis/results/load-begin.h"
+#include "analysis/results/replications.h"
+#include "analysis/results/result-tables.h"
+#include "analysis/sweep/run-row.h"
+#include "helper/scenario/read-scenario.h"
+#include "helper/scenario/shipped.h"
 #include "model/base/contains.h"
 
 #include <algorithm>
-#include <stdexcept>
+#include <map>
 
 namespace etcdlab
 {
@@ -15,176 +19,274 @@ namespace etcdlab
 namespace
 {
 
-std::vector<Duration>
-AnsweredLatencies(const ReportedRun& run, const std::string& operation, const std::string& member)
+namespace fs = std::filesystem;
+
+/// Prometheus' page Targets, from targets.json.
+ReportPart
+ReadTargets(const fs::path& path)
 {
-    std::vector<Duration> latencies;
-    for (const auto& request : run.requests)
+    nlohmann::ordered_json json;
+    try
     {
-        if (request.operation == operation && request.member == member && !request.warmup &&
-            request.outcome == "ok")
-        {
-            latencies.push_back(request.end - request.start);
-        }
+        json = nlohmann::ordered_json::parse(ReadFile(path));
     }
-    std::sort(latencies.begin(), latencies.end());
-    return latencies;
+    catch (const nlohmann::json::exception& error)
+    {
+        throw FileError(path, error.what());
+    }
+    auto rows = ReportPart::array(
+        {{"endpoint", "state", "labels", "last scrape, s", "duration, s", "error"}});
+    const auto number = [](const JsonNode& node) {
+        return node.IsNull() ? ReportPart() : ReportPart(node.Number());
+    };
+    for (const auto& target : JsonNode(json, "", path).Elements())
+    {
+        rows.push_back({target.At("endpoint").Text(),
+                        target.At("state").Text(),
+                        "instance=\"" + target.At("labels").At("instance").Text() + "\",job=\"" +
+                            target.At("labels").At("job").Text() + "\"",
+                        number(target.At("last_scrape")),
+                        number(target.At("scrape_duration")),
+                        target.At("error").Text()});
+    }
+    return TablePart(rows);
 }
 
-/// The share of samples up to each one. Of many samples it takes an even choice, with both ends.
-std::vector<std::pair<double, double>>
-Shares(const std::vector<Duration>& ascending)
+/// Reference figures measured for this scenario, with any seed.
+std::vector<ReferenceGroup>
+MeasuredOf(const Scenario& scenario, const fs::path& shipped)
 {
-    constexpr std::size_t MOST_STEPS = 300;
-    std::vector<std::pair<double, double>> points;
-    const auto n = ascending.size();
-    if (n > 0)
+    std::map<Observation, bool> same;
+    const auto isOf = [&](const Observation& run) {
+        if (run.kind != "run" || run.scenario != scenario.name)
+        {
+            return false;
+        }
+        const auto [known, isNew] = same.emplace(run, false);
+        if (isNew)
+        {
+            auto original = ReadScenarioFile(shipped.string(), run.settings);
+            original.seed = scenario.seed;
+            known->second = original == scenario;
+        }
+        return known->second;
+    };
+    std::vector<ReferenceGroup> groups;
+    for (const auto& reference : ReadReferences(ShippedDirectory() / "reference"))
     {
-        points.emplace_back(Milliseconds(ascending.front()), 0);
+        for (auto group : reference.groups)
+        {
+            std::erase_if(group.figures, [&isOf](const ReferenceFigure& figure) {
+                return !figure.less.scenario.empty() || figure.measured.size() != 1 ||
+                       !isOf(figure.run);
+            });
+            if (!group.figures.empty())
+            {
+                groups.push_back(std::move(group));
+            }
+        }
     }
-    const auto steps = std::min(n, MOST_STEPS);
-    for (std::size_t step = 1; step <= steps; ++step)
-    {
-        const auto count = step * n / steps;
-        points.emplace_back(Milliseconds(ascending[count - 1]),
-                            static_cast<double>(count) / static_cast<double>(n));
-    }
-    return points;
+    return groups;
 }
 
-/// Adds a bar of hops, and their sum to the text.
-void
-AddHops(Chart& chart, const std::string& category, const std::vector<Hop>& hops)
+/// Results before 0.5.0 do not record faults. The scenario tells those that were not random.
+std::vector<LoggedFault>
+PlannedFaults(const ReportedRun& run)
 {
-    const auto number = static_cast<double>(chart.categories.size());
-    chart.categories.push_back(category);
-    Duration total{0};
-    for (const auto& hop : hops)
+    const auto& facts = run.summary.facts;
+    const auto load = FirstMeasured(run.requests);
+    std::vector<LoggedFault> faults;
+    for (const auto& planned : run.scenario->faults)
     {
-        total += hop.duration;
-        auto& points = chart.Series(hop.name).points;
-        if (points.empty() || points.back().first != number)
+        const auto start =
+            planned.at +
+            (planned.since == "warmup" || load == run.requests.end() ? run.Begin() : load->start);
+        if (start >= facts.simulatedTime)
         {
-            points.emplace_back(number, 0);
+            continue;
         }
-        points.back().second += Milliseconds(hop.duration);
+        auto target = planned.Target() + planned.Link();
+        const auto leader = facts.outcomes ? LeaderAt(facts.outcomes->reigns, start) : "";
+        target = target.empty()                          ? "the cluster"
+                 : target == "leader" && !leader.empty() ? leader
+                                                         : target;
+        const bool ended = planned.Lasts() && start + *planned.Lasts() < facts.simulatedTime;
+        auto& fault = faults.emplace_back();
+        fault.record = {planned.type.name,
+                        target,
+                        start,
+                        ended ? std::optional(start + *planned.Lasts()) : std::nullopt};
+        fault.members.assign(Contains(run.scenario->AllMembers(), target) ? 1 : 0, target);
+        for (const auto& change :
+             facts.outcomes ? facts.outcomes->memberChanges : std::vector<MemberChange>{})
+        {
+            if (change.change == planned.type.name && change.start == start)
+            {
+                fault.record = {change.change, change.member, start, change.end, change.result};
+            }
+        }
     }
-    chart.text += (chart.text.empty() ? "" : " ") + category + ": " +
-                  TrimmedNumber(Milliseconds(total), 3) + HopsText(hops) + ".";
+    std::stable_sort(faults.begin(), faults.end(), [](const auto& a, const auto& b) {
+        return a.record.start < b.record.start;
+    });
+    return faults;
+}
+
+bool
+AreSameButSeed(const ReportedRun& one, const ReportedRun& other)
+{
+    auto scenario = one.scenario;
+    if (scenario && other.scenario)
+    {
+        scenario->seed = other.scenario->seed;
+    }
+    return one.summary.facts.scenario == other.summary.facts.scenario &&
+           one.summary.facts.version == other.summary.facts.version && scenario == other.scenario;
+}
+
+std::vector<std::uint64_t>
+SeedsOf(const ReportedRun& run)
+{
+    std::vector<std::uint64_t> seeds = {run.summary.facts.seed};
+    for (const auto& other : run.replications)
+    {
+        seeds.push_back(other.facts.seed);
+    }
+    std::sort(seeds.begin(), seeds.end());
+    return seeds;
+}
+
+/// Summaries by run, then by seed. Only seeds that all runs have are in it.
+std::vector<std::vector<Summary>>
+SummariesOfCommonSeeds(const std::vector<ReportedRun>& runs)
+{
+    std::map<std::uint64_t, std::vector<Summary>> bySeed;
+    for (std::size_t i = 0; i < runs.size(); ++i)
+    {
+        auto own = runs[i].replications;
+        own.push_back(runs[i].summary);
+        for (const auto& summary : own)
+        {
+            auto& there = bySeed[summary.facts.seed];
+            if (there.size() == i)
+            {
+                there.push_back(summary);
+            }
+        }
+    }
+    std::vector<std::vector<Summary>> common(runs.size());
+    for (const auto& [seed, summaries] : bySeed)
+    {
+        for (std::size_t i = 0; summaries.size() == runs.size() && i < runs.size(); ++i)
+        {
+            common[i].push_back(summaries[i]);
+        }
+    }
+    return common;
 }
 
 } // namespace
 
-std::optional<ScenarioForm>
-FormOf(const ReportedRun& run)
+std::string
+ReportedRun::WhyNotRepeatable() const
 {
-    const auto& scenario = run.scenario;
-    if (!scenario || scenario->kubernetes || !scenario->faults.empty() || scenario->randomFaults)
-    {
-        return std::nullopt;
-    }
-    try
-    {
-        ScenarioFormOptions options;
-        options.leader = run.summary.facts.leader;
-        return MakeScenarioForm(*scenario, options);
-    }
-    catch (const std::invalid_argument&)
-    {
-        return std::nullopt;
-    }
+    return summary.facts.emulation ? "these results are of real members"
+           : summary.facts.version != ETCDLAB_VERSION
+               ? "these results are of etcdlab " + summary.facts.version +
+                     ", and this is " ETCDLAB_VERSION
+           : scenario ? ""
+                      : "these results have no scenario.json";
 }
 
-std::optional<double>
-FormMean(const ScenarioForm& form, const std::string& operation, const std::string& member)
+Duration
+ReportedRun::Begin() const
 {
-    if (!Contains(OperationNames(), operation))
+    return requests.empty() ? Duration{0} : requests.front().start;
+}
+
+ReportedRun
+ReadReportedRun(const fs::path& result)
+{
+    ReportedRun run;
+    run.summary = ReadSummary(result);
+    const auto directory = fs::is_directory(result) ? result : fs::absolute(result).parent_path();
+    run.replications = ReadReplications(directory);
+    const auto there = [&directory](const char* file) { return fs::exists(directory / file); };
+    if (there("scenario.json"))
     {
-        return std::nullopt;
-    }
-    if (member == ALL_MEMBERS)
-    {
-        return form.MeanMilliseconds(operation);
-    }
-    double sum = 0;
-    double weight = 0;
-    for (const auto& one : form.forms)
-    {
-        if (one.operation == operation && one.member == member)
+        run.scenario = ReadScenarioFile((directory / "scenario.json").string(), {});
+        run.source = ShellWord((directory / "scenario.json").string());
+        const auto all = ShippedFiles("scenario");
+        if (const auto shipped = all.find(run.scenario->name); shipped != all.end())
         {
-            const auto share = form.Share(one.client, member, operation);
-            sum += share * Milliseconds(one.Total());
-            weight += share;
+            run.references = MeasuredOf(*run.scenario, shipped->second);
+            run.source =
+                ReadScenarioFile(shipped->second) == run.scenario ? shipped->first : run.source;
         }
     }
-    return weight > 0 ? std::optional(sum / weight) : std::nullopt;
+    if (there("requests.csv"))
+    {
+        const auto path = directory / "requests.csv";
+        run.requests = ParseRequests(ReadFile(path), path);
+    }
+    if (there("pods.csv"))
+    {
+        const auto path = directory / "pods.csv";
+        run.pods = ParsePods(ReadFile(path), path);
+    }
+    if (there("targets.json"))
+    {
+        run.targets = ReadTargets(directory / "targets.json");
+    }
+    if (there("members.csv"))
+    {
+        const auto path = directory / "members.csv";
+        run.samples = ParseMembers(ReadFile(path), path);
+    }
+    if (run.scenario && run.summary.facts.faults.empty())
+    {
+        run.summary.facts.faults = PlannedFaults(run);
+    }
+    return run;
 }
 
-std::string
-NameInRun(const std::string& name, std::size_t run, const std::vector<ReportedRun>& runs)
+std::vector<ReportedRun>
+JoinReplications(const std::vector<ReportedRun>& runs)
 {
-    return runs.size() > 1 ? RunLabel(run) + " " + name : name;
+    std::vector<ReportedRun> joined;
+    for (const auto& run : runs)
+    {
+        const auto first = std::find_if(joined.begin(), joined.end(), [&run](const auto& each) {
+            return AreSameButSeed(each, run);
+        });
+        if (first == joined.end())
+        {
+            joined.push_back(run);
+        }
+        else
+        {
+            first->replications.push_back(run.summary);
+        }
+    }
+    const auto seeds = SeedsOf(joined.front());
+    const bool once = std::adjacent_find(seeds.begin(), seeds.end()) == seeds.end();
+    const bool paired = once && std::all_of(joined.begin(), joined.end(), [&](const auto& run) {
+                            return SeedsOf(run) == seeds;
+                        });
+    return paired ? joined : runs;
 }
 
-Chart
-LatencyDistribution(const std::vector<ReportedRun>& runs, const std::string& operation)
+std::vector<Side>
+SidesOf(const std::vector<ReportedRun>& runs)
 {
-    Chart chart;
-    chart.title = "Latency distribution of " + operation;
-    chart.kind = Chart::Kind::STEPS;
-    chart.x = "latency, ms";
-    chart.y = "share of answers that took no longer";
+    const auto common = SummariesOfCommonSeeds(runs);
+    std::vector<Side> sides;
     for (std::size_t i = 0; i < runs.size(); ++i)
     {
-        const auto& summary = runs[i].summary;
-        for (const auto& member : MembersOf({summary}, operation))
-        {
-            const auto latencies = AnsweredLatencies(runs[i], operation, member);
-            if (latencies.empty())
-            {
-                continue;
-            }
-            const auto name = NameInRun(member, i, runs);
-            const auto& statistics = summary.latency.at(operation).at(member);
-            chart.series.push_back({.name = name, .points = Shares(latencies), .hue = member});
-            chart.text += (chart.text.empty() ? "" : "; ") + name + ": half within " +
-                          TrimmedNumber(statistics.p50, 2) + " ms, 99 % within " +
-                          TrimmedNumber(statistics.p99, 2) + " ms";
-        }
+        sides.push_back(
+            {runs[i].scenario, common[i].size() > 1 ? common[i] : std::vector{runs[i].summary}});
     }
-    chart.text += ".";
-    return chart;
-}
-
-Chart
-WhereTimeGoes(const ScenarioForm& form, const std::vector<std::string>& operations)
-{
-    Chart chart;
-    chart.title = "Where a request's time goes, by the closed form";
-    chart.kind = Chart::Kind::STACKS;
-    chart.x = "ms";
-    for (const auto& operation : operations)
-    {
-        for (const auto& one : form.forms)
-        {
-            if (one.operation == operation && form.Share(one.client, one.member, operation) > 0)
-            {
-                AddHops(chart, operation + ", " + one.client + " through " + one.member, one.hops);
-            }
-        }
-    }
-    return chart;
-}
-
-Chart
-WhereTimeWent(const Ladder& ladder)
-{
-    Chart chart;
-    chart.title = "Where this request's time went";
-    chart.kind = Chart::Kind::STACKS;
-    chart.x = "ms";
-    AddHops(chart, RequestName(ladder.request), ladder.hops);
-    return chart;
+    return sides;
 }
 
 } // namespace etcdlab

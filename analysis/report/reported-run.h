@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// What a report knows of a run, and the charts of its latencies.
+// What a report knows of a run.
 #pragma once
 
-#include "analysis/closed-form/scenario-form.h"
-#include "analysis/ladder/ladder.h"
-#include "analysis/report/chart.h"
+#include "analysis/compare/sides.h"
+#include "analysis/report/report.h"
 #include "analysis/results/reference.h"
-#include "analysis/results/result-tables.h"
-#include "analysis/results/summary.h"
 
+#include <filesystem>
 #include <optional>
 #include <string>
 #include <vector>
@@ -20,38 +18,31 @@ namespace etcdlab
 struct ReportedRun
 {
     Summary summary;
-    std::vector<Summary> replications;   //!< the same scenario with other seeds
-    std::optional<Scenario> scenario;    //!< with all defaults spelled out
-    std::vector<RequestRecord> requests; //!< by number
-    std::vector<kube::PodCounts> pods;   //!< times count from the first request
-    std::vector<std::vector<std::string>>
-        targets; //!< Prometheus' table of targets, with a header; empty: no Prometheus
+    std::vector<Summary> replications;      //!< the same scenario with other seeds
+    std::optional<Scenario> scenario;       //!< with all defaults spelled out
+    std::string source;                     //!< names the scenario in a shell's command
+    std::vector<RequestRecord> requests;    //!< by number
+    std::vector<kube::PodCounts> pods;      //!< times count from the first request
+    ReportPart targets;                     //!< Prometheus' table
     std::vector<MemberSample> samples;      //!< by time
     std::vector<ReferenceGroup> references; //!< measurements of this scenario on real systems
-    std::optional<Ladder> ladder;           //!< one request, message by message
+    std::vector<ReportDetail> replays; //!< film and ladder, from whoever simulated it once more
+
+    /// Why this program cannot simulate it again. Empty if it can.
+    std::string WhyNotRepeatable() const;
+
+    /// When the first request started. Pods and releases count their time from there.
+    Duration Begin() const;
 };
 
-/// The closed form of a run's latencies. It exists for clients that make one call after the other, without faults.
-std::optional<ScenarioForm> FormOf(const ReportedRun& run);
+/// @param result a directory, or its summary.json @throws InputError, FileError
+ReportedRun ReadReportedRun(const std::filesystem::path& result);
 
-/// The form's mean latency of an operation in ms. Nothing if it has no such calls.
-/// @param member a name, or ALL_MEMBERS
-std::optional<double> FormMean(const ScenarioForm& form,
-                               const std::string& operation,
-                               const std::string& member);
+/// Puts runs of one scenario that differ only in their seeds together: the first one keeps the others as its replications.
+/// Each scenario must have run once with the same seeds. Otherwise the runs come back as they are.
+std::vector<ReportedRun> JoinReplications(const std::vector<ReportedRun>& runs);
 
-/// A name that tells runs apart: "[2] e1". In a report of a single run it stays "e1".
-std::string NameInRun(const std::string& name,
-                      std::size_t run,
-                      const std::vector<ReportedRun>& runs);
-
-/// The share of an operation's answers that took no longer than x, by run and member.
-Chart LatencyDistribution(const std::vector<ReportedRun>& runs, const std::string& operation);
-
-/// The hops of a request, end to end, by the closed form: a bar for each operation, client and member that has calls.
-Chart WhereTimeGoes(const ScenarioForm& form, const std::vector<std::string>& operations);
-
-/// The hops of one simulated request.
-Chart WhereTimeWent(const Ladder& ladder);
+/// With the seeds that all runs have, if these are several. Otherwise each with its own.
+std::vector<Side> SidesOf(const std::vector<ReportedRun>& runs);
 
 } // namespace etcdlab

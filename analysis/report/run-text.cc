@@ -2,6 +2,8 @@
 #include "analysis/report/run-text.h"
 
 #include "analysis/compare/comparison.h"
+#include "analysis/report/run-headline.h"
+#include "analysis/results/load-begin.h"
 #include "analysis/results/text.h"
 
 #include <algorithm>
@@ -37,70 +39,12 @@ IsSteady(const Outcomes& outcomes)
     return outcomes.leaderChanges == 0 && outcomes.leaderless == Duration{0};
 }
 
-/// What became of the requests: "all 300 requests were answered".
 std::string
-RequestsAnswer(const Summary& run)
+FreeOfChargeLine(const RunFacts& facts)
 {
-    const auto all = std::to_string(run.ok + run.failed);
-    return run.ok + run.failed == 0 ? "no request was made"
-           : run.failed == 0        ? "all " + all + " requests were answered"
-           : run.ok == 0            ? "none of " + all + " requests was answered"
-                         : std::to_string(run.failed) + " of " + all + " requests failed";
-}
-
-/// What became of the releases of a Kubernetes workload. Empty without any.
-std::string
-ReleasesAnswer(const Summary& run)
-{
-    if (!run.kubernetes || run.kubernetes->releases.empty())
-    {
-        return "";
-    }
-    const auto& all = *run.kubernetes;
-    std::string failed;
-    for (const auto& release : all.releases)
-    {
-        failed += release.error.empty() ? "" : (failed.empty() ? "" : " and ") + release.release;
-    }
-    return !failed.empty() ? "release " + failed + " failed; "
-           : all.wall      ? "every release was done after " + Seconds(*all.wall) + "; "
-                           : "not every release came to its end; ";
-}
-
-/// "; writes were interrupted 2 times, for 1.5 s at most". Empty if they were not.
-std::string
-InterruptedAnswer(const std::string& what, const Unavailability& unavailability)
-{
-    const auto count = unavailability.windows.size();
-    return count == 0 ? ""
-                      : "; " + what + " were interrupted " + Times(count) + ", for " +
-                            Seconds(unavailability.Longest()) + (count > 1 ? " at most" : "");
-}
-
-std::string
-Answer(const Summary& run)
-{
-    auto answer = run.facts.scenario + ": " + ReleasesAnswer(run) + RequestsAnswer(run);
-    if (run.facts.outcomes)
-    {
-        const auto& writes = run.facts.outcomes->writes;
-        answer += writes.windows.empty() ? InterruptedAnswer("requests", run.facts.outcomes->all)
-                                         : InterruptedAnswer("writes", writes);
-        const auto lost = run.facts.outcomes->lost;
-        answer += lost == 0   ? ""
-                  : lost == 1 ? "; an acknowledged write is lost"
-                              : "; " + std::to_string(lost) + " acknowledged writes are lost";
-    }
-    answer += ".\n";
-    const auto& free = run.facts.freeOfCharge;
-    if (!free.empty())
-    {
-        answer += (free.size() > 1           ? "Disks and processors"
-                   : free.front() == "disks" ? "Disks"
-                                             : "Processors") +
-                  std::string(" cost the members no time here.\n");
-    }
-    return answer;
+    return facts.freeOfCharge.empty()
+               ? ""
+               : Capitalized(SpokenList(facts.freeOfCharge)) + " cost the members no time here.\n";
 }
 
 std::vector<std::string>
@@ -283,9 +227,10 @@ Trouble(const Summary& run, const std::string& clock)
 } // namespace
 
 std::string
-RunText(const Summary& run, const std::string& clock)
+RunText(const Summary& run, const std::vector<RequestRecord>& requests)
 {
-    return Answer(run) + Speed(run) + Trouble(run, clock);
+    return RunHeadline(run, requests).Text() + FreeOfChargeLine(run.facts) + Speed(run) +
+           Trouble(run, LoadBeginText(requests));
 }
 
 } // namespace etcdlab

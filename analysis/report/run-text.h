@@ -12,7 +12,8 @@ namespace etcdlab
 /**
  * Whether it worked, how fast it was, and what went wrong:
  *
- *     leader-crash: 18 of 1500 requests failed; writes were interrupted once, for 1.603 s.
+ *     The leader died, and writes stopped for 1.6 s.
+ *     18 of 1500 writes failed. …
  *
  *     latency in ms  through             requests   mean    p50    p99      max
  *     put            all                     1482   1.93   1.11   1.52  1203.10
@@ -25,10 +26,8 @@ namespace etcdlab
  *       writes interrupted: once, 1.603 s: from 7.02 to 8.623 s
  *       leaders: changed once, none for 1.59 s in all: e1 until 7.01 s, e2 until 80 s
  *
- * The first line is the answer. What did not happen is left out.
- *
- * @param clock says how these times differ from those of faults: LoadBeginText
+ * It begins with RunHeadline. What did not happen is left out.
  */
-std::string RunText(const Summary& run, const std::string& clock = "");
+std::string RunText(const Summary& run, const std::vector<RequestRecord>& requests = {});
 
 } // namespace etcdlab

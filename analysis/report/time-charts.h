@@ -1,15 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The charts of a run over simulated time.
+// Members and pods over simulated time.
 #pragma once
 
+#include "analysis/report/chart.h"
 #include "analysis/report/reported-run.h"
 
 namespace etcdlab
 {
-
-/// The latency of each request, at its start. Failed requests are a series of their own. Of more than 5000 requests it shows an even choice, and every failure.
-/// Bands are faults and interruptions; above them stands who led.
-Chart RequestsOverTime(const ReportedRun& run);
 
 /// Bytes of write-ahead log that each member has used and allocated.
 Chart WalOverTime(const ReportedRun& run);

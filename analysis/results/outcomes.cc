@@ -9,8 +9,9 @@ namespace etcdlab
 bool
 IsWrite(const RequestRecord& request)
 {
-    return request.operation == "put" || request.operation == "txn" ||
-           request.operation == "delete_range" || request.operation.starts_with("Txn-");
+    const std::string_view name = request.operation;
+    return name == "put" || name == "txn" || name == "delete_range" || name.starts_with("Txn-") ||
+           name == "create" || name == "update" || name == "delete";
 }
 
 std::string

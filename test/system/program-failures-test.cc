@@ -85,7 +85,7 @@ TEST_F(Program, ARunInWhichNothingSucceedsSaysWhyWithExitCodeOne)
           R"({"extends": ")" ETCDLAB_SOURCE_DIR R"(/scenarios/baseline.json", )" + HOPELESS + "}");
     const auto run = Run("run hopeless.json");
     EXPECT_EQ(run.code, 1);
-    EXPECT_TRUE(run.out.starts_with("hopeless: none of 3 requests was answered")) << run.out;
+    EXPECT_TRUE(run.out.starts_with("None of 3 writes was answered")) << run.out;
     EXPECT_NE(run.out.find("\n  failed: 3 x etcdserver: request timed out\n"), std::string::npos)
         << run.out;
     EXPECT_NE(run.err.find("etcdlab: hopeless: no request succeeded\n"), std::string::npos)

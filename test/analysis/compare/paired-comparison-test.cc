@@ -149,7 +149,7 @@ TEST(PairedComparison, SaysWhenItIsPartOfWhatWasAskedFor)
 
 TEST(PairedComparison, TakesPairs)
 {
-    EXPECT_THROW(CompareReplications({Runs("a", {1, 2})}), std::invalid_argument);
+    EXPECT_THROW(CompareReplications({}), std::invalid_argument);
     EXPECT_THROW(CompareReplications({Runs("a", {1}), Runs("b", {1})}), std::invalid_argument);
     EXPECT_THROW(CompareReplications({Runs("a", {1, 2}), Runs("b", {1})}), std::invalid_argument);
 }

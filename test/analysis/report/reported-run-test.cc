@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/report/reported-run.h"
+#include "analysis/report/latency-parts.h"
 #include "analysis/report/time-charts.h"
 
 #include <gtest/gtest.h>
@@ -35,72 +35,18 @@ RunOfRequests(std::size_t count)
 
 TEST(ReportedRun, DistributionRisesByOneInNAtEachLatency)
 {
-    const auto chart = LatencyDistribution({RunOfRequests(4)}, "put");
+    const auto chart = LatencyDistribution(RunOfRequests(4), {"write"});
     ASSERT_EQ(chart.series.size(), 1U);
     EXPECT_EQ(chart.series[0].points, (Points{{1, 0}, {1, 0.25}, {2, 0.5}, {3, 0.75}, {4, 1}}));
 }
 
 TEST(ReportedRun, DistributionOfManyKeepsBothEndsAndItsMiddle)
 {
-    const auto points = LatencyDistribution({RunOfRequests(100'000)}, "put").series.at(0).points;
+    const auto points = LatencyDistribution(RunOfRequests(100'000), {"write"}).series.at(0).points;
     EXPECT_EQ(points.size(), 301U);
     EXPECT_EQ(points.front(), (std::pair{1.0, 0.0}));
     EXPECT_EQ(points[150], (std::pair{50'000.0, 0.5}));
     EXPECT_EQ(points.back(), (std::pair{100'000.0, 1.0}));
-}
-
-TEST(ReportedRun, OfManyRequestsAnEvenChoiceIsShownAndEveryFailure)
-{
-    auto run = RunOfRequests(20'000);
-    for (std::size_t i = 1; i < 20'000; i += 2000) // none of them would be chosen
-    {
-        run.requests[i].outcome = "timeout";
-    }
-    const auto chart = RequestsOverTime(run);
-    ASSERT_EQ(chart.series.size(), 2U);
-    EXPECT_EQ(chart.series[0].name, "e1");
-    EXPECT_EQ(chart.series[0].points.size(), 5000U);
-    EXPECT_EQ(chart.series[0].points[1], (std::pair{0.04, 5.0}));
-    EXPECT_EQ(chart.series[1].name, "failed");
-    EXPECT_EQ(chart.series[1].points.size(), 10U);
-    EXPECT_EQ(chart.text,
-              "20000 requests, warm-up included, 10 of them failed; shown is one of 4, and every "
-              "failure.");
-}
-
-TEST(ReportedRun, FaultsAreBandsFromTheLoadsBegin)
-{
-    auto run = RunOfRequests(2);
-    run.requests[0].start = std::chrono::seconds(1);
-    run.requests[0].warmup = true;
-    run.requests[1].start = std::chrono::seconds(3);
-    run.scenario.emplace();
-    auto& fault = run.scenario->faults.emplace_back();
-    fault.type = {"crash", {{"target", "leader"}, {"for", Duration(std::chrono::seconds(20))}}};
-    fault.at = std::chrono::seconds(5);
-    const auto bands = RequestsOverTime(run).bands;
-    ASSERT_EQ(bands.size(), 1U);
-    EXPECT_EQ(bands[0].label, "crash leader");
-    EXPECT_EQ(bands[0].from, 8);
-    EXPECT_EQ(bands[0].to, 28);
-    EXPECT_EQ(RequestsOverTime(run).text,
-              "2 requests, warm-up included, 0 of them failed. In simulated time the measured load "
-              "began at 3 s, and faults count from there. crash leader: 8 to 28 s.");
-    fault.since = "warmup";
-    EXPECT_EQ(RequestsOverTime(run).bands.at(0).from, 6);
-}
-
-TEST(ReportedRun, TheTextNamesFiveBandsAndCountsTheRest)
-{
-    auto run = RunOfRequests(2);
-    auto& windows = run.summary.facts.outcomes.emplace().all.windows;
-    for (int i = 1; i <= 7; ++i)
-    {
-        windows.push_back({std::chrono::seconds(2 * i), std::chrono::seconds(2 * i)});
-    }
-    const auto chart = RequestsOverTime(run);
-    EXPECT_EQ(chart.bands.size(), 7U);
-    EXPECT_TRUE(chart.text.ends_with(" interrupted: at 10 s. And 2 more.")) << chart.text;
 }
 
 /// Three looks at two members. e1 leads and is down the next time; then e2 leads, while e1 has not heard of it.
@@ -153,7 +99,7 @@ TEST(ReportedRun, TrafficIsOfEachMemberBothWaysWithGapsWhereItWasDown)
     EXPECT_EQ(chart.series[3].hue, "e2");
     EXPECT_EQ(WithGapsAt(chart, 3, -1), (Points{{1, 0.5}, {2, 1}, {3, 1.5}, {4, 2}}));
     EXPECT_EQ(chart.text,
-              "At the end e1 4.000 MB received, 2.000 MB sent; e2 4.000 MB received, 2.000 MB "
+              "At the end e1 4 MB received, 2 MB sent; e2 4 MB received, 2 MB "
               "sent.");
 }
 
@@ -164,41 +110,6 @@ TEST(ReportedRun, LogsTakeTheSegmentsBegunAndOneMore)
     EXPECT_EQ(WithGapsAt(chart, 1, -1), (Points{{1, 40}, {2, 80}, {3, 120}, {4, 160}}));
     // One, two, two and three segments of 64 MB, and the next one.
     EXPECT_EQ(WithGapsAt(chart, 3, -1), (Points{{1, 128}, {2, 192}, {3, 192}, {4, 256}}));
-}
-
-TEST(ReportedRun, SaysWhoLed)
-{
-    auto run = RunOfSamples();
-    run.summary.facts.outcomes.emplace().reigns = {
-        {"e1", {std::chrono::seconds(1), std::chrono::seconds(2)}},
-        {"e2", {std::chrono::seconds(3), std::chrono::seconds(4)}}};
-    const auto leaders = RequestsOverTime(run).leaders;
-    ASSERT_EQ(leaders.size(), 2U);
-    EXPECT_EQ(leaders[0].label, "e1");
-    EXPECT_EQ(leaders[0].from, 1);
-    EXPECT_EQ(leaders[0].to, 2);
-    EXPECT_EQ(leaders[1].label, "e2");
-}
-
-TEST(ReportedRun, HopsAddUpToTheFormsTotal)
-{
-    ScenarioForm form;
-    form.clients = {"api"};
-    form.members = {"e1", "e2"};
-    form.weights["api"] = {{"e1", 1}, {"e2", 1}};
-    const auto ms = [](int count) { return Duration{std::chrono::milliseconds(count)}; };
-    form.forms = {{"api", "e1", "put", {{"client link", ms(125)}, {"forward", ms(150)}}},
-                  {"api", "e2", "put", {{"client link", ms(25)}, {"quorum", ms(160), "e3"}}},
-                  {"api", "e2", "txn", {{"client link", ms(25)}}}};
-    const auto chart = WhereTimeGoes(form, {"put"});
-    EXPECT_EQ(chart.categories,
-              (std::vector<std::string>{"put, api through e1", "put, api through e2"}));
-    ASSERT_EQ(chart.series.size(), 3U);
-    EXPECT_EQ(chart.series[0].points, (Points{{0, 125}, {1, 25}}));
-    EXPECT_EQ(chart.series[1].points, (Points{{0, 150}}));
-    EXPECT_EQ(chart.series[2].points, (Points{{1, 160}}));
-    EXPECT_NE(chart.text.find("api through e2: 185 ms = client link 25 + quorum 160 (e3)."),
-              std::string::npos);
 }
 
 TEST(ReportedRun, PhasesWithoutPodsAreLeftOut)

@@ -31,7 +31,8 @@ Answered(std::uint64_t ok)
 TEST(RunText, OfARunWithoutTroubleIsTheAnswerAndHowFastItWas)
 {
     EXPECT_EQ(RunText(Answered(300)),
-              "mine: all 300 requests were answered.\n"
+              "A write took 4.5 ms on average.\n"
+              "All 300 requests were answered. That is 2.5 a second.\n"
               "\n"
               "latency in ms  through  requests  mean   p50   p99    max\n"
               "put            all           300  4.50  4.00  9.00  10.00\n"
@@ -53,8 +54,7 @@ TEST(RunText, SaysWhatWentWrong)
     outcomes.serializable = {{ALL_MEMBERS, {50, 20, 30s, 150}}, {"e3", {20, 20, 30s, 150}}};
     const auto text = RunText(run);
     EXPECT_TRUE(
-        text.starts_with("mine: 10 of 300 requests failed; writes were interrupted 2 times, "
-                         "for 1.5 s at most.\n"))
+        text.starts_with("Writes stopped twice, for 2 s in all.\n10 of 300 requests failed. "))
         << text;
     EXPECT_TRUE(text.ends_with(
         "\nWhat went wrong, in s of simulated time:\n"
@@ -68,7 +68,7 @@ TEST(RunText, SaysWhatWentWrong)
     second.start = 2104ms;
     second.warmup = false;
     EXPECT_EQ(LoadBeginText({first}), "");
-    EXPECT_NE(RunText(run, LoadBeginText({first, second}))
+    EXPECT_NE(RunText(run, {first, second})
                   .find("\nWhat went wrong, in s of simulated time (the measured load began at "
                         "2.104 s, and faults count from there):\n"),
               std::string::npos);
@@ -128,20 +128,7 @@ TEST(RunText, WithoutAnAnswerSaysSo)
 {
     auto run = Answered(0);
     run.failed = 3;
-    EXPECT_TRUE(RunText(run).starts_with("mine: none of 3 requests was answered.\n"));
-}
-
-TEST(RunText, OfAReleaseSaysFirstWhatBecameOfIt)
-{
-    auto run = Answered(9);
-    auto& all = run.kubernetes.emplace();
-    all.releases.emplace_back().release = "prometheus";
-    all.wall = 122400ms;
-    EXPECT_TRUE(RunText(run).starts_with(
-        "mine: every release was done after 122.4 s; all 9 requests were answered.\n"))
-        << RunText(run);
-    all.releases[0].error = "timed out";
-    EXPECT_TRUE(RunText(run).starts_with("mine: release prometheus failed; ")) << RunText(run);
+    EXPECT_TRUE(RunText(run).starts_with("None of 3 requests was answered.\n"));
 }
 
 } // namespace

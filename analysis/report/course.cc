@@ -1,0 +1,255 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/report/course.h"
+
+#include "analysis/compare/subject.h"
+#include "analysis/report/fault-words.h"
+#include "analysis/report/run-headline.h"
+#include "model/base/contains.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+/// To the microsecond, so that the page stays small.
+double
+CourseMs(Duration time)
+{
+    return std::round(Milliseconds(time) * 1000) / 1000;
+}
+
+std::size_t
+DotStride(std::size_t requests)
+{
+    constexpr std::size_t MOST_DOTS = 4000;
+    return std::max<std::size_t>(1, (requests + MOST_DOTS - 1) / MOST_DOTS);
+}
+
+/// Of each stride one request, and the slowest if it took twice as long. The one moves through the stride: else it might always be the same member's.
+ReportPart
+DotsOf(const std::vector<Window>& requests)
+{
+    auto dots = ReportPart::array();
+    const auto stride = DotStride(requests.size());
+    for (std::size_t first = 0; first < requests.size(); first += stride)
+    {
+        const auto size = std::min(stride, requests.size() - first);
+        const auto* begin = &requests[first];
+        const auto* chosen = begin + first / stride % size;
+        const auto* slowest =
+            std::max_element(begin, begin + size, [](const auto& a, const auto& b) {
+                return a.Length() < b.Length();
+            });
+        for (const auto* each = begin; each != begin + size; ++each)
+        {
+            if (each == chosen || (each == slowest && each->Length() > 2 * chosen->Length()))
+            {
+                dots.push_back({CourseMs(each->start), CourseMs(each->Length())});
+            }
+        }
+    }
+    return dots;
+}
+
+class CourseLanes
+{
+  public:
+    ReportPart& Lane(std::string_view name)
+    {
+        const auto found = std::find_if(m_lanes.begin(), m_lanes.end(), [name](const auto& lane) {
+            return lane["name"] == std::string(name);
+        });
+        return found != m_lanes.end()
+                   ? *found
+                   : m_lanes.emplace_back(ReportPart{{"name", name},
+                                                     {"spans", ReportPart::array()},
+                                                     {"marks", ReportPart::array()}});
+    }
+
+    void Span(std::string_view lane, Window time, std::string_view is, std::string_view says = "")
+    {
+        Lane(lane)["spans"].push_back({{"from", CourseMs(time.start)},
+                                       {"to", CourseMs(time.end)},
+                                       {"is", is},
+                                       {"says", says}});
+    }
+
+    void Mark(std::string_view lane, Duration at, std::string_view is, std::string_view says)
+    {
+        Lane(lane)["marks"].push_back({{"at", CourseMs(at)}, {"is", is}, {"says", says}});
+    }
+
+    ReportPart Json() const
+    {
+        return m_lanes;
+    }
+
+  private:
+    std::vector<ReportPart> m_lanes;
+};
+
+/// When a fault healed, or another one started its member again.
+Duration
+EndOfFault(const LoggedFault& fault, const std::string& member, const RunFacts& facts)
+{
+    const std::vector<std::string> starts = {"restart", "force-new-cluster", "restore-snapshot"};
+    auto end = fault.record.end.value_or(facts.simulatedTime);
+    for (const auto& later : facts.faults)
+    {
+        if (WordsOf(fault).state == "away" && later.record.start > fault.record.start &&
+            Contains(starts, later.record.type) && Contains(later.members, member))
+        {
+            end = std::min(end, later.record.start);
+        }
+    }
+    return end;
+}
+
+void
+DrawFault(CourseLanes& lanes,
+          const std::string& lane,
+          const LoggedFault& fault,
+          const RunFacts& facts)
+{
+    const auto& record = fault.record;
+    const auto words = WordsOf(fault);
+    if (WasRefused(fault))
+    {
+        lanes.Mark(lane, record.start, "fault", record.type + " refused");
+        return;
+    }
+    lanes.Mark(lane, record.start, words.state.empty() ? "note" : "fault", words.mark);
+    if (!words.state.empty())
+    {
+        lanes.Span(lane, {record.start, EndOfFault(fault, lane, facts)}, words.state);
+        if (record.end)
+        {
+            lanes.Mark(lane, *record.end, "heals", words.heals);
+        }
+    }
+    else if (record.end && (record.type == "add-member" || record.type == "remove-member"))
+    {
+        lanes.Span(lane,
+                   record.type == "add-member" ? Window{Duration{0}, *record.end}
+                                               : Window{*record.end, facts.simulatedTime},
+                   "away");
+    }
+}
+
+ReportPart
+CourseLanesOf(const ReportedRun& run, const std::string& noun)
+{
+    constexpr std::size_t MOST_RELEASES = 6;
+    const auto& facts = run.summary.facts;
+    CourseLanes lanes;
+    for (const auto& member : facts.members)
+    {
+        lanes.Lane(member.name);
+    }
+    for (const auto& reign : facts.outcomes ? facts.outcomes->reigns : std::vector<Reign>{})
+    {
+        lanes.Span(reign.leader, reign.time, "leads", "leads");
+    }
+    const auto& cluster = run.summary.kubernetes;
+    for (std::size_t i = 0; cluster && i < std::min(MOST_RELEASES, cluster->releases.size()); ++i)
+    {
+        for (const auto& phase : cluster->releases[i].phases)
+        {
+            lanes.Span(cluster->releases[i].release,
+                       {run.Begin() + phase.start, run.Begin() + phase.end},
+                       "phase",
+                       phase.name);
+        }
+    }
+    for (const auto& fault : FaultsThatStruck(run.summary))
+    {
+        for (const auto& lane :
+             fault.members.empty() ? std::vector{fault.record.target} : fault.members)
+        {
+            DrawFault(lanes, lane, fault, facts);
+        }
+    }
+    for (const auto& [member, time] : IdleReturnsOf(run))
+    {
+        lanes.Mark(member, time.end, "note", "gets " + noun + "s again");
+    }
+    return lanes.Json();
+}
+
+} // namespace
+
+ReportPart
+CoursePart(const ReportedRun& run, const std::string& name, const std::string& noun)
+{
+    if (run.requests.empty())
+    {
+        return {};
+    }
+    const Subject subject{noun};
+    std::vector<Window> answered;
+    std::vector<Window> failed;
+    for (const auto& request : run.requests)
+    {
+        if (request.outcome != "ok" || subject.Has(request.operation))
+        {
+            (request.outcome == "ok" ? answered : failed).push_back({request.start, request.end});
+        }
+    }
+    auto outages = ReportPart::array();
+    for (const auto& outage : OutagesOf(run.summary).windows)
+    {
+        outages.push_back({{"from", CourseMs(outage.start)},
+                           {"to", CourseMs(outage.end)},
+                           {"says", SpokenTime(outage.Length()) + " without an answer"}});
+    }
+    ReportPart part = {{"kind", "course"}, {"noun", noun}};
+    part["runs"].push_back({{"name", name},
+                            {"until", CourseMs(run.summary.facts.simulatedTime)},
+                            {"every", DotStride(answered.size())},
+                            {"answered", DotsOf(answered)},
+                            {"failed", DotsOf(failed)},
+                            {"outages", outages},
+                            {"lanes", CourseLanesOf(run, noun)}});
+    return part;
+}
+
+std::vector<IdleReturn>
+IdleReturnsOf(const ReportedRun& run)
+{
+    constexpr std::ptrdiff_t ENOUGH_OTHERS = 20;
+    std::vector<IdleReturn> returns;
+    if (!run.scenario || run.scenario->Endpoints() != "all" ||
+        run.scenario->client.balancer.name != "round-robin")
+    {
+        return returns;
+    }
+    const auto& requests = run.requests;
+    for (const auto& fault : FaultsThatStruck(run.summary))
+    {
+        if (!fault.record.end || WordsOf(fault).state != "away" || fault.members.size() != 1)
+        {
+            continue;
+        }
+        const auto back = *fault.record.end;
+        const auto next =
+            std::partition_point(requests.begin(), requests.end(), [back](const auto& request) {
+                return request.start < back;
+            });
+        const auto own = std::find_if(next, requests.end(), [&fault](const auto& request) {
+            return request.member == fault.members.front();
+        });
+        if (own != requests.end() && own - next >= ENOUGH_OTHERS &&
+            own->start - back >= std::chrono::seconds(1) &&
+            FaultsAround(run.summary, {back, own->start}).size() == 1)
+        {
+            returns.push_back({own->member, {back, own->start}});
+        }
+    }
+    return returns;
+}
+
+} // namespace etcdlab

@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// The chart of a run: requests, outages, leaders and faults on one axis.
+#pragma once
+
+#include "analysis/report/reported-run.h"
+
+#include <string>
+#include <vector>
+
+namespace etcdlab
+{
+
+/// A `Course` of page/report.ts. Of more than 4000 requests it has an even choice, and the slowest ones. Null without requests.
+/// @param noun "write" and "read" leave out the other requests, unless they failed
+ReportPart CoursePart(const ReportedRun& run, const std::string& name, const std::string& noun);
+
+/// A time in which a member was back, but only others were asked.
+struct IdleReturn
+{
+    std::string member;
+    Window time;
+};
+
+/// Those of a second and more, where clients ask all members in turn.
+std::vector<IdleReturn> IdleReturnsOf(const ReportedRun& run);
+
+} // namespace etcdlab

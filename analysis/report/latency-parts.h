@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// How long a run's requests took: their ways, a table, and their distribution.
+#pragma once
+
+#include "analysis/compare/subject.h"
+#include "analysis/report/bars.h"
+#include "analysis/report/chart.h"
+#include "analysis/report/reported-run.h"
+
+namespace etcdlab
+{
+
+/// A bar for each member that answered, as long as the simulated mean. Without faults it has the hops of the closed form.
+BarGroup WaysOf(const ReportedRun& run, const std::string& name, const Subject& subject);
+
+/// The share of answers that took no longer than x, by member.
+Chart LatencyDistribution(const ReportedRun& run, const Subject& subject);
+
+/// Both, below a table by operation and member.
+ReportDetail LatencyDetail(const ReportedRun& run);
+
+/// The operation of this subject that was answered most often. Empty if none was.
+std::string MainOperation(const Summary& run, const Subject& subject);
+
+} // namespace etcdlab

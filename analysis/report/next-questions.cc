@@ -1,0 +1,357 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/report/next-questions.h"
+
+#include "analysis/closed-form/scenario-form.h"
+#include "analysis/report/course.h"
+#include "analysis/report/fault-words.h"
+#include "analysis/report/latency-parts.h"
+#include "analysis/report/run-headline.h"
+#include "analysis/results/load-begin.h"
+#include "analysis/sweep/run-row.h"
+#include "helper/scenario/read-scenario.h"
+
+#include <algorithm>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+/// Each question is a method. It returns nothing if the run does not raise it.
+class RunAsker
+{
+  public:
+    using Question = std::optional<NextQuestion>;
+
+    RunAsker(const ReportedRun& run, const WhatIf& whatIf)
+        : m_run(run),
+          m_scenario(*run.scenario),
+          m_whatIf(whatIf),
+          m_outcomes(run.summary.facts.outcomes.value_or(Outcomes{})),
+          m_subject(MainSubject({run.summary}))
+    {
+    }
+
+    Question LongestPhase() const
+    {
+        const auto& cluster = m_run.summary.kubernetes;
+        if (!cluster || cluster->releases.empty())
+        {
+            return {};
+        }
+        auto last = *std::max_element(
+            cluster->releases.begin(), cluster->releases.end(), [](const auto& a, const auto& b) {
+                return std::pair(!a.error.empty(), a.end) < std::pair(!b.error.empty(), b.end);
+            });
+        if (!last.error.empty())
+        {
+            return {{"Why did " + last.release + " fail?", last.error}};
+        }
+        std::stable_sort(last.phases.begin(), last.phases.end(), [](const auto& a, const auto& b) {
+            return a.end - a.start > b.end - b.start;
+        });
+        std::vector<std::string> phases;
+        for (std::size_t i = 0; i < std::min<std::size_t>(3, last.phases.size()); ++i)
+        {
+            phases.push_back(last.phases[i].name + " (" +
+                             SpokenTime(last.phases[i].end - last.phases[i].start) + ")");
+        }
+        return {{"Where did " + SpokenTime(last.end - last.start) + " go?",
+                 "The longest phases of " + last.release + ": " + SpokenList(phases) + ".",
+                 "etcdlab run " + m_run.source}};
+    }
+
+    /// Of a failed request, or of one that took much longer than most.
+    Question SlowestRequest() const
+    {
+        const auto rank = [](const RequestRecord& request) {
+            return std::tuple(
+                !request.warmup, request.outcome != "ok", request.end - request.start);
+        };
+        const auto slowest =
+            std::max_element(m_run.requests.begin(),
+                             m_run.requests.end(),
+                             [&rank](const auto& a, const auto& b) { return rank(a) < rank(b); });
+        if (slowest == m_run.requests.end())
+        {
+            return {};
+        }
+        const bool failed = slowest->outcome != "ok";
+        const auto took = slowest->end - slowest->start;
+        if (!failed && Milliseconds(took) < 5 * m_subject.Mean(m_run.summary).value_or(0))
+        {
+            return {};
+        }
+        Headline told{(failed ? "Where did a failed " : "Where did the slowest ") +
+                          NounFor({*slowest}) + " spend " + SpokenTime(took) + "?",
+                      "It was sent " +
+                          (slowest->member.empty() ? "" : "to " + slowest->member + " ") + "at " +
+                          SpokenTime(slowest->start) + "."};
+        told.Add(Circumstances(*slowest));
+        told.Add(!failed ? ""
+                 : slowest->outcome.starts_with("etcdserver: request timed out")
+                     ? "Nobody sends it again: its member waits, and gives up."
+                     : "It ended with \"" + slowest->outcome + "\".");
+        return {
+            {told.sentence,
+             told.why,
+             "etcdlab ladder " + m_run.source + " --request " + std::to_string(slowest->number)}};
+    }
+
+    Question PreVote() const
+    {
+        const auto tried = m_outcomes.leaderChanges > 1 && !m_scenario.member.PreVote() &&
+                                   Outage(m_run.summary) > 0
+                               ? Try("member.pre_vote=true")
+                               : std::nullopt;
+        if (!tried || tried->summary.facts.outcomes->leaderChanges >= m_outcomes.leaderChanges)
+        {
+            return {};
+        }
+        return {{"Would PreVote save an election?",
+                 "Yes: a member then asks before it disturbs the leader. " + tried->sentence,
+                 tried->command}};
+    }
+
+    Question ShorterOutage() const
+    {
+        const auto timeout = m_scenario.member.electionTimeout;
+        const auto tried = m_outcomes.leaderChanges > 0 && Outage(m_run.summary) > 0
+                               ? Try("member.election_timeout=" + InWholeMs(timeout / 2))
+                               : std::nullopt;
+        if (!tried || tried->summary.facts.outcomes->leaderless > 0.8 * m_outcomes.leaderless)
+        {
+            return {};
+        }
+        return {{"Can the next outage be shorter?",
+                 "With an election timeout of " + SpokenTime(timeout / 2) +
+                     ", this run has no leader for " +
+                     SpokenTime(tried->summary.facts.outcomes->leaderless) + " instead of " +
+                     SpokenTime(m_outcomes.leaderless) +
+                     ". But a short timeout risks elections without a cause.",
+                 "etcdlab advise " + m_run.source + " --timers"}};
+    }
+
+    Question IdleMember() const
+    {
+        const auto returns = IdleReturnsOf(m_run);
+        if (returns.empty())
+        {
+            return {};
+        }
+        return {{"Why did " + returns[0].member + " get no " + m_subject.noun + "s for " +
+                     SpokenTime(returns[0].time.Length()) + "?",
+                 "It was back. But a gRPC client, as the API server is, tries a lost connection "
+                 "ever more rarely."}};
+    }
+
+    Question Ambiguous() const
+    {
+        if (!m_outcomes.followed || m_outcomes.ambiguous == 0)
+        {
+            return {};
+        }
+        return {
+            {"Did failed writes take effect?",
+             "Of " + SpokenCount(m_outcomes.ambiguous, "request") + " the client cannot know it. " +
+                 (m_outcomes.surfaced == 0
+                      ? "No put or transaction among them was carried out."
+                      : "etcd carried out " + std::to_string(m_outcomes.surfaced) + " of them.")}};
+    }
+
+    Question OtherLeader() const
+    {
+        if (!IsCalm() || m_scenario.topology.members.size() < 2 ||
+            MainOperation(m_run.summary, m_subject) == "serializable_range")
+        {
+            return {};
+        }
+        const auto* operation = m_subject.noun == "read" ? "linearizable_range" : "put";
+        std::vector<std::pair<double, std::string>> means;
+        for (const auto& member : m_scenario.topology.members)
+        {
+            means.emplace_back(
+                MakeScenarioForm(m_scenario, {.leader = member, .operation = operation})
+                    .MeanMilliseconds(operation),
+                member);
+        }
+        std::sort(means.begin(), means.end());
+        if (means.back().first < 1.05 * means.front().first)
+        {
+            return {};
+        }
+        const auto& other = means.front().second == m_run.summary.facts.leader
+                                ? means.back().second
+                                : means.front().second;
+        return {{"What if another member leads?",
+                 "By formula, a " + m_subject.noun + " takes " + SpokenMs(means.front().first) +
+                     " if " + means.front().second + " leads, and " + SpokenMs(means.back().first) +
+                     " if " + means.back().second + " does. etcd elects any of them.",
+                 "etcdlab explain " + m_run.source + " --leader " + ShellWord(other)}};
+    }
+
+    Question OtherClient() const
+    {
+        const bool proxy = m_scenario.proxy.has_value();
+        if (!IsCalm() || m_scenario.topology.members.size() < 2 ||
+            m_scenario.client.endpoints != "auto")
+        {
+            return {};
+        }
+        const auto tried =
+            proxy ? Try("proxy=null", "client.balancer=leader-aware") : Try("proxy={}");
+        const auto mean = tried ? m_subject.Mean(tried->summary) : std::nullopt;
+        const auto own = m_subject.Mean(m_run.summary);
+        if (!mean || !own)
+        {
+            return {};
+        }
+        const bool yes = proxy ? *own < 0.95 * *mean : *mean < 0.95 * *own;
+        return {
+            {proxy ? "Does it need a proxy?" : "Would a proxy help?",
+             std::string(yes ? "Yes. " : "Not for speed. ") +
+                 (proxy ? "If the API server knows the leader, a " : "If it asks the leader, a ") +
+                 m_subject.noun + " takes " + SpokenMs(*mean) +
+                 (SpokenMs(*mean) == SpokenMs(*own) ? ", too."
+                                                    : " instead of " + SpokenMs(*own) + "."),
+             tried->command}};
+    }
+
+    Question LeaderDies() const
+    {
+        const auto first = FirstMeasured(m_run.requests);
+        if (!IsCalm() || first == m_run.requests.end() || m_scenario.topology.members.size() < 3)
+        {
+            return {};
+        }
+        const auto at = std::min<Duration>(std::chrono::seconds(5),
+                                           (m_run.summary.facts.simulatedTime - first->start) / 3);
+        const auto tried = Try(R"(faults=[{"at": ")" + InWholeMs(at) +
+                               R"(", "type": "crash", "target": "leader"}])");
+        const auto next = tried ? tried->summary.facts.leader : "";
+        return next.empty()
+                   ? Question{}
+                   : NextQuestion{"And when the leader dies?",
+                                  "In a trial: " + tried->sentence + " Then " + next + " led.",
+                                  tried->command};
+    }
+
+    Question BusiestOrigin() const
+    {
+        const auto& cluster = m_run.summary.kubernetes;
+        std::pair<std::uint64_t, std::string> most;
+        std::uint64_t all = 0;
+        for (const auto& [origin, traffic] :
+             cluster ? cluster->origins : decltype(cluster->origins){})
+        {
+            most = std::max(most, {traffic.writes, origin});
+            all += traffic.writes;
+        }
+        return all == 0 ? Question{}
+                        : NextQuestion{"Who writes most?",
+                                       most.second + " caused " + std::to_string(most.first) +
+                                           " of " + SpokenCount(all, "write") + "."};
+    }
+
+  private:
+    struct Tried
+    {
+        Summary summary;
+        std::string sentence;
+        std::string command;
+    };
+
+    static std::string InWholeMs(Duration time)
+    {
+        return std::to_string(time / std::chrono::milliseconds(1)) + "ms";
+    }
+
+    static double Outage(const Summary& run)
+    {
+        return Milliseconds(OutagesOf(run).Total());
+    }
+
+    bool IsCalm() const
+    {
+        return m_scenario.faults.empty() && !m_scenario.randomFaults && m_run.summary.failed == 0;
+    }
+
+    /// The faults that lasted while a request waited.
+    std::string Circumstances(const RequestRecord& request) const
+    {
+        auto faults = FaultsAround(m_run.summary, {request.start, request.end});
+        std::erase_if(faults, [&request](const auto& fault) {
+            return fault.record.end && *fault.record.end < request.start;
+        });
+        return faults.empty() ? ""
+                              : FaultsClause(m_run.summary, {faults.front()}) + " at " +
+                                    SpokenTime(faults.front().record.start) + ".";
+    }
+
+    template <class... Settings>
+    std::optional<Tried> Try(const Settings&... settings) const
+    {
+        constexpr std::size_t MOST_REQUESTS = 20'000;
+        if (!m_run.WhyNotRepeatable().empty() || m_scenario.kubernetes ||
+            m_run.summary.ok + m_run.summary.failed > MOST_REQUESTS)
+        {
+            return {};
+        }
+        const auto result = m_whatIf(
+            ReadScenarioText(EffectiveScenario(m_scenario), "what-if", {std::string(settings)...}));
+        const auto summary = MakeSummary(result);
+        return {{summary,
+                 RunHeadline(summary, result.requests).sentence,
+                 "etcdlab run " + m_run.source + (... + (" --set " + ShellWord(settings))) +
+                     " --out what-if"}};
+    }
+
+    const ReportedRun& m_run;
+    const Scenario& m_scenario;
+    const WhatIf& m_whatIf;
+    Outcomes m_outcomes;
+    Subject m_subject;
+};
+
+} // namespace
+
+std::vector<NextQuestion>
+NextQuestions(const ReportedRun& run, const WhatIf& whatIf)
+{
+    std::vector<NextQuestion> questions;
+    for (const auto ask : {&RunAsker::LongestPhase,
+                           &RunAsker::SlowestRequest,
+                           &RunAsker::PreVote,
+                           &RunAsker::ShorterOutage,
+                           &RunAsker::IdleMember,
+                           &RunAsker::Ambiguous,
+                           &RunAsker::OtherLeader,
+                           &RunAsker::OtherClient,
+                           &RunAsker::LeaderDies,
+                           &RunAsker::BusiestOrigin})
+    {
+        if (!run.scenario || questions.size() == Report::MOST_QUESTIONS)
+        {
+            break;
+        }
+        try
+        {
+            if (auto question = (RunAsker(run, whatIf).*ask)())
+            {
+                questions.push_back(std::move(*question));
+            }
+        }
+        catch (const std::invalid_argument&)
+        {
+            continue; // the scenario has no closed form
+        }
+        catch (const std::runtime_error&)
+        {
+            continue; // it does not take the change, or comes to no result with it
+        }
+    }
+    return questions;
+}
+
+} // namespace etcdlab

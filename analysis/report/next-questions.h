@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// The questions that a result raises, with their answers.
+#pragma once
+
+#include "analysis/report/reported-run.h"
+
+#include <functional>
+#include <vector>
+
+namespace etcdlab
+{
+
+/// Simulates a changed scenario. @throws std::runtime_error if it comes to no result
+using WhatIf = std::function<RunResult(const Scenario&)>;
+
+/**
+ * Up to three, the most pressing first. Some answers take a simulation. Those questions are left out
+ * if the run cannot be repeated, has a Kubernetes cluster, or more than 20 000 requests.
+ */
+std::vector<NextQuestion> NextQuestions(const ReportedRun& run, const WhatIf& whatIf);
+
+} // namespace etcdlab

@@ -1,0 +1,221 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/report/run-details.h"
+
+#include "analysis/ladder/topology-drawing.h"
+#include "analysis/report/latency-parts.h"
+#include "analysis/report/time-charts.h"
+
+#include <algorithm>
+#include <stdexcept>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+double
+InMegabytes(std::uint64_t bytes)
+{
+    return static_cast<double>(bytes) / 1e6;
+}
+
+ReportDetail
+ReleasesDetail(const ReportedRun& run)
+{
+    if (!run.summary.kubernetes)
+    {
+        return {};
+    }
+    const auto& cluster = *run.summary.kubernetes;
+    auto releases = ReportPart::array({{"release", "took, s", "requests", "outcome"}});
+    auto phases = ReportPart::array({{"release", "phase", "from, s", "took, s", "requests"}});
+    for (const auto& release : cluster.releases)
+    {
+        releases.push_back({release.release,
+                            ToSeconds(release.end - release.start),
+                            release.Requests(),
+                            release.error.empty() ? "ok" : release.error});
+        for (const auto& phase : release.phases)
+        {
+            phases.push_back({release.release,
+                              phase.name,
+                              ToSeconds(run.Begin() + phase.start),
+                              ToSeconds(phase.end - phase.start),
+                              phase.requests});
+        }
+    }
+    auto origins = ReportPart::array({{"requests to etcd, by", "reads", "writes", "others"}});
+    for (const auto& [origin, traffic] : cluster.origins)
+    {
+        origins.push_back({origin, traffic.reads, traffic.writes, traffic.others});
+    }
+    return {"What Kubernetes did",
+            cluster.wall               ? "all done after " + SpokenTime(*cluster.wall)
+            : cluster.releases.empty() ? "who asked etcd"
+                                       : "not every release came to its end",
+            {TablePart(releases),
+             TablePart(origins),
+             ScreenOnly(ChartPart(PodsOverTime(run))),
+             ScreenOnly(TablePart(phases))}};
+}
+
+ReportDetail
+LeadersDetail(const RunFacts& facts)
+{
+    const auto outcomes = facts.outcomes.value_or(Outcomes{});
+    auto leaders = ReportPart::array({{"leader", "from, s", "to, s"}});
+    for (const auto& [leader, time] : outcomes.reigns)
+    {
+        leaders.push_back({leader, ToSeconds(time.start), ToSeconds(time.end)});
+    }
+    auto faults = ReportPart::array({{"fault", "from, s", "to, s"}});
+    for (const auto& fault : facts.faults)
+    {
+        const auto& [type, target, start, end, result] = fault.record;
+        auto name = type + " " + (target.empty() ? "(struck nobody)" : target);
+        name += result.empty() ? "" : ": " + result;
+        faults.push_back(
+            {name, ToSeconds(start), end ? ReportPart(ToSeconds(*end)) : ReportPart()});
+    }
+    return {facts.faults.empty() ? "Who led" : "Leaders and faults",
+            outcomes.leaderless > Duration{0} ? "nobody led for " + SpokenTime(outcomes.leaderless)
+            : outcomes.leaderChanges == 0 && !outcomes.reigns.empty()
+                ? outcomes.reigns.back().leader + " led all the time"
+                : "",
+            {TablePart(leaders), TablePart(faults)}};
+}
+
+ReportDetail
+MembersDetail(const ReportedRun& run)
+{
+    auto members =
+        ReportPart::array({{"member", "log, MB", "syncs", "from clients, MB", "to clients, MB"}});
+    for (const auto& member : run.summary.facts.members)
+    {
+        members.push_back({member.name + (member.site.empty() ? "" : ", " + member.site),
+                           InMegabytes(member.walBytes),
+                           member.walFsyncs,
+                           InMegabytes(member.clientReceivedBytes),
+                           InMegabytes(member.clientSentBytes)});
+    }
+    auto links = ReportPart::array({{"from", "to", "packets", "MB, with IP's headers"}});
+    for (const auto& link : run.summary.facts.links)
+    {
+        links.push_back({link.from, link.to, link.packets, InMegabytes(link.ipBytes)});
+    }
+    return {"What each member did",
+            "logs, disks and traffic",
+            {TablePart(members),
+             ScreenOnly(ChartPart(TrafficOverTime(run))),
+             ScreenOnly(ChartPart(WalOverTime(run))),
+             ScreenOnly(TablePart(links))}};
+}
+
+ReportDetail
+SitesDetail(const Traffic& traffic)
+{
+    auto rows = ReportPart::array({{"between", "and", "there, MB", "back, MB", "price, $"}});
+    for (const auto& [ends, pair] : traffic.sites)
+    {
+        rows.push_back({ends.first,
+                        ends.second,
+                        InMegabytes(pair.bytesThere),
+                        InMegabytes(pair.bytesBack),
+                        pair.price ? ReportPart(*pair.price) : ReportPart()});
+    }
+    return {"Traffic between sites",
+            ThreeDigits(1000 * InMegabytes(traffic.bytesBetweenSitesPerRequest)) + " kB a request" +
+                (traffic.price ? ", $" + ThreeDigits(traffic.pricePerMillionRequests) + " a million"
+                               : ""),
+            {TablePart(rows)}};
+}
+
+ReportDetail
+MetricsDetail(const Summary& run)
+{
+    auto rows = ReportPart::array({{"metric", "of", "value"}});
+    std::vector<std::string> names;
+    for (const auto& [metric, values] : run.metrics)
+    {
+        names.push_back(metric);
+        for (const auto& [of, value] : values)
+        {
+            rows.push_back({metric, of, value});
+        }
+    }
+    return {"Metrics", SpokenList(names), {TablePart(rows)}};
+}
+
+ReportDetail
+RealSystemsDetail(const ReportedRun& run)
+{
+    const auto observed = nlohmann::json::parse(SummaryText(run.summary));
+    const Observer observe = [&observed](const Observation&) -> const nlohmann::json& {
+        return observed;
+    };
+    ReportDetail detail{"Measured on real systems", "", {}};
+    double worst = 0;
+    for (const auto& group : run.references)
+    {
+        auto rows = ReportPart::array({{"figure", "measured", "simulated", "off by, %"}});
+        for (const auto& figure : group.figures)
+        {
+            rows.push_back({figure.shows + (figure.unit.empty() ? "" : ", " + figure.unit) +
+                                (figure.fitted.empty() ? "" : " (fitted)"),
+                            figure.measured.front(),
+                            nullptr,
+                            nullptr});
+            try
+            {
+                const auto compared = CompareFigure(figure, observe);
+                rows.back()[2] = compared.simulated.front();
+                rows.back()[3] = 100 * compared.error;
+                worst = std::max(worst, std::abs(100 * compared.error));
+                detail.gist = "the model is off by " + ThreeDigits(worst) + " % at most";
+            }
+            catch (const std::out_of_range&)
+            {
+                continue; // a release that failed has no time
+            }
+        }
+        detail.parts.push_back(TablePart(rows, group.title));
+    }
+    return detail;
+}
+
+ReportDetail
+AgainDetail(const ReportedRun& run)
+{
+    if (!run.scenario)
+    {
+        return {};
+    }
+    const auto& facts = run.summary.facts;
+    return {"Run it again",
+            run.WhyNotRepeatable().empty() ? "the same bytes will come" : "other figures may come",
+            {TextPart(run.scenario->description),
+             CommandPart((facts.emulation ? "etcdlab emulate " : "etcdlab run ") + run.source),
+             ScreenOnly(DrawingPart(
+                 TopologyDrawing(*run.scenario, facts.firstLeader.value_or(facts.leader)))),
+             ScreenOnly(TextPart("Figures on links are round trips, in ms."))}};
+}
+
+} // namespace
+
+std::vector<ReportDetail>
+RunDetails(const ReportedRun& run)
+{
+    const auto& summary = run.summary;
+    return {ReleasesDetail(run),
+            LatencyDetail(run),
+            LeadersDetail(summary.facts),
+            MembersDetail(run),
+            SitesDetail(summary.traffic),
+            MetricsDetail(summary),
+            {"Prometheus' targets", "at the end", {run.targets}},
+            RealSystemsDetail(run),
+            AgainDetail(run)};
+}
+
+} // namespace etcdlab

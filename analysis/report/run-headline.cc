@@ -1,0 +1,304 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/report/run-headline.h"
+
+#include "analysis/compare/comparison-headline.h"
+#include "analysis/compare/subject.h"
+#include "analysis/report/fault-words.h"
+
+#include <algorithm>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+/// Each part of the headline is a method. It returns an empty text if its matter did not happen.
+class RunTeller
+{
+  public:
+    RunTeller(const Summary& run, const std::vector<RequestRecord>& requests)
+        : m_run(run),
+          m_requests(requests),
+          m_outcomes(run.facts.outcomes.value_or(Outcomes{})),
+          m_outages(OutagesOf(run)),
+          m_faults(FaultsThatStruck(run)),
+          m_subject(MainSubject({run})),
+          m_noun(NounFor(requests))
+    {
+    }
+
+    Headline Tell() const
+    {
+        std::vector<std::string> effects = {
+            Lost(), Unanswered(), Releases(), Stopped(), Failed(), Slowed(), Elections()};
+        std::erase(effects, "");
+        const bool calm = effects.empty() && m_faults.empty();
+        const auto first = !effects.empty() ? effects.front()
+                           : calm           ? Speed()
+                                            : m_noun + "s went on";
+        const auto cause = FaultsClause(m_run, first == Stopped() ? CausesOfOutages() : m_faults);
+        Headline headline{(cause.empty() ? Capitalized(first) : cause + ", and " + first) + "."};
+        for (std::size_t i = 1; i < effects.size(); ++i)
+        {
+            headline.Add(Capitalized(effects[i]) + ".");
+        }
+        if (m_run.ok > 0)
+        {
+            headline.Add(
+                m_run.failed > 0 ? "" : "All " + SpokenCount(m_run.ok, m_noun) + " were answered.");
+            headline.Add(calm ? Ways() : Capitalized(Speed()) + ".");
+            headline.Add(Stale());
+            headline.Add(m_outcomes.acknowledged > 0 && m_outcomes.lost == 0
+                             ? "No answered write was lost."
+                             : "");
+        }
+        else if (m_run.failed > 0)
+        {
+            headline.Add("The errors: " + FailuresText(m_run) + ".");
+        }
+        return headline;
+    }
+
+  private:
+    /// Of the measured requests that fit.
+    template <class Fits>
+    LatencyStatistics Latencies(Fits fits) const
+    {
+        std::vector<Duration> latencies;
+        for (const auto& request : m_requests)
+        {
+            if (!request.warmup && fits(request))
+            {
+                latencies.push_back(request.end - request.start);
+            }
+        }
+        return MakeStatistics(std::move(latencies));
+    }
+
+    /// A request may have begun to wait a little before the fault that holds it up.
+    std::vector<LoggedFault> CausesOfOutages() const
+    {
+        std::vector<LoggedFault> causes;
+        for (const auto& outage : m_outages.windows)
+        {
+            const auto around =
+                FaultsAround(m_run, {outage.start, outage.start + m_outages.threshold});
+            std::copy_if(around.begin(),
+                         around.end(),
+                         std::back_inserter(causes),
+                         [&causes](const auto& fault) {
+                             return std::count(causes.begin(), causes.end(), fault) == 0;
+                         });
+        }
+        return causes;
+    }
+
+    std::string Lost() const
+    {
+        const auto lost = m_outcomes.lost;
+        return lost == 0
+                   ? ""
+                   : SpokenCount(lost, "answered write") + (lost == 1 ? " was lost" : " were lost");
+    }
+
+    std::string Unanswered() const
+    {
+        return m_run.ok > 0 ? ""
+               : m_run.failed == 0
+                   ? "no request was made"
+                   : "none of " + SpokenCount(m_run.failed, m_noun) + " was answered";
+    }
+
+    std::string Releases() const
+    {
+        if (!m_run.kubernetes || m_run.kubernetes->releases.empty())
+        {
+            return "";
+        }
+        const auto& cluster = *m_run.kubernetes;
+        std::vector<std::string> failed;
+        for (const auto& release : cluster.releases)
+        {
+            if (!release.error.empty())
+            {
+                failed.push_back(release.release);
+            }
+        }
+        const auto count = cluster.releases.size();
+        const auto running = cluster.pods.find("running");
+        const auto of = count > 1 ? " of " + SpokenCount(count, "release")
+                        : running != cluster.pods.end()
+                            ? " with " + SpokenCount(running->second, "pod")
+                            : "";
+        return ReleasesNoun(cluster) + (!failed.empty() ? " of " + SpokenList(failed) + " failed"
+                                        : cluster.wall  ? of + " took " + SpokenTime(*cluster.wall)
+                                                        : " did not come to its end");
+    }
+
+    std::string Stopped() const
+    {
+        const auto& windows = m_outages.windows;
+        if (windows.empty() || m_run.ok == 0)
+        {
+            return "";
+        }
+        const Subject stopped{m_outcomes.writes.windows.empty() ? m_noun : "write"};
+        const bool resumed =
+            m_requests.empty() ||
+            std::any_of(m_requests.begin(), m_requests.end(), [&](const auto& request) {
+                return request.end >= windows.back().end && request.outcome == "ok" &&
+                       stopped.Has(request.operation);
+            });
+        const auto total = SpokenTime(m_outages.Total());
+        return stopped.noun + "s stopped " +
+               (!resumed ? "for the rest of the run"
+                : windows.size() == 1
+                    ? "for " + total
+                    : (windows.size() == 2 ? "twice" : SpokenCount(windows.size(), "time")) +
+                          ", for " + total + " in all");
+    }
+
+    std::string Failed() const
+    {
+        if (m_run.failed == 0 || m_run.ok == 0)
+        {
+            return "";
+        }
+        const auto waits = Latencies([](const auto& request) { return request.outcome != "ok"; });
+        const bool alike =
+            waits.count > 1 && waits.min > 0 && SpokenMs(waits.min) == SpokenMs(waits.max);
+        return std::to_string(m_run.failed) + " of " +
+               SpokenCount(m_run.ok + m_run.failed, m_noun) + " failed" +
+               (alike ? ", after " + SpokenMs(waits.max) + " each" : "");
+    }
+
+    /// Without faults: whether each third of the run was much slower than the one before.
+    std::string Overloaded() const
+    {
+        const auto third = [this](std::size_t which) {
+            return Latencies([&](const auto& request) {
+                return 3 * static_cast<std::size_t>(&request - m_requests.data()) /
+                           m_requests.size() ==
+                       which;
+            });
+        };
+        constexpr std::uint64_t ENOUGH = 20;
+        const auto first = third(0);
+        const auto second = third(1);
+        const auto last = third(2);
+        return first.count >= ENOUGH && second.p50 > 1.5 * first.p50 &&
+                       last.p50 > 1.3 * second.p50 && last.min > first.p50
+                   ? "the cluster did not keep up: " + m_noun + "s took ever longer, up to " +
+                         SpokenMs(last.max)
+                   : "";
+    }
+
+    /// Sets the time from the first fault to the end of the last against the time before.
+    std::string Slowed() const
+    {
+        if (m_faults.empty())
+        {
+            return m_run.kubernetes ? "" : Overloaded();
+        }
+        Window time{m_faults.front().record.start, Duration{0}};
+        for (const auto& fault : m_faults)
+        {
+            time.end =
+                std::max(time.end,
+                         WordsOf(fault).state.empty() ? Duration::max()
+                                                      : fault.record.end.value_or(Duration::max()));
+        }
+        const auto counts = [this](const auto& request) {
+            return request.outcome == "ok" && m_subject.Has(request.operation);
+        };
+        const auto before = Latencies(
+            [&](const auto& request) { return counts(request) && request.end < time.start; });
+        const auto then = Latencies([&](const auto& request) {
+            return counts(request) && request.end >= time.start && request.start < time.end;
+        });
+        const bool some = before.count > 0 && then.count > 0;
+        const bool peaks = then.max > 3 * std::max(before.max, then.p50) &&
+                           then.max > 1.5 * Milliseconds(m_outages.Longest());
+        const bool shifts = m_outages.windows.empty() &&
+                            (then.mean > 1.2 * before.mean || before.mean > 1.2 * then.mean);
+        return !some    ? ""
+               : peaks  ? m_subject.noun + "s took up to " + SpokenMs(then.max)
+               : shifts ? m_subject.noun + "s then took " + SpokenMs(then.mean) + " instead of " +
+                              SpokenMs(before.mean)
+                        : "";
+    }
+
+    std::string Elections() const
+    {
+        return m_outcomes.leaderChanges == 0 || !m_faults.empty()
+                   ? ""
+                   : "the members held " + SpokenCount(m_outcomes.leaderChanges, "new election");
+    }
+
+    std::string Speed() const
+    {
+        const auto subject = m_subject.Mean(m_run) ? m_subject : Subject{"request"};
+        const auto reads = subject.noun == "write" ? Subject{"read"}.Mean(m_run) : std::nullopt;
+        return (m_run.failed > 0 ? "an answered " : "a ") + subject.noun + " took " +
+               SpokenMs(subject.Mean(m_run).value_or(0)) + " on average" +
+               (reads ? ", a read " + SpokenMs(*reads) : "");
+    }
+
+    /// The quickest and the slowest member if it matters who is asked, else the throughput.
+    std::string Ways() const
+    {
+        std::vector<std::pair<double, std::string>> means;
+        for (const auto& member : m_run.facts.members)
+        {
+            if (const auto mean = m_subject.Mean(m_run, member.name))
+            {
+                means.emplace_back(*mean,
+                                   member.name +
+                                       (member.name == m_run.facts.leader ? " (the leader)" : ""));
+            }
+        }
+        std::sort(means.begin(), means.end());
+        return means.empty() || means.back().first < 1.2 * means.front().first
+                   ? "That is " + ThreeDigits(m_run.throughputPerSecond) + " a second."
+                   : "Through " + means.front().second + " a " + m_subject.noun + " took " +
+                         SpokenMs(means.front().first) + ", through " + means.back().second + " " +
+                         SpokenMs(means.back().first) + ".";
+    }
+
+    std::string Stale() const
+    {
+        const auto reads = m_outcomes.serializable.find(ALL_MEMBERS);
+        return reads == m_outcomes.serializable.end() || reads->second.stale == 0
+                   ? ""
+                   : SpokenCount(reads->second.stale, "serializable read") +
+                         " got old data, by up to " + SpokenTime(reads->second.oldest) + ".";
+    }
+
+    const Summary& m_run;
+    const std::vector<RequestRecord>& m_requests;
+    Outcomes m_outcomes;
+    Unavailability m_outages;
+    std::vector<LoggedFault> m_faults;
+    Subject m_subject;  //!< whose speed is told
+    std::string m_noun; //!< fits all requests
+};
+
+} // namespace
+
+Headline
+RunHeadline(const Summary& run, const std::vector<RequestRecord>& requests)
+{
+    return RunTeller(run, requests).Tell();
+}
+
+Unavailability
+OutagesOf(const Summary& run)
+{
+    const auto& outcomes = run.facts.outcomes;
+    return !outcomes                          ? Unavailability{}
+           : outcomes->writes.windows.empty() ? outcomes->all
+                                              : outcomes->writes;
+}
+
+} // namespace etcdlab

@@ -1,0 +1,253 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/report/run-report.h"
+
+#include "analysis/compare/comparison-headline.h"
+#include "analysis/compare/paired-comparison.h"
+#include "analysis/report/course.h"
+#include "analysis/report/latency-parts.h"
+#include "analysis/report/run-details.h"
+#include "analysis/report/run-headline.h"
+
+#include <stdexcept>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+/// "etcdlab 0.5.0, seed 1. Simulated, not measured." What is not true of all runs names its run.
+std::string
+FootOf(const std::vector<Side>& sides)
+{
+    std::vector<std::string> origins;
+    std::string named;
+    for (std::size_t i = 0; i < sides.size(); ++i)
+    {
+        const auto& seeds = sides[i].seeds;
+        const auto& facts = seeds.front().facts;
+        auto& origin = origins.emplace_back("etcdlab " + facts.version +
+                                            (seeds.size() > 1 ? ", seeds " : ", seed ") +
+                                            std::to_string(facts.seed));
+        origin += seeds.size() > 1 ? " to " + std::to_string(seeds.back().facts.seed) : "";
+        origin += facts.emulation ? ". Real etcd " + facts.emulation->etcd + " on simulated links."
+                                  : ". Simulated, not measured.";
+        origin += facts.accounting == Accounting::ETCD ? "" : " Counted as the thesis does.";
+        origin += facts.freeOfCharge.empty()
+                      ? ""
+                      : " " + Capitalized(SpokenList(facts.freeOfCharge)) + " cost no time here.";
+        named += (i > 0 ? " " : "") + SideName(sides, i) + ": " + origin;
+    }
+    return origins == std::vector(origins.size(), origins.front()) ? origins.front() : named;
+}
+
+Report
+SingleReport(const ReportedRun& run)
+{
+    const auto& name = run.summary.facts.scenario;
+    const auto subject = MainSubject({run.summary});
+    Report report;
+    report.about = name + ", one run";
+    report.headline = RunHeadline(run.summary, run.requests);
+    report.chart = run.requests.empty() ? BarsPart({"ms", "", {WaysOf(run, name, subject)}})
+                                        : CoursePart(run, name, subject.noun);
+    report.details = RunDetails(run);
+    report.details.insert(report.details.begin(), run.replays.begin(), run.replays.end());
+    return report;
+}
+
+/// A bar for each seed.
+ReportPart
+SeedsChart(const Side& side, const Yardstick& stick)
+{
+    constexpr std::size_t MOST_BARS = 10;
+    const auto mean = MeanOf(side.seeds, stick.figure);
+    BarGroup group{side.seeds.front().facts.scenario, ""};
+    if (mean)
+    {
+        group.bars.push_back({"mean", mean->mean, mean->halfWidth});
+    }
+    for (const auto& run : side.seeds)
+    {
+        if (const auto value = stick.figure(run); value && group.bars.size() <= MOST_BARS)
+        {
+            group.bars.push_back({"seed " + std::to_string(run.facts.seed), *value});
+        }
+    }
+    const auto* unit = stick.kind == Yardstick::Kind::LOST     ? ""
+                       : stick.kind == Yardstick::Kind::FAILED ? "%"
+                                                               : "ms";
+    return BarsPart({unit, "The mean with its 95 % interval, and the first seeds.", {group}});
+}
+
+/// The ways of a request if the sentence is about its latency, else the runs over time.
+ReportPart
+ComparisonChart(const std::vector<ReportedRun>& runs,
+                const std::vector<Side>& sides,
+                const ComparisonAnswer& answer)
+{
+    constexpr std::size_t MOST_COURSES = 4;
+    const bool latency = answer.yardstick.kind == Yardstick::Kind::LATENCY;
+    const Subject subject{
+        answer.yardstick.kind == Yardstick::Kind::RELEASES ? "write" : answer.yardstick.noun};
+    Bars ways{"ms", "", {}, latency && runs.size() == 2 ? answer.factor : ""};
+    ReportPart courses = {{"kind", "course"}, {"noun", subject.noun}};
+    for (std::size_t i = 0; i < runs.size(); ++i)
+    {
+        ways.groups.push_back(WaysOf(runs[i], SideName(sides, i), subject));
+        if (const auto mean = MeanOf(sides[i].seeds, answer.yardstick.figure); mean && latency)
+        {
+            ways.groups.back().mean = mean->mean;
+        }
+        if (!latency && !runs[i].requests.empty() && (i < MOST_COURSES || i == answer.best))
+        {
+            courses["runs"].push_back(
+                CoursePart(runs[i], SideName(sides, i), subject.noun)["runs"][0]);
+        }
+    }
+    return courses.contains("runs") ? courses : BarsPart(ways);
+}
+
+/// Latencies, failures and traffic. With several seeds each figure has its interval beside it, and so has each difference of pairs.
+ReportDetail
+SideBySide(const std::vector<Side>& sides)
+{
+    const bool intervals = sides.front().seeds.size() > 1;
+    std::vector<std::vector<Summary>> seeds;
+    auto rows = ReportPart::array({ReportPart::array({"figure"})});
+    const auto add = [&](const ReportPart& value, const ReportPart& half) {
+        rows.back().push_back(value);
+        if (intervals)
+        {
+            rows.back().push_back(half);
+        }
+    };
+    for (std::size_t i = 0; i < sides.size(); ++i)
+    {
+        seeds.push_back(sides[i].seeds);
+        add(SideName(sides, i), "±");
+    }
+    for (std::size_t i = 1; i < sides.size(); ++i)
+    {
+        add(sides.size() == 2 ? "difference" : "first less " + SideName(sides, i), "±");
+    }
+    auto all = ReplicationsJson(seeds, {});
+    for (auto& figure : all["figures"])
+    {
+        const std::string about = figure["about"];
+        const std::string name = figure["figure"];
+        rows.push_back(ReportPart::array(
+            {about == "each run" ? name : (about + ", ").append(name).append(", ms")}));
+        for (const auto* list : {"values", "first_minus_this"})
+        {
+            for (auto& value : figure[list])
+            {
+                add(ReportPart(value["mean"]), ReportPart(value["half_width"]));
+            }
+        }
+    }
+    return {sides.size() > 1 ? "Side by side" : "Over all seeds",
+            "latencies, failures and traffic",
+            {TablePart(rows)}};
+}
+
+ReportDetail
+HowSure(const std::vector<ReportedRun>& runs, const std::vector<Side>& sides)
+{
+    const auto seeds = sides.front().seeds.size();
+    std::string command = "etcdlab compare";
+    bool runsAgain = true;
+    for (std::size_t i = 0; i < runs.size(); ++i)
+    {
+        command += " " + runs[i].source;
+        const auto& facts = runs[i].summary.facts;
+        runsAgain = runsAgain && runs[i].scenario && SideName(sides, i) == facts.scenario &&
+                    facts.seed == runs[0].summary.facts.seed;
+    }
+    return {"How sure that is",
+            seeds > 1 ? SpokenCount(seeds, "seed") + ", 95 % intervals" : "one run of each",
+            {TextPart(seeds > 1 ? "Intervals are Student's. Four times as many seeds halve them. "
+                                  "Charts of requests and ways are of seed " +
+                                      std::to_string(runs[0].summary.facts.seed) + "."
+                                : "Single runs also differ by chance. Runs with several seeds give "
+                                  "each figure an interval."),
+             CommandPart(runsAgain ? command + " --replications " +
+                                         std::to_string(seeds > 1 ? 4 * seeds : 10)
+                                   : "")}};
+}
+
+ReportDetail
+WhatDiffers(const std::vector<Side>& sides)
+{
+    auto rows = DifferentSettings(sides);
+    const auto gist = rows.size() == 1 ? rows[0][0] : SpokenCount(rows.size(), "setting");
+    rows.emplace(rows.begin(), 1, "setting");
+    for (std::size_t i = 0; i < sides.size(); ++i)
+    {
+        rows[0].push_back(SideName(sides, i));
+    }
+    return {"What differs", gist, {TablePart(rows)}};
+}
+
+/// A run's own report as one detail. Paper has only its words.
+ReportDetail
+Folded(const std::string& title, const Report& report)
+{
+    ReportDetail folded{
+        title, report.headline.sentence, {TextPart(report.headline.why), ScreenOnly(report.chart)}};
+    for (const auto& detail : report.details)
+    {
+        std::transform(
+            detail.parts.begin(), detail.parts.end(), std::back_inserter(folded.parts), ScreenOnly);
+    }
+    return folded;
+}
+
+Report
+ComparisonReport(const std::vector<ReportedRun>& runs,
+                 const std::vector<Side>& sides,
+                 const ComparisonAnswer& answer)
+{
+    const bool alone = sides.size() == 1;
+    Report report;
+    report.headline = answer.headline;
+    report.chart =
+        alone ? SeedsChart(sides[0], answer.yardstick) : ComparisonChart(runs, sides, answer);
+    report.details = {SideBySide(sides), HowSure(runs, sides), WhatDiffers(sides)};
+    std::vector<std::string> names;
+    for (std::size_t i = 0; i < runs.size(); ++i)
+    {
+        names.push_back(SideName(sides, i));
+        report.details.push_back(
+            Folded(alone ? "Seed " + std::to_string(runs[i].summary.facts.seed) : names.back(),
+                   SingleReport(runs[i])));
+    }
+    report.about = SpokenList(names) + ", " +
+                   (alone ? SpokenCount(sides[0].seeds.size(), "seed") : "compared");
+    return report;
+}
+
+} // namespace
+
+Report
+RunsReport(const std::vector<ReportedRun>& runs, const WhatIf& whatIf)
+{
+    if (runs.empty())
+    {
+        throw std::invalid_argument("a report of no results");
+    }
+    const auto sides = SidesOf(runs);
+    const auto answer = AnswerComparison(sides);
+    auto report = sides.size() == 1 && sides[0].seeds.size() == 1
+                      ? SingleReport(runs[0])
+                      : ComparisonReport(runs, sides, answer);
+    report.next = NextQuestions(runs[answer.best], whatIf);
+    for (auto& next : report.next)
+    {
+        next.answer += runs.size() > 1 ? " That is of " + SideName(sides, answer.best) + "." : "";
+    }
+    report.foot = FootOf(sides);
+    return report;
+}
+
+} // namespace etcdlab

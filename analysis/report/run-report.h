@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// The report of a run, of several seeds, or of a comparison.
+#pragma once
+
+#include "analysis/report/next-questions.h"
+
+#include <vector>
+
+namespace etcdlab
+{
+
+/// The same results give the same report. @param runs as JoinReplications leaves them
+/// @throws std::invalid_argument if there is none
+Report RunsReport(const std::vector<ReportedRun>& runs, const WhatIf& whatIf);
+
+} // namespace etcdlab
