@@ -5,6 +5,7 @@
 #include "analysis/command/sweep-options.h"
 #include "analysis/run/run-scenario.h"
 #include "analysis/sweep/merge.h"
+#include "analysis/sweep/sweep-headline.h"
 #include "analysis/sweep/table.h"
 
 #include <iostream>
@@ -33,6 +34,7 @@ RunSweepCommand(const SweepCommandOptions& options)
     }
     const auto finished = ExecuteSweep(options, std::move(sweep));
     const auto& plan = finished.sweep.plan;
+    std::cout << SweepHeadline(ReadReportedSweep(finished.file)).Text() << "\n";
     if (!plan.description.empty())
     {
         std::cout << plan.description << "\n\n";

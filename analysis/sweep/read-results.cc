@@ -2,6 +2,7 @@
 // Reads the results of sweeps, of this and of earlier versions, without changing them.
 #include "analysis/sweep/columns.h"
 #include "analysis/sweep/store.h"
+#include "analysis/sweep/stored-design.h"
 #include "analysis/sweep/sweep-tables.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/file.h"
@@ -179,6 +180,7 @@ ReadPoints(const Database& database, const fs::path& path)
         {
             at = query.Value(0);
             auto& point = sweep.points.emplace_back();
+            point.number = at.get<std::size_t>();
             for (int i = first; i < firstMetric; ++i)
             {
                 point.values.push_back(query.Value(i));
@@ -200,7 +202,10 @@ ReadPoints(const Database& database, const fs::path& path)
             ++count;
             continue;
         }
-        ++point.ok;
+        if (++point.ok == 1)
+        {
+            point.command = query.Value(last + 2).get<std::string>();
+        }
         std::size_t metric = 0;
         for (int i = firstMetric; i < last; ++i)
         {
@@ -239,7 +244,15 @@ ReadReportedSweep(const fs::path& path)
     const auto database = OpenSweep(path);
     try
     {
-        return ReadPoints(database, path);
+        auto sweep = ReadPoints(database, path);
+        const auto paths = FactJson(database, "metrics");
+        for (const auto& metric : sweep.metrics)
+        {
+            sweep.paths.push_back(paths.at(metric).get<std::string>());
+        }
+        sweep.version = SweepFact(database, "version");
+        AddStoredDesign(SweepFact(database, "design"), sweep);
+        return sweep;
     }
     catch (const Json::exception& error)
     {

@@ -172,7 +172,8 @@ ShareOfVariance(const ReportedSweep& sweep, std::size_t parameter, std::size_t m
     {
         return 0;
     }
-    if (groups.size() > MOST_GROUPS)
+    if (groups.size() > MOST_GROUPS ||
+        (groups.size() == results.size() && numbers.size() == results.size()))
     {
         return numbers.size() < results.size()
                    ? 0

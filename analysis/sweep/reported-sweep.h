@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include <cstddef>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -24,6 +25,9 @@ struct ReportedPoint
     std::vector<std::vector<double>> metrics; //!< by metric, then by ok run; empty for texts
     /// By metric: of how many requests, at least, each run's quantile is. 0: it is no quantile.
     std::vector<std::uint64_t> requests = {};
+    std::optional<std::size_t> number = {}; //!< in the plan; empty: its place among the points
+    std::string command = {};               //!< repeats its first run that is ok
+    std::vector<std::string> texts = {}; //!< its values as the plan has them, "0.5%"; may be empty
 };
 
 struct ReportedSweep
@@ -35,6 +39,11 @@ struct ReportedSweep
     std::set<std::size_t> derived = {}; //!< parameters that were calculated from others
     std::vector<std::vector<std::string>> failures =
         {}; //!< number, status, message, and a command that repeats the first run
+    std::vector<std::string> paths = {}; //!< of the metrics; may be empty
+    std::vector<std::string> names = {}; //!< of the parameters in the plan; may be empty
+    std::set<std::size_t> sampled = {};  //!< parameters whose values were drawn
+    std::size_t planned = 0;             //!< the plan's points, with runs or not; 0: not known
+    std::string version = {};            //!< that made the runs
 };
 
 /// The mean of a metric at a point, with its 95 % interval. If no run has the metric, count is 0.
@@ -50,8 +59,8 @@ std::vector<nlohmann::json> DistinctValues(const ReportedSweep& sweep, std::size
  * The share of a metric's variance between points that a parameter explains, 0 to 1.
  *
  * With up to 20 values this is the correlation ratio: the variance of the means by value, over the
- * total variance. In a grid this is the parameter's main effect. With more values it is the square
- * of Spearman's rank correlation, which only sees rising or falling relations.
+ * total variance. In a grid this is the parameter's main effect. With more values, or numbers
+ * that all differ, it is the square of Spearman's rank correlation, which only sees rising or falling relations.
  */
 double ShareOfVariance(const ReportedSweep& sweep, std::size_t parameter, std::size_t metric);
 

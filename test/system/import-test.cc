@@ -92,6 +92,9 @@ TEST_F(Import, OfHostsIsFollowedByCommandsThatWork)
     EXPECT_NE(compared.out.find("| syncs of the log per entry, etcd-1.example.com |"),
               std::string::npos)
         << compared.out;
+    ASSERT_EQ(Run("report cluster.measured.json").code, 0);
+    const auto answer = compared.out.substr(0, compared.out.find(" your cluster"));
+    EXPECT_NE(Contents(m_directory / "report.html").find("<h1>" + answer), std::string::npos);
 }
 
 /// When the pages were copied says nothing of when the members wrote them.
@@ -126,6 +129,7 @@ TEST_F(Import, ComparesTheScenarioWithThePages)
     ASSERT_EQ(Run("import --seconds 12 -o real.json" + AllPages()).code, 0);
     const auto compared = Run("compare real.measured.json");
     EXPECT_EQ(compared.code, 0) << compared.err;
+    EXPECT_NE(compared.out.find("fitted: workload.rate"), std::string::npos) << compared.out;
     EXPECT_NE(compared.out.find("| requests a second"), std::string::npos) << compared.out;
     EXPECT_NE(compared.out.find("| syncs of the log per entry, e1-before |"), std::string::npos)
         << compared.out;

@@ -303,6 +303,8 @@ TEST_F(FinishedSweepTest, FilesOfTheFirstVersionAreReadAndMerged)
     CopyEarlier("0.1.0-part-2.db", Path("2.db"));
     const auto before = Contents(Path("1.db"));
     EXPECT_EQ(ReadReportedSweep(Path("1.db")).points.size(), 1U);
+    EXPECT_EQ(ReadReportedSweep(Path("1.db")).planned, 2U);
+    EXPECT_EQ(ReadReportedSweep(Path("2.db")).points[0].texts.at(0), "5ms");
     EXPECT_EQ(MergeSweeps(Path("all.db"), {Path("1.db"), Path("2.db")}), 2U);
     EXPECT_EQ(Ask("all.db", "SELECT links_e1_e2_rtt_ms, put_ms, status FROM runs"),
               "1|6.035781|\"ok\"|5|7.702328|\"ok\"");

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/report/sweep-page.h"
+#include "analysis/report/sweep-report.h"
 #include "analysis/sweep/reported-sweep.h"
 
 #include <gtest/gtest.h>
@@ -64,15 +64,9 @@ TEST(ReportedSweep, WhatWasDerivedIsNotFree)
     EXPECT_EQ(FreeParameters(sweep), (std::vector<std::size_t>{0, 1}));
     EXPECT_EQ(ValueText(1e-7), "1e-07");
     EXPECT_EQ(ValueText(0.1 + 0.2), "0.3");
-    EXPECT_NE(SweepPage(sweep).find(R"(["q \\ p","1e-07","2e-07"])"), std::string::npos);
-}
-
-TEST(SweepPage, ShowsNothingForWhatIsNotFinite)
-{
-    const ReportedSweep sweep{
-        "wide", {"a"}, {"m"}, {{{1}, 2, 0, {{1e308, 0}}}, {{2}, 1, 0, {{1}}}}};
-    EXPECT_NE(SweepPage(sweep).find("[0,1,5e+307,null,2]"), std::string::npos)
-        << SweepPage(sweep).substr(0, 100);
+    EXPECT_NE(
+        SweepReport(sweep, "").details[0].parts.back().dump().find(R"(["q \\ p","1e-07","2e-07"])"),
+        std::string::npos);
 }
 
 TEST(ReportedSweep, ValuesAreSorted)
@@ -102,46 +96,69 @@ TEST(ReportedSweep, ManyValuesAreCorrelatedByRank)
     EXPECT_LT(ShareOfVariance(sweep, 1, 0), 0.1);
 }
 
-TEST(SweepPage, HasLinesSharesAHeatMapAndAllPoints)
+// Ranks 0, 1, 2, 3 against 1, 3, 0, 2: the products of their distances from 1.5 add up to 0.
+TEST(ReportedSweep, FewSamplesDoNotMakeEveryParameterExplainAll)
 {
-    auto sweep = Grid();
-    sweep.failures = {{"3", "timeout", "took <long>", "etcdlab run x"}};
-    const auto page = SweepPage(sweep);
-    EXPECT_NE(page.find("\"name\":\"leader=e2\",\"points\":[[10.0,20.0],[20.0,30.0],[30.0,40.0]],"
-                        "\"half_widths\":[12.7062,12.7062,12.7062]"),
-              std::string::npos)
-        << page.substr(0, 3000);
-    EXPECT_NE(page.find("From 10 at delay_ms=10, leader=e1 to 40 at delay_ms=30, leader=e2."),
-              std::string::npos);
-    EXPECT_NE(page.find("delay_ms 72.7 %, leader 27.3 %"), std::string::npos);
-    EXPECT_NE(page.find(R"(["e2","20","30","40"],["e1","10","20","30"]])"), std::string::npos);
-    EXPECT_NE(page.find("\"heat\":[[0,0.333,0.667,1.0],[0,0.0,0.333,0.667]]"), std::string::npos);
-    EXPECT_NE(page.find("\"rows\":[[\"point\",\"delay_ms\",\"leader\",\"mean_ms\",\"+-\",\"ok\","
-                        "\"twice_ms\",\"same\"]"),
-              std::string::npos);
-    EXPECT_NE(page.find("took \\u003clong>"), std::string::npos);
-    EXPECT_EQ(SweepPage(sweep), page);
+    const ReportedSweep sweep{
+        "few",
+        {"a"},
+        {"m"},
+        {{{0}, 1, 0, {{1}}}, {{1}, 1, 0, {{3}}}, {{2}, 1, 0, {{0}}}, {{3}, 1, 0, {{2}}}}};
+    EXPECT_EQ(ShareOfVariance(sweep, 0, 0), 0);
 }
 
-TEST(SweepPage, ManyChoicesAreMarksOverWhatMattersMost)
+TEST(SweepReport, HasLinesSharesAHeatMapAndAllPoints)
+{
+    const auto report = SweepReport(Grid(), "my grid.db");
+    const auto& line = report.chart.at("series").at(0);
+    EXPECT_EQ(line.at("name"), "leader=e2");
+    EXPECT_EQ(line.at("points"), ReportPart::parse("[[10,20],[20,30],[30,40]]"));
+    EXPECT_NEAR(line.at("half_widths").at(0).get<double>(), 12.706, 0.001);
+    const auto& parts = report.details.at(0).parts;
+    EXPECT_EQ(report.details[0].gist, "10 to 40");
+    EXPECT_EQ(parts.at(0).at("text"),
+              "From 10 at delay_ms=10, leader=e1 to 40 at delay_ms=30, leader=e2.");
+    EXPECT_NEAR(parts.at(2)["groups"][0]["bars"][0]["value"].get<double>(), 72.7, 0.05);
+    EXPECT_EQ(parts.at(3).at("rows").at(1), (ReportPart{"e2", 20, 30, 40}));
+    EXPECT_EQ(parts.at(3).at("heat").at(0), (ReportPart{0, 1.0 / 3, 2.0 / 3, 1}));
+    EXPECT_EQ(
+        report.details.at(1).parts.at(0).at("rows").at(0),
+        (ReportPart{"point", "delay_ms", "leader", "mean_ms", "+-", "ok", "twice_ms", "same"}));
+    EXPECT_EQ(report.next.at(0).answer, "mean_ms is 10 at delay_ms=10, leader=e1.");
+    EXPECT_EQ(report.next.at(2).command, "etcdlab export csv 'my grid.db'");
+}
+
+TEST(SweepReport, HasAllDigitsAndNothingForWhatIsNotFinite)
+{
+    const ReportedSweep sweep{
+        "wide", {"a"}, {"m"}, {{{1}, 2, 0, {{1e308, 0}}}, {{2}, 1, 0, {{0.123456789}}, {}, 7}}};
+    const auto report = SweepReport(sweep, "");
+    const auto& rows = report.details.back().parts.at(0).at("rows");
+    EXPECT_EQ(rows.at(1).dump(), "[0,1,5e+307,null,2]");
+    EXPECT_EQ(rows.at(2).dump(), "[7,2,0.123456789,null,1]");
+}
+
+TEST(SweepReport, ManyChoicesAreMarksOverWhatMattersMost)
 {
     ReportedSweep sweep{"samples", {"a", "b"}, {"m"}, {}};
     for (int i = 0; i < 50; ++i)
     {
         sweep.points.push_back({{double((i * 7) % 50), double(i)}, 1, 0, {{double(i)}}});
     }
-    const auto page = SweepPage(sweep);
-    EXPECT_NE(page.find("{\"kind\":\"points\",\"x\":\"b\",\"y\":\"m\""), std::string::npos);
-    EXPECT_EQ(page.find("\"heat\":"), std::string::npos);
+    const auto report = SweepReport(sweep, "");
+    EXPECT_EQ(report.chart.at("kind"), "points");
+    EXPECT_EQ(report.chart.at("x"), "b");
+    EXPECT_FALSE(report.details.at(0).parts.back().contains("heat"));
 }
 
-TEST(SweepPage, OfNothingButFailuresSaysSo)
+TEST(SweepReport, OfNothingButFailuresSaysSo)
 {
     const ReportedSweep sweep{
-        "none", {"a"}, {"m"}, {{{1}, 0, 2, {{}}}}, {}, {{"2", "crashed", "x", "y"}}};
-    const auto page = SweepPage(sweep);
-    EXPECT_NE(page.find("1 points, 0 runs that are ok, 2 that are not"), std::string::npos);
-    EXPECT_NE(page.find("crashed"), std::string::npos);
+        "none", {"a"}, {"m"}, {{{1}, 0, 2, {{}}}}, {}, {{"2", "crashed", "took <long>", "y"}}};
+    const auto report = SweepReport(sweep, "");
+    EXPECT_EQ(report.headline.Text(), "2 of 2 runs came to no result.\n");
+    EXPECT_EQ(report.next.at(0).command, "y");
+    EXPECT_NE(ReportHtml(report).find("took \\u003clong>"), std::string::npos);
 }
 
 } // namespace

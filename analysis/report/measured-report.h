@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// The report of a cluster's own figures beside the model's.
+#pragma once
+
+#include "analysis/compare/measured-cluster.h"
+#include "analysis/report/report.h"
+
+namespace etcdlab
+{
+
+Report MeasuredReport(const MeasuredCluster& cluster);
+
+} // namespace etcdlab

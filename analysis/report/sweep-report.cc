@@ -1,0 +1,188 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/report/sweep-report.h"
+
+#include "analysis/report/point-tables.h"
+#include "analysis/report/sweep-charts.h"
+#include "analysis/sweep/metric-words.h"
+#include "analysis/sweep/run-row.h"
+#include "analysis/sweep/sweep-headline.h"
+
+#include <algorithm>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+/// Of a broken promise, else of the most frequent failure.
+NextQuestion
+FailedRunsQuestion(const ReportedSweep& sweep)
+{
+    const auto worst = std::ranges::max(sweep.failures, {}, [](const auto& failure) {
+        return std::pair(failure[1] == "violated", std::stoul(failure[0]));
+    });
+    return {"What went wrong?",
+            SpokenCount(std::stoul(worst[0]), "run") + " ended as \"" + worst[1] +
+                "\": " + worst[2],
+            worst[3]};
+}
+
+NextQuestion
+ExtremePointQuestion(const SweepView& view, const ReportedPoint* point)
+{
+    const MetricWords words(view);
+    const bool least = point == view.least;
+    return {words.requests.empty()
+                ? "Where is " + view.sweep.metrics[view.metric] + (least ? " least?" : " largest?")
+                : "Where are " + words.requests + (least ? " fastest?" : " slowest?"),
+            words.subject + " " + words.Amount(view.At(point).mean) + " at " +
+                ChoiceText(view, *point, OtherParameters(view, {})) + ".",
+            point->command};
+}
+
+/// Empty unless the best variant of a latency depends on the other parameters.
+std::optional<NextQuestion>
+BestVariantQuestion(const SweepView& view, const std::string& file)
+{
+    for (const auto& contest : VariantContests(view))
+    {
+        std::vector<std::string> counts;
+        bool always = false;
+        for (const auto& variant : contest.variants)
+        {
+            always = always || variant.unbeaten == contest.cases;
+            counts.push_back(variant.name + " in " +
+                             (variant.unbeaten == 0 ? "none" : std::to_string(variant.unbeaten)));
+        }
+        if (!always && !MetricWords(view).requests.empty())
+        {
+            return NextQuestion{
+                "Which " + ParameterName(view.sweep, contest.parameter) + " is best?",
+                "That depends. Of " + SpokenCount(contest.cases, "case") +
+                    ", these are fastest or tie for it: " + SpokenList(counts) + ".",
+                "etcdlab export csv " + ShellWord(file)};
+        }
+    }
+    return {};
+}
+
+NextQuestion
+SweepChanceQuestion(const SweepView& view, const std::string& file)
+{
+    MeanInterval widest;
+    for (const auto& point : view.sweep.points)
+    {
+        const auto mean = view.At(&point);
+        widest = mean.count > 1 && mean.halfWidth >= widest.halfWidth ? mean : widest;
+    }
+    const std::string question = "How much of it is chance?";
+    if (widest.count == 0)
+    {
+        return {question,
+                "One run of a point does not tell. Give the plan \"replications\": 10, "
+                "and the same command adds the runs."};
+    }
+    const MetricWords words(view);
+    return {question,
+            "The least certain point has " + words.Amount(widest.mean) + ", give or take " +
+                words.Amount(widest.halfWidth) + " (95 %, " + SpokenCount(widest.count, "seed") +
+                ").",
+            "etcdlab export csv " + ShellWord(file)};
+}
+
+void
+AddMetricQuestions(const SweepView& view, const std::string& file, std::vector<NextQuestion>& next)
+{
+    if (!view.free.empty() && IsClearlyLess(view, view.least, view.most))
+    {
+        next.push_back(ExtremePointQuestion(view, view.least));
+        next.push_back(
+            BestVariantQuestion(view, file).value_or(ExtremePointQuestion(view, view.most)));
+    }
+    next.push_back(SweepChanceQuestion(view, file));
+}
+
+/// @param leads whether its chart stands below the sentence already
+ReportDetail
+MetricDetail(const SweepView& view, bool leads)
+{
+    const MetricWords words(view);
+    const auto at = [&](const ReportedPoint* point) {
+        return words.Amount(view.At(point).mean) + " at " +
+               ChoiceText(view, *point, OtherParameters(view, {}));
+    };
+    ReportDetail detail{view.sweep.metrics[view.metric],
+                        words.Span(view.At(view.least).mean, view.At(view.most).mean),
+                        {}};
+    detail.parts.push_back(TextPart(view.free.empty() || view.least == view.most
+                                        ? ""
+                                        : "From " + at(view.least) + " to " + at(view.most) + "."));
+    detail.parts.push_back(leads ? ReportPart() : SweepChart(view));
+    detail.parts.push_back(VarianceBars(view));
+    std::ranges::copy(HeatMaps(view), std::back_inserter(detail.parts));
+    return detail;
+}
+
+ReportDetail
+FailedRunsDetail(const ReportedSweep& sweep)
+{
+    auto rows = ReportPart::array();
+    rows.push_back({"runs", "status", "message", "to repeat the first"});
+    std::set<std::string> kinds;
+    for (const auto& failure : sweep.failures)
+    {
+        rows.push_back({std::stoul(failure[0]), failure[1], failure[2], failure[3]});
+        kinds.insert(failure[1]);
+    }
+    ReportDetail detail{"What went wrong", SpokenList({kinds.begin(), kinds.end()}), {}};
+    detail.parts.push_back(TablePart(rows));
+    return detail;
+}
+
+} // namespace
+
+Report
+SweepReport(const ReportedSweep& sweep, const std::string& file)
+{
+    Report report;
+    const auto points = SpokenCount(sweep.points.size(), "point");
+    report.about = sweep.name + ", a sweep of " + points;
+    report.headline = SweepHeadline(sweep);
+    if (!sweep.failures.empty())
+    {
+        report.next.push_back(FailedRunsQuestion(sweep));
+        report.details.push_back(FailedRunsDetail(sweep));
+    }
+    if (sweep.points.size() < sweep.planned)
+    {
+        report.next.push_back({"Where is the rest?",
+                               "The file lacks " +
+                                   SpokenCount(sweep.planned - sweep.points.size(), "point") +
+                                   ". The command that began the sweep goes on with it. "
+                                   "If this is a shard, etcdlab merge joins it with the others."});
+    }
+    if (const auto leading = LeadingView(sweep))
+    {
+        report.chart = SweepChart(*leading);
+        AddMetricQuestions(*leading, file, report.next);
+        for (std::size_t metric = 0; metric < sweep.metrics.size(); ++metric)
+        {
+            if (const auto view = ViewOfMetric(sweep, metric); view.least)
+            {
+                report.details.push_back(MetricDetail(view, metric == leading->metric));
+            }
+        }
+    }
+    const auto tally = TallyOfSweep(sweep);
+    report.details.push_back(
+        {"All points",
+         points + ", " + SpokenCount(tally.runs, "run") + ", " +
+             (tally.failed == 0 ? "all ok" : std::to_string(tally.failed) + " not ok"),
+         {PointsTable(sweep), CommandPart("etcdlab export csv " + ShellWord(file))}});
+    report.foot = "Simulated with etcdlab " + sweep.version +
+                  ". Figures are means over the runs of a point; +- is half of the 95 % interval.";
+    return report;
+}
+
+} // namespace etcdlab

@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// The report of a sweep.
+#pragma once
+
+#include "analysis/report/report.h"
+#include "analysis/sweep/reported-sweep.h"
+
+#include <string>
+
+namespace etcdlab
+{
+
+/// @param file the sweep's, for commands
+Report SweepReport(const ReportedSweep& sweep, const std::string& file);
+
+} // namespace etcdlab

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/sweep/stored-design.h"
+
+#include "analysis/sweep/points.h"
+#include "model/base/errors.h"
+
+#include <algorithm>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+bool
+HasPointsOf(const SweepPlan& plan, const ReportedSweep& sweep)
+{
+    const auto isColumn = [](const SweepParameter& parameter, const std::string& column) {
+        return parameter.column == column;
+    };
+    const auto isCell = [](const std::optional<PlanValue>& value, const nlohmann::json& cell) {
+        const auto planned = value ? CellOf(*value) : nlohmann::json();
+        return planned.is_boolean() || planned == cell; // SQLite has 0 and 1 for truths
+    };
+    const auto isPlanned = [&](const ReportedPoint& point) {
+        const auto number = point.number.value_or(plan.points.size());
+        return number < plan.points.size() &&
+               std::ranges::equal(plan.points[number].values, point.values, isCell);
+    };
+    return std::ranges::equal(plan.parameters, sweep.parameters, isColumn) &&
+           std::ranges::all_of(sweep.points, isPlanned);
+}
+
+bool
+IsSampledIn(const nlohmann::json& design, const std::string& parameter)
+{
+    for (const auto& axis : design.value("axes", nlohmann::json::array()))
+    {
+        for (const char* kind : {"latin_hypercube", "sobol", "saltelli"})
+        {
+            if (axis.contains(kind) && axis[kind].contains(parameter))
+            {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+} // namespace
+
+void
+AddStoredDesign(const std::string& design, ReportedSweep& sweep)
+{
+    SweepPlan plan;
+    try
+    {
+        const auto document = ParseDocument(design, sweep.name);
+        MakePoints(PlanReader(document, ""), plan);
+    }
+    catch (const InputError&)
+    {
+        return; // another version's plan: the rows are read without it
+    }
+    if (!HasPointsOf(plan, sweep))
+    {
+        return;
+    }
+    sweep.planned = plan.points.size();
+    const auto json = nlohmann::json::parse(design);
+    for (const auto& parameter : plan.parameters)
+    {
+        if (IsSampledIn(json, parameter.name))
+        {
+            sweep.sampled.insert(sweep.names.size());
+        }
+        sweep.names.push_back(parameter.name.substr(parameter.name.starts_with('$') ? 1 : 0));
+    }
+    for (auto& point : sweep.points)
+    {
+        for (const auto& value : plan.points[point.number.value_or(0)].values)
+        {
+            point.texts.push_back(value ? value->text : "-");
+        }
+    }
+}
+
+} // namespace etcdlab
