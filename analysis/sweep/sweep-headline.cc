@@ -125,6 +125,21 @@ WinnerHeadline(const SweepView& view, const VariantContest& contest)
     return headline;
 }
 
+/// "a and b", if more than half of the variance goes with these two, and far less with any other.
+std::string
+DecidingPair(const SweepView& view)
+{
+    constexpr std::size_t FEWEST_SAMPLES = 30; // chance gives each parameter a share of 1 / (n - 1)
+    const auto order = ParametersByShare(view);
+    const auto share = [&](std::size_t place) { return view.shares.at(order[place]); };
+    const bool few = !view.sweep.sampled.empty() && view.sweep.points.size() < FEWEST_SAMPLES;
+    if (few || order.size() < 3 || share(0) + share(1) <= 0.5 || share(1) < 2 * share(2))
+    {
+        return "";
+    }
+    return ParameterName(view.sweep, order[0]) + " and " + ParameterName(view.sweep, order[1]);
+}
+
 Headline
 RangeHeadline(const SweepView& view)
 {
@@ -135,6 +150,10 @@ RangeHeadline(const SweepView& view)
         headline.sentence = MetricRange(view) +
                             (view.free.size() > 1 ? ", depending mostly on " : ", depending on ") +
                             ParameterName(view.sweep, *deciding) + ".";
+    }
+    else if (const auto pair = DecidingPair(view); !pair.empty())
+    {
+        headline.sentence = MetricRange(view) + ", depending mostly on " + pair + ".";
     }
     else if (!view.free.empty())
     {

@@ -37,6 +37,19 @@ TEST(SweepHeadline, SaysTheRangeAndWhatDecides)
               "The least is at rtt=1, route=proxy; the most at rtt=2, route=direct.\n");
 }
 
+// m = 4 a + 4 b + c: of the variance, 16, 16 and 1 of 33.
+TEST(SweepHeadline, NamesTwoThatDecideTogether)
+{
+    ReportedSweep sweep{"cube", {"a", "b", "c"}, {"m"}, {}};
+    for (int i = 0; i < 8; ++i)
+    {
+        const int a = i / 4;
+        const int b = i / 2 % 2;
+        sweep.points.push_back({{a, b, i % 2}, 1, 0, {{4.0 * (a + b) + i % 2}}});
+    }
+    EXPECT_EQ(SweepHeadline(sweep).sentence, "m is 0 to 9, depending mostly on a and b.");
+}
+
 TEST(SweepHeadline, SaysWhichVariantWins)
 {
     EXPECT_EQ(RouteSentence({{10}, {25}}),
