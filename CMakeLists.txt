@@ -50,29 +50,20 @@ foreach(part PURE SIMULATED STUDIES ANALYSIS)
 endforeach()
 list(FILTER ETCDLAB_ANALYSIS EXCLUDE REGEX "analysis/command/(main|first-table)\\.cc$")
 
-# A report's page has everything it needs in it.
-find_file(CHART_LIBRARY_FILE chart.min.js PATHS /usr/share/javascript/chart.js NO_DEFAULT_PATH NO_CMAKE_FIND_ROOT_PATH
-          REQUIRED)
-foreach(asset REPORT_STYLE=${PROJECT_SOURCE_DIR}/analysis/report/report.css
-        REPORT_SCRIPT=${PROJECT_SOURCE_DIR}/analysis/report/report.js FILM_SCRIPT=${PROJECT_SOURCE_DIR}/analysis/report/film.js
-        EXPLORE_MARKUP=${PROJECT_SOURCE_DIR}/analysis/explore/page/page.html CHART_LIBRARY=${CHART_LIBRARY_FILE})
-    string(REPLACE "=" ";" asset "${asset}")
-    list(GET asset 0 name)
-    list(GET asset 1 file)
-    file(READ ${file} ${name})
-    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${file})
-endforeach()
-# The page's script is joined from its modules, without their types, and its style from its sheets.
+# Pages have everything they need in them. A script is joined from its modules, without their types, and a style from its sheets.
 find_program(ESBUILD_PROGRAM esbuild REQUIRED)
-file(GLOB_RECURSE page_parts CONFIGURE_DEPENDS analysis/explore/page/*.ts analysis/explore/page/*.css)
+file(GLOB_RECURSE page_parts CONFIGURE_DEPENDS analysis/*.ts analysis/*.css analysis/explore/page/*.html)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${page_parts})
 function(join_page_parts variable first)
     execute_process(COMMAND ${ESBUILD_PROGRAM} --bundle --target=es2022 --log-level=warning ${first}
-                    WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}/analysis/explore/page OUTPUT_VARIABLE text COMMAND_ERROR_IS_FATAL ANY)
+                    WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}/analysis OUTPUT_VARIABLE text COMMAND_ERROR_IS_FATAL ANY)
     set(${variable} "${text}" PARENT_SCOPE)
 endfunction()
-join_page_parts(EXPLORE_SCRIPT main.ts)
-join_page_parts(EXPLORE_STYLE style/page.css)
+file(READ analysis/explore/page/page.html EXPLORE_MARKUP)
+join_page_parts(EXPLORE_SCRIPT explore/page/main.ts)
+join_page_parts(EXPLORE_STYLE explore/page/style/page.css)
+join_page_parts(REPORT_SCRIPT report/page/main.ts)
+join_page_parts(REPORT_STYLE report/page/style.css)
 configure_file(analysis/report/report-assets.cc.in report-assets.cc @ONLY)
 list(APPEND ETCDLAB_STUDIES ${CMAKE_CURRENT_BINARY_DIR}/report-assets.cc)
 set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/report-assets.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

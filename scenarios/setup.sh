@@ -21,8 +21,7 @@ packages=(
     libcli11-dev                 # command lines with subcommands and help
     libutf8proc-dev              # accents and capitals in names
     libmimalloc-dev              # small objects in half of glibc's time
-    libjs-chart.js               # draws the charts of reports
-    esbuild                      # joins the scripts of the page of `etcdlab explore`
+    esbuild                      # joins the scripts of pages and reports
     gnuplot-nox poppler-utils    # draw figures for print
 )
 if [[ ${1:-} == --prometheus ]]; then
@@ -37,7 +36,7 @@ if [[ ${1:-} == --page ]]; then
         emscripten               # compiles for browsers, and brings Node.js
         cmake ninja-build bzip2
         git                      # says where the source is, which the page names
-        libboost-dev nlohmann-json3-dev libjs-chart.js esbuild
+        libboost-dev nlohmann-json3-dev esbuild
     )
 fi
 if [[ ${1:-} == --firefox ]]; then

@@ -110,7 +110,8 @@ class RunAsker
             return {};
         }
         return {{"Would PreVote save an election?",
-                 "Yes: a member then asks before it disturbs the leader. " + tried->sentence,
+                 "Yes: a member then asks before it disturbs the leader. This was tried. " +
+                     tried->sentence,
                  tried->command}};
     }
 
@@ -233,7 +234,7 @@ class RunAsker
         return next.empty()
                    ? Question{}
                    : NextQuestion{"And when the leader dies?",
-                                  "In a trial: " + tried->sentence + " Then " + next + " led.",
+                                  "This was tried. " + tried->sentence + " Then " + next + " led.",
                                   tried->command};
     }
 

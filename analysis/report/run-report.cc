@@ -244,7 +244,7 @@ RunsReport(const std::vector<ReportedRun>& runs, const WhatIf& whatIf)
     report.next = NextQuestions(runs[answer.best], whatIf);
     for (auto& next : report.next)
     {
-        next.answer += runs.size() > 1 ? " That is of " + SideName(sides, answer.best) + "." : "";
+        next.answer.insert(0, runs.size() > 1 ? "For " + SideName(sides, answer.best) + ": " : "");
     }
     report.foot = FootOf(sides);
     return report;

@@ -24,3 +24,7 @@ export const onPicked = (button: string, field: string, take: (text: string) => 
     picker.value = "";
   });
 };
+
+/** For a spreadsheet, which must take no text for a formula. */
+export const tabbed = (rows: (string | number | null)[][]): string =>
+  rows.map((row) => row.map((cell) => (typeof cell === "string" ? cell.replace(/\s/g, " ").replace(/^ *[=+@"-]/, "'$&") : cell)).join("\t")).join("\n");

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // A bar for a way of a request: its hops on one scale, and the request that is under way on it.
 import { html, set, write } from "../dom";
+import { stretchesOf } from "../look/charts";
 import type { TakenWay } from "../run/run";
-import { isWork } from "../story/requests";
 import { figure, ms, seconds } from "../story/words";
 
 export interface Bar {
@@ -16,18 +16,10 @@ export interface Scale {
   width: number; // px
 }
 
-const kindOf = (hop: string) => (isWork(hop) ? "work" : /quorum/.test(hop) ? "copy" : /client|proxy/.test(hop) ? "write" : "pass");
-
-/** The formula's hops, and what the simulation took beyond them. */
-const partsOf = (way: TakenWay) => [
-  ...way.hops.map(({ name, ms: time, node }) => ({ kind: kindOf(name), time: time * Math.min(1, way.ms / way.total_ms), name: node ? `${name} (${node})` : name })),
-  { kind: "work", time: way.ms - way.total_ms, name: "waiting" },
-].filter(({ time }) => time > way.ms / 200);
-
 export const barFor = (member: string, way: TakenWay | undefined, pinned: number | undefined, { longest, width }: Scale): Bar => {
   const share = (time: number) => `${Math.min(100, (100 * time) / longest).toFixed(1)}%`;
   const used = way !== undefined && way.share > 0;
-  const parts = (way ? partsOf(way) : []).map(({ kind, time, name }) => html("i", { class: kind, style: `width:${share(time)}`, title: `${name}: ${ms(time)}` },
+  const parts = (way ? stretchesOf(way.hops, way.ms) : []).map(({ kind, time, name }) => html("i", { class: kind, style: `width:${share(time)}`, title: `${name}: ${ms(time)}` },
     used && (time / longest) * width > 4 + 6.5 * figure(time).length && figure(time)));
   const [runner, waits, total] = [html("span", { class: "runner" }), html("span", { class: "waits" }), html("span", { class: "total" })];
   const before = pinned !== undefined && html("span", { class: "before", style: `width:${share(pinned)}`, title: `pinned: ${ms(pinned)}` });

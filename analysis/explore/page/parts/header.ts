@@ -2,30 +2,16 @@
 // The page's first line, and its messages: Undo, Share, Present, the theme, progress and trouble.
 import { find, press, set, write } from "../dom";
 import { copyText } from "../link/copy-text";
+import { showTheme, toast } from "../look/frame";
 import type { Session } from "../session";
 import { complain, state, update, watch, watchCluster } from "../state";
 
 const root = document.documentElement;
 
-let fading: number | undefined;
-export const toast = (text: string): void => {
-  write(find("toast"), text);
-  clearTimeout(fading);
-  fading = setTimeout(() => write(find("toast"), ""), 6000);
-};
-
 const share = async (session: Session) => {
   await copyText(await session.link());
   const local = location.protocol === "file:" || ["127.0.0.1", "localhost", "[::1]"].includes(location.hostname);
   toast(`Link copied. It holds the cluster, all that you did to it, and this moment.${local ? " On other machines, put what follows # behind the address of any page like this." : ""}`);
-};
-
-const showTheme = () => {
-  const system = matchMedia("(prefers-color-scheme: dark)");
-  const darken = (dark?: boolean) => write(find("theme"), root.classList.toggle("dark", dark) ? "Light" : "Dark");
-  darken(system.matches);
-  system.addEventListener("change", () => darken(system.matches));
-  press("theme", () => darken(!root.classList.contains("dark")));
 };
 
 export const showHeader = (session: Session): void => {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // A whole run on one axis: a stroke or a dot for each request, and below a lane for each member.
 import { svg } from "../dom";
+import { hatching, round } from "../look/charts";
 import type { History } from "../run/history";
 import type { Turn } from "../run/members";
 import { outagesOf, type Run, waysAt } from "../run/run";
@@ -15,12 +16,6 @@ export interface Plot {
   /** The middle of a member's lane; of the requests, for any other name. */
   yOf(name?: string): number;
 }
-
-/** The largest of 1, 2, 5, 10, … that is at most `value`. */
-const round = (value: number) => {
-  const power = 10 ** Math.floor(Math.log10(value));
-  return power * ([5, 2].find((factor) => factor * power <= value) ?? 1);
-};
 
 const timeText = (t: number, step: number) => (step >= 500 ? `${t / 1000} s` : `${Number(t.toPrecision(6))} ms`);
 
@@ -55,8 +50,7 @@ const dots = (run: Run, xOf: Plot["xOf"], top: number): SVGElement[] => {
   });
   const gaps = outagesOf(run).flatMap(([from, to]) => [
     svg("rect", { class: "gap", x: xOf(from), y: 2, width: xOf(to) - xOf(from), height: top - 2 }), said(xOf((from + to) / 2), top / 2, seconds(to - from), "middle")]);
-  const hatching = svg("pattern", { id: "hatching", width: 7, height: 7, patternUnits: "userSpaceOnUse", patternTransform: "rotate(45)" }, svg("path", { d: "M1 0v7" }));
-  return [hatching, svg("path", { class: "end dots", d: quick.map(({ start, end }) => `M${xOf(end).toFixed(1)} ${y(end - start).toFixed(1)}h0`).join("") }), ...gaps, ...figures];
+  return [hatching(), svg("path", { class: "end dots", d: quick.map(({ start, end }) => `M${xOf(end).toFixed(1)} ${y(end - start).toFixed(1)}h0`).join("") }), ...gaps, ...figures];
 };
 
 const lane = (life: Turn[], until: number, xOf: Plot["xOf"], y: number, thick: number): SVGElement[] => {

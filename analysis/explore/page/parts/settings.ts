@@ -6,7 +6,7 @@ import { copyText } from "../link/copy-text";
 import type { Setting } from "../run/cluster";
 import type { Session } from "../session";
 import { complain, state, watch, watchRun } from "../state";
-import { toast } from "./header";
+import { toast } from "../look/frame";
 
 const LABELS = {
   "member.version": "etcd's version", "member.disk": "Disks", "member.cpu": "Processors", "member.heartbeat_interval": "Heartbeat interval",

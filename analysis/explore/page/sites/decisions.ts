@@ -2,7 +2,7 @@
 // What people decide about sites. Each decision opens a situation, from which the scenario follows.
 import type { Situation } from "../link/situation";
 import type { Item } from "../map/menu";
-import { toast } from "../parts/header";
+import { toast } from "../look/frame";
 import type { Player } from "../player";
 import type { Run } from "../run/run";
 import type { Session } from "../session";

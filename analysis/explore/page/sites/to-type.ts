@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The end of the meeting: lines to type, the losses as a table, the scenario and the link.
 import { find, html, renew } from "../dom";
-import { fileLink } from "../files";
+import { fileLink, tabbed } from "../files";
 import { copyText } from "../link/copy-text";
-import { toast } from "../parts/header";
+import { toast } from "../look/frame";
 import { complain, state } from "../state";
 import { list, ms, seconds } from "../story/words";
 import type { Choice } from "./advice";
@@ -25,16 +25,14 @@ const lossRows = ({ sites, losses }: Choice): string[][] => sites.map(({ name })
   return [name, ...[pause_s, longest_pause_s].map((pause) => (pause === undefined ? "…" : seconds(1000 * pause))), then];
 });
 
-/** For a spreadsheet, which must take no name for a formula. */
-const tabbed = ({ rows }: HTMLTableElement) =>
-  [...rows].map(({ cells }) => [...cells].map(({ textContent }) => (textContent ?? "").replace(/\s/g, " ").replace(/^[=+@"-]/, "'$&")).join("\t")).join("\n");
+const cellsOf = ({ rows }: HTMLTableElement) => [...rows].map(({ cells }) => [...cells].map(({ textContent }) => textContent));
 
 const losses = (choice: Choice) => {
   const [head, rows] = [["without", "writes wait", "at most", "a write then"], lossRows(choice)];
   return html("div", {}, html("h3", {}, "When a site dies"), html("p", {}, "With the leader in it, ten times each:"),
     html("table", { id: "losses" }, html("tr", {}, ...head.map((says) => html("th", { scope: "col" }, says))),
       ...rows.map(([name, ...cells]) => html("tr", {}, html("th", { scope: "row" }, name), ...cells.map((cell) => html("td", {}, cell))))),
-    html("div", { class: "buttons" }, button("Copy the table", () => copy(tabbed(find("losses")))),
+    html("div", { class: "buttons" }, button("Copy the table", () => copy(tabbed(cellsOf(find("losses"))))),
       button("Save the scenario", () => fileLink("sites.json", state.situation.scenario ?? "").click()),
       button("Copy a link", () => find("share").click()), button("Print", () => print())),
     html("p", {}, "The scenario is the run above, with its power cut if it has one:"), code("etcdlab run sites.json"));

@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// What the charts of the page and of reports share. style/charts.css has their look.
+import { svg } from "../dom";
+import { sum } from "../run/run";
+import { isWork } from "../story/requests";
+
+/** The largest of 1, 2, 5, 10, … that is at most `value`. */
+export const round = (value: number): number => {
+  const power = 10 ** Math.floor(Math.log10(value));
+  return power * ([5, 2].find((factor) => factor * power <= value) ?? 1);
+};
+
+/** Fills what has the class `gap`. A document needs it once. */
+export const hatching = (): SVGElement =>
+  svg("pattern", { id: "hatching", width: 7, height: 7, patternUnits: "userSpaceOnUse", patternTransform: "rotate(45)" }, svg("path", { d: "M1 0v7" }));
+
+const kindOf = (hop: string) => (isWork(hop) ? "work" : /quorum/.test(hop) ? "copy" : /client|proxy/.test(hop) ? "write" : "pass");
+
+/** The parts of a way's bar: the formula's hops, and what the simulation `took` beyond them. A kind is the class of a colour. */
+export const stretchesOf = (hops: { name: string; ms: number; node?: string }[], took: number): { kind: string; time: number; name: string }[] => {
+  const total = sum(hops.map(({ ms }) => ms));
+  return [
+    ...hops.map(({ name, ms, node }) => ({ kind: kindOf(name), time: ms * Math.min(1, took / total), name: node ? `${name} (${node})` : name })),
+    { kind: "work", time: took - total, name: "waiting" },
+  ].filter(({ time }) => time > took / 200);
+};
