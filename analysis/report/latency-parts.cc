@@ -100,8 +100,8 @@ LatencyTable(const ReportedRun& run)
 {
     const auto form = FormOf(run);
     const auto operations = OperationsOf({run.summary});
-    auto rows = ReportPart::array(
-        {{"ms, through", "count", "mean", "half within", "90 %", "99 %", "longest"}});
+    auto rows =
+        ReportPart::array({{"ms, through", "count", "mean", "median", "p90", "p99", "longest"}});
     if (form)
     {
         rows[0].push_back("formula");

@@ -15,8 +15,11 @@ nlohmann::ordered_json
 ReportJson(const Report& report)
 {
     const auto none = nlohmann::ordered_json::array();
-    nlohmann::ordered_json json = {
-        {"about", report.about}, {"next", none}, {"details", none}, {"foot", report.foot}};
+    nlohmann::ordered_json json = {{"about", report.about},
+                                   {"next", none},
+                                   {"next_of", report.nextOf},
+                                   {"details", none},
+                                   {"foot", report.foot}};
     if (!report.chart.is_null())
     {
         json["chart"] = report.chart;

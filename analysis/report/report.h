@@ -38,6 +38,7 @@ struct Report
     Headline headline;
     ReportPart chart;
     std::vector<NextQuestion> next; //!< the most pressing first
+    std::string nextOf;             //!< which of several runs they are about
     std::vector<ReportDetail> details;
     std::string foot;
 };

@@ -39,6 +39,7 @@ class RunTeller
                                             : m_noun + "s went on";
         const auto cause = FaultsClause(m_run, first == Stopped() ? CausesOfOutages() : m_faults);
         Headline headline{(cause.empty() ? Capitalized(first) : cause + ", and " + first) + "."};
+        headline.Add(Rescue());
         for (std::size_t i = 1; i < effects.size(); ++i)
         {
             headline.Add(Capitalized(effects[i]) + ".");
@@ -92,6 +93,24 @@ class RunTeller
                          });
         }
         return causes;
+    }
+
+    /// An outage that an operator ended says nothing about how fast etcd recovers.
+    std::string Rescue() const
+    {
+        for (const auto& fault : m_faults)
+        {
+            const auto& record = fault.record;
+            const auto during = [&record](const Window& outage) {
+                return outage.start < record.start && record.start < outage.end;
+            };
+            if ((record.type == "force-new-cluster" || record.type == "restore-snapshot") &&
+                std::any_of(m_outages.windows.begin(), m_outages.windows.end(), during))
+            {
+                return FaultsClause(m_run, {fault}) + ", by an operator's hand.";
+            }
+        }
+        return "";
     }
 
     std::string Lost() const

@@ -242,10 +242,7 @@ RunsReport(const std::vector<ReportedRun>& runs, const WhatIf& whatIf)
                       ? SingleReport(runs[0])
                       : ComparisonReport(runs, sides, answer);
     report.next = NextQuestions(runs[answer.best], whatIf);
-    for (auto& next : report.next)
-    {
-        next.answer.insert(0, runs.size() > 1 ? "For " + SideName(sides, answer.best) + ": " : "");
-    }
+    report.nextOf = runs.size() > 1 ? SideName(sides, answer.best) : "";
     report.foot = FootOf(sides);
     return report;
 }

@@ -5,6 +5,7 @@ export interface Report {
   about: string; // "leader-crash, one run"
   chart?: Part; // the one below the sentence
   next: { question: string; answer: string; command: string }[]; // up to three; a command may be empty
+  next_of: string; // which of several runs they are about; else empty
   details: { title: string; gist: string; parts: Part[] }[];
   foot: string;
 }
