@@ -40,7 +40,7 @@ if(ETCDLAB_SANITIZE)
     # elections, ten thousand documents, further installs, further seeds, runs of shipped scenarios and of labs,
     # Slurm's and Prometheus' runs beside the others.
     string(APPEND filter ":*LeaderLossTrials.AreDistributed*:*ElectionRtt.IsToldByThePage*:*ElectionThreshold.*"
-           ":Schema.AgreesWithTheReader*:ReportInBrowser.ShowsTheThesis*:RealPrometheus.ServesTheThesis*"
+           ":Schema.AgreesWithTheReader*:ReportProgram.ShowsTheThesis*:RealPrometheus.ServesTheThesis*"
            ":*RandomWorlds.*/1:*RandomWorlds.*/2:*RandomWorlds.*/3:*RandomWorlds.*/4:*RandomWorlds.*/5:*RandomWorlds.*/6"
            ":*RandomWorlds.*/7:*RoughWorlds.*/1:*RoughWorlds.*/2:*RoughWorlds.*/3"
            ":*ReferenceFigures.*:Figures.TheLinkBetweenTheFollowersChangesNothing:Program.FitFindsDelaysAndProxyCost"
@@ -151,12 +151,13 @@ if(NOT ETCDLAB_SANITIZE)
              COMMAND sh -c "test \"$($0 swarm --seeds 1-6 --jobs 1)\" = \"$($0 swarm --seeds 1-6 --jobs 5)\""
              $<TARGET_FILE:etcdlab>)
     add_test(NAME ExplorePage COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/page/run.sh chromium OnProgram)
+    add_test(NAME ReportPage COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/page/run.sh chromium Reports)
     add_test(NAME PageInFirefox COMMAND env EVERY_WAY=yes ${CMAKE_CURRENT_SOURCE_DIR}/page/run.sh firefox OnFile Motion Still)
     add_test(NAME PageInEveryWay COMMAND env EVERY_WAY=yes ${CMAKE_CURRENT_SOURCE_DIR}/page/run.sh chromium Tour)
     add_test(NAME PageIsOfTodaysSources COMMAND ${PROJECT_SOURCE_DIR}/scenarios/page-sources.sh --check)
-    set_tests_properties(ExplorePage PageInFirefox PageInEveryWay
+    set_tests_properties(ExplorePage ReportPage PageInFirefox PageInEveryWay
                          PROPERTIES ENVIRONMENT "ETCDLAB=$<TARGET_FILE:etcdlab>" SKIP_RETURN_CODE 77 COST 60)
-    set_tests_properties(ExplorePage PROPERTIES LABELS system)
+    set_tests_properties(ExplorePage ReportPage PROPERTIES LABELS system)
     set_tests_properties(PageInFirefox PageInEveryWay PageIsOfTodaysSources PROPERTIES LABELS long TIMEOUT 2400)
     add_test(NAME TypedLines COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/system/typed-lines.sh $<TARGET_FILE:etcdlab>)
     set_tests_properties(TypedLines PROPERTIES LABELS long SKIP_RETURN_CODE 77 TIMEOUT 900)

@@ -6,6 +6,7 @@ import urllib.parse
 
 import browsers
 import hands
+from places import ROOT
 from selenium.webdriver import ActionChains
 from selenium.webdriver.common.by import By
 from selenium.webdriver.support.ui import WebDriverWait
@@ -60,6 +61,11 @@ class Page(unittest.TestCase):
 
     def text(self, selector):
         return " ".join(self.texts(selector))
+
+    def assert_it_is_accessible(self):
+        self.browser.execute_script((ROOT / "build/axe/node_modules/axe-core/axe.min.js").read_text(encoding="utf-8"))
+        found = self.browser.execute_async_script("window.axe.run().then(({ violations }) => arguments[0](violations))")
+        self.assertEqual([(rule["id"], node["html"]) for rule in found for node in rule["nodes"]], [])
 
     def press(self, selector):
         self.hand.press(self.find(selector))

@@ -37,11 +37,6 @@ class TourOnFile(OnFile, Page):
         self.assertLessEqual(wide, width)
         self.assertLessEqual(low, height)
 
-    def assert_it_is_accessible(self):
-        self.browser.execute_script((ROOT / "build/axe/node_modules/axe-core/axe.min.js").read_text(encoding="utf-8"))
-        found = self.browser.execute_async_script("window.axe.run().then(({ violations }) => arguments[0](violations))")
-        self.assertEqual([(rule["id"], node["html"]) for rule in found for node in rule["nodes"]], [])
-
     def role(self, member):
         return self.text(f"[data-key={member}] em")
 

@@ -7,7 +7,7 @@ import type { Scale } from "./scales";
 export type Series = Lines["series"][number] & { colour: string; number: number };
 
 const COLOURS = ["write", "pass", "copy", "vote", "quiet", "violet", "olive", "ink"];
-const DASHES = ["none", "7 4", "2 3", "10 3 2 3", "14 4"];
+const DASHES = ["none", "7 4", "2 3", "10 3 2 3", "14 4", "4 8", "14 3 2 3 2 3", "2 6", "9 9"];
 const SHAPES = ["m-3.5 0a3.5 3.5 0 0 0 7 0a3.5 3.5 0 0 0-7 0", "m0-4.5l4.2 7.5h-8.4z", "m-3.2-3.2h6.4v6.4h-6.4z", "m0-4.6l4.6 4.6l-4.6 4.6l-4.6-4.6z",
   "m0 4.5l4.2-7.5h-8.4z", "m-3.5-3.5l7 7m0-7l-7 7", "m-4.5 0h9m-4.5-4.5v9"];
 const MOST_SHAPES = 30; // on a line; one with more points has only some

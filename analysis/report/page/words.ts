@@ -9,6 +9,9 @@ export const digits = (value: number): string => (value < 0 ? `−${digits(-valu
 /** Without what binary fractions add: 0.3, not 0.30000000000000004. */
 export const exact = (value: number): number => Number(value.toPrecision(12));
 
+/** A figure and its unit stay on one line. */
+export const unbroken = (text: string): string => text.replace(/(\d) (?=(?:[mµ]?s|min|h|[kMG]i?B)\b|%)/g, "$1\u00a0");
+
 const ruler = html("canvas").getContext("2d") as CanvasRenderingContext2D;
 const family = getComputedStyle(document.documentElement).fontFamily;
 
