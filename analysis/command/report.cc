@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab report: writes results as an HTML page.
 #include "analysis/command/commands.h"
+#include "analysis/explore/report-film.h"
 #include "analysis/report/bars.h"
 #include "analysis/report/measured-report.h"
 #include "analysis/report/run-report.h"
@@ -64,7 +65,10 @@ FilmOrWord(const ReportedRun& run, const std::string& which)
         const auto chosen = which.empty() || run.requests.empty()
                                 ? std::nullopt
                                 : std::optional(ChooseRequest(run.requests, which, "--ladder"));
-        //FILM
+        if (auto film = FilmDetail(*run.scenario, run.summary, run.requests, chosen))
+        {
+            return *film;
+        }
         why = "their scenario.json gives another run than the results say";
     }
     return {"No film",

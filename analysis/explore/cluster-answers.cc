@@ -117,9 +117,8 @@ AskedCondition(const Scenario& scenario, const nlohmann::json& asked)
 } // namespace
 
 nlohmann::ordered_json
-ClusterAnswer(const nlohmann::json& question, PageWatch&)
+ClusterForPage(const Scenario& scenario)
 {
-    const auto scenario = ScenarioOf(question);
     nlohmann::ordered_json answer = {
         {"description", scenario.description},
         {"nodes", ClusterNodesJson(scenario)},
@@ -142,6 +141,14 @@ ClusterAnswer(const nlohmann::json& question, PageWatch&)
             std::count_if(made.begin(), made.end(), [](const auto& each) { return IsWrite(each); });
         answer["load"] = writes == 0 ? "reads" : writes == std::ssize(made) ? "writes" : "both";
     }
+    return answer;
+}
+
+nlohmann::ordered_json
+ClusterAnswer(const nlohmann::json& question, PageWatch&)
+{
+    const auto scenario = ScenarioOf(question);
+    auto answer = ClusterForPage(scenario);
     for (const auto& asked : question.value("conditions", nlohmann::json::array()))
     {
         answer["costs"].push_back(

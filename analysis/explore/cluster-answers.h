@@ -2,12 +2,17 @@
 // The page's questions that need no simulation. page/run/cluster.ts describes their fields.
 #pragma once
 
+#include "helper/scenario/scenario.h"
+
 #include <nlohmann/json.hpp>
 
 namespace etcdlab
 {
 
 class PageWatch;
+
+/// A `Cluster` without costs.
+nlohmann::ordered_json ClusterForPage(const Scenario& scenario);
 
 /// The nodes, links and settings of `scenario`, and the costs by formula in each of `conditions`.
 /// @throws InputError

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// Films: a cluster's map, and what happens on it. report/film.js plays them.
+// A cluster's map, and what happens on it: for the question "film" of `etcdlab explore`.
 #pragma once
 
 #include "analysis/ladder/ladder.h"
@@ -15,7 +15,7 @@ namespace etcdlab
 {
 
 /**
- * A cluster for report/film.js:
+ * A cluster's map:
  *
  *     {"nodes": [{"name", "role": "API server", "proxy", "leader" or "", "x", "y"}, …],
  *      "links": [{"ends": ["api", "e1"], "rtt_ms": 250}, …]}

@@ -51,6 +51,15 @@ class Reports(Page):
         self.hand.drag(self.find(".sheet"), 3)
         self.assertEqual(self.texts(".views [aria-pressed=true]"), [])
 
+    def test_the_election_is_replayed(self):
+        self.report("crash")
+        self.unfold()
+        self.wait(lambda: self.text(".film .says"))
+        self.assertIn("leader", self.text(".film [data-key=e1]").lower())
+        self.find(".film input").send_keys(Keys.END)
+        winner = json.loads((self.folder / "crash/summary.json").read_bytes())["leader"]
+        self.assertIn("leader", self.text(f".film [data-key={winner}]").lower())
+
     def test_tables_show_three_digits_and_copy_all(self):
         self.report("crash")
         self.unfold()

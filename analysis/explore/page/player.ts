@@ -3,13 +3,11 @@
 import { INSTANT, latest } from "./run/members";
 import type { Session } from "./session";
 import { state, update, watch } from "./state";
-import type { Step } from "./story/step";
+import { LONGEST_FRAME, readingTime, STILL_AT, type Step } from "./story/step";
 
 const still = matchMedia("(prefers-reduced-motion: reduce)");
 
 const LONGEST_STEP = 2500; // ms of the run
-const LONGEST_FRAME = 100; // ms; after a longer one the tab was away
-const readingTime = ({ says }: Step) => 900 + 180 * says.split(" ").length;
 
 export class Player {
   /** ms of the run for each of the reader's; 0: reading speed. */
@@ -75,7 +73,7 @@ export class Player {
   }
 
   private show(step?: Step) {
-    if (step) this.playPart(step.t, this.endOf(step), 0.6);
+    if (step) this.playPart(step.t, this.endOf(step), STILL_AT);
   }
 
   /** The moment after `passed` ms of the reader's time. At reading speed no step is left out. */

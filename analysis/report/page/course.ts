@@ -93,7 +93,9 @@ const viewsOf = (runs: Run[], whole: Range): Axis["views"] => {
 
 export const courseOf = (course: Course): HTMLElement => {
   const { runs, noun } = course;
-  const whole: Range = [0, Math.max(...runs.map(({ until }) => until)) || 1];
+  const end = Math.max(...runs.map(({ until }) => until)) || 1;
+  const begin = Math.min(...runs.flatMap(({ answered, failed }) => [answered, failed].map(([first]) => first?.[0] ?? end)));
+  const whole: Range = [begin > end / 5 && begin < end ? begin - (end - begin) / 50 : 0, end]; // Kubernetes settles before its first request counts
   const heights = heightsOf(runs.flatMap(({ answered }) => answered.map(([, ms]) => ms)).filter((ms) => ms > 0), 0.25, 15);
   const every = Math.max(...runs.map((run) => run.every));
   const dot = every > 1 ? `stands for up to ${every} ${noun}s` : `is a ${noun}`;

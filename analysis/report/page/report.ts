@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // What the program writes into a report (report.h). Times are ms since the run began. All texts are plain text.
+import type { Film } from "./film";
 
 export interface Report {
   about: string; // "leader-crash, one run"
@@ -83,9 +84,4 @@ export interface Lines {
 export interface Drawing {
   kind: "drawing";
   svg: string;
-}
-
-/** What film.ts plays. */
-export interface Film {
-  kind: "film";
 }

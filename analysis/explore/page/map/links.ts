@@ -1,18 +1,26 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// Links on the map, each with a field for its round trip.
+// Links on the map, each with its round trip: a figure, or a field.
 import { clamp, html, set, svg } from "../dom";
 import type { Spot } from "../link/situation";
 import type { Link } from "../run/cluster";
 import { between, distance } from "./places";
 import type { Sheet } from "./sheet";
 
-export interface LinkView {
+export interface DrawnLink {
   ends: Link["ends"];
   line: SVGElement;
   label: HTMLElement;
+}
+
+export interface LinkView extends DrawnLink {
   /** Shows a round trip, unless somebody is typing another. */
   show(rtt: number): void;
 }
+
+const tripText = (rtt: number) => String(Number(rtt.toPrecision(4)));
+
+export const fixedLink = ({ ends, rtt_ms }: Link): DrawnLink => ({ ends, line: svg("line", { class: "link" }),
+  label: html("div", { class: "trip", title: `Round trip between ${ends.join(" and ")}` }, tripText(rtt_ms), html("span", {}, "ms")) });
 
 export const linkView = ({ ends }: Link, typed: (text: string) => void): LinkView => {
   const input = html("input", { inputmode: "decimal", autocomplete: "off", "data-key": ends.join(" "), "aria-label": `Round trip between ${ends.join(" and ")}, in ms` });
@@ -25,7 +33,7 @@ export const linkView = ({ ends }: Link, typed: (text: string) => void): LinkVie
     change: () => { typing = false; typed(input.value); },
   });
   const show = (rtt: number) => {
-    const text = String(Number(rtt.toPrecision(4)));
+    const text = tripText(rtt);
     if (!typing && input.value !== text) input.value = text;
     fit();
   };
@@ -36,7 +44,7 @@ const fromLine = (spot: Spot, [a, b]: Spot[]) =>
   distance(spot, between(a, b, clamp(((spot.x - a.x) * (b.x - a.x) + (spot.y - a.y) * (b.y - a.y)) / (distance(a, b) ** 2 || 1), 0, 1)));
 
 /** Each label goes where it is clear of nodes, their captions, the labels before it and, if it can, other links. */
-export const placeLinks = (views: LinkView[], spots: Record<string, Spot>, { node, zoom, width, height }: Sheet): void => {
+export const placeLinks = (views: DrawnLink[], spots: Record<string, Spot>, { node, zoom, width, height }: Sheet): void => {
   const lines = views.map(({ ends }) => ends.map((name) => spots[name]));
   const label = { x: (views[0]?.label.offsetWidth ?? 0) / 2, y: 13 * zoom }; // half of its size, as are those of what is taken
   const taken = Object.values(spots).flatMap(({ x, y }) => [

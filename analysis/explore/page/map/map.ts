@@ -1,29 +1,23 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The map: nodes, links and messages, and what people do with them.
-import { find, press, refill, set, write } from "../dom";
+import { find, html, press, refill, set, write } from "../dom";
 import { type Drag, grab } from "../grab";
-import type { Spot } from "../link/situation";
 import type { Player } from "../player";
 import type { Change, Cluster, ClusterNode } from "../run/cluster";
-import { momentOf } from "../run/members";
 import type { Session } from "../session";
 import { type Shown, state, update, watchCluster } from "../state";
 import { capital, clientName, seconds } from "../story/words";
 import { type Action, actionsFor, addMember } from "./actions";
-import { type LinkView, linkView, placeLinks } from "./links";
+import { Drawing, FEW_NODES } from "./drawing";
+import { type LinkView, linkView } from "./links";
 import { Marks } from "./marks";
 import type { Menu } from "./menu";
-import { type NodeView, nodeView } from "./node";
+import { nodeView } from "./node";
 import { tripsAfterMove } from "./places";
-import { sheetOf } from "./sheet";
 
 export class ClusterMap {
-  private readonly marks = new Marks(find<SVGElement>("marks"), find("tip"));
+  private readonly drawing = new Drawing<LinkView>(find("map"), new Marks(find<SVGElement>("marks"), find("tip")));
   private shape = ""; // elements stay while this does: somebody may be typing in one, or dragging it
-  private nodes = new Map<string, NodeView>();
-  private links: LinkView[] = [];
-  private sheet = sheetOf(find("map"));
-  private spots: Record<string, Spot> = {};
 
   constructor(private readonly session: Session, private readonly player: Player, private readonly menu: Menu) {
     watchCluster(() => [], ({ run }) => this.build(run.cluster));
@@ -31,8 +25,8 @@ export class ClusterMap {
     watchCluster(({ draft, busy }) => [draft, busy], ({ run, draft, busy, progress }) => {
       if (draft || !busy || progress) this.showTrips(draft ?? run.cluster);
     });
-    watchCluster(({ places }) => [places], (shown) => this.place(shown));
-    watchCluster(({ now, places, playing }) => [now, places, playing], (shown) => this.draw(shown));
+    watchCluster(({ places }) => [places], ({ places }) => this.drawing.place(places));
+    watchCluster(({ now, places, playing }) => [now, places, playing], ({ run, now, playing, client }) => this.drawing.draw(run, now, playing, client));
     press("add", () => state.run && !state.busy && this.act(addMember(state.run.cluster, state.places)));
     if (matchMedia("(pointer: coarse)").matches) write(find("hint"), "Tap a member to kill it. Drag it.");
   }
@@ -54,23 +48,23 @@ export class ClusterMap {
     if (shape === this.shape) return;
     this.shape = shape;
     this.menu.close();
-    document.body.classList.toggle("many", cluster.nodes.length > 5);
+    document.body.classList.toggle("many", cluster.nodes.length > FEW_NODES);
     find("add").hidden = !addMember(cluster, state.places);
-    this.links = cluster.links.map((link) => linkView(link, (rtt) => this.change([{ do: "round-trip", ends: link.ends, rtt }])));
-    this.nodes = new Map(cluster.nodes.map((node) => {
-      const view = nodeView(node, cluster);
-      const point = () => { for (const { ends, label } of this.links) label.classList.toggle("near", ends.includes(node.name)); };
+    this.drawing.links = cluster.links.map((link) => linkView(link, (rtt) => this.change([{ do: "round-trip", ends: link.ends, rtt }])));
+    this.drawing.nodes = new Map(cluster.nodes.map((node) => {
+      const view = nodeView(node, cluster, html("button", { "data-key": node.name, "aria-haspopup": "dialog", "aria-describedby": "moving" }));
+      const point = () => this.drawing.point(node.name);
       set(view.element, { pointerenter: point, focus: point });
       grab(view.element, () => this.openMenu(node, view.element), () => this.take(node.name));
       return [node.name, view];
     }));
-    find("links").replaceChildren(...this.links.map(({ line }) => line));
-    refill(find("nodes"), [...[...this.nodes.values()].map(({ element }) => element), ...this.links.map(({ label }) => label)]);
+    find("links").replaceChildren(...this.drawing.links.map(({ line }) => line));
+    refill(find("nodes"), [...[...this.drawing.nodes.values()].map(({ element }) => element), ...this.drawing.links.map(({ label }) => label)]);
     this.showTrips(cluster);
   }
 
   private showTrips({ links }: Cluster) {
-    for (const [i, link] of this.links.entries()) link.show(links[i].rtt_ms);
+    for (const [i, link] of this.drawing.links.entries()) link.show(links[i].rtt_ms);
   }
 
   private openMenu(node: ClusterNode, element: HTMLElement) {
@@ -83,34 +77,13 @@ export class ClusterMap {
   }
 
   private take(name: string): Drag {
-    const [{ run, draft, places: before }, { x, y }] = [state as Shown, this.spots[name]];
+    const [{ run, draft, places: before }, { x, y }] = [state as Shown, this.drawing.spots[name]];
     return (dx, dy, dropped) => {
-      const places = { ...before, [name]: this.sheet.toPlace({ x: x + dx, y: y + dy }) };
+      const places = { ...before, [name]: this.drawing.sheet.toPlace({ x: x + dx, y: y + dy }) };
       const changes = tripsAfterMove(draft ?? run.cluster, before, places, name);
       update({ places });
       if (dropped) this.change(changes);
       else this.session.draft(changes);
     };
-  }
-
-  private place({ places }: Shown) {
-    this.sheet = sheetOf(find("map"));
-    this.spots = Object.fromEntries(Object.entries(places).map(([name, place]) => [name, this.sheet.toPixels(place)]));
-    for (const [name, { element }] of this.nodes) Object.assign(element.style, { left: `${this.spots[name].x}px`, top: `${this.spots[name].y}px` });
-    placeLinks(this.links, this.spots, this.sheet);
-  }
-
-  private draw({ run, now, playing }: Shown) {
-    const moment = momentOf(run.lives, now);
-    for (const node of this.nodes.values()) node.draw(run, moment, now);
-    const asker = state.client ?? run.cluster.nodes.find(({ api }) => api)?.name;
-    for (const { ends, line, label } of this.links) {
-      const members = ends.map((name) => moment.get(name));
-      const off = members.some((member, i) => member && (!member.up || member.apart.includes(ends[1 - i])));
-      const used = members.every(Boolean) ? members.some((member) => member?.role === "leader") : members.some(Boolean) && ends.some((name) => name === asker);
-      set(line, { class: `link${off ? " off" : ""}${used ? "" : " idle"}` });
-      set(label, { "data-idle": !used });
-    }
-    this.marks.draw(run, now, !playing, this.spots, this.sheet);
   }
 }

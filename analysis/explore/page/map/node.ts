@@ -31,13 +31,13 @@ const nameplate = (name: string) => {
   return html("b", { class: text.length > 6 ? "longer" : text.length > 3 && "long" }, text);
 };
 
-const memberView = ({ name, api, proxy, site }: ClusterNode): NodeView => {
+const memberView = ({ name, api, proxy, site }: ClusterNode, element: HTMLElement): NodeView => {
   const circle = (kind: string, r: number) => svg("circle", { class: kind, cx: 40, cy: 40, r });
   const [timer, role, more] = [circle("timer", 37), html("em"), html("span")];
   set(timer, { pathLength: 100, transform: "rotate(-90 40 40)" });
   const guests = [api && "API", proxy && "proxy"].filter(Boolean).join(", ");
-  const element = html("button", {}, svg("svg", { viewBox: "0 0 80 80", "aria-hidden": "true" }, circle("track", 37), timer, circle("body", 31)),
-    nameplate(name), " ", guests !== "" && html("i", {}, guests), " ", html("small", {}, role, " ", more));
+  element.append(svg("svg", { viewBox: "0 0 80 80", "aria-hidden": "true" }, circle("track", 37), timer, circle("body", 31)),
+    nameplate(name), " ", guests && html("i", {}, guests), " ", html("small", {}, role, " ", more));
   const draw = (run: Run, moment: Moment, now: number) => {
     const member = moment.get(name);
     if (!member) return set(element, { class: "node absent" });
@@ -59,18 +59,17 @@ const memberView = ({ name, api, proxy, site }: ClusterNode): NodeView => {
   return { element, draw };
 };
 
-const boxView = ({ name, api, proxy, site }: ClusterNode, cluster: Cluster): NodeView => {
+const boxView = ({ name, api, proxy, site }: ClusterNode, cluster: Cluster, element: HTMLElement): NodeView => {
   const only = api && clientsOf(cluster).length === 1;
   const kind = api ? "API server" : proxy && name !== "proxy" && "proxy";
-  const element = html("button", { class: "node box" },
+  set(element, { class: "node box" });
+  element.append(
     svg("svg", { viewBox: "0 0 80 80", "aria-hidden": "true" }, svg("rect", { class: "body", x: 4, y: 12, width: 72, height: 56, rx: api ? 9 : 24 })),
-    only ? html("b", { class: "long" }, "API server") : nameplate(name), " ", api && proxy && html("i", {}, "proxy"), " ",
+    only ? html("b", { class: "long" }, "API server") : nameplate(name), " ", api && proxy ? html("i", {}, "proxy") : "", " ",
     html("small", {}, html("span", {}, !only && kind), " ", html("span", {}, site)));
   return { element, draw: () => undefined };
 };
 
-export const nodeView = (node: ClusterNode, cluster: Cluster): NodeView => {
-  const view = node.member ? memberView(node) : boxView(node, cluster);
-  set(view.element, { "data-key": node.name, "aria-haspopup": "dialog", "aria-describedby": "moving" });
-  return view;
-};
+/** @param element is filled: a button, if people can act on the node */
+export const nodeView = (node: ClusterNode, cluster: Cluster, element: HTMLElement): NodeView =>
+  (node.member ? memberView(node, element) : boxView(node, cluster, element));

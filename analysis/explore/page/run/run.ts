@@ -20,7 +20,7 @@ export interface Course extends Told {
 }
 
 export interface Run extends Course {
-  cluster: Cluster; // with the costs of `conditions`
+  cluster: Cluster; // with the costs of `conditions`; a film has none
 }
 
 /** A way, with the time that it takes in the run. */
@@ -89,7 +89,7 @@ const keptTo = ({ history }: Run, from: number, to: number, operation: Operation
 export const waysAt = (run: Run, t: number, operation: Operation, draft: Cluster = run.cluster): TakenWay[] => {
   const phase = latest(run.phases, t);
   const { condition } = phase;
-  if (condition === undefined) return [];
+  if (condition === undefined || run.cluster.costs.length === 0) return [];
   const moment = momentOf(run.lives, t);
   const ways = run.cluster.costs[condition][operation];
   const since = Math.max(phase.t, Math.min(t, run.history.requests.findLast(({ start }) => start < phase.to)?.start ?? t));

@@ -70,8 +70,18 @@ const hopByHop = (run: Run, request: Request, leader: string): Step[] => {
     // The story's opening has the first part of the way.
     { t: start > 0 ? start : arrives * 0.4, says: `${capital(client)} sends a ${wordFor(request)}. ${choice(run.cluster, request, leader)}` },
     ...(request.write ? writeInside(run, request, leader) : readInside(run, request, leader, arrives)),
-    { t: answer?.sent ?? end, end, says: `${via} answers ${client}, which has waited ${ms(end - start)} in all. ${why}` },
+    { t: answer?.sent ?? end, end, says: `${via} answers ${client}, which has waited ${ms(end - start)} in all.${hops.length > 0 ? ` ${why}` : ""}` },
   ];
+};
+
+/** Any request. How it fails is told by `failures`. */
+export const oneRequest = (run: Run, request: Request): Step[] => {
+  const { client, via, start, end, outcome } = request;
+  const [first, leader] = [start, end].map((t) => leaderOf(momentOf(run.lives, t)));
+  if (outcome === "ok" && start > 0 && leader && leader === first) return hopByHop(run, request, leader);
+  const who = capital(clientName(run.cluster, client));
+  return [{ t: start, says: `${who} sends a ${wordFor(request)}.` },
+    ...(outcome === "ok" ? [{ t: end, says: `${who} has its answer from ${via}, after ${long(end - start)}.` }] : [])];
 };
 
 const inShort = (request: Request, leader: string): Step => {

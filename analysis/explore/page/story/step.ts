@@ -8,3 +8,12 @@ export interface Step {
   end?: number; // when it has happened, if that is before the next step
   offers?: (t: number) => Change; // what the next step does at that time, if the reader does not
 }
+
+/** In ms. */
+export const readingTime = ({ says }: Step): number => 900 + 180 * says.split(" ").length;
+
+/** If nothing may move, a step's picture is of this part of its time. */
+export const STILL_AT = 0.6;
+
+/** In ms. After a longer frame the tab was away, and nobody has read on. */
+export const LONGEST_FRAME = 100;

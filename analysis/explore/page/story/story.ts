@@ -10,7 +10,7 @@ import { failures, firstRequests } from "./requests";
 import type { Step } from "./step";
 import { capital, count, long } from "./words";
 
-const opening = ({ lives, cluster }: Run): Step => {
+export const opening = ({ lives, cluster }: Run): Step => {
   const moment = momentOf(lives, 0);
   const [voters, leader] = [votersOf(moment), leaderOf(moment)];
   if (voters.length === 1) return { t: 0, says: `${voters[0]} keeps the log alone. It needs nobody, and nobody can take its place.` };
@@ -31,14 +31,18 @@ const afterwards = (run: Run, last: Step, calm: boolean): Step[] => {
   return steps;
 };
 
+/** By time. What happens at the same time is told one after the other. */
+export const inOrder = (told: Step[]): Step[] => {
+  const steps = told.sort((a, b) => a.t - b.t).filter(({ says }, i, all) => says !== all[i - 1]?.says);
+  for (let i = 1; i < steps.length; ++i) steps[i].t = Math.max(steps[i].t, steps[i - 1].t + INSTANT);
+  return steps;
+};
+
 export const storyOf = (run: Run): Step[] => {
   const events = [...faults(run), ...campaigns(run), ...leaders(run), ...repairs(run), ...failures(run)].filter(({ t }) => t >= 0 && t <= run.history.until);
   const trouble = Math.min(...events.map(({ t }) => t));
   const first = firstRequests(run, trouble);
   const last = first.at(-1);
   const rest = last?.end === undefined ? [] : afterwards(run, last, events.length === 0).filter(({ t }) => t < trouble);
-  const steps = [opening(run), ...first, ...rest, ...events].sort((a, b) => a.t - b.t).filter(({ says }, i, all) => says !== all[i - 1]?.says);
-  // What happens at the same time is told one after the other.
-  for (let i = 1; i < steps.length; ++i) steps[i].t = Math.max(steps[i].t, steps[i - 1].t + INSTANT);
-  return steps;
+  return inOrder([opening(run), ...first, ...rest, ...events]);
 };
