@@ -16,7 +16,7 @@ namespace
 class ReportFilm : public testing::Test
 {
   protected:
-    static constexpr auto CRASH = R"(faults=[{"type": "crash", "member": "e2", "at": "500ms"}])";
+    static constexpr auto CRASH = R"(faults=[{"type": "crash", "target": "e2", "at": "500ms"}])";
 
     void Save(std::vector<std::string> settings)
     {
