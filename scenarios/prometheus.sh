@@ -20,6 +20,10 @@ trap 'rm -f "$openmetrics"' EXIT
 rm -rf "$data"
 mkdir "$data"
 promtool tsdb create-blocks-from openmetrics "$openmetrics" "$data" >/dev/null
+# OpenMetrics cannot mark a series as ended, so a dead leader would lead for Prometheus' default of 5 min. Here a sample
+# counts for a tenth longer than the time between two scrapes.
+lookback=$(LC_ALL=C awk '/^up[{]/ { time = $NF; sub(/ [^ ]+ [^ ]+$/, ""); if ($0 in last) { gap = time - last[$0]; exit } last[$0] = time }
+    END { printf "%dms", gap ? 1100 * gap + 1 : 300000 }' "$openmetrics")
 rm "$openmetrics"
 
 cat <<TEXT
@@ -28,4 +32,4 @@ For Grafana: a Prometheus data source of http://127.0.0.1:$port, and the dashboa
 TEXT
 # It scrapes nothing, and forgets nothing however long ago the simulation was.
 exec prometheus --config.file=/dev/null --storage.tsdb.path="$data" --storage.tsdb.retention.time=100y \
-    --web.listen-address="127.0.0.1:$port" --log.level=warn
+    --query.lookback-delta="$lookback" --web.listen-address="127.0.0.1:$port" --log.level=warn

@@ -5,6 +5,7 @@
 #include "analysis/command/commands.h"
 #include "analysis/plot/draw-plot.h"
 #include "analysis/results/mean-interval.h"
+#include "analysis/results/print-first.h"
 #include "analysis/results/text.h"
 #include "analysis/trial/simulate-timers.h"
 #include "model/base/contains.h"
@@ -116,19 +117,23 @@ AdviseTimers(const std::string& name,
         loaded.workload.rate = ASSUMED_WRITES / static_cast<double>(scenario.ClientNodes().size());
     }
     const auto choices = SimulateTimers(loaded, options.trials, jobs);
-    if (json)
-    {
-        PrintJson(TimersAdviceJson(choices, question));
-    }
-    else
-    {
-        std::cout << TimersAdviceText(choices, question);
-    }
-    if (!options.picture.empty())
-    {
-        const auto files = DrawPlot(TradeOff(choices), options.picture);
-        (json ? std::cerr : std::cout) << files;
-    }
+    const auto print = [&] {
+        if (json)
+        {
+            PrintJson(TimersAdviceJson(choices, question));
+        }
+        else
+        {
+            std::cout << TimersAdviceText(choices, question);
+        }
+    };
+    PrintThenWrite(print, [&] {
+        if (!options.picture.empty())
+        {
+            const auto files = DrawPlot(TradeOff(choices), options.picture);
+            (json ? std::cerr : std::cout) << files;
+        }
+    });
 }
 
 } // namespace etcdlab

@@ -7,6 +7,7 @@
 #include "analysis/command/advise-timers.h"
 #include "analysis/command/commands.h"
 #include "analysis/explore/advice-answer.h"
+#include "analysis/results/print-first.h"
 #include "analysis/trial/message-order.h"
 #include "analysis/trial/simulate-choices.h"
 #include "analysis/trial/simulate-clients.h"
@@ -111,6 +112,10 @@ ClusterForTimers(AdviseOptions& options)
 void
 AdviseOnTimers(AdviseOptions& options)
 {
+    if (!options.timers.picture.empty())
+    {
+        TryPlace(options.timers.picture + ".pdf", MissingDirectories::MADE);
+    }
     const auto cluster = ClusterForTimers(options);
     AdviseTimers(cluster.name, cluster.scenario, options.timers, options.json, options.jobs);
     if (const auto warning = MessageOrderWarning(cluster.scenario); !warning.empty())
@@ -126,7 +131,7 @@ struct MoreOfTheBest
     std::string warning = {};
 };
 
-/// Save the best choice if that is asked for, and compare its clients.
+/// Compare the best choice's clients.
 MoreOfTheBest
 GoOnWithTheBest(const Choice& best, Scenario scenario, const AdviseOptions& options)
 {
@@ -134,14 +139,19 @@ GoOnWithTheBest(const Choice& best, Scenario scenario, const AdviseOptions& opti
     {
         return {};
     }
-    if (!options.output.empty())
-    {
-        scenario.name = std::filesystem::path(options.output).stem().string();
-        WriteFileAtomically(options.output, EffectiveScenario(scenario));
-    }
     scenario.leader = best.FastestLeader().member;
     return {SimulateClients(scenario, options.proxyRestart, options.jobs),
             MessageOrderWarning(scenario)};
+}
+
+void
+SaveTheBest(const Choice& best, Scenario scenario, const std::filesystem::path& file)
+{
+    if (best.failure.empty() && !file.empty())
+    {
+        scenario.name = file.stem().string();
+        WriteFileAtomically(file, EffectiveScenario(scenario));
+    }
 }
 
 void
@@ -170,31 +180,37 @@ Advise(AdviseOptions& options)
     const auto matrix = TableToAdviseOn(options);
     const auto alternatives =
         matrix ? AlternativesOfTable(*matrix, options) : AlternativesOfPlan(options);
+    TryPlace(options.output);
     const auto [clusters, indices] = FinalistsOf(alternatives, options);
     auto choices = SimulateChoices(clusters, options.question, options.jobs);
     Rank(choices);
     const auto& best = choices.front();
-    const auto [clients, warning] =
-        GoOnWithTheBest(best, alternatives.read(indices[best.alternative]).scenario, options);
-    if (options.json)
-    {
-        auto json = WholeAdviceJson(choices, clusters, options, matrix);
-        json["clients"] = ClientWaysJson(clients);
-        if (!warning.empty())
+    const auto scenario = alternatives.read(indices[best.alternative]).scenario;
+    const auto more = GoOnWithTheBest(best, scenario, options);
+    const auto print = [&, &finalists = clusters] {
+        const auto& [clients, warning] = more;
+        if (options.json)
         {
-            json["warnings"] = std::vector<std::string>{warning};
+            auto json = WholeAdviceJson(choices, finalists, options, matrix);
+            json["clients"] = ClientWaysJson(clients);
+            if (!warning.empty())
+            {
+                json["warnings"] = std::vector<std::string>{warning};
+            }
+            PrintJson(json);
         }
-        PrintJson(json);
-    }
-    else
-    {
-        const auto all = matrix ? CountPlacements(*matrix, options.placement) : alternatives.count;
-        const auto typed = AdviceToType(best);
-        std::cout << AdviceText(choices, options.question, all)
-                  << (clients.empty() ? "" : "\n" + ClientWaysText(best.name, clients))
-                  << (typed.empty() ? "" : "\n" + typed)
-                  << (warning.empty() ? "" : "\nWarning: " + warning + "\n");
-    }
+        else
+        {
+            const auto all =
+                matrix ? CountPlacements(*matrix, options.placement) : alternatives.count;
+            const auto typed = AdviceToType(best);
+            std::cout << AdviceText(choices, options.question, all)
+                      << (clients.empty() ? "" : "\n" + ClientWaysText(best.name, clients))
+                      << (typed.empty() ? "" : "\n" + typed)
+                      << (warning.empty() ? "" : "\nWarning: " + warning + "\n");
+        }
+    };
+    PrintThenWrite(print, [&] { SaveTheBest(best, scenario, options.output); });
     ThrowFailuresOfChoices(choices);
 }
 

@@ -44,6 +44,7 @@ void
 ChangeScenarioFile(const ChangeOptions& options)
 {
     auto scenario = ReadScenarioFile(options.file);
+    TryPlace(options.out);
     const auto text = ChangedScenario(LoadLayers(options.file),
                                       std::move(scenario),
                                       ChangesInWords(options.words),

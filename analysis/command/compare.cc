@@ -5,6 +5,7 @@
 #include "analysis/compare/comparison.h"
 #include "analysis/compare/paired-comparison.h"
 #include "analysis/process/interruption.h"
+#include "analysis/results/print-first.h"
 #include "analysis/results/replications.h"
 #include "analysis/results/summary.h"
 #include "analysis/run/run-scenario.h"
@@ -107,19 +108,6 @@ CheckDirectories(const std::vector<Input>& inputs)
     }
 }
 
-/// Return an existing result, or run the scenario and save its result.
-Summary
-SummaryOf(const Input& input)
-{
-    if (!input.scenario)
-    {
-        return input.result;
-    }
-    const auto result = RunScenario(*input.scenario, {.samples = true});
-    SaveRun(input.directory, *input.scenario, result);
-    return MakeSummary(result);
-}
-
 /// The scenario that was run, or that stands beside a result.
 std::optional<Scenario>
 ScenarioOfInput(const Input& input)
@@ -159,6 +147,29 @@ PrintComparison(const std::vector<Input>& inputs,
     PrintJson(all);
 }
 
+/// Run each scenario once, and compare them with the results that exist.
+void
+CompareSingleRuns(const std::vector<Input>& inputs, bool json)
+{
+    std::vector<std::vector<Summary>> runs;
+    std::vector<std::pair<const Input*, RunResult>> made;
+    for (const auto& input : inputs)
+    {
+        if (input.scenario)
+        {
+            made.emplace_back(&input, RunScenario(*input.scenario, {.samples = true}));
+        }
+        runs.push_back({input.scenario ? MakeSummary(made.back().second) : input.result});
+    }
+    const auto save = [&made] {
+        for (const auto& [input, result] : made)
+        {
+            SaveRun(input->directory, *input->scenario, result);
+        }
+    };
+    PrintThenWrite([&] { PrintComparison(inputs, runs, {}, json); }, save);
+}
+
 /// Run a scenario and save its result, for a further seed inside the first's.
 nlohmann::ordered_json
 RunReplication(const Input& input, std::uint64_t replication)
@@ -167,10 +178,18 @@ RunReplication(const Input& input, std::uint64_t replication)
     scenario.seed += replication;
     const bool first = replication == 0;
     const auto result = RunScenario(scenario, {.samples = first});
-    SaveRun(first ? input.directory : ReplicationDirectory(input.directory, scenario.seed),
-            scenario,
-            result);
-    return SummaryJson(MakeSummary(result));
+    nlohmann::ordered_json told = {{"summary", SummaryJson(MakeSummary(result))}};
+    try
+    {
+        SaveRun(first ? input.directory : ReplicationDirectory(input.directory, scenario.seed),
+                scenario,
+                result);
+    }
+    catch (const FileError& error)
+    {
+        told["unsaved"] = error.what(); // its figures still count
+    }
+    return told;
 }
 
 /// Collects runs of all scenarios with the same seeds, in any order.
@@ -192,7 +211,8 @@ class Replications
         const auto run = ReadTriedRun(result);
         if (run.failure.empty())
         {
-            seed.runs[number] = ParseSummary(run.figures.dump(), scenario);
+            seed.runs[number] = ParseSummary(run.figures.at("summary").dump(), scenario);
+            m_unsaved = run.figures.value("unsaved", m_unsaved);
             return;
         }
         m_violated = m_violated || run.violated;
@@ -232,6 +252,10 @@ class Replications
                               std::to_string(missing[0].seed) + ": " + missing[0].why;
             m_violated ? throw Violation(what) : throw RunError(what);
         }
+        if (!m_unsaved.empty())
+        {
+            throw RunError(m_unsaved);
+        }
     }
 
   private:
@@ -244,6 +268,7 @@ class Replications
     const std::vector<Input>& m_inputs;
     std::vector<Seed> m_seeds;
     bool m_violated = false;
+    std::string m_unsaved; //!< why the files of a run could not be written
 };
 
 void
@@ -251,11 +276,6 @@ RunReplications(const std::vector<Input>& inputs, const CompareOptions& options)
 {
     constexpr unsigned SECONDS_EACH = 3600;
     const auto runs = inputs.size() * options.replications;
-    for (const auto& input : inputs)
-    {
-        std::filesystem::create_directories(
-            input.directory); // for the first seed's results: errors appear now
-    }
     Replications replications(inputs, options.replications);
     {
         const Interruption interruption;
@@ -382,6 +402,7 @@ CompareRuns(const CompareOptions& options)
     {
         if (input.scenario)
         {
+            TryResultsPlace(input.directory);
             scenarios.push_back(*input.scenario);
         }
     }
@@ -391,12 +412,7 @@ CompareRuns(const CompareOptions& options)
         RunReplications(inputs, options);
         return;
     }
-    std::vector<std::vector<Summary>> runs;
-    for (const auto& input : inputs)
-    {
-        runs.push_back({SummaryOf(input)});
-    }
-    PrintComparison(inputs, runs, {}, options.json);
+    CompareSingleRuns(inputs, options.json);
 }
 
 } // namespace

@@ -7,6 +7,7 @@
 #include "analysis/emulate/machine-costs.h"
 #include "analysis/emulate/side-by-side.h"
 #include "analysis/report/run-text.h"
+#include "analysis/results/print-first.h"
 #include "analysis/results/summary.h"
 #include "analysis/results/text.h"
 #include "analysis/run/run-scenario.h"
@@ -64,6 +65,7 @@ Run(const EmulateOptions& options)
     const auto directory = options.directory.empty()
                                ? ResultDirectory(scenario).string() + "-emulated"
                                : options.directory;
+    TryResultsPlace(directory);
     const auto place = GoOnIsolated(options.disk);
     RemoveResults(directory);
     std::optional<MachineCosts> costs;
@@ -72,7 +74,6 @@ Run(const EmulateOptions& options)
         costs = MeasureMachine(scenario, {programs, place / "idle"});
     }
     const auto result = Emulate(scenario, {programs, place / "run", options.capture});
-    SaveRun(directory, scenario, result);
     const auto summary = MakeSummary(result);
     if (const auto& facts = *result.facts.emulation; !facts.OnTime())
     {
@@ -81,14 +82,22 @@ Run(const EmulateOptions& options)
                      "a hundred was more than "
                   << FixedNumber(Milliseconds(facts.lateP99), 1) << " ms late\n";
     }
+    const auto print = [&] {
+        if (options.json)
+        {
+            PrintJson(SummaryJson(summary));
+            return;
+        }
+        std::cout << (costs ? "" : RunText(summary, result.requests));
+    };
+    PrintThenWrite(print, [&] { SaveRun(directory, scenario, result); });
     if (options.json)
     {
-        PrintJson(SummaryJson(summary));
         return;
     }
-    std::cout << (costs ? CompareText(scenario, summary, *costs)
-                        : RunText(summary, result.requests))
-              << "\nResults: " << directory << "/{summary.json,requests.csv,scenario.json}\n";
+    // The simulations come last: if one fails, what was measured is kept.
+    std::cout << (costs ? CompareText(scenario, summary, *costs) : "") << "\nResults: " << directory
+              << "/{summary.json,requests.csv,scenario.json}\n";
 }
 
 } // namespace

@@ -91,6 +91,7 @@ SavePage(const ExploreOptions& options)
                          ": expected a file for the page, as cluster.html, which browsers open");
     }
     const auto start = StartOf(options);
+    TryPlace(file);
     WriteFileAtomically(file, BuiltPage(start.scenario, start.sites));
     std::cout << file
               << " has the cluster to play with: any browser opens it, without a network.\n";

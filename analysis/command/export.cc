@@ -26,20 +26,33 @@ struct PrometheusOptions
     std::string start = "2026-01-01T00:00:00Z";
 };
 
-/// Add the exact length of each log, which etcd's own metrics do not have.
+/// Add the exact length of each log, which etcd's own metrics do not have. A long run has few
+/// samples: each is repeated at the scrape interval, because Prometheus looks no further back.
 std::string
 WithLogs(std::string openMetrics, const std::filesystem::path& result)
 {
     const auto path = result / "members.csv";
     const auto scenario = ReadScenarioFile((result / "scenario.json").string(), {});
     std::map<std::string, std::string> lines;
+    std::map<std::string, MemberSample> latest;
+    const auto interval = scenario.prometheus.value_or(PrometheusConfig()).scrapeInterval;
     for (const auto& sample : ParseMembers(ReadFile(path), path))
     {
         const auto port = scenario.Member(sample.member).metricsPort;
         const ScrapeTarget target{"etcd", HostPort(sample.member, port)};
-        lines[sample.member] += "etcdlab_wal_bytes{" + target.Labels() + "} " +
-                                std::to_string(sample.walBytes) + " " +
-                                FixedNumber(ToSeconds(sample.time), 3) + "\n";
+        const auto add = [&](const MemberSample& shown) {
+            lines[shown.member] += "etcdlab_wal_bytes{" + target.Labels() + "} " +
+                                   std::to_string(shown.walBytes) + " " +
+                                   FixedNumber(ToSeconds(shown.time), 3) + "\n";
+        };
+        auto& last = latest.try_emplace(sample.member, sample).first->second;
+        while (sample.time - last.time > interval + std::chrono::milliseconds(1))
+        {
+            last.time += interval;
+            add(last);
+        }
+        last = sample;
+        add(sample);
     }
     std::string family = "# TYPE etcdlab_wal_bytes gauge\n"
                          "# HELP etcdlab_wal_bytes Bytes written to the log, each counted once.\n";

@@ -11,7 +11,7 @@ main()
 {
     try
     {
-        std::cout << etcdlab::Reproduce("results");
+        etcdlab::Reproduce("results");
         return 0;
     }
     catch (const std::exception& error)

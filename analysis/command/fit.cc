@@ -3,6 +3,7 @@
 #include "analysis/trust/fit.h"
 
 #include "analysis/command/commands.h"
+#include "analysis/results/print-first.h"
 #include "analysis/results/summary.h"
 #include "analysis/results/text.h"
 #include "analysis/run/run-scenario.h"
@@ -51,9 +52,9 @@ With(std::vector<std::string> settings, const FitStep& step, double value)
     return settings;
 }
 
-/// Check the scenarios and settings of all steps before the first run.
+/// Check the scenarios, settings and directories of all steps before the first run.
 void
-CheckPlan(const FitPlan& plan)
+CheckPlan(const FitPlan& plan, const std::string& directory)
 {
     std::vector<std::string> settings;
     std::vector<Scenario> scenarios;
@@ -62,15 +63,34 @@ CheckPlan(const FitPlan& plan)
         Read(step, With(settings, step, step.high));
         settings = With(settings, step, step.low);
         scenarios.push_back(Read(step, settings));
+        TryResultsPlace(ResultDirectory(scenarios.back(), directory));
     }
     PrintWarnings(scenarios);
+}
+
+void
+PrintFitted(const FitPlan& plan,
+            const std::vector<std::vector<std::string>>& rows,
+            const std::vector<std::string>& fitted)
+{
+    if (!plan.description.empty())
+    {
+        std::cout << plan.description << "\n\n";
+    }
+    std::cout << AlignedColumns(rows, 4) << "\nFitted:";
+    for (const auto& setting : fitted)
+    {
+        std::cout << " --set " << setting;
+    }
+    std::cout << "\n";
 }
 
 void
 Fit(const FitOptions& options)
 {
     const auto plan = ReadFitPlan(ReadInputFile(options.plan), options.plan);
-    CheckPlan(plan);
+    CheckPlan(plan, options.directory);
+    UnsavedRuns runs;
     std::vector<std::string> fitted;
     std::vector<std::vector<std::string>> rows = {{"scenario",
                                                    "fitted",
@@ -88,9 +108,7 @@ Fit(const FitOptions& options)
         });
         fitted = With(fitted, step, found.value);
         const auto scenario = Read(step, fitted);
-        SaveRun(ResultDirectory(scenario, options.directory),
-                scenario,
-                RunScenario(scenario, {.samples = true}));
+        runs.emplace_back(scenario, RunScenario(scenario, {.samples = true}));
         rows.push_back({scenario.name,
                         step.vary,
                         FitSetting(step, found.value),
@@ -100,16 +118,9 @@ Fit(const FitOptions& options)
                         TrimmedNumber(unfitted, 3),
                         std::to_string(found.runs)});
     }
-    if (!plan.description.empty())
-    {
-        std::cout << plan.description << "\n\n";
-    }
-    std::cout << AlignedColumns(rows, 4) << "\nFitted:";
-    for (const auto& setting : fitted)
-    {
-        std::cout << " --set " << setting;
-    }
-    std::cout << "\nEverything else is predicted. Results: " << options.directory << "\n";
+    PrintThenWrite([&] { PrintFitted(plan, rows, fitted); },
+                   [&] { SaveRuns(options.directory, runs); });
+    std::cout << "Everything else is predicted. Results: " << options.directory << "\n";
 }
 
 } // namespace

@@ -3,8 +3,8 @@
 #include "analysis/command/commands.h"
 #include "analysis/import/imported-cluster.h"
 #include "analysis/import/member-pages.h"
-#include "analysis/import/saved-text.h"
 #include "analysis/import/tool-output.h"
+#include "analysis/results/print-first.h"
 #include "analysis/results/text.h"
 #include "analysis/trial/message-order.h"
 #include "helper/scenario/document.h"
@@ -82,9 +82,25 @@ PrintList(const std::string& title, const std::vector<std::string>& lines)
     }
 }
 
+/// Write the scenario and the cluster's figures together. Figures of an earlier import go.
+void
+SaveImported(const ImportedCluster& imported, const fs::path& scenario, const fs::path& measured)
+{
+    FileTexts files;
+    files[scenario.filename()] = [&] { return imported.scenario.dump(2) + "\n"; };
+    if (!imported.measured.is_null())
+    {
+        files[measured.filename()] = [&] { return imported.measured.dump(2) + "\n"; };
+    }
+    ReplaceFiles(scenario.parent_path(),
+                 {measured.filename().string(), scenario.filename().string()},
+                 files);
+}
+
 void
 Import(const ImportOptions& options)
 {
+    TryPlace(options.out);
     ClusterEvidence evidence;
     if (!options.prometheus.empty())
     {
@@ -94,7 +110,7 @@ Import(const ImportOptions& options)
     evidence.members.insert(evidence.members.end(), pages.begin(), pages.end());
     if (!options.fio.empty())
     {
-        evidence.syncTimes = SyncTimesOfFio(ReadSavedText(options.fio), options.fio);
+        evidence.syncTimes = SyncTimesOfFio(ReadInputFile(options.fio), options.fio);
     }
     for (const auto& ping : options.pings)
     {
@@ -104,7 +120,7 @@ Import(const ImportOptions& options)
             throw InputError("--ping " + ping + ": expected LINK=FILE, as in api-e1=ping.txt");
         }
         const auto file = ping.substr(equals + 1);
-        evidence.links[ping.substr(0, equals)] = ReadPing(ReadSavedText(file), file);
+        evidence.links[ping.substr(0, equals)] = ReadPing(ReadInputFile(file), file);
     }
     if (evidence.members.empty() && evidence.syncTimes.empty() && evidence.links.empty())
     {
@@ -113,19 +129,20 @@ Import(const ImportOptions& options)
     const auto imported = ImportCluster(evidence, fs::path(options.out).filename().string());
     const auto text = imported.scenario.dump(2) + "\n";
     const auto scenario = ReadScenarioText(text, options.out); // it must run
-    WriteFileAtomically(options.out, text);
-    std::cout << options.out << ": " << imported.answer << ".\n";
-    PrintList("Taken from them:", imported.taken);
-    PrintList("Assumed:", imported.assumed);
-    if (const auto warning = MessageOrderWarning(scenario); !warning.empty())
-    {
-        std::cout << "\nWarning: " << warning << "\n";
-    }
+    const auto measured = fs::path(options.out).replace_extension(".measured.json").string();
+    const auto print = [&] {
+        std::cout << options.out << ": " << imported.answer << ".\n";
+        PrintList("Taken from them:", imported.taken);
+        PrintList("Assumed:", imported.assumed);
+        if (const auto warning = MessageOrderWarning(scenario); !warning.empty())
+        {
+            std::cout << "\nWarning: " << warning << "\n";
+        }
+    };
+    PrintThenWrite(print, [&] { SaveImported(imported, options.out, measured); });
     std::cout << "\nNext: etcdlab run " << options.out << "\n";
     if (!imported.measured.is_null())
     {
-        const auto measured = fs::path(options.out).replace_extension(".measured.json").string();
-        WriteFileAtomically(measured, imported.measured.dump(2) + "\n");
         std::cout << "      etcdlab compare " << measured
                   << "    the cluster's figures beside the model's\n";
     }

@@ -3,6 +3,7 @@
 #include "analysis/command/commands.h"
 #include "analysis/ladder/netanim.h"
 #include "analysis/ladder/trace.h"
+#include "analysis/results/print-first.h"
 #include "analysis/results/summary.h"
 #include "analysis/trial/run-logged.h"
 #include "helper/scenario/read-scenario.h"
@@ -33,6 +34,10 @@ DrawLadder(const LadderOptions& options)
 {
     const auto scenario = ReadScenarioFile(options.file, options.settings);
     PrintWarnings({scenario});
+    for (const auto& file : {options.svg, options.trace, options.netanim})
+    {
+        TryPlace(file);
+    }
     const auto run = RunLogged(scenario);
     const auto ladder = MakeLadder(ChooseRequest(run.result.requests, options.request),
                                    run.result.requests,
@@ -40,29 +45,34 @@ DrawLadder(const LadderOptions& options)
                                    run.messages,
                                    run.syncs,
                                    options.all);
-    if (!options.svg.empty())
-    {
-        WriteFileAtomically(options.svg, LadderSvg(ladder));
-    }
-    if (!options.trace.empty())
-    {
-        WriteFileAtomically(
-            options.trace,
-            TraceJson(scenario.Nodes(), run.result.requests, run.messages, run.syncs, run.work)
-                    .dump() +
-                "\n");
-    }
-    if (!options.netanim.empty())
-    {
-        WriteFileAtomically(options.netanim,
-                            NetAnimXml(scenario, run.result.facts, run.messages, options.all));
-    }
-    if (options.json)
-    {
-        PrintJson(LadderJson(ladder));
-        return;
-    }
-    std::cout << LadderText(ladder);
+    const auto write = [&] {
+        if (!options.svg.empty())
+        {
+            WriteFileAtomically(options.svg, LadderSvg(ladder));
+        }
+        if (!options.trace.empty())
+        {
+            WriteFileAtomically(
+                options.trace,
+                TraceJson(scenario.Nodes(), run.result.requests, run.messages, run.syncs, run.work)
+                        .dump() +
+                    "\n");
+        }
+        if (!options.netanim.empty())
+        {
+            WriteFileAtomically(options.netanim,
+                                NetAnimXml(scenario, run.result.facts, run.messages, options.all));
+        }
+    };
+    const auto print = [&] {
+        if (options.json)
+        {
+            PrintJson(LadderJson(ladder));
+            return;
+        }
+        std::cout << LadderText(ladder);
+    };
+    PrintThenWrite(print, write);
 }
 
 } // namespace

@@ -4,6 +4,7 @@
 #include "analysis/plot/draw-plot.h"
 #include "analysis/sweep/store.h"
 #include "model/base/errors.h"
+#include "model/base/file.h"
 
 #include <iostream>
 #include <memory>
@@ -43,6 +44,7 @@ Plot(PlotOptions& options)
 
     const auto stem = options.out.empty() ? fs::path(options.sweep).replace_extension()
                                           : fs::path(options.out).replace_extension();
+    TryPlace(stem.string() + ".pdf", MissingDirectories::MADE);
     std::cout << DrawPlot(figure, stem);
 }
 

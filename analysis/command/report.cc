@@ -6,6 +6,7 @@
 #include "analysis/report/measured-report.h"
 #include "analysis/report/run-report.h"
 #include "analysis/report/sweep-report.h"
+#include "analysis/results/print-first.h"
 #include "analysis/sweep/store.h"
 #include "analysis/trial/run-logged.h"
 #include "analysis/trial/simulate-measured.h"
@@ -137,9 +138,10 @@ ReportOf(const ReportOptions& options)
 void
 WriteReport(const ReportOptions& options)
 {
+    TryPlace(options.file);
     const auto report = ReportOf(options);
-    std::cout << report.headline.sentence << "\n" << std::flush;
-    WriteFileAtomically(options.file, ReportHtml(report));
+    PrintThenWrite([&] { std::cout << report.headline.sentence << "\n"; },
+                   [&] { WriteFileAtomically(options.file, ReportHtml(report)); });
     std::cout << "Report: " << options.file << "\n";
 }
 

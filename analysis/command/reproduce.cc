@@ -4,7 +4,6 @@
 
 #include "analysis/command/commands.h"
 
-#include <iostream>
 #include <memory>
 
 namespace etcdlab
@@ -30,7 +29,7 @@ AddReproduceCommand(CLI::App& app)
     command->footer("Simulates the scenarios baseline and optimised in both accountings and "
                     "puts them beside\n"
                     "the thesis' arithmetic and what real etcd 3.4.23 took on the same links.");
-    command->callback([options] { std::cout << Reproduce(options->directory); });
+    command->callback([options] { Reproduce(options->directory); });
 }
 
 } // namespace etcdlab

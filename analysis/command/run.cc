@@ -2,6 +2,7 @@
 // etcdlab run: simulates a scenario and saves the results.
 #include "analysis/command/commands.h"
 #include "analysis/report/run-text.h"
+#include "analysis/results/print-first.h"
 #include "analysis/results/summary.h"
 #include "analysis/results/targets.h"
 #include "analysis/run/run-scenario.h"
@@ -40,10 +41,17 @@ RunOrKeepEvidence(const Scenario& scenario,
     }
     catch (const Violation& violation)
     {
-        RemoveResults(directory);
-        std::filesystem::create_directories(directory);
-        WriteFileAtomically(directory / "scenario.json", EffectiveScenario(scenario));
-        WriteFileAtomically(directory / "violation.txt", violation.Evidence());
+        try
+        {
+            ReplaceResults(directory,
+                           {{"scenario.json", [&] { return EffectiveScenario(scenario); }},
+                            {"violation.txt", [&] { return violation.Evidence(); }}});
+        }
+        catch (const FileError& error)
+        {
+            std::cerr << violation.Evidence() << "etcdlab: " << error.what() << "\n";
+            throw Violation(violation.what(), violation.Evidence());
+        }
         throw Violation(violation.what() + std::string(" (evidence: ") +
                             (directory / "violation.txt").string() + ")",
                         violation.Evidence());
@@ -55,11 +63,15 @@ RunOrKeepEvidence(const Scenario& scenario,
     }
 }
 
-/// What the run left, and commands that tell more of it.
-std::string
-FurtherText(const RunResult& result, const Summary& summary, const std::string& directory)
+void
+PrintRunAnswer(const RunResult& result, const Summary& summary, bool json)
 {
-    std::string text;
+    if (json)
+    {
+        PrintJson(SummaryJson(summary));
+        return;
+    }
+    auto text = RunText(summary, result.requests);
     if (summary.kubernetes)
     {
         text += "\n" + ReleasesText(*summary.kubernetes);
@@ -68,8 +80,14 @@ FurtherText(const RunResult& result, const Summary& summary, const std::string& 
     {
         text += "\nPrometheus' targets at the end:\n" + TargetsTable(result.monitoring->targets);
     }
-    return text + "\nResults: " + directory +
-           "/{summary.json,requests.csv,members.csv,scenario.json" +
+    std::cout << text;
+}
+
+/// What the run left, and commands that tell more of it.
+std::string
+FurtherText(const RunResult& result, const std::string& directory)
+{
+    return "\nResults: " + directory + "/{summary.json,requests.csv,members.csv,scenario.json" +
            (result.monitoring ? ",targets.json,metrics.om" : "") +
            (result.kubernetes ? ",etcd-requests.csv,api-requests.csv,pods.csv" : "") +
            "}\nNext:    etcdlab ladder " + directory +
@@ -89,9 +107,9 @@ Run(const RunOptions& options)
     PrintWarnings({scenario});
     const auto directory = options.directory.empty() ? ResultDirectory(scenario)
                                                      : std::filesystem::path(options.directory);
+    TryResultsPlace(directory);
     const auto result =
         RunOrKeepEvidence(scenario, directory, {.capture = options.capture, .samples = true});
-    SaveRun(directory, scenario, result);
     if (result.facts.outcomes && !result.facts.outcomes->undecided.empty())
     {
         std::cerr << "etcdlab: warning: " << scenario.name
@@ -100,14 +118,11 @@ Run(const RunOptions& options)
                   << result.facts.outcomes->undecided.size() << " keys\n";
     }
     const auto summary = MakeSummary(result);
-    if (options.json)
+    PrintThenWrite([&] { PrintRunAnswer(result, summary, options.json); },
+                   [&] { SaveRun(directory, scenario, result); });
+    if (!options.json)
     {
-        PrintJson(SummaryJson(summary));
-    }
-    else
-    {
-        std::cout << RunText(summary, result.requests)
-                  << FurtherText(result, summary, directory.string());
+        std::cout << FurtherText(result, directory.string());
     }
     if (summary.ok == 0)
     {

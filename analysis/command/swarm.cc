@@ -72,6 +72,12 @@ Swarm(const SwarmOptions& options)
     const auto [firstSeed, lastSeed] = ParseSeeds(options.seeds);
     const auto seed = [first = firstSeed](std::size_t task) { return first + task; };
     const auto start = std::chrono::steady_clock::now();
+    if (!options.directory.empty())
+    {
+        TryPlace(std::filesystem::path(options.directory) /
+                     ("swarm-" + std::to_string(firstSeed) + ".json"),
+                 MissingDirectories::MADE);
+    }
     SwarmTotals totals;
     PrepareRuns();
     RunInProcesses(

@@ -6,6 +6,7 @@
 #include "analysis/sweep/table.h"
 #include "analysis/trial/simulate-run.h"
 #include "helper/scenario/read-scenario.h"
+#include "model/base/file.h"
 
 #include <cstdlib>
 #include <iostream>
@@ -84,13 +85,19 @@ FinishedSweep
 ExecuteSweep(const SweepCommandOptions& options, Sweep sweep)
 {
     FinishedSweep finished{std::move(sweep), {}, FileOf(options, ShardOf(options)).string(), {}};
-    SweepStore store(finished.file, finished.sweep.plan, finished.sweep.scenario);
     SweepOptions how;
     how.simulate = SimulateRun;
     how.jobs = options.jobs;
     how.shard = ShardOf(options);
     how.retryFailed = options.retryFailed;
     how.title = std::filesystem::path(options.plan).stem().string();
+    if (std::error_code ignored; !std::filesystem::exists(finished.file, ignored))
+    {
+        TryPlace(finished.file, MissingDirectories::MADE);
+        finished.sweep.CheckPoints(how.shard); // a refused plan leaves no file
+        how.checked = true;
+    }
+    SweepStore store(finished.file, finished.sweep.plan, finished.sweep.scenario);
     PrepareRuns();
     finished.counts = RunSweep(finished.sweep, how, store);
     finished.rows = store.Rows();
@@ -116,10 +123,10 @@ PrintDryRun(const SweepCommandOptions& options, const Sweep& sweep)
             }
         }
     }
+    sweep.CheckPoints();
     SweepEstimate estimate;
     for (std::size_t point = 0; point < sweep.plan.points.size(); ++point)
     {
-        sweep.ScenarioOf({point, 0}); // throws if the scenario is invalid
         estimate.points += ShardOf(options).Has(point) ? 1 : 0;
     }
     // Time a point in the middle, because the first and the last are often extreme.

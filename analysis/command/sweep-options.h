@@ -18,6 +18,7 @@ struct SweepCommandOptions
     std::string shard;
     std::size_t jobs = 1;
     bool retryFailed = false;
+    bool allowFailed = false;
     bool dryRun = false;
     std::string engine = "here"; //!< "here" or "slurm"
     std::uint64_t shards = 16;   //!< in a job array

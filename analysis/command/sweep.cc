@@ -7,6 +7,7 @@
 #include "analysis/sweep/merge.h"
 #include "analysis/sweep/sweep-headline.h"
 #include "analysis/sweep/table.h"
+#include "model/base/file.h"
 
 #include <iostream>
 #include <memory>
@@ -29,6 +30,8 @@ RunSweepCommand(const SweepCommandOptions& options)
     }
     if (options.engine == "slurm")
     {
+        TryPlace(FileOf(options, {}), MissingDirectories::MADE);
+        sweep.CheckPoints();
         SubmitSweep(options, sweep);
         return;
     }
@@ -43,7 +46,10 @@ RunSweepCommand(const SweepCommandOptions& options)
               << finished.counts.ended << " runs, " << finished.counts.earlier
               << " of them from before; +- is the half "
               << "width of the 95 % interval\nResults: " << finished.file << ", table runs\n";
-    ComplainOfFailures(finished);
+    if (!options.allowFailed)
+    {
+        ComplainOfFailures(finished);
+    }
 }
 
 struct MergeOptions
@@ -68,6 +74,8 @@ AddSweepCommand(CLI::App& app)
     auto* command =
         app.add_subcommand("sweep", "Run all points of a plan, and go on where it was left");
     AddSweepOptions(*command, *options);
+    command->add_flag(
+        "--allow-failed", options->allowFailed, "exit with 0 once all runs have ended, ok or not");
     auto* engine =
         command
             ->add_option("--engine", options->engine, "here, or slurm: submit a job array [here]")

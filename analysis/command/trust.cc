@@ -106,14 +106,21 @@ AddTrustCommand(CLI::App& app)
                     "minutes. In a clone, to renew the page that is there:\n\n"
                     "  etcdlab trust --output analysis/trust/how-far-to-trust-it.md");
     command->callback([options] {
+        TryPlace(options->output);
         const auto page = options->measure.empty() ? MakePage(*options) : MeasurePage(*options);
         if (options->output.empty())
         {
             std::cout << page;
+            return;
         }
-        else
+        try
         {
             WriteFileAtomically(options->output, page);
+        }
+        catch (const FileError&)
+        {
+            std::cout << page; // it took minutes
+            throw;
         }
     });
 }

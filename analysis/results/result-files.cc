@@ -8,6 +8,27 @@
 namespace etcdlab
 {
 
+namespace
+{
+
+/// All that a run may leave. summary.json is first: without it, a directory is no result.
+std::vector<std::string>
+NamesOfRunFiles()
+{
+    return {"summary.json",
+            "requests.csv",
+            "members.csv",
+            "scenario.json",
+            "targets.json",
+            "metrics.om",
+            "etcd-requests.csv",
+            "api-requests.csv",
+            "pods.csv",
+            "violation.txt"};
+}
+
+} // namespace
+
 std::map<std::string, std::function<std::string()>>
 ResultFiles(const RunResult& result)
 {
@@ -37,15 +58,7 @@ ResultFiles(const RunResult& result)
 void
 RemoveResults(const std::filesystem::path& directory)
 {
-    for (const char* name : {"summary.json",
-                             "requests.csv",
-                             "members.csv",
-                             "scenario.json",
-                             "targets.json",
-                             "metrics.om",
-                             "etcd-requests.csv",
-                             "api-requests.csv",
-                             "pods.csv"})
+    for (const auto& name : NamesOfRunFiles())
     {
         std::error_code ignored;
         std::filesystem::remove(directory / name, ignored);
@@ -53,7 +66,13 @@ RemoveResults(const std::filesystem::path& directory)
 }
 
 void
-WriteResults(const std::filesystem::path& directory, const RunResult& result)
+TryResultsPlace(const std::filesystem::path& directory)
+{
+    TryPlace(directory / "summary.json", MissingDirectories::MADE);
+}
+
+void
+ReplaceResults(const std::filesystem::path& directory, const FileTexts& files)
 {
     std::error_code error;
     std::filesystem::create_directories(directory, error);
@@ -61,10 +80,13 @@ WriteResults(const std::filesystem::path& directory, const RunResult& result)
     {
         throw FileError(directory, "cannot be made: " + error.message());
     }
-    for (const auto& [name, text] : ResultFiles(result))
-    {
-        WriteFileAtomically(directory / name, text());
-    }
+    ReplaceFiles(directory, NamesOfRunFiles(), files);
+}
+
+void
+WriteResults(const std::filesystem::path& directory, const RunResult& result)
+{
+    ReplaceResults(directory, ResultFiles(result));
 }
 
 } // namespace etcdlab

@@ -84,7 +84,14 @@ std::string MembersCsv(const std::vector<MemberSample>& samples);
 /// The run's result files, by name, as far as it has them. Each is written when it is asked for.
 std::map<std::string, std::function<std::string()>> ResultFiles(const RunResult& result);
 
-/// Write all result files. Creates the directory if needed. @throws FileError
+/// TryPlace for the directory of a run.
+void TryResultsPlace(const std::filesystem::path& directory);
+
+/// Put these files in the place of all those of an earlier run (ReplaceFiles). Other files stay.
+/// Creates the directory if needed. @throws FileError
+void ReplaceResults(const std::filesystem::path& directory, const FileTexts& files);
+
+/// ReplaceResults with all result files.
 void WriteResults(const std::filesystem::path& directory, const RunResult& result);
 
 /// Remove the result files of an earlier run, which would be taken for those of one that failed.

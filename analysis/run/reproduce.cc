@@ -2,6 +2,7 @@
 #include "analysis/run/reproduce.h"
 
 #include "analysis/closed-form/thesis-table.h"
+#include "analysis/results/print-first.h"
 #include "analysis/results/summary.h"
 #include "analysis/run/run-scenario.h"
 #include "helper/scenario/read-scenario.h"
@@ -16,11 +17,10 @@ namespace
 {
 
 double
-MeanPut(const Scenario& scenario, const std::filesystem::path& results)
+MeanPut(const Scenario& scenario, UnsavedRuns& runs)
 {
-    const auto result = RunScenario(scenario, {.samples = true});
-    SaveRun(ResultDirectory(scenario, results), scenario, result);
-    const auto summary = MakeSummary(result);
+    runs.emplace_back(scenario, RunScenario(scenario, {.samples = true}));
+    const auto summary = MakeSummary(runs.back().second);
     const auto puts = summary.latency.find("put");
     if (puts == summary.latency.end())
     {
@@ -36,7 +36,7 @@ MeanPut(const Scenario& scenario, const std::filesystem::path& results)
 
 } // namespace
 
-std::string
+void
 Reproduce(const std::filesystem::path& results)
 {
     const auto shipped = ShippedDirectory();
@@ -49,14 +49,20 @@ Reproduce(const std::filesystem::path& results)
     // default election timeout.
     PrintWarnings({baseline, optimised, baselineThesis, optimisedThesis}, false);
 
+    for (const auto* scenario : {&baseline, &optimised, &baselineThesis, &optimisedThesis})
+    {
+        TryResultsPlace(ResultDirectory(*scenario, results));
+    }
+    UnsavedRuns runs;
     const auto arithmetic = ThesisArithmetic(baselineThesis, optimisedThesis);
     const auto measured = MeasuredColumn(shipped / "reference/etcd-3.4.23-seed-links.json");
     const QuickstartColumn thesis{"simulated, thesis' accounting",
-                                  MeanPut(baselineThesis, results),
-                                  MeanPut(optimisedThesis, results)};
+                                  MeanPut(baselineThesis, runs),
+                                  MeanPut(optimisedThesis, runs)};
     const QuickstartColumn etcd{
-        "simulated, etcd's protocol", MeanPut(baseline, results), MeanPut(optimised, results)};
-    return QuickstartTable(arithmetic, thesis, etcd, measured);
+        "simulated, etcd's protocol", MeanPut(baseline, runs), MeanPut(optimised, runs)};
+    PrintThenWrite([&] { std::cout << QuickstartTable(arithmetic, thesis, etcd, measured); },
+                   [&] { SaveRuns(results, runs); });
 }
 
 } // namespace etcdlab

@@ -333,8 +333,18 @@ PrepareRuns()
 void
 SaveRun(const std::filesystem::path& directory, const Scenario& scenario, const RunResult& result)
 {
-    WriteResults(directory, result);
-    WriteFileAtomically(directory / "scenario.json", EffectiveScenario(scenario));
+    auto files = ResultFiles(result);
+    files["scenario.json"] = [&scenario] { return EffectiveScenario(scenario); };
+    ReplaceResults(directory, files);
+}
+
+void
+SaveRuns(const std::filesystem::path& parent, const UnsavedRuns& runs)
+{
+    for (const auto& [scenario, result] : runs)
+    {
+        SaveRun(ResultDirectory(scenario, parent), scenario, result);
+    }
 }
 
 std::filesystem::path

@@ -115,6 +115,11 @@ void SaveRun(const std::filesystem::path& directory,
              const Scenario& scenario,
              const RunResult& result);
 
+using UnsavedRuns = std::vector<std::pair<Scenario, RunResult>>;
+
+/// SaveRun for each, into its ResultDirectory.
+void SaveRuns(const std::filesystem::path& parent, const UnsavedRuns& runs);
+
 /// The default directory for a scenario's results. It has the scenario's name.
 std::filesystem::path ResultDirectory(const Scenario& scenario,
                                       const std::filesystem::path& parent = "results");

@@ -4,6 +4,7 @@
 #include "analysis/sweep/store.h"
 #include "analysis/sweep/sweep-tables.h"
 #include "helper/scenario/read-scenario.h"
+#include "model/base/file.h"
 
 #include <algorithm>
 #include <map>
@@ -235,6 +236,7 @@ MergeSweeps(const fs::path& out, const std::vector<fs::path>& parts)
     {
         OpenSweep(part);
     }
+    TryPlace(out, MissingDirectories::MADE);
     const bool fresh = !fs::exists(out);
     if (!fresh)
     {

@@ -126,6 +126,7 @@ class PointMaker
                 m_derived.push_back(ReadFormula(derived, key, derived.Text(key), key));
             }
         }
+        m_known = KnownNames();
         if (m_root.Has("where"))
         {
             m_where.emplace(ReadFormula(m_root, "where", m_root.Text("where"), ""));
@@ -135,7 +136,8 @@ class PointMaker
             m_derived.begin(), m_derived.end(), [this](const auto& each) { CheckNames(each); });
     }
 
-    void CheckNames(const Formula& formula) const
+    /// The names that formulas may use.
+    std::vector<std::string> KnownNames() const
     {
         std::vector<std::string> known;
         for (const auto& parameter : m_plan.parameters)
@@ -145,7 +147,10 @@ class PointMaker
         const auto add = [&known](const PathSettings& settings) {
             for (const auto& [name, value] : settings)
             {
-                known.push_back(name);
+                if (!Contains(known, name))
+                {
+                    known.push_back(name);
+                }
             }
         };
         add(m_settings);
@@ -154,11 +159,16 @@ class PointMaker
             std::for_each(
                 table.rows.begin(), table.rows.end(), [&](const auto& row) { add(row.further); });
         }
+        return known;
+    }
+
+    void CheckNames(const Formula& formula) const
+    {
         for (const auto& name : formula.expression.Names())
         {
-            if (!Contains(known, name))
+            if (!Contains(m_known, name))
             {
-                formula.reader.Fail(formula.key, Unknown("parameter", name, known));
+                formula.reader.Fail(formula.key, Unknown("parameter", name, m_known));
             }
         }
     }
@@ -332,6 +342,7 @@ class PointMaker
     SweepPlan& m_plan;
     PathSettings m_settings;
     std::vector<AxisTable> m_tables;
+    std::vector<std::string> m_known;
     std::vector<Formula> m_derived;
     std::optional<Formula> m_where;
     std::map<std::pair<std::string, std::string>, std::unique_ptr<Formula>> m_formulas;

@@ -3,6 +3,7 @@
 
 #include "analysis/results/result-key.h"
 #include "analysis/results/summary.h"
+#include "analysis/sweep/progress.h"
 #include "helper/scenario/document.h"
 #include "model/base/contains.h"
 #include "model/etcd/wire/replay-log.h"
@@ -165,9 +166,11 @@ PossibleFigures::Has(const std::string& kind, const std::string& name)
     {
         return true;
     }
+    SweepProgress progress("looking for " + name, m_looked, "points");
     while (!Contains(m_names[kind], name) && m_looked < m_sweep.plan.points.size())
     {
         const auto scenario = m_sweep.ScenarioOf({m_looked++, 0});
+        progress.Show(m_looked, m_sweep.plan.points.size(), 0);
         AddNames(scenario.Nodes(), m_names[NODE]);
         AddNames(scenario.AllMembers(), m_names[NODE]);
         for (const auto& [site, nodes] : scenario.topology.sites)

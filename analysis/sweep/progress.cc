@@ -10,8 +10,9 @@
 namespace etcdlab
 {
 
-SweepProgress::SweepProgress(std::string title, std::uint64_t before)
+SweepProgress::SweepProgress(std::string title, std::uint64_t before, std::string things)
     : m_title(std::move(title)),
+      m_things(std::move(things)),
       m_before(before),
       m_terminal(isatty(STDERR_FILENO) != 0),
       m_start(Clock::now()),
@@ -38,8 +39,12 @@ SweepProgress::Show(std::uint64_t ended, std::uint64_t known, std::uint64_t fail
     }
     m_last = now;
     m_shown = true;
-    const auto text = ProgressText(
-        ended, known, m_before, failed, std::chrono::duration<double>(now - m_start).count());
+    const auto text = ProgressText(ended,
+                                   known,
+                                   m_before,
+                                   failed,
+                                   std::chrono::duration<double>(now - m_start).count(),
+                                   m_things);
     if (!m_terminal)
     {
         std::fprintf(stderr, "%s: %s\n", m_title.c_str(), text.c_str());
@@ -57,11 +62,12 @@ ProgressText(std::uint64_t ended,
              std::uint64_t known,
              std::uint64_t before,
              std::uint64_t failed,
-             double elapsed)
+             double elapsed,
+             const std::string& things)
 {
     const auto percent = known == 0 ? 100 : 100 * ended / known;
     std::string text = std::to_string(percent) + " %, " + std::to_string(ended) + " of " +
-                       std::to_string(known) + " runs";
+                       std::to_string(known) + " " + things;
     if (ended > before && elapsed > 0)
     {
         const double rate = static_cast<double>(ended - before) / elapsed;

@@ -14,7 +14,8 @@ class SweepProgress
 {
   public:
     /// @param before how many runs ended in earlier sessions; they do not count for this one's rate
-    SweepProgress(std::string title, std::uint64_t before);
+    /// @param things what is counted
+    SweepProgress(std::string title, std::uint64_t before, std::string things = "runs");
     ~SweepProgress();
     SweepProgress(const SweepProgress&) = delete;
     SweepProgress& operator=(const SweepProgress&) = delete;
@@ -25,6 +26,7 @@ class SweepProgress
     using Clock = std::chrono::steady_clock;
 
     std::string m_title;
+    std::string m_things;
     std::uint64_t m_before;
     bool m_terminal;
     bool m_shown = false;
@@ -38,6 +40,7 @@ std::string ProgressText(std::uint64_t ended,
                          std::uint64_t known,
                          std::uint64_t before,
                          std::uint64_t failed,
-                         double elapsed);
+                         double elapsed,
+                         const std::string& things = "runs");
 
 } // namespace etcdlab

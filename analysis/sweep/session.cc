@@ -103,7 +103,7 @@ class Session
 
     SweepCounts Run()
     {
-        CheckPoints();
+        CheckWhatIsLeft();
         const Interruption interruption;
         SweepProgress progress(m_options.title, m_counts.earlier);
         for (;;)
@@ -134,18 +134,16 @@ class Session
     }
 
   private:
-    /// Check the scenarios of all points first, so that an error does not appear after hours.
-    void CheckPoints()
+    void CheckWhatIsLeft() const
     {
-        auto schedule = m_schedule;
-        std::optional<std::size_t> last;
-        for (auto run = schedule.Next(); run; run = schedule.Next())
+        if (m_schedule.AllStarted())
         {
-            if (run->point != last)
-            {
-                m_sweep.ScenarioOf(*run);
-                last = run->point;
-            }
+            return;
+        }
+        m_store.CheckWritable();
+        if (!m_options.checked)
+        {
+            m_sweep.CheckPoints(m_options.shard);
         }
     }
 

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/sweep/sqlite.h"
 
+#include "analysis/sweep/database-place.h"
+
+#include <fstream>
 #include <sqlite3.h>
 
 namespace etcdlab
@@ -15,6 +18,29 @@ Fail(sqlite3* database)
     const char* file = sqlite3_db_filename(database, "main");
     throw DatabaseError(std::string(file != nullptr ? file : "a database") + ": " +
                         sqlite3_errmsg(database));
+}
+
+/// Whether the file expects a write-ahead log that is not there, and cannot be made. Releases up to
+/// 0.4.0 left their files so. All rows are in the file then, and nobody has it open.
+bool
+LacksItsLog(const std::filesystem::path& path)
+{
+    constexpr int JOURNAL_BYTE = 18; // SQLite's file format, 1.3.3: 2 means a write-ahead log
+    return IsOnlyReadable(path) &&
+           !std::filesystem::exists(std::filesystem::canonical(path).string() + "-wal") &&
+           std::ifstream(path, std::ios::binary).seekg(JOURNAL_BYTE).get() == 2;
+}
+
+/// The name by which SQLite reads a file without a log and without locks.
+std::string
+ImmutableUri(const std::filesystem::path& path)
+{
+    std::string uri = "file://";
+    for (const char c : std::filesystem::canonical(path).string())
+    {
+        uri += c == '%' ? "%25" : c == '?' ? "%3F" : c == '#' ? "%23" : std::string(1, c);
+    }
+    return uri + "?immutable=1";
 }
 
 } // namespace
@@ -125,9 +151,12 @@ Statement::Finalize::operator()(sqlite3_stmt* statement) const
 Database::Database(const std::filesystem::path& path, Mode mode)
 {
     sqlite3* database = nullptr;
+    const bool immutable = mode == Mode::READ && LacksItsLog(path);
+    const auto name = immutable ? ImmutableUri(path) : path.string();
     const int flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_NOMUTEX | // there is one thread
-                      (mode == Mode::READ ? 0 : SQLITE_OPEN_CREATE);
-    const int error = sqlite3_open_v2(path.c_str(), &database, flags, nullptr);
+                      (mode == Mode::READ ? 0 : SQLITE_OPEN_CREATE) |
+                      (immutable ? SQLITE_OPEN_URI : 0);
+    const int error = sqlite3_open_v2(name.c_str(), &database, flags, nullptr);
     m_database.reset(database);
     if (error != SQLITE_OK)
     {
@@ -138,6 +167,22 @@ Database::Database(const std::filesystem::path& path, Mode mode)
     {
         Execute("PRAGMA query_only = 1");
     }
+}
+
+Database
+Database::TemporaryCopy() const
+{
+    Database copy("", Mode::WRITE);
+    auto* const backup =
+        sqlite3_backup_init(copy.m_database.get(), "main", m_database.get(), "main");
+    const int end = backup != nullptr ? sqlite3_backup_step(backup, -1) : SQLITE_ERROR;
+    sqlite3_backup_finish(backup);
+    if (end != SQLITE_DONE)
+    {
+        throw DatabaseError(std::string(sqlite3_db_filename(m_database.get(), "main")) +
+                            ": cannot be copied: " + sqlite3_errstr(end));
+    }
+    return copy;
 }
 
 Statement

@@ -60,6 +60,9 @@ class Database
 
     Database(const std::filesystem::path& path, Mode mode);
 
+    /// A copy that may be changed. It is gone when it is closed.
+    Database TemporaryCopy() const;
+
     Statement Prepare(const std::string& sql) const;
     void Execute(const std::string& sql) const;
 

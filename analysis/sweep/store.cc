@@ -2,9 +2,11 @@
 #include "analysis/sweep/store.h"
 
 #include "analysis/sweep/columns.h"
+#include "analysis/sweep/database-place.h"
 #include "analysis/sweep/sweep-origin.h"
 #include "analysis/sweep/sweep-tables.h"
 #include "model/base/contains.h"
+#include "model/base/file.h"
 
 #include <algorithm>
 
@@ -55,14 +57,20 @@ DerivedColumns(const SweepPlan& plan)
     return columns;
 }
 
-const fs::path&
-WithDirectory(const fs::path& path)
+/// @return nullptr if the file may only be read
+std::unique_ptr<FileLock>
+LockToWrite(const fs::path& path)
 {
+    if (IsOnlyReadable(path))
+    {
+        return nullptr;
+    }
+    TryPlace(path, MissingDirectories::MADE);
     if (path.has_parent_path())
     {
         fs::create_directories(path.parent_path());
     }
-    return path;
+    return std::make_unique<FileLock>(path);
 }
 
 /// Whether a run's requests tell all there is to tell of a figure.
@@ -76,14 +84,17 @@ IsOfRequests(const FigurePath& path)
 } // namespace
 
 SweepStore::SweepStore(const fs::path& path, const SweepPlan& plan, const std::string& scenario)
-    : m_lock(WithDirectory(path)),
-      m_database(path, Database::Mode::WRITE),
+    : m_path(path),
+      m_lock(LockToWrite(path)),
+      m_database(m_lock ? Database(path, Database::Mode::WRITE) : OpenSweep(path).TemporaryCopy()),
       m_plan(plan)
 {
     const bool goesOn = HasRunsOf(m_database, path, plan, scenario);
     // With synchronous = NORMAL, a row survives the end of the process immediately, and a crash of
     // the machine after the next checkpoint.
-    m_database.Execute("PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL;");
+    m_database.Execute(IsOnNetwork(path)
+                           ? "PRAGMA journal_mode = DELETE"
+                           : "PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL;");
     Transaction transaction(m_database);
     goesOn ? AddMetrics() : Make(scenario);
     for (const auto& point : plan.points)
@@ -214,9 +225,19 @@ SweepStore::TakeFromKept() const
     }
 }
 
+void
+SweepStore::CheckWritable() const
+{
+    if (!m_lock)
+    {
+        throw FileError(m_path, "runs are left to do, but it or its directory may only be read");
+    }
+}
+
 RunRow
 SweepStore::Put(const RunRow& row)
 {
+    CheckWritable();
     Transaction transaction(m_database);
     std::optional<RunStatus> earlier;
     m_find->Bind({row.key.point, row.key.replication});

@@ -30,7 +30,7 @@ class SweepStore
 {
   public:
     /**
-     * Open the file, or create it.
+     * Open the file, or create it. A file that may only be read gives its rows, and takes none.
      *
      * @param plan must outlive the store
      * @param scenario the text of the scenario that all points change
@@ -52,6 +52,9 @@ class SweepStore
      */
     RunRow Put(const RunRow& row);
 
+    /// @throws FileError if the file may only be read
+    void CheckWritable() const;
+
     /// All rows, by point and replication. Reads the whole file.
     std::vector<RunRow> Rows() const;
 
@@ -62,7 +65,8 @@ class SweepStore
     std::vector<RunRow> Read(const std::optional<RunKey>& one) const;
     void PutCells(const RunRow& row) const;
 
-    FileLock m_lock; //!< destroyed last: closing any handle of a file ends SQLite's own locks on it
+    std::filesystem::path m_path;
+    std::unique_ptr<FileLock> m_lock; //!< none: the file may only be read, and this is a copy
     Database m_database;
     const SweepPlan& m_plan;
     std::vector<std::vector<nlohmann::json>> m_cells; //!< the parameters' cells, by point

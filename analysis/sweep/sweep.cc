@@ -2,6 +2,7 @@
 #include "analysis/sweep/sweep.h"
 
 #include "analysis/sweep/possible-figures.h"
+#include "analysis/sweep/progress.h"
 #include "helper/scenario/layers.h"
 #include "helper/scenario/plan-reader.h"
 #include "helper/scenario/read-scenario.h"
@@ -23,6 +24,20 @@ Sweep::ScenarioOf(RunKey run) const
     {
         throw InputError("point " + std::to_string(run.point) + " (" +
                          plan.DescribePoint(run.point) + "): " + error.what());
+    }
+}
+
+void
+Sweep::CheckPoints(Shard shard) const
+{
+    SweepProgress progress("checking", 0, "points");
+    for (std::size_t point = 0; point < plan.points.size(); ++point)
+    {
+        if (shard.Has(point))
+        {
+            ScenarioOf({point, 0});
+            progress.Show(point + 1, plan.points.size(), 0);
+        }
     }
 }
 

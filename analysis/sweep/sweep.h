@@ -23,6 +23,10 @@ struct Sweep
     /// The scenario of a run. @throws InputError
     Scenario ScenarioOf(RunKey run) const;
 
+    /// Read the scenario of each point, so that an error does not appear after hours. Shows its
+    /// progress if that takes long. @throws InputError
+    void CheckPoints(Shard shard = {}) const;
+
     /// A run's row before it runs: all but its status and the scenario's hash.
     RunRow OutlineOf(RunKey run) const;
 
@@ -44,6 +48,7 @@ struct SweepOptions
     std::string title = "sweep"; //!< for the progress line
     Simulation simulate = {};
     bool retryFailed = false; //!< do again what did not end well; what is there stays until then
+    bool checked = false;     //!< the caller has called CheckPoints
 };
 
 /// The numbers of runs, with those of earlier sessions.

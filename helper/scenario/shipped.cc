@@ -49,14 +49,19 @@ FileCalled(const std::string& text, const std::string& kind, const fs::path& dir
 {
     const auto path = directory / text;
     std::error_code ignored;
-    if (text.find_first_of("/.") != std::string::npos || fs::exists(path, ignored))
+    if (text.find_first_of("/.") != std::string::npos ||
+        (fs::exists(path, ignored) && !fs::is_directory(path, ignored)))
     {
         return path;
     }
     const auto files = ShippedFiles(kind);
     if (const auto found = files.find(text); found != files.end())
     {
-        return found->second;
+        return found->second; // also inside results/, where a directory has its name
+    }
+    if (fs::is_directory(path, ignored))
+    {
+        return path;
     }
     std::vector<std::string> names;
     std::string list;

@@ -4,6 +4,7 @@
 #include <cerrno>
 #include <cstdio>
 #include <fcntl.h>
+#include <list>
 #include <system_error>
 #include <unistd.h>
 
@@ -23,9 +24,16 @@ Reason(int error)
 class PendingFile
 {
   public:
-    explicit PendingFile(std::filesystem::path path)
+    explicit PendingFile(const std::filesystem::path& path)
+        : PendingFile(path, path.parent_path())
+    {
+    }
+
+    /// @param folder another one for the temporary file
+    PendingFile(std::filesystem::path path, const std::filesystem::path& folder)
         : m_path(std::move(path)),
-          m_temporary(m_path.string() + "." + std::to_string(::getpid()) + ".tmp"),
+          m_temporary((folder / m_path.filename()).string() + "." + std::to_string(::getpid()) +
+                      ".tmp"),
           m_descriptor(::open(
               m_temporary.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0666))
     {
@@ -50,6 +58,7 @@ class PendingFile
         }
     }
 
+    /// Write all of the file. Checks close too: some systems report a full disk only then.
     void Write(std::string_view contents)
     {
         while (!contents.empty())
@@ -62,14 +71,17 @@ class PendingFile
             Check(written > 0);
             contents.remove_prefix(static_cast<std::size_t>(written));
         }
-    }
-
-    /// Checks close too: some systems report a full disk only then.
-    void Commit()
-    {
         const int descriptor = m_descriptor;
         m_descriptor = -1;
         Check(::close(descriptor) == 0);
+        if (std::error_code ignored; std::filesystem::is_directory(m_path, ignored))
+        {
+            throw FileError(m_path, "cannot be written: " + Reason(EISDIR));
+        }
+    }
+
+    void Commit()
+    {
         Check(std::rename(m_temporary.c_str(), m_path.c_str()) == 0);
         m_committed = true;
     }
@@ -97,6 +109,49 @@ WriteFileAtomically(const std::filesystem::path& path, std::string_view contents
     PendingFile file(path);
     file.Write(contents);
     file.Commit();
+}
+
+void
+ReplaceFiles(const std::filesystem::path& directory,
+             const std::vector<std::string>& names,
+             const FileTexts& files)
+{
+    std::list<PendingFile> pending;
+    for (const auto& [name, text] : files)
+    {
+        pending.emplace(name == names.at(0) ? pending.end() : pending.begin(), directory / name)
+            ->Write(text());
+    }
+    for (const auto& name : names)
+    {
+        const auto old = directory / name;
+        if (::unlink(old.c_str()) != 0 && errno != ENOENT && errno != EISDIR)
+        {
+            throw FileError(old, "cannot be replaced: " + Reason(errno));
+        }
+    }
+    for (auto& file : pending)
+    {
+        file.Commit();
+    }
+}
+
+void
+TryPlace(const std::filesystem::path& path, MissingDirectories missing)
+{
+    if (path.empty())
+    {
+        return;
+    }
+    // No directory is made and removed again: another process may be about to use it.
+    auto folder = path.parent_path();
+    std::error_code ignored;
+    while (missing == MissingDirectories::MADE && folder.has_relative_path() &&
+           !std::filesystem::exists(std::filesystem::symlink_status(folder, ignored)))
+    {
+        folder = folder.parent_path();
+    }
+    PendingFile(path, folder).Write("\n"); // a full disk still takes an empty file
 }
 
 std::string

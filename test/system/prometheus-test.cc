@@ -181,6 +181,33 @@ TEST_F(RealPrometheus, RatesAddUpToTheLog)
     }
 }
 
+TEST_F(RealPrometheus, ADeadLeaderLeadsNoLonger)
+{
+    Write("crash.json", R"({"extends": "lan", "transport": "message", "leader": "e1",
+        "prometheus": {"node": "api"}, "workload": {"rate": "1/s", "count": 80},
+        "faults": [{"type": "crash", "target": "leader", "at": "30s"}]})");
+    const auto run = Run("run crash.json --out crash");
+    ASSERT_EQ(run.code, 0) << run.err;
+    Serve("crash");
+    for (const std::string time : {"00:25", "01:10"})
+    {
+        const auto leaders =
+            Query("instant", "etcd_server_is_leader == 1", "--time=2026-01-01T00:" + time + "Z");
+        ASSERT_EQ(leaders.size(), 1U) << time << leaders;
+        EXPECT_EQ(leaders[0].at("metric").at("instance") == "e1:2381", time == "00:25");
+    }
+}
+
+TEST_F(RealPrometheus, TheLogsLengthHasNoGapLongerThanAScrape)
+{
+    ASSERT_EQ(Run("run lan --set prometheus.node=api --set workload.count=3 --out lan").code, 0);
+    // Two samples of one member, as far apart as in a run of hours.
+    ASSERT_EQ(Shell("sed -i -n '1p; 2{s/^[^,]*/0/p; s/^[^,]*/40/p}' lan/members.csv"), 0);
+    ASSERT_EQ(Run("export prometheus lan --start 1970-01-01T00:00:00Z", "om").code, 0);
+    Shell("awk '/^etcdlab_wal_bytes/ { print $NF + 0 }' om >times");
+    EXPECT_EQ(Contents(m_directory / "times"), "0\n15\n30\n40\n");
+}
+
 TEST_F(RealPrometheus, ExportSaysWhatIsMissing)
 {
     ASSERT_EQ(Run("run SCENARIOS/lan.json --set workload.count=3 --out lan").code, 0);
