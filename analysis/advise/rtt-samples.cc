@@ -2,11 +2,13 @@
 #include "analysis/advise/rtt-samples.h"
 
 #include "analysis/advise/rtt-cells.h"
+#include "analysis/advise/rtt-markup.h"
 #include "analysis/advise/rtt-parts.h"
 #include "analysis/results/name-key.h"
 #include "helper/scenario/document.h"
 #include "model/base/errors.h"
 #include "model/base/nearest.h"
+#include "model/base/utf8.h"
 
 #include <algorithm>
 #include <stdexcept>
@@ -86,6 +88,14 @@ class SampleReader
         const auto [site, isNew] = m_sites.emplace(NameKey(name), m_samples.sites.size());
         if (isNew)
         {
+            constexpr std::size_t MOST_SITES = 1000; // a million round trips
+            if (m_sites.size() > MOST_SITES)
+            {
+                Fail(row.line,
+                     column,
+                     "expected at most " + std::to_string(MOST_SITES) +
+                         " sites, found more: leave out those that cannot have a member");
+            }
             m_samples.sites.push_back(name);
         }
         return site->second;
@@ -161,7 +171,7 @@ class SampleReader
 
     /// A site may have a line and no column. But a name that is nearly that of a column without a line
     /// is a typing mistake, and so is a number that names no column.
-    void CheckNames(const RttPart& part, const std::map<std::size_t, Host>& columns) const
+    void CheckNames(const RttPart& part, const std::map<std::size_t, Host>& columns)
     {
         std::vector<std::string> alone; // columns without a line
         for (const auto& [column, host] : columns)
@@ -195,6 +205,11 @@ class SampleReader
             if (part.rows.size() < part.header.cells.size() && Nearest(name, alone))
             {
                 Fail(row.line, part.names[0], UnknownName(name, m_samples.sites));
+            }
+            if (alone.size() == 1 && part.rows.size() == columns.size() && columns.size() > 2)
+            {
+                m_samples.doubts.push_back("the line " + Quoted(name) + " and the column " +
+                                           Quoted(alone[0]) + " are taken for two sites");
             }
         }
     }
@@ -237,17 +252,12 @@ class SampleReader
 RttSamples
 ReadRttSamples(std::string_view text, const std::string& label)
 {
-    auto rows = ReadTable(text, label);
+    auto rows = ReadTable(WithoutColours(AsUtf8(std::string(text))), label);
     for (auto& row : rows)
     {
-        for (auto& cell : row.cells) // a spreadsheet may break the lines of a name
+        for (auto& cell : row.cells)
         {
-            std::replace_if(
-                cell.begin(), cell.end(), [](unsigned char c) { return c < ' '; }, ' ');
-            if (cell.size() > 4 && cell.starts_with("**") && cell.ends_with("**")) // Markdown: bold
-            {
-                cell = cell.substr(2, cell.size() - 4);
-            }
+            cell = WithoutMarkup(std::move(cell));
         }
     }
     return SampleReader(rows, label).Read();

@@ -2,7 +2,6 @@
 #include "analysis/import/member-pages.h"
 
 #include "analysis/import/page-clock.h"
-#include "analysis/import/saved-text.h"
 #include "helper/scenario/document.h"
 
 #include <algorithm>
@@ -57,7 +56,7 @@ ReadFiles(const std::vector<std::string>& files)
     std::vector<PageFiles> members;
     for (const auto& file : files)
     {
-        PageFile read{file, ReadScrapedPage(ReadSavedText(file), file)};
+        PageFile read{file, ReadScrapedPage(ReadInputFile(file), file)};
         const auto same = std::find_if(members.begin(), members.end(), [&read](const auto& pages) {
             return Id(pages.front().page) == Id(read.page);
         });

@@ -216,9 +216,10 @@ ReadScrapedPage(std::string_view text, const std::string& origin)
     }
     ScrapedPage page;
     std::size_t number = 0;
+    const char lineEnd = text.find('\n') == text.npos ? '\r' : '\n';
     while (!text.empty())
     {
-        const auto end = std::min(text.find('\n'), text.size());
+        const auto end = std::min(text.find(lineEnd), text.size());
         auto line = text.substr(0, end);
         const bool cut = end == text.size();
         text.remove_prefix(std::min(end + 1, text.size()));

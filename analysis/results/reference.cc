@@ -3,6 +3,7 @@
 
 #include "analysis/results/summary.h"
 #include "helper/scenario/document.h"
+#include "model/base/utf8.h"
 
 #include <algorithm>
 #include <stdexcept>
@@ -229,7 +230,7 @@ ReadFigure(Object& object, const Common& ofGroup)
 Reference
 ReadReference(const std::filesystem::path& path)
 {
-    return ReadReferenceText(ReadFile(path), path);
+    return ReadReferenceText(AsUtf8(ReadFile(path)), path);
 }
 
 Reference

@@ -89,30 +89,14 @@ ReadResultRows(std::string_view text,
                const ColumnLister& wanted,
                const std::function<void(ColumnReader&)>& take)
 {
-    std::size_t width = 0;
-    std::vector<std::size_t> places;
-    const auto read = [&](const TableRow& row) {
-        if (width == 0)
-        {
-            width = row.cells.size();
-            const TableColumns columns({row}, wanted.needed, "");
-            for (const auto& name : wanted.read)
-            {
-                places.push_back(columns.Find(name).value_or(width));
-            }
-            return;
-        }
-        ColumnReader reader{row, places.data(), origin};
-        if (row.cells.size() != width)
-        {
-            reader.Fail("expected " + std::to_string(width) + " columns, found " +
-                        std::to_string(row.cells.size()));
-        }
-        take(reader);
-    };
     try
     {
-        ReadTable(text, "", read);
+        TableDecimals decimals;
+        ReadTableColumns(text, "", wanted.read, wanted.needed, [&](const TableRow& row) {
+            ColumnReader reader{row, decimals, origin};
+            take(reader);
+        });
+        decimals.CheckDoubts("");
     }
     catch (const InputError& error) // ":LINE: REASON"; all damaged results have one exit code
     {

@@ -8,12 +8,14 @@
 #include "analysis/results/result-key.h"
 #include "model/base/csv-rows.h"
 #include "model/base/file.h"
+#include "model/base/table-numbers.h"
 #include "model/base/table.h"
 
 #include <charconv>
 #include <cmath>
 #include <limits>
 #include <type_traits>
+#include <utility>
 
 namespace etcdlab
 {
@@ -82,38 +84,44 @@ struct ColumnWriter
 /// Reads one row.
 struct ColumnReader
 {
-    const TableRow& row;
-    const std::size_t* place; //!< of the next field's cell; beyond the row if there is none
+    const TableRow& row; //!< has a cell for each field
+    TableDecimals& decimals;
     const std::filesystem::path& origin;
+    std::size_t place = 0; //!< of the next field's cell
 
     void Field(const ResultKey&, std::string& field)
     {
-        field = row.At(*place++);
+        field = row.At(place++);
     }
 
     void Field(const ResultKey& key, Duration& field)
     {
         const double nanoseconds = key.unit == "s" ? 1e9 : 1e6;
         constexpr double LONGEST = 4e18; // the difference of two times fits a Duration, too
-        field = Duration(std::llround(
-            Number(key, -LONGEST / nanoseconds, LONGEST / nanoseconds, "a time") * nanoseconds));
+        const auto& cell = row.At(place++);
+        const auto time = decimals.Read(cell, row.line);
+        if (!time || std::abs(*time) > LONGEST / nanoseconds)
+        {
+            Fail(key, "a time", cell);
+        }
+        field = Duration(std::llround(*time * nanoseconds));
     }
 
     void Field(const ResultKey& key, bool& field)
     {
-        field = Number(key, 0, 1, "0 or 1") == 1;
+        field = Count(key, 1U, "0 or 1") == 1;
     }
 
     template <std::integral T>
     void Field(const ResultKey& key, T& field)
     {
-        field = Number(key, T{0}, std::numeric_limits<T>::max(), "a count");
+        field = Count(key, std::numeric_limits<T>::max(), "a count");
     }
 
     template <class T>
     void Field(const ResultKey& key, std::optional<T>& field)
     {
-        if (row.At(*place).empty())
+        if (row.At(place).empty())
         {
             ++place;
             return;
@@ -124,23 +132,35 @@ struct ColumnReader
     void Derived(const ResultKey&, const auto&) {}
 
     template <class T>
-    T Number(const ResultKey& key, T least, T most, const char* expected)
+    T Count(const ResultKey& key, T most, const char* expected)
     {
-        const auto& cell = row.At(*place++);
-        T value = 0;
-        const auto [end, error] = std::from_chars(cell.data(), cell.data() + cell.size(), value);
-        const std::string_view rest(end, cell.data() + cell.size()); // pandas writes counts as 7.0
-        if (error != std::errc() || !(rest.empty() || rest == ".0") ||
-            !(value >= least && value <= most))
+        const auto& cell = row.At(place++);
+        std::uint64_t value = 0;
+        const char* end = cell.data() + cell.size();
+        const auto read = std::from_chars(cell.data(), end, value); // exact beyond 2^53, too
+        if (read.ec != std::errc() || read.ptr != end)
         {
-            Fail(std::string(key.name) + ": expected " + expected + ", found \"" + cell + "\"");
+            const auto whole = WholeNumberOfCell(cell).value_or(-1);
+            if (whole < 0)
+            {
+                Fail(key, expected, cell);
+            }
+            value = static_cast<std::uint64_t>(whole);
         }
-        return value;
+        if (std::cmp_greater(value, most))
+        {
+            Fail(key, expected, cell);
+        }
+        return static_cast<T>(value);
     }
 
-    [[noreturn]] void Fail(const std::string& what) const
+    [[noreturn]] void Fail(const ResultKey& key,
+                           const char* expected,
+                           const std::string& cell) const
     {
-        throw FileError(origin.string() + ":" + std::to_string(row.line), what);
+        throw FileError(origin.string() + ":" + std::to_string(row.line),
+                        std::string(key.name) + ": expected " + expected + ", " +
+                            FoundForNumber(cell));
     }
 };
 

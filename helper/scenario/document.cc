@@ -4,6 +4,7 @@
 #include "helper/scenario/shipped.h"
 #include "model/base/file.h"
 #include "model/base/nearest.h"
+#include "model/base/utf8.h"
 
 #include <algorithm>
 
@@ -173,9 +174,17 @@ ReadInputFile(const std::filesystem::path& path)
     std::string reason = fs::is_directory(path, ignored) ? "it is a directory" : "no such file";
     if (fs::exists(path, ignored) && !fs::is_directory(path, ignored))
     {
+        constexpr std::uintmax_t LARGEST_MB = 100; // twice the largest page of metrics, for UTF-16
+        std::error_code unknown;                   // a pipe has no size
+        const auto megabytes = fs::file_size(path, unknown) / 1'000'000;
+        if (!unknown && megabytes > LARGEST_MB)
+        {
+            throw InputError(path.string() + ": expected at most " + std::to_string(LARGEST_MB) +
+                             " MB, found " + std::to_string(megabytes) + " MB");
+        }
         try
         {
-            return ReadFile(path);
+            return AsUtf8(ReadFile(path));
         }
         catch (const FileError& error)
         {

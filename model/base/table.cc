@@ -4,6 +4,7 @@
 #include "model/base/contains.h"
 #include "model/base/errors.h"
 #include "model/base/nearest.h"
+#include "model/base/table-reader.h"
 #include "model/base/utf8.h"
 
 #include <algorithm>
@@ -15,173 +16,7 @@ namespace etcdlab
 namespace
 {
 
-constexpr std::string_view BYTE_ORDER_MARK = "\xef\xbb\xbf";
-constexpr std::string_view LINE_ENDS = "\r\n";
-
-/// Without blanks and control characters around it. Pages have blanks that do not break lines. In
-/// Markdown, marks of bold text and code go, too.
-std::string_view
-WithoutBlanks(std::string_view text, char separator)
-{
-    constexpr std::string_view NO_BREAK = "\xc2\xa0";
-    const auto isBlank = [separator](char c) {
-        return static_cast<unsigned char>(c) <= ' ' || (separator == '|' && (c == '*' || c == '`'));
-    };
-    while (!text.empty())
-    {
-        if (isBlank(text.front()))
-        {
-            text.remove_prefix(1);
-        }
-        else if (isBlank(text.back()))
-        {
-            text.remove_suffix(1);
-        }
-        else if (text.starts_with(NO_BREAK))
-        {
-            text.remove_prefix(NO_BREAK.size());
-        }
-        else if (text.ends_with(NO_BREAK))
-        {
-            text.remove_suffix(NO_BREAK.size());
-        }
-        else
-        {
-            break;
-        }
-    }
-    return text;
-}
-
-/// Reads a text whose separator is known.
-class TableReader
-{
-  public:
-    TableReader(std::string_view text, char separator)
-        : m_text(text),
-          m_separator(separator)
-    {
-    }
-
-    std::vector<TableRow> Read()
-    {
-        std::vector<TableRow> rows;
-        Read([&rows](TableRow&& row) { rows.push_back(std::move(row)); });
-        return rows;
-    }
-
-    void Read(const std::function<void(TableRow&&)>& take)
-    {
-        while (m_at < m_text.size())
-        {
-            auto row = ReadRow();
-            const auto& cells = row.cells;
-            if (std::any_of(cells.begin(), cells.end(), [](const auto& c) { return !c.empty(); }))
-            {
-                take(std::move(row));
-            }
-        }
-    }
-
-  private:
-    TableRow ReadRow()
-    {
-        TableRow row{m_line};
-        const auto begin = m_at;
-        row.cells.push_back(ReadCell());
-        while (m_at < m_text.size() && m_text[m_at] == m_separator)
-        {
-            ++m_at;
-            row.cells.push_back(ReadCell());
-        }
-        if (m_separator == '|')
-        {
-            WithoutFrame(row.cells, m_text.substr(begin, m_at - begin));
-        }
-        m_at += m_text.substr(m_at).starts_with(LINE_ENDS) ? 2 : 1;
-        ++m_line;
-        return row;
-    }
-
-    /// Markdown may have bars at both ends of a line, and has a line of dashes below the first.
-    static void WithoutFrame(std::vector<std::string>& cells, std::string_view line)
-    {
-        if (line.find_first_not_of("|-+=: \t") == line.npos)
-        {
-            cells.clear();
-            return;
-        }
-        if (line[line.find_first_not_of(" \t")] == '|')
-        {
-            cells.erase(cells.begin());
-        }
-        if (cells.size() > 1 && cells.back().empty())
-        {
-            cells.pop_back();
-        }
-    }
-
-    std::string ReadCell()
-    {
-        const auto begin = m_text.find_first_not_of(' ', m_at);
-        if (begin != m_text.npos && m_text[begin] == '"')
-        {
-            if (auto quoted = ReadQuoted(begin + 1))
-            {
-                return *quoted;
-            }
-        }
-        const auto from = m_at;
-        const char ends[] = {m_separator, '\r', '\n'};
-        do
-        {
-            m_at = std::min(m_text.find_first_of({ends, 3}, m_at + (m_at > from ? 1 : 0)),
-                            m_text.size());
-        } while (m_separator == '|' && m_at > from && m_at < m_text.size() && m_text[m_at] == '|' &&
-                 m_text[m_at - 1] == '\\');
-        std::string cell(WithoutBlanks(m_text.substr(from, m_at - from), m_separator));
-        for (std::size_t i = 0; m_separator == '|' && (i = cell.find("\\|", i)) != cell.npos; ++i)
-        {
-            cell.erase(i, 1);
-        }
-        return cell;
-    }
-
-    /// Nothing if the text only begins with a quotation, or never ends it.
-    std::optional<std::string> ReadQuoted(std::size_t at)
-    {
-        std::string cell;
-        for (; at < m_text.size(); ++at)
-        {
-            if (m_text[at] != '"')
-            {
-                cell += m_text[at];
-            }
-            else if (m_text.substr(at + 1).starts_with('"'))
-            {
-                cell += m_text[++at];
-            }
-            else
-            {
-                const auto end = std::min(m_text.find_first_not_of(' ', at + 1), m_text.size());
-                if (end < m_text.size() && m_text[end] != m_separator &&
-                    LINE_ENDS.find(m_text[end]) == LINE_ENDS.npos)
-                {
-                    return std::nullopt;
-                }
-                m_at = end;
-                m_line += static_cast<std::size_t>(std::count(cell.begin(), cell.end(), '\n'));
-                return cell;
-            }
-        }
-        return std::nullopt;
-    }
-
-    std::string_view m_text;
-    char m_separator;
-    std::size_t m_at = 0;
-    std::size_t m_line = 1;
-};
+constexpr std::string_view CELL_SEPARATORS = "\t|;,";
 
 /// The largest group of equally wide rows.
 struct RowGroup
@@ -211,7 +46,7 @@ SeparatorOf(std::string_view text)
     text = text.substr(0, ENOUGH);
     char best = ',';
     RowGroup largest;
-    for (const char separator : {'\t', '|', ';', ','})
+    for (const char separator : CELL_SEPARATORS)
     {
         const auto group = LargestGroup(TableReader(text, separator).Read());
         // Names and decimals have commas, too: they separate only if they make more rows.
@@ -236,10 +71,17 @@ InLowerCase(std::string_view text)
     return lower;
 }
 
-/// Without a byte order mark. @throws InputError if it is no text
+/// As UTF-8 without a byte order mark.
+/// @param converted holds the text if it had a mark; others are not copied
+/// @throws InputError if it is no text
 std::string_view
-TextOfTable(std::string_view text, const std::string& label)
+TextOfTable(std::string_view text, const std::string& label, std::string& converted)
 {
+    if (text.substr(0, 1).find_first_of("\xef\xfe\xff") == 0)
+    {
+        converted = AsUtf8(std::string(text));
+        text = converted;
+    }
     if (text.starts_with("PK\3\4")) // a zip archive, as .xlsx and .ods are
     {
         throw InputError(label + ": expected text, found a spreadsheet: save the table as CSV");
@@ -251,8 +93,55 @@ TextOfTable(std::string_view text, const std::string& label)
         throw InputError(label + ":" + std::to_string(line) + ": " + NotUtf8(text[*at]) +
                          ": save the table as UTF-8");
     }
-    text.remove_prefix(text.starts_with(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK.size() : 0);
     return text;
+}
+
+struct TableHeader
+{
+    TableRow row{1};
+    char separator = ',';
+};
+
+/// The row near the top that has most of these names, by any separator.
+TableHeader
+HeaderWith(const std::vector<std::string>& names, std::string_view text)
+{
+    constexpr std::size_t ENOUGH = 20'000; // a title, notes, and the header
+    TableHeader header;
+    std::ptrdiff_t most = 0;
+    for (const char separator : CELL_SEPARATORS)
+    {
+        TableReader(text.substr(0, ENOUGH), separator).Read([&](const TableRow& row) {
+            const auto known =
+                std::count_if(row.cells.begin(), row.cells.end(), [&](const auto& cell) {
+                    return Contains(names, InLowerCase(cell));
+                });
+            if (known > most)
+            {
+                most = known;
+                header = {row, separator};
+            }
+        });
+    }
+    return header;
+}
+
+/// What is wrong with the number of a row's cells; empty if nothing is.
+/// @param least so many reach to the last column that is read
+std::string
+WrongWidth(const TableRow& row, std::size_t least, std::size_t ofHeader)
+{
+    auto width = row.cells.size();
+    while (width > ofHeader && row.cells[width - 1].empty())
+    {
+        --width;
+    }
+    if (width >= least && width <= ofHeader)
+    {
+        return "";
+    }
+    return "expected " + std::to_string(ofHeader) + " columns, found " + std::to_string(width) +
+           (width > ofHeader ? ": a cell that has the separator in it needs quotes" : "");
 }
 
 } // namespace
@@ -267,7 +156,8 @@ TableRow::At(std::size_t column) const
 std::vector<TableRow>
 ReadTable(std::string_view text, const std::string& label)
 {
-    text = TextOfTable(text, label);
+    std::string converted;
+    text = TextOfTable(text, label, converted);
     return TableReader(text, SeparatorOf(text)).Read();
 }
 
@@ -276,8 +166,51 @@ ReadTable(std::string_view text,
           const std::string& label,
           const std::function<void(TableRow&&)>& take)
 {
-    text = TextOfTable(text, label);
-    TableReader(text, SeparatorOf(text.substr(0, text.find_first_of(LINE_ENDS)))).Read(take);
+    std::string converted;
+    text = TextOfTable(text, label, converted);
+    TableReader(text, SeparatorOf(text.substr(0, text.find_first_of(TableReader::LINE_ENDS))))
+        .Read(take);
+}
+
+void
+ReadTableColumns(std::string_view text,
+                 const std::string& label,
+                 const std::vector<std::string>& names,
+                 const std::vector<std::string>& needed,
+                 const std::function<void(const TableRow&)>& take)
+{
+    std::string converted;
+    text = TextOfTable(text, label, converted);
+    const auto header = HeaderWith(needed, text);
+    const TableColumns columns({header.row}, needed, label);
+    std::vector<std::size_t> places;
+    std::size_t least = 0;
+    for (const auto& name : names)
+    {
+        const auto place = columns.Find(name);
+        places.push_back(place.value_or(text.npos));
+        least = std::max(least, place.value_or(0) + 1);
+    }
+    TableRow chosen{0, names};
+    TableReader reader(text, header.separator);
+    reader.Read([&](const TableRow& row) {
+        if (row.line <= header.row.line || row.cells == header.row.cells || row.cells[0] == "```")
+        {
+            return;
+        }
+        const auto wrong = reader.HasOpenQuote() ? "a quote is never closed"
+                                                 : WrongWidth(row, least, header.row.cells.size());
+        if (!wrong.empty())
+        {
+            throw InputError(label + ":" + std::to_string(row.line) + ": " + wrong);
+        }
+        chosen.line = row.line;
+        for (std::size_t i = 0; i < places.size(); ++i)
+        {
+            chosen.cells[i] = row.At(places[i]);
+        }
+        take(chosen);
+    });
 }
 
 TableColumns::TableColumns(const std::vector<TableRow>& rows,

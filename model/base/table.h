@@ -32,7 +32,7 @@ struct TableRow
  * around a table and below its first line. Text around a table makes rows, too, mostly of one cell.
  *
  * @param label the file's name, for messages
- * @throws InputError if the text is not UTF-8, with file and line
+ * @throws InputError if the text is neither UTF-8 nor UTF-16, with file and line
  */
 std::vector<TableRow> ReadTable(std::string_view text, const std::string& label);
 
@@ -40,6 +40,20 @@ std::vector<TableRow> ReadTable(std::string_view text, const std::string& label)
 void ReadTable(std::string_view text,
                const std::string& label,
                const std::function<void(TableRow&&)>& take);
+
+/**
+ * Read some columns of a long table, row by row. A title may stand above the header. The header may
+ * come again, as in files that were joined.
+ *
+ * @param names the columns, in lower case. `take` gets their cells in this order
+ * @param needed those of them that the table must have; the cells of missing others are empty
+ * @throws InputError with file and line, also for a row with too few or too many cells
+ */
+void ReadTableColumns(std::string_view text,
+                      const std::string& label,
+                      const std::vector<std::string>& names,
+                      const std::vector<std::string>& needed,
+                      const std::function<void(const TableRow&)>& take);
 
 /// Finds the columns of a table by their names, in any order. Case does not count.
 class TableColumns

@@ -34,6 +34,19 @@ SequenceAt(std::string_view text, std::size_t i)
     return overlong || beyond ? 0 : length;
 }
 
+/// RFC 3629, section 3.
+void
+AppendCodePoint(std::string& text, unsigned point)
+{
+    constexpr unsigned FIRST_BITS[] = {0, 0xc0, 0xe0, 0xf0};
+    int more = point < 0x80 ? 0 : point < 0x800 ? 1 : point < 0x10000 ? 2 : 3;
+    text += static_cast<char>(FIRST_BITS[more] | point >> (6 * more));
+    while (more-- > 0)
+    {
+        text += static_cast<char>(0x80 | (point >> (6 * more) & 0x3f));
+    }
+}
+
 } // namespace
 
 std::optional<std::size_t>
@@ -57,6 +70,35 @@ NotUtf8(char byte)
     constexpr const char* HEX = "0123456789abcdef";
     const auto value = static_cast<unsigned char>(byte);
     return std::string("not UTF-8: byte 0x") + HEX[value >> 4] + HEX[value & 15];
+}
+
+std::string
+AsUtf8(std::string bytes)
+{
+    const std::size_t high = bytes.starts_with("\xff\xfe") ? 1 : 0; // which byte of a unit
+    if (high == 0 && !bytes.starts_with("\xfe\xff"))
+    {
+        bytes.erase(0, bytes.starts_with("\xef\xbb\xbf") ? 3 : 0);
+        return bytes;
+    }
+    const auto unit = [&](std::size_t i) {
+        return i + 1 < bytes.size() ? 256U * static_cast<unsigned char>(bytes[i + high]) +
+                                          static_cast<unsigned char>(bytes[i + 1 - high])
+                                    : 0xd800U; // cut off: half a character
+    };
+    std::string text;
+    text.reserve(bytes.size() / 2);
+    for (std::size_t i = 2; i < bytes.size(); i += 2)
+    {
+        auto point = unit(i);
+        if ((point & 0xfc00) == 0xd800 && (unit(i + 2) & 0xfc00) == 0xdc00) // RFC 2781, 2.2
+        {
+            i += 2;
+            point = 0x10000 + ((point & 0x3ff) << 10) + (unit(i) & 0x3ff);
+        }
+        AppendCodePoint(text, point);
+    }
+    return text;
 }
 
 } // namespace etcdlab

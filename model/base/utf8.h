@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// Whether a text is UTF-8.
+// Checks that a text is UTF-8, and converts UTF-16.
 #pragma once
 
 #include <optional>
@@ -14,5 +14,9 @@ std::optional<std::size_t> FirstNotUtf8(std::string_view text);
 
 /// For a message: "not UTF-8: byte 0xe3".
 std::string NotUtf8(char byte);
+
+/// A file's text without a byte order mark. UTF-16, which Excel and PowerShell save with such a mark,
+/// becomes UTF-8. A damaged character stays damaged, so FirstNotUtf8 finds it.
+std::string AsUtf8(std::string bytes);
 
 } // namespace etcdlab

@@ -15,7 +15,7 @@ class ReplayWorkload : public Workload
 {
   public:
     ReplayWorkload(const WorkloadContext& context, const Settings& own)
-        : m_plan(PlanReplay(ReadLog(own.Get<std::string>("log")), context.client)),
+        : m_plan(PlanOf(own.Get<std::string>("log"), context.client)),
           m_closed(own.Get<std::string>("loop") == "closed")
     {
         if (m_closed)
@@ -60,7 +60,7 @@ class ReplayWorkload : public Workload
     }
 
   private:
-    static std::vector<LoggedRequest> ReadLog(const std::string& path)
+    static ReplayPlan PlanOf(const std::string& path, std::uint64_t client)
     {
         if (path.empty())
         {
@@ -68,7 +68,7 @@ class ReplayWorkload : public Workload
         }
         try
         {
-            return ReadReplayLogFile(path);
+            return PlanReplayOfFile(path, client);
         }
         catch (const std::runtime_error& error)
         {

@@ -2,16 +2,18 @@
 #include "model/etcd/wire/replay-log.h"
 
 #include "model/base/contains.h"
+#include "model/base/errors.h"
 #include "model/base/file.h"
 #include "model/base/nearest.h"
+#include "model/base/table-numbers.h"
+#include "model/base/table.h"
+#include "model/base/utf8.h"
 #include "model/etcd/wire/wire-size.h"
 
 #include <algorithm>
-#include <charconv>
 #include <cmath>
 #include <deque>
 #include <map>
-#include <sstream>
 
 namespace etcdlab
 {
@@ -19,66 +21,57 @@ namespace etcdlab
 namespace
 {
 
-const std::string HEADER =
-    "t_s,rpc,operation,resource,origin,request_bytes,response_bytes,response_count";
-
-class LineReader
+/// Reads a log line by line.
+class RequestLogReader
 {
   public:
-    LineReader(const std::string& label, std::size_t line)
-        : m_where(label + ":" + std::to_string(line) + ": ")
+    explicit RequestLogReader(std::string label)
+        : m_label(std::move(label))
     {
     }
 
+    void Read(std::string_view text, const std::function<void(LoggedRequest&&)>& take)
+    {
+        const std::vector<std::string> columns = {"t_s",
+                                                  "rpc",
+                                                  "operation",
+                                                  "resource",
+                                                  "origin",
+                                                  "request_bytes",
+                                                  "response_bytes",
+                                                  "response_count"};
+        try
+        {
+            if (!text.empty())
+            {
+                ReadTableColumns(text, m_label, columns, columns, [&](const TableRow& row) {
+                    m_line = row.line;
+                    take(RequestOf(row.cells));
+                });
+            }
+            m_decimals.CheckDoubts(m_label);
+        }
+        catch (const InputError& error)
+        {
+            throw ReplayLogError(error.what());
+        }
+        if (!m_first)
+        {
+            Fail("expected the columns t_s,rpc,operation,resource,origin,request_bytes,"
+                 "response_bytes,response_count and a line for each request, found " +
+                 std::string(text.empty() ? "an empty file" : "no request"));
+        }
+    }
+
+  private:
     [[noreturn]] void Fail(const std::string& message) const
     {
-        throw ReplayLogError(m_where + message);
+        throw ReplayLogError(m_label + ":" + std::to_string(m_line) + ": " + message);
     }
 
-    /// RFC 4180, without line breaks in fields.
-    std::vector<std::string> Fields(const std::string& line) const
+    LoggedRequest RequestOf(const std::vector<std::string>& fields)
     {
-        std::vector<std::string> fields(1);
-        bool quoted = false;
-        for (std::size_t i = 0; i < line.size(); ++i)
-        {
-            if (line[i] == '"' && quoted && i + 1 < line.size() && line[i + 1] == '"')
-            {
-                fields.back() += line[++i];
-            }
-            else if (line[i] == '"')
-            {
-                quoted = !quoted;
-            }
-            else if (line[i] == ',' && !quoted)
-            {
-                fields.emplace_back();
-            }
-            else
-            {
-                fields.back() += line[i];
-            }
-        }
-        if (quoted)
-        {
-            Fail("a quote is never closed");
-        }
-        return fields;
-    }
-
-    LoggedRequest Read(const std::string& line) const
-    {
-        const auto fields = Fields(line);
-        if (fields.size() < 8)
-        {
-            Fail("expected 8 fields, found " + std::to_string(fields.size()));
-        }
-        LoggedRequest request;
-        request.at = Seconds(fields[0]);
-        request.rpc = fields[1];
-        request.operation = fields[2];
-        request.resource = fields[3];
-        request.origin = fields[4];
+        LoggedRequest request{SinceFirst(fields[0]), fields[1], fields[2], fields[3], fields[4]};
         if (!Contains(LoggedOperations(), request.operation))
         {
             Fail("operation: " + UnknownName(request.operation, LoggedOperations()));
@@ -95,35 +88,67 @@ class LineReader
         return request;
     }
 
-  private:
-    Duration Seconds(const std::string& text) const
+    Duration SinceFirst(const std::string& cell)
     {
-        double seconds = 0;
-        const auto end = text.data() + text.size();
-        const auto read = std::from_chars(text.data(), end, seconds);
-        if (read.ec != std::errc() || read.ptr != end || !(std::abs(seconds) <= 1e6))
+        constexpr double LONGEST = 1e6; // seconds: 11 days
+        constexpr double LATEST = 1e10; // seconds since 1970: the year 2286
+        const auto read = m_decimals.Read(cell, m_line);
+        if (!read || *read < -LONGEST)
         {
-            Fail("t_s: expected seconds such as 12.345, found \"" + text + "\"");
+            Fail("t_s: expected seconds such as 12.345, " + FoundForNumber(cell));
         }
         // The log of a simulated cluster begins with requests already under way, at times below 0.
-        return Duration(std::llround(std::max(seconds, 0.0) * 1e9));
-    }
-
-    std::int64_t Count(const std::string& column, const std::string& text) const
-    {
-        std::int64_t value = 0;
-        const auto end = text.data() + text.size();
-        const auto read = std::from_chars(text.data(), end, value);
-        if (read.ec != std::errc() || read.ptr != end || value < -1 || value > 1'000'000'000)
+        const double seconds = std::max(*read, 0.0);
+        m_first = m_first.value_or(seconds);
+        const double since = seconds - *m_first;
+        if (seconds > LATEST || since > LONGEST)
         {
-            Fail(column + ": expected a whole number, or -1 if it was not logged, found \"" + text +
-                 "\"");
+            Fail("t_s: expected seconds, at most 1000000 after the first line, found \"" + cell +
+                 "\": is it in milliseconds or a smaller unit?");
         }
-        return value;
+        if (seconds < m_last)
+        {
+            m_decimals.CheckDoubts(m_label); // "1,000" after "999"
+            Fail("t_s: the line before was later: expected lines in the order of their times");
+        }
+        m_last = seconds;
+        // A double holds seconds since 1970 only to the microsecond.
+        return Duration(*m_first > LONGEST ? std::llround(since * 1e6) * 1000
+                                           : std::llround(since * 1e9));
     }
 
-    std::string m_where;
+    std::int64_t Count(const char* column, const std::string& cell) const
+    {
+        const auto value = WholeNumberOfCell(cell);
+        if (!value || *value < -1 || *value > 1'000'000'000)
+        {
+            Fail(std::string(column) + ": expected a whole number, or -1 if it was not logged, " +
+                 FoundForNumber(cell));
+        }
+        return *value;
+    }
+
+    std::string m_label;
+    std::size_t m_line = 1;
+    TableDecimals m_decimals;
+    std::optional<double> m_first; //!< seconds, as logged
+    double m_last = 0;
 };
+
+std::string
+TextOfRequestLog(const std::string& path)
+{
+    constexpr std::uintmax_t LARGEST_MB = 1000; // some 15 million lines
+    std::error_code unknown;
+    const auto megabytes = std::filesystem::file_size(path, unknown) / 1'000'000;
+    if (!unknown && megabytes > LARGEST_MB)
+    {
+        throw ReplayLogError(path + ": expected at most " + std::to_string(LARGEST_MB) +
+                             " MB, found " + std::to_string(megabytes) +
+                             " MB: replay a part of the log");
+    }
+    return AsUtf8(ReadFile(path));
+}
 
 /// Makes up keys and values for the lines of a log.
 class Planner
@@ -142,7 +167,7 @@ class Planner
             ++m_plan.skipped;
             return;
         }
-        const auto [chain, added] = m_chains.emplace(logged.origin, m_chains.size());
+        const auto [chain, added] = m_chains.try_emplace(logged.origin, m_chains.size());
         m_plan.requests.push_back({logged.at, chain->second, logged.operation, RequestFor(logged)});
     }
 
@@ -288,46 +313,16 @@ LoggedOperations()
 std::vector<LoggedRequest>
 ReadReplayLog(const std::string& text, const std::string& label)
 {
-    std::istringstream lines(text);
-    std::string line;
     std::vector<LoggedRequest> log;
-    for (std::size_t number = 1; std::getline(lines, line); ++number)
-    {
-        if (line.ends_with('\r'))
-        {
-            line.pop_back();
-        }
-        const LineReader reader(label, number);
-        if (number == 1)
-        {
-            if (!(line + ",").starts_with(HEADER + ","))
-            {
-                reader.Fail("expected the columns " + HEADER + ", found " +
-                            (line.empty() ? "an empty line" : "\"" + line.substr(0, 60) + "\""));
-            }
-            continue;
-        }
-        auto request = reader.Read(line);
-        if (!log.empty() && request.at < log.back().at)
-        {
-            reader.Fail(
-                "t_s: the line before was later: expected lines in the order of their times");
-        }
-        log.push_back(std::move(request));
-    }
-    if (log.empty())
-    {
-        throw ReplayLogError(label + ":1: expected the columns " + HEADER +
-                             " and a line for each request, found " +
-                             (text.empty() ? "an empty file" : "no request"));
-    }
+    RequestLogReader(label).Read(
+        text, [&log](LoggedRequest&& request) { log.push_back(std::move(request)); });
     return log;
 }
 
 std::vector<LoggedRequest>
 ReadReplayLogFile(const std::string& path)
 {
-    return ReadReplayLog(ReadFile(path), path);
+    return ReadReplayLog(TextOfRequestLog(path), path);
 }
 
 ReplayPlan
@@ -338,6 +333,15 @@ PlanReplay(const std::vector<LoggedRequest>& log, std::uint64_t client)
     {
         planner.Add(request);
     }
+    return planner.Take();
+}
+
+ReplayPlan
+PlanReplayOfFile(const std::string& path, std::uint64_t client)
+{
+    Planner planner(client);
+    RequestLogReader(path).Read(TextOfRequestLog(path),
+                                [&planner](const LoggedRequest& request) { planner.Add(request); });
     return planner.Take();
 }
 

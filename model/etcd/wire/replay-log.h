@@ -23,9 +23,9 @@ class ReplayLogError : public std::runtime_error
 /// One line of a log.
 struct LoggedRequest
 {
-    Duration at{0};  //!< since the log's beginning
-    std::string rpc; //!< Range, Txn, LeaseGrant, Compact, Status
-    std::string operation; //!< one of LoggedOperations
+    Duration at{0};                  //!< since the log's beginning
+    std::string rpc;                 //!< Range, Txn, LeaseGrant, Compact, Status
+    std::string operation;           //!< one of LoggedOperations
     std::string resource;            //!< what the keys stand for; may be empty
     std::string origin;              //!< which component it came from
     std::int64_t requestBytes = -1;  //!< protobuf; of writes only the put or delete; -1: not logged
@@ -38,7 +38,7 @@ const std::vector<std::string>& LoggedOperations();
 
 /**
  * Read a CSV with the columns t_s, rpc, operation, resource, origin, request_bytes, response_bytes,
- * response_count (in this order, named in the first line; fields may be quoted).
+ * response_count (see ReadTableColumns). Times count from the first line.
  *
  * @param label the file's name, for messages
  * @throws ReplayLogError for the first line that cannot be understood, and for times that go back
@@ -79,5 +79,8 @@ struct ReplayPlan
  * @param client part of the keys, so that clients do not touch each other's
  */
 ReplayPlan PlanReplay(const std::vector<LoggedRequest>& log, std::uint64_t client);
+
+/// The same for a file, line by line. @throws ReplayLogError, FileError
+ReplayPlan PlanReplayOfFile(const std::string& path, std::uint64_t client);
 
 } // namespace etcdlab

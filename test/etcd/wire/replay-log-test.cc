@@ -48,8 +48,8 @@ TEST(ReplayLog, BadLinesAreNamed)
               "log.csv:1: " + columns + " and a line for each request, found an empty file");
     EXPECT_EQ(ErrorOf(HEADER),
               "log.csv:1: " + columns + " and a line for each request, found no request");
-    EXPECT_EQ(ErrorOf("time,op\n"), "log.csv:1: " + columns + ", found \"time,op\"");
-    EXPECT_EQ(ErrorOf(HEADER + "1,Range\n"), "log.csv:2: expected 8 fields, found 2");
+    EXPECT_EQ(ErrorOf("time,op\n"), "log.csv:1: expected a column \"t_s\", found none");
+    EXPECT_EQ(ErrorOf(HEADER + "1,Range\n"), "log.csv:2: expected 8 columns, found 2");
     EXPECT_EQ(ErrorOf(HEADER + "x,Range,Range-get,pods,a,1,1,1\n"),
               "log.csv:2: t_s: expected seconds such as 12.345, found \"x\"");
     EXPECT_EQ(
