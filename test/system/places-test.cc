@@ -67,7 +67,7 @@ TEST_F(PlacesOfResults, CommandsTryThePlaceBeforeTheWork)
                                       "compare lan --replications 2 -o",
                                       "advise three-regions -o",
                                       "advise lan --timers --picture",
-                                      "report none -o",
+                                      "report . -o",
                                       "ladder lan --svg",
                                       "fit fit-request-latency -o",
                                       "import none.txt -o",

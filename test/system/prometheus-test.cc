@@ -189,7 +189,8 @@ TEST_F(RealPrometheus, ADeadLeaderLeadsNoLonger)
     const auto run = Run("run crash.json --out crash");
     ASSERT_EQ(run.code, 0) << run.err;
     Serve("crash");
-    for (const std::string time : {"00:25", "01:10"})
+    // After 30 s of warm-up, e1 dies at about 61 s. Its last scrape counts for 16.5 s.
+    for (const std::string time : {"00:25", "01:20"})
     {
         const auto leaders =
             Query("instant", "etcd_server_is_leader == 1", "--time=2026-01-01T00:" + time + "Z");
