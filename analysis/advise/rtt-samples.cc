@@ -27,10 +27,10 @@ struct Host
     bool operator==(const Host&) const = default;
 };
 
-class SampleReader
+class RttSampleReader
 {
   public:
-    SampleReader(const std::vector<TableRow>& rows, std::string label)
+    RttSampleReader(const std::vector<TableRow>& rows, std::string label)
         : m_label(std::move(label)),
           m_cells(rows),
           m_parts(RttPartsOf(rows))
@@ -260,7 +260,7 @@ ReadRttSamples(std::string_view text, const std::string& label)
             cell = WithoutMarkup(std::move(cell));
         }
     }
-    return SampleReader(rows, label).Read();
+    return RttSampleReader(rows, label).Read();
 }
 
 } // namespace etcdlab

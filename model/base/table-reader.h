@@ -15,9 +15,17 @@ class TableReader
   public:
     static constexpr std::string_view LINE_ENDS = "\r\n";
 
-    TableReader(std::string_view text, char separator)
+    /// What a bar at the beginning or end of a line is.
+    enum class OuterBars
+    {
+        FRAME,
+        SEPARATORS
+    };
+
+    TableReader(std::string_view text, char separator, OuterBars bars = OuterBars::FRAME)
         : m_text(text),
-          m_separator(separator)
+          m_separator(separator),
+          m_bars(bars)
     {
     }
 
@@ -105,11 +113,15 @@ class TableReader
     }
 
     /// Markdown may have bars at both ends of a line, and has a line of dashes below the first.
-    static void WithoutFrame(std::vector<std::string>& cells, std::string_view line)
+    void WithoutFrame(std::vector<std::string>& cells, std::string_view line) const
     {
         if (line.find_first_not_of("|-+=: \t") == line.npos)
         {
             cells.clear();
+            return;
+        }
+        if (m_bars == OuterBars::SEPARATORS)
+        {
             return;
         }
         if (line[line.find_first_not_of(" \t")] == '|')
@@ -181,6 +193,7 @@ class TableReader
 
     std::string_view m_text;
     char m_separator;
+    OuterBars m_bars;
     std::size_t m_at = 0;
     std::size_t m_line = 1;
     std::size_t m_width = 0; //!< of the last row

@@ -111,7 +111,8 @@ HeaderWith(const std::vector<std::string>& names, std::string_view text)
     std::ptrdiff_t most = 0;
     for (const char separator : CELL_SEPARATORS)
     {
-        TableReader(text.substr(0, ENOUGH), separator).Read([&](const TableRow& row) {
+        TableReader reader(text.substr(0, ENOUGH), separator, TableReader::OuterBars::SEPARATORS);
+        reader.Read([&](const TableRow& row) {
             const auto known =
                 std::count_if(row.cells.begin(), row.cells.end(), [&](const auto& cell) {
                     return Contains(names, InLowerCase(cell));
@@ -192,7 +193,8 @@ ReadTableColumns(std::string_view text,
         least = std::max(least, place.value_or(0) + 1);
     }
     TableRow chosen{0, names};
-    TableReader reader(text, header.separator);
+    // A row may begin with an empty cell. Markdown's frame only adds columns without a name.
+    TableReader reader(text, header.separator, TableReader::OuterBars::SEPARATORS);
     reader.Read([&](const TableRow& row) {
         if (row.line <= header.row.line || row.cells == header.row.cells || row.cells[0] == "```")
         {

@@ -24,7 +24,7 @@ TEST(ReplayLog, FieldsMayBeQuoted)
     const auto log = ReadReplayLog(
         HEADER + "0.073,Range,Range-get,pods,\"kubelet, \"\"node 1\"\"\",54,525,1\r\n", "log.csv");
     ASSERT_EQ(log.size(), 1U);
-    EXPECT_EQ(log[0].at, std::chrono::milliseconds(73));
+    EXPECT_EQ(log[0].at, Duration(0)) << "times count from the first line";
     EXPECT_EQ(log[0].origin, "kubelet, \"node 1\"");
     EXPECT_EQ(log[0].responseBytes, 525);
 }
