@@ -285,6 +285,7 @@ CheckAll(const LabOptions& options, const Lab& lab)
         notes += note.empty() ? "" : name + ": " + note + "\n";
         return true;
     };
+    TryPlace(options.csv);
     PrepareRuns();
     RunInProcesses(
         directories.size(),

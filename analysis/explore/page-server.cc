@@ -203,10 +203,14 @@ Answer(tcp::socket& socket, const std::string& token, const PageServer::Answerer
     const auto status = Judge(request, token);
     if (status != http::status::ok)
     {
+        const auto* hint =
+            status == http::status::forbidden
+                ? "etcdlab explore has a new address at each start: open the one that it printed.\n"
+                : "";
         Send(socket,
              {static_cast<unsigned>(status),
               "text/plain",
-              Words(http::obsolete_reason(status)) + "\n"});
+              Words(http::obsolete_reason(status)) + "\n" + hint});
         return;
     }
     ::alarm(SECONDS_TO_ANSWER);
