@@ -140,10 +140,10 @@ Import(const ImportOptions& options)
         }
     };
     PrintThenWrite(print, [&] { SaveImported(imported, options.out, measured); });
-    std::cout << "\nNext: etcdlab run " << options.out << "\n";
+    std::cout << "\nNext: etcdlab run " << ShellWord(options.out) << "\n";
     if (!imported.measured.is_null())
     {
-        std::cout << "      etcdlab compare " << measured
+        std::cout << "      etcdlab compare " << ShellWord(measured)
                   << "    the cluster's figures beside the model's\n";
     }
 }

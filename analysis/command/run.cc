@@ -5,6 +5,7 @@
 #include "analysis/results/print-first.h"
 #include "analysis/results/summary.h"
 #include "analysis/results/targets.h"
+#include "analysis/results/text.h"
 #include "analysis/run/run-scenario.h"
 #include "helper/scenario/read-scenario.h"
 
@@ -90,9 +91,10 @@ FurtherText(const RunResult& result, const std::string& directory)
     return "\nResults: " + directory + "/{summary.json,requests.csv,members.csv,scenario.json" +
            (result.monitoring ? ",targets.json,metrics.om" : "") +
            (result.kubernetes ? ",etcd-requests.csv,api-requests.csv,pods.csv" : "") +
-           "}\nNext:    etcdlab ladder " + directory +
-           "/scenario.json --request slowest    where the slowest request spent its time\n" +
-           "         etcdlab report " + directory + "    all of it over time, in report.html\n";
+           "}\nNext:    etcdlab ladder " + ShellWord(directory + "/scenario.json") +
+           " --request slowest    where the slowest request spent its time\n" +
+           "         etcdlab report " + ShellWord(directory) +
+           "    all of it over time, in report.html\n";
 }
 
 void

@@ -2,6 +2,7 @@
 #include "analysis/command/submit-sweep.h"
 
 #include "analysis/results/summary.h"
+#include "analysis/results/text.h"
 #include "analysis/sweep/run-row.h"
 #include "analysis/sweep/slurm.h"
 #include "model/base/errors.h"
@@ -88,8 +89,9 @@ SubmitSweep(const SweepCommandOptions& options, const Sweep& sweep)
             array.shards.push_back(number + 1);
         }
     }
-    const auto merge = "etcdlab merge results/" + array.name + ".db results/" + array.name +
-                       ".*-of-" + std::to_string(array.count) + ".db\n";
+    const auto stem = ShellWord("results/" + array.name); // the star stays outside the quotes
+    const auto merge =
+        "etcdlab merge " + stem + ".db " + stem + ".*-of-" + std::to_string(array.count) + ".db\n";
     if (array.shards.empty())
     {
         std::cout << "nothing is left to do; " << merge;

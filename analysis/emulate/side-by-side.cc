@@ -144,7 +144,7 @@ SideBySideText(const Summary& emulated, const std::vector<FigurePair>& figures)
     constexpr double MUCH = 0.03;
     if (worst != nullptr && std::abs(worst->Error()) > MUCH)
     {
-        text += "\nTo see why: `etcdlab ladder " + name +
+        text += "\nTo see why: `etcdlab ladder " + ShellWord(name) +
                 " --request slowest` shows the simulated messages; `--pcap`\n"
                 "of `run` and of `emulate` keeps the packets of both.\n";
     }

@@ -96,7 +96,7 @@ struct Layout
         std::size_t longest = 1;
         for (const auto& line : figure.lines)
         {
-            longest = std::max(longest, line.size());
+            longest = std::max(longest, ScreenWidth(line));
         }
         constexpr double LETTER = 1.3;
         constexpr double SAMPLE = 9;
@@ -122,8 +122,8 @@ GnuplotScript(const SweepPlot& figure, const std::string& name)
     const auto number = [](double value) { return TrimmedNumber(value, 3); };
     const auto share = [&](double millimetres, double of) { return number(millimetres / of); };
     std::string text =
-        "# Draws " + name + ".csv. Change what you like, then: gnuplot " + name + ".gp\n" +
-        "set terminal pdfcairo size " + number(choice.width / 10) + "cm," +
+        "# Draws " + name + ".csv. Change what you like, then: gnuplot " + ShellWord(name + ".gp") +
+        "\n" + "set terminal pdfcairo size " + number(choice.width / 10) + "cm," +
         number(layout.height / 10) + "cm font 'DejaVu Sans,6' linewidth 0.7 noenhanced\n" +
         "set output " + Quote(name + ".pdf") + "\n" +
         "set datafile separator comma\nset datafile missing NaN\n"

@@ -238,10 +238,18 @@ std::string
 PlotCsv(const SweepPlot& figure)
 {
     constexpr int DECIMALS = 6;
+    // gnuplot ends a field at the first comma after an inner quote. The script has the true names.
+    const auto field = [](std::string name) {
+        if (name.find(',', name.find('"')) != std::string::npos)
+        {
+            std::replace(name.begin(), name.end(), '"', '\'');
+        }
+        return CsvField(name);
+    };
     std::string text = "panel,line,x,mean,low,high,runs,requests\n";
     for (const auto& row : figure.rows)
     {
-        text += CsvField(row.panel) + "," + CsvField(row.line) + "," + CsvField(row.x) + "," +
+        text += field(row.panel) + "," + field(row.line) + "," + field(row.x) + "," +
                 TrimmedNumber(row.mean, DECIMALS) + "," + TrimmedNumber(row.low, DECIMALS) + "," +
                 TrimmedNumber(row.high, DECIMALS) + "," + std::to_string(row.runs) + "," +
                 std::to_string(row.requests) + "\n";

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <charconv>
 #include <cmath>
+#include <utf8proc.h>
 
 namespace etcdlab
 {
@@ -36,9 +37,47 @@ TrimmedNumber(double value, int decimals)
 }
 
 std::string
+ShellWord(const std::string& text)
+{
+    static const std::string PLAIN =
+        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_./=,:%+@";
+    if (!text.empty() && text.find_first_not_of(PLAIN) == std::string::npos)
+    {
+        return text;
+    }
+    std::string word = "'";
+    for (const char c : text)
+    {
+        word += c == '\'' ? "'\\''" : std::string(1, c);
+    }
+    return word + "'";
+}
+
+std::string
+SpreadsheetText(const std::string& text)
+{
+    return text.find_first_of("=+-@\t\r") == 0 ? "'" + text : text; // OWASP, "CSV Injection"
+}
+
+std::size_t
+ScreenWidth(const std::string& text)
+{
+    const auto* bytes = reinterpret_cast<const utf8proc_uint8_t*>(text.data());
+    std::size_t width = 0;
+    for (utf8proc_ssize_t at = 0; at < std::ssize(text);)
+    {
+        utf8proc_int32_t character = 0;
+        const auto length = utf8proc_iterate(bytes + at, std::ssize(text) - at, &character);
+        width += length > 1 ? static_cast<std::size_t>(utf8proc_charwidth(character)) : 1;
+        at += length > 1 ? length : 1;
+    }
+    return width;
+}
+
+std::string
 Padded(std::string text, std::size_t width)
 {
-    text.resize(std::max(width, text.size()), ' ');
+    text.append(width - std::min(width, ScreenWidth(text)), ' ');
     return text;
 }
 
@@ -51,7 +90,7 @@ ColumnWidths(const std::vector<std::vector<std::string>>& rows)
         widths.resize(std::max(widths.size(), row.size()));
         for (std::size_t i = 0; i < row.size(); ++i)
         {
-            widths[i] = std::max(widths[i], row[i].size());
+            widths[i] = std::max(widths[i], ScreenWidth(row[i]));
         }
     }
     return widths;
@@ -69,7 +108,7 @@ AlignedColumns(const std::vector<std::vector<std::string>>& rows, std::size_t le
         {
             line += i == 0 ? "" : "  ";
             line += i < left ? Padded(row[i], widths[i])
-                             : Padded("", widths[i] - row[i].size()) + row[i];
+                             : Padded("", widths[i] - ScreenWidth(row[i])) + row[i];
         }
         line.erase(line.find_last_not_of(' ') + 1);
         text += line + "\n";

@@ -23,7 +23,7 @@ std::string
 CsvCell(const Json& value)
 {
     return CsvField(value.is_null()     ? ""
-                    : value.is_string() ? value.get<std::string>()
+                    : value.is_string() ? SpreadsheetText(value.get<std::string>())
                                         : value.dump());
 }
 

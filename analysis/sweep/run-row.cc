@@ -109,23 +109,6 @@ TakeMetrics(const std::vector<SweepMetric>& metrics, const RunFigures& figures, 
 }
 
 std::string
-ShellWord(const std::string& text)
-{
-    static const std::string PLAIN =
-        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_./=,:%+@";
-    if (!text.empty() && text.find_first_not_of(PLAIN) == std::string::npos)
-    {
-        return text;
-    }
-    std::string word = "'";
-    for (const char c : text)
-    {
-        word += c == '\'' ? "'\\''" : std::string(1, c);
-    }
-    return word + "'";
-}
-
-std::string
 HashOf(const std::string& text)
 {
     static const boost::uuids::name_generator_sha1 generator(boost::uuids::ns::oid());

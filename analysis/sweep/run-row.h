@@ -2,6 +2,7 @@
 // A run's row in the results of a sweep.
 #pragma once
 
+#include "analysis/results/text.h"
 #include "analysis/sweep/schedule.h"
 
 #include <nlohmann/json.hpp>
@@ -84,9 +85,6 @@ std::vector<std::string> QuantilesOf(const std::vector<SweepMetric>& metrics);
 /// Fill the cells that are empty without a reason: with numbers, texts, true or false, or with the
 /// reason why the run has none.
 void TakeMetrics(const std::vector<SweepMetric>& metrics, const RunFigures& figures, RunRow& row);
-
-/// Quote a text, so that a POSIX shell takes it as one word.
-std::string ShellWord(const std::string& text);
 
 /// A hash of a text, as a version 5 UUID.
 std::string HashOf(const std::string& text);

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// Names of any kind come whole through a shell, and keep columns aligned.
+#include "analysis/plot/sweep-plot.h"
+#include "analysis/results/text.h"
+
+#include <gtest/gtest.h>
+
+#include <cstdio>
+#include <random>
+
+namespace etcdlab
+{
+namespace
+{
+
+/// A name, and its width on the screen.
+std::pair<std::string, std::size_t>
+AnyName(unsigned seed)
+{
+    const std::vector<std::pair<std::string, std::size_t>> parts = {{"\u00e9", 1},
+                                                                    {"e\u0301", 1},
+                                                                    {"\u6771", 2},
+                                                                    {"\u0416", 1},
+                                                                    {" ", 1},
+                                                                    {"'", 1},
+                                                                    {"\"", 1},
+                                                                    {"\\", 1},
+                                                                    {"$x", 2},
+                                                                    {"*", 1},
+                                                                    {".,", 2},
+                                                                    {"\xff", 1}};
+    std::mt19937 random(seed);
+    std::pair<std::string, std::size_t> name;
+    for (unsigned i = 0; i < seed % 8; ++i)
+    {
+        const auto& part = parts[random() % parts.size()];
+        name.first += part.first;
+        name.second += part.second;
+    }
+    return name;
+}
+
+TEST(AnyName, KeepsColumnsAligned)
+{
+    for (unsigned seed = 0; seed < 300; ++seed)
+    {
+        const auto [name, width] = AnyName(seed);
+        for (const std::size_t left : {0U, 1U})
+        {
+            EXPECT_EQ(AlignedColumns({{name, "1"}, {"", "2"}}, left),
+                      name + "  1\n" + std::string(width, ' ') + "  2\n");
+        }
+    }
+}
+
+TEST(AnyName, IsNoFormula)
+{
+    EXPECT_EQ(SpreadsheetText("+proxy"), "'+proxy");
+    EXPECT_EQ(SpreadsheetText("a=b-c"), "a=b-c");
+    EXPECT_EQ(SpreadsheetText(""), "");
+}
+
+TEST(AnyName, IsOneFieldForGnuplot)
+{
+    SweepPlot figure;
+    figure.rows.emplace_back().line = R"("b", c)";
+    EXPECT_NE(PlotCsv(figure).find(R"(,"'b', c",)"), std::string::npos);
+}
+
+TEST(AnyName, ComesBackFromAShell)
+{
+    std::string command = "printf '%s\\n'";
+    std::string names;
+    for (unsigned seed = 0; seed < 300; ++seed)
+    {
+        command += " " + ShellWord(AnyName(seed).first);
+        names += AnyName(seed).first + "\n";
+    }
+    auto* shell = popen(command.c_str(), "r");
+    ASSERT_NE(shell, nullptr);
+    std::string printed(names.size() + 1, ' ');
+    printed.resize(std::fread(printed.data(), 1, printed.size(), shell));
+    EXPECT_EQ(pclose(shell), 0);
+    EXPECT_EQ(printed, names);
+}
+
+} // namespace
+} // namespace etcdlab
