@@ -25,6 +25,7 @@ AddReproduceCommand(CLI::App& app)
     auto options = std::make_shared<ReproduceOptions>();
     auto* command =
         app.add_subcommand("reproduce", "Run the thesis' comparison and print its table");
+    command->add_option("--source")->group(""); // of 0.1.0: accepted, ignored and hidden
     command->add_option("-o,--out", options->directory, "directory for the results [results]");
     command->footer("Simulates the scenarios baseline and optimised in both accountings and "
                     "puts them beside\n"

@@ -90,6 +90,7 @@ AddTrustCommand(CLI::App& app)
     auto options = std::make_shared<TrustOptions>();
     auto* command =
         app.add_subcommand("trust", "Compare every measured figure with what is simulated");
+    command->add_option("--source")->group(""); // of 0.1.0: accepted, ignored and hidden
     command->add_option("--output", options->output, "write the page into a file");
     command->add_option("--trials", options->trials, "how often a leader is killed [1000]")
         ->check(CLI::Range(std::uint64_t{1}, std::uint64_t{1'000'000}));

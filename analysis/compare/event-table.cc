@@ -14,18 +14,28 @@ namespace
 
 constexpr double MEGABYTE = 1e6;
 
-/// Results of older versions may lack outcomes: nothing happened, as far as they say.
-const Outcomes&
-OutcomesOf(const Summary& run)
+/// A figure of the outcomes, which 0.1.0 wrote only for runs with faults.
+RunFigure
+OfOutcomes(double (*figure)(const Outcomes&))
 {
-    static const Outcomes none;
-    return run.facts.outcomes ? *run.facts.outcomes : none;
+    return [figure](const Summary& run) {
+        return run.facts.outcomes ? std::optional(figure(*run.facts.outcomes)) : std::nullopt;
+    };
+}
+
+/// A figure that 0.1.0 never wrote.
+RunFigure
+AfterFirstRelease(const RunFigure& figure)
+{
+    return [figure](const Summary& run) {
+        return run.facts.version == "0.1.0" ? std::nullopt : figure(run);
+    };
 }
 
 double
-StaleSeconds(const Summary& run)
+StaleSeconds(const Outcomes& outcomes)
 {
-    const auto& reads = OutcomesOf(run).serializable;
+    const auto& reads = outcomes.serializable;
     const auto all = reads.find(ALL_MEMBERS);
     return all == reads.end() ? 0 : ToSeconds(all->second.oldest);
 }
@@ -58,27 +68,28 @@ EventFigures()
     static const std::vector<EventFigure> figures = {
         {"failed requests", [](const Summary& run) { return static_cast<double>(run.failed); }},
         {"writes interrupted, s",
-         [](const Summary& run) { return ToSeconds(OutcomesOf(run).writes.Total()); },
+         OfOutcomes([](const Outcomes& o) { return ToSeconds(o.writes.Total()); }),
          true},
         {"longest interruption of writes, s",
-         [](const Summary& run) { return ToSeconds(OutcomesOf(run).writes.Longest()); }},
+         OfOutcomes([](const Outcomes& o) { return ToSeconds(o.writes.Longest()); })},
         {"all requests interrupted, s",
-         [](const Summary& run) { return ToSeconds(OutcomesOf(run).all.Total()); }},
+         OfOutcomes([](const Outcomes& o) { return ToSeconds(o.all.Total()); })},
         {"changes of the leader",
-         [](const Summary& run) { return static_cast<double>(OutcomesOf(run).leaderChanges); },
+         AfterFirstRelease(
+             OfOutcomes([](const Outcomes& o) { return static_cast<double>(o.leaderChanges); })),
          true},
         {"without a leader, s",
-         [](const Summary& run) { return ToSeconds(OutcomesOf(run).leaderless); },
+         OfOutcomes([](const Outcomes& o) { return ToSeconds(o.leaderless); }),
          true},
-        {"age of serializable reads, up to s", StaleSeconds, true},
+        {"age of serializable reads, up to s", OfOutcomes(StaleSeconds), true},
         {"traffic between members, MB", PeerMegabytes},
         {"traffic with clients, MB", ClientMegabytes},
-        {"bytes between sites per request",
-         [](const Summary& run) {
+        {"bytes between sites per request", AfterFirstRelease([](const Summary& run) {
              return static_cast<double>(run.traffic.bytesBetweenSitesPerRequest);
-         }},
-        {"price per million requests, $",
-         [](const Summary& run) { return run.traffic.pricePerMillionRequests; }}};
+         })},
+        {"price per million requests, $", AfterFirstRelease([](const Summary& run) {
+             return run.traffic.pricePerMillionRequests;
+         })}};
     return figures;
 }
 
@@ -91,7 +102,7 @@ EventFiguresOf(const std::vector<Summary>& runs)
     for (const auto& figure : EventFigures())
     {
         if (std::any_of(runs.begin(), runs.end(), [&figure](const Summary& run) {
-                return figure.of(run) != 0;
+                return figure.of(run).value_or(0) != 0;
             }))
         {
             occurring.push_back(figure);
@@ -113,7 +124,8 @@ EventTable(const std::vector<Summary>& runs)
         auto& row = rows.emplace_back(std::vector{figure.name});
         for (const auto& run : runs)
         {
-            row.push_back(TrimmedNumber(figure.of(run), 3));
+            const auto value = figure.of(run);
+            row.push_back(value ? TrimmedNumber(*value, 3) : "-");
         }
     }
     return rows.size() > 1 ? rows : std::vector<std::vector<std::string>>{};

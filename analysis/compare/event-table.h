@@ -2,6 +2,7 @@
 // What happened in runs besides their latencies: failures, interruptions, leaders, traffic.
 #pragma once
 
+#include "analysis/compare/paired-figures.h"
 #include "analysis/results/summary.h"
 
 #include <string>
@@ -10,15 +11,15 @@
 namespace etcdlab
 {
 
-/// A figure that every run has.
+/// A figure of runs.
 struct EventFigure
 {
-    std::string name; //!< with its unit: "writes interrupted, s"
-    double (*of)(const Summary&);
+    std::string name;       //!< with its unit: "writes interrupted, s"
+    RunFigure of;           //!< nothing if the results lack it
     bool isTrouble = false; //!< whether a difference is worth a sentence
 };
 
-/// The figures that are not 0 in all of these runs.
+/// The figures that are known, and not 0, in one of these runs.
 std::vector<EventFigure> EventFiguresOf(const std::vector<Summary>& runs);
 
 /// These figures side by side: a header, then a row for each. Empty if there are none.

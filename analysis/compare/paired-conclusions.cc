@@ -68,7 +68,8 @@ EventLines(const Replications& base, const Replications& other)
     for (const auto& event : EventFiguresOf(BothOf(base, other)))
     {
         const auto difference = DifferenceOf(base, other, event.of);
-        if (event.isTrouble && IsShown(*difference) && std::abs(difference->mean) >= SMALLEST_SAID)
+        if (event.isTrouble && difference && IsShown(*difference) &&
+            std::abs(difference->mean) >= SMALLEST_SAID)
         {
             lines += event.name + ": " + IntervalText(Positive(*difference)) +
                      (difference->mean > 0 ? " more with " : " less with ") +

@@ -115,6 +115,10 @@ MembersDetail(const ReportedRun& run)
 ReportDetail
 SitesDetail(const Traffic& traffic)
 {
+    if (traffic.sites.empty())
+    {
+        return {}; // there are no sites, or the results are older than this figure
+    }
     auto rows = ReportPart::array({{"between", "and", "there, MB", "back, MB", "price, $"}});
     for (const auto& [ends, pair] : traffic.sites)
     {

@@ -62,6 +62,25 @@ LinkSetting()
             Setting::Presence::NEEDED};
 }
 
+std::vector<Setting>
+SettingsOfKeys(const FaultType& type)
+{
+    std::vector<Setting> settings;
+    for (const auto& key : type.Keys())
+    {
+        for (auto setting : {ForSetting(), TargetSetting(), LinkSetting()})
+        {
+            if (setting.name == key.name)
+            {
+                setting.presence =
+                    key.needed ? Setting::Presence::NEEDED : Setting::Presence::OPTIONAL;
+                settings.push_back(std::move(setting));
+            }
+        }
+    }
+    return settings;
+}
+
 std::vector<std::string>
 AllMembers(const FaultScope& scope)
 {

@@ -58,7 +58,20 @@ class FaultType
   public:
     static constexpr const char* KIND = "fault";
 
+    /// One of the settings `for`, `target` and `link`.
+    struct Key
+    {
+        std::string name;
+        bool needed = false;
+    };
+
     virtual ~FaultType() = default;
+
+    /// The settings of a type that is registered without any, as in 0.1.0.
+    virtual std::vector<Key> Keys() const
+    {
+        return {};
+    }
 
     /// Check that the fault can strike here. Its single settings have been checked already.
     virtual std::optional<FaultProblem> Check(const FaultConfig& config,
@@ -96,7 +109,22 @@ class FaultType
                                              const FaultScope& scope) const;
 };
 
-using FaultRegistry = Registry<FaultType>;
+/// The settings that a type's Keys name.
+std::vector<Setting> SettingsOfKeys(const FaultType& type);
+
+struct FaultRegistry : Registry<FaultType>
+{
+    using Registry::Add;
+
+    /// A type that declares no settings has those of its Keys.
+    template <class Maker>
+    static bool Add(const char* name, std::string summary, Maker make)
+    {
+        return Add(name, std::move(summary), SettingsOfKeys(*make()), [make](const Settings&) {
+            return make();
+        });
+    }
+};
 
 /// Settings that many types have.
 Setting ForSetting();

@@ -34,6 +34,7 @@ struct BalancerContext
     /// A uniform number in [0, n), for policies that shuffle. If it is empty, they keep the
     /// endpoints' order.
     std::function<std::size_t(std::size_t n)> random;
+    std::string pinned = {}; //!< client.pinned_endpoint, for policies that declare no settings
 };
 
 /// An endpoint's answer to a balancer's question.
@@ -102,6 +103,23 @@ class Balancer
     virtual void OnEnd(const CallEnd& /*end*/) {}
 };
 
-using BalancerRegistry = Registry<Balancer, const BalancerContext&>;
+struct BalancerRegistry : Registry<Balancer, const BalancerContext&>
+{
+    using Registry::Add;
+
+    /// A policy that declares no settings may be given `pinned_endpoint`, as in 0.1.0.
+    template <class Maker>
+    static bool Add(const char* name, std::string summary, Maker make)
+    {
+        const Knob knob{.help = "the member to use; empty: the first", .kind = "member"};
+        return Add(name,
+                   std::move(summary),
+                   {{"pinned_endpoint", "", knob, Setting::Presence::OPTIONAL}},
+                   [make](BalancerContext context, const Settings& own) {
+                       context.pinned = own.Find<std::string>("pinned_endpoint").value_or("");
+                       return make(context);
+                   });
+    }
+};
 
 } // namespace etcdlab

@@ -30,7 +30,10 @@ class LeaderAwareResponses : public LeaderHint
 const bool balancerLeaderAwareResponsesRegistered = BalancerRegistry::Add(
     "leader-aware-responses",
     "writes to the leader, whom all answers name in up to 11 more bytes; all else round robin",
-    [](const BalancerContext& context) { return std::make_unique<LeaderAwareResponses>(context); });
+    {},
+    [](const BalancerContext& context, const Settings&) {
+        return std::make_unique<LeaderAwareResponses>(context);
+    });
 
 } // namespace
 } // namespace etcdlab

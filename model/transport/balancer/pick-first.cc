@@ -38,10 +38,11 @@ class PickFirst : public Balancer
     std::optional<std::size_t> m_current;
 };
 
-const bool balancerPickFirstRegistered =
-    BalancerRegistry::Add("pick-first",
-                          "all calls to the first endpoint that can be reached, until it breaks",
-                          [](const BalancerContext&) { return std::make_unique<PickFirst>(); });
+const bool balancerPickFirstRegistered = BalancerRegistry::Add(
+    "pick-first",
+    "all calls to the first endpoint that can be reached, until it breaks",
+    {},
+    [](const BalancerContext&, const Settings&) { return std::make_unique<PickFirst>(); });
 
 } // namespace
 } // namespace etcdlab

@@ -110,13 +110,22 @@ TEST(Comparison, RequestsThatTimedOutHaveARowOfTheirOwn)
 
 TEST(Comparison, WhatHappenedIsSetSideBySide)
 {
-    const auto calm = MakeRun("calm", {});
+    auto calm = MakeRun("calm", {});
+    calm.facts.version = "0.4.0";
     auto rough = calm;
     rough.facts.members[0].clientSentWireBytes = 2'500'000;
     auto& outcomes = rough.facts.outcomes.emplace();
     outcomes.writes.windows = {{Ms(1000), Ms(2500)}, {Ms(5000), Ms(5200)}};
     outcomes.leaderChanges = 2;
     outcomes.leaderless = Ms(900);
+    auto old = calm;
+    old.facts.version = "0.1.0";
+    old.facts.outcomes.reset();
+    EXPECT_EQ(EventTable({old, rough}).at(1).at(1), "-") << "without faults it wrote no outcomes";
+    old.facts.outcomes.emplace();
+    EXPECT_EQ(EventTable({old, rough}).at(1).at(1), "0");
+    EXPECT_EQ(EventTable({old, rough}).at(3).at(1), "-") << "it counted no changes of the leader";
+    calm.facts.outcomes.emplace();
     EXPECT_EQ(
         EventTable({calm, rough}),
         (std::vector<std::vector<std::string>>{{"what happened", "[1]", "[2]"},

@@ -1,0 +1,5 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// The name that this header had in 0.1.0.
+#pragma once
+
+#include "model/transport/balancer/balancer.h"
