@@ -1,0 +1,28 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: GPL-2.0-only
+# Builds today's program with a specimen's policies, and runs them: compile.sh ARCHIVE MAIN.o OBJECT...
+set -euo pipefail
+source=$(realpath "$(dirname "$0")/../..")
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+tar -xzf "$1" -C "$work"
+cd "$work"
+compile() { "${CXX:-c++}" -std=c++20 -I"$source" -DNS3_{LOG,ASSERT}_ENABLE "$@" -lsqlite3 -lutf8proc; }
+
+find cpp/{model,helper,analysis} -name '*.cc' -printf '#include "%p"\n' >shown.cc
+compile shown.cc "${@:2}" -o etcdlab
+run() { ./etcdlab run "$@" --out run >/dev/null; }
+
+# Each release's balancer names its own setting. All 12 requests go to that member.
+run calm.json --set client.balancer=preferred --set "$(grep -rohm1 'client\.[a-z]*_endpoint' cpp/model/transport)=e2"
+python3 -c 'import json; assert json.load(open("run/summary.json"))["latency_ms"]["put"]["e2"]["count"] == 12'
+run faults.json --set 'faults=[{"type": "power-cut", "at": "1s", "for": "1s"}]'
+grep -q '"target": "e1, e2, e3"' run/summary.json
+run calm.json --set proxy.target_policy=first --set workload.type=read-back --set 'metrics=["service-level"]'
+grep -q linearizable_range run/summary.json
+run calm.json --set topology.type=witness
+
+for program in cpp/*.cc; do
+    compile "$program" "${@:3}" -o program
+    ./program
+done

@@ -1,0 +1,95 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-2.0-only
+"""Opens the specimens of all releases with today's program: open.py PROGRAM [-k TEST]"""
+import csv
+import json
+import re
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+PROGRAM = Path(sys.argv.pop(1)).resolve()
+
+
+def rows(text, columns=("point", "replication", "seed", "status", "put_ms")):
+    return [[row[name] for name in columns] for row in csv.DictReader(text.splitlines())]
+
+
+class Specimen:
+    def setUp(self):
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        subprocess.run(["tar", "-xzf", self.archive, "-C", self.folder], check=True)
+
+    def etcdlab(self, *words, code=0):
+        done = subprocess.run([PROGRAM, *words], cwd=self.folder, capture_output=True, text=True)
+        self.assertEqual(done.returncode, code, f"{words}\n{done.stdout}{done.stderr}")
+        return done.stderr if code else done.stdout
+
+    def files(self, pattern):
+        found = sorted(self.folder.glob(pattern))
+        self.assertTrue(found, pattern)
+        return found
+
+    def test_options(self):
+        helps = {}
+        for line in (self.folder / "options.txt").read_text().splitlines():
+            *command, option = line.split()
+            name = " ".join(command)
+            if name not in helps:
+                helps[name] = self.etcdlab(*command, "--help")
+                self.assertRegex(helps[name], rf"Usage: \S+ {name}")
+            if option not in re.split(r"[\s,]", helps[name]):
+                # A hidden option is known if the complaint is only about the unknown one.
+                self.assertNotIn(option, self.etcdlab(*command, option + "=1", "--unknown", code=2))
+
+    def test_scenarios(self):
+        own = [file for file in self.files("*.json") if ".measured" not in file.suffixes]
+        self.etcdlab("check", *self.files("scenarios/*.json"), *own)
+
+    def test_results(self):
+        for result in self.files("results/*"):
+            with self.subTest(result.name):
+                self.etcdlab("report", result)
+                self.etcdlab("run", result / "scenario.json", "--out", "again")
+                shown = self.etcdlab("compare", result, "again")
+                for latency in json.loads((result / "summary.json").read_text())["latency_ms"].values():
+                    self.assertIn(f"{latency['all']['mean']:.2f}", shown)
+        self.assertIn("etcd_server_has_leader", self.etcdlab("export", "prometheus", "results/prometheus"))
+
+    def test_seeds(self):
+        self.etcdlab("compare", "seeds/calm", "seeds/faults")
+        self.etcdlab("report", "seeds/calm", "seeds/faults")
+
+    def test_measured_cluster(self):
+        for file in self.folder.glob("*.measured.json"):
+            self.etcdlab("compare", file, "--set", "workload.count=50")
+
+    def test_sweeps(self):
+        stored = rows((self.folder / "sweep/whole.csv").read_text())
+        self.etcdlab("merge", "merged.db", *self.files("sweep/part-*.db"))
+        # Runs of two versions are never mixed in one file.
+        is_older = self.archive.name.removesuffix(".tar.gz") not in self.etcdlab("--version")
+        self.etcdlab("sweep", "sweep/plan.json", "--out", "merged.db", code=2 if is_older else 0)
+        self.etcdlab("sweep", "sweep/plan.json", "--out", "again.db")
+        for file in ("sweep/whole.db", "merged.db"):
+            self.assertEqual(rows(self.etcdlab("export", "csv", file)), stored)
+            self.etcdlab("report", file)
+        self.etcdlab("plot", "sweep/whole.db")
+
+    def test_labs(self):
+        for marks in self.files("labs/*.txt"):
+            points = re.findall(r"\d+ of \d+ points", marks.read_text())[-1]
+            self.assertIn(points, self.etcdlab("lab", "check", marks.stem, marks.with_suffix("")))
+
+
+def load_tests(loader, tests, _pattern):
+    for archive in sorted(Path(__file__).resolve().parent.glob("*.tar.gz")):
+        tests.addTests(loader.loadTestsFromTestCase(
+            type(archive.name, (Specimen, unittest.TestCase), {"archive": archive})))
+    assert tests.countTestCases() > 0, "There are no specimens: add.sh makes them."
+    return tests
+
+
+unittest.main()
