@@ -3,6 +3,7 @@
 #include "analysis/command/commands.h"
 #include "analysis/lab/labs.h"
 #include "analysis/process/worker-pool.h"
+#include "analysis/results/name-key.h"
 #include "analysis/results/text.h"
 #include "analysis/run/run-scenario.h"
 #include "analysis/sweep/run-row.h"
@@ -155,10 +156,23 @@ SayWhatIsHandedIn(const Lab& lab, const fs::path& directory)
 {
     if (!lab.questions.empty())
     {
-        const auto answers =
-            ReadAnswers(lab, ReadInputFile(directory / "answers.json"), "answers.json");
-        std::cout << answers.size() << " of " << lab.questions.size()
-                  << " questions are answered\n";
+        auto answers = ReadAnswers(lab, ReadInputFile(directory / "answers.json"), "answers.json");
+        StudentsLab plain(lab, "", Simulate);
+        const auto values = [&](const LabValue& value) { return plain.Value(value); };
+        std::string flaws;
+        for (const auto& mark : lab.marks)
+        {
+            const auto answer = answers.find(mark.answer);
+            const auto flaw =
+                answer == answers.end() ? "" : FlawOfAnswer(mark, answer->second, values);
+            if (!flaw.empty())
+            {
+                flaws += "  " + mark.answer + ": " + flaw + "\n";
+                answers.erase(answer);
+            }
+        }
+        std::cout << answers.size() << " of " << lab.questions.size() << " questions are answered\n"
+                  << flaws;
     }
     if (lab.wantsScenario)
     {
@@ -215,12 +229,14 @@ ClassRow(const Lab& lab, const fs::path& directory)
     {
         row["note"] = error.what();
     }
-    if (!made.empty() && made != student)
+    // A file system may keep a name in another Unicode form than the one that drew the numbers.
+    const bool own = made.empty() || NameKey(made) == NameKey(student);
+    if (!own)
     {
         row["note"] = "was given out to " + made;
     }
     // Who has another one's directory has another one's numbers.
-    for (const auto& line : Marked(lab, made.empty() ? "" : student, directory))
+    for (const auto& line : Marked(lab, own ? made : student, directory))
     {
         row["marks"].push_back({line.verdict.points, line.what + ": " + line.verdict.says});
     }

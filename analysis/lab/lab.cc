@@ -5,6 +5,7 @@
 #include "helper/scenario/document.h"
 
 #include <algorithm>
+#include <charconv>
 #include <cmath>
 #include <set>
 
@@ -25,10 +26,12 @@ Number(double value)
     return TrimmedNumber(value, 3);
 }
 
-/// A word in its normal form: "Commit notice" becomes "commit-notice".
+/// A word in its normal form: "Commit notice." becomes "commit-notice".
 std::string
 Normal(std::string word)
 {
+    word.erase(word.find_last_not_of(" .") + 1);
+    word.erase(0, word.find_first_not_of(' '));
     for (auto& c : word)
     {
         c = c == ' ' || c == '_'   ? '-'
@@ -56,16 +59,76 @@ Matches(const LabMark& mark, const Json& answer, const Json& value)
     return std::abs(answer.get<double>() - number) <= tolerance;
 }
 
-LabVerdict
-MarkAnswer(const LabMark& mark, const Json& answer, const LabValues& values)
+/// An answer in the form that its question wants.
+struct TypedAnswer
 {
-    if (answer.is_null())
+    Json value;
+    std::string flaw = {}; //!< why it cannot be marked; empty: it can
+};
+
+/// Read a number in quotes: "450", "343,3", or "450 ms" if the question's key ends with "_ms".
+TypedAnswer
+NumberInAnswer(const std::string& key, const std::string& typed)
+{
+    auto text = typed;
+    const bool inMs = key.ends_with("_ms");
+    text.erase(text.find_last_not_of(' ') + 1);
+    if (inMs && text.ends_with("ms"))
+    {
+        text.erase(text.size() - 2);
+    }
+    text.erase(text.find_last_not_of(' ') + 1);
+    text.erase(0, text.find_first_not_of(' '));
+    std::replace(text.begin(), text.end(), ',', '.');
+    double number = 0;
+    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+    if (error != std::errc() || end != text.data() + text.size() || !std::isfinite(number))
+    {
+        return {typed,
+                typed + (inMs ? ": a number of milliseconds" : ": a number") +
+                    " is wanted, such as 1234.5"};
+    }
+    const auto point = text.find('.');
+    if (point != std::string::npos && point + 4 == text.size() && std::abs(number) >= 1 &&
+        std::abs(number) < 1000)
+    {
+        return {typed,
+                typed + ": may have a thousands separator; write " + text.substr(0, point) +
+                    text.substr(point + 1) + " or " + text + ", without quotes"};
+    }
+    return {number};
+}
+
+TypedAnswer
+AnswerAsWanted(const LabMark& mark, const Json& answer, bool wantsWord)
+{
+    if (answer.is_number())
+    {
+        return {answer,
+                wantsWord ? Number(answer.get<double>()) + ": a word in quotes is wanted" : ""};
+    }
+    const auto text = answer.get<std::string>();
+    if (!wantsWord)
+    {
+        return NumberInAnswer(mark.answer, text);
+    }
+    const auto choices = Choices(mark);
+    const auto chosen = [&](const std::string& word) { return Normal(word) == Normal(text); };
+    const bool known = choices.empty() || std::any_of(choices.begin(), choices.end(), chosen);
+    return {answer, known ? "" : text + ": not one of the answers to choose from"};
+}
+
+LabVerdict
+MarkAnswer(const LabMark& mark, const Json& typed, const LabValues& values)
+{
+    if (typed.is_null())
     {
         return {0, "no answer yet"};
     }
+    const auto right = values(mark.is);
+    const auto [answer, flaw] = AnswerAsWanted(mark, typed, right.is_string());
     const auto found =
         answer.is_string() ? answer.get<std::string>() : Number(answer.get<double>());
-    const auto right = values(mark.is);
     if (Matches(mark, answer, right))
     {
         return {mark.points, found};
@@ -77,15 +140,9 @@ MarkAnswer(const LabMark& mark, const Json& answer, const LabValues& values)
             return {0, found + ": " + mistake.because};
         }
     }
-    if (right.is_string() == answer.is_number())
+    if (!flaw.empty())
     {
-        return {0,
-                found + (right.is_string() ? ": a word in quotes is wanted"
-                                           : ": a number is wanted, without unit or quotes")};
-    }
-    if (!Choices(mark).empty())
-    {
-        return {0, found + ": not one of the answers to choose from"};
+        return {0, flaw};
     }
     return {0, found + (mark.because.empty() ? ": no" : ": " + mark.because)};
 }
@@ -224,6 +281,12 @@ ValueAt(const Json& summary, const std::string& at)
         return value.is_structured() ? Json(value.size()) : Json();
     }
     return value.is_number() || value.is_string() ? value : Json();
+}
+
+std::string
+FlawOfAnswer(const LabMark& mark, const Json& answer, const LabValues& values)
+{
+    return AnswerAsWanted(mark, answer, values(mark.is).is_string()).flaw;
 }
 
 LabVerdict

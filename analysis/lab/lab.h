@@ -142,6 +142,11 @@ struct LabWork
     std::string whyNoSummary = {}; //!< the reason: "links are not yours to change: …"
 };
 
+/// What is wrong with the form of an answer; empty if nothing is. It does not tell the right value.
+std::string FlawOfAnswer(const LabMark& mark,
+                         const nlohmann::json& answer,
+                         const LabValues& values);
+
 /// Mark a piece of work.
 LabVerdict Mark(const LabMark& mark, const LabWork& work, const LabValues& values);
 

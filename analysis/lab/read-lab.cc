@@ -2,6 +2,7 @@
 #include "analysis/lab/lab.h"
 #include "analysis/sweep/plan-range.h"
 #include "helper/scenario/plan-reader.h"
+#include "model/base/nearest.h"
 
 #include <algorithm>
 #include <charconv>
@@ -286,11 +287,16 @@ ReadAnswers(const Lab& lab, std::string_view text, const std::string& label)
         document.Fail("",
                       "expected an object {...} with the answers, found " + Found(document.value));
     }
-    PlanReader(document, "").Known(QuestionKeys(lab));
+    const auto keys = QuestionKeys(lab);
     std::map<std::string, Json> answers;
     for (const auto& [key, value] : document.value.items())
     {
-        if (value.is_null())
+        const auto meant = Nearest(key, keys);
+        if (meant && !document.value.contains(*meant))
+        {
+            document.Fail(Below("", key), Unknown("key", key, keys));
+        }
+        if (value.is_null() || std::find(keys.begin(), keys.end(), key) == keys.end())
         {
             continue;
         }

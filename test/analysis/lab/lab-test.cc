@@ -79,9 +79,17 @@ TEST(Lab, AnswersEarnPointsOrAReason)
     EXPECT_EQ(mean(454.6).points, 0U);
     EXPECT_EQ(mean(454.6).says, "454.6: add up");
     EXPECT_EQ(mean(500).says, "500: that is e1's");
-    EXPECT_EQ(mean("450 ms").says, "450 ms: a number is wanted, without unit or quotes");
+    for (const char* typed : {"450", "450 ms", " 450ms ", "450,0"})
+    {
+        EXPECT_EQ(mean(typed).says, "450") << typed;
+        EXPECT_EQ(mean(typed).points, mean(450).points) << typed;
+    }
+    EXPECT_EQ(mean("450 s").says, "450 s: a number of milliseconds is wanted, such as 1234.5");
+    EXPECT_EQ(mean("1,250").says,
+              "1,250: may have a thousands separator; write 1250 or 1.250, without quotes");
     EXPECT_EQ(MarkOf(0, {}).says, "no answer yet");
     EXPECT_EQ(MarkOf(1, {.answers = {{"who", "e2"}}}).points, 1U);
+    EXPECT_EQ(MarkOf(1, {.answers = {{"who", " E2. "}}}).points, 1U);
     EXPECT_EQ(MarkOf(1, {.answers = {{"who", 2}}}).says, "2: a word in quotes is wanted");
 }
 
@@ -245,6 +253,13 @@ std::string
 Complaint(Read read)
 {
     return WhatIsThrown<InputError>([&] { read(); }, "nothing");
+}
+
+TEST(Lab, AKeyMoreCostsNoAnswer)
+{
+    const auto answers =
+        ReadAnswers(TheLab(), R"({"mean_ms": 450, "by": ["Ada"]})", "answers.json");
+    EXPECT_EQ(Json(answers).dump(), R"({"mean_ms":450})");
 }
 
 TEST(Lab, MistakesInAnswersAndLabsAreNamedWithTheirPlace)
