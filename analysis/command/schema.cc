@@ -25,9 +25,10 @@ AddSchemaCommand(CLI::App& app)
         command->add_flag("--profiles", *profiles, "that of workload profiles instead");
     command->add_flag("--reference", *reference, "the keys as a page of Markdown instead")
         ->excludes(ofProfiles);
-    auto* results = command->add_flag("--results", "the figures and columns of results instead");
+    auto results = std::make_shared<bool>(false);
+    command->add_flag("--results", *results, "the figures and columns of results instead");
     command->callback([profiles, reference, results] {
-        if (results->count() > 0)
+        if (*results)
         {
             if (*profiles || *reference) // not excludes(): the help would list several in any order
             {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/compare/subject.h"
 
-
 #include <algorithm>
 
 namespace etcdlab

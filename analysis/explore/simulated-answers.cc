@@ -28,8 +28,7 @@ OrderedJson
 FiguresOf(const RunResult& result)
 {
     const auto summary = MakeSummary(result);
-    return {{"text", RunText(summary, result.requests)},
-            {"summary", SummaryJson(summary)}};
+    return {{"text", RunText(summary, result.requests)}, {"summary", SummaryJson(summary)}};
 }
 
 OrderedJson
@@ -37,7 +36,8 @@ FiguresSoFar(const RunSoFar& run, const RunResult& result)
 {
     auto figures = FiguresOf(result);
     const auto text = figures["text"].get<std::string>();
-    figures["text"] = "So far, " + HowFar(run) + "." + text.substr(std::min(text.find("\n\n"), text.size()));
+    figures["text"] =
+        "So far, " + HowFar(run) + "." + text.substr(std::min(text.find("\n\n"), text.size()));
     return figures;
 }
 
