@@ -55,10 +55,10 @@ class Reports(Page):
         self.report("crash")
         self.unfold()
         self.wait(lambda: self.text(".film .says"))
-        self.assertIn("leader", self.text(".film [data-key=e1]").lower())
+        self.assertEqual(self.texts(".film .node.leader b"), ["e1"])
         self.find(".film input").send_keys(Keys.END)
         winner = json.loads((self.folder / "crash/summary.json").read_bytes())["leader"]
-        self.assertIn("leader", self.text(f".film [data-key={winner}]").lower())
+        self.assertEqual(self.texts(".film .node.leader b"), [winner])
 
     def test_tables_show_three_digits_and_copy_all(self):
         self.report("crash")
