@@ -192,14 +192,15 @@ class RunTeller
                (alike ? ", after " + SpokenMs(waits.max) + " each" : "");
     }
 
-    /// Without faults: whether each third of the run was much slower than the one before.
+    /// Without faults: whether each third of the run was much slower than the one before. Only the
+    /// last request's client counts: clients that are nearer to their members finish earlier.
     std::string Overloaded() const
     {
         const auto third = [this](std::size_t which) {
             return Latencies([&](const auto& request) {
-                return 3 * static_cast<std::size_t>(&request - m_requests.data()) /
-                           m_requests.size() ==
-                       which;
+                const auto place = static_cast<std::size_t>(&request - m_requests.data());
+                return request.client == m_requests.back().client &&
+                       3 * place / m_requests.size() == which;
             });
         };
         constexpr std::uint64_t ENOUGH = 20;

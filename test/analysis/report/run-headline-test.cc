@@ -80,6 +80,17 @@ TEST(RunHeadline, SaysThatAQueueGrows)
               "The cluster did not keep up: writes took ever longer, up to 500 ms.");
 }
 
+TEST(RunHeadline, TakesNoClientThatFinishesLastForAQueue)
+{
+    MadeRun run([](int i) { return i < 34 ? 10 : i < 67 ? 20 : 40; });
+    for (auto& request : run.requests)
+    {
+        request.client = "api" + std::to_string((request.end - request.start) / 10ms);
+    }
+    // (34 x 10 + 33 x 20 + 33 x 40) / 100
+    EXPECT_EQ(HeadlineOfMade(run).sentence, "A write took 23 ms on average.");
+}
+
 TEST(RunHeadline, TellsOfNoFaultThatDidNotHappen)
 {
     EXPECT_EQ(HeadlineOfMade(MadeRun().Strike({"crash", "", 5s, {}})).sentence,
