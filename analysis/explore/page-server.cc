@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/explore/page-server.h"
 
+#include "analysis/explore/page-token.h"
 #include "analysis/process/interruption.h"
 #include "model/base/errors.h"
 
@@ -15,7 +16,6 @@
 #include <fcntl.h>
 #include <netinet/tcp.h>
 #include <poll.h>
-#include <random>
 #include <regex>
 #include <sys/prctl.h>
 #include <sys/resource.h>
@@ -36,19 +36,6 @@ constexpr int MOST_AT_A_TIME = 16;
 constexpr unsigned SECONDS_TO_ASK = 10;
 /// A simulation ends itself after a minute (page-watch.h).
 constexpr unsigned SECONDS_TO_ANSWER = 120;
-
-std::string
-NewToken()
-{
-    std::random_device device; // the kernel's
-    std::string token;
-    constexpr int DIGITS = 32;
-    for (int i = 0; i < DIGITS; ++i)
-    {
-        token += "0123456789abcdef"[device() % 16];
-    }
-    return token;
-}
 
 std::string
 WithPort(const tcp::endpoint& endpoint)
@@ -205,7 +192,7 @@ Answer(tcp::socket& socket, const std::string& token, const PageServer::Answerer
     {
         const auto* hint =
             status == http::status::forbidden
-                ? "etcdlab explore has a new address at each start: open the one that it printed.\n"
+                ? "Open the address that etcdlab explore printed. With --port it stays the same.\n"
                 : "";
         Send(socket,
              {static_cast<unsigned>(status),
@@ -237,7 +224,7 @@ struct PageServer::Socket
 
 PageServer::PageServer(const std::string& address, std::uint16_t port)
     : m_socket(std::make_unique<Socket>()),
-      m_token(NewToken())
+      m_token(PageToken(port))
 {
     boost::system::error_code error;
     const tcp::endpoint endpoint(boost::asio::ip::make_address(address, error), port);

@@ -61,7 +61,7 @@ add_library(utf8proc OBJECT ${utf8proc}/utf8proc.c)
 set(studies ${ETCDLAB_STUDIES} ${ETCDLAB_ANALYSIS})
 list(FILTER studies INCLUDE REGEX "analysis/(advise|change|compare|explore|lab|ladder)/|/(html-page|run-text|run-headline|fault-words|run-logged|request-fates|report-assets)\\.cc$|\
 trial/(choice-trials|tried-run)\\.cc$|sweep/(expression|formula|plan-range|plan-value|run-row)\\.cc$")
-list(FILTER studies EXCLUDE REGEX "/(page-server|built-page|report-film|film-cut)\\.cc$|advise/(advice-plan|disk-silences|false-elections|timers)\\.cc$")
+list(FILTER studies EXCLUDE REGEX "/(page-server|page-token|built-page|report-film|film-cut)\\.cc$|advise/(advice-plan|disk-silences|false-elections|timers)\\.cc$")
 
 # As in the ordinary build, so that the same files are joined. There are no processes: an empty file stands for their pool.
 file(CONFIGURE OUTPUT no-processes.cc CONTENT "")

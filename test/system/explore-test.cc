@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab explore --save, with a small page in the place of the built one.
+#include "test/system/free-port.h"
 #include "test/system/program-fixture.h"
 
 #include <nlohmann/json.hpp>
@@ -132,6 +133,27 @@ print(wasm.headers["Content-Type"], wasm.headers["Content-Encoding"], gzip.decom
                     "kill $!; wait $!; exit $code"),
               0);
     EXPECT_EQ(Contents(m_directory / "parts"), "True\nengine();\napplication/wasm gzip wasm\n");
+}
+
+TEST_F(ExploreProgram, KeepsTheAddressOfAChosenPort)
+{
+    const auto port = std::to_string(FreePort());
+    const auto address = [&](const std::string& state) {
+        Shell("rm -f address\n"
+              "XDG_STATE_HOME=\"$PWD\"/" +
+              state + " ./etcdlab explore --no-browser --port " + port +
+              " >address &\n"
+              "for i in $(seq 600); do grep -qs Ctrl-C address && break; sleep 0.1; done\n"
+              "kill $!; wait $!");
+        return Contents(m_directory / "address");
+    };
+    const auto first = address("mine");
+    ASSERT_NE(first.find(":" + port + "/"), std::string::npos) << first;
+    EXPECT_EQ(address("mine"), first);
+    EXPECT_NE(address("theirs"), first);
+    EXPECT_EQ(std::filesystem::status(m_directory / "mine/etcdlab").permissions(),
+              std::filesystem::perms::owner_all);
+    EXPECT_NE(address("etcdlab").find("Ctrl-C"), std::string::npos) << "a file is in its way";
 }
 
 } // namespace
