@@ -14,7 +14,7 @@ endif()
 set(CMAKE_UNITY_BUILD ON)
 add_compile_options(-Wno-restrict -Wno-subobject-linkage # as in CMakeLists.txt
                     -Wno-unknown-warning-option)         # Clang knows neither
-add_compile_definitions(ETCDLAB_VERSION="${ETCDLAB_VERSION}" ETCDLAB_SOURCE_DIR="${CMAKE_CURRENT_SOURCE_DIR}")
+add_compile_definitions(ETCDLAB_NS3_MODULE ETCDLAB_VERSION="${ETCDLAB_VERSION}" ETCDLAB_SOURCE_DIR="${CMAKE_CURRENT_SOURCE_DIR}")
 
 set(folders ${ETCDLAB_PURE_FOLDERS} ${ETCDLAB_SIMULATED_FOLDERS} helper/schema)
 list(FILTER folders INCLUDE REGEX "^(model/|helper)")

@@ -4,6 +4,7 @@
 #include "analysis/advise/rtt-doubts.h"
 #include "analysis/advise/rtt-samples.h"
 #include "analysis/results/name-key.h"
+#include "helper/scenario/composed-names.h"
 #include "model/base/errors.h"
 
 #include <algorithm>
@@ -130,6 +131,7 @@ ReadRttMatrix(std::string_view text, const std::string& label)
     }
     const auto given = DirectionsOf(samples);
     RttMatrix matrix{samples.sites, MeansOfDirections(samples.sites.size(), given), samples.doubts};
+    std::transform(matrix.sites.begin(), matrix.sites.end(), matrix.sites.begin(), Composed);
     const auto doubts = RttDoubts(matrix, given, samples.hadUnits);
     matrix.doubts.insert(matrix.doubts.end(), doubts.begin(), doubts.end());
     LeaveOutUnknown(matrix, label);

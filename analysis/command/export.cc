@@ -93,6 +93,14 @@ ExportHaproxy(const HaproxyOptions& options)
         throw InputError(options.scenario +
                          ": expected a scenario with a proxy, as \"optimised\", found none");
     }
+    for (const auto& member : scenario.topology.members)
+    {
+        if (std::any_of(member.begin(), member.end(), [](unsigned char c) { return c >= 0x80; }))
+        {
+            throw InputError(options.scenario + ": HAProxy reaches members by their names: " +
+                             "expected a host's name in ASCII, found \"" + member + "\"");
+        }
+    }
     std::cout << HaproxyConfig(scenario,
                                scenario.proxy->OnApiServers() ? "127.0.0.1" : "*",
                                [](const auto& member) { return member; });

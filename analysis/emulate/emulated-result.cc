@@ -92,6 +92,7 @@ MakeResult(const Scenario& scenario,
     auto& facts = result.facts;
     facts.scenario = scenario.name;
     facts.version = ETCDLAB_VERSION;
+    facts.defaults = scenario.defaults;
     facts.seed = scenario.seed;
     facts.transport = scenario.transport;
     facts.leader = record.leader;

@@ -3,6 +3,7 @@
 
 #include "model/base/contains.h"
 
+#include <algorithm>
 #include <sstream>
 
 namespace etcdlab
@@ -80,7 +81,10 @@ HaproxyConfig(const Scenario& scenario,
     text << "    # The thesis' options -ti and -tp.\n";
     for (const auto& target : targets)
     {
-        text << "    server " << target << " " << address(target) << ":" << proxy.targetPort
+        // HAProxy's own name of a server is ASCII.
+        const bool plain =
+            std::all_of(target.begin(), target.end(), [](unsigned char c) { return c < 0x80; });
+        text << "    server " << (plain ? target : address(target)) << " " << address(target) << ":" << proxy.targetPort
              << "\n";
     }
     return text.str();

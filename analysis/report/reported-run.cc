@@ -6,6 +6,7 @@
 #include "analysis/results/replications.h"
 #include "analysis/results/result-tables.h"
 #include "analysis/sweep/run-row.h"
+#include "helper/scenario/older-defaults.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/scenario/shipped.h"
 #include "model/base/contains.h"
@@ -214,7 +215,9 @@ ReadReportedRun(const fs::path& result)
     const auto there = [&directory](const char* file) { return fs::exists(directory / file); };
     if (there("scenario.json"))
     {
-        run.scenario = ReadScenarioFile((directory / "scenario.json").string(), {});
+        run.scenario = ReadScenarioFile(directory / "scenario.json",
+                                        SettingsOfRelease(run.summary.facts.version));
+        run.scenario->defaults = run.summary.facts.defaults;
         run.source = ShellWord((directory / "scenario.json").string());
         const auto all = ShippedFiles("scenario");
         if (const auto shipped = all.find(run.scenario->name); shipped != all.end())

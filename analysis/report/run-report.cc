@@ -33,6 +33,7 @@ FootOf(const std::vector<Side>& sides)
         origin += facts.emulation ? ". Real etcd " + facts.emulation->etcd + " on simulated links."
                                   : ". Simulated, not measured.";
         origin += facts.accounting == Accounting::ETCD ? "" : " Counted as the thesis does.";
+        origin += facts.defaults.empty() ? "" : " With the defaults of " + facts.defaults + ".";
         origin += facts.freeOfCharge.empty()
                       ? ""
                       : " " + Capitalized(SpokenList(facts.freeOfCharge)) + " cost no time here.";

@@ -40,6 +40,14 @@ IsSteady(const Outcomes& outcomes)
 }
 
 std::string
+DefaultsLine(const RunFacts& facts)
+{
+    return facts.defaults.empty() || facts.defaults == facts.version
+               ? ""
+               : "The scenario has the defaults of etcdlab " + facts.defaults + ".\n";
+}
+
+std::string
 FreeOfChargeLine(const RunFacts& facts)
 {
     return facts.freeOfCharge.empty()
@@ -229,8 +237,8 @@ Trouble(const Summary& run, const std::string& clock)
 std::string
 RunText(const Summary& run, const std::vector<RequestRecord>& requests)
 {
-    return RunHeadline(run, requests).Text() + FreeOfChargeLine(run.facts) + Speed(run) +
-           Trouble(run, LoadBeginText(requests));
+    return RunHeadline(run, requests).Text() + DefaultsLine(run.facts) +
+           FreeOfChargeLine(run.facts) + Speed(run) + Trouble(run, LoadBeginText(requests));
 }
 
 } // namespace etcdlab

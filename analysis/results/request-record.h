@@ -114,6 +114,7 @@ struct RunFacts
     std::optional<Outcomes> outcomes;  //!< older results without faults have none
     std::optional<EmulationFacts> emulation = {}; //!< only of real members
     std::vector<LoggedFault> faults = {};         //!< as they stood when the load ended, by start
+    std::string defaults = {}; //!< the release whose defaults the scenario names, if any
     bool operator==(const RunFacts&) const = default;
 };
 

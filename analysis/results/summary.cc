@@ -158,6 +158,9 @@ Describe(SummaryVisitor& v, Summary& s)
     auto& f = s.facts;
     v.Field({"scenario", "", "its name"}, f.scenario);
     v.Field({"version", "", "of etcdlab"}, f.version);
+    v.Field({"defaults", "", "the release whose defaults the scenario names, if any"},
+            f.defaults,
+            OnlyIf(!f.defaults.empty()));
     v.Field({"seed", "", "of the random numbers"}, f.seed);
     v.Field({"accounting", "", "`etcd` or `thesis`"}, f.accounting);
     v.Field({"transport", "", "as in the scenario"}, f.transport, InFile::NEWER);

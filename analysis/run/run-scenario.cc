@@ -145,6 +145,7 @@ CollectFacts(const Scenario& scenario, World& world, Duration time)
     facts.accounting = scenario.accounting;
     facts.transport = scenario.transport;
     facts.simulatedTime = time;
+    facts.defaults = scenario.defaults;
     facts.freeOfCharge = scenario.FreeOfCharge();
     for (const auto& member : world.GetMembers())
     {

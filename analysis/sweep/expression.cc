@@ -186,7 +186,7 @@ bool
 IsNameCharacter(char c)
 {
     return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_' || c == '.' || c == '-' ||
-           c == '$';
+           c == '$' || static_cast<unsigned char>(c) >= 0x80;
 }
 
 /// A recursive descent parser with a function for each rule of the grammar.

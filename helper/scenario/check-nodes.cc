@@ -15,7 +15,9 @@ IsNodeName(const std::string& name)
 {
     constexpr std::size_t LONGEST = 253; // as in DNS
     const auto isAlnum = [](char c) {
-        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
+        const bool ofOtherScript = static_cast<unsigned char>(c) >= 0x80;
+        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
+               ofOtherScript;
     };
     const auto isInner = [&](char c) {
         return isAlnum(c) || c == '-' || c == '_' || c == '.' || c == ':';

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "helper/scenario/layers.h"
 
+#include "helper/scenario/composed-names.h"
 #include "helper/scenario/shipped.h"
 #include "model/base/nearest.h"
 
@@ -285,6 +286,7 @@ class Loader
             document.Fail(
                 "", "expected a scenario, i.e. an object {...}, found " + Found(document.value));
         }
+        ComposeNames(document);
         Document merged;
         if (Gives(document.value, "extends"))
         {
@@ -409,7 +411,9 @@ ApplySetting(Document& document, const std::string& path, const std::string& val
     {
         over.places[pointer + below] = std::move(place);
     }
-    Merger(document, over, !leaf->is_object()).Merge(document.value, over.value, "");
+    const bool single = !leaf->is_object();
+    ComposeNames(over);
+    Merger(document, over, single).Merge(document.value, over.value, "");
 }
 
 void

@@ -4,6 +4,7 @@
 #include "helper/scenario/checks.h"
 #include "helper/scenario/json-reader.h"
 #include "helper/scenario/layers.h"
+#include "helper/scenario/older-defaults.h"
 
 namespace etcdlab
 {
@@ -18,6 +19,7 @@ Read(Document document, const std::string& label, const std::vector<std::string>
     {
         ApplySetting(document, setting);
     }
+    AddOlderDefaults(document);
     Scenario scenario;
     scenario.name = std::filesystem::path(label).stem().string();
     const LeafReader leaf{document};

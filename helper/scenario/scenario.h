@@ -34,6 +34,7 @@ struct Scenario
 {
     std::string name;        //!< by default the file's name without directory and ".json"
     std::string description; //!< what the scenario shows, one line
+    std::string defaults;    //!< the release whose defaults it was written for; empty: this one
     std::uint64_t seed = 1;
     Accounting accounting = Accounting::ETCD;
     std::string transport = "tcp"; //!< a registered transport: "tcp", "message"
@@ -88,6 +89,11 @@ Describe(Visitor& v, Scenario& c)
     v.Field("description",
             c.description,
             {.help = "what the scenario shows, in one line; not inherited by extends"});
+    v.Field("defaults",
+            c.defaults,
+            {.help = "the release of etcdlab whose defaults fill in what the scenario does not "
+                     "say; empty: the one that runs it",
+             .choices = {"", "0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0"}});
     v.Field("seed", c.seed, {.help = "chooses the run's random numbers"});
     v.Field(
         "accounting",

@@ -188,7 +188,8 @@ ValueSchema(const std::vector<std::string>& fresh, const Knob& knob)
     }
     if (knob.numbered || knob.kind == "member")
     {
-        list["items"]["pattern"] = "^[A-Za-z0-9]([A-Za-z0-9_.:-]{0,251}[A-Za-z0-9])?$";
+        const std::string letter = R"([^\x00-/:-@\[-`{-\x7f])"; // or a digit; of any script
+        list["items"]["pattern"] = "^" + letter + "((" + letter + "|[_.:-]){0,251}" + letter + ")?$";
     }
     auto schema = Described(knob);
     if (knob.numbered)

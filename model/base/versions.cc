@@ -41,6 +41,17 @@ Format(const Release& release)
     return FormatMinor(release) + "." + std::to_string(release.patch);
 }
 
+std::optional<Release>
+ReleaseIn(std::string_view text)
+{
+    const auto named = ParseVersion(text);
+    if (!named || !named->patch)
+    {
+        return {};
+    }
+    return Release{named->minor / 1000, named->minor % 1000, *named->patch};
+}
+
 std::string
 FormatMinor(const Release& release)
 {

@@ -43,6 +43,9 @@ struct Release
 /// "3.5.11"
 std::string Format(const Release& release);
 
+/// The release that a text begins with, if it has all three numbers.
+std::optional<Release> ReleaseIn(std::string_view text);
+
 /// "3.5"
 std::string FormatMinor(const Release& release);
 

@@ -55,7 +55,7 @@ TEST(Scenario, WhatIsNotGivenHasItsDefault)
 TEST(Scenario, EveryFieldIsRead)
 {
     const auto scenario = ReadScenarioText(R"({
-  "name": "n", "description": "d", "seed": 18446744073709551615, "metrics": ["disk"], "accounting": "thesis",
+  "name": "n", "description": "d", "defaults": "0.4.0", "seed": 18446744073709551615, "metrics": ["disk"], "accounting": "thesis",
   "topology": {"type": "external", "members": 2, "joining": ["e5"], "api_servers": ["x-1", "y"]},
   "links": {"e1-x-1": {"delay": "1ms", "rate": "2Mbps", "queue": "3p", "loss": "4%", "jitter": "5us"}},
   "default_link": {"rtt": "6ms"}, "leader": "e2",
@@ -119,6 +119,7 @@ TEST(Scenario, EveryFieldIsRead)
     Scenario expected{
         .name = "n",
         .description = "d",
+        .defaults = "0.4.0",
         .seed = 18446744073709551615U,
         .accounting = Accounting::THESIS,
         .topology = {"external", {"e1", "e2"}, {"e5"}, {"x-1", "y"}},

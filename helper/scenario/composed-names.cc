@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "helper/scenario/composed-names.h"
+
+#include <algorithm>
+#include <cstdlib>
+#include <memory>
+#include <utility>
+
+#ifndef ETCDLAB_NS3_MODULE
+#include <utf8proc.h>
+#endif
+
+namespace etcdlab
+{
+
+namespace
+{
+
+void
+ComposeBelow(const Document& document, nlohmann::json& value, const std::string& pointer)
+{
+    if (value.is_string())
+    {
+        const bool isPath = pointer == "/extends" || pointer == "/workload/log" ||
+                            pointer == "/kubernetes/profile" || pointer == "/name";
+        value = isPath ? value : nlohmann::json(Composed(value.get<std::string>()));
+    }
+    else if (value.is_object())
+    {
+        auto typed = std::exchange(value, nlohmann::json::object());
+        for (const auto& item : typed.items())
+        {
+            const auto key = Composed(item.key());
+            const auto below = Below(pointer, item.key());
+            if (value.contains(key))
+            {
+                document.Fail(below, "given twice, with its accents in two forms of Unicode");
+            }
+            ComposeBelow(document, value[key] = std::move(item.value()), below);
+        }
+    }
+    for (std::size_t i = 0; value.is_array() && i < value.size(); ++i)
+    {
+        ComposeBelow(document, value[i], Below(pointer, std::to_string(i)));
+    }
+}
+
+} // namespace
+
+std::string
+Composed(const std::string& text)
+{
+#ifndef ETCDLAB_NS3_MODULE
+    if (std::any_of(text.begin(), text.end(), [](unsigned char c) { return c >= 0x80; }))
+    {
+        utf8proc_uint8_t* composed = nullptr;
+        const auto length =
+            utf8proc_map(reinterpret_cast<const utf8proc_uint8_t*>(text.data()),
+                         static_cast<utf8proc_ssize_t>(text.size()),
+                         &composed,
+                         static_cast<utf8proc_option_t>(UTF8PROC_STABLE | UTF8PROC_COMPOSE));
+        const std::unique_ptr<utf8proc_uint8_t, decltype(&std::free)> owned(composed, &std::free);
+        return length < 0 ? text : std::string(composed, composed + length);
+    }
+#endif
+    return text;
+}
+
+void
+ComposeNames(Document& document)
+{
+    ComposeBelow(document, document.value, "");
+    for (auto& [pointer, place] : std::exchange(document.places, {}))
+    {
+        document.places[Composed(pointer)] = std::move(place);
+    }
+}
+
+} // namespace etcdlab

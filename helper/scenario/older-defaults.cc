@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "helper/scenario/older-defaults.h"
+
+#include "model/base/versions.h"
+
+#include <utility>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+struct OlderDefault
+{
+    Release changedIn;
+    const char* block;   //!< it counts only if the scenario has this block; `*` stands for each
+    const char* setting; //!< in that block
+    nlohmann::json before;
+};
+
+/// Every default that a release has changed (CHANGES.md), oldest first.
+const std::vector<OlderDefault>&
+OlderDefaults()
+{
+    static const std::vector<OlderDefault> defaults = {
+        {{0, 2, 0}, "/faults/*", "/since", "warmup"},
+        {{0, 2, 0}, "/random_faults", "/since", "warmup"},
+        // A link took nothing from default_link.
+        {{0, 2, 0}, "/links/*", "/rate", "1Gbps"},
+        {{0, 2, 0}, "/links/*", "/queue", "10240p"},
+        {{0, 2, 0}, "/links/*", "/loss", "0%"},
+        {{0, 2, 0}, "/links/*", "/jitter", "0s"},
+        {{0, 3, 0}, "", "/member/version", "3.4"},
+        {{0, 3, 0}, "/kubernetes", "/version", "1.20"},
+        {{0, 4, 0}, "", "/member/disk/profile", "ideal"},
+        {{0, 4, 0}, "", "/member/cpu/profile", "ideal"},
+        {{0, 4, 0}, "", "/client/tls", false},
+    };
+    return defaults;
+}
+
+/// The objects that a scenario has at a place.
+std::vector<nlohmann::json*>
+BlocksAt(nlohmann::json& scenario, const char* pointer)
+{
+    std::vector<nlohmann::json*> blocks = {&scenario};
+    for (const auto& key : Keys(pointer))
+    {
+        for (auto* block : std::exchange(blocks, {}))
+        {
+            for (const auto& item : block->items())
+            {
+                if ((key == "*" || key == item.key()) && item.value().is_structured())
+                {
+                    blocks.push_back(&item.value());
+                }
+            }
+        }
+    }
+    return blocks;
+}
+
+/// Give a setting unless it is given, or something above it is no object: a profile's name, say.
+void
+GiveUnlessGiven(nlohmann::json& block, const OlderDefault& older)
+{
+    auto* value = &block;
+    for (const auto& key : Keys(older.setting))
+    {
+        if (!value->is_object() && !value->is_null())
+        {
+            return;
+        }
+        value = &(*value)[key];
+    }
+    if (value->is_null())
+    {
+        *value = older.before;
+    }
+}
+
+} // namespace
+
+void
+AddOlderDefaults(Document& document)
+{
+    const auto named = document.value.value("defaults", nlohmann::json());
+    const auto release = ReleaseIn(named.is_string() ? named.get<std::string>() : "");
+    for (const auto& older : OlderDefaults())
+    {
+        if (release && *release < older.changedIn)
+        {
+            for (auto* block : BlocksAt(document.value, older.block))
+            {
+                GiveUnlessGiven(*block, older);
+            }
+        }
+    }
+}
+
+std::vector<std::string>
+SettingsOfRelease(const std::string& version)
+{
+    const auto release = ReleaseIn(version);
+    if (!release || *release >= OlderDefaults().back().changedIn)
+    {
+        return {};
+    }
+    return {"defaults=" + Format(*release)};
+}
+
+} // namespace etcdlab

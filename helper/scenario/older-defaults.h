@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// The defaults of earlier releases, for scenarios that name one with the key `defaults`.
+#pragma once
+
+#include "helper/scenario/document.h"
+
+namespace etcdlab
+{
+
+/// Write into a scenario's document those defaults of its release that have changed since. What
+/// the document gives stays. Mistakes in it stay, too, for the reader to name.
+void AddOlderDefaults(Document& document);
+
+/// The settings with which to read what a release wrote: none if its defaults are today's.
+std::vector<std::string> SettingsOfRelease(const std::string& version);
+
+} // namespace etcdlab

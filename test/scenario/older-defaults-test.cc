@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "helper/scenario/read-scenario.h"
+
+#include <gtest/gtest.h>
+
+namespace etcdlab
+{
+namespace
+{
+
+/// A scenario of a release, with further keys.
+Scenario
+WrittenFor(const std::string& release, const std::string& more = "")
+{
+    return ReadScenarioText(R"({"default_link": {"rtt": "2ms", "loss": "1%"}, "defaults": ")" +
+                                release + "\"" + more + "}",
+                            "old.json");
+}
+
+const std::string CRASH = R"(, "faults": [{"at": "1s", "type": "crash", "target": "e1"}])";
+const std::string OWN_LINK = R"(, "links": {"api-e1": {"rtt": "9ms"}})";
+
+TEST(OlderDefaults, AreThoseOfTheFirstRelease)
+{
+    const auto old = WrittenFor("0.1.0", CRASH + OWN_LINK);
+    EXPECT_EQ(old.member.version, "3.4");
+    EXPECT_EQ(old.FreeOfCharge(), (std::vector<std::string>{"disks", "processors"}));
+    EXPECT_EQ(old.faults.at(0).since, "warmup");
+    EXPECT_EQ(old.links.begin()->second.loss, LinkConfig().loss);
+    EXPECT_FALSE(old.kubernetes);
+    EXPECT_FALSE(old.randomFaults);
+
+    const auto cluster = WrittenFor("0.1.0", R"(, "kubernetes": {})");
+    EXPECT_EQ(cluster.kubernetes->version, "1.20");
+    EXPECT_EQ(cluster.client.tls, false);
+}
+
+TEST(OlderDefaults, EndWithTheReleaseThatChangedThem)
+{
+    const auto third = WrittenFor("0.3.0", CRASH + OWN_LINK);
+    EXPECT_EQ(third.member.version, "3.6");
+    EXPECT_EQ(third.faults.at(0).since, "load");
+    EXPECT_EQ(third.links.begin()->second.loss, third.defaultLink->loss);
+    EXPECT_EQ(third.FreeOfCharge().size(), 2U);
+
+    auto own = WrittenFor(ETCDLAB_VERSION, CRASH + OWN_LINK);
+    own.defaults = "";
+    EXPECT_EQ(own, WrittenFor("", CRASH + OWN_LINK)) << "each release must know its own name";
+}
+
+TEST(OlderDefaults, LeaveWhatTheScenarioSays)
+{
+    const auto old = WrittenFor("0.1.0", R"(, "member": {"version": "3.5", "disk": "hdd"})");
+    EXPECT_EQ(old.member.version, "3.5");
+    EXPECT_EQ(old.FreeOfCharge(), std::vector<std::string>{"processors"});
+    EXPECT_EQ(ReadScenarioText(EffectiveScenario(old), "again.json"), old);
+}
+
+TEST(OlderDefaults, OfAReleaseToComeAreRefused)
+{
+    EXPECT_THROW(WrittenFor("99.0.0"), InputError);
+    EXPECT_THROW(WrittenFor("0.1.0", R"(, "member": 3, "faults": [[]])"), InputError);
+}
+
+} // namespace
+} // namespace etcdlab
