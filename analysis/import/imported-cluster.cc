@@ -283,6 +283,15 @@ class Importer
         m_result.answer += ", " + Counted(m_rate, "request") + " a second";
         m_result.taken.push_back("load: the requests of " + Span(first.seconds) +
                                  ", their mix and sizes");
+        for (const auto& member : m_evidence.members)
+        {
+            if (member.isByFileDate)
+            {
+                m_result.assumed.push_back(
+                    member.name + " had run for " + Span(member.seconds) +
+                    ", until the date of its page's file: if that is a copy, give --seconds");
+            }
+        }
         m_result.assumed.push_back(
             "all reads are linearizable, and evenly spread requests: the pages tell neither");
         if (!m_members.missing.empty())

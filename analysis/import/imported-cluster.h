@@ -23,6 +23,7 @@ struct ClusterEvidence
         ScrapedPage now;
         ScrapedPage during; //!< counters of the last `seconds`
         double seconds = 0;
+        bool isByFileDate = false; //!< whether `seconds` end with the date of the page's file
     };
 
     std::vector<Member> members;

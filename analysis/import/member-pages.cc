@@ -2,7 +2,9 @@
 #include "analysis/import/member-pages.h"
 
 #include "analysis/import/page-clock.h"
+#include "helper/scenario/composed-names.h"
 #include "helper/scenario/document.h"
+#include "model/base/utf8.h"
 
 #include <algorithm>
 #include <cctype>
@@ -107,9 +109,12 @@ NamesOf(const std::vector<PageFiles>& members)
 std::string
 NodeName(std::string text)
 {
+    const bool isText = !FirstNotUtf8(text);
+    text = Composed(text);
     for (auto& c : text)
     {
-        c = std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '.' ? c : '-';
+        const auto byte = static_cast<unsigned char>(c);
+        c = std::isalnum(byte) != 0 || c == '.' || (byte >= 0x80 && isText) ? c : '-';
     }
     const auto isEnd = [](char c) { return c != '-' && c != '.'; };
     text.erase(text.begin(), std::find_if(text.begin(), text.end(), isEnd));
@@ -133,7 +138,9 @@ ReadMemberPages(const std::vector<std::string>& files, double seconds)
         const auto during = earlier != nullptr ? now.Since(*earlier) : now;
         const auto covered =
             seconds > 0 ? std::optional(seconds) : CoveredSeconds(now, during, earlier);
-        if (!covered)
+        const auto byFile =
+            covered || earlier != nullptr ? std::nullopt : SecondsUntilSaved(now, pages[0].path);
+        if (!covered && !byFile)
         {
             throw InputError(
                 pages.back().path.string() + ": " +
@@ -142,7 +149,7 @@ ReadMemberPages(const std::vector<std::string>& files, double seconds)
                      : "the page does not tell how long the member had run: expected --seconds, or "
                        "a second page of each member and --seconds between them"));
         }
-        read.push_back({names[i], now, during, *covered});
+        read.push_back({names[i], now, during, covered ? *covered : *byFile, !covered});
     }
     return read;
 }

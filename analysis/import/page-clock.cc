@@ -5,6 +5,7 @@
 #include "model/etcd/wire/wire-size.h"
 
 #include <algorithm>
+#include <chrono>
 #include <cmath>
 
 namespace etcdlab
@@ -55,6 +56,15 @@ CoveredSeconds(const ScrapedPage& now, const ScrapedPage& during, const ScrapedP
     }
     constexpr double ALLOWED = 0.1;
     return collected - from >= UNSURE / ALLOWED ? std::optional(collected - from) : std::nullopt;
+}
+
+std::optional<double>
+SecondsUntilSaved(const ScrapedPage& page, const std::filesystem::path& file)
+{
+    const auto date = std::chrono::file_clock::to_sys(std::filesystem::last_write_time(file));
+    const double saved = std::chrono::duration<double>(date.time_since_epoch()).count();
+    const double started = page.Sum(STARTED);
+    return started > 0 && saved > started ? std::optional(saved - started) : std::nullopt;
 }
 
 } // namespace etcdlab

@@ -4,6 +4,7 @@
 
 #include "analysis/import/scraped-page.h"
 
+#include <filesystem>
 #include <optional>
 
 namespace etcdlab
@@ -23,5 +24,9 @@ namespace etcdlab
 std::optional<double> CoveredSeconds(const ScrapedPage& now,
                                      const ScrapedPage& during,
                                      const ScrapedPage* earlier);
+
+/// The seconds from the start of a process to the date of its page's file. A copy has another date,
+/// so this is a guess. @return nothing if the page tells no start before that date
+std::optional<double> SecondsUntilSaved(const ScrapedPage& page, const std::filesystem::path& file);
 
 } // namespace etcdlab

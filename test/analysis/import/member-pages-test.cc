@@ -125,10 +125,23 @@ TEST_F(MemberPages, WithoutAClockAskForTheTime)
                   ReadMemberPages({first, second}, 0);
               }),
               second + ": the pages do not tell how much time is between them: expected --seconds");
-    EXPECT_EQ(WhatIsThrown<InputError>([&] { ReadMemberPages({first}, 0); }),
-              first +
+    const auto timeless = Write("c/e1.txt", "a");
+    EXPECT_EQ(WhatIsThrown<InputError>([&] { ReadMemberPages({timeless}, 0); }),
+              timeless +
                   ": the page does not tell how long the member had run: expected --seconds, or a "
                   "second page of each member and --seconds between them");
+}
+
+TEST_F(MemberPages, OneWithoutAClockCountsUntilTheDateOfItsFile)
+{
+    const auto page = Write("Mu\u0308nchen.txt", "a", "process_start_time_seconds 1.7e+09\n");
+    const std::chrono::sys_seconds saved(std::chrono::seconds(1'700'003'600));
+    std::filesystem::last_write_time(page, std::chrono::file_clock::from_sys(saved));
+    const auto member = ReadMemberPages({page}, 0).at(0);
+    EXPECT_EQ(member.name, "M\u00fcnchen");
+    EXPECT_EQ(member.seconds, 3600);
+    EXPECT_TRUE(member.isByFileDate);
+    EXPECT_FALSE(ReadMemberPages({page}, 60).at(0).isByFileDate);
 }
 
 TEST_F(MemberPages, OfARestartedMemberCountAnew)
