@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab lab: gives out exercises and marks them.
 #include "analysis/command/commands.h"
+#include "analysis/lab/editions.h"
 #include "analysis/lab/labs.h"
 #include "analysis/process/worker-pool.h"
 #include "analysis/results/name-key.h"
@@ -132,7 +133,7 @@ Marked(const Lab& lab, const std::string& student, const fs::path& directory)
 {
     return StudentsLab(lab, student, Simulate)
         .Check([&] { return ReadInputFile(directory / "answers.json"); },
-               [&] { return ReadScenarioFile(directory / "scenario.json"); });
+               [&] { return ReadScenarioFile(directory / "scenario.json", lab.settings); });
 }
 
 struct Total
@@ -183,9 +184,10 @@ SayWhatIsHandedIn(const Lab& lab, const fs::path& directory)
 }
 
 void
-CheckOne(const LabOptions& options, const Lab& lab)
+CheckOne(const LabOptions& options, const Lab& today)
 {
-    const auto directory = WorkDirectory(options, lab);
+    const auto directory = WorkDirectory(options, today);
+    const auto lab = LabOfRelease(options.labs, today, ReleaseOfWork(directory));
     if (!fs::is_directory(directory))
     {
         throw InputError(directory.string() +
@@ -243,9 +245,23 @@ ClassRow(const Lab& lab, const fs::path& directory)
     return row;
 }
 
+/// The release that handed out most directories of a class. No student chooses his own text.
+std::string
+ReleaseOfClass(const std::vector<fs::path>& directories)
+{
+    std::map<std::string, std::size_t> counts;
+    std::string most = ETCDLAB_VERSION;
+    for (const auto& directory : directories)
+    {
+        const auto release = ReleaseOfWork(directory);
+        most = ++counts[release] > counts[most] ? release : most;
+    }
+    return most;
+}
+
 /// Mark each directory in a directory. It has the name of the student.
 void
-CheckAll(const LabOptions& options, const Lab& lab)
+CheckAll(const LabOptions& options, const Lab& today)
 {
     if (!fs::is_directory(options.all))
     {
@@ -261,6 +277,7 @@ CheckAll(const LabOptions& options, const Lab& lab)
         }
     }
     std::sort(directories.begin(), directories.end());
+    const auto lab = LabOfRelease(options.labs, today, ReleaseOfClass(directories));
     unsigned all = 0;
     std::vector<std::vector<std::string>> table = {{"student"}};
     std::string csv = "student";

@@ -203,7 +203,7 @@ MayChange(const Lab& lab, const std::string& pointer)
     const auto covers = [&](const std::string& allowed) {
         return path == allowed || path.rfind(allowed + ".", 0) == 0;
     };
-    return path == "name" || path == "description" ||
+    return path == "name" || path == "description" || path == "defaults" ||
            std::any_of(lab.mayChange.begin(), lab.mayChange.end(), covers);
 }
 

@@ -86,6 +86,7 @@ struct Lab
     std::vector<std::string> text;      //!< paragraphs
     std::vector<std::string> hints;     //!< each one says more than the one before
     std::filesystem::path scenario;     //!< the scenario to start from
+    std::vector<std::string> settings;  //!< for each of its scenarios: an older release's defaults
     bool wantsScenario = false;         //!< whether a scenario must be handed in
     std::vector<std::string> mayChange; //!< paths that may be changed, with all below them
     /// Settings and variables that differ between students, with the values that there are. The
@@ -115,7 +116,7 @@ std::map<std::string, nlohmann::json> ReadAnswers(const Lab& lab,
 
 /**
  * Changes in a scenario that the lab does not allow: "/links/api-e1/delay: is given as \"125ms\",
- * found \"10ms\"". Name and description may always change.
+ * found \"10ms\"". Name, description and the release of the defaults may always change.
  *
  * @param given, handed: effective scenarios
  */

@@ -58,10 +58,16 @@ SettingIn(const Json& given, const std::string& path)
 
 } // namespace
 
+fs::path
+LabsDirectory(const fs::path& directory)
+{
+    return directory.empty() ? ShippedDirectory() / "labs" : directory;
+}
+
 std::vector<Lab>
 ReadLabs(const fs::path& directory)
 {
-    const auto labs = directory.empty() ? ShippedDirectory() / "labs" : directory;
+    const auto labs = LabsDirectory(directory);
     if (!fs::is_directory(labs))
     {
         throw InputError(labs.string() +
@@ -130,6 +136,7 @@ struct StudentsLab::Measured
 StudentsLab::StudentsLab(const Lab& lab, const std::string& student, LabSimulation simulate)
     : m_lab(lab),
       m_simulate(std::move(simulate)),
+      m_settings(lab.settings),
       m_measured(std::make_unique<Measured>())
 {
     for (const auto& [name, values] : lab.vary)
@@ -229,6 +236,10 @@ StudentsLab::Files(const LabCommands& commands)
     auto given = nlohmann::ordered_json::parse(EffectiveScenario(Given()));
     given.erase("name"); // the new scenario has its own name and description
     given.erase("description");
+    if (given["defaults"] == "")
+    {
+        given["defaults"] = ETCDLAB_VERSION; // see ReleaseOfWork
+    }
     return LabFiles(
         m_lab, given, [this](const LabValue& value) { return Value(value); }, commands);
 }

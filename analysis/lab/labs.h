@@ -16,6 +16,9 @@ namespace etcdlab
 /// Simulates a scenario. @throws RunError if it comes to no result
 using LabSimulation = std::function<RunResult(const Scenario&)>;
 
+/// The directory itself, or that of the shipped labs if it is empty.
+std::filesystem::path LabsDirectory(const std::filesystem::path& directory);
+
 /// The labs in a directory, by name. @param directory empty: the shipped ones @throws InputError
 std::vector<Lab> ReadLabs(const std::filesystem::path& directory);
 

@@ -28,7 +28,10 @@ LabNames()
     std::vector<std::string> names;
     for (const auto& entry : fs::directory_iterator(LABS))
     {
-        names.push_back(entry.path().filename());
+        if (fs::exists(entry.path() / "lab.json"))
+        {
+            names.push_back(entry.path().filename());
+        }
     }
     return names;
 }
@@ -258,6 +261,35 @@ TEST_F(LabProgram, AnExamKeepsItsMarks)
     EXPECT_NE(own.out.find("0 of 6 questions are answered"), std::string::npos) << own.out;
     EXPECT_EQ(own.out.find("points"), std::string::npos) << own.out;
     EXPECT_NE(Run("lab check 2 --all exam").out.find("points"), std::string::npos);
+}
+
+TEST_F(LabProgram, MarksByTheTextThatWasHandedOut)
+{
+    const auto lab = [this](const std::string& folder, int right) {
+        fs::create_directories(m_directory / folder);
+        Write(folder + "/lab.json",
+              R"({"title": "T", "scenario": "baseline", "answers": {"n": "how many"}, "marks": )"
+              R"([{"points": 1, "what": "n", "answer": "n", "is": )" +
+                  std::to_string(right) + "}]}");
+    };
+    lab("labs/01-count", 3);
+    for (const std::string name : {"ada", "ben", "eve"})
+    {
+        ASSERT_EQ(Run("lab --labs labs start 1 class/" + name).code, 0);
+        Write("class/" + name + "/answers.json", R"({"n": 3})");
+    }
+    // The next release changes the lab, and keeps this one's beside an older one.
+    lab("labs/" ETCDLAB_VERSION "/01-count", 3);
+    lab("labs/0.2.0/01-count", 2);
+    lab("labs/01-count", 4);
+    EXPECT_EQ(Run("lab --labs labs check 1 class/ada").code, 0);
+
+    Write("class/eve/given.json", R"({"defaults": "0.1.0"})");
+    Write("class/eve/answers.json", R"({"n": 2})");
+    EXPECT_EQ(Run("lab --labs labs check 1 class/eve").code, 0);
+    ASSERT_EQ(Run("lab --labs labs check 1 --all class --csv marks.csv").code, 0);
+    const auto rows = ReadTable(Contents(m_directory / "marks.csv"), "marks.csv");
+    EXPECT_EQ(rows.at(1).At(1) + rows.at(2).At(1) + rows.at(3).At(1), "110") << "one text for all";
 }
 
 TEST_F(LabProgram, PrintsCommandsThatWorkFromHere)
