@@ -168,6 +168,7 @@ endif()
 # What sanitizers would say of programs that are wrong on purpose is of no use.
 if(NOT ETCDLAB_SANITIZE)
     add_subdirectory(mutation)
+    add_subdirectory(releases)
 endif()
 
 # A minute of fuzzing, and ns-3 with etcdlab in its contrib/, each in a build of its own by Clang, which takes half as long as

@@ -50,10 +50,12 @@ LabOfRelease(const std::filesystem::path& labs, const Lab& lab, const std::strin
             editions[*last] = file;
         }
     }
-    const auto edition = editions.lower_bound(ReleaseIn(release).value());
+    const auto handedOutBy = ReleaseIn(release).value();
+    const auto edition = editions.lower_bound(handedOutBy);
     auto handedOut =
         edition == editions.end() ? lab : ReadLab(ReadInputFile(edition->second), edition->second);
     handedOut.settings = SettingsOfRelease(release);
+    handedOut.countsFailures = handedOutBy >= Release{0, 4, 0};
     return handedOut;
 }
 

@@ -87,6 +87,7 @@ struct Lab
     std::vector<std::string> hints;     //!< each one says more than the one before
     std::filesystem::path scenario;     //!< the scenario to start from
     std::vector<std::string> settings;  //!< for each of its scenarios: an older release's defaults
+    bool countsFailures = true;         //!< whether failed requests count in latencies (LabSummary)
     bool wantsScenario = false;         //!< whether a scenario must be handed in
     std::vector<std::string> mayChange; //!< paths that may be changed, with all below them
     /// Settings and variables that differ between students, with the values that there are. The

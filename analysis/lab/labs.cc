@@ -169,6 +169,14 @@ StudentsLab::Given() const
 }
 
 Json
+StudentsLab::Summarize(const Scenario& scenario) const
+{
+    auto result = m_simulate(scenario);
+    return m_lab.countsFailures ? LabSummary(std::move(result))
+                                : Json(SummaryJson(MakeSummary(result)));
+}
+
+Json
 StudentsLab::Measure(const LabMeasurement& measurement)
 {
     auto settings = m_settings;
@@ -179,7 +187,7 @@ StudentsLab::Measure(const LabMeasurement& measurement)
         m_measured->summaries.try_emplace(EffectiveScenario(scenario), nullptr);
     if (added)
     {
-        summary->second = LabSummary(m_simulate(scenario));
+        summary->second = Summarize(scenario);
     }
     auto value = ValueAt(summary->second, measurement.at);
     if (value.is_null())
@@ -261,7 +269,7 @@ StudentsLab::RunHandedIn(const Scenario& scenario, LabWork& work)
         {
             auto run = scenario;
             run.seed += i;
-            work.summaries.push_back(LabSummary(m_simulate(run)));
+            work.summaries.push_back(Summarize(run));
         }
     }
     catch (const RunError& error)

@@ -62,6 +62,7 @@ class StudentsLab
   private:
     struct Measured;
 
+    nlohmann::json Summarize(const Scenario& scenario) const;
     nlohmann::json Measure(const LabMeasurement& measurement);
     nlohmann::json Calculate(const std::string& formula);
     void RunHandedIn(const Scenario& scenario, LabWork& work);

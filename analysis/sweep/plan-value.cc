@@ -196,7 +196,8 @@ ColumnName(std::string_view parameter, Kind kind)
     std::string name;
     for (const char c : parameter)
     {
-        const bool plain = std::isalnum(static_cast<unsigned char>(c)) != 0;
+        const auto byte = static_cast<unsigned char>(c);
+        const bool plain = std::isalnum(byte) != 0 || byte >= 0x80; // letters of any script
         if (plain || !name.empty())
         {
             name += plain ? c : '_';

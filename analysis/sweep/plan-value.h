@@ -54,9 +54,9 @@ std::string KindName(PlanValue::Kind kind);
 /// The value in a table's cell: durations in ms, rates in bit/s, sizes in bytes, shares as 0 to 1.
 nlohmann::json CellOf(const PlanValue& value);
 
-/// The name of a parameter's column. It has only letters, digits and "_", so that SQL needs no
-/// quotes, and ends with the cell's unit: "links.api-e1.rtt" becomes "links_api_e1_rtt_ms",
-/// "$asymmetry" becomes "asymmetry".
+/// The name of a parameter's column. It has only letters of any script, digits and "_", so that SQL
+/// needs no quotes, and ends with the cell's unit: "links.api-e1.rtt" becomes
+/// "links_api_e1_rtt_ms", "$asymmetry" becomes "asymmetry".
 std::string ColumnName(std::string_view parameter, PlanValue::Kind kind);
 
 } // namespace etcdlab

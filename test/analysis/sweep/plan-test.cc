@@ -208,6 +208,7 @@ TEST(SweepPlan, DerivedValuesFollowFromOthers)
     EXPECT_EQ(plan.parameters[0].column, "f");
     EXPECT_EQ(plan.parameters[1].column, "links_a_b_rtt_ms");
     EXPECT_EQ(CellOf(*plan.points[0].values[1]), 55);
+    EXPECT_EQ(ColumnName("links.東京-大阪.rtt", PlanValue::Kind::DURATION), "links_東京_大阪_rtt_ms");
 }
 
 TEST(SweepPlan, ColumnsCarryTheUnitThatAllTheirValuesHave)
