@@ -169,6 +169,23 @@ ColumnWith(const TableRow& header, const std::vector<std::string>& words)
     return std::nullopt;
 }
 
+/// The columns that a header calls "from" and "to"; none if it does not have both.
+std::vector<std::size_t>
+ColumnsOfPairs(const TableRow& header)
+{
+    const auto from = ColumnWith(header, {"from", "source", "src", "origin", "client"});
+    const auto to = ColumnWith(header, {"to", "destination", "dst", "target", "server"});
+    return from && to && from != to ? std::vector{*from, *to} : std::vector<std::size_t>{};
+}
+
+/// Whether a row stands right below a header of pairs. It is no header then, whatever its time is.
+bool
+IsFirstPair(const TableRow& header, const TableRow& row)
+{
+    return row.line == header.line + 1 && row.cells.size() == header.cells.size() &&
+           !ColumnsOfPairs(header).empty() && ColumnsOfPairs(row).empty() && FilledCells(row) > 2;
+}
+
 /// Find the column with the sites' names: it has those that the header has, too. If there is none, each
 /// row is a pair.
 void
@@ -190,11 +207,9 @@ FindNames(RttPart& part)
             part.names = {column};
         }
     }
-    const auto from = ColumnWith(part.header, {"from", "source", "src", "origin", "client"});
-    const auto to = ColumnWith(part.header, {"to", "destination", "dst", "target", "server"});
-    if (most == 0 && from && to && from != to)
+    if (const auto ofPairs = ColumnsOfPairs(part.header); most == 0 && !ofPairs.empty())
     {
-        part.names = {*from, *to};
+        part.names = ofPairs;
     }
     else if (most == 0)
     {
@@ -230,7 +245,8 @@ RttPartsOf(const std::vector<TableRow>& rows)
         {
             continue;
         }
-        if (BelongsTo(header, isBelow ? parts.back().rows.back() : header, row))
+        if (BelongsTo(header, isBelow ? parts.back().rows.back() : header, row) ||
+            IsFirstPair(header, row))
         {
             if (!isBelow)
             {

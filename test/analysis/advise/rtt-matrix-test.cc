@@ -93,6 +93,9 @@ TEST(RttMatrixTest, WhatIsWrongIsSaidWithItsPlace)
         MatrixError("from,to,ms\nfra,ams,7\nfra,lhr,about 9\n"),
         "m.csv:3: column 3: expected milliseconds, as 7.1, or a duration, as 7.1ms, found \"about "
         "9\"");
+    EXPECT_EQ(MatrixError("from,to,ms\nfra,ams,#DIV/0!\nfra,par,9\nams,par,10\n"),
+              "m.csv:2: column 3: expected milliseconds, as 7.1, or a duration, as 7.1ms, found "
+              "\"#DIV/0!\"");
     EXPECT_EQ(MatrixError("from,to,ms\n"),
               "m.csv: expected round-trip times between sites, found none");
     EXPECT_EQ(

@@ -120,7 +120,12 @@ TEST(PairedComparison, TroubleThatDiffersIsSaid)
         run.facts.outcomes.emplace().writes.windows = {
             {Duration{0}, std::chrono::milliseconds(1500)}};
     }
-    const auto runs = std::vector{Runs("a", {10, 12}), others};
+    auto runs = std::vector{Runs("a", {10, 12}), others};
+    EXPECT_EQ(CompareReplications(runs).find("less with a"), std::string::npos) << "it is unknown";
+    for (auto& run : runs[0])
+    {
+        run.facts.outcomes.emplace();
+    }
     EXPECT_NE(CompareReplications(runs).find(
                   "\nwrites interrupted, s: 1.50 +- 0.00 less with a than with b.\n"),
               std::string::npos)
