@@ -2,7 +2,7 @@
 #include "helper/kubernetes-helper.h"
 
 #include "helper/random-streams.h"
-#include "model/kubernetes/profile-programs.h"
+#include "model/kubernetes/release/profile-programs.h"
 #include "model/simulator/clock.h"
 
 #include <algorithm>

@@ -3,9 +3,9 @@
 #pragma once
 
 #include "helper/scenario/scenario.h"
-#include "model/kubernetes/api-server.h"
-#include "model/kubernetes/cluster.h"
-#include "model/kubernetes/release-run.h"
+#include "model/kubernetes/api-server/api-server.h"
+#include "model/kubernetes/cluster/cluster.h"
+#include "model/kubernetes/release/release-run.h"
 #include "model/simulator/random-stream.h"
 #include "model/transport/wan.h"
 

@@ -1,0 +1,266 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "model/kubernetes/api-server/api-server-process.h"
+#include "model/kubernetes/api-server/component-client.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace etcdlab::kube
+{
+
+ns3::LogComponent ApiServer::g_log("ApiServer", __FILE__);
+
+ApiServer::ApiServer(ApiServerSetup setup, ClusterData& data)
+    : m_setup(std::move(setup)),
+      m_data(data),
+      m_cpu(std::make_shared<Cpu>(m_setup.config.apiServer.cores)),
+      m_random(ns3::Create<RandomStream>()),
+      m_nextStream(m_setup.streams),
+      m_access{m_setup.network,
+               m_setup.node,
+               m_setup.endpoints,
+               m_setup.client,
+               &m_setup.config.Version(),
+               &m_log,
+               [this] { return Random(); },
+               [this] { return m_nextStream++; },
+               [this] { return m_process->loops->ProgressWhenSynced(); }},
+      m_process(std::make_unique<Process>(m_access, data))
+{
+    m_random->SetStream(m_nextStream++);
+    Assemble();
+}
+
+ApiServer::~ApiServer()
+{
+    for (auto& [number, call] : m_calls)
+    {
+        call.timeout.Cancel();
+    }
+}
+
+void
+ApiServer::Assemble()
+{
+    for (const auto* type : m_data.types.All())
+    {
+        if (!type->custom && StoragesOf(*type) > 0)
+        {
+            Build(*type);
+        }
+    }
+    const auto storage = [this](const char* resource) -> ResourceStorage& {
+        return *m_process->resources.at(&m_data.types.Get(resource)).storages.front();
+    };
+    m_process->admission =
+        std::make_unique<Admission>(storage("limitranges"), storage("resourcequotas"));
+    m_process->eventLeases = std::make_unique<LeaseManager>(storage("events").Client(),
+                                                            m_setup.config.apiServer.eventTtl);
+    for (auto& [type, resource] : m_process->resources)
+    {
+        MakeRegistry(resource);
+    }
+    m_process->loops = std::make_unique<ApiServerLoops>(*this);
+    m_process->definitions = std::make_unique<DefinitionControllers>(*this);
+    m_process->bootstrap = std::make_unique<Bootstrap>(*this);
+}
+
+int
+ApiServer::StoragesOf(const ResourceType& type) const
+{
+    const auto& version = m_setup.config.Version();
+    const auto others = version.storages;
+    const auto found = std::find_if(others.begin(), others.end(), [&type](const auto& other) {
+        return other.resource == type.resource;
+    });
+    return found != others.end()    ? found->storages
+           : version.stableApisOnly ? type.stableStorages
+                                    : type.storages;
+}
+
+ApiServer::Resource&
+ApiServer::Build(const ResourceType& type)
+{
+    auto& resource = m_process->resources[&type];
+    for (int i = 0; i < StoragesOf(type); ++i)
+    {
+        resource.storages.push_back(
+            std::make_unique<ResourceStorage>(m_access, m_data.objects, type, i == 0));
+    }
+    m_process->built.push_back(&type);
+    return resource;
+}
+
+void
+ApiServer::MakeRegistry(Resource& resource)
+{
+    const auto addresses = Storages(m_data.types.Get("ipaddresses"));
+    resource.registry = std::make_unique<RegistryStore>(
+        *resource.storages.front(),
+        RegistryParts{m_data,
+                      *m_process->admission,
+                      *m_process->eventLeases,
+                      m_process->serviceIps,
+                      *Storages(m_data.types.Get("pods")).front(),
+                      addresses.empty() ? nullptr : addresses.front(),
+                      m_access.random});
+}
+
+void
+ApiServer::Start()
+{
+    if (!m_process)
+    {
+        m_process = std::make_unique<Process>(m_access, m_data);
+        Assemble();
+    }
+    m_process->started = true;
+    m_process->tasks.Start(Run());
+}
+
+void
+ApiServer::Stop()
+{
+    for (const auto& [number, call] : std::exchange(m_calls, {}))
+    {
+        auto timeout = call.timeout;
+        timeout.Cancel();
+        ApiResult none;
+        none.status = 0;
+        call.done(none);
+    }
+    for (const auto* type : m_process->built)
+    {
+        for (const auto& storage : m_process->resources.at(type).storages)
+        {
+            if (storage->GetCacher() != nullptr)
+            {
+                storage->GetCacher()->Close();
+            }
+        }
+    }
+    m_process.reset();
+}
+
+void
+ApiServer::SetEndpoints(std::vector<Endpoint> endpoints)
+{
+    m_setup.endpoints = endpoints;
+    m_access.endpoints = std::move(endpoints);
+}
+
+Task<>
+ApiServer::Run()
+{
+    auto& process = *m_process;
+    const auto& version = *m_access.version;
+    if (!version.addressObjects)
+    {
+        process.serviceIps.Start();
+    }
+    process.nodePorts.Start();
+    const auto types = process.built;
+    for (const auto* type : types)
+    {
+        for (const auto& storage : process.resources.at(type).storages)
+        {
+            storage->Start();
+            if (version.startsInSeries)
+            {
+                co_await storage->Client().Connected();
+            }
+        }
+    }
+    process.loops->Connect();
+    process.bootstrap->Start([&process] {
+        process.definitions->Start();
+        process.loops->Start();
+    });
+}
+
+bool
+ApiServer::IsReady() const
+{
+    if (!m_process || !m_process->started || !m_process->bootstrap->IsDone() ||
+        !m_process->loops->IsConnected() || !m_process->definitions->IsFollowing())
+    {
+        return false;
+    }
+    const auto& resources = m_process->resources;
+    return std::all_of(resources.begin(), resources.end(), [](const auto& each) {
+        const auto& storages = each.second.storages;
+        return std::all_of(storages.begin(), storages.end(), [](const auto& storage) {
+            return storage->IsReady();
+        });
+    });
+}
+
+RangeAllocator&
+ApiServer::ServiceIps()
+{
+    return m_process->serviceIps;
+}
+
+RangeAllocator&
+ApiServer::NodePorts()
+{
+    return m_process->nodePorts;
+}
+
+std::unique_ptr<ApiClient>
+ApiServer::Connect(ComponentOptions options)
+{
+    return std::make_unique<ComponentClient>(*this, std::move(options));
+}
+
+std::size_t
+ApiServer::EtcdClients() const
+{
+    if (!m_process)
+    {
+        return 0;
+    }
+    // Node ports, and service addresses if they are one value.
+    std::size_t count =
+        (m_access.version->addressObjects ? 1 : 2) + m_process->loops->EtcdClients();
+    for (const auto& [type, resource] : m_process->resources)
+    {
+        count += resource.storages.size();
+    }
+    return count;
+}
+
+std::size_t
+ApiServer::EtcdWatches() const
+{
+    if (!m_process)
+    {
+        return 0;
+    }
+    std::size_t count = 0;
+    for (const auto& [type, resource] : m_process->resources)
+    {
+        for (const auto& storage : resource.storages)
+        {
+            count += storage->GetCacher() != nullptr && storage->GetCacher()->IsWatching() ? 1 : 0;
+        }
+    }
+    return count;
+}
+
+std::vector<ResourceStorage*>
+ApiServer::Storages(const ResourceType& type)
+{
+    std::vector<ResourceStorage*> all;
+    const auto found = m_process->resources.find(&type);
+    if (found != m_process->resources.end())
+    {
+        for (const auto& storage : found->second.storages)
+        {
+            all.push_back(storage.get());
+        }
+    }
+    return all;
+}
+
+} // namespace etcdlab::kube

@@ -1,0 +1,187 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "model/kubernetes/cluster/leader-election.h"
+
+namespace etcdlab::kube
+{
+
+namespace
+{
+
+// tools/leaderelection: JitterFactor
+constexpr double JITTER = 1.2;
+// Measured sizes in etcd.
+constexpr std::uint32_t LEASE_BYTES = 450;
+constexpr std::uint32_t ENDPOINTS_BYTES = 530;
+
+/// Write the holder into a lock.
+void
+Sign(Object& lock, const std::string& holder)
+{
+    if (auto* lease = std::get_if<LeaseBody>(&lock.body))
+    {
+        lease->holder = holder;
+        ++lease->renewals;
+        return;
+    }
+    auto& endpoints = std::get<EndpointsBody>(lock.body);
+    endpoints.leader = holder;
+    ++endpoints.renewals;
+}
+
+std::string
+HolderOf(const Object& lock)
+{
+    if (const auto* lease = std::get_if<LeaseBody>(&lock.body))
+    {
+        return lease->holder;
+    }
+    const auto* endpoints = std::get_if<EndpointsBody>(&lock.body);
+    return endpoints == nullptr ? "" : endpoints->leader;
+}
+
+} // namespace
+
+LeaderElector::LeaderElector(ApiClient& client,
+                             ElectionConfig config,
+                             Random random,
+                             Callbacks callbacks)
+    : m_client(client),
+      m_config(std::move(config)),
+      m_random(std::move(random)),
+      m_callbacks(std::move(callbacks))
+{
+}
+
+void
+LeaderElector::Start()
+{
+    m_tasks.Start(Run());
+}
+
+Task<>
+LeaderElector::Run()
+{
+    co_await Acquire();
+    m_leads = true;
+    m_callbacks.started();
+    co_await Renew();
+    m_leads = false;
+    m_callbacks.lost();
+}
+
+Task<>
+LeaderElector::Acquire()
+{
+    while (true)
+    {
+        const bool acquired = co_await TryAcquireOrRenew();
+        if (acquired)
+        {
+            co_return;
+        }
+        const auto wait = m_config.retryPeriod.count() * (1 + JITTER * m_random());
+        co_await Sleep(Duration(static_cast<Duration::rep>(wait)));
+    }
+}
+
+Task<>
+LeaderElector::Renew()
+{
+    auto renewed = Now();
+    while (true)
+    {
+        co_await Sleep(m_config.retryPeriod);
+        const bool kept = co_await TryAcquireOrRenew();
+        if (kept)
+        {
+            renewed = Now();
+        }
+        else if (Now() - renewed >= m_config.renewDeadline)
+        {
+            co_return;
+        }
+    }
+}
+
+Task<bool>
+LeaderElector::TryAcquireOrRenew()
+{
+    const bool renewed = co_await RenewUnread();
+    if (renewed)
+    {
+        co_return true;
+    }
+    const auto& leases = m_client.Types().Get("leases");
+    const auto& endpoints = m_client.Types().Get("endpoints");
+    const bool both = m_config.lock == LockType::ENDPOINTS_LEASES;
+    const ObjectKey key{"kube-system", m_config.name};
+    const ApiResult primary =
+        co_await Get(m_client, both ? endpoints : leases, key, ReadFrom::ETCD);
+    if (!primary.Ok() && primary.status != 404)
+    {
+        co_return false;
+    }
+    if (both)
+    {
+        const ApiResult secondary = co_await Get(m_client, leases, key, ReadFrom::ETCD);
+        if (!secondary.Ok() && secondary.status != 404)
+        {
+            co_return false;
+        }
+    }
+    auto lock = primary.Ok() ? *primary.object
+                : both       ? NewObject(endpoints, key, ENDPOINTS_BYTES, EndpointsBody{})
+                             : NewObject(leases, key, LEASE_BYTES, LeaseBody{});
+    if (primary.Ok() && !MayTake(HolderOf(lock), lock.resourceVersion))
+    {
+        co_return false;
+    }
+    const bool written = co_await Write(lock, primary.Ok());
+    if (!written || !both)
+    {
+        co_return written;
+    }
+    // multilock.go: the secondary follows the primary
+    const ApiResult secondary = co_await Get(m_client, leases, key, ReadFrom::ETCD);
+    const auto lease =
+        secondary.Ok() ? *secondary.object : NewObject(leases, key, LEASE_BYTES, LeaseBody{});
+    const bool followed = co_await Write(lease, secondary.Ok());
+    co_return followed;
+}
+
+/// Write the lock as it was last written. If another copy has it by now, that is a conflict.
+Task<bool>
+LeaderElector::RenewUnread()
+{
+    if (m_config.readsLock || !m_leads || !m_held)
+    {
+        co_return false;
+    }
+    const auto lock = *m_held;
+    const bool written = co_await Write(lock, true);
+    co_return written;
+}
+
+Task<bool>
+LeaderElector::Write(Object lock, bool exists)
+{
+    Sign(lock, m_config.identity);
+    const ApiResult written = co_await kube::Write(m_client, lock, exists);
+    m_held = written.object;
+    co_return written.Ok();
+}
+
+/// Another copy's lock is free if it has not changed for a `leaseDuration`, by this copy's clock.
+bool
+LeaderElector::MayTake(const std::string& holder, Revision version)
+{
+    if (version != m_observed)
+    {
+        m_observed = version;
+        m_observedTime = Now();
+    }
+    return holder.empty() || holder == m_config.identity ||
+           m_observedTime + m_config.leaseDuration <= Now();
+}
+
+} // namespace etcdlab::kube

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// What components of Kubernetes 1.36 ask for, where it differs from 1.20. The API server here answers as 1.20's, so that a
+// deletion reads twice.
+#include "test/kubernetes/cluster/cluster-fixture.h"
+
+namespace etcdlab::kube
+{
+namespace
+{
+
+class ClusterTodayTest : public ClusterTest
+{
+  protected:
+    ClusterTodayTest()
+    {
+        m_config.version = "1.36";
+    }
+};
+
+TEST_F(ClusterTodayTest, AKubeletAsksForATokenForEachPodAndOnceForTheRootCertificate)
+{
+    m_config.nodes = 1;
+    StartCluster();
+    m_api.Create(Workload("deployments", "web", 2, OneContainer()));
+    RunFor(20s);
+    EXPECT_EQ(m_api.Reads("kubelet/*", "serviceaccounts"), 2);
+    EXPECT_EQ(m_api.Reads("kubelet/*", "configmaps"), 1);
+    // ContainerCreating and Running, a read and a write each, as before
+    EXPECT_EQ(m_api.Reads("kubelet/*", "pods"), 4);
+    EXPECT_EQ(m_api.Writes("kubelet/*", "pods"), 4);
+    m_api.Delete("deployments", {"default", "web"});
+    RunFor(40s);
+    EXPECT_TRUE(m_api.All("pods").empty());
+    m_api.Create(Workload("deployments", "web", 1, OneContainer()));
+    RunFor(20s);
+    EXPECT_EQ(m_api.Reads("kubelet/*", "configmaps"), 2) << "nobody has used it for a while";
+}
+
+TEST_F(ClusterTodayTest, JobIsWrittenFourTimesAndItsPodIsLetGo)
+{
+    StartCluster();
+    auto spec = OneContainer();
+    spec.restartPolicy = RestartPolicy::NEVER;
+    spec.containers[0].runs = 2s;
+    m_api.Create(Workload("jobs", "once", 1, spec));
+    RunFor(15s);
+    const auto job = m_api.Find("jobs", {"default", "once"});
+    const auto& status = std::get<WorkloadBody>(job->body).status;
+    EXPECT_TRUE(status.complete);
+    EXPECT_EQ(status.succeeded, 1);
+    EXPECT_EQ(status.uncounted, 0);
+    // Active, ready, one pod to count, complete; none of them reads the job first.
+    EXPECT_EQ(m_api.Writes("job-controller", "jobs"), 4);
+    EXPECT_EQ(m_api.Reads("job-controller"), 0);
+    EXPECT_EQ(m_api.Writes("job-controller", "pods"), 1 + 1) << "made, and let go";
+    EXPECT_TRUE(m_api.All("pods").at(0)->finalizers.empty());
+    m_api.Delete("jobs", {"default", "once"});
+    RunFor(5s);
+    EXPECT_TRUE(m_api.All("pods").empty());
+}
+
+TEST_F(ClusterTodayTest, APodWhoseJobIsGoneIsLetGo)
+{
+    StartCluster();
+    auto spec = OneContainer();
+    spec.restartPolicy = RestartPolicy::NEVER;
+    m_api.Create(Workload("jobs", "endless", 1, spec));
+    RunFor(10s);
+    ASSERT_EQ(m_api.All("pods").size(), 1U);
+    m_api.Delete("jobs", {"default", "endless"});
+    RunFor(45s);
+    EXPECT_TRUE(m_api.All("pods").empty());
+}
+
+TEST_F(ClusterTodayTest, AServiceAccountHasNoSecret)
+{
+    StartCluster();
+    m_api.Create(m_api.Make("serviceaccounts", {"default", "robot"}));
+    RunFor(5s);
+    EXPECT_TRUE(m_api.All("secrets").empty());
+}
+
+TEST_F(ClusterTodayTest, InformersWantWhatIsThereNow)
+{
+    StartCluster();
+    // Scheduler, controller manager and kubelets each ask for the pods; as a list, which this API server takes from etcd.
+    EXPECT_EQ(m_api.Reads("", "pods"), 3);
+}
+
+TEST_F(ClusterTodayTest, ALeaderRenewsItsLockWithoutReadingIt)
+{
+    m_config.leaderElection = LockType::LEASES;
+    StartCluster();
+    const int reads = m_api.Reads("kube-scheduler", "leases");
+    const int writes = m_api.Writes("kube-scheduler", "leases");
+    RunFor(105s); // 50 periods of 2 s and a latency of 100 ms
+    EXPECT_EQ(m_api.Reads("kube-scheduler", "leases"), reads);
+    EXPECT_EQ(m_api.Writes("kube-scheduler", "leases") - writes, 50);
+}
+
+} // namespace
+} // namespace etcdlab::kube
