@@ -3,7 +3,7 @@
 #pragma once
 
 #include "model/etcd/etcd-member.h"
-#include "model/transport/grpc-channel.h"
+#include "model/transport/grpc/grpc-channel.h"
 #include "model/transport/wan.h"
 
 #include <ns3/object-factory.h>

@@ -6,7 +6,7 @@
 #include "model/etcd/peer-stream-writer.h"
 #include "model/etcd/snapshots.h"
 #include "model/monitoring/http-server.h"
-#include "model/transport/grpc-connection.h"
+#include "model/transport/grpc/grpc-connection.h"
 
 #include <algorithm>
 #include <array>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "model/raft/types.h"
-#include "model/transport/grpc-connection.h"
+#include "model/transport/grpc/grpc-connection.h"
 
 #include <string>
 

@@ -23,12 +23,12 @@ file(GLOB sources CONFIGURE_DEPENDS ${folders})
 
 # What users include as ns3/…; ns-3 makes headers there that lead to these.
 set(headers helper/etcd-cluster-helper.h helper/kubernetes-helper.h helper/kv-client-helper.h helper/tcp-proxy-helper.h
-    model/etcd/etcd-member.h model/proxy/tcp-proxy.h model/transport/tcp-network.h model/transport/wan-link.h
+    model/etcd/etcd-member.h model/proxy/tcp-proxy.h model/transport/tcp/tcp-network.h model/transport/tcp/wan-link.h
     model/client/kv-client.h)
 
 # The tests that need nothing but the module, and take a moment: an ns-3 suite for each of these folders.
 set(test_folders base raft storage etcd/store etcd/wire kubernetes/api kubernetes/profile monitoring/exposition monitoring
-    transport transport/balancer)
+    transport transport/balancer transport/grpc transport/message transport/tcp)
 string(JOIN " " names ${test_folders})
 set_source_files_properties(test/ns3-test-suites.cc PROPERTIES
                             COMPILE_DEFINITIONS "ETCDLAB_TEST_FOLDERS=\"${names}\""

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "analysis/emulate/host.h"
-#include "model/transport/wan-link.h"
+#include "model/transport/tcp/wan-link.h"
 
 #include <memory>
 #include <string>

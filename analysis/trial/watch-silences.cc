@@ -4,7 +4,7 @@
 #include "analysis/advise/disk-silences.h"
 #include "helper/world.h"
 #include "model/simulator/clock.h"
-#include "model/transport/message-wan.h"
+#include "model/transport/message/message-wan.h"
 
 #include <algorithm>
 #include <cmath>

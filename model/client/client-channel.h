@@ -3,7 +3,7 @@
 #pragma once
 
 #include "model/client/client-config.h"
-#include "model/transport/grpc-channel.h"
+#include "model/transport/grpc/grpc-channel.h"
 
 #include <memory>
 #include <vector>

@@ -8,7 +8,7 @@
 #include "model/client/watch-news.h"
 #include "model/etcd/kv-messages.h"
 #include "model/simulator/random-stream.h"
-#include "model/transport/grpc-channel.h"
+#include "model/transport/grpc/grpc-channel.h"
 #include "model/workload/request-record.h"
 #include "model/workload/workload-config.h"
 #include "model/workload/workload.h"

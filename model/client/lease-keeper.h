@@ -3,7 +3,7 @@
 #pragma once
 
 #include "model/etcd/kv-messages.h"
-#include "model/transport/grpc-channel.h"
+#include "model/transport/grpc/grpc-channel.h"
 
 #include <ns3/event-id.h>
 

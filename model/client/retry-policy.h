@@ -2,7 +2,7 @@
 // Whether clientv3 tries a failed call again.
 #pragma once
 
-#include "model/transport/grpc-connection.h"
+#include "model/transport/grpc/grpc-connection.h"
 
 #include <cstddef>
 #include <cstdint>

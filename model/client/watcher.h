@@ -4,7 +4,7 @@
 
 #include "model/etcd/kv-messages.h"
 #include "model/etcd/wire/stream-messages.h"
-#include "model/transport/grpc-channel.h"
+#include "model/transport/grpc/grpc-channel.h"
 
 #include <ns3/event-id.h>
 

@@ -11,7 +11,7 @@
 #include "model/etcd/raft-node.h"
 #include "model/etcd/watch-service.h"
 #include "model/etcd/wire/wire-size.h"
-#include "model/transport/grpc-server.h"
+#include "model/transport/grpc/grpc-server.h"
 
 #include <functional>
 #include <memory>

@@ -17,7 +17,7 @@
 #include "model/simulator/random-stream.h"
 #include "model/simulator/timer.h"
 #include "model/storage/member-storage.h"
-#include "model/transport/grpc-server.h"
+#include "model/transport/grpc/grpc-server.h"
 #include "model/transport/process-network.h"
 
 #include <ns3/log.h>

@@ -19,7 +19,7 @@
 #include "model/etcd/store/membership.h"
 #include "model/etcd/store/watchable-store.h"
 #include "model/etcd/wire/wire-size.h"
-#include "model/transport/grpc-connection.h"
+#include "model/transport/grpc/grpc-connection.h"
 
 #include <algorithm>
 #include <deque>

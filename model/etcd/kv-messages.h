@@ -6,7 +6,7 @@
 #include "model/etcd/versions.h"
 #include "model/etcd/wire/stream-messages.h"
 #include "model/raft/types.h"
-#include "model/transport/grpc-connection.h"
+#include "model/transport/grpc/grpc-connection.h"
 
 #include <string>
 

@@ -9,7 +9,7 @@
 #include "model/etcd/lease-forwarder.h"
 #include "model/etcd/member-config.h"
 #include "model/etcd/raft-node.h"
-#include "model/transport/grpc-stream.h"
+#include "model/transport/grpc/grpc-stream.h"
 
 #include <ns3/event-id.h>
 

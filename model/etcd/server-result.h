@@ -4,7 +4,7 @@
 
 #include "model/etcd/store/apply.h"
 #include "model/etcd/store/membership.h"
-#include "model/transport/grpc-connection.h"
+#include "model/transport/grpc/grpc-connection.h"
 
 #include <string>
 

@@ -7,7 +7,7 @@
 #include "model/etcd/etcd-server.h"
 #include "model/etcd/kv-messages.h"
 #include "model/etcd/member-config.h"
-#include "model/transport/grpc-stream.h"
+#include "model/transport/grpc/grpc-stream.h"
 
 #include <ns3/event-id.h>
 

@@ -5,7 +5,7 @@
 #include "model/base/units.h"
 #include "model/proxy/leader-belief.h"
 #include "model/proxy/leader-source.h"
-#include "model/transport/grpc-channel.h"
+#include "model/transport/grpc/grpc-channel.h"
 
 #include <ns3/event-id.h>
 

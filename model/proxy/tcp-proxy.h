@@ -7,8 +7,8 @@
 #include "model/proxy/leader-source.h"
 #include "model/proxy/proxy-config.h"
 #include "model/proxy/target-policy/target-policy.h"
-#include "model/transport/grpc-channel.h"
 #include "model/transport/byte-stream.h"
+#include "model/transport/grpc/grpc-channel.h"
 
 #include <ns3/log.h>
 #include <ns3/traced-callback.h>

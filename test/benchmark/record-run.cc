@@ -5,8 +5,8 @@
 #include "helper/kv-client-helper.h"
 #include "helper/random-streams.h"
 #include "model/simulator/clock.h"
-#include "model/transport/tcp-network.h"
-#include "model/transport/wan-link.h"
+#include "model/transport/tcp/tcp-network.h"
+#include "model/transport/tcp/wan-link.h"
 #include "test/benchmark/recording-network.h"
 
 #include <ns3/config.h>

@@ -3,7 +3,7 @@
 #include "model/client/retry-policy.h"
 #include "model/client/unary-interceptor.h"
 #include "test/system/runs.h"
-#include "test/transport/grpc-fixture.h"
+#include "test/transport/grpc/grpc-fixture.h"
 
 #include <gtest/gtest.h>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // A proxy's cores and its questions' deadline, with clients and targets that the test plays itself.
 #include "model/proxy/tcp-proxy.h"
-#include "model/transport/grpc-connection.h"
+#include "model/transport/grpc/grpc-connection.h"
 #include "test/transport/transport-fixture.h"
 
 #include <gtest/gtest.h>

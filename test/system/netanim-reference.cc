@@ -2,8 +2,8 @@
 // What ns-3's own AnimationInterface writes of a small cluster: the measure of etcdlab's files for NetAnim, and the proof
 // that it knows the model's links. A program of its own, because that library draws in a third of ns-3.
 #include "helper/etcd-cluster-helper.h"
-#include "model/transport/tcp-network.h"
-#include "model/transport/wan-link.h"
+#include "model/transport/tcp/tcp-network.h"
+#include "model/transport/tcp/wan-link.h"
 
 #include <ns3/netanim-module.h>
 #include <ns3/simulator.h>

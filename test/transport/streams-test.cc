@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // What streams promise, whatever carries them: TCP packet by packet, or its timing without packets.
-#include "model/transport/message-network.h"
+#include "model/transport/message/message-network.h"
 #include "test/transport/transport-fixture.h"
 
 #include <stdexcept>

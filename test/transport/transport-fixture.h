@@ -2,8 +2,8 @@
 // A network of named nodes for tests of what runs on it.
 #pragma once
 
-#include "model/transport/tcp-network.h"
-#include "model/transport/wan-link.h"
+#include "model/transport/tcp/tcp-network.h"
+#include "model/transport/tcp/wan-link.h"
 
 #include <ns3/simulator.h>
 

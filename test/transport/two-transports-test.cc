@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Both transports carry the same requests over the same links, drawn from seeds.
-#include "model/transport/message-network.h"
+#include "model/transport/message/message-network.h"
 #include "test/transport/transport-fixture.h"
 
 #include <algorithm>

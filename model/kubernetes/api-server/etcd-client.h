@@ -8,7 +8,7 @@
 #include "model/kubernetes/api/request-log.h"
 #include "model/kubernetes/task.h"
 #include "model/kubernetes/versions.h"
-#include "model/transport/grpc-channel.h"
+#include "model/transport/grpc/grpc-channel.h"
 
 #include <functional>
 #include <memory>

@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// What travels over a MessageWan: bursts of segments, and single TCP packets without data.
+#pragma once
+
+#include "model/transport/byte-stream.h"
+#include "model/transport/message/message-wan.h"
+
+#include <ns3/event-impl.h>
+
+#include <functional>
+#include <memory>
+#include <vector>
+
+namespace etcdlab
+{
+
+class MessageStream;
+
+/// Segments of a stream that were sent together.
+struct MessageSegments
+{
+    std::uint64_t start = 0; //!< place in the stream
+    std::uint64_t end = 0;   //!< the FIN counts as a byte
+    std::uint64_t acknowledged = 0;
+    std::uint32_t packets = 1;
+    std::uint32_t hop = 0;   //!< links passed
+    bool fin = false;        //!< the last segment has a FIN
+    bool again = false;      //!< sent again after a loss
+    bool known = false;      //!< the sender knows that it is lost
+    bool repetition = false; //!< the other side has it already
+};
+
+/// Such segments on their way, and the event of their arrival at the next node.
+struct MessageBurst final : ns3::EventImpl, MessageSegments
+{
+    MessageBurst(std::shared_ptr<MessageStream> sender, Chunk&& data)
+        : from(std::move(sender)),
+          chunk(std::move(data))
+    {
+    }
+
+    std::shared_ptr<MessageStream> from;
+    Chunk chunk;
+
+    /// Split off the first segments. @param count below `packets` @param segment a full one's bytes
+    ns3::Ptr<MessageBurst> TakeFront(std::uint32_t count, std::uint32_t segment);
+
+  protected:
+    void Notify() override;
+};
+
+using MessageBurstPtr = ns3::Ptr<MessageBurst>;
+
+/// Bursts that have arrived, to be sent again with other data: so a message takes no memory.
+class SpareBursts
+{
+  public:
+    SpareBursts() = default;
+    ~SpareBursts();
+    SpareBursts(const SpareBursts&) = delete;
+    SpareBursts& operator=(const SpareBursts&) = delete;
+
+    /// @return a burst with these data, as if it were new
+    MessageBurstPtr Take(std::shared_ptr<MessageStream> sender, Chunk&& data);
+
+    void Add(MessageBurst& burst);
+
+  private:
+    std::vector<MessageBurst*> m_bursts; //!< with a reference to each
+};
+
+/// Run an event at the path's last node after a delay, which is not negative.
+void ScheduleArrival(const MessagePath& path, Duration delay, ns3::EventImpl* event);
+
+/// Send a packet without data. @param bytes at IP level @param arrived called if it arrives
+void SendPacket(const MessageWan& wan,
+                const MessagePath& path,
+                std::uint32_t bytes,
+                std::function<void()> arrived);
+
+inline constexpr std::uint32_t TCP_HEADERS = 52; //!< IP 20, TCP 20, timestamps 12
+inline constexpr std::uint32_t SYN_PACKET = 56;  //!< maximum segment size, window scale and so on
+inline constexpr std::uint32_t REFUSAL_PACKET = 40; //!< RST: the node knows no such connection
+
+} // namespace etcdlab

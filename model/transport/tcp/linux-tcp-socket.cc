@@ -1,0 +1,416 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "model/transport/tcp/linux-tcp-socket.h"
+
+#include "model/simulator/clock.h"
+
+#include <ns3/boolean.h>
+#include <ns3/double.h>
+#include <ns3/inet-socket-address.h>
+#include <ns3/ipv4-end-point.h>
+#include <ns3/node.h>
+#include <ns3/simulator.h>
+#include <ns3/tcp-bbr.h>
+#include <ns3/tcp-header.h>
+#include <ns3/tcp-l4-protocol.h>
+#include <ns3/tcp-prr-recovery.h>
+#include <ns3/tcp-rx-buffer.h>
+#include <ns3/tcp-tx-buffer.h>
+
+#include <algorithm>
+#include <stdexcept>
+
+namespace etcdlab
+{
+
+using namespace ns3;
+
+NS_OBJECT_ENSURE_REGISTERED(LinuxRttEstimator);
+NS_OBJECT_ENSURE_REGISTERED(LinuxCubic);
+NS_OBJECT_ENSURE_REGISTERED(LinuxTcpSocket);
+
+namespace
+{
+
+/// Of BBR's random numbers, which only say where in its cycle a connection begins.
+constexpr std::uint32_t BBR_STREAM = 1'000'000'000;
+
+/// Since 3.42, ns-3 has its own rule for when a window may grow. LinuxCubic's replaces it.
+void
+LetWindowGrow(auto& state)
+{
+    if constexpr (requires { state.m_isCwndLimited; })
+    {
+        state.m_isCwndLimited = true;
+    }
+}
+
+} // namespace
+
+TypeId
+LinuxRttEstimator::GetTypeId()
+{
+    static TypeId tid = TypeId("etcdlab::LinuxRttEstimator")
+                            .SetParent<RttMeanDeviation>()
+                            .SetGroupName("Etcdlab")
+                            .AddConstructor<LinuxRttEstimator>();
+    return tid;
+}
+
+void
+LinuxRttEstimator::SetMinRto(Time minRto)
+{
+    m_minRto = minRto;
+}
+
+void
+LinuxRttEstimator::Measurement(Time measure)
+{
+    m_estimatedVariation = m_deviation;
+    RttMeanDeviation::Measurement(measure);
+    m_deviation = m_estimatedVariation;
+    m_estimatedVariation = std::max(m_deviation, m_minRto / 4);
+}
+
+Ptr<RttEstimator>
+LinuxRttEstimator::Copy() const
+{
+    return CopyObject<LinuxRttEstimator>(this);
+}
+
+void
+LinuxRttEstimator::Reset()
+{
+    RttMeanDeviation::Reset();
+    m_deviation = Time();
+}
+
+TypeId
+LinuxCubic::GetTypeId()
+{
+    static TypeId tid = TypeId("etcdlab::LinuxCubic")
+                            .SetParent<TcpCubic>()
+                            .SetGroupName("Etcdlab")
+                            .AddConstructor<LinuxCubic>();
+    return tid;
+}
+
+void
+LinuxCubic::Sent(std::uint32_t flight,
+                 SequenceNumber32 acked,
+                 SequenceNumber32 next,
+                 const TcpSocketState& state)
+{
+    if (acked >= m_roundEnd || flight > m_maxFlight)
+    {
+        m_maxFlight = flight;
+        m_roundEnd = next;
+        m_limited = flight + state.m_segmentSize > state.m_cWnd.Get();
+    }
+}
+
+void
+LinuxCubic::IncreaseWindow(Ptr<TcpSocketState> state, std::uint32_t segmentsAcked)
+{
+    const std::uint32_t window = state->m_cWnd.Get();
+    if (window < state->m_ssThresh.Get() ? window < 2 * m_maxFlight : m_limited)
+    {
+        LetWindowGrow(*state);
+        TcpCubic::IncreaseWindow(state, segmentsAcked);
+    }
+}
+
+Ptr<TcpCongestionOps>
+LinuxCubic::Fork()
+{
+    return CopyObject<LinuxCubic>(this);
+}
+
+TypeId
+LinuxTcpSocket::GetTypeId()
+{
+    static TypeId tid = TypeId("etcdlab::LinuxTcpSocket")
+                            .SetParent<TcpSocketBase>()
+                            .SetGroupName("Etcdlab")
+                            .AddConstructor<LinuxTcpSocket>();
+    return tid;
+}
+
+LinuxTcpSocket::~LinuxTcpSocket()
+{
+    m_userTimer.Cancel();
+}
+
+Ptr<LinuxTcpSocket>
+LinuxTcpSocket::Make(const TcpConfig& config, bool loopback, bool nagle)
+{
+    auto rtt = CreateObject<LinuxRttEstimator>();
+    rtt->SetMinRto(NanoSeconds(config.minRto.count()));
+    auto socket = CreateObject<LinuxTcpSocket>();
+    socket->SetRtt(rtt);
+    socket->m_bbr = config.bbr;
+    auto cubic = CreateObject<LinuxCubic>();
+    // unknown before ns-3 3.41
+    cubic->SetAttributeFailSafe("TcpFriendliness", BooleanValue(false));
+    socket->SetCongestionControlAlgorithm(cubic);
+    socket->SetRecoveryAlgorithm(CreateObject<TcpPrrRecovery>());
+    socket->Tune(config, loopback, nagle);
+    return socket;
+}
+
+Ptr<LinuxTcpSocket>
+LinuxTcpSocket::CopyTo(const Ptr<Node>& node) const
+{
+    const auto tcp = node->GetObject<TcpL4Protocol>();
+    if (!tcp)
+    {
+        throw std::invalid_argument("node " + std::to_string(node->GetId()) +
+                                    " has no TCP: install an internet stack on it first");
+    }
+    // As TcpL4Protocol::CreateSocket does for its own type of socket.
+    auto socket = CopyObject<LinuxTcpSocket>(this);
+    socket->SetNode(node);
+    socket->SetTcp(tcp);
+    if (m_bbr)
+    {
+        auto bbr = CreateObject<TcpBbr>(); // copies would share their random numbers
+        bbr->SetStream(BBR_STREAM);
+        socket->SetCongestionControlAlgorithm(bbr);
+    }
+    tcp->AddSocket(socket);
+    return socket;
+}
+
+void
+LinuxTcpSocket::Tune(const TcpConfig& config, bool loopback, bool nagle)
+{
+    m_loopbackSegmentSize = config.loopbackSegmentSize;
+    SetSegSize(loopback ? config.loopbackSegmentSize : config.segmentSize);
+    SetRcvBufSize(config.receiveBuffer);
+    SetSndBufSize(config.sendBuffer);
+    SetInitialCwnd(config.initialWindow);
+    SetConnTimeout(NanoSeconds(config.initialRto.count()));
+    SetSynRetries(config.synRetries + 1); // ns-3 counts the first SYN too
+    SetDataRetries(config.dataRetries);
+    SetDelAckTimeout(NanoSeconds(config.delayedAck.count()));
+    m_ackEvery = config.ackEvery;
+    SetTcpNoDelay(!nagle);
+    SetMinRto(NanoSeconds(config.minRto.count()));
+    SetAttribute("MaxSegLifetime", DoubleValue(30)); // Linux: TIME_WAIT lasts 60 s
+    // ns-3's defaults, which a program may have changed for other sockets.
+    SetAttribute("WindowScaling", BooleanValue(true));
+    SetAttribute("Timestamp", BooleanValue(true));
+    SetAttribute("Sack", BooleanValue(true));
+}
+
+int
+LinuxTcpSocket::Send(Ptr<Packet> packet, std::uint32_t flags)
+{
+    if (TcpSocketBase::UnAckDataCount() == 0 && m_txBuffer->Size() == 0)
+    {
+        RestartWindow();
+    }
+    return TcpSocketBase::Send(packet, flags);
+}
+
+/// Halves the window for each retransmission timeout that the connection was idle, down to the
+/// initial window (Linux net/ipv4/tcp_output.c: tcp_cwnd_restart, tcp_slow_start_after_idle).
+void
+LinuxTcpSocket::RestartWindow()
+{
+    const Time rto = m_rto.Get();
+    Time idle = Simulator::Now() - m_lastData;
+    if (m_lastData.IsZero() || idle <= rto || m_bbr)
+    {
+        return;
+    }
+    const auto initial = GetInitialCwnd() * m_tcb->m_segmentSize;
+    auto window = m_tcb->m_cWnd.Get();
+    m_tcb->m_ssThresh = std::max(m_tcb->m_ssThresh.Get(), window / 4 * 3);
+    const auto least = std::min(initial, window);
+    for (idle -= rto; idle.IsStrictlyPositive() && window > least; idle -= rto)
+    {
+        window /= 2;
+    }
+    m_tcb->m_cWnd = std::max(window, least);
+    m_tcb->m_cWndInfl = m_tcb->m_cWnd;
+}
+
+std::uint32_t
+LinuxTcpSocket::SendDataPacket(SequenceNumber32 sequence, std::uint32_t maxSize, bool withAck)
+{
+    m_lastData = Simulator::Now();
+    m_acknowledgements.Sent(Now());
+    const std::uint32_t sent = TcpSocketBase::SendDataPacket(sequence, maxSize, withAck);
+    if (m_bbr)
+    {
+        return sent;
+    }
+    const SequenceNumber32 acked = m_txBuffer->HeadSequence();
+    const SequenceNumber32 next = std::max(m_tcb->m_highTxMark.Get(), sequence + sent);
+    static_cast<LinuxCubic*>(PeekPointer(m_congestionControl))
+        ->Sent(static_cast<std::uint32_t>(next - acked), acked, next, *m_tcb);
+    return sent;
+}
+
+void
+LinuxTcpSocket::ReceivedData(Ptr<Packet> packet, const TcpHeader& header)
+{
+    m_acknowledgements.Received(Now(), Duration(m_rto.Get().GetNanoSeconds()));
+    const bool full = packet->GetSize() >= m_tcb->m_segmentSize;
+    SetDelAckMaxCount(m_acknowledgements.AtOnce(full) ? 1 : m_ackEvery);
+    TcpSocketBase::ReceivedData(packet, header);
+    if (m_delAckCount == 0)
+    {
+        m_acknowledgements.Acknowledged();
+    }
+}
+
+void
+LinuxTcpSocket::DelAckTimeout()
+{
+    m_acknowledgements.Expired(Duration(m_rto.Get().GetNanoSeconds()));
+    TcpSocketBase::DelAckTimeout();
+}
+
+std::uint32_t
+LinuxTcpSocket::UnAckDataCount() const
+{
+    // ns-3 asks this only for Nagle's algorithm. It would hold back a lost small segment, which is
+    // not acknowledged.
+    return m_txBuffer->GetLost() > 0 ? 0 : TcpSocketBase::UnAckDataCount();
+}
+
+void
+LinuxTcpSocket::SetUserTimeout(Time timeout)
+{
+    m_userTimeout = timeout;
+}
+
+void
+LinuxTcpSocket::ReTxTimeout()
+{
+    if (m_userTimeout.IsStrictlyPositive() && m_userTimer.IsExpired() && m_connected)
+    {
+        // Linux counts from when the data were sent (net/ipv4/tcp_timer.c: retransmits_timed_out):
+        // one timeout ago.
+        m_userTimer = Simulator::Schedule(std::max(m_userTimeout - m_rto.Get(), Time()),
+                                          &LinuxTcpSocket::CheckUserTimeout,
+                                          this,
+                                          m_txBuffer->HeadSequence());
+    }
+    TcpSocketBase::ReTxTimeout();
+}
+
+void
+LinuxTcpSocket::CheckUserTimeout(SequenceNumber32 unacknowledged)
+{
+    const Ptr<LinuxTcpSocket> keep(this); // its owners may drop it when it ends
+    if (!m_endPoint || m_state == CLOSED || m_txBuffer->HeadSequence() != unacknowledged ||
+        m_txBuffer->Size() == 0)
+    {
+        return;
+    }
+    m_state = CLOSED;
+    CancelAllTimers();
+    NotifyErrorClose();
+    DeallocateEndPoint();
+}
+
+void
+LinuxTcpSocket::Reset()
+{
+    if (m_endPoint)
+    {
+        // A node without devices is being disposed of. Nobody would hear the reset, and packet
+        // traces would crash.
+        if (m_node->GetNDevices() > 0)
+        {
+            SendRST();
+        }
+        m_state = CLOSED;
+    }
+}
+
+bool
+LinuxTcpSocket::PeerFinished() const
+{
+    return m_tcb->m_rxBuffer->Finished();
+}
+
+Ptr<TcpSocketBase>
+LinuxTcpSocket::Fork()
+{
+    return CopyObject<LinuxTcpSocket>(this);
+}
+
+void
+LinuxTcpSocket::CompleteFork(Ptr<Packet> packet,
+                             const TcpHeader& header,
+                             const Address& from,
+                             const Address& to)
+{
+    if (InetSocketAddress::ConvertFrom(to).GetIpv4() == Ipv4Address::GetLoopback())
+    {
+        // Not SetSegSize, which refuses to act on a socket that listens.
+        m_tcb->m_segmentSize = m_loopbackSegmentSize;
+        m_txBuffer->SetSegmentSize(m_loopbackSegmentSize);
+        // It was computed with the listener's segment size.
+        m_tcb->m_cWnd = GetInitialCwnd() * m_loopbackSegmentSize;
+        m_tcb->m_cWndInfl = m_tcb->m_cWnd;
+    }
+    TcpSocketBase::CompleteFork(packet, header, from, to);
+}
+
+bool
+LinuxTcpSocket::Arrive(const Ptr<Packet>& packet,
+                       SequenceNumber32 sequence,
+                       std::uint32_t headerBytes)
+{
+    if (m_endPoint == nullptr)
+    {
+        return false;
+    }
+    if (IsValidTcpSegment(sequence, headerBytes, packet->GetSize() - headerBytes))
+    {
+        DoForwardUp(packet, m_from, m_to);
+    }
+    return true;
+}
+
+void
+LinuxTcpSocket::DoForwardUp(Ptr<Packet> packet, const Address& from, const Address& to)
+{
+    // ns-3 drops its own references when the connection ends, during this call.
+    const Ptr<LinuxTcpSocket> keep(this);
+    if (m_state == ESTABLISHED && !m_entry.IsMade())
+    {
+        m_from = from;
+        m_to = to;
+        const auto peer = InetSocketAddress::ConvertFrom(from);
+        m_entry.Make(*m_node, *this, m_endPoint->GetLocalPort(), peer.GetIpv4(), peer.GetPort());
+    }
+    if (m_state == SYN_SENT)
+    {
+        // A closed port answers RST+ACK (RFC 793 page 36), which ns-3.37 ignores in this state.
+        TcpHeader header;
+        packet->PeekHeader(header);
+        if (header.GetFlags() & TcpHeader::RST)
+        {
+            m_state = CLOSED;
+            NotifyConnectionFailed();
+            DeallocateEndPoint();
+            return;
+        }
+    }
+    if (m_connected && m_delAckCount == 0)
+    {
+        // Nothing is left to acknowledge. ns-3.37 notes that only when it sends a pure
+        // acknowledgement. If all of them ride on data, it echoes an old timestamp for ever (RFC
+        // 7323 section 4.3, Last.ACK.sent), and the other side takes the connection's age for its
+        // round-trip time.
+        m_highTxAck = std::max(m_highTxAck, m_tcb->m_rxBuffer->NextRxSequence());
+    }
+    TcpSocketBase::DoForwardUp(packet, from, to);
+}
+
+} // namespace etcdlab

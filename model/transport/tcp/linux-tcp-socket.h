@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// ns-3's TCP socket, made to behave like Linux's where attributes do not suffice.
+#pragma once
+
+#include "model/transport/acknowledgement-mode.h"
+#include "model/transport/tcp/direct-ip.h"
+#include "model/transport/tcp/tcp-network.h"
+
+#include <ns3/rtt-estimator.h>
+#include <ns3/tcp-cubic.h>
+#include <ns3/tcp-socket-base.h>
+
+namespace etcdlab
+{
+
+/**
+ * Linux's retransmission timeout: smoothed RTT + max(4 * deviation, 200 ms) (net/ipv4/tcp_input.c:
+ * tcp_rtt_estimator). ns-3 follows RFC 6298 and applies the minimum to the sum. On a steady path of
+ * more than 200 ms, its deviation converges to zero. Every delayed acknowledgement then looks lost.
+ */
+class LinuxRttEstimator : public ns3::RttMeanDeviation
+{
+  public:
+    static ns3::TypeId GetTypeId();
+
+    void SetMinRto(ns3::Time minRto);
+
+    void Measurement(ns3::Time measure) override;
+    ns3::Ptr<ns3::RttEstimator> Copy() const override;
+    void Reset() override;
+
+  private:
+    ns3::Time m_minRto;
+    ns3::Time m_deviation; //!< without the minimum
+};
+
+/**
+ * CUBIC whose window grows only while it limits the sender (RFC 2861; Linux include/net/tcp.h:
+ * tcp_is_cwnd_limited). In ns-3.37 it grows with every acknowledgement: after some hundred small
+ * requests, a large one would go without slow start.
+ */
+class LinuxCubic : public ns3::TcpCubic
+{
+  public:
+    static ns3::TypeId GetTypeId();
+
+    /// Data were sent (Linux net/ipv4/tcp_output.c: tcp_cwnd_validate). `flight` bytes are now
+    /// unacknowledged: those from `acked` to `next`.
+    void Sent(std::uint32_t flight,
+              ns3::SequenceNumber32 acked,
+              ns3::SequenceNumber32 next,
+              const ns3::TcpSocketState& state);
+
+    void IncreaseWindow(ns3::Ptr<ns3::TcpSocketState> state, std::uint32_t segmentsAcked) override;
+    ns3::Ptr<ns3::TcpCongestionOps> Fork() override;
+
+  private:
+    std::uint32_t m_maxFlight = 0;       //!< bytes, in the round trip that ends at m_roundEnd
+    ns3::SequenceNumber32 m_roundEnd{0}; //!< end of the data sent when m_maxFlight was measured
+    bool m_limited = false;              //!< m_maxFlight filled the window
+};
+
+/**
+ * A socket tuned by TcpConfig, with behaviours that ns-3.37 lacks. A reset ends a connection
+ * attempt. Round trips are measured correctly when acknowledgements ride on data. Loopback
+ * connections have their own segment size. The congestion window shrinks while a connection is
+ * idle, and grows only when it is used. Nagle's algorithm does not hold back retransmissions. The
+ * program can send a reset.
+ */
+class LinuxTcpSocket : public ns3::TcpSocketBase
+{
+  public:
+    static ns3::TypeId GetTypeId();
+
+    LinuxTcpSocket() = default;
+    ~LinuxTcpSocket() override;
+    LinuxTcpSocket(const LinuxTcpSocket&) = default;
+
+    /// Create a tuned socket that is on no node yet.
+    static ns3::Ptr<LinuxTcpSocket> Make(const TcpConfig& config, bool loopback, bool nagle);
+
+    /// A new socket on a node, with the settings of this one. This takes a third of Make's time.
+    /// @throws std::invalid_argument if the node has no TCP
+    ns3::Ptr<LinuxTcpSocket> CopyTo(const ns3::Ptr<ns3::Node>& node) const;
+
+    int Send(ns3::Ptr<ns3::Packet> packet, std::uint32_t flags) override;
+
+    /// TCP_USER_TIMEOUT: give the connection up when data stay unacknowledged for this long.
+    void SetUserTimeout(ns3::Time timeout);
+
+    /// Tear the connection down and tell the other side (RST).
+    void Reset();
+
+    /// A packet for this connection has come, without a search for the socket (DirectIp).
+    /// @param headerBytes of TCP, with the options
+    /// @return false if the socket has let go of its port: then ns-3 must answer
+    bool Arrive(const ns3::Ptr<ns3::Packet>& packet,
+                ns3::SequenceNumber32 sequence,
+                std::uint32_t headerBytes);
+
+    /// The other side's FIN and everything before it has arrived.
+    bool PeerFinished() const;
+
+  protected:
+    ns3::Ptr<ns3::TcpSocketBase> Fork() override;
+    void CompleteFork(ns3::Ptr<ns3::Packet> packet,
+                      const ns3::TcpHeader& header,
+                      const ns3::Address& from,
+                      const ns3::Address& to) override;
+    void DoForwardUp(ns3::Ptr<ns3::Packet> packet,
+                     const ns3::Address& from,
+                     const ns3::Address& to) override;
+
+    std::uint32_t SendDataPacket(ns3::SequenceNumber32 sequence,
+                                 std::uint32_t maxSize,
+                                 bool withAck) override;
+    void ReceivedData(ns3::Ptr<ns3::Packet> packet, const ns3::TcpHeader& header) override;
+    void DelAckTimeout() override;
+    std::uint32_t UnAckDataCount() const override;
+    void ReTxTimeout() override;
+
+  private:
+    void RestartWindow();
+    void Tune(const TcpConfig& config, bool loopback, bool nagle);
+
+    bool m_bbr = false;           //!< else CUBIC
+    std::uint32_t m_ackEvery = 0; //!< segments, if nothing is acknowledged at once
+    AcknowledgementMode m_acknowledgements;
+    std::uint32_t m_loopbackSegmentSize = 0;
+    void CheckUserTimeout(ns3::SequenceNumber32 unacknowledged);
+
+    ns3::Time m_userTimeout; //!< 0: none
+    ns3::EventId m_userTimer;
+    ns3::Time m_lastData; //!< when a segment with data left
+    DirectIp::Entry m_entry;
+    // The addresses that m_entry stands for.
+    ns3::Address m_from;
+    ns3::Address m_to;
+};
+
+} // namespace etcdlab

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// Transports "tcp" and "tcp-bbr": packets of ns-3's TCP.
+#include "model/transport/tcp/direct-ip.h"
+#include "model/transport/tcp/tcp-network.h"
+#include "model/transport/tcp/wan-link.h"
+#include "model/transport/transport.h"
+
+namespace etcdlab
+{
+
+namespace
+{
+
+/// Spares packets ns-3's IP layer. Programs that watch that layer (FlowMonitor) use a WanBuilder.
+class DirectWan : public WanBuilder
+{
+  public:
+    void Install() override
+    {
+        WanBuilder::Install();
+        for (const auto& name : Nodes())
+        {
+            DirectIp::Install(GetNode(name), GetAddress(name));
+        }
+    }
+};
+
+std::unique_ptr<Transport>
+Make(bool bbr)
+{
+    TcpConfig config;
+    config.bbr = bbr;
+    auto transport = std::make_unique<Transport>();
+    transport->wan = std::make_unique<DirectWan>();
+    transport->network = std::make_unique<TcpNetwork>(config);
+    return transport;
+}
+
+const bool transportTcpRegistered = TransportRegistry::Add(
+    "tcp", "packets, by ns-3's TCP/IP, with CUBIC: Linux' default", [] { return Make(false); });
+const bool transportTcpBbrRegistered = TransportRegistry::Add(
+    "tcp-bbr", "the same with BBR, as many cloud images have it", [] { return Make(true); });
+
+} // namespace
+
+} // namespace etcdlab
