@@ -17,9 +17,10 @@ set(ETCDLAB_PURE_FOLDERS
     model/kubernetes/profile helper/scenario helper/topology
     analysis/process analysis/results analysis/closed-form analysis/check analysis/metric)
 set(ETCDLAB_SIMULATED_FOLDERS
+    model/etcd model/etcd/peers model/etcd/server model/etcd/service model/etcd/member
     model/transport model/transport/grpc model/transport/message model/transport/tcp
     model/kubernetes model/kubernetes/api-server model/kubernetes/cluster model/kubernetes/release
-    model/simulator model/etcd model/client model/proxy model/monitoring helper analysis/run)
+    model/simulator model/client model/proxy model/monitoring helper analysis/run)
 set(ETCDLAB_STUDIES_FOLDERS
     helper/schema analysis/compare analysis/sweep analysis/ladder analysis/trust analysis/advise
     analysis/lab analysis/swarm analysis/report analysis/plot analysis/import analysis/change)

@@ -3,7 +3,7 @@
 
 #include "helper/random-streams.h"
 #include "model/etcd/kv-messages.h"
-#include "model/etcd/restored-snapshot.h"
+#include "model/etcd/member/restored-snapshot.h"
 #include "model/etcd/store/member-id.h"
 #include "model/simulator/clock.h"
 

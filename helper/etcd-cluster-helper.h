@@ -2,7 +2,7 @@
 // Puts etcd members on nodes.
 #pragma once
 
-#include "model/etcd/etcd-member.h"
+#include "model/etcd/member/etcd-member.h"
 #include "model/transport/grpc/grpc-channel.h"
 #include "model/transport/wan.h"
 

@@ -5,7 +5,7 @@
 #include "helper/etcd-cluster-helper.h"
 #include "helper/link-faults.h"
 #include "helper/member-operator.h"
-#include "model/etcd/etcd-member.h"
+#include "model/etcd/member/etcd-member.h"
 #include "model/fault/api-server-site.h"
 #include "model/fault/fault-type.h"
 #include "model/fault/recovery-site.h"

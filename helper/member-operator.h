@@ -2,8 +2,8 @@
 // Changes a cluster's members during a run, as an operator does with etcdctl or kubeadm.
 #pragma once
 
-#include "model/etcd/etcd-member.h"
 #include "model/etcd/member-request.h"
+#include "model/etcd/member/etcd-member.h"
 
 #include <functional>
 #include <memory>

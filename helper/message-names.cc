@@ -2,9 +2,9 @@
 #include "helper/message-names.h"
 
 #include "model/etcd/kv-messages.h"
-#include "model/etcd/peer-http.h"
-#include "model/etcd/peer-stream-writer.h"
-#include "model/etcd/snapshots.h"
+#include "model/etcd/peers/peer-http.h"
+#include "model/etcd/peers/peer-stream-writer.h"
+#include "model/etcd/server/snapshots.h"
 #include "model/monitoring/http-server.h"
 #include "model/transport/grpc/grpc-connection.h"
 

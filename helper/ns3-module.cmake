@@ -23,7 +23,7 @@ file(GLOB sources CONFIGURE_DEPENDS ${folders})
 
 # What users include as ns3/…; ns-3 makes headers there that lead to these.
 set(headers helper/etcd-cluster-helper.h helper/kubernetes-helper.h helper/kv-client-helper.h helper/tcp-proxy-helper.h
-    model/etcd/etcd-member.h model/proxy/tcp-proxy.h model/transport/tcp/tcp-network.h model/transport/tcp/wan-link.h
+    model/etcd/member/etcd-member.h model/proxy/tcp-proxy.h model/transport/tcp/tcp-network.h model/transport/tcp/wan-link.h
     model/client/kv-client.h)
 
 # The tests that need nothing but the module, and take a moment: an ns-3 suite for each of these folders.

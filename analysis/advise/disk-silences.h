@@ -19,7 +19,7 @@ struct SyncRates
 Duration SyncTimeOf(const DiskConfig& disk, double share);
 
 /**
- * A leader sends nothing while it syncs its log (model/etcd/raft-node.h). So each sync of the log is a
+ * A leader sends nothing while it syncs its log (model/etcd/server/raft-node.h). So each sync of the log is a
  * silence. A write that comes during another sync waits for its end first, and both together are one.
  *
  * Rare syncs need not be waited for: each of them counts as often as the disk has it.

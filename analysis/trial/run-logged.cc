@@ -4,7 +4,7 @@
 #include "helper/message-names.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/etcd/kv-messages.h"
-#include "model/etcd/peer-stream-writer.h"
+#include "model/etcd/peers/peer-stream-writer.h"
 
 #include <algorithm>
 #include <charconv>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // What versions of etcd do differently, in whole members.
 #include "model/client/watcher.h"
-#include "model/etcd/peer-stream-writer.h"
+#include "model/etcd/peers/peer-stream-writer.h"
 #include "test/etcd/cluster-fixture.h"
 #include "test/system/runs.h"
 

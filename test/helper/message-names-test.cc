@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "helper/message-names.h"
-#include "model/etcd/peer-stream-writer.h"
+#include "model/etcd/peers/peer-stream-writer.h"
 
 #include <gtest/gtest.h>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Trace sources name the type of what listens to them, as ns-3's do: it exists, and is the right one.
 #include "model/client/kv-client.h"
-#include "model/etcd/etcd-member.h"
+#include "model/etcd/member/etcd-member.h"
 #include "model/proxy/tcp-proxy.h"
 
 #include <ns3/object-factory.h>

@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// The connections between members (etcd 3.4.23 etcdserver/api/rafthttp: peer.go, stream.go).
+#pragma once
+
+#include "model/etcd/peers/peer-port.h"
+#include "model/etcd/peers/peer-stream-writer.h"
+#include "model/etcd/wire/raft-wire.h"
+#include "model/raft/types.h"
+#include "model/transport/byte-stream.h"
+
+#include <ns3/event-id.h>
+#include <ns3/node.h>
+
+#include <array>
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace etcdlab
+{
+
+/// What a member knows of another one.
+struct Peer
+{
+    std::string name;
+    raft::NodeId id;
+    ns3::Ptr<ns3::Node> node;
+};
+
+/// Traffic to or from one peer.
+struct PeerCounters
+{
+    std::uint64_t messages = 0;
+    std::uint64_t protobufBytes = 0; //!< as etcd_network_peer_sent_bytes_total counts
+    std::uint64_t streamBytes = 0;   //!< framed and chunked, as TCP gets them
+    /// Messages dropped: no stream up, or its buffer full (etcd_network_peer_sent_failures_total).
+    std::uint64_t failures = 0;
+};
+
+/**
+ * One member's side of all its peer connections. A member dials each peer twice, and reads the
+ * peer's messages from these two streams. So a pair of members has four connections, each carrying
+ * data one way. A connection attempt fails after the dial timeout. A lost stream is dialled again
+ * after 100 ms. A stream counts as lost if nothing has arrived on it for 5 s, or if nothing has
+ * left for 5 s although there is something to send. Members of another cluster are turned away.
+ *
+ * Up to 4096 messages wait in a buffer while the socket takes no more; further ones are dropped. An
+ * append request uses the other stream while its own is down. If both are down, etcd sends POSTs,
+ * four at a time; the model drops the message.
+ */
+class PeerStreams
+{
+  public:
+    struct Handlers
+    {
+        std::function<void(const raft::Message&)> receive;
+        std::function<void(raft::NodeId)> unreachable; //!< a message to it was dropped
+        std::function<void()> connected;               //!< a stream came up, in either direction
+        /// Whether a member has left the cluster. It is told so when it dials.
+        std::function<bool(raft::NodeId)> isRemoved;
+        std::function<void()> gone; //!< a peer says that this member has left the cluster
+        /// A request of another kind has come to the peer port (PeerPort).
+        std::function<void(const MessagePtr& body, PeerHttpResponder respond)> request;
+        /// A message is dropped: no stream is up, or its buffer is full. May be unset.
+        std::function<void(const raft::Message&)> dropped = {};
+    };
+
+    PeerStreams(Network& network,
+                Peer self,
+                std::vector<Peer> peers,
+                Duration dialTimeout,
+                RaftCoding coding,
+                std::uint64_t clusterId,
+                Handlers handlers);
+    ~PeerStreams();
+
+    PeerStreams(const PeerStreams&) = delete;
+    PeerStreams& operator=(const PeerStreams&) = delete;
+
+    void Start();
+    /// Close everything; no handler is called any more.
+    void Stop();
+
+    /// Dial a new peer; nothing happens if it is known.
+    void AddPeer(Peer peer);
+
+    /// Close its streams in order: what was sent to it still arrives.
+    void RemovePeer(raft::NodeId id);
+
+    /// Add and remove peers so that exactly these remain.
+    void SetPeers(const std::vector<Peer>& peers);
+
+    /// Since when a peer has been active (rafthttp/peer.go: activeSince): a stream from it is up,
+    /// and none was lost since. Nothing if it is not active.
+    std::optional<Duration> ActiveSince(raft::NodeId peer) const;
+
+    /// Send messages that are ready at the same moment: each stream flushes once.
+    /// They are moved from.
+    void Send(std::vector<raft::Message>& messages);
+
+    /// Peers from whom a stream is up (rafthttp/transport.go: ActivePeers).
+    std::size_t ActivePeers() const;
+
+    /// Peers to and from whom both streams are up.
+    std::size_t ConnectedPeers() const;
+
+    const PeerCounters& SentTo(raft::NodeId peer) const;
+
+    /// Has messages and protobufBytes only. Link heartbeats of all peers count for NO_NODE
+    /// (etcd_network_peer_received_bytes_total{From="0"}).
+    const PeerCounters& ReceivedFrom(raft::NodeId peer) const;
+
+    /// How often a peer stopped being active.
+    std::uint64_t Disconnects(raft::NodeId peer) const;
+
+  private:
+    struct Reader;
+    struct Connection;
+
+    void Dial(Connection& peer, PeerStreamType type);
+    void Redial(Connection& peer, PeerStreamType type);
+    void Dialled(Connection& peer, PeerStreamType type, ByteStreamPtr stream);
+    Connection* Find(raft::NodeId id) const;
+    bool Take(Connection& peer, raft::Message& message);
+    void Attach(raft::NodeId from, PeerStreamType type, const ByteStreamPtr& stream);
+    void Receive(Connection& from, const Chunk& chunk);
+    void Heartbeat();
+    void GiveUpSilentReaders();
+    void GiveUpStuckWriters();
+
+    Network& m_network;
+    Peer m_self;
+    Duration m_dialTimeout;
+    RaftCoding m_coding;
+    std::uint64_t m_clusterId;
+    Handlers m_handlers;
+    std::vector<std::unique_ptr<Connection>> m_peers; //!< by ascending id
+    /// Removed peers. Callbacks may still refer to them, and SentTo still has their counts.
+    std::vector<std::unique_ptr<Connection>> m_formerPeers;
+    PeerPort m_port;
+    PeerCounters m_linkHeartbeats; //!< received
+    ns3::EventId m_heartbeat;
+    /// Shared with callbacks: those that come after Stop see false.
+    std::shared_ptr<bool> m_running = std::make_shared<bool>(false);
+};
+
+} // namespace etcdlab
