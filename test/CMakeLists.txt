@@ -109,9 +109,10 @@ add_test(NAME EverySourceFileSaysItsLicence
          COMMAND sh -c "! grep -rL SPDX-License-Identifier --include=*.cc --include=*.h --include=*.cmake --include=CMakeLists.txt \
                         --include=*.sh --include=*.js --include=*.ts --include=*.css --include=*.py model helper analysis scenarios test | grep ."
          WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
-# Folders include each other one way: tsort fails where there is a circle.
+# Folders include each other one way: tsort fails where there is a circle. Old names of headers do not count.
 add_test(NAME FoldersHaveNoCircles
-         COMMAND sh -c "grep -r '^#include \"' --include=*.cc --include=*.h model helper analysis |
+         COMMAND sh -c "grep -rL '^// This header has moved' --include=*.cc --include=*.h model helper analysis |
+                        xargs grep -H '^#include \"' |
                         sed -E 's|^(.*)/[^/]*:#include \"(.*)/[^/]*\"|\\1 \\2|' | sort -u | tsort"
          WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 add_test(NAME PureTestsLinkNoNs3 COMMAND sh -c "! ldd '$<TARGET_FILE:etcdlab-test-pure>' | grep libns3")

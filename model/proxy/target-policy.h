@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The name that this header had in 0.1.0.
+// This header has moved. Its old name stays for programs of earlier releases.
 #pragma once
 
 #include "model/proxy/target-policy/target-policy.h"
