@@ -16,29 +16,21 @@ LeaderHistory::LeaderHistory(World& world)
     {
         Follow(member);
     }
-    world.OnJoined([this, alive = m_alive](const auto& member) {
-        if (*alive)
-        {
-            Follow(member);
-        }
-    });
+    world.OnJoined(m_life.Guard([this](const auto& member) { Follow(member); }));
 }
 
 LeaderHistory::~LeaderHistory()
 {
-    *m_alive = false;
+    m_life.End();
 }
 
 void
 LeaderHistory::Follow(const ns3::Ptr<EtcdMember>& member)
 {
     const std::function<void(std::string)> hear =
-        [this, alive = m_alive, self = ns3::PeekPointer(member)](const std::string& leader) {
-            if (*alive)
-            {
-                OnNews(*self, leader);
-            }
-        };
+        m_life.Guard([this, self = ns3::PeekPointer(member)](const std::string& leader) {
+            OnNews(*self, leader);
+        });
     member->TraceConnectWithoutContext("Leader", ns3::Callback<void, std::string>(hear));
 }
 

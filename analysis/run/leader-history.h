@@ -4,6 +4,7 @@
 
 #include "analysis/results/outcomes.h"
 #include "helper/world.h"
+#include "model/base/lifetime.h"
 
 #include <memory>
 #include <string>
@@ -42,8 +43,7 @@ class LeaderHistory
     std::vector<Election> m_elections;
     std::vector<Reign> m_reigns;
     std::string m_leader; //!< that a majority follows now; empty: none
-    std::shared_ptr<bool> m_alive =
-        std::make_shared<bool>(true); //!< tells members' callbacks that this object still exists
+    Lifetime m_life;      //!< tells members' callbacks that this object still exists
 };
 
 } // namespace etcdlab

@@ -35,7 +35,7 @@ LeaseKeeper::~LeaseKeeper()
 void
 LeaseKeeper::Stop()
 {
-    *m_alive = false;
+    m_life.End();
     m_reopen.Cancel();
     m_send.Cancel();
     m_check.Cancel();
@@ -50,11 +50,7 @@ void
 LeaseKeeper::Grant(std::int64_t ttl, Granted granted)
 {
     m_channel.Call(MakeCall(LeaseGrantRequest{ttl, 0}),
-                   [alive = m_alive, granted = std::move(granted)](const RpcResult& result) {
-                       if (!*alive)
-                       {
-                           return;
-                       }
+                   m_life.Guard([granted = std::move(granted)](const RpcResult& result) {
                        const auto* reply = dynamic_cast<const KvReply*>(result.response.body.get());
                        if (result.Ok() && reply != nullptr)
                        {
@@ -62,19 +58,15 @@ LeaseKeeper::Grant(std::int64_t ttl, Granted granted)
                            return;
                        }
                        granted(0, result.response.error);
-                   });
+                   }));
 }
 
 void
 LeaseKeeper::Revoke(LeaseId lease, std::function<void(const RpcResult&)> revoked)
 {
-    m_channel.Call(MakeCall(LeaseRevokeRequest{lease}),
-                   [alive = m_alive, revoked = std::move(revoked)](const RpcResult& result) {
-                       if (*alive)
-                       {
-                           revoked(result);
-                       }
-                   });
+    m_channel.Call(
+        MakeCall(LeaseRevokeRequest{lease}),
+        m_life.Guard([revoked = std::move(revoked)](const RpcResult& result) { revoked(result); }));
 }
 
 void
@@ -98,24 +90,18 @@ LeaseKeeper::Open()
 {
     m_queued = false;
     m_stream = m_channel.OpenStream(KEEP_ALIVE_METHOD);
-    m_stream->OnMessage([this, alive = m_alive](const RpcMessage& message) {
-        if (*alive)
+    m_stream->OnMessage(m_life.Guard([this](const RpcMessage& message) {
+        Receive(static_cast<const KeepAliveReply&>(*message.body));
+    }));
+    m_stream->OnEnd(m_life.Guard([this](GrpcCode, const std::string&) {
+        m_stream = nullptr;
+        m_send.Cancel();
+        for (auto& [lease, kept] : m_kept)
         {
-            Receive(static_cast<const KeepAliveReply&>(*message.body));
+            kept.sent.clear();
         }
-    });
-    m_stream->OnEnd([this, alive = m_alive](GrpcCode, const std::string&) {
-        if (*alive)
-        {
-            m_stream = nullptr;
-            m_send.Cancel();
-            for (auto& [lease, kept] : m_kept)
-            {
-                kept.sent.clear();
-            }
-            m_reopen = ns3::Simulator::Schedule(ToTime(RETRY_WAIT), &LeaseKeeper::Open, this);
-        }
-    });
+        m_reopen = ns3::Simulator::Schedule(ToTime(RETRY_WAIT), &LeaseKeeper::Open, this);
+    }));
     Send();
 }
 

@@ -2,6 +2,7 @@
 // A client's leases, as clientv3 keeps them alive (etcd clientv3/lease.go).
 #pragma once
 
+#include "model/base/lifetime.h"
 #include "model/etcd/kv-messages.h"
 #include "model/transport/grpc/grpc-channel.h"
 
@@ -74,7 +75,7 @@ class LeaseKeeper
     ns3::EventId m_reopen;
     ns3::EventId m_send;
     ns3::EventId m_check;
-    std::shared_ptr<bool> m_alive = std::make_shared<bool>(true);
+    Lifetime m_life;
 };
 
 } // namespace etcdlab

@@ -38,17 +38,14 @@ void
 Watcher::Start()
 {
     Stop();
-    m_alive = std::make_shared<bool>(true);
+    m_life = Lifetime();
     Open();
 }
 
 void
 Watcher::Stop()
 {
-    if (m_alive)
-    {
-        *m_alive = false;
-    }
+    m_life.End();
     m_reopen.Cancel();
     m_watching = false;
     if (const auto stream = std::exchange(m_stream, nullptr))
@@ -78,18 +75,11 @@ Watcher::Open()
     m_heard = false;
     m_stream = m_channel.OpenStream(WATCH_METHOD,
                                     MakeWatchMessage(m_settings.request, m_settings.requireLeader));
-    m_stream->OnMessage([this, alive = m_alive](const RpcMessage& message) {
-        if (*alive)
-        {
-            Receive(static_cast<const WatchReply&>(*message.body));
-        }
-    });
-    m_stream->OnEnd([this, alive = m_alive](GrpcCode code, const std::string& error) {
-        if (*alive)
-        {
-            OnEnd(code, error);
-        }
-    });
+    m_stream->OnMessage(m_life.Guard([this](const RpcMessage& message) {
+        Receive(static_cast<const WatchReply&>(*message.body));
+    }));
+    m_stream->OnEnd(
+        m_life.Guard([this](GrpcCode code, const std::string& error) { OnEnd(code, error); }));
 }
 
 // clientv3/watch.go: serveSubstream

@@ -2,6 +2,7 @@
 // A client's watch, as clientv3 keeps one (etcd clientv3/watch.go).
 #pragma once
 
+#include "model/base/lifetime.h"
 #include "model/etcd/kv-messages.h"
 #include "model/etcd/wire/stream-messages.h"
 #include "model/transport/grpc/grpc-channel.h"
@@ -88,7 +89,7 @@ class Watcher
     bool m_heard = false; //!< something came on this stream
     Duration m_backoff{0};
     ns3::EventId m_reopen;
-    std::shared_ptr<bool> m_alive;
+    Lifetime m_life = Lifetime::Ended();
 };
 
 } // namespace etcdlab

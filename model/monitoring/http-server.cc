@@ -15,9 +15,10 @@ HttpServer::HttpServer(Network& network,
       m_port(port),
       m_handler(std::move(handler))
 {
-    m_network.Listen(m_node, m_port, {}, [this, alive = m_alive](const ByteStreamPtr& stream) {
-        *alive ? Accept(stream) : stream->Abort();
-    });
+    m_network.Listen(
+        m_node, m_port, {}, [this, alive = m_life.Watch()](const ByteStreamPtr& stream) {
+            alive ? Accept(stream) : stream->Abort();
+        });
 }
 
 HttpServer::~HttpServer()
@@ -28,10 +29,11 @@ HttpServer::~HttpServer()
 void
 HttpServer::Stop()
 {
-    if (!std::exchange(*m_alive, false))
+    if (!m_life.Lasts())
     {
         return;
     }
+    m_life.End();
     m_network.StopListening(m_node, m_port);
     for (const auto& stream : std::exchange(m_streams, {}))
     {
@@ -49,13 +51,13 @@ HttpServer::Accept(const ByteStreamPtr& stream)
         {
             if (dynamic_cast<const MetricsRequest*>(mark.message.get()) != nullptr)
             {
-                m_handler([weak, alive = m_alive](std::uint32_t bytes, MessagePtr response) {
+                m_handler(m_life.Guard([weak](std::uint32_t bytes, MessagePtr response) {
                     const auto open = weak.lock();
-                    if (*alive && open)
+                    if (open)
                     {
                         open->Send({bytes, std::move(response)});
                     }
-                });
+                }));
             }
         }
     });

@@ -2,6 +2,7 @@
 // An HTTP/1.1 server for the /metrics of a process, like that in Go's net/http.
 #pragma once
 
+#include "model/base/lifetime.h"
 #include "model/monitoring/exposition/metric-page.h"
 #include "model/transport/byte-stream.h"
 
@@ -59,7 +60,7 @@ class HttpServer
     std::uint16_t m_port;
     Handler m_handler;
     std::vector<ByteStreamPtr> m_streams;
-    std::shared_ptr<bool> m_alive = std::make_shared<bool>(true);
+    Lifetime m_life;
 };
 
 } // namespace etcdlab

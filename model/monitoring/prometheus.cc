@@ -228,7 +228,7 @@ Prometheus::Prometheus(const PrometheusConfig& config, Network& network, ns3::Pt
 
 Prometheus::~Prometheus()
 {
-    *m_alive = false;
+    m_life.End();
 }
 
 void
@@ -257,14 +257,10 @@ Prometheus::Start()
 void
 Prometheus::Serve(const HttpServer::Respond& respond)
 {
-    RunAt(Now() + m_config.ownScrape, [this, alive = m_alive, respond] {
-        if (*alive)
-        {
-            respond(METRICS_HEAD_BYTES +
-                        static_cast<std::uint32_t>(ChunkedBodyBytes(OWN_PAGE_BYTES)),
-                    std::make_shared<MetricsResponse>(OwnPage()));
-        }
-    });
+    RunAt(Now() + m_config.ownScrape, m_life.Guard([this, respond] {
+        respond(METRICS_HEAD_BYTES + static_cast<std::uint32_t>(ChunkedBodyBytes(OWN_PAGE_BYTES)),
+                std::make_shared<MetricsResponse>(OwnPage()));
+    }));
 }
 
 MetricPage

@@ -2,6 +2,7 @@
 // A Prometheus server on a node of the network.
 #pragma once
 
+#include "model/base/lifetime.h"
 #include "model/monitoring/exposition/recorded-series.h"
 #include "model/monitoring/exposition/scrape.h"
 #include "model/monitoring/http-server.h"
@@ -64,7 +65,7 @@ class Prometheus
     RecordedSeries m_series;
     std::vector<std::unique_ptr<Scraper>> m_scrapers;
     std::unique_ptr<HttpServer> m_http;
-    std::shared_ptr<bool> m_alive = std::make_shared<bool>(true);
+    Lifetime m_life;
 };
 
 } // namespace etcdlab

@@ -304,14 +304,13 @@ EtcdMember::Restart()
     {
         return;
     }
-    // A crash meanwhile gives the next process a flag of its own.
-    const auto start = [this, process = m_alive] {
-        if (process == m_alive && !*process)
+    const auto start = m_start.Guard([this] {
+        if (!IsRunning())
         {
             ++m_incarnation;
             StartApplication();
         }
-    };
+    });
     const auto started =
         HasStarted() ? StartedAt(Now(), m_config.cpu, *m_storage, GetStore()) : Now();
     if (started == Now())
@@ -325,7 +324,7 @@ EtcdMember::Restart()
 bool
 EtcdMember::IsRunning() const
 {
-    return *m_alive;
+    return m_life.Lasts();
 }
 
 std::int64_t

@@ -4,6 +4,7 @@
 
 #include "model/base/application.h"
 #include "model/base/cpu.h"
+#include "model/base/lifetime.h"
 #include "model/etcd/cluster-record.h"
 #include "model/etcd/member-config.h"
 #include "model/etcd/peers/peer-probers.h"
@@ -323,7 +324,8 @@ class EtcdMember : public Application
     ns3::EventId m_transfer;
     ns3::EventId m_adjust;
     ns3::EventId m_publish;
-    std::shared_ptr<bool> m_alive = std::make_shared<bool>(false);
+    Lifetime m_life = Lifetime::Ended(); //!< of its process
+    Lifetime m_start;                    //!< of a restart that is under way
 
     ns3::TracedCallback<std::string> m_leaderTrace;
     ns3::TracedCallback<std::uint64_t> m_appliedTrace;

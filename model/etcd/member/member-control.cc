@@ -34,12 +34,12 @@ EtcdMember::StopGracefully()
         return;
     }
     // Called when the last call has ended, or after RequestTimeout.
-    const auto handOver = [this, alive = m_alive, done = std::make_shared<bool>(false)] {
-        if (*alive && !std::exchange(*done, true))
+    const auto handOver = m_life.Guard([this, done = std::make_shared<bool>(false)] {
+        if (!std::exchange(*done, true))
         {
             HandOver();
         }
-    };
+    });
     m_grpc.StopGracefully(handOver);
     m_transfer = ns3::Simulator::Schedule(ToTime(m_config.RequestTimeout()), handOver);
 }
@@ -128,14 +128,14 @@ EtcdMember::Resume()
     {
         return;
     }
-    const auto alive = m_alive;
+    const auto alive = m_life.Watch();
     m_process->Resume();
-    if (!*alive)
+    if (!alive)
     {
         return;
     }
     m_raft->Resume();
-    if (!*alive)
+    if (!alive)
     {
         return;
     }

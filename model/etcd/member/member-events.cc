@@ -37,12 +37,12 @@ EtcdMember::OnConnected()
     const bool chosen = m_held && m_setup.placedLeader == m_setup.name;
     if (chosen && m_peers->ConnectedPeers() == m_setup.cluster.size() - 1)
     {
-        ns3::Simulator::ScheduleNow([this, alive = m_alive] {
-            if (*alive && m_held)
+        ns3::Simulator::ScheduleNow(m_life.Guard([this] {
+            if (m_held)
             {
                 m_raft->Campaign();
             }
-        });
+        }));
     }
 }
 
@@ -184,21 +184,12 @@ EtcdMember::OnMembersChanged(const raft::ConfChange* change)
     }
     else if (change->node != m_id)
     {
-        ns3::Simulator::ScheduleNow([this, alive = m_alive, id = change->node] {
-            if (*alive)
-            {
-                m_peers->RemovePeer(id);
-            }
-        });
+        ns3::Simulator::ScheduleNow(
+            m_life.Guard([this, id = change->node] { m_peers->RemovePeer(id); }));
     }
     if (members.IsRemoved(m_id))
     {
-        ns3::Simulator::Schedule(ToTime(REMOVED_STOP_DELAY), [this, alive = m_alive] {
-            if (*alive)
-            {
-                OnGone();
-            }
-        });
+        ns3::Simulator::Schedule(ToTime(REMOVED_STOP_DELAY), m_life.Guard([this] { OnGone(); }));
     }
 }
 
@@ -207,12 +198,7 @@ EtcdMember::OnGone()
 {
     m_removed = true;
     // Later: the stream that brought the news may still be calling.
-    ns3::Simulator::ScheduleNow([this, alive = m_alive] {
-        if (*alive)
-        {
-            StopApplication();
-        }
-    });
+    ns3::Simulator::ScheduleNow(m_life.Guard([this] { StopApplication(); }));
 }
 
 void
@@ -257,13 +243,10 @@ EtcdMember::Receive(const raft::Message& message)
         return;
     }
     ++waiting;
-    RunAt(start, [this, alive = m_alive, message] {
-        if (*alive)
-        {
-            --m_received[message.from];
-            Take(message);
-        }
-    });
+    RunAt(start, m_life.Guard([this, message] {
+        --m_received[message.from];
+        Take(message);
+    }));
 }
 
 void

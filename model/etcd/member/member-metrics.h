@@ -3,6 +3,7 @@
 #pragma once
 
 #include "model/base/cpu.h"
+#include "model/base/lifetime.h"
 #include "model/etcd/peers/peer-probers.h"
 #include "model/etcd/peers/peer-streams.h"
 #include "model/etcd/server/snapshots.h"
@@ -87,7 +88,7 @@ class EtcdMetrics
     std::uint64_t m_walBytesBefore;
     GrpcTraffic m_trafficBefore;
     std::vector<GrpcMethodCounts> m_methodsBefore;
-    std::shared_ptr<bool> m_alive = std::make_shared<bool>(true);
+    Lifetime m_life;
     HttpServer m_http;
 };
 

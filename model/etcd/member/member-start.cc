@@ -63,7 +63,7 @@ EtcdMember::StartApplication()
     }
     m_clusters.resize(m_incarnation + 1, GetCluster());
     NS_LOG_INFO(m_setup.name << ": starts");
-    *m_alive = true;
+    m_life = Lifetime();
     m_held = !m_setup.placedLeader.empty() && m_storage == nullptr; // not after a restart
     m_cpu = std::make_unique<ProcessCpu>(m_setup.cpu ? m_setup.cpu
                                                      : std::make_shared<Cpu>(m_config.cpu.cores));
@@ -95,14 +95,7 @@ EtcdMember::StartApplication()
                     return work > 0ns ? m_cpu->Run(Now(), work, "sync") : Now();
                 },
             .writeFailed =
-                [this] {
-                    ns3::Simulator::ScheduleNow([this, alive = m_alive] {
-                        if (*alive)
-                        {
-                            Crash();
-                        }
-                    });
-                },
+                [this] { ns3::Simulator::ScheduleNow(m_life.Guard([this] { Crash(); })); },
             .changed =
                 m_changedTrace.IsEmpty() ? std::function<void()>() : [this] { m_changedTrace(); }});
     m_server = std::make_unique<EtcdServer>(m_config, m_id, *m_cpu, m_storage->disk, *m_raft);
@@ -246,14 +239,13 @@ void
 EtcdMember::StopApplication()
 {
     m_restoring.Cancel();
-    if (!*m_alive)
+    m_start = Lifetime(); // ends a start that is under way
+    if (!IsRunning())
     {
-        m_alive = std::make_shared<bool>(false); // ends a start that is under way
         return;
     }
     NS_LOG_INFO(m_setup.name << ": stops");
-    *m_alive = false;
-    m_alive = std::make_shared<bool>(false);
+    m_life.End();
     m_ready = false;
     m_stopping = false;
     m_process->Kill();

@@ -135,7 +135,7 @@ PeerStreams::~PeerStreams()
 void
 PeerStreams::Start()
 {
-    *m_running = true;
+    m_life = Lifetime();
     m_port.Listen();
     for (auto& connection : m_peers)
     {
@@ -151,12 +151,11 @@ PeerStreams::Start()
 void
 PeerStreams::Stop()
 {
-    if (!*m_running)
+    if (!m_life.Lasts())
     {
         return;
     }
-    *m_running = false;
-    m_running = std::make_shared<bool>(false);
+    m_life.End();
     m_heartbeat.Cancel();
     m_port.Stop();
     for (auto& connection : m_peers)
@@ -183,7 +182,7 @@ PeerStreams::AddPeer(Peer peer)
         m_peers.begin(), m_peers.end(), [&](const auto& c) { return c->peer.id > peer.id; });
     auto& connection =
         **m_peers.insert(place, std::make_unique<Connection>(std::move(peer), m_coding));
-    if (*m_running)
+    if (m_life.Lasts())
     {
         for (const auto type : STREAM_TYPES)
         {
@@ -252,18 +251,18 @@ void
 PeerStreams::Dial(Connection& connection, PeerStreamType type)
 {
     const auto pending = std::make_shared<bool>(true);
-    auto giveUp = ns3::Simulator::Schedule(ToTime(m_dialTimeout),
-                                           [this, alive = m_running, &connection, type, pending] {
-                                               if (std::exchange(*pending, false) && *alive)
-                                               {
-                                                   Redial(connection, type);
-                                               }
-                                           });
-    const auto connected = [this, alive = m_running, &connection, type, pending, giveUp](
+    auto giveUp = ns3::Simulator::Schedule(
+        ToTime(m_dialTimeout), [this, alive = m_life.Watch(), &connection, type, pending] {
+            if (std::exchange(*pending, false) && alive)
+            {
+                Redial(connection, type);
+            }
+        });
+    const auto connected = [this, alive = m_life.Watch(), &connection, type, pending, giveUp](
                                ByteStreamPtr stream) mutable {
         giveUp.Cancel();
         const bool inTime = std::exchange(*pending, false);
-        if (inTime && *alive && !connection.removed)
+        if (inTime && alive && !connection.removed)
         {
             Dialled(connection, type, std::move(stream));
         }
@@ -301,12 +300,12 @@ PeerStreams::Redial(Connection& connection, PeerStreamType type)
     connection.ReaderOf(type).stream = nullptr;
     connection.disconnects += connection.activeSince ? 1 : 0;
     connection.activeSince.reset();
-    ns3::Simulator::Schedule(ToTime(REDIAL_INTERVAL), [this, alive = m_running, &connection, type] {
-        if (*alive && !connection.removed)
+    ns3::Simulator::Schedule(ToTime(REDIAL_INTERVAL), m_life.Guard([this, &connection, type] {
+        if (!connection.removed)
         {
             Dial(connection, type);
         }
-    });
+    }));
 }
 
 void
@@ -429,7 +428,7 @@ PeerStreams::GiveUpStuckWriters()
 void
 PeerStreams::Receive(Connection& from, const Chunk& chunk)
 {
-    const auto alive = m_running;
+    const auto alive = m_life.Watch();
     for (const auto& mark : chunk.marks)
     {
         const auto* batch = As<RaftBatch>(mark.message);
@@ -452,7 +451,7 @@ PeerStreams::Receive(Connection& from, const Chunk& chunk)
         for (const auto& message : batch->messages)
         {
             m_handlers.receive(message);
-            if (!*alive)
+            if (!alive)
             {
                 return;
             }

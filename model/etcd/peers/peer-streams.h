@@ -2,6 +2,7 @@
 // The connections between members (etcd 3.4.23 etcdserver/api/rafthttp: peer.go, stream.go).
 #pragma once
 
+#include "model/base/lifetime.h"
 #include "model/etcd/peers/peer-port.h"
 #include "model/etcd/peers/peer-stream-writer.h"
 #include "model/etcd/wire/raft-wire.h"
@@ -144,7 +145,7 @@ class PeerStreams
     PeerCounters m_linkHeartbeats; //!< received
     ns3::EventId m_heartbeat;
     /// Shared with callbacks: those that come after Stop see false.
-    std::shared_ptr<bool> m_running = std::make_shared<bool>(false);
+    Lifetime m_life = Lifetime::Ended();
 };
 
 } // namespace etcdlab

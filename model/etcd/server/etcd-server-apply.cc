@@ -54,13 +54,10 @@ EtcdServer::ApplyNext()
         m_applying = true;
         if (m_nextApply > now)
         {
-            ns3::Simulator::Schedule(ToTime(m_nextApply - now), [this, alive = m_alive] {
-                if (*alive)
-                {
-                    m_applying = false;
-                    ApplyNext();
-                }
-            });
+            ns3::Simulator::Schedule(ToTime(m_nextApply - now), m_life.Guard([this] {
+                m_applying = false;
+                ApplyNext();
+            }));
             return;
         }
         const auto entry = std::move(m_toApply.front());

@@ -74,7 +74,7 @@ EtcdServer::~EtcdServer()
 void
 EtcdServer::Stop()
 {
-    *m_alive = false;
+    m_life.End();
     m_reads.Stop();
     m_compaction.Stop();
     m_backend.Stop();
@@ -337,18 +337,15 @@ EtcdServer::OnSoftState(const raft::SoftState& state)
         return;
     }
     // Later: RaftNode is still handling the Ready that named the leader.
-    ns3::Simulator::ScheduleNow([this, alive = m_alive] {
-        if (*alive)
+    ns3::Simulator::ScheduleNow(m_life.Guard([this] {
+        for (auto& proposal : std::exchange(m_blocked, {}))
         {
-            for (auto& proposal : std::exchange(m_blocked, {}))
+            if (m_pending.Contains(proposal.id)) // else it has timed out
             {
-                if (m_pending.Contains(proposal.id)) // else it has timed out
-                {
-                    Offer(std::move(proposal));
-                }
+                Offer(std::move(proposal));
             }
         }
-    });
+    }));
 }
 
 } // namespace etcdlab

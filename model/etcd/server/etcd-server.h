@@ -4,6 +4,7 @@
 #pragma once
 
 #include "model/base/cpu.h"
+#include "model/base/lifetime.h"
 #include "model/etcd/member-config.h"
 #include "model/etcd/metrics/server-counters.h"
 #include "model/etcd/proposal.h"
@@ -265,7 +266,7 @@ class EtcdServer
 
     PendingRequests m_pending;
     LinearizableReads m_reads;
-    std::shared_ptr<bool> m_alive = std::make_shared<bool>(true);
+    Lifetime m_life;
 };
 
 } // namespace etcdlab

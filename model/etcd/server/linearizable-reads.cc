@@ -45,7 +45,7 @@ LinearizableReads::~LinearizableReads()
 void
 LinearizableReads::Stop()
 {
-    *m_alive = false;
+    m_life.End();
     m_retry.Cancel();
 }
 
@@ -70,12 +70,12 @@ LinearizableReads::OnTermBegun()
 {
     if (m_round != 0 && m_roundIndex == 0)
     {
-        ns3::Simulator::ScheduleNow([this, alive = m_alive, round = m_round] {
-            if (*alive && m_round == round && m_roundIndex == 0)
+        ns3::Simulator::ScheduleNow(m_life.Guard([this, round = m_round] {
+            if (m_round == round && m_roundIndex == 0)
             {
                 AskAgain();
             }
-        });
+        }));
     }
 }
 

@@ -2,6 +2,7 @@
 // Reads that must not be outdated (etcd 3.4.23 etcdserver/v3_server.go: linearizableReadLoop).
 #pragma once
 
+#include "model/base/lifetime.h"
 #include "model/etcd/member-config.h"
 #include "model/etcd/server/pending-requests.h"
 #include "model/etcd/server/raft-node.h"
@@ -103,7 +104,7 @@ class LinearizableReads
     std::uint64_t m_failedRounds = 0;
     std::uint64_t m_slowRounds = 0;
     ns3::EventId m_retry;
-    std::shared_ptr<bool> m_alive = std::make_shared<bool>(true);
+    Lifetime m_life;
 };
 
 } // namespace etcdlab

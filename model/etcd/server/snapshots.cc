@@ -54,7 +54,7 @@ Snapshots::~Snapshots()
 void
 Snapshots::Stop()
 {
-    *m_alive = false;
+    m_life.End();
 }
 
 void
@@ -69,18 +69,18 @@ Snapshots::OnApplied(raft::Index index)
     }
     m_taking = true;
     // Later: the entry must be applied, and the Ready that committed it written to the log.
-    ns3::Simulator::ScheduleNow([this, alive = m_alive, save] {
-        if (*alive && save)
+    ns3::Simulator::ScheduleNow(m_life.Guard([this, save] {
+        if (save)
         {
             Take();
         }
-        else if (*alive)
+        else
         {
             m_taking = false;
             m_current = m_server.MakeMark();
             CutLog();
         }
-    });
+    }));
 }
 
 void
@@ -94,12 +94,7 @@ Snapshots::Take()
         m_server.Hold(); // the disk does one sync after the other, so their order does not matter
     }
     const auto done = m_storage.SaveSnapshot(Now(), m_current, false);
-    RunAt(done, [this, alive = m_alive, written = m_storage.log.Written()] {
-        if (*alive)
-        {
-            Taken(written);
-        }
-    });
+    RunAt(done, m_life.Guard([this, written = m_storage.log.Written()] { Taken(written); }));
 }
 
 void
@@ -158,12 +153,7 @@ Snapshots::Sent(raft::NodeId to, bool ok)
     {
         ++m_counters.sent;
         ++m_counters.sentTo[to];
-        ns3::Simulator::Schedule(ToTime(RELEASE_DELAY), [this, alive = m_alive] {
-            if (*alive)
-            {
-                --m_inFlight;
-            }
-        });
+        ns3::Simulator::Schedule(ToTime(RELEASE_DELAY), m_life.Guard([this] { --m_inFlight; }));
     }
     else
     {
@@ -180,15 +170,12 @@ Snapshots::Receive(std::shared_ptr<const SnapshotPost> post, PeerHttpResponder r
 {
     // snap/db.go: SaveDBFrom. The bytes were written as they came; the sync waits for all of them.
     const auto done = m_storage.disk.Write(Now(), post->message.snapshot->bytes, true);
-    RunAt(done, [this, alive = m_alive, post = std::move(post), respond = std::move(respond)] {
-        if (*alive)
-        {
-            ++m_counters.received;
-            ++m_counters.receivedFrom[post->message.from];
-            m_raft.Step(post->message);
-            respond(POST_ANSWER_BYTES, nullptr);
-        }
-    });
+    RunAt(done, m_life.Guard([this, post = std::move(post), respond = std::move(respond)] {
+        ++m_counters.received;
+        ++m_counters.receivedFrom[post->message.from];
+        m_raft.Step(post->message);
+        respond(POST_ANSWER_BYTES, nullptr);
+    }));
 }
 
 void

@@ -4,6 +4,7 @@
 // rafthttp/snapshot_sender.go, http.go).
 #pragma once
 
+#include "model/base/lifetime.h"
 #include "model/etcd/member-config.h"
 #include "model/etcd/peers/peer-http.h"
 #include "model/etcd/server/etcd-server.h"
@@ -104,7 +105,7 @@ class Snapshots
     bool m_taking = false;      //!< a snapshot or a cut is due or under way
     std::size_t m_inFlight = 0; //!< being sent, or arrived less than 30 s ago
     SnapshotCounters m_counters;
-    std::shared_ptr<bool> m_alive = std::make_shared<bool>(true);
+    Lifetime m_life;
 };
 
 } // namespace etcdlab

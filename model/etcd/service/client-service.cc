@@ -15,12 +15,7 @@ ClientService::Work(Function&& what)
 {
     const auto start =
         m_cpu.Run(Now(), m_config.cpu.request, "request") + m_config.cpu.requestWakeup;
-    RunAt(start, [alive = m_alive, what = std::forward<Function>(what)] {
-        if (*alive)
-        {
-            what();
-        }
-    });
+    RunAt(start, m_life.Guard([what = std::forward<Function>(what)] { what(); }));
 }
 
 ClientService::ClientService(const MemberConfig& config,
@@ -104,7 +99,7 @@ ClientService::CloseStreams()
 void
 ClientService::Stop()
 {
-    *m_alive = false;
+    m_life.End();
     m_probe.Cancel();
     m_server.OnStateChanged(nullptr);
     m_watches.Stop();

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "model/base/cpu.h"
+#include "model/base/lifetime.h"
 #include "model/etcd/member-config.h"
 #include "model/etcd/peers/lease-forwarder.h"
 #include "model/etcd/server/etcd-server.h"
@@ -96,7 +97,7 @@ class ClientService
     bool m_probing = false; //!< the last probe is not answered
     ns3::EventId m_probe;
     Revision m_revision; //!< last one given to ServingMember::changed
-    std::shared_ptr<bool> m_alive = std::make_shared<bool>(true);
+    Lifetime m_life;
 };
 
 } // namespace etcdlab

@@ -57,7 +57,7 @@ LeaseService::~LeaseService()
 void
 LeaseService::Stop()
 {
-    *m_alive = false;
+    m_life.End();
     m_expire.Cancel();
     for (auto& [number, waiter] : std::exchange(m_applyWaiters, {}))
     {
@@ -81,20 +81,15 @@ LeaseService::Open(const GrpcServerStreamPtr& stream)
     const auto session = std::make_shared<Session>(Session{stream, {}, false});
     m_sessions.push_back(session);
     const std::weak_ptr<Session> weak = session;
-    stream->OnMessage([this, alive = m_alive, weak](const RpcMessage& message) {
+    stream->OnMessage(m_life.Guard([this, weak](const RpcMessage& message) {
         const auto self = weak.lock();
-        if (*alive && self)
+        if (self)
         {
             self->requests.push_back(static_cast<const KeepAliveCall&>(*message.body).lease);
             Serve(self);
         }
-    });
-    stream->OnEnd([this, alive = m_alive, weak] {
-        if (*alive)
-        {
-            std::erase(m_sessions, weak.lock());
-        }
-    });
+    }));
+    stream->OnEnd(m_life.Guard([this, weak] { std::erase(m_sessions, weak.lock()); }));
 }
 
 void
@@ -107,11 +102,7 @@ LeaseService::Serve(const SessionPtr& session)
     session->busy = true;
     const auto lease = session->requests.front();
     session->requests.pop_front();
-    m_context.work([this, alive = m_alive, session, lease] {
-        if (!*alive)
-        {
-            return;
-        }
+    m_context.work(m_life.Guard([this, session, lease] {
         // The header has the revision from before the renewal. A later one could include the
         // lease's revocation, and the client would think that the lease is alive there.
         const auto header =
@@ -131,7 +122,7 @@ LeaseService::Serve(const SessionPtr& session)
                  std::make_shared<KeepAliveReply>(lease, renewed.ttl, m_context.member)});
             Serve(session);
         });
-    });
+    }));
 }
 
 // --- Renewal (v3_server.go: LeaseRenew, waitLeader) ---
@@ -165,12 +156,12 @@ LeaseService::Renew(LeaseId lease, Duration deadline, RenewDone done)
     // Whichever comes first: the leader's answer or the deadline.
     const auto answered = std::make_shared<bool>(false);
     ns3::EventId timeout =
-        ns3::Simulator::Schedule(ToTime(deadline - Now()), [alive = m_alive, answered, done] {
-            if (*alive && !std::exchange(*answered, true))
+        ns3::Simulator::Schedule(ToTime(deadline - Now()), m_life.Guard([answered, done] {
+            if (!std::exchange(*answered, true))
             {
                 done({0, ERROR_TIMEOUT});
             }
-        });
+        }));
     m_context.forward(
         leader,
         lease,
@@ -202,12 +193,9 @@ LeaseService::RenewLater(LeaseId lease, Duration deadline, Duration delay, Renew
 {
     const auto wait = std::min(delay, deadline - Now());
     ns3::Simulator::Schedule(
-        ToTime(wait), [this, alive = m_alive, lease, deadline, done = std::move(done)]() mutable {
-            if (*alive)
-            {
-                Renew(lease, deadline, std::move(done));
-            }
-        });
+        ToTime(wait), m_life.Guard([this, lease, deadline, done = std::move(done)]() mutable {
+            Renew(lease, deadline, std::move(done));
+        }));
 }
 
 void
@@ -253,13 +241,10 @@ LeaseService::AwaitApplied(std::function<void(bool)> done)
     }
     const auto number = m_nextWaiter++;
     const auto timeout =
-        ns3::Simulator::Schedule(ToTime(APPLY_TIMEOUT), [this, alive = m_alive, number] {
-            if (*alive)
-            {
-                const auto waiter = m_applyWaiters.extract(number);
-                waiter.mapped().done(false);
-            }
-        });
+        ns3::Simulator::Schedule(ToTime(APPLY_TIMEOUT), m_life.Guard([this, number] {
+            const auto waiter = m_applyWaiters.extract(number);
+            waiter.mapped().done(false);
+        }));
     m_applyWaiters.emplace(number, ApplyWaiter{index, std::move(done), timeout});
 }
 
@@ -329,23 +314,14 @@ LeaseService::Revoke()
         const auto lease = m_toRevoke.front();
         m_toRevoke.pop_front();
         ++m_revoking;
-        m_server.Handle(
-            LeaseRevokeRequest{lease}, [this, alive = m_alive](const ServerResult& result) {
-                if (*alive)
-                {
-                    m_server.Counters().leasesExpired += result.code == GrpcCode::OK ? 1 : 0;
-                }
-                if (*alive && m_revoking-- == MAX_PENDING_REVOKES)
-                {
-                    // Later: an entry is still being applied.
-                    ns3::Simulator::ScheduleNow([this, alive] {
-                        if (*alive)
-                        {
-                            Revoke();
-                        }
-                    });
-                }
-            });
+        m_server.Handle(LeaseRevokeRequest{lease}, m_life.Guard([this](const ServerResult& result) {
+            m_server.Counters().leasesExpired += result.code == GrpcCode::OK ? 1 : 0;
+            if (m_revoking-- == MAX_PENDING_REVOKES)
+            {
+                // Later: an entry is still being applied.
+                ns3::Simulator::ScheduleNow(m_life.Guard([this] { Revoke(); }));
+            }
+        }));
     }
 }
 

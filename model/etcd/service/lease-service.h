@@ -3,6 +3,7 @@
 // etcdserver/api/v3rpc/lease.go; etcdserver/server.go: run).
 #pragma once
 
+#include "model/base/lifetime.h"
 #include "model/base/units.h"
 #include "model/etcd/kv-messages.h"
 #include "model/etcd/member-config.h"
@@ -116,7 +117,7 @@ class LeaseService
     std::deque<LeaseId> m_toRevoke;
     std::size_t m_revoking = 0;
     ns3::EventId m_expire;
-    std::shared_ptr<bool> m_alive = std::make_shared<bool>(true);
+    Lifetime m_life;
 };
 
 } // namespace etcdlab

@@ -65,7 +65,7 @@ WatchService::~WatchService()
 void
 WatchService::Stop()
 {
-    *m_alive = false;
+    m_life.End();
     m_sync.Cancel();
     m_retry.Cancel();
     m_poll.Cancel();
@@ -94,34 +94,30 @@ WatchService::Open(const GrpcServerStreamPtr& stream)
     });
     m_sessions.emplace(number, session);
     const std::weak_ptr<Session> weak = session;
-    stream->OnMessage([this, alive = m_alive, weak](const RpcMessage& message) {
-        if (!*alive)
-        {
-            return;
-        }
-        m_context.work([this, alive, weak, body = message.body] {
+    stream->OnMessage(m_life.Guard([this, weak](const RpcMessage& message) {
+        m_context.work(m_life.Guard([this, weak, body = message.body] {
             const auto self = weak.lock();
-            if (*alive && self && self->stream->IsOpen())
+            if (self && self->stream->IsOpen())
             {
                 Receive(self, static_cast<const WatchCall&>(*body));
             }
-        });
-    });
-    stream->OnWritable([this, alive = m_alive, weak] {
+        }));
+    }));
+    stream->OnWritable(m_life.Guard([this, weak] {
         const auto self = weak.lock();
-        if (*alive && self)
+        if (self)
         {
             Drain(*self);
         }
-    });
-    stream->OnEnd([this, alive = m_alive, weak] {
+    }));
+    stream->OnEnd(m_life.Guard([this, weak] {
         const auto self = weak.lock();
-        if (*alive && self)
+        if (self)
         {
             m_sessions.erase(self->number);
             Forget(*self);
         }
-    });
+    }));
 }
 
 void

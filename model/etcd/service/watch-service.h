@@ -3,6 +3,7 @@
 // interceptor.go).
 #pragma once
 
+#include "model/base/lifetime.h"
 #include "model/base/units.h"
 #include "model/etcd/kv-messages.h"
 #include "model/etcd/member-config.h"
@@ -97,7 +98,7 @@ class WatchService
     ns3::EventId m_retry;
     ns3::EventId m_poll;
     int m_leaderlessPolls = 0;
-    std::shared_ptr<bool> m_alive = std::make_shared<bool>(true);
+    Lifetime m_life;
 };
 
 } // namespace etcdlab

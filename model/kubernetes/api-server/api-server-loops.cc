@@ -60,7 +60,7 @@ ApiServerLoops::ApiServerLoops(ApiServer& server)
 
 ApiServerLoops::~ApiServerLoops()
 {
-    *m_alive = false;
+    m_life.End();
 }
 
 void
@@ -204,11 +204,7 @@ ApiServerLoops::AskStatus(std::size_t endpoint)
     record.call = body.get();
     channel->Start();
     channel->Call({STATUS_METHOD, 0, body, false},
-                  [this, alive = m_alive, endpoint, record, body](const RpcResult& result) mutable {
-                      if (!*alive)
-                      {
-                          return;
-                      }
+                  m_life.Guard([this, endpoint, record, body](const RpcResult& result) mutable {
                       record.end = Now();
                       record.responseBytes = result.response.bytes;
                       record.member = RequestLog::Name(body->sentTo);
@@ -220,7 +216,7 @@ ApiServerLoops::AskStatus(std::size_t endpoint)
                       }
                       m_server.Log().Add(record);
                       m_statusChannels[endpoint]->Shutdown();
-                  });
+                  }));
 }
 
 Task<>

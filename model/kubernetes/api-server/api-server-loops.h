@@ -2,6 +2,7 @@
 // The requests that an API server sends to etcd even if nobody uses it.
 #pragma once
 
+#include "model/base/lifetime.h"
 #include "model/kubernetes/api-server/compactor.h"
 #include "model/kubernetes/api-server/endpoint-reconciler.h"
 
@@ -59,7 +60,7 @@ class ApiServerLoops
     std::optional<AddressLease> m_peerAddress;
     std::map<std::size_t, std::unique_ptr<GrpcChannel>> m_statusChannels; //!< by endpoint
     std::map<std::size_t, bool> m_progressWhenSynced;                     //!< by endpoint
-    std::shared_ptr<bool> m_alive = std::make_shared<bool>(true);
+    Lifetime m_life;
     Tasks m_tasks;
 };
 

@@ -19,7 +19,7 @@ ComponentClient::ComponentClient(ApiServer& server, ComponentOptions options)
 
 ComponentClient::~ComponentClient()
 {
-    *m_alive = false;
+    m_life.End();
 }
 
 const ResourceTypes&
@@ -41,29 +41,20 @@ ComponentClient::Send(ApiCall call, Done done)
     record.nameSpace = call.key.nameSpace;
     record.name = call.key.name;
     record.requestBytes = call.object.bytes;
-    const auto answered = [this, alive = m_alive, record, done = std::move(done)](
-                              const ApiResult& result) {
-        if (!*alive)
-        {
-            return;
-        }
-        ns3::Simulator::Schedule(ToTime(m_latency), [this, alive, record, done, result]() mutable {
-            if (*alive)
-            {
-                record.end = Now();
-                record.status = result.status;
-                m_server.Log().Add(std::move(record));
-                done(result);
-            }
+    const auto answered =
+        m_life.Guard([this, record, done = std::move(done)](const ApiResult& result) {
+            ns3::Simulator::Schedule(ToTime(m_latency),
+                                     m_life.Guard([this, record, done, result]() mutable {
+                                         record.end = Now();
+                                         record.status = result.status;
+                                         m_server.Log().Add(std::move(record));
+                                         done(result);
+                                     }));
         });
-    };
     ns3::Simulator::Schedule(ToTime(m_latency),
-                             [this, alive = m_alive, call = std::move(call), answered] {
-                                 if (*alive)
-                                 {
-                                     m_server.Handle(call, m_origin, answered);
-                                 }
-                             });
+                             m_life.Guard([this, call = std::move(call), answered] {
+                                 m_server.Handle(call, m_origin, answered);
+                             }));
 }
 
 ApiWatchPtr

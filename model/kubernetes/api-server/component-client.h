@@ -2,6 +2,7 @@
 // client-go: a component's side of its connection to an API server.
 #pragma once
 
+#include "model/base/lifetime.h"
 #include "model/kubernetes/api-server/api-server.h"
 
 #include <memory>
@@ -33,7 +34,7 @@ class ComponentClient : public ApiClient
     std::string_view m_component;
     std::string_view m_origin;
     Duration m_latency;
-    std::shared_ptr<bool> m_alive = std::make_shared<bool>(true);
+    Lifetime m_life;
 };
 
 } // namespace etcdlab::kube

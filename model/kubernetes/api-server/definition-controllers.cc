@@ -33,7 +33,7 @@ DefinitionControllers::DefinitionControllers(ApiServer& server)
 
 DefinitionControllers::~DefinitionControllers()
 {
-    *m_alive = false;
+    m_life.End();
 }
 
 void
@@ -42,12 +42,7 @@ DefinitionControllers::Start()
     auto* cacher = m_server.Storages(m_server.Data().types.Get("customresourcedefinitions"))
                        .front()
                        ->GetCacher();
-    cacher->WhenReady([this, alive = m_alive] {
-        if (*alive)
-        {
-            Follow();
-        }
-    });
+    cacher->WhenReady(m_life.Guard([this] { Follow(); }));
 }
 
 void
@@ -94,12 +89,9 @@ DefinitionControllers::OnChange(const Object& definition)
     if (body->namesAccepted && !body->established && m_established.insert(definition.uid).second)
     {
         const auto delay = m_server.Setup().count > 1 ? ESTABLISHING_DELAY : Duration(0);
-        ns3::Simulator::Schedule(ToTime(delay), [this, alive = m_alive, key] {
-            if (*alive)
-            {
-                Put(m_establishing, [this, key] { return SetStatus(key, true); });
-            }
-        });
+        ns3::Simulator::Schedule(ToTime(delay), m_life.Guard([this, key] {
+            Put(m_establishing, [this, key] { return SetStatus(key, true); });
+        }));
     }
 }
 

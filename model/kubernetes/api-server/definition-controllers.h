@@ -2,6 +2,7 @@
 // The API server's controllers for CustomResourceDefinitions.
 #pragma once
 
+#include "model/base/lifetime.h"
 #include "model/kubernetes/api-server/registry-store.h"
 
 #include <cstdint>
@@ -60,7 +61,7 @@ class DefinitionControllers
     std::set<std::string> m_registered; //!< group versions
     std::set<std::uint64_t> m_named;    //!< definitions, by uid
     std::set<std::uint64_t> m_established;
-    std::shared_ptr<bool> m_alive = std::make_shared<bool>(true);
+    Lifetime m_life;
     Tasks m_tasks;
 };
 

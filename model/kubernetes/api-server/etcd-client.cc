@@ -72,7 +72,7 @@ EtcdClient::EtcdClient(const EtcdAccess& access, std::string_view resource)
 
 EtcdClient::~EtcdClient()
 {
-    *m_alive = false;
+    m_life.End();
     m_channel.Abort();
 }
 
@@ -129,8 +129,8 @@ EtcdClient::Call(Request request, std::string_view kind, const Context& context,
         const auto left = std::max(context.deadline - Now(), Duration(0));
         // The event holds the call weakly, because the call holds the event.
         pending->deadline = ns3::Simulator::Schedule(
-            ToTime(left), [this, alive = m_alive, weak = std::weak_ptr(pending)] {
-                if (const auto overdue = weak.lock(); overdue && *alive)
+            ToTime(left), m_life.Guard([this, weak = std::weak_ptr(pending)] {
+                if (const auto overdue = weak.lock())
                 {
                     m_channel.Cancel(overdue->call);
                     RpcResult result;
@@ -138,7 +138,7 @@ EtcdClient::Call(Request request, std::string_view kind, const Context& context,
                     result.response.error = "context deadline exceeded";
                     Ended(*overdue, result);
                 }
-            });
+            }));
     }
     pending->request = std::move(call);
     Try(pending);
@@ -149,8 +149,8 @@ EtcdClient::Try(const std::shared_ptr<Pending>& pending)
 {
     ++pending->attempts;
     pending->call =
-        m_channel.Call(pending->request, [this, alive = m_alive, pending](const RpcResult& result) {
-            if (!*alive || !pending->done)
+        m_channel.Call(pending->request, m_life.Guard([this, pending](const RpcResult& result) {
+            if (!pending->done)
             {
                 return;
             }
@@ -162,17 +162,17 @@ EtcdClient::Try(const std::shared_ptr<Pending>& pending)
                     : std::nullopt;
             if (wait)
             {
-                ns3::Simulator::Schedule(ToTime(*wait), [this, alive, pending] {
-                    if (*alive && pending->done)
+                ns3::Simulator::Schedule(ToTime(*wait), m_life.Guard([this, pending] {
+                    if (pending->done)
                     {
                         Try(pending);
                     }
-                });
+                }));
                 return;
             }
             pending->deadline.Cancel();
             Ended(*pending, result);
-        });
+        }));
 }
 
 void

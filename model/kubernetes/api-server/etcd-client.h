@@ -2,6 +2,7 @@
 // An API server's etcd clients: every storage has its own.
 #pragma once
 
+#include "model/base/lifetime.h"
 #include "model/client/client-channel.h"
 #include "model/client/retry-policy.h"
 #include "model/etcd/kv-messages.h"
@@ -99,7 +100,7 @@ class EtcdClient
     std::string_view m_resource;
     GrpcChannel m_channel;
     std::optional<RetryPolicy> m_retry;
-    std::shared_ptr<bool> m_alive = std::make_shared<bool>(true);
+    Lifetime m_life;
 };
 
 } // namespace etcdlab::kube
