@@ -102,6 +102,8 @@ if(CMAKE_UNITY_BUILD)
     # GCC takes the files joined for headers, whose unnamed namespaces it would be right to mind.
     target_compile_options(etcdlab-flags INTERFACE -Wno-subobject-linkage)
 endif()
+# __FILE__, which ns-3's logs have, names no directory of the machine that builds.
+target_compile_options(etcdlab-flags INTERFACE -fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=)
 target_include_directories(etcdlab-flags INTERFACE ${PROJECT_SOURCE_DIR})
 if(ETCDLAB_SANITIZE)
     # A third of the build's time is checks of null and of alignment: AddressSanitizer reports the first, x86 has no need

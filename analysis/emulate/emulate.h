@@ -3,7 +3,7 @@
 #pragma once
 
 #include "analysis/emulate/real-cluster.h"
-#include "analysis/results/request-record.h"
+#include "analysis/results/run-result.h"
 
 #include <filesystem>
 #include <string>

@@ -5,7 +5,7 @@
 #include "analysis/emulate/emulated-wan.h"
 #include "analysis/emulate/real-cluster.h"
 #include "analysis/emulate/real-requests.h"
-#include "analysis/results/request-record.h"
+#include "analysis/results/run-result.h"
 #include "model/fault/fault-record.h"
 
 #include <chrono>

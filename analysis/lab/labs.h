@@ -3,7 +3,7 @@
 #pragma once
 
 #include "analysis/lab/lab.h"
-#include "analysis/results/request-record.h"
+#include "analysis/results/run-result.h"
 
 #include <functional>
 #include <memory>

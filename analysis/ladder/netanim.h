@@ -3,7 +3,7 @@
 #pragma once
 
 #include "analysis/ladder/ladder.h"
-#include "analysis/results/request-record.h"
+#include "analysis/results/run-result.h"
 
 #include <string>
 #include <vector>

@@ -4,8 +4,8 @@
 // To add one, write a file with a class and its registration, like busy.cc. See README.md here.
 #pragma once
 
-#include "analysis/results/request-record.h"
 #include "analysis/results/run-log.h"
+#include "analysis/results/run-result.h"
 #include "model/base/registry.h"
 #include "model/workload/request-record.h"
 

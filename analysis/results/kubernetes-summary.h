@@ -3,7 +3,7 @@
 #pragma once
 
 #include "analysis/results/json-node.h"
-#include "analysis/results/request-record.h"
+#include "analysis/results/run-result.h"
 
 #include <cstdint>
 #include <map>

@@ -5,7 +5,7 @@
 // lacks leaves its field empty.
 #pragma once
 
-#include "analysis/results/request-record.h"
+#include "analysis/results/run-result.h"
 #include "model/base/file.h"
 
 #include <filesystem>

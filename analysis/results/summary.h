@@ -3,7 +3,7 @@
 #pragma once
 
 #include "analysis/results/kubernetes-summary.h"
-#include "analysis/results/request-record.h"
+#include "analysis/results/run-result.h"
 #include "analysis/results/statistics.h"
 #include "model/base/file.h"
 

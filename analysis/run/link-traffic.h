@@ -2,7 +2,7 @@
 // What the links of a run have carried.
 #pragma once
 
-#include "analysis/results/request-record.h"
+#include "analysis/results/run-result.h"
 #include "model/transport/wan.h"
 
 #include <vector>

@@ -2,7 +2,7 @@
 // Samples the state of a world's members during a run.
 #pragma once
 
-#include "analysis/results/request-record.h"
+#include "analysis/results/run-result.h"
 #include "helper/world.h"
 
 #include <ns3/event-id.h>

@@ -2,7 +2,7 @@
 // Follows what clients and leaders go through in a run.
 #pragma once
 
-#include "analysis/results/request-record.h"
+#include "analysis/results/run-result.h"
 #include "analysis/run/leader-history.h"
 #include "helper/world.h"
 

@@ -2,9 +2,9 @@
 // Runs a scenario and saves its results.
 #pragma once
 
-#include "analysis/results/request-record.h"
 #include "analysis/results/run-course.h"
 #include "analysis/results/run-log.h"
+#include "analysis/results/run-result.h"
 #include "helper/scenario/scenario.h"
 #include "model/base/errors.h"
 #include "model/transport/logging-network.h"

@@ -289,7 +289,7 @@ class EtcdMember : public Application
     std::uint64_t m_clusterId = 0;
     raft::NodeId m_leader = raft::NO_NODE;
     Duration m_lastHeard{0}; //!< from a leader
-    bool m_held = false;     //!< waits for the placed leader
+    bool m_awaitsPlacedLeader = false;
     bool m_ready = false;
     std::uint32_t m_incarnation = 0; //!< restarts so far
     std::vector<std::size_t> m_clusters; //!< the number of its cluster in each life

@@ -34,11 +34,11 @@ constexpr std::uint32_t PUBLICATION_BYTES = 150;
 void
 EtcdMember::OnConnected()
 {
-    const bool chosen = m_held && m_setup.placedLeader == m_setup.name;
+    const bool chosen = m_awaitsPlacedLeader && m_setup.placedLeader == m_setup.name;
     if (chosen && m_peers->ConnectedPeers() == m_setup.cluster.size() - 1)
     {
         ns3::Simulator::ScheduleNow(m_life.Guard([this] {
-            if (m_held)
+            if (m_awaitsPlacedLeader)
             {
                 m_raft->Campaign();
             }
@@ -52,7 +52,7 @@ EtcdMember::OnSoftState(const raft::SoftState& state)
     if (state.leader != m_leader)
     {
         m_leader = state.leader;
-        m_held = m_held && m_leader == raft::NO_NODE;
+        m_awaitsPlacedLeader = m_awaitsPlacedLeader && m_leader == raft::NO_NODE;
         if (m_leader != raft::NO_NODE)
         {
             m_metrics->OnLeader();

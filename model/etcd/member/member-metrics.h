@@ -40,7 +40,7 @@ struct MemberParts
  *
  * The page is made at each request, from plain counters. Values that the model does not know are
  * constants, so that the page has etcd's size and shape; metrics/families.cc marks them as
- * PLACEHOLDER. 3.5's additions and omissions are not modelled.
+ * PLACEHOLDER. The families are those of the member's version.
  */
 class EtcdMetrics
 {

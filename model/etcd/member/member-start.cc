@@ -64,7 +64,8 @@ EtcdMember::StartApplication()
     m_clusters.resize(m_incarnation + 1, GetCluster());
     NS_LOG_INFO(m_setup.name << ": starts");
     m_life = Lifetime();
-    m_held = !m_setup.placedLeader.empty() && m_storage == nullptr; // not after a restart
+    m_awaitsPlacedLeader =
+        !m_setup.placedLeader.empty() && m_storage == nullptr; // not after a restart
     m_cpu = std::make_unique<ProcessCpu>(m_setup.cpu ? m_setup.cpu
                                                      : std::make_shared<Cpu>(m_config.cpu.cores));
     m_cpu->OnWork([this](const CpuWork& work) { m_cpuWorkTrace(work); });
@@ -144,7 +145,7 @@ EtcdMember::StartApplication()
     ScheduleTick(Now() + ToDuration(ns3::Seconds(phase)));
     m_server->Start(ToDuration(ns3::Seconds(phase)));
     m_probers->Start(ToDuration(ns3::Seconds(phase)));
-    if (!m_held)
+    if (!m_awaitsPlacedLeader)
     {
         m_adjust = ns3::Simulator::Schedule(
             ToTime(TICK_ADJUST_INTERVAL), &EtcdMember::AdjustTicks, this, TICK_ADJUST_ATTEMPTS);
@@ -275,7 +276,7 @@ void
 EtcdMember::Tick()
 {
     ScheduleTick(Now() + TickInterval());
-    if (!m_held)
+    if (!m_awaitsPlacedLeader)
     {
         m_raft->Tick();
     }

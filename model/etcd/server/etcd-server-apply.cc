@@ -34,7 +34,8 @@ EtcdServer::Apply(std::vector<raft::Entry> entries)
 void
 EtcdServer::ApplyNext()
 {
-    while (!m_applying && !m_held && !m_backend.IsLocked() && (!m_toApply.empty() || m_toInstall))
+    while (!m_applying && !m_applyPaused && !m_backend.IsLocked() &&
+           (!m_toApply.empty() || m_toInstall))
     {
         if (m_toInstall && (m_toApply.empty() || m_toApply.front().index > m_toInstall->index))
         {
@@ -72,7 +73,7 @@ EtcdServer::ApplyNext()
 void
 EtcdServer::Hold()
 {
-    m_held = true;
+    m_applyPaused = true;
     if (!m_backend.IsLocked())
     {
         m_backend.Commit();
@@ -82,7 +83,7 @@ EtcdServer::Hold()
 void
 EtcdServer::Resume()
 {
-    m_held = false;
+    m_applyPaused = false;
     ApplyNext();
 }
 

@@ -250,7 +250,7 @@ class EtcdServer
     std::function<void(const raft::ConfChange*)> m_onMembersChanged;
 
     std::deque<raft::Entry> m_toApply;
-    bool m_held = false;
+    bool m_applyPaused = false;
     bool m_applying = false;     //!< the next entry waits for its core or is being applied
     std::size_t m_scheduled = 0; //!< entries of m_toApply whose work a core has taken
     Duration m_nextApply{0};     //!< when the first of them is done

@@ -55,9 +55,9 @@ RaftNode::Step(const raft::Message& message)
     if (message.type == raft::MessageType::PROP && m_raft.GetLeader() == raft::NO_NODE)
     {
         // rafthttp/peer.go: forwarded proposals have a buffer, where they wait for a leader.
-        if (m_held.size() < MAX_HELD_PROPOSALS)
+        if (m_awaitingLeader.size() < MAX_HELD_PROPOSALS)
         {
-            m_held.push_back(message);
+            m_awaitingLeader.push_back(message);
         }
         return;
     }
@@ -163,7 +163,7 @@ RaftNode::Work()
             m_handlers.softState(*ready.softState);
             if (ready.softState->leader != raft::NO_NODE)
             {
-                for (const auto& proposal : std::exchange(m_held, {}))
+                for (const auto& proposal : std::exchange(m_awaitingLeader, {}))
                 {
                     m_raft.Step(proposal);
                 }

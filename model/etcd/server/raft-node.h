@@ -110,7 +110,7 @@ class RaftNode
     MemberStorage& m_storage;
     const EtcdVersion& m_version;
     Handlers m_handlers;
-    std::vector<raft::Message> m_held;     //!< forwarded proposals that wait for a leader
+    std::vector<raft::Message> m_awaitingLeader; //!< forwarded proposals that wait for a leader
     std::vector<raft::Message> m_messages; //!< of SendOnlyMessages
     raft::Ready m_ready;                   //!< being written
     ns3::EventId m_writing;                //!< the end of the write in progress

@@ -24,18 +24,18 @@ GrpcChannel::Impl::Cancel(CallId call)
     {
         return true;
     }
-    for (const TransportPtr& transport : Transports())
+    for (const SessionPtr& session : Transports())
     {
         const auto found =
-            std::find_if(transport->calls.begin(),
-                         transport->calls.end(),
-                         [call](const auto& each) { return each.second.call == call; });
-        if (found != transport->calls.end())
+            std::find_if(session->calls.begin(), session->calls.end(), [call](const auto& each) {
+                return each.second.call == call;
+            });
+        if (found != session->calls.end())
         {
-            const auto ended = transport->calls.extract(found);
-            transport->connection->SendReset(ended.key());
-            CloseIfDrained(*transport);
-            Report(transport->endpoint,
+            const auto ended = session->calls.extract(found);
+            session->connection->SendReset(ended.key());
+            CloseIfDrained(*session);
+            Report(session->endpoint,
                    ended.mapped().request,
                    {.code = GrpcCode::DEADLINE_EXCEEDED, .error = "", .bytes = 0, .body = {}});
             return true;

@@ -75,30 +75,30 @@ GrpcChannel::Impl::Connected(std::size_t i, ByteStreamPtr stream)
         Failed(i);
         return;
     }
-    // The channel owns the transport while its connection is open. Therefore the channel exists
+    // The channel owns the session while its connection is open. Therefore the channel exists
     // whenever a handler is called, and weak.lock() keeps it until the handler returns.
     auto connection =
         std::make_shared<GrpcConnection>(GrpcConnection::Role::CLIENT, std::move(stream));
-    const auto transport = std::make_shared<Transport>();
-    transport->endpoint = i;
-    transport->connection = connection;
-    subConns[i].transport = transport;
+    const auto session = std::make_shared<Session>();
+    session->endpoint = i;
+    session->connection = connection;
+    subConns[i].session = session;
     const auto weak = weak_from_this();
     connection->OnReady([weak, i] { weak.lock()->Ready(i); });
-    connection->OnBroken([weak, t = transport.get()] { weak.lock()->Broken(*t); });
+    connection->OnBroken([weak, t = session.get()] { weak.lock()->Broken(*t); });
     connection->OnGoAway(
-        [weak, t = transport.get()](std::uint32_t last) { weak.lock()->GoAway(*t, last); });
-    connection->OnResponse([weak, t = transport.get()](
+        [weak, t = session.get()](std::uint32_t last) { weak.lock()->GoAway(*t, last); });
+    connection->OnResponse([weak, t = session.get()](
                                std::uint32_t id, const RpcResponse& response, std::uint32_t bytes) {
         weak.lock()->Answered(*t, id, response, bytes);
     });
-    connection->OnStream([weak, t = transport.get()](const StreamEvent& event) {
+    connection->OnStream([weak, t = session.get()](const StreamEvent& event) {
         weak.lock()->HandleStream(*t, event);
     });
     connection->Start(options.tls);
     if (options.keepalive.time > Duration(0))
     {
-        connection->KeepAlive(options.keepalive, [t = transport.get()] { return !t->Idle(); });
+        connection->KeepAlive(options.keepalive, [t = session.get()] { return !t->Idle(); });
     }
 }
 
@@ -131,9 +131,9 @@ GrpcChannel::Impl::Failed(std::size_t i)
 {
     SubConn& subConn = subConns[i];
     subConn.timer.Cancel();
-    if (const auto transport = std::exchange(subConn.transport, nullptr))
+    if (const auto session = std::exchange(subConn.session, nullptr))
     {
-        transport->connection->Abort();
+        session->connection->Abort();
     }
     ++subConn.attempt; // a connection that still comes is too late
     ++subConn.failures;
@@ -146,28 +146,27 @@ GrpcChannel::Impl::Failed(std::size_t i)
     }
 }
 
-/// Drop a transport whose connection has ended. @return its owner, for as long as it is needed
-GrpcChannel::TransportPtr
-GrpcChannel::Impl::Forget(const Transport& transport)
+/// Drop a session whose connection has ended. @return its owner, for as long as it is needed
+GrpcChannel::SessionPtr
+GrpcChannel::Impl::Forget(const Session& session)
 {
-    TransportPtr& current = subConns[transport.endpoint].transport;
-    if (current.get() == &transport)
+    SessionPtr& current = subConns[session.endpoint].session;
+    if (current.get() == &session)
     {
         return std::exchange(current, nullptr);
     }
-    const auto found = std::find_if(draining.begin(), draining.end(), [&](const auto& each) {
-        return each.get() == &transport;
-    });
-    const TransportPtr kept = *found;
+    const auto found = std::find_if(
+        draining.begin(), draining.end(), [&](const auto& each) { return each.get() == &session; });
+    const SessionPtr kept = *found;
     draining.erase(found);
     return kept;
 }
 
 void
-GrpcChannel::Impl::Broken(Transport& transport)
+GrpcChannel::Impl::Broken(Session& session)
 {
-    const std::size_t i = transport.endpoint;
-    const auto kept = Forget(transport);
+    const std::size_t i = session.endpoint;
+    const auto kept = Forget(session);
     if (!kept->draining && states[i] != SubConnState::READY)
     {
         Failed(i);
@@ -180,7 +179,7 @@ GrpcChannel::Impl::Broken(Transport& transport)
     }
     FailCalls(
         *kept,
-        {.code = GrpcCode::UNAVAILABLE, .error = "transport is closing", .bytes = 0, .body = {}});
+        {.code = GrpcCode::UNAVAILABLE, .error = "session is closing", .bytes = 0, .body = {}});
     if (!kept->draining && onChange)
     {
         onChange();
@@ -189,20 +188,20 @@ GrpcChannel::Impl::Broken(Transport& transport)
 
 /// grpc-go internal/transport/http2_client.go:handleGoAway, clientconn.go:addrConn.createTransport.
 void
-GrpcChannel::Impl::GoAway(Transport& transport, std::uint32_t last)
+GrpcChannel::Impl::GoAway(Session& session, std::uint32_t last)
 {
-    const auto keep = transport.shared_from_this(); // handlers may shut the channel down
-    const std::size_t i = transport.endpoint;
-    const bool first = !std::exchange(transport.draining, true);
+    const auto keep = session.shared_from_this(); // handlers may shut the channel down
+    const std::size_t i = session.endpoint;
+    const bool first = !std::exchange(session.draining, true);
     if (first)
     {
         subConns[i].timer.Cancel();
-        draining.push_back(std::exchange(subConns[i].transport, nullptr));
+        draining.push_back(std::exchange(subConns[i].session, nullptr));
         Change(i, SubConnState::CONNECTING);
         Connect(i);
     }
-    RetryUnprocessed(transport, last);
-    CloseIfDrained(transport);
+    RetryUnprocessed(session, last);
+    CloseIfDrained(session);
     Dispatch();
     if (first && onChange)
     {
@@ -213,7 +212,7 @@ GrpcChannel::Impl::GoAway(Transport& transport, std::uint32_t last)
 /// A call is retried once, and before calls that already wait (grpc-go
 /// stream.go:clientStream.shouldRetry).
 void
-GrpcChannel::Impl::RetryUnprocessed(Transport& transport, std::uint32_t last)
+GrpcChannel::Impl::RetryUnprocessed(Session& session, std::uint32_t last)
 {
     static const RpcResponse refused{
         .code = GrpcCode::UNAVAILABLE,
@@ -221,11 +220,11 @@ GrpcChannel::Impl::RetryUnprocessed(Transport& transport, std::uint32_t last)
         .bytes = 0,
         .body = {}};
     std::map<std::uint32_t, Pending> again; // in the order they were made
-    Transport lost;
-    lost.endpoint = transport.endpoint;
-    for (auto call = transport.calls.upper_bound(last); call != transport.calls.end();)
+    Session lost;
+    lost.endpoint = session.endpoint;
+    for (auto call = session.calls.upper_bound(last); call != session.calls.end();)
     {
-        auto next = transport.calls.extract(call++);
+        auto next = session.calls.extract(call++);
         Unary& unary = next.mapped();
         if (unary.retried)
         {
@@ -235,9 +234,9 @@ GrpcChannel::Impl::RetryUnprocessed(Transport& transport, std::uint32_t last)
         again[next.key()] = {
             std::move(unary.request), std::move(unary.done), nullptr, unary.call, true};
     }
-    for (auto call = transport.streams.upper_bound(last); call != transport.streams.end();)
+    for (auto call = session.streams.upper_bound(last); call != session.streams.end();)
     {
-        auto next = transport.streams.extract(call++);
+        auto next = session.streams.extract(call++);
         const GrpcClientStreamPtr& stream = next.mapped();
         if (stream->Detach(endpoints.size()))
         {
@@ -256,12 +255,12 @@ GrpcChannel::Impl::RetryUnprocessed(Transport& transport, std::uint32_t last)
 
 /// The client ends a draining connection after its last call (http2_client.go:GracefulClose).
 void
-GrpcChannel::Impl::CloseIfDrained(Transport& transport)
+GrpcChannel::Impl::CloseIfDrained(Session& session)
 {
-    if (transport.draining && transport.Idle() && transport.connection->IsOpen())
+    if (session.draining && session.Idle() && session.connection->IsOpen())
     {
-        transport.connection->Close();
-        Forget(transport);
+        session.connection->Close();
+        Forget(session);
     }
 }
 
@@ -271,21 +270,21 @@ GrpcChannel::Impl::ForgetConnections()
     for (SubConn& subConn : subConns)
     {
         subConn.timer.Cancel();
-        subConn.transport = nullptr;
+        subConn.session = nullptr;
     }
     draining.clear();
     std::fill(states.begin(), states.end(), SubConnState::FAILED);
 }
 
-std::vector<GrpcChannel::TransportPtr>
+std::vector<GrpcChannel::SessionPtr>
 GrpcChannel::Impl::Transports() const
 {
-    std::vector<TransportPtr> all;
+    std::vector<SessionPtr> all;
     for (const SubConn& subConn : subConns)
     {
-        if (subConn.transport)
+        if (subConn.session)
         {
-            all.push_back(subConn.transport);
+            all.push_back(subConn.session);
         }
     }
     all.insert(all.end(), draining.begin(), draining.end());
@@ -293,15 +292,15 @@ GrpcChannel::Impl::Transports() const
 }
 
 void
-GrpcChannel::Impl::FailCalls(Transport& transport, const RpcResponse& response)
+GrpcChannel::Impl::FailCalls(Session& session, const RpcResponse& response)
 {
-    const auto calls = std::exchange(transport.calls, {});
+    const auto calls = std::exchange(session.calls, {});
     for (const auto& [id, call] : calls)
     {
-        Report(transport.endpoint, call.request, response);
-        call.done(RpcResult{response, transport.endpoint, call.bytes, 0});
+        Report(session.endpoint, call.request, response);
+        call.done(RpcResult{response, session.endpoint, call.bytes, 0});
     }
-    const auto streams = std::exchange(transport.streams, {});
+    const auto streams = std::exchange(session.streams, {});
     for (const auto& [id, stream] : streams)
     {
         stream->End(response.code, response.error);

@@ -29,7 +29,7 @@ struct GrpcChannel::Unary
 };
 
 /// A connection and the calls on it. It is the current one of its endpoint, or it drains.
-struct GrpcChannel::Transport : std::enable_shared_from_this<GrpcChannel::Transport>
+struct GrpcChannel::Session : std::enable_shared_from_this<GrpcChannel::Session>
 {
     std::size_t endpoint = 0;
     std::shared_ptr<GrpcConnection> connection;
@@ -57,7 +57,7 @@ struct GrpcChannel::Pending
 /// The state of one endpoint.
 struct GrpcChannel::SubConn
 {
-    TransportPtr transport;     //!< null while TCP is not connected
+    SessionPtr session;         //!< null while TCP is not connected
     std::uint32_t failures = 0; //!< attempts since it was last ready
     std::uint64_t attempt = 0;  //!< the current attempt's number; events of older ones are ignored
     Duration backoff{0};        //!< the wait if this attempt fails
@@ -90,24 +90,24 @@ struct GrpcChannel::Impl : BalancerChannel, std::enable_shared_from_this<GrpcCha
     void Connected(std::size_t i, ByteStreamPtr stream);
     void Ready(std::size_t i);
     void Failed(std::size_t i);
-    void Broken(Transport& transport);
-    void GoAway(Transport& transport, std::uint32_t last);
-    void RetryUnprocessed(Transport& transport, std::uint32_t last);
-    void CloseIfDrained(Transport& transport);
-    TransportPtr Forget(const Transport& transport);
+    void Broken(Session& session);
+    void GoAway(Session& session, std::uint32_t last);
+    void RetryUnprocessed(Session& session, std::uint32_t last);
+    void CloseIfDrained(Session& session);
+    SessionPtr Forget(const Session& session);
     void Change(std::size_t i, SubConnState state);
     Duration Backoff(std::uint32_t failures) const;
 
     void Dispatch();
     void Send(std::size_t i, Pending next);
-    void Answered(Transport& transport,
+    void Answered(Session& session,
                   std::uint32_t id,
                   const RpcResponse& response,
                   std::uint32_t bytes);
     void Attach(std::size_t i, const GrpcClientStreamPtr& stream);
     void AwaitConnection(const GrpcClientStreamPtr& stream);
-    void HandleStream(Transport& transport, const StreamEvent& event);
-    void FailCalls(Transport& transport, const RpcResponse& response);
+    void HandleStream(Session& session, const StreamEvent& event);
+    void FailCalls(Session& session, const RpcResponse& response);
     /// @return whether the call had not ended
     bool Cancel(CallId call);
     /// Tell the balancer how a call has ended.
@@ -115,7 +115,7 @@ struct GrpcChannel::Impl : BalancerChannel, std::enable_shared_from_this<GrpcCha
     /// Drop all connections when the channel closes.
     void ForgetConnections();
     /// All connections. Those that drain are last.
-    std::vector<TransportPtr> Transports() const;
+    std::vector<SessionPtr> Transports() const;
 
     void Ask(std::size_t i,
              Duration timeout,
@@ -134,7 +134,7 @@ struct GrpcChannel::Impl : BalancerChannel, std::enable_shared_from_this<GrpcCha
     GrpcChannelOptions options;
     SubConnStates states;
     std::vector<SubConn> subConns;
-    std::vector<TransportPtr> draining;
+    std::vector<SessionPtr> draining;
     std::deque<Pending> waiting;
     CallId nextCall = 1;
     std::function<void()> onChange;

@@ -38,25 +38,25 @@ GrpcChannel::Impl::Dispatch()
 void
 GrpcChannel::Impl::Send(std::size_t i, Pending next)
 {
-    Transport& transport = *subConns[i].transport;
+    Session& session = *subConns[i].session;
     traffic.sent += next.request.bytes;
     if (next.request.body && !endpoints[i].relays)
     {
         next.request.body->NoteServer(endpoints[i].name);
     }
-    const std::uint32_t id = std::exchange(transport.nextId, transport.nextId + 2);
-    const std::uint32_t bytes = transport.connection->SendRequest(id, next.request);
-    transport.calls.emplace(
+    const std::uint32_t id = std::exchange(session.nextId, session.nextId + 2);
+    const std::uint32_t bytes = session.connection->SendRequest(id, next.request);
+    session.calls.emplace(
         id, Unary{next.call, std::move(next.done), bytes, std::move(next.request), next.retried});
 }
 
 void
 GrpcChannel::Impl::Attach(std::size_t i, const GrpcClientStreamPtr& stream)
 {
-    const TransportPtr transport = subConns[i].transport;
-    const std::uint32_t id = std::exchange(transport->nextId, transport->nextId + 2);
-    transport->streams.emplace(id, stream);
-    stream->m_forget = [weak = weak_from_this(), id, on = std::weak_ptr(transport)] {
+    const SessionPtr session = subConns[i].session;
+    const std::uint32_t id = std::exchange(session->nextId, session->nextId + 2);
+    session->streams.emplace(id, stream);
+    stream->m_forget = [weak = weak_from_this(), id, on = std::weak_ptr(session)] {
         const auto self = weak.lock();
         const auto kept = on.lock();
         if (self && kept)
@@ -65,7 +65,7 @@ GrpcChannel::Impl::Attach(std::size_t i, const GrpcClientStreamPtr& stream)
             self->CloseIfDrained(*kept);
         }
     };
-    stream->Attach(transport->connection, id, i);
+    stream->Attach(session->connection, id, i);
 }
 
 /// The stream waits for a connection. If it is cancelled, it leaves the queue.
@@ -83,18 +83,18 @@ GrpcChannel::Impl::AwaitConnection(const GrpcClientStreamPtr& stream)
 }
 
 void
-GrpcChannel::Impl::HandleStream(Transport& transport, const StreamEvent& event)
+GrpcChannel::Impl::HandleStream(Session& session, const StreamEvent& event)
 {
-    const auto found = transport.streams.find(event.id);
-    if (found == transport.streams.end())
+    const auto found = session.streams.find(event.id);
+    if (found == session.streams.end())
     {
         return; // cancelled meanwhile
     }
     const GrpcClientStreamPtr stream = found->second;
     if (event.kind == StreamEvent::Kind::ENDED)
     {
-        transport.streams.erase(found);
-        CloseIfDrained(transport); // it may be gone now
+        session.streams.erase(found);
+        CloseIfDrained(session); // it may be gone now
         stream->End(event.code, event.error);
         return;
     }
@@ -103,16 +103,16 @@ GrpcChannel::Impl::HandleStream(Transport& transport, const StreamEvent& event)
 }
 
 void
-GrpcChannel::Impl::Answered(Transport& transport,
+GrpcChannel::Impl::Answered(Session& session,
                             std::uint32_t id,
                             const RpcResponse& response,
                             std::uint32_t bytes)
 {
-    if (const auto call = transport.calls.extract(id))
+    if (const auto call = session.calls.extract(id))
     {
-        const std::size_t endpoint = transport.endpoint;
+        const std::size_t endpoint = session.endpoint;
         traffic.received += response.bytes;
-        CloseIfDrained(transport); // it may be gone now
+        CloseIfDrained(session); // it may be gone now
         Report(endpoint, call.mapped().request, response);
         call.mapped().done(RpcResult{response, endpoint, call.mapped().bytes, bytes});
     }
@@ -224,9 +224,9 @@ std::size_t
 GrpcChannel::Streams() const
 {
     std::size_t count = 0;
-    for (const TransportPtr& transport : m_impl->Transports())
+    for (const SessionPtr& session : m_impl->Transports())
     {
-        count += transport->streams.size();
+        count += session->streams.size();
     }
     return count;
 }
@@ -241,9 +241,9 @@ std::size_t
 GrpcChannel::InFlight() const
 {
     std::size_t count = 0;
-    for (const TransportPtr& transport : m_impl->Transports())
+    for (const SessionPtr& session : m_impl->Transports())
     {
-        count += transport->calls.size();
+        count += session->calls.size();
     }
     return count;
 }
@@ -260,15 +260,15 @@ GrpcChannel::Shutdown()
                                 .error = "grpc: the client connection is closing",
                                 .bytes = 0,
                                 .body = {}};
-    const auto transports = impl->Transports();
-    for (const TransportPtr& transport : transports)
+    const auto sessions = impl->Transports();
+    for (const SessionPtr& session : sessions)
     {
-        transport->connection->Close();
+        session->connection->Close();
     }
     impl->ForgetConnections();
-    for (const TransportPtr& transport : transports)
+    for (const SessionPtr& session : sessions)
     {
-        impl->FailCalls(*transport, cancelled);
+        impl->FailCalls(*session, cancelled);
     }
     for (const Pending& pending : std::exchange(impl->waiting, {}))
     {
@@ -294,14 +294,14 @@ GrpcChannel::Abort()
             pending.stream->Drop();
         }
     }
-    for (const TransportPtr& transport : m_impl->Transports())
+    for (const SessionPtr& session : m_impl->Transports())
     {
-        transport->calls.clear();
-        for (const auto& [id, stream] : std::exchange(transport->streams, {}))
+        session->calls.clear();
+        for (const auto& [id, stream] : std::exchange(session->streams, {}))
         {
             stream->Drop();
         }
-        transport->connection->Abort();
+        session->connection->Abort();
     }
     m_impl->ForgetConnections();
 }

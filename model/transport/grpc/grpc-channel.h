@@ -131,8 +131,8 @@ class GrpcChannel
 
   private:
     struct Unary;
-    struct Transport;
-    using TransportPtr = std::shared_ptr<Transport>;
+    struct Session;
+    using SessionPtr = std::shared_ptr<Session>;
     struct SubConn;
     struct Pending;
     struct Impl;
