@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab check: checks scenarios without running them.
+#include "analysis/advise/message-order.h"
 #include "analysis/command/commands.h"
-#include "analysis/trial/message-order.h"
 #include "helper/scenario/read-scenario.h"
 
 #include <nlohmann/json.hpp>

@@ -4,15 +4,15 @@
 #include "analysis/compare/comparison-headline.h"
 #include "analysis/compare/comparison.h"
 #include "analysis/compare/paired-comparison.h"
+#include "analysis/compare/simulate-clients.h"
 #include "analysis/process/interruption.h"
+#include "analysis/process/tried-run.h"
 #include "analysis/results/print-first.h"
 #include "analysis/results/replications.h"
 #include "analysis/results/summary.h"
 #include "analysis/run/run-scenario.h"
 #include "analysis/sweep/progress.h"
-#include "analysis/trial/simulate-clients.h"
-#include "analysis/trial/simulate-measured.h"
-#include "analysis/trial/tried-run.h"
+#include "analysis/trust/simulate-measured.h"
 #include "helper/scenario/read-scenario.h"
 
 #include <nlohmann/json.hpp>

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab import: makes a scenario of a real cluster.
+#include "analysis/advise/message-order.h"
 #include "analysis/command/commands.h"
 #include "analysis/import/imported-cluster.h"
 #include "analysis/import/member-pages.h"
 #include "analysis/import/tool-output.h"
 #include "analysis/results/print-first.h"
 #include "analysis/results/text.h"
-#include "analysis/trial/message-order.h"
 #include "helper/scenario/document.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/file.h"

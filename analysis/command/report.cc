@@ -9,7 +9,7 @@
 #include "analysis/results/print-first.h"
 #include "analysis/sweep/store.h"
 #include "analysis/trial/run-logged.h"
-#include "analysis/trial/simulate-measured.h"
+#include "analysis/trust/simulate-measured.h"
 
 #include <algorithm>
 #include <fstream>

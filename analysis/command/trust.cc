@@ -4,7 +4,7 @@
 #include "analysis/emulate/isolated-process.h"
 #include "analysis/emulate/measure-again.h"
 #include "analysis/results/summary.h"
-#include "analysis/trial/observe.h"
+#include "analysis/trust/observe.h"
 #include "analysis/trust/trust-page.h"
 #include "helper/scenario/shipped.h"
 #include "model/base/contains.h"

@@ -2,10 +2,10 @@
 #include "analysis/explore/advice-answer.h"
 
 #include "analysis/advise/advice-json.h"
+#include "analysis/advise/choice-trials.h"
 #include "analysis/advise/formula-choices.h"
 #include "analysis/advise/third-site.h"
 #include "analysis/explore/page-scenario.h"
-#include "analysis/trial/choice-trials.h"
 #include "helper/scenario/document.h"
 
 namespace etcdlab

@@ -2,7 +2,7 @@
 // Every measured figure against its simulation, and the page that tells of them: analysis/trust/how-far-to-trust-it.md holds
 // the tables that `etcdlab trust` prints. After a change of figures: etcdlab trust --output that page.
 #include "analysis/run/run-scenario.h"
-#include "analysis/trial/observe.h"
+#include "analysis/trust/observe.h"
 #include "analysis/trust/trust-page.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/world.h"

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "analysis/advise/cluster.h"
+#include "analysis/process/tried-run.h"
 #include "analysis/run/run-scenario.h"
-#include "analysis/trial/tried-run.h"
 
 namespace etcdlab
 {

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/trial/message-order.h"
+#include "analysis/advise/message-order.h"
 
+#include "analysis/process/tried-run.h"
 #include "analysis/results/summary.h"
 #include "analysis/results/text.h"
 #include "analysis/run/run-scenario.h"
-#include "analysis/trial/tried-run.h"
 #include "helper/scenario/round-trips.h"
 #include "model/base/contains.h"
 

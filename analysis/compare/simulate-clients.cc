@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/trial/simulate-clients.h"
+#include "analysis/compare/simulate-clients.h"
 
+#include "analysis/process/tried-run.h"
 #include "analysis/run/run-scenario.h"
-#include "analysis/trial/tried-run.h"
 
 #include <algorithm>
 #include <functional>

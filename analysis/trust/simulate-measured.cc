@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/trial/simulate-measured.h"
+#include "analysis/trust/simulate-measured.h"
 
-#include "analysis/trial/observe.h"
+#include "analysis/trust/observe.h"
 #include "model/base/errors.h"
 
 #include <stdexcept>

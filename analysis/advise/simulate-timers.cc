@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/trial/simulate-timers.h"
+#include "analysis/advise/simulate-timers.h"
 
 #include "analysis/advise/cluster.h"
+#include "analysis/process/tried-run.h"
 #include "analysis/process/worker-pool.h"
 #include "analysis/run/run-scenario.h"
 #include "analysis/trial/leader-loss.h"
-#include "analysis/trial/tried-run.h"
 #include "analysis/trial/watch-silences.h"
 
 #include <algorithm>

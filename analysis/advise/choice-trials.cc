@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/trial/choice-trials.h"
+#include "analysis/advise/choice-trials.h"
 
 #include "analysis/results/summary.h"
 

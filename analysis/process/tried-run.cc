@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/trial/tried-run.h"
+#include "analysis/process/tried-run.h"
 
 #include "model/base/errors.h"
 

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/command/advise-timers.h"
+#include "analysis/advise/advise-timers.h"
 
 #include "analysis/advise/cluster.h"
+#include "analysis/advise/simulate-timers.h"
 #include "analysis/command/commands.h"
 #include "analysis/plot/draw-plot.h"
 #include "analysis/results/mean-interval.h"
 #include "analysis/results/print-first.h"
 #include "analysis/results/text.h"
-#include "analysis/trial/simulate-timers.h"
 #include "model/base/contains.h"
 #include "model/base/errors.h"
 #include "model/etcd/store/kv-store.h"

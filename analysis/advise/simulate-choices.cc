@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/trial/simulate-choices.h"
+#include "analysis/advise/simulate-choices.h"
 
+#include "analysis/advise/choice-trials.h"
 #include "analysis/advise/formula-choices.h"
-#include "analysis/trial/choice-trials.h"
 
 namespace etcdlab
 {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/trial/observe.h"
+#include "analysis/trust/observe.h"
 
 #include "analysis/process/progress-line.h"
 #include "analysis/results/summary.h"
