@@ -26,6 +26,18 @@ set(ETCDLAB_STUDIES_FOLDERS
     analysis/lab analysis/swarm analysis/report analysis/plot analysis/import analysis/change)
 set(ETCDLAB_ANALYSIS_FOLDERS analysis/trial analysis/emulate analysis/explore analysis/command)
 
+# A unity build compiles the files of a folder as one. So names that are local to a file can clash only inside its folder.
+function(etcdlab_join_by_folder target)
+    get_target_property(sources ${target} SOURCES)
+    foreach(source ${sources})
+        get_filename_component(folder ${source} DIRECTORY)
+        string(REGEX MATCH "[^/]*/?[^/]*$" folder "${folder}")
+        string(MAKE_C_IDENTIFIER "${folder}" folder)
+        set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${folder})
+    endforeach()
+    set_target_properties(${target} PROPERTIES UNITY_BUILD_MODE GROUP)
+endfunction()
+
 # In contrib/ of an ns-3 tree this is one of its modules: the model and its helpers. ns-3 looks for the names of the
 # modules it needs in this file's text: no other variable here may begin with "lib".
 if(COMMAND build_lib)
@@ -135,6 +147,10 @@ add_library(etcdlab-analysis OBJECT ${ETCDLAB_ANALYSIS})
 target_link_libraries(etcdlab-analysis PUBLIC etcdlab-studies etcdlab-simulated etcdlab-pure CLI11::CLI11)
 target_compile_options(etcdlab-analysis PRIVATE ${ETCDLAB_COMMAND_FLAGS})
 target_precompile_headers(etcdlab-analysis PRIVATE model/ns3-headers.h ${ETCDLAB_STANDARD_HEADERS} <CLI/CLI.hpp>)
+
+foreach(part pure simulated studies analysis)
+    etcdlab_join_by_folder(etcdlab-${part})
+endforeach()
 
 add_executable(etcdlab analysis/command/main.cc)
 target_link_libraries(etcdlab PRIVATE etcdlab-analysis etcdlab-studies etcdlab-simulated etcdlab-pure)

@@ -1,9 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-only
 include(GoogleTest)
 
-# Helpers of tests have the same names in many files: fewer of these are joined.
-set(CMAKE_UNITY_BUILD_BATCH_SIZE 8)
-
 # Tests stand where what they test stands, without "model" and "helper" in front. Those of folders that include no ns-3 make a
 # program that links none.
 set(folders ${ETCDLAB_PURE_FOLDERS} ${ETCDLAB_STUDIES_FOLDERS})
@@ -59,6 +56,12 @@ if(NOT ETCDLAB_SANITIZE)
     file(REMOVE_RECURSE ${shown})
     execute_process(COMMAND awk -v to=${shown} -f ${CMAKE_CURRENT_SOURCE_DIR}/shown-files.awk ${pages}
                     COMMAND_ERROR_IS_FATAL ANY)
+    file(GLOB_RECURSE all RELATIVE ${shown} ${shown}/*.cc)
+    foreach(file ${all})
+        if(EXISTS ${PROJECT_SOURCE_DIR}/${file}) # somebody has followed the manual
+            file(REMOVE ${shown}/${file})
+        endif()
+    endforeach()
     file(GLOB_RECURSE shown_policies ${shown}/model/*.cc ${shown}/helper/*.cc ${shown}/analysis/*.cc)
     file(GLOB_RECURSE shown_tests ${shown}/test/*.cc)
     add_library(etcdlab-shown OBJECT ${shown_policies})
@@ -89,6 +92,7 @@ foreach(tier quick=pure simulated=simulated system=system)
     list(GET tier 1 program)
     target_compile_definitions(etcdlab-test-${program} PRIVATE ETCDLAB_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
     target_compile_options(etcdlab-test-${program} PRIVATE -O0)
+    etcdlab_join_by_folder(etcdlab-test-${program})
     # Parameters have names, or numbers: their values make lines of up to 282 characters of every other one, too.
     gtest_discover_tests(etcdlab-test-${program} DISCOVERY_TIMEOUT 60 TEST_FILTER "${filter}" NO_PRETTY_VALUES
                          PROPERTIES LABELS ${label})
@@ -115,6 +119,7 @@ add_test(NAME FoldersHaveNoCircles
                         xargs grep -H '^#include \"' |
                         sed -E 's|^(.*)/[^/]*:#include \"(.*)/[^/]*\"|\\1 \\2|' | sort -u | tsort"
          WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+add_test(NAME LinksOfManualsLeadSomewhere COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/links.py)
 add_test(NAME PureTestsLinkNoNs3 COMMAND sh -c "! ldd '$<TARGET_FILE:etcdlab-test-pure>' | grep libns3")
 
 # The page's modules, as Node.js runs them. Its stories are those of runs that the program tells.

@@ -2,8 +2,6 @@
 #include "analysis/advise/advise-timers.h"
 
 #include "analysis/advise/cluster.h"
-#include "analysis/advise/simulate-timers.h"
-#include "analysis/command/commands.h"
 #include "analysis/plot/draw-plot.h"
 #include "analysis/results/mean-interval.h"
 #include "analysis/results/print-first.h"
@@ -84,7 +82,8 @@ AdviseTimers(const std::string& name,
              const Scenario& scenario,
              const TimersOptions& options,
              bool json,
-             std::size_t jobs)
+             std::size_t jobs,
+             const TimerTrials& simulate)
 {
     const auto members = scenario.topology.members.size();
     if (members < 3)
@@ -116,7 +115,7 @@ AdviseTimers(const std::string& name,
         loaded.workload = {};
         loaded.workload.rate = ASSUMED_WRITES / static_cast<double>(scenario.ClientNodes().size());
     }
-    const auto choices = SimulateTimers(loaded, options.trials, jobs);
+    const auto choices = SimulateTimers(loaded, options.trials, jobs, simulate);
     const auto print = [&] {
         if (json)
         {

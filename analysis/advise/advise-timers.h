@@ -2,7 +2,7 @@
 // The part of `etcdlab advise` that finds timers.
 #pragma once
 
-#include "helper/scenario/scenario.h"
+#include "analysis/advise/simulate-timers.h"
 
 #include <cstddef>
 #include <string>
@@ -23,6 +23,7 @@ void AdviseTimers(const std::string& name,
                   const Scenario& scenario,
                   const TimersOptions& options,
                   bool json,
-                  std::size_t jobs);
+                  std::size_t jobs,
+                  const TimerTrials& simulate);
 
 } // namespace etcdlab

@@ -2,9 +2,9 @@
 #include "analysis/advise/choice-trials.h"
 
 #include "analysis/results/summary.h"
+#include "model/base/errors.h"
 
 #include <algorithm>
-#include <exception>
 
 namespace etcdlab
 {
@@ -76,7 +76,7 @@ nlohmann::ordered_json
 FiguresOfTrial(Scenario scenario,
                const ChoiceTrial& trial,
                const std::string& operation,
-               const RunWatch& watch)
+               const Simulation& simulate)
 {
     scenario.transport = "message";
     scenario.seed += trial.replication;
@@ -86,7 +86,7 @@ FiguresOfTrial(Scenario scenario,
     {
         AddLoss(scenario, trial, operation);
     }
-    const auto result = RunScenario(scenario, watch);
+    const auto result = simulate(scenario);
     if (loss)
     {
         return AfterLoss(scenario, trial, result);
@@ -136,9 +136,9 @@ std::string
 RunChoiceTrial(const Scenario& scenario,
                const ChoiceTrial& trial,
                const std::string& operation,
-               const RunWatch& watch)
+               const Simulation& simulate)
 {
-    return TryRun([&] { return FiguresOfTrial(scenario, trial, operation, watch); });
+    return TryRun([&] { return FiguresOfTrial(scenario, trial, operation, simulate); });
 }
 
 void
@@ -162,37 +162,6 @@ TakeTrial(Choice& choice, const ChoiceTrial& trial, const TriedRun& run)
         choice.losses[trial.index].pauses[trial.replication] = run.figures["pause_s"];
         choice.losses[trial.index].means[trial.replication] = run.figures["mean_ms"];
     }
-}
-
-Choice
-SimulatedChoice(Choice choice,
-                const Scenario& scenario,
-                const AdviceQuestion& question,
-                const RunWatch& watch)
-{
-    std::exception_ptr stopped; // by the watch: that is no failure of the choice
-    const auto look = [&](const RunSoFar& run) {
-        try
-        {
-            watch.look(run);
-        }
-        catch (...)
-        {
-            stopped = std::current_exception();
-            throw;
-        }
-    };
-    for (const auto& trial : BeginTrials(choice, scenario, question))
-    {
-        TaskResult result;
-        result.output = RunChoiceTrial(scenario, trial, question.operation, {.look = look});
-        if (stopped)
-        {
-            std::rethrow_exception(stopped);
-        }
-        TakeTrial(choice, trial, ReadTriedRun(result));
-    }
-    return choice;
 }
 
 } // namespace etcdlab

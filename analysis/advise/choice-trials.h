@@ -4,7 +4,7 @@
 
 #include "analysis/advise/cluster.h"
 #include "analysis/process/tried-run.h"
-#include "analysis/run/run-scenario.h"
+#include "analysis/results/simulation.h"
 
 namespace etcdlab
 {
@@ -27,15 +27,9 @@ std::vector<ChoiceTrial> BeginTrials(Choice& choice,
 std::string RunChoiceTrial(const Scenario& scenario,
                            const ChoiceTrial& trial,
                            const std::string& operation,
-                           const RunWatch& watch = {});
+                           const Simulation& simulate);
 
 /// Give a choice the figures of a simulation, or its failure.
 void TakeTrial(Choice& choice, const ChoiceTrial& trial, const TriedRun& run);
-
-/// All three steps, in this process. @throws what `watch.look` throws
-Choice SimulatedChoice(Choice choice,
-                       const Scenario& scenario,
-                       const AdviceQuestion& question,
-                       const RunWatch& watch);
 
 } // namespace etcdlab

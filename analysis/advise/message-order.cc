@@ -4,7 +4,6 @@
 #include "analysis/process/tried-run.h"
 #include "analysis/results/summary.h"
 #include "analysis/results/text.h"
-#include "analysis/run/run-scenario.h"
 #include "helper/scenario/round-trips.h"
 #include "model/base/contains.h"
 
@@ -93,7 +92,7 @@ InOrder(Scenario scenario)
 } // namespace
 
 std::string
-MessageOrderWarning(const Scenario& scenario)
+MessageOrderWarning(const Scenario& scenario, const Simulation& simulate)
 {
     const auto& members = scenario.topology.members;
     const auto reverses = std::find_if(members.begin(), members.end(), [&](const auto& name) {
@@ -111,14 +110,13 @@ MessageOrderWarning(const Scenario& scenario)
     const auto busy = WithManyWrites(scenario);
     const std::array runs = {own, InOrder(own), busy, InOrder(busy)};
     std::array<double, 4> means{};
-    PrepareRuns();
     RunInProcesses(
         runs.size(),
         2,
         {.seconds = 60, .silent = true},
         [&](std::size_t i) {
             return TryRun([&]() -> nlohmann::ordered_json {
-                return MakeSummary(RunScenario(runs[i])).latency.at("put").at(ALL_MEMBERS).mean;
+                return MakeSummary(simulate(runs[i])).latency.at("put").at(ALL_MEMBERS).mean;
             });
         },
         [&](std::size_t i, const TaskResult& result) {

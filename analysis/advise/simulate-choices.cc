@@ -10,7 +10,8 @@ namespace etcdlab
 std::vector<Choice>
 SimulateChoices(const std::vector<Alternative>& alternatives,
                 const AdviceQuestion& question,
-                std::size_t jobs)
+                std::size_t jobs,
+                const Simulation& simulate)
 {
     auto choices = ChoicesByFormula(alternatives, question);
     std::vector<std::pair<std::size_t, ChoiceTrial>> tasks;
@@ -22,14 +23,14 @@ SimulateChoices(const std::vector<Alternative>& alternatives,
         }
     }
     constexpr unsigned SECONDS_EACH = 600;
-    PrepareRuns();
     RunInProcesses(
         tasks.size(),
         jobs,
         {.seconds = SECONDS_EACH, .silent = true},
         [&](std::size_t i) {
             const auto& [choice, trial] = tasks[i];
-            return RunChoiceTrial(alternatives[choice].scenario, trial, question.operation);
+            return RunChoiceTrial(
+                alternatives[choice].scenario, trial, question.operation, simulate);
         },
         [&](std::size_t i, const TaskResult& result) {
             TakeTrial(choices[tasks[i].first], tasks[i].second, ReadTriedRun(result));

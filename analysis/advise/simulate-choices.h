@@ -4,6 +4,7 @@
 
 #include "analysis/advise/advice.h"
 #include "analysis/advise/cluster.h"
+#include "analysis/results/simulation.h"
 
 #include <cstddef>
 #include <vector>
@@ -21,6 +22,7 @@ namespace etcdlab
  */
 std::vector<Choice> SimulateChoices(const std::vector<Alternative>& alternatives,
                                     const AdviceQuestion& question,
-                                    std::size_t jobs);
+                                    std::size_t jobs,
+                                    const Simulation& simulate);
 
 } // namespace etcdlab

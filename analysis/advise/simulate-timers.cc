@@ -4,9 +4,7 @@
 #include "analysis/advise/cluster.h"
 #include "analysis/process/tried-run.h"
 #include "analysis/process/worker-pool.h"
-#include "analysis/run/run-scenario.h"
-#include "analysis/trial/leader-loss.h"
-#include "analysis/trial/watch-silences.h"
+#include "model/base/errors.h"
 
 #include <algorithm>
 #include <map>
@@ -98,8 +96,9 @@ Choices(const Scenario& scenario)
 class TimerTasks
 {
   public:
-    TimerTasks(Scenario scenario, std::size_t trials)
-        : m_scenario(std::move(scenario)),
+    TimerTasks(Scenario scenario, std::size_t trials, const TimerTrials& simulate)
+        : m_simulate(simulate),
+          m_scenario(std::move(scenario)),
           m_trials(trials),
           m_leaders(m_scenario.topology.members),
           m_heartbeats(Heartbeats(m_scenario)),
@@ -123,14 +122,14 @@ class TimerTasks
             scenario.leader = m_leaders[task % m_leaders.size()];
             SetTimers(
                 scenario, m_heartbeats[task / m_leaders.size()], scenario.member.electionTimeout);
-            return ToJson(WatchLinks(std::move(scenario), WATCHED));
+            return ToJson(m_simulate.watchLinks(scenario, WATCHED));
         }
         task -= m_links;
         if (task < m_leaders.size())
         {
             scenario.leader = m_leaders[task];
             SetTimers(scenario, m_heartbeats.front(), scenario.member.electionTimeout);
-            return ToJson({WatchLeader(std::move(scenario))});
+            return ToJson({m_simulate.watchLeader(scenario)});
         }
         task -= m_leaders.size();
         return SecondsWithoutLeader(m_choices[task / m_trials], task % m_trials);
@@ -190,7 +189,7 @@ class TimerTasks
         SetTimers(scenario, choice.heartbeat, choice.election);
         try
         {
-            return ToSeconds(RunLeaderLoss(std::move(scenario), trial + 1).toLeader);
+            return ToSeconds(m_simulate.killLeader(scenario, trial + 1));
         }
         catch (const RunError&)
         {
@@ -198,6 +197,7 @@ class TimerTasks
         }
     }
 
+    const TimerTrials& m_simulate;
     Scenario m_scenario;
     std::size_t m_trials;
     std::vector<std::string> m_leaders; //!< all members, in turn
@@ -209,6 +209,20 @@ class TimerTasks
 
 } // namespace
 
+void
+SetTimers(Scenario& scenario, Duration heartbeat, Duration election)
+{
+    const auto set = [&](MemberConfig& member) {
+        member.heartbeatInterval = heartbeat;
+        member.electionTimeout = election;
+    };
+    set(scenario.member);
+    for (auto& [name, member] : scenario.memberOverrides)
+    {
+        set(member);
+    }
+}
+
 bool
 AnyLinkKeepsPackets(const Scenario& scenario)
 {
@@ -219,15 +233,14 @@ AnyLinkKeepsPackets(const Scenario& scenario)
 }
 
 std::vector<TimerChoice>
-SimulateTimers(Scenario scenario, std::size_t trials, std::size_t jobs)
+SimulateTimers(Scenario scenario, std::size_t trials, std::size_t jobs, const TimerTrials& simulate)
 {
     scenario.proxy.reset();
     scenario.kubernetes.reset();
     scenario.prometheus.reset();
     scenario.faults.clear();
     scenario.randomFaults.reset();
-    TimerTasks tasks(std::move(scenario), trials);
-    PrepareRuns();
+    TimerTasks tasks(std::move(scenario), trials, simulate);
     RunInProcesses(
         tasks.Count(),
         jobs,

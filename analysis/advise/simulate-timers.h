@@ -2,6 +2,7 @@
 // The simulations behind advice on timers: leaders that die, and those that fall silent.
 #pragma once
 
+#include "analysis/advise/false-elections.h"
 #include "analysis/advise/timers.h"
 #include "helper/scenario/scenario.h"
 
@@ -10,6 +11,18 @@
 
 namespace etcdlab
 {
+
+/// The simulations that look into members. trial/in-worlds.h has them.
+struct TimerTrials
+{
+    std::function<std::vector<SilenceWatch>(const Scenario&, Duration)> watchLinks;
+    std::function<SilenceWatch(const Scenario&)> watchLeader;
+    /// How long after its death the next leader is elected. @throws RunError if none is
+    std::function<Duration(const Scenario&, std::uint64_t seed)> killLeader;
+};
+
+/// Timers of all members.
+void SetTimers(Scenario& scenario, Duration heartbeat, Duration election);
 
 /// Whether any link has loss or jitter.
 bool AnyLinkKeepsPackets(const Scenario& scenario);
@@ -22,6 +35,9 @@ bool AnyLinkKeepsPackets(const Scenario& scenario);
  * @param trials how often a leader dies with each choice
  * @param jobs the number of simulations at a time
  */
-std::vector<TimerChoice> SimulateTimers(Scenario scenario, std::size_t trials, std::size_t jobs);
+std::vector<TimerChoice> SimulateTimers(Scenario scenario,
+                                        std::size_t trials,
+                                        std::size_t jobs,
+                                        const TimerTrials& simulate);
 
 } // namespace etcdlab

@@ -1,44 +1,21 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab advise: which cluster to build.
-#include "analysis/advise/advice-plan.h"
-#include "analysis/advise/advice-remarks.h"
-#include "analysis/advise/advice.h"
-#include "analysis/advise/advise-timers.h"
-#include "analysis/advise/alternatives.h"
-#include "analysis/advise/message-order.h"
-#include "analysis/advise/simulate-choices.h"
-#include "analysis/command/commands.h"
-#include "analysis/compare/simulate-clients.h"
-#include "analysis/explore/advice-answer.h"
-#include "analysis/results/print-first.h"
-#include "helper/scenario/plan-reader.h"
-#include "helper/scenario/read-scenario.h"
-#include "helper/scenario/shipped.h"
-#include "model/base/contains.h"
-#include "model/base/file.h"
-#include "model/base/nearest.h"
-#include "model/workload/request-record.h"
+#include "analysis/advise/advise.h"
 
-#include <algorithm>
-#include <functional>
-#include <iostream>
+#include "analysis/command/commands.h"
+#include "analysis/run/run-scenario.h"
+#include "analysis/trial/in-worlds.h"
+#include "helper/scenario/document.h"
+#include "helper/scenario/shipped.h"
+#include "model/base/errors.h"
+
 #include <memory>
-#include <thread>
 
 namespace etcdlab
 {
 
 namespace
 {
-
-struct AdviseOptions : AdviceInput
-{
-    Duration proxyRestart = PROXY_RESTART;
-    std::string output; //!< a file for the best choice's scenario; empty: none
-    TimersOptions timers;
-    bool json = false;
-    std::size_t jobs = std::max(1U, std::thread::hardware_concurrency());
-};
 
 /// Timers are for a scenario, or for a table. Everything else is for a plan or a table.
 std::filesystem::path
@@ -56,162 +33,6 @@ InputFile(const AdviseOptions& options)
         }
     }
     return FileCalled(options.label, "plan");
-}
-
-Alternatives
-AlternativesOfPlan(const AdviseOptions& options)
-{
-    const auto plan = ReadAdvicePlan(options.content, options.label);
-    return {plan.points.size(), [plan, own = options.settings](std::size_t i) -> Alternative {
-                auto settings = plan.points[i].settings;
-                settings.insert(settings.end(), own.begin(), own.end());
-                try
-                {
-                    return {plan.DescribePoint(i), ReadScenarioFile(plan.scenario, settings)};
-                }
-                catch (const InputError& error)
-                {
-                    throw InputError("choice " + std::to_string(i) + " (" + plan.DescribePoint(i) +
-                                     "): " + error.what());
-                }
-            }};
-}
-
-/// The input's table, if it is one. Prints its doubts.
-std::optional<RttMatrix>
-TableToAdviseOn(const AdviseOptions& options)
-{
-    if (!IsRttTable(options.content))
-    {
-        if (!options.question.with.empty())
-        {
-            throw InputError("--with: expected a table of round-trip times, found JSON");
-        }
-        return std::nullopt;
-    }
-    auto matrix = ReadRttMatrix(options.content, options.label);
-    for (const auto& doubt : matrix.doubts)
-    {
-        std::cerr << options.label << ": warning: " << doubt << "\n";
-    }
-    return matrix;
-}
-
-/// The cluster whose timers are asked for: a scenario, or what the closed form likes best of a table.
-Alternative
-ClusterForTimers(AdviseOptions& options)
-{
-    if (const auto matrix = TableToAdviseOn(options))
-    {
-        return BestByFormula(AlternativesOfTable(*matrix, options), options.question.operation);
-    }
-    auto scenario = ReadScenarioText(options.content, options.label, options.settings);
-    return {scenario.name, std::move(scenario)};
-}
-
-void
-AdviseOnTimers(AdviseOptions& options)
-{
-    if (!options.timers.picture.empty())
-    {
-        TryPlace(options.timers.picture + ".pdf", MissingDirectories::MADE);
-    }
-    const auto cluster = ClusterForTimers(options);
-    AdviseTimers(cluster.name, cluster.scenario, options.timers, options.json, options.jobs);
-    if (const auto warning = MessageOrderWarning(cluster.scenario); !warning.empty())
-    {
-        std::cerr << options.label << ": warning: " << warning << "\n";
-    }
-}
-
-/// What is found out about the best choice only, with its best leader.
-struct MoreOfTheBest
-{
-    std::vector<ClientFigures> clients = {};
-    std::string warning = {};
-};
-
-/// Compare the best choice's clients.
-MoreOfTheBest
-GoOnWithTheBest(const Choice& best, Scenario scenario, const AdviseOptions& options)
-{
-    if (!best.failure.empty())
-    {
-        return {};
-    }
-    scenario.leader = best.FastestLeader().member;
-    return {SimulateClients(scenario, options.proxyRestart, options.jobs),
-            MessageOrderWarning(scenario)};
-}
-
-void
-SaveTheBest(const Choice& best, Scenario scenario, const std::filesystem::path& file)
-{
-    if (best.failure.empty() && !file.empty())
-    {
-        scenario.name = file.stem().string();
-        WriteFileAtomically(file, EffectiveScenario(scenario));
-    }
-}
-
-void
-ThrowFailuresOfChoices(const std::vector<Choice>& choices)
-{
-    if (std::any_of(
-            choices.begin(), choices.end(), [](const Choice& choice) { return choice.violated; }))
-    {
-        throw Violation("a choice broke a promise");
-    }
-    if (std::any_of(choices.begin(), choices.end(), [](const Choice& choice) {
-            return !choice.failure.empty();
-        }))
-    {
-        throw RunError("not every choice could be judged");
-    }
-}
-
-void
-Advise(AdviseOptions& options)
-{
-    if (const auto names = OperationNames(); !Contains(names, options.question.operation))
-    {
-        throw InputError("--operation: " + UnknownName(options.question.operation, names));
-    }
-    const auto matrix = TableToAdviseOn(options);
-    const auto alternatives =
-        matrix ? AlternativesOfTable(*matrix, options) : AlternativesOfPlan(options);
-    TryPlace(options.output);
-    const auto [clusters, indices] = FinalistsOf(alternatives, options);
-    auto choices = SimulateChoices(clusters, options.question, options.jobs);
-    Rank(choices);
-    const auto& best = choices.front();
-    const auto scenario = alternatives.read(indices[best.alternative]).scenario;
-    const auto more = GoOnWithTheBest(best, scenario, options);
-    const auto print = [&, &finalists = clusters] {
-        const auto& [clients, warning] = more;
-        if (options.json)
-        {
-            auto json = WholeAdviceJson(choices, finalists, options, matrix);
-            json["clients"] = ClientWaysJson(clients);
-            if (!warning.empty())
-            {
-                json["warnings"] = std::vector<std::string>{warning};
-            }
-            PrintJson(json);
-        }
-        else
-        {
-            const auto all =
-                matrix ? CountPlacements(*matrix, options.placement) : alternatives.count;
-            const auto typed = AdviceToType(best);
-            std::cout << AdviceText(choices, options.question, all)
-                      << (clients.empty() ? "" : "\n" + ClientWaysText(best.name, clients))
-                      << (typed.empty() ? "" : "\n" + typed)
-                      << (warning.empty() ? "" : "\nWarning: " + warning + "\n");
-        }
-    };
-    PrintThenWrite(print, [&] { SaveTheBest(best, scenario, options.output); });
-    ThrowFailuresOfChoices(choices);
 }
 
 } // namespace
@@ -300,7 +121,9 @@ AddAdviseCommand(CLI::App& app)
     command->callback([options] {
         options->label = InputFile(*options).string();
         options->content = ReadInputFile(options->label);
-        options->timers.asked ? AdviseOnTimers(*options) : Advise(*options);
+        PrepareRuns();
+        options->timers.asked ? AdviseOnTimers(*options, RunUnwatched, TimerTrialsInWorlds())
+                              : Advise(*options, RunUnwatched);
     });
 }
 

@@ -3,9 +3,8 @@
 // work and throws on errors; main turns these into a line and an exit code.
 #pragma once
 
+#include "analysis/results/print-first.h"
 #include "model/base/units.h"
-
-#include <nlohmann/json_fwd.hpp>
 
 #include <CLI/CLI.hpp>
 #include <string>
@@ -38,11 +37,6 @@ void AddMergeCommand(CLI::App& app);
 void AddAdviseCommand(CLI::App& app);
 void AddLabCommand(CLI::App& app);
 
-/// Thrown if a lab's work lacks points. The output already says everything.
-struct PointsMissing
-{
-};
-
 /// Add the option --set, which all commands that read scenarios have.
 void AddSetOption(CLI::App& command, std::vector<std::string>& settings);
 
@@ -52,9 +46,5 @@ void AddJsonOption(CLI::App& command, bool& json);
 
 /// Add the option --proxy-restart, which commands that compare clients have.
 void AddProxyRestartOption(CLI::App& command, Duration& restart);
-
-/// Print a JSON document on standard output, indented by two blanks. Bytes that are not UTF-8 are
-/// replaced.
-void PrintJson(const nlohmann::ordered_json& json);
 
 } // namespace etcdlab

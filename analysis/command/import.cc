@@ -7,6 +7,7 @@
 #include "analysis/import/tool-output.h"
 #include "analysis/results/print-first.h"
 #include "analysis/results/text.h"
+#include "analysis/run/run-scenario.h"
 #include "helper/scenario/document.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/file.h"
@@ -134,7 +135,7 @@ Import(const ImportOptions& options)
         std::cout << options.out << ": " << imported.answer << ".\n";
         PrintList("Taken from them:", imported.taken);
         PrintList("Assumed:", imported.assumed);
-        if (const auto warning = MessageOrderWarning(scenario); !warning.empty())
+        if (const auto warning = MessageOrderWarning(scenario, RunUnwatched); !warning.empty())
         {
             std::cout << "\nWarning: " << warning << "\n";
         }

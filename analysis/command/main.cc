@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab: a network simulation of an API server and its external etcd cluster.
 #include "analysis/command/commands.h"
+#include "analysis/lab/lab-directories.h"
 #include "analysis/results/summary.h"
 #include "analysis/run/run-scenario.h"
 #include "helper/scenario/read-scenario.h"

@@ -2,10 +2,6 @@
 #include "analysis/command/commands.h"
 #include "model/base/errors.h"
 
-#include <nlohmann/json.hpp>
-
-#include <iostream>
-
 namespace etcdlab
 {
 
@@ -46,12 +42,6 @@ AddProxyRestartOption(CLI::App& command, Duration& restart)
             },
             "how long a leader proxy that died stays away [100ms, systemd's RestartSec]")
         ->type_name("DURATION");
-}
-
-void
-PrintJson(const nlohmann::ordered_json& json)
-{
-    std::cout << json.dump(2, ' ', false, nlohmann::ordered_json::error_handler_t::replace) << "\n";
 }
 
 } // namespace etcdlab

@@ -8,6 +8,7 @@
 #include "analysis/report/sweep-report.h"
 #include "analysis/results/print-first.h"
 #include "analysis/sweep/store.h"
+#include "analysis/trial/in-worlds.h"
 #include "analysis/trial/run-logged.h"
 #include "analysis/trust/simulate-measured.h"
 
@@ -97,7 +98,7 @@ ReportOfRuns(const ReportOptions& options)
             run.replays.push_back(FilmOrWord(run, options.ladder));
         }
     }
-    return RunsReport(runs, [](const Scenario& scenario) { return RunScenario(scenario); });
+    return RunsReport(runs, RunUnwatched);
 }
 
 /// Whether a file is a sweep's database instead of a run's results.
@@ -132,7 +133,7 @@ ReportOf(const ReportOptions& options)
         throw InputError("--ladder: expected results of runs, found a " + kind);
     }
     return IsSweep(*other) ? SweepReport(ReadReportedSweep(*other), *other)
-                           : MeasuredReport(SimulateMeasured(*other));
+                           : MeasuredReport(SimulateMeasured(*other, TrustTrialsInWorlds()));
 }
 
 void

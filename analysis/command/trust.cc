@@ -1,15 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab trust: compares all measured figures with simulated ones.
 #include "analysis/command/commands.h"
-#include "analysis/emulate/isolated-process.h"
 #include "analysis/emulate/measure-again.h"
-#include "analysis/results/summary.h"
+#include "analysis/trial/in-worlds.h"
 #include "analysis/trust/observe.h"
-#include "analysis/trust/trust-page.h"
-#include "helper/scenario/shipped.h"
-#include "model/base/contains.h"
-#include "model/base/errors.h"
-#include "model/base/nearest.h"
+#include "model/base/file.h"
 
 #include <iostream>
 #include <memory>
@@ -26,61 +21,6 @@ struct TrustOptions
     std::uint64_t trials = 1000;
     std::string measure; //!< names of reference files, with commas; "all"; empty: simulate only
 };
-
-/// Measure with real etcd what was measured before.
-std::string
-MeasurePage(const TrustOptions& options)
-{
-    const auto references = ReadReferences(ShippedDirectory() / "reference");
-    std::vector<std::string> names;
-    for (const auto& reference : references)
-    {
-        names.push_back(reference.name);
-    }
-    if (options.measure != "all" && !Contains(names, options.measure))
-    {
-        throw InputError("--measure: " + UnknownName(options.measure, names));
-    }
-    const auto programs = FindPrograms("");
-    const auto place = GoOnIsolated("/var/tmp");
-    const auto costs =
-        MeasureMachine(ReadForEtcd("baseline", {}, programs), {programs, place / "idle"});
-    std::string page = CostsText(costs) + "\n";
-    for (const auto& reference : references)
-    {
-        if (options.measure == "all" || options.measure == reference.name)
-        {
-            page += MeasureAgain(reference, {programs, place / "run"}, costs);
-        }
-    }
-    return page;
-}
-
-std::string
-MakePage(const TrustOptions& options)
-{
-    Observatory observatory(options.trials);
-    const auto observe = [&](const Observation& what) -> const nlohmann::json& {
-        return observatory.Observe(what);
-    };
-    const auto references = ReadReferences(ShippedDirectory() / "reference");
-    return TrustPage(
-        references,
-        {.reference = [&](const auto& group) { return ReferenceTable(group, observe); },
-         .leaderLoss =
-             [&](const auto& version) {
-                 return LeaderLossTable(observatory.LeaderLosses(version));
-             },
-         .leadership =
-             [&](const auto& version) {
-                 std::vector<std::pair<Duration, std::vector<Leadership>>> byRtt;
-                 for (const auto rtt : TrustRoundTrips())
-                 {
-                     byRtt.emplace_back(rtt, observatory.Leaderships(version, rtt));
-                 }
-                 return LeadershipTable(byRtt);
-             }});
-}
 
 } // namespace
 
@@ -108,7 +48,9 @@ AddTrustCommand(CLI::App& app)
                     "  etcdlab trust --output analysis/trust/how-far-to-trust-it.md");
     command->callback([options] {
         TryPlace(options->output);
-        const auto page = options->measure.empty() ? MakePage(*options) : MeasurePage(*options);
+        const auto page = options->measure.empty()
+                              ? ObservedTrustPage({options->trials, TrustTrialsInWorlds()})
+                              : MeasureShippedAgain(options->measure);
         if (options->output.empty())
         {
             std::cout << page;

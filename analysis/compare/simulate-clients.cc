@@ -2,7 +2,7 @@
 #include "analysis/compare/simulate-clients.h"
 
 #include "analysis/process/tried-run.h"
-#include "analysis/run/run-scenario.h"
+#include "analysis/results/summary.h"
 
 #include <algorithm>
 #include <functional>
@@ -84,11 +84,10 @@ ShareLate(const std::vector<RequestRecord>& requests)
     return late / all;
 }
 
-/// Simulate. @return {"summary", "late", "no_answer_s"}, the last one of puts
+/// @return {"summary", "late", "no_answer_s"}, the last one of puts
 nlohmann::ordered_json
-Simulate(const Scenario& scenario)
+FiguresOfClients(const RunResult& result)
 {
-    const auto result = RunScenario(scenario);
     Duration longest{0};
     for (const auto& [client, silence] : result.facts.outcomes->silences)
     {
@@ -145,7 +144,10 @@ Plan(std::size_t way,
 } // namespace
 
 std::vector<ClientFigures>
-SimulateClients(const Scenario& scenario, Duration proxyRestart, std::size_t jobs)
+SimulateClients(const Scenario& scenario,
+                Duration proxyRestart,
+                std::size_t jobs,
+                const Simulation& simulate)
 {
     std::vector<ClientFigures> figures;
     std::vector<ClientTask> tasks;
@@ -155,12 +157,13 @@ SimulateClients(const Scenario& scenario, Duration proxyRestart, std::size_t job
         figures.push_back({.way = way.name});
     }
     constexpr unsigned SECONDS_EACH = 600;
-    PrepareRuns();
     RunInProcesses(
         tasks.size(),
         jobs,
         {.seconds = SECONDS_EACH, .silent = true},
-        [&](std::size_t i) { return TryRun([&] { return Simulate(tasks[i].scenario); }); },
+        [&](std::size_t i) {
+            return TryRun([&] { return FiguresOfClients(simulate(tasks[i].scenario)); });
+        },
         [&](std::size_t i, const TaskResult& result) {
             auto& way = figures[tasks[i].way];
             const auto run = ReadTriedRun(result);

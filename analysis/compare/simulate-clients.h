@@ -3,6 +3,7 @@
 #pragma once
 
 #include "analysis/compare/client-ways.h"
+#include "analysis/results/simulation.h"
 
 #include <cstddef>
 #include <vector>
@@ -26,6 +27,7 @@ inline constexpr Duration PROXY_RESTART{100'000'000};
  */
 std::vector<ClientFigures> SimulateClients(const Scenario& scenario,
                                            Duration proxyRestart,
-                                           std::size_t jobs);
+                                           std::size_t jobs,
+                                           const Simulation& simulate);
 
 } // namespace etcdlab

@@ -1,10 +1,15 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/emulate/measure-again.h"
 
+#include "analysis/emulate/isolated-process.h"
 #include "analysis/results/summary.h"
 #include "analysis/results/text.h"
 #include "analysis/run/run-scenario.h"
 #include "helper/scenario/emulatable.h"
+#include "helper/scenario/shipped.h"
+#include "model/base/contains.h"
+#include "model/base/errors.h"
+#include "model/base/nearest.h"
 
 #include <map>
 
@@ -117,6 +122,34 @@ MeasureAgain(const Reference& reference, const EmulationOptions& options, const 
         text += MarkdownTable(rows) + "\n";
     }
     return text;
+}
+
+std::string
+MeasureShippedAgain(const std::string& which)
+{
+    const auto references = ReadReferences(ShippedDirectory() / "reference");
+    std::vector<std::string> names;
+    for (const auto& reference : references)
+    {
+        names.push_back(reference.name);
+    }
+    if (which != "all" && !Contains(names, which))
+    {
+        throw InputError("--measure: " + UnknownName(which, names));
+    }
+    const auto programs = FindPrograms("");
+    const auto place = GoOnIsolated("/var/tmp");
+    const auto costs =
+        MeasureMachine(ReadForEtcd("baseline", {}, programs), {programs, place / "idle"});
+    std::string page = CostsText(costs) + "\n";
+    for (const auto& reference : references)
+    {
+        if (which == "all" || which == reference.name)
+        {
+            page += MeasureAgain(reference, {programs, place / "run"}, costs);
+        }
+    }
+    return page;
 }
 
 } // namespace etcdlab

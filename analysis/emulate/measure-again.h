@@ -21,4 +21,7 @@ std::string MeasureAgain(const Reference& reference,
                          const EmulationOptions& options,
                          const MachineCosts& costs);
 
+/// MeasureAgain for a shipped reference file, with this machine's etcd. @param which its name, or "all"
+std::string MeasureShippedAgain(const std::string& which);
+
 } // namespace etcdlab

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/explore/advice-answer.h"
 
-#include "analysis/advise/advice-json.h"
 #include "analysis/advise/choice-trials.h"
 #include "analysis/advise/formula-choices.h"
-#include "analysis/advise/third-site.h"
+#include "analysis/advise/whole-advice.h"
 #include "analysis/explore/page-scenario.h"
+#include "analysis/run/run-scenario.h"
 #include "helper/scenario/document.h"
 
 namespace etcdlab
@@ -44,42 +44,40 @@ AskedAdvice(const nlohmann::json& question)
     return input;
 }
 
-nlohmann::ordered_json
-ScenarioOfCluster(const Alternative& cluster)
+/// All trials of a choice, in this process. @throws what `watch.look` throws
+Choice
+SimulatedChoice(Choice choice,
+                const Scenario& scenario,
+                const AdviceQuestion& question,
+                const RunWatch& watch)
 {
-    if (!cluster.text.empty())
+    std::exception_ptr stopped; // by the watch: that is no failure of the choice
+    const auto look = [&](const RunSoFar& run) {
+        try
+        {
+            watch.look(run);
+        }
+        catch (...)
+        {
+            stopped = std::current_exception();
+            throw;
+        }
+    };
+    const auto simulate = [&](const Scenario& each) { return RunScenario(each, {.look = look}); };
+    for (const auto& trial : BeginTrials(choice, scenario, question))
     {
-        return nlohmann::ordered_json::parse(cluster.text);
+        TaskResult result;
+        result.output = RunChoiceTrial(scenario, trial, question.operation, simulate);
+        if (stopped)
+        {
+            std::rethrow_exception(stopped);
+        }
+        TakeTrial(choice, trial, ReadTriedRun(result));
     }
-    auto scenario = cluster.scenario;
-    scenario.topology.sites = cluster.ownSites.value_or(scenario.topology.sites);
-    return nlohmann::ordered_json::parse(ShortScenario(scenario));
+    return choice;
 }
 
 } // namespace
-
-nlohmann::ordered_json
-WholeAdviceJson(std::vector<Choice> choices,
-                const std::vector<Alternative>& clusters,
-                const AdviceInput& input,
-                const std::optional<RttMatrix>& matrix)
-{
-    Rank(choices);
-    auto json = AdviceJson(choices, input.question);
-    for (std::size_t i = 0; i < choices.size() && choices[i].failure.empty(); ++i)
-    {
-        json["choices"][i]["scenario"] = ScenarioOfCluster(clusters[choices[i].alternative]);
-    }
-    if (matrix)
-    {
-        json["table"] = RttMatrixJson(*matrix);
-        if (matrix->sites.size() == 2)
-        {
-            json["third_site"] = ThirdSiteJson(*matrix, input.placement.members);
-        }
-    }
-    return json;
-}
 
 nlohmann::ordered_json
 AdviseAnswer(const nlohmann::json& question, PageWatch& watch)

@@ -8,14 +8,6 @@
 namespace etcdlab
 {
 
-/// What the page and `etcdlab advise --json` have in common.
-/// @param choices those of `clusters`, in any order
-/// @param matrix none for a plan
-nlohmann::ordered_json WholeAdviceJson(std::vector<Choice> choices,
-                                       const std::vector<Alternative>& clusters,
-                                       const AdviceInput& input,
-                                       const std::optional<RttMatrix>& matrix);
-
 /// When the watch ends the simulations, the other choices keep the figures of the formula.
 /// @throws InputError
 nlohmann::ordered_json AdviseAnswer(const nlohmann::json& question, PageWatch& watch);

@@ -3,6 +3,7 @@
 
 #include "analysis/explore/page-scenario.h"
 #include "helper/scenario/shipped.h"
+#include "helper/scenario/short-scenario.h"
 #include "model/base/errors.h"
 #include "model/base/file.h"
 

@@ -14,6 +14,7 @@
 #include "helper/scenario/document.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/scenario/shipped.h"
+#include "helper/scenario/short-scenario.h"
 #include "model/base/file.h"
 
 #include <map>

@@ -5,6 +5,7 @@
 #include "helper/scenario/document.h"
 #include "helper/scenario/layers.h"
 #include "helper/scenario/read-scenario.h"
+#include "helper/scenario/short-scenario.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -22,26 +23,6 @@ using OrderedJson = nlohmann::ordered_json;
 
 constexpr std::string_view START_OPENS = "<script type=\"application/json\" id=\"start\">";
 constexpr std::string_view START_CLOSES = "</script>";
-
-/// What `json` has otherwise than `defaults`.
-OrderedJson
-Difference(const OrderedJson& json, const OrderedJson& defaults)
-{
-    if (!json.is_object() || !defaults.is_object())
-    {
-        return json;
-    }
-    auto difference = OrderedJson::object();
-    for (const auto& [key, value] : json.items())
-    {
-        const auto known = defaults.find(key);
-        if (known == defaults.end() || *known != value)
-        {
-            difference[key] = known == defaults.end() ? value : Difference(value, *known);
-        }
-    }
-    return difference;
-}
 
 } // namespace
 
@@ -62,44 +43,6 @@ FirstScenario(std::vector<std::string> settings)
                      "workload.count=21",
                      "workload.warmup=0"});
     return ReadScenarioFile("baseline", settings);
-}
-
-std::string
-ShortScenario(const Scenario& scenario)
-{
-    auto effective = EffectiveScenario(scenario);
-    auto defaults = OrderedJson::parse(
-        EffectiveScenario(ReadScenarioText(R"({"default_link": {"rtt": "1ms"}})", "scenario")));
-    auto linkDefaults = std::exchange(defaults["default_link"], nullptr);
-    linkDefaults.erase("delay"); // each link says its own
-    auto difference = Difference(OrderedJson::parse(effective), defaults);
-    for (auto& [key, value] : difference.items())
-    {
-        if (key == "default_link")
-        {
-            value = Difference(value, linkDefaults);
-        }
-        else if (key == "links")
-        {
-            for (auto& link : value)
-            {
-                link = Difference(link, linkDefaults);
-            }
-        }
-    }
-    auto text = difference.dump(2);
-    try
-    {
-        if (EffectiveScenario(ReadScenarioText(text, "scenario")) == effective)
-        {
-            return text;
-        }
-    }
-    catch (const InputError&)
-    {
-        // Some defaults depend on what the difference leaves out.
-    }
-    return effective;
 }
 
 Scenario

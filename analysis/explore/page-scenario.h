@@ -16,9 +16,6 @@ namespace etcdlab
 /// second, through e1, e2 and e3 in turn. @param settings as for ReadScenarioFile
 Scenario FirstScenario(std::vector<std::string> settings);
 
-/// A scenario's text without defaults, if the rest still says all of it.
-std::string ShortScenario(const Scenario& scenario);
-
 /// The scenario of a question. It can name what is shipped, but no files. @throws InputError
 Scenario ScenarioOf(const nlohmann::json& question);
 

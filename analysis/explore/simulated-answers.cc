@@ -11,6 +11,7 @@
 #include "analysis/trial/run-logged.h"
 #include "helper/scenario/document.h"
 #include "helper/scenario/read-scenario.h"
+#include "helper/scenario/short-scenario.h"
 
 #include <algorithm>
 #include <bit>
@@ -53,7 +54,7 @@ WindowFrom(const nlohmann::json& question)
     return Duration(std::llround(std::clamp(from.get<double>() * 1e6, 0.0, LONGEST_FAULT)));
 }
 
-LabSimulation
+Simulation
 RunsFor(PageWatch& watch)
 {
     return [&watch](const Scenario& scenario) {

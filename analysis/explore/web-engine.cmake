@@ -60,12 +60,13 @@ add_library(utf8proc OBJECT ${utf8proc}/utf8proc.c)
 # Of what people do with results, the page needs this. Where it begins to need more, the linker names that.
 set(studies ${ETCDLAB_STUDIES} ${ETCDLAB_ANALYSIS})
 list(FILTER studies INCLUDE REGEX "analysis/(advise|change|compare|explore|lab|ladder)/|/(html-page|run-text|run-headline|fault-words|run-logged|request-fates|report-assets)\\.cc$|\
-trial/(choice-trials|tried-run)\\.cc$|sweep/(expression|formula|plan-range|plan-value|run-row)\\.cc$")
-list(FILTER studies EXCLUDE REGEX "/(page-server|page-token|built-page|report-film|film-cut)\\.cc$|advise/(advice-plan|disk-silences|false-elections|timers)\\.cc$")
+sweep/(expression|formula|plan-range|plan-value|run-row)\\.cc$")
+string(JOIN "|" unused page-server page-token built-page report-film film-cut # they serve, or read files
+       advice-plan disk-silences false-elections timers advise-timers          # the page does not ask that
+       advise compare lab-directories editions simulate-[a-z]* message-order)  # they start processes
+list(FILTER studies EXCLUDE REGEX "/(${unused})\\.cc$")
 
-# As in the ordinary build, so that the same files are joined. There are no processes: an empty file stands for their pool.
-file(CONFIGURE OUTPUT no-processes.cc CONTENT "")
-list(TRANSFORM ETCDLAB_PURE REPLACE ".*/worker-pool\\.cc$" ${PROJECT_BINARY_DIR}/no-processes.cc)
+list(FILTER ETCDLAB_PURE EXCLUDE REGEX "/worker-pool\\.cc$") # a browser has no processes
 set(precompiled analysis/explore/web-from-chars.h model/ns3-headers.h ${ETCDLAB_STANDARD_HEADERS})
 add_library(etcdlab-pure OBJECT ${ETCDLAB_PURE})
 target_include_directories(etcdlab-pure PUBLIC ${PROJECT_SOURCE_DIR} ${utf8proc})
@@ -78,6 +79,9 @@ target_precompile_headers(etcdlab-simulated REUSE_FROM etcdlab-pure)
 add_executable(engine ${studies})
 target_link_libraries(engine PRIVATE etcdlab-simulated etcdlab-pure ns3 utf8proc)
 target_precompile_headers(engine REUSE_FROM etcdlab-pure)
+foreach(target etcdlab-pure etcdlab-simulated engine)
+    etcdlab_join_by_folder(${target})
+endforeach()
 # The program finds its files beside itself (helper/scenario/shipped.h).
 file(GLOB_RECURSE shipped CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR}/scenarios scenarios/*.json scenarios/*.csv)
 list(FILTER shipped EXCLUDE REGEX "schema|grafana/")

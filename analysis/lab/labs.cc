@@ -133,7 +133,7 @@ struct StudentsLab::Measured
     std::map<std::string, Json> summaries; //!< by effective scenario
 };
 
-StudentsLab::StudentsLab(const Lab& lab, const std::string& student, LabSimulation simulate)
+StudentsLab::StudentsLab(const Lab& lab, const std::string& student, Simulation simulate)
     : m_lab(lab),
       m_simulate(std::move(simulate)),
       m_settings(lab.settings),

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "analysis/lab/lab.h"
-#include "analysis/results/run-result.h"
+#include "analysis/results/simulation.h"
 
 #include <functional>
 #include <memory>
@@ -12,9 +12,6 @@
 
 namespace etcdlab
 {
-
-/// Simulates a scenario. @throws RunError if it comes to no result
-using LabSimulation = std::function<RunResult(const Scenario&)>;
 
 /// The directory itself, or that of the shipped labs if it is empty.
 std::filesystem::path LabsDirectory(const std::filesystem::path& directory);
@@ -31,7 +28,7 @@ class StudentsLab
   public:
     /// @param lab must outlive this object
     /// @param student any text; empty: the lab's own numbers
-    StudentsLab(const Lab& lab, const std::string& student, LabSimulation simulate);
+    StudentsLab(const Lab& lab, const std::string& student, Simulation simulate);
     ~StudentsLab();
 
     /// The scenario to start from. @throws InputError
@@ -68,7 +65,7 @@ class StudentsLab
     void RunHandedIn(const Scenario& scenario, LabWork& work);
 
     const Lab& m_lab;
-    LabSimulation m_simulate;
+    Simulation m_simulate;
     std::vector<std::string> m_settings;
     std::map<std::string, PlanValue> m_variables;
     nlohmann::json m_given;

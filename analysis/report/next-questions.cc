@@ -24,7 +24,7 @@ class RunAsker
   public:
     using Question = std::optional<NextQuestion>;
 
-    RunAsker(const ReportedRun& run, const WhatIf& whatIf)
+    RunAsker(const ReportedRun& run, const Simulation& whatIf)
         : m_run(run),
           m_scenario(*run.scenario),
           m_whatIf(whatIf),
@@ -310,7 +310,7 @@ class RunAsker
 
     const ReportedRun& m_run;
     const Scenario& m_scenario;
-    const WhatIf& m_whatIf;
+    const Simulation& m_whatIf;
     Outcomes m_outcomes;
     Subject m_subject;
 };
@@ -318,7 +318,7 @@ class RunAsker
 } // namespace
 
 std::vector<NextQuestion>
-NextQuestions(const ReportedRun& run, const WhatIf& whatIf)
+NextQuestions(const ReportedRun& run, const Simulation& whatIf)
 {
     std::vector<NextQuestion> questions;
     for (const auto ask : {&RunAsker::LongestPhase,

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "analysis/report/reported-run.h"
+#include "analysis/results/simulation.h"
 
 #include <functional>
 #include <vector>
@@ -10,13 +11,10 @@
 namespace etcdlab
 {
 
-/// Simulates a changed scenario. @throws std::runtime_error if it comes to no result
-using WhatIf = std::function<RunResult(const Scenario&)>;
-
 /**
  * Up to three, the most pressing first. Some answers take a simulation. Those questions are left out
  * if the run cannot be repeated, has a Kubernetes cluster, or more than 20 000 requests.
  */
-std::vector<NextQuestion> NextQuestions(const ReportedRun& run, const WhatIf& whatIf);
+std::vector<NextQuestion> NextQuestions(const ReportedRun& run, const Simulation& whatIf);
 
 } // namespace etcdlab

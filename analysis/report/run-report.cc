@@ -231,7 +231,7 @@ ComparisonReport(const std::vector<ReportedRun>& runs,
 } // namespace
 
 Report
-RunsReport(const std::vector<ReportedRun>& runs, const WhatIf& whatIf)
+RunsReport(const std::vector<ReportedRun>& runs, const Simulation& whatIf)
 {
     if (runs.empty())
     {

@@ -2,6 +2,8 @@
 // Prints what was computed before it is written to files.
 #pragma once
 
+#include <nlohmann/json.hpp>
+
 #include <csignal>
 #include <functional>
 #include <iostream>
@@ -23,6 +25,14 @@ PrintThenWrite(const std::function<void()>& print, const std::function<void()>& 
     std::cout.flush();
     write(); // if it throws, the signal stays blocked, so that the error is told
     pthread_sigmask(SIG_SETMASK, &before, nullptr);
+}
+
+/// Print a JSON document on standard output, indented by two blanks. Bytes that are not UTF-8 are
+/// replaced.
+inline void
+PrintJson(const nlohmann::ordered_json& json)
+{
+    std::cout << json.dump(2, ' ', false, nlohmann::ordered_json::error_handler_t::replace) << "\n";
 }
 
 } // namespace etcdlab

@@ -18,7 +18,6 @@
 #include <ns3/rng-stream.h>
 
 #include <algorithm>
-#include <iostream>
 #include <iterator>
 #include <optional>
 #include <set>
@@ -323,51 +322,18 @@ RunScenario(const Scenario& scenario, const RunWatch& watch)
     return result;
 }
 
+RunResult
+RunUnwatched(const Scenario& scenario)
+{
+    return RunScenario(scenario);
+}
+
 void
 PrepareRuns()
 {
     // ns-3 computes tables for its first random stream. Links of transport "tcp" have some. That
     // takes as long as simulating 200 puts.
     static_cast<void>(ns3::RngStream(1, 1, 1));
-}
-
-void
-SaveRun(const std::filesystem::path& directory, const Scenario& scenario, const RunResult& result)
-{
-    auto files = ResultFiles(result);
-    files["scenario.json"] = [&scenario] { return EffectiveScenario(scenario); };
-    ReplaceResults(directory, files);
-}
-
-void
-SaveRuns(const std::filesystem::path& parent, const UnsavedRuns& runs)
-{
-    for (const auto& [scenario, result] : runs)
-    {
-        SaveRun(ResultDirectory(scenario, parent), scenario, result);
-    }
-}
-
-std::filesystem::path
-ResultDirectory(const Scenario& scenario, const std::filesystem::path& parent)
-{
-    return parent / scenario.name;
-}
-
-void
-PrintWarnings(const std::vector<Scenario>& scenarios, bool ofTimeouts)
-{
-    std::set<std::string> said;
-    for (const auto& scenario : scenarios)
-    {
-        for (const auto& warning : ScenarioWarnings(scenario, ofTimeouts))
-        {
-            if (said.insert(warning).second)
-            {
-                std::cerr << "etcdlab: warning: " << warning << "\n";
-            }
-        }
-    }
 }
 
 } // namespace etcdlab

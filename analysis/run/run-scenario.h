@@ -5,6 +5,7 @@
 #include "analysis/results/run-course.h"
 #include "analysis/results/run-log.h"
 #include "analysis/results/run-result.h"
+#include "analysis/results/save-run.h"
 #include "helper/scenario/scenario.h"
 #include "model/base/errors.h"
 #include "model/transport/logging-network.h"
@@ -106,25 +107,10 @@ struct RunWatch
  */
 RunResult RunScenario(const Scenario& scenario, const RunWatch& watch = {});
 
+/// RunScenario as a Simulation for a study: nobody looks on.
+RunResult RunUnwatched(const Scenario& scenario);
+
 /// Call before forking processes that run scenarios: it computes once what they all need.
 void PrepareRuns();
-
-/// Write the result files (ResultFiles) and the effective scenario (scenario.json) into a directory.
-/// @throws FileError
-void SaveRun(const std::filesystem::path& directory,
-             const Scenario& scenario,
-             const RunResult& result);
-
-using UnsavedRuns = std::vector<std::pair<Scenario, RunResult>>;
-
-/// SaveRun for each, into its ResultDirectory.
-void SaveRuns(const std::filesystem::path& parent, const UnsavedRuns& runs);
-
-/// The default directory for a scenario's results. It has the scenario's name.
-std::filesystem::path ResultDirectory(const Scenario& scenario,
-                                      const std::filesystem::path& parent = "results");
-
-/// Print the scenarios' warnings on standard error, each once. See ScenarioWarnings.
-void PrintWarnings(const std::vector<Scenario>& scenarios, bool ofTimeouts = true);
 
 } // namespace etcdlab

@@ -204,7 +204,7 @@ RunSweep(const Sweep& sweep, const SweepOptions& options, SweepStore& store)
 }
 
 RunRow
-RunOnce(const Sweep& sweep, RunKey run, const Simulation& simulate)
+RunOnce(const Sweep& sweep, RunKey run, const SweepSimulation& simulate)
 {
     ProcessPool pool(RulesOf(sweep.plan),
                      [&](std::size_t) { return Packed(simulate(sweep, run)); });

@@ -39,14 +39,14 @@ struct Sweep
 Sweep ReadSweep(const std::filesystem::path& plan);
 
 /// Simulates a run, in its own process. Returns errors in the row instead of throwing them.
-using Simulation = std::function<RunRow(const Sweep&, RunKey)>;
+using SweepSimulation = std::function<RunRow(const Sweep&, RunKey)>;
 
 struct SweepOptions
 {
     std::size_t jobs = 1;
     Shard shard = {};
     std::string title = "sweep"; //!< for the progress line
-    Simulation simulate = {};
+    SweepSimulation simulate = {};
     bool retryFailed = false; //!< do again what did not end well; what is there stays until then
     bool checked = false;     //!< the caller has called CheckPoints
 };
@@ -76,6 +76,6 @@ class Interrupted : public std::runtime_error
 SweepCounts RunSweep(const Sweep& sweep, const SweepOptions& options, SweepStore& store);
 
 /// Do one run in its own process, with the plan's limits.
-RunRow RunOnce(const Sweep& sweep, RunKey run, const Simulation& simulate);
+RunRow RunOnce(const Sweep& sweep, RunKey run, const SweepSimulation& simulate);
 
 } // namespace etcdlab

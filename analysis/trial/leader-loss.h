@@ -2,23 +2,12 @@
 // Measures how long a cluster needs to recover from the sudden death of its leader.
 #pragma once
 
-#include "helper/scenario/scenario.h"
-#include "model/base/units.h"
+#include "analysis/trust/trust-trials.h"
 
 #include <cstdint>
 
 namespace etcdlab
 {
-
-/// The result of one trial. Both times count from the kill.
-struct LeaderLoss
-{
-    Duration toLeader{0}; //!< until a survivor won an election
-    Duration toWrite{0};  //!< until the first write through a survivor succeeded
-    /// Whether the survivor that first missed the leader won its first election. If not, votes were
-    /// ignored or split, and some member had to wait for another election timeout.
-    bool firstTry = false;
-};
 
 /**
  * Kill the leader (kill -9) and measure the recovery as on a real cluster. A client connected to

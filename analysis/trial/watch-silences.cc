@@ -2,6 +2,7 @@
 #include "analysis/trial/watch-silences.h"
 
 #include "analysis/advise/disk-silences.h"
+#include "analysis/advise/simulate-timers.h"
 #include "helper/world.h"
 #include "model/simulator/clock.h"
 #include "model/transport/message/message-wan.h"
@@ -191,20 +192,6 @@ class LoadedFollower
 };
 
 } // namespace
-
-void
-SetTimers(Scenario& scenario, Duration heartbeat, Duration election)
-{
-    const auto set = [&](MemberConfig& member) {
-        member.heartbeatInterval = heartbeat;
-        member.electionTimeout = election;
-    };
-    set(scenario.member);
-    for (auto& [name, member] : scenario.memberOverrides)
-    {
-        set(member);
-    }
-}
 
 std::vector<SilenceWatch>
 WatchLinks(Scenario scenario, Duration time)

@@ -10,9 +10,6 @@
 namespace etcdlab
 {
 
-/// Timers of all members.
-void SetTimers(Scenario& scenario, Duration heartbeat, Duration election);
-
 /**
  * What links keep from the followers of a leader without load, with the transport "message".
  *

@@ -3,7 +3,7 @@
 
 #include "analysis/process/progress-line.h"
 #include "analysis/results/summary.h"
-#include "analysis/run/run-scenario.h"
+#include "analysis/trust/trust-page.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/scenario/shipped.h"
 
@@ -32,8 +32,9 @@ InSeconds(std::vector<Duration> samples)
 
 } // namespace
 
-Observatory::Observatory(std::uint64_t trials)
-    : m_trials(trials)
+Observatory::Observatory(std::uint64_t trials, TrustTrials simulate)
+    : m_trials(trials),
+      m_simulate(std::move(simulate))
 {
 }
 
@@ -62,7 +63,7 @@ Observatory::Make(const Observation& observation)
 {
     if (observation.kind == "run")
     {
-        return SummaryJson(MakeSummary(RunScenario(Read(observation))));
+        return SummaryJson(MakeSummary(m_simulate.run(Read(observation))));
     }
     if (observation.kind == "leader-loss")
     {
@@ -90,7 +91,7 @@ Observatory::LeaderLosses(const Observation& observation)
         ProgressLine line("killing leaders");
         for (std::uint64_t seed = 1; seed <= m_trials; ++seed)
         {
-            losses.push_back(RunLeaderLoss(scenario, seed));
+            losses.push_back(m_simulate.killLeader(scenario, seed));
             if (line.Wanted())
             {
                 line.Show(seed, m_trials);
@@ -112,14 +113,39 @@ Observatory::Leaderships(const std::string& version, Duration rtt) const
     std::vector<Leadership> all;
     for (std::uint64_t seed = 1; seed <= ELECTION_SEEDS; ++seed)
     {
-        all.push_back(WatchLeadership(Read({"run",
-                                            "election-rtt",
-                                            {"member.version=" + version,
-                                             "default_link.rtt=" + Format(rtt),
-                                             "seed=" + std::to_string(seed)}}),
-                                      ELECTION_TIME));
+        all.push_back(m_simulate.watchLeadership(Read({"run",
+                                                       "election-rtt",
+                                                       {"member.version=" + version,
+                                                        "default_link.rtt=" + Format(rtt),
+                                                        "seed=" + std::to_string(seed)}}),
+                                                 ELECTION_TIME));
     }
     return all;
+}
+
+std::string
+ObservedTrustPage(Observatory observatory)
+{
+    const auto observe = [&](const Observation& what) -> const nlohmann::json& {
+        return observatory.Observe(what);
+    };
+    const auto references = ReadReferences(ShippedDirectory() / "reference");
+    return TrustPage(
+        references,
+        {.reference = [&](const auto& group) { return ReferenceTable(group, observe); },
+         .leaderLoss =
+             [&](const auto& version) {
+                 return LeaderLossTable(observatory.LeaderLosses(version));
+             },
+         .leadership =
+             [&](const auto& version) {
+                 std::vector<std::pair<Duration, std::vector<Leadership>>> byRtt;
+                 for (const auto rtt : TrustRoundTrips())
+                 {
+                     byRtt.emplace_back(rtt, observatory.Leaderships(version, rtt));
+                 }
+                 return LeadershipTable(byRtt);
+             }});
 }
 
 } // namespace etcdlab

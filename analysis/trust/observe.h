@@ -3,8 +3,7 @@
 #pragma once
 
 #include "analysis/results/reference.h"
-#include "analysis/trial/leader-loss.h"
-#include "analysis/trial/leadership.h"
+#include "analysis/trust/trust-trials.h"
 
 #include <cstdint>
 #include <map>
@@ -19,7 +18,7 @@ class Observatory
 {
   public:
     /// @param trials how often a leader is killed
-    explicit Observatory(std::uint64_t trials);
+    Observatory(std::uint64_t trials, TrustTrials simulate);
 
     /**
      * Returns, depending on the kind of observation:
@@ -43,8 +42,12 @@ class Observatory
     const std::vector<LeaderLoss>& LeaderLosses(const Observation& observation);
 
     std::uint64_t m_trials;
+    TrustTrials m_simulate;
     std::map<Observation, nlohmann::json> m_seen;
     std::map<Observation, std::vector<LeaderLoss>> m_losses;
 };
+
+/// The page "How far to trust it", of the shipped reference files.
+std::string ObservedTrustPage(Observatory observatory);
 
 } // namespace etcdlab

@@ -10,10 +10,10 @@ namespace etcdlab
 {
 
 MeasuredCluster
-SimulateMeasured(const std::filesystem::path& path)
+SimulateMeasured(const std::filesystem::path& path, const TrustTrials& simulate)
 {
     MeasuredCluster cluster{ReadReference(path)};
-    Observatory observatory(1);
+    Observatory observatory(1, simulate);
     const auto observe = [&](Observation& run) {
         if (run.scenario.ends_with(".json")) // others are shipped
         {

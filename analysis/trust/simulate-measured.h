@@ -3,6 +3,7 @@
 #pragma once
 
 #include "analysis/compare/measured-cluster.h"
+#include "analysis/trust/trust-trials.h"
 
 #include <filesystem>
 
@@ -11,6 +12,6 @@ namespace etcdlab
 
 /// @param path CLUSTER.measured.json, as `import` writes it
 /// @throws InputError, RunError
-MeasuredCluster SimulateMeasured(const std::filesystem::path& path);
+MeasuredCluster SimulateMeasured(const std::filesystem::path& path, const TrustTrials& simulate);
 
 } // namespace etcdlab

@@ -123,7 +123,7 @@ const char* const LIMITS = R"(## What is not modelled
 The model's [limits](../../model/README.md#limits) stand beside the model. Two things concern this page alone:
 
 - Clients here are etcd clients, except in the thesis' experiment. The figures of the modelled API server stand in
-  [model/README.md](../../model/README.md#the-api-server).
+  [model/kubernetes/README.md](../../model/kubernetes/README.md#the-api-server).
 - Constants that were fitted to one machine hold for that machine: `scenarios/reference-rig.json` is a virtual machine with two
   processors that ran all three members.
 )";

@@ -3,8 +3,7 @@
 #pragma once
 
 #include "analysis/results/reference.h"
-#include "analysis/trial/leader-loss.h"
-#include "analysis/trial/leadership.h"
+#include "analysis/trust/trust-trials.h"
 
 #include <functional>
 #include <string>

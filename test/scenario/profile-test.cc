@@ -345,7 +345,7 @@ TEST(Profiles, SchemaInTheRepositoryIsThePrograms)
     std::ifstream file(ETCDLAB_SOURCE_DIR "/scenarios/profiles/profile.schema.json");
     std::ostringstream text;
     text << file.rdbuf();
-    EXPECT_EQ(text.str(), ProfileSchema());
+    EXPECT_EQ(text.str(), ProfileSchema()) << "test/renew.sh quick writes it anew";
 }
 
 } // namespace

@@ -310,7 +310,7 @@ TEST(Schema, TheCommittedOneIsTheReaders)
     std::ifstream file(fs::path(ETCDLAB_SOURCE_DIR) / "scenarios/etcdlab.schema.json");
     std::ostringstream text;
     text << file.rdbuf();
-    EXPECT_EQ(text.str(), ScenarioSchema()) << "write it anew with etcdlab's option for it";
+    EXPECT_EQ(text.str(), ScenarioSchema()) << "test/renew.sh quick writes it anew";
 }
 
 TEST(Schema, ShippedAndEffectiveScenariosAreValid)

@@ -163,20 +163,22 @@ TEST_F(Program, PrintsJsonForPrograms)
 
 TEST_F(Program, SchemaPrintsTheShippedSchema)
 {
-    EXPECT_EQ(Run("schema").out, Contents(ETCDLAB_SOURCE_DIR "/scenarios/etcdlab.schema.json"));
+    EXPECT_EQ(Run("schema").out, Contents(ETCDLAB_SOURCE_DIR "/scenarios/etcdlab.schema.json"))
+        << "test/renew.sh quick writes it anew";
 }
 
 TEST_F(Program, PagesOfReferenceAreWhatTheProgramPrints)
 {
     const auto reference = Run("schema --reference").out;
-    EXPECT_EQ(reference, Contents(ETCDLAB_SOURCE_DIR "/scenarios/reference.md"));
+    EXPECT_EQ(reference, Contents(ETCDLAB_SOURCE_DIR "/scenarios/reference.md"))
+        << "test/renew.sh quick writes it anew";
     EXPECT_NE(reference.find("\n| `member.disk"), std::string::npos)
         << "objects in objects are gone into";
     EXPECT_NE(reference.find("| `faults[].type` |"), std::string::npos) << "and objects in lists";
     EXPECT_NE(Contents(ETCDLAB_SOURCE_DIR "/analysis/command/commands.md")
                   .find("```text\n" + Run("--help-all").out + "```\n"),
               std::string::npos)
-        << "etcdlab --help-all says something else than analysis/command/commands.md";
+        << "test/renew.sh quick writes it anew";
 }
 
 TEST_F(Program, HelpOfEachCommandEndsWithItsOwnExample)

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Every measured figure against its simulation, and the page that tells of them: analysis/trust/how-far-to-trust-it.md holds
-// the tables that `etcdlab trust` prints. After a change of figures: etcdlab trust --output that page.
+// the tables that `etcdlab trust` prints. After a change of figures: test/renew.sh.
 #include "analysis/run/run-scenario.h"
+#include "analysis/trial/in-worlds.h"
 #include "analysis/trust/observe.h"
 #include "analysis/trust/trust-page.h"
 #include "helper/scenario/read-scenario.h"
@@ -50,7 +51,7 @@ ExpectMet(const ReferenceGroup& group, Observatory& observatory)
                                   << ", simulated " << compared.simulated[0];
     }
     const auto table = ReferenceTable(group, observe);
-    EXPECT_NE(Page().find(table), std::string::npos) << table;
+    EXPECT_NE(Page().find(table), std::string::npos) << "test/renew.sh writes it anew:\n" << table;
 }
 
 bool
@@ -98,7 +99,7 @@ class ReferenceFigures : public testing::TestWithParam<NamedGroup>
 
 TEST_P(ReferenceFigures, AreMetWithinTheirTolerances)
 {
-    Observatory observatory(TRIALS);
+    Observatory observatory(TRIALS, TrustTrialsInWorlds());
     ExpectMet(GetParam().group, observatory);
 }
 
@@ -134,7 +135,7 @@ class LeaderLossTrials : public testing::TestWithParam<std::string>
 // Of 1000 trials a share of p comes out within 4 sqrt(p (1 - p) / 1000).
 TEST_P(LeaderLossTrials, AreDistributedAsTheTimersSay)
 {
-    Observatory observatory(TRIALS);
+    Observatory observatory(TRIALS, TrustTrialsInWorlds());
     const auto& version = GetParam();
     const auto& trials = observatory.LeaderLosses(version);
     ASSERT_EQ(trials.size(), TRIALS);
@@ -167,7 +168,7 @@ TEST_P(LeaderLossTrials, AreDistributedAsTheTimersSay)
         EXPECT_LT(trial.toWrite, trial.toLeader + 30ms);
     }
     const auto table = LeaderLossTable(trials);
-    EXPECT_NE(Page().find(table), std::string::npos) << table;
+    EXPECT_NE(Page().find(table), std::string::npos) << "test/renew.sh writes it anew:\n" << table;
     for (const auto& reference : References())
     {
         for (const auto& group : reference.groups)
@@ -194,14 +195,14 @@ class ElectionRtt : public testing::TestWithParam<std::string>
 
 TEST_P(ElectionRtt, IsToldByThePage)
 {
-    const Observatory observatory(TRIALS);
+    const Observatory observatory(TRIALS, TrustTrialsInWorlds());
     std::vector<std::pair<Duration, std::vector<Leadership>>> byRtt;
     for (const auto rtt : TrustRoundTrips())
     {
         byRtt.emplace_back(rtt, observatory.Leaderships(GetParam(), rtt));
     }
     const auto table = LeadershipTable(byRtt);
-    EXPECT_NE(Page().find(table), std::string::npos) << table;
+    EXPECT_NE(Page().find(table), std::string::npos) << "test/renew.sh writes it anew:\n" << table;
 }
 
 INSTANTIATE_TEST_SUITE_P(Versions,
@@ -248,7 +249,7 @@ class ElectionThreshold : public testing::TestWithParam<RttCase>
 TEST_P(ElectionThreshold, IsWhereTheDerivationPutsIt)
 {
     const auto& [version, rtt, fate] = GetParam();
-    const Observatory observatory(TRIALS);
+    const Observatory observatory(TRIALS, TrustTrialsInWorlds());
     for (const auto& seen : observatory.Leaderships(version, rtt))
     {
         switch (fate)
@@ -326,7 +327,8 @@ Prose(const std::string& text)
 TEST(TrustPage, BesidesItsTablesIsTheOnePrinted)
 {
     const auto none = [](const auto&) { return std::string(); };
-    EXPECT_EQ(Prose(Page()), TrustPage(References(), {none, none, none}));
+    EXPECT_EQ(Prose(Page()), TrustPage(References(), {none, none, none}))
+        << "test/renew.sh writes it anew";
 }
 
 } // namespace

@@ -60,8 +60,8 @@ struct MemberSetup
     std::function<ClusterRecord*(const ClusterRecord* parent)> newRecord;
     /// The data of a restored cluster that it begins with (see RestoredSnapshot); nullptr: none.
     raft::SnapshotPtr restored;
-    std::shared_ptr<Cpu> cpu;           //!< of a machine shared with others; nullptr: its own
-    Disk::Queue disk;                   //!< likewise
+    std::shared_ptr<Cpu> cpu; //!< of a machine shared with others; nullptr: its own
+    Disk::Queue disk;         //!< likewise
 };
 
 /**
@@ -291,7 +291,7 @@ class EtcdMember : public Application
     Duration m_lastHeard{0}; //!< from a leader
     bool m_awaitsPlacedLeader = false;
     bool m_ready = false;
-    std::uint32_t m_incarnation = 0; //!< restarts so far
+    std::uint32_t m_incarnation = 0;     //!< restarts so far
     std::vector<std::size_t> m_clusters; //!< the number of its cluster in each life
     bool m_forcesNewCluster = false;     //!< --force-new-cluster is set at the next start
     bool m_keepsFlag = false;            //!< and at all later ones

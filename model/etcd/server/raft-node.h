@@ -111,10 +111,10 @@ class RaftNode
     const EtcdVersion& m_version;
     Handlers m_handlers;
     std::vector<raft::Message> m_awaitingLeader; //!< forwarded proposals that wait for a leader
-    std::vector<raft::Message> m_messages; //!< of SendOnlyMessages
-    raft::Ready m_ready;                   //!< being written
-    ns3::EventId m_writing;                //!< the end of the write in progress
-    std::optional<Duration> m_remaining;   //!< time left of the write, while the disk is stuck
+    std::vector<raft::Message> m_messages;       //!< of SendOnlyMessages
+    raft::Ready m_ready;                         //!< being written
+    ns3::EventId m_writing;                      //!< the end of the write in progress
+    std::optional<Duration> m_remaining; //!< time left of the write, while the disk is stuck
     bool m_paused = false;
     bool m_writtenWhilePaused = false;
     bool m_syncing = false;                   //!< the write in progress ends with a sync

@@ -4,6 +4,7 @@
 #include "analysis/explore/page-scenario.h"
 #include "analysis/run/run-scenario.h"
 #include "helper/scenario/read-scenario.h"
+#include "helper/scenario/short-scenario.h"
 #include "model/base/file.h"
 
 #include <gtest/gtest.h>

@@ -5,6 +5,7 @@
 #include "analysis/explore/json-writer.h"
 #include "analysis/explore/page-scenario.h"
 #include "analysis/explore/simulated-answers.h"
+#include "helper/scenario/short-scenario.h"
 
 #include <gtest/gtest.h>
 

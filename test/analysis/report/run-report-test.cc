@@ -115,7 +115,7 @@ TEST(LatencyParts, HaveTheClosedFormBesideTheMean)
 TEST(NextQuestions, AreAnsweredByTheRunOfTheirCommand)
 {
     auto run = RunWithScenario(MadeRun([](int) { return 80; }));
-    const WhatIf whatIf = [](const Scenario& changed) {
+    const Simulation whatIf = [](const Scenario& changed) {
         return changed.proxy ? RunResult(MadeRun([](int) { return 40; })) : NoWhatIf(changed);
     };
     const auto next = NextQuestions(run, whatIf);

@@ -165,7 +165,7 @@ TEST(DescribedResults, ThoseOfTheFirstReleaseAreRead)
 TEST(DescribedResults, TheManualListsThem)
 {
     EXPECT_EQ(FiguresPage(), ReadFile(ETCDLAB_SOURCE_DIR "/analysis/results/figures.md"))
-        << "renew it: etcdlab schema --results > analysis/results/figures.md";
+        << "test/renew.sh quick writes it anew";
 }
 
 } // namespace

@@ -48,7 +48,7 @@ TEST_F(SweepTest, ASecondSessionHasNothingLeftToDo)
 }
 
 /// Quick, but it counts its calls in a file, because they are made in other processes.
-Simulation
+SweepSimulation
 Counted(const fs::path& calls)
 {
     return [calls](const Sweep& sweep, RunKey run) {

@@ -98,7 +98,7 @@ TEST(Install, PhasesTakeAsLongAsOnRealPrograms)
         double measured[2]; //!< s, of the release that created the definitions, and of the other
     };
 
-    // helm's own log, from a phase's first request to the next one's. Those that are off stand in model/README.md, which
+    // helm's own log, from a phase's first request to the next one's. Those that are off stand in model/kubernetes/README.md, which
     // the next test holds to the run.
     const Row rows[] = {{"render", {2.447, 2.243}},
                         {"existing-check", {23.288, 23.350}},
@@ -159,7 +159,7 @@ Both(const std::function<double(const kube::ReleaseResult&)>& seconds)
 
 TEST(Install, TheModelsReadmeSaysWhatTheRunGives)
 {
-    const auto readme = Contents(ETCDLAB_SOURCE_DIR "/model/README.md");
+    const auto readme = Contents(ETCDLAB_SOURCE_DIR "/model/kubernetes/README.md");
     const auto all = AllTraffic();
     const auto phase = [](const std::string& name) {
         return Both(
@@ -352,7 +352,7 @@ TEST(Install, SameWorkSameLogWhateverTheWay)
     const auto told = "takes " + FixedNumber(ToSeconds(*baseline.kubernetes->wall), 0) +
                       " s where 122.4 s were measured, and " +
                       FixedNumber(ToSeconds(*optimised.kubernetes->wall), 0) + " s\n";
-    EXPECT_NE(Contents(ETCDLAB_SOURCE_DIR "/model/README.md").find(told), std::string::npos)
+    EXPECT_NE(Contents(ETCDLAB_SOURCE_DIR "/model/kubernetes/README.md").find(told), std::string::npos)
         << told;
 }
 

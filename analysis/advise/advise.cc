@@ -1,0 +1,187 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/advise/advise.h"
+
+#include "analysis/advise/advice-plan.h"
+#include "analysis/advise/advice-remarks.h"
+#include "analysis/advise/advice.h"
+#include "analysis/advise/message-order.h"
+#include "analysis/advise/simulate-choices.h"
+#include "analysis/advise/whole-advice.h"
+#include "analysis/results/print-first.h"
+#include "helper/scenario/read-scenario.h"
+#include "model/base/contains.h"
+#include "model/base/file.h"
+#include "model/base/nearest.h"
+#include "model/workload/request-record.h"
+
+#include <iostream>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+Alternatives
+AlternativesOfPlan(const AdviseOptions& options)
+{
+    const auto plan = ReadAdvicePlan(options.content, options.label);
+    return {plan.points.size(), [plan, own = options.settings](std::size_t i) -> Alternative {
+                auto settings = plan.points[i].settings;
+                settings.insert(settings.end(), own.begin(), own.end());
+                try
+                {
+                    return {plan.DescribePoint(i), ReadScenarioFile(plan.scenario, settings)};
+                }
+                catch (const InputError& error)
+                {
+                    throw InputError("choice " + std::to_string(i) + " (" + plan.DescribePoint(i) +
+                                     "): " + error.what());
+                }
+            }};
+}
+
+/// The input's table, if it is one. Prints its doubts.
+std::optional<RttMatrix>
+TableToAdviseOn(const AdviseOptions& options)
+{
+    if (!IsRttTable(options.content))
+    {
+        if (!options.question.with.empty())
+        {
+            throw InputError("--with: expected a table of round-trip times, found JSON");
+        }
+        return std::nullopt;
+    }
+    auto matrix = ReadRttMatrix(options.content, options.label);
+    for (const auto& doubt : matrix.doubts)
+    {
+        std::cerr << options.label << ": warning: " << doubt << "\n";
+    }
+    return matrix;
+}
+
+/// The cluster whose timers are asked for: a scenario, or what the closed form likes best of a table.
+Alternative
+ClusterForTimers(AdviseOptions& options)
+{
+    if (const auto matrix = TableToAdviseOn(options))
+    {
+        return BestByFormula(AlternativesOfTable(*matrix, options), options.question.operation);
+    }
+    auto scenario = ReadScenarioText(options.content, options.label, options.settings);
+    return {scenario.name, std::move(scenario)};
+}
+
+/// What is found out about the best choice only, with its best leader.
+struct MoreOfTheBest
+{
+    std::vector<ClientFigures> clients = {};
+    std::string warning = {};
+};
+
+/// Compare the best choice's clients.
+MoreOfTheBest
+GoOnWithTheBest(const Choice& best,
+                Scenario scenario,
+                const AdviseOptions& options,
+                const Simulation& simulate)
+{
+    if (!best.failure.empty())
+    {
+        return {};
+    }
+    scenario.leader = best.FastestLeader().member;
+    return {SimulateClients(scenario, options.proxyRestart, options.jobs, simulate),
+            MessageOrderWarning(scenario, simulate)};
+}
+
+void
+SaveTheBest(const Choice& best, Scenario scenario, const std::filesystem::path& file)
+{
+    if (best.failure.empty() && !file.empty())
+    {
+        scenario.name = file.stem().string();
+        WriteFileAtomically(file, EffectiveScenario(scenario));
+    }
+}
+
+void
+ThrowFailuresOfChoices(const std::vector<Choice>& choices)
+{
+    if (std::any_of(
+            choices.begin(), choices.end(), [](const Choice& choice) { return choice.violated; }))
+    {
+        throw Violation("a choice broke a promise");
+    }
+    if (std::any_of(choices.begin(), choices.end(), [](const Choice& choice) {
+            return !choice.failure.empty();
+        }))
+    {
+        throw RunError("not every choice could be judged");
+    }
+}
+
+} // namespace
+
+void
+Advise(AdviseOptions& options, const Simulation& simulate)
+{
+    if (const auto names = OperationNames(); !Contains(names, options.question.operation))
+    {
+        throw InputError("--operation: " + UnknownName(options.question.operation, names));
+    }
+    const auto matrix = TableToAdviseOn(options);
+    const auto alternatives =
+        matrix ? AlternativesOfTable(*matrix, options) : AlternativesOfPlan(options);
+    TryPlace(options.output);
+    const auto [clusters, indices] = FinalistsOf(alternatives, options);
+    auto choices = SimulateChoices(clusters, options.question, options.jobs, simulate);
+    Rank(choices);
+    const auto& best = choices.front();
+    const auto scenario = alternatives.read(indices[best.alternative]).scenario;
+    const auto more = GoOnWithTheBest(best, scenario, options, simulate);
+    const auto print = [&, &finalists = clusters] {
+        const auto& [clients, warning] = more;
+        if (options.json)
+        {
+            auto json = WholeAdviceJson(choices, finalists, options, matrix);
+            json["clients"] = ClientWaysJson(clients);
+            if (!warning.empty())
+            {
+                json["warnings"] = std::vector<std::string>{warning};
+            }
+            PrintJson(json);
+        }
+        else
+        {
+            const auto all =
+                matrix ? CountPlacements(*matrix, options.placement) : alternatives.count;
+            const auto typed = AdviceToType(best);
+            std::cout << AdviceText(choices, options.question, all)
+                      << (clients.empty() ? "" : "\n" + ClientWaysText(best.name, clients))
+                      << (typed.empty() ? "" : "\n" + typed)
+                      << (warning.empty() ? "" : "\nWarning: " + warning + "\n");
+        }
+    };
+    PrintThenWrite(print, [&] { SaveTheBest(best, scenario, options.output); });
+    ThrowFailuresOfChoices(choices);
+}
+
+void
+AdviseOnTimers(AdviseOptions& options, const Simulation& simulate, const TimerTrials& trials)
+{
+    if (!options.timers.picture.empty())
+    {
+        TryPlace(options.timers.picture + ".pdf", MissingDirectories::MADE);
+    }
+    const auto cluster = ClusterForTimers(options);
+    AdviseTimers(
+        cluster.name, cluster.scenario, options.timers, options.json, options.jobs, trials);
+    if (const auto warning = MessageOrderWarning(cluster.scenario, simulate); !warning.empty())
+    {
+        std::cerr << options.label << ": warning: " << warning << "\n";
+    }
+}
+
+} // namespace etcdlab

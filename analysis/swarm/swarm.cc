@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/swarm/swarm.h"
+
+#include "analysis/process/worker-pool.h"
+#include "analysis/swarm/random-world.h"
+#include "helper/scenario/read-scenario.h"
+#include "model/base/file.h"
+
+#include <chrono>
+#include <cstdio>
+#include <iostream>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+SwarmResult
+ResultOf(std::uint64_t seed, const TaskResult& task)
+{
+    SwarmResult result;
+    if (task.failure.empty())
+    {
+        return ReadSwarmResult(task.output);
+    }
+    result.seed = seed;
+    result.broken = "the process that simulated it " + task.failure;
+    return result;
+}
+
+/// On standard error, because it differs between identical runs.
+void
+PrintThroughput(const SwarmTotals& totals, std::chrono::steady_clock::time_point start)
+{
+    const auto elapsed = std::chrono::steady_clock::now() - start;
+    const auto seconds = std::max(1e-9, std::chrono::duration<double>(elapsed).count());
+    std::fprintf(stderr,
+                 "%.2f worlds/s, %.0f simulated seconds per second, %.1f s\n",
+                 static_cast<double>(totals.worlds) / seconds,
+                 totals.simulatedSeconds / seconds,
+                 seconds);
+}
+
+/// Save a world as a scenario, so that it can be run, read and shortened.
+void
+Save(const std::filesystem::path& directory, std::uint64_t seed)
+{
+    const auto scenario = RandomScenario(seed);
+    std::filesystem::create_directories(directory);
+    WriteFileAtomically(directory / (scenario.name + ".json"), EffectiveScenario(scenario));
+}
+
+} // namespace
+
+void
+Swarm(const SwarmOptions& options, const std::function<SwarmResult(std::uint64_t)>& judge)
+{
+    const auto [firstSeed, lastSeed] = ParseSeeds(options.seeds);
+    const auto seed = [first = firstSeed](std::size_t task) { return first + task; };
+    const auto start = std::chrono::steady_clock::now();
+    if (!options.directory.empty())
+    {
+        TryPlace(std::filesystem::path(options.directory) /
+                     ("swarm-" + std::to_string(firstSeed) + ".json"),
+                 MissingDirectories::MADE);
+    }
+    SwarmTotals totals;
+    RunInProcesses(
+        lastSeed - firstSeed + 1,
+        options.jobs,
+        {.seconds = options.limit},
+        [&](std::size_t task) { return WriteSwarmResult(judge(seed(task))); },
+        [&](std::size_t task, const TaskResult& done) {
+            const auto result = ResultOf(seed(task), done);
+            totals.Add(result);
+            std::cout << Describe(result) << std::flush;
+            if (!result.Passed() && !options.directory.empty())
+            {
+                Save(options.directory, result.seed);
+            }
+            return result.Passed() || !options.first;
+        });
+    std::cout << Describe(totals) << std::flush;
+    PrintThroughput(totals, start);
+    if (totals.violated > 0)
+    {
+        throw Violation(std::to_string(totals.violated) + " of " + std::to_string(totals.worlds) +
+                        " worlds broke a promise");
+    }
+    if (totals.passed < totals.worlds)
+    {
+        throw RunError("not every world could be judged: " + std::to_string(totals.undecided) +
+                       " undecided, " + std::to_string(totals.broken) + " broken");
+    }
+}
+
+} // namespace etcdlab
