@@ -28,7 +28,8 @@ if ((${#cpp[@]} > 0)); then
         check clang-format --dry-run --Werror "${cpp[@]}"
     fi
     # The new files of a folder are read as one: most of the time goes into the headers that they share.
-    for file in "${cpp[@]}"; do
+    # The old name of a moved header has no code.
+    grep -L '^// This header has moved' "${cpp[@]}" | while read -r file; do
         folder=$(dirname "$file")
         echo "#include \"$file\"" >>"$tree/${folder//\//-}.cc"
     done

@@ -27,6 +27,6 @@ sed -i '/^  "version"/d' ./*/*/summary.json
 if [[ ${2:-} == --renew ]]; then
     sha256sum ./*/*/* >"$sums"
 elif ! sha256sum --check --quiet "$sums"; then
-    echo "These results have changed. If the model was meant to change: test/same-bytes.sh build/release/etcdlab --renew" >&2
+    echo "These results have changed. If the model was meant to change: test/renew.sh" >&2
     exit 1
 fi
