@@ -179,7 +179,7 @@ GrpcChannel::Impl::Broken(Session& session)
     }
     FailCalls(
         *kept,
-        {.code = GrpcCode::UNAVAILABLE, .error = "session is closing", .bytes = 0, .body = {}});
+        {.code = GrpcCode::UNAVAILABLE, .error = "transport is closing", .bytes = 0, .body = {}});
     if (!kept->draining && onChange)
     {
         onChange();
