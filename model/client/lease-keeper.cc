@@ -64,9 +64,7 @@ LeaseKeeper::Grant(std::int64_t ttl, Granted granted)
 void
 LeaseKeeper::Revoke(LeaseId lease, std::function<void(const RpcResult&)> revoked)
 {
-    m_channel.Call(
-        MakeCall(LeaseRevokeRequest{lease}),
-        m_life.Guard([revoked = std::move(revoked)](const RpcResult& result) { revoked(result); }));
+    m_channel.Call(MakeCall(LeaseRevokeRequest{lease}), m_life.Guard(std::move(revoked)));
 }
 
 void

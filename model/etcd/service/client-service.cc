@@ -15,7 +15,7 @@ ClientService::Work(Function&& what)
 {
     const auto start =
         m_cpu.Run(Now(), m_config.cpu.request, "request") + m_config.cpu.requestWakeup;
-    RunAt(start, m_life.Guard([what = std::forward<Function>(what)] { what(); }));
+    RunAt(start, m_life.Guard(std::forward<Function>(what)));
 }
 
 ClientService::ClientService(const MemberConfig& config,
