@@ -59,7 +59,7 @@ if(NOT ETCDLAB_SANITIZE)
     file(GLOB_RECURSE all RELATIVE ${shown} ${shown}/*.cc)
     foreach(file ${all})
         if(EXISTS ${PROJECT_SOURCE_DIR}/${file}) # somebody has followed the manual
-            file(REMOVE ${shown}/${file})
+            file(WRITE ${shown}/${file} "")
         endif()
     endforeach()
     file(GLOB_RECURSE shown_policies ${shown}/model/*.cc ${shown}/helper/*.cc ${shown}/analysis/*.cc)
