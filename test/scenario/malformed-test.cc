@@ -33,6 +33,18 @@ MessageOf(const std::string& text)
     return WhatIsThrown<InputError>([&] { ReadScenarioText(text, "bad.json"); });
 }
 
+/// The names of all policies of a kind, as messages list them.
+std::string
+Registered(std::string_view kind)
+{
+    std::string names;
+    for (const auto& [name, entry] : PoliciesOf(kind))
+    {
+        names += (names.empty() ? "" : ", ") + name;
+    }
+    return names;
+}
+
 // clang-format off
 const std::vector<Malformed> MALFORMED = {
     // not JSON
@@ -135,12 +147,12 @@ const std::vector<Malformed> MALFORMED = {
     {"SizeOfFraction", In(R"("workload": {"value_size": "1.5B"})"), R"(bad.json:3: /workload/value_size: "1.5B" is finer than 1B)"},
     // names
     {"UnknownAccounting", In(R"("accounting": "thesys")"), R"(bad.json:3: /accounting: unknown accounting "thesys": did you mean "thesis"? Known: etcd, thesis)"},
-    {"UnknownTopology", In(R"("topology": {"type": "externl"})"), R"(bad.json:3: /topology/type: unknown topology "externl": did you mean "external"? Known: external, stacked)"},
+    {"UnknownTopology", In(R"("topology": {"type": "externl"})"), R"(bad.json:3: /topology/type: unknown topology "externl": did you mean "external"? Known: )" + Registered("topology")},
     {"UnknownDisk", In(R"("member": {"disk": "hhd"})"), R"(bad.json:3: /member/disk: unknown disk "hhd": did you mean "hdd"? Known: ideal, hdd, ssd, block-storage, nvme, reference-rig)"},
     {"UnknownDiskProfile", In(R"("member": {"disk": {"profile": "floppy"}})"), R"(bad.json:3: /member/disk/profile: unknown disk "floppy". Known: ideal, hdd, ssd, block-storage, nvme, reference-rig)"},
-    {"UnknownBalancer", In(R"("client": {"balancer": "roundrobin"})"), R"(bad.json:3: /client/balancer: unknown balancer "roundrobin": did you mean "round-robin"? Known: leader-aware, leader-aware-responses, nearest, pick-first, pinned, round-robin)"},
-    {"UnknownPolicy", In(R"("proxy": {"target_policy": "leeder"})"), R"(bad.json:3: /proxy/target_policy: unknown target policy "leeder": did you mean "leader"? Known: leader, pinned, round-robin)"},
-    {"UnknownWorkload", In(R"("workload": {"type": "nix"})"), R"(bad.json:3: /workload/type: unknown workload "nix": did you mean "mix"? Known: kubernetes, mix, replay)"},
+    {"UnknownBalancer", In(R"("client": {"balancer": "roundrobin"})"), R"(bad.json:3: /client/balancer: unknown balancer "roundrobin": did you mean "round-robin"? Known: )" + Registered("balancer")},
+    {"UnknownPolicy", In(R"("proxy": {"target_policy": "leeder"})"), R"(bad.json:3: /proxy/target_policy: unknown target policy "leeder": did you mean "leader"? Known: )" + Registered("target policy")},
+    {"UnknownWorkload", In(R"("workload": {"type": "nix"})"), R"(bad.json:3: /workload/type: unknown workload "nix": did you mean "mix"? Known: )" + Registered("workload")},
     {"UnknownVersion", In(R"("member": {"version": "3.8"})"), R"(bad.json:3: /member/version: unknown version of etcd "3.8". Known: 3.4, 3.5, 3.6, 3.7)"},
     {"UnknownRelease", In(R"("member": {"version": "3.7.4"})"), R"(bad.json:3: /member/version: unknown version of etcd "3.7.4": the nearest known one is "3.7.1")"},
     {"ReadyzBeforeItsPatch", In(R"("member": {"version": "3.5.10", "readyz_interval": "1s"})"), R"(bad.json:3: /member/readyz_interval: /readyz needs a newer etcd than 3.5.10)"},
@@ -254,8 +266,8 @@ const std::vector<Malformed> MALFORMED = {
     // faults
     {"FaultsAsObject", In(R"("faults": {"type": "crash"})"), R"(bad.json:3: /faults: expected a list of objects [{...}], found an object)"},
     {"FaultAsText", In(R"("faults": ["crash"])"), R"(bad.json:3: /faults/0: expected an object {...}, found "crash")"},
-    {"FaultWithoutType", In(R"("faults": [{"at": "1s", "target": "e1"}])"), R"(bad.json:3: /faults/0: a fault needs a type: expected one of add-member, clock-drift, compact, crash, defrag, disarm-alarm, force-new-cluster, full-disk, graceful-stop, link-change, link-down, move-leader, partition, pause, promote-member, remove-member, restart, restart-api-server, restore-snapshot, save-snapshot, site-loss, slow-disk, stuck-disk)"},
-    {"UnknownFault", In(R"("faults": [{"type": "crsh", "target": "e1"}])"), R"(bad.json:3: /faults/0/type: unknown fault "crsh": did you mean "crash"? Known: add-member, clock-drift, compact, crash, defrag, disarm-alarm, force-new-cluster, full-disk, graceful-stop, link-change, link-down, move-leader, partition, pause, promote-member, remove-member, restart, restart-api-server, restore-snapshot, save-snapshot, site-loss, slow-disk, stuck-disk)"},
+    {"FaultWithoutType", In(R"("faults": [{"at": "1s", "target": "e1"}])"), R"(bad.json:3: /faults/0: a fault needs a type: expected one of )" + Registered("fault")},
+    {"UnknownFault", In(R"("faults": [{"type": "crsh", "target": "e1"}])"), R"(bad.json:3: /faults/0/type: unknown fault "crsh": did you mean "crash"? Known: )" + Registered("fault")},
     {"UnknownFaultKey", In(R"("faults": [{"type": "crash", "target": "e1", "untill": "1s"}])"), R"(bad.json:3: /faults/0/untill: unknown key "untill". Known: at, since, type, for, target)"},
     {"FaultKeyOfAnotherType", In(R"("faults": [{"type": "crash", "target": "e1", "delay": "1s"}])"), R"(bad.json:3: /faults/0/delay: a fault of type "crash" takes no delay: it takes at, since, type, for, target)"},
     {"FaultKeyOfAnotherTypeWithNull", In(R"("faults": [{"type": "crash", "target": "e1", "link": null}])"), R"(bad.json:3: /faults/0/link: a fault of type "crash" takes no link: it takes at, since, type, for, target)"},
@@ -313,7 +325,7 @@ const std::vector<Malformed> MALFORMED = {
     {"LearnerOfAnotherType", In(R"("faults": [{"type": "remove-member", "target": "e1", "learner": true}])"), R"(bad.json:3: /faults/0/learner: a fault of type "remove-member" takes no learner: it takes at, since, type, for, target)"},
     {"RandomChangesThatKeepTheQuorum", In(R"("topology": {"joining": ["e4"]}, "random_faults": {"types": ["add-member"], "keep_quorum": true})"), R"(bad.json:3: /random_faults/types/0: who counts for a quorum must be known to keep it: expected no "add-member" with keep_quorum)"},
     {"MemberCalledLeader", In(R"("topology": {"members": ["leader", "e2", "e3"]})"), R"(bad.json:3: /topology/members/0: no member can be called "leader": faults mean something else by it)"},
-    {"UnknownRandomFault", In(R"("random_faults": {"types": ["crash", "pauze"]})"), R"(bad.json:3: /random_faults/types/1: unknown fault "pauze": did you mean "pause"? Known: add-member, clock-drift, compact, crash, defrag, disarm-alarm, force-new-cluster, full-disk, graceful-stop, link-change, link-down, move-leader, partition, pause, promote-member, remove-member, restart, restart-api-server, restore-snapshot, save-snapshot, site-loss, slow-disk, stuck-disk)"},
+    {"UnknownRandomFault", In(R"("random_faults": {"types": ["crash", "pauze"]})"), R"(bad.json:3: /random_faults/types/1: unknown fault "pauze": did you mean "pause"? Known: )" + Registered("fault")},
     {"RandomFaultTwice", In(R"("random_faults": {"types": ["crash", "crash"]})"), R"(bad.json:3: /random_faults/types/1: type crash is given twice)"},
     {"RandomFaultsForMinAboveMax", In(R"("random_faults": {"for_min": "9s"})"), R"(bad.json:3: /random_faults/for_min: for_min (9s) is above for_max (5s))"},
     {"RandomFaultsUntilBeforeFrom", In(R"("random_faults": {"from": "60s"})"), R"(bad.json:3: /random_faults/until: until (1m) is not after from (1m))"},

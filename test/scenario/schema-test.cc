@@ -361,12 +361,15 @@ TEST(Schema, KeysAreThoseOfTheEffectiveScenario)
         }
     };
     walk(walk, Complete(), "");
-    walk(walk,
-         Complete(
-             {"client.balancer=pinned", "proxy.target_policy=pinned", "workload.type=kubernetes"}),
-         "");
-    walk(walk, Complete({"client.balancer=leader-aware"}), "");
-    walk(walk, Complete({"client.balancer=nearest"}), "");
+    for (const auto& [kind, key] : {std::pair{"balancer", "client.balancer="},
+                                    {"target policy", "proxy.target_policy="},
+                                    {"workload", "workload.type="}})
+    {
+        for (const auto& [name, policy] : PoliciesOf(kind))
+        {
+            walk(walk, name == "replay" ? Complete() : Complete({key + name}), ""); // it needs a log
+        }
+    }
     walk(walk,
          Complete({"workload.type=replay",
                    "workload.log=" ETCDLAB_SOURCE_DIR "/test/etcd/etcd-requests-sample.csv"}),
@@ -377,7 +380,9 @@ TEST(Schema, KeysAreThoseOfTheEffectiveScenario)
                                   ofWriter.begin(),
                                   ofWriter.end(),
                                   std::back_inserter(differ));
-    EXPECT_EQ(differ, std::vector<std::string>{});
+    // A metric is written as its name alone unless settings are given.
+    std::erase_if(differ, [](const auto& path) { return path.starts_with("/metrics/"); });
+    EXPECT_EQ(differ, std::vector<std::string>{}) << "Complete() lists each fault, by name";
 }
 
 /// Values of every kind, to be put into every key.

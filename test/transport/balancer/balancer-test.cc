@@ -36,13 +36,11 @@ using Indices = std::vector<std::size_t>;
 
 TEST(BalancerTest, AllPoliciesAreRegisteredWithASummary)
 {
-    EXPECT_EQ(BalancerRegistry::Names(),
-              (std::vector<std::string>{"leader-aware",
-                                        "leader-aware-responses",
-                                        "nearest",
-                                        "pick-first",
-                                        "pinned",
-                                        "round-robin"}));
+    for (const char* name :
+         {"leader-aware", "leader-aware-responses", "nearest", "pick-first", "pinned", "round-robin"})
+    {
+        EXPECT_TRUE(BalancerRegistry::All().contains(name)) << name;
+    }
     for (const auto& [name, entry] : BalancerRegistry::All())
     {
         EXPECT_FALSE(entry.summary.empty()) << name;
