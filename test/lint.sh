@@ -35,7 +35,7 @@ if ((${#cpp[@]} > 0)); then
     done
     files=$(IFS='|'; echo "${cpp[*]//./\\.}")
     check xargs -P "$(nproc)" -I {} clang-tidy --quiet --header-filter="/($files)$" {} -- \
-        -std=c++20 -I. -DETCDLAB_{VERSION,SOURCE_DIR,PROGRAM}='""' -DNS3_{LOG,ASSERT}_ENABLE \
+        -std=c++20 -I. -DETCDLAB_{VERSION,SOURCE_DIR,PROGRAM}='"text"' -DNS3_{LOG,ASSERT}_ENABLE \
         < <(ls "$tree"/*.cc)
 fi
 

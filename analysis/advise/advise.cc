@@ -127,7 +127,7 @@ ThrowFailuresOfChoices(const std::vector<Choice>& choices)
 void
 Advise(AdviseOptions& options, const Simulation& simulate)
 {
-    if (const auto names = OperationNames(); !Contains(names, options.question.operation))
+    if (const auto& names = OperationNames(); !Contains(names, options.question.operation))
     {
         throw InputError("--operation: " + UnknownName(options.question.operation, names));
     }
