@@ -29,10 +29,10 @@ if ((${#cpp[@]} > 0)); then
     fi
     # The new files of a folder are read as one: most of the time goes into the headers that they share.
     # The old name of a moved header has no code.
-    grep -L '^// This header has moved' "${cpp[@]}" | while read -r file; do
+    while read -r file; do
         folder=$(dirname "$file")
         echo "#include \"$file\"" >>"$tree/${folder//\//-}.cc"
-    done
+    done < <(grep -L '^// This header has moved' "${cpp[@]}")
     files=$(IFS='|'; echo "${cpp[*]//./\\.}")
     check xargs -P "$(nproc)" -I {} clang-tidy --quiet --header-filter="/($files)$" {} -- \
         -std=c++20 -I. -DETCDLAB_{VERSION,SOURCE_DIR,PROGRAM}='"text"' -DNS3_{LOG,ASSERT}_ENABLE \
