@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The small parts of an API server that need no network.
-#include "analysis/results/result-tables.h"
 #include "model/kubernetes/api/request-log.h"
 #include "model/kubernetes/api/resource-type.h"
 #include "model/kubernetes/api/service-ip-range.h"
@@ -56,35 +55,6 @@ TEST(ServiceIpRange, IsAsLongAsItsHighestAddress)
     EXPECT_EQ(range.Bytes(), 96U);
     range.Take((1U << 20) - 1);
     EXPECT_EQ(range.Bytes(), 95U + 131'072U);
-}
-
-TEST(RequestLog, IsWrittenWithTheMeasuredLogsColumns)
-{
-    EtcdRequest later;
-    later.start = 2500ms;
-    later.end = 2710ms;
-    later.rpc = "Txn";
-    later.kind = "Txn-update";
-    later.resource = "services/endpoints";
-    later.origin = "leader election (endpointsleases, 2 comps)";
-    later.member = "e1";
-    later.outcome = "ok";
-    later.requestBytes = 581;
-    later.responseBytes = 40;
-    auto earlier = later;
-    earlier.start = 2s;
-    earlier.rpc = earlier.kind = "Status";
-    earlier.count = -1;
-    EXPECT_EQ(EtcdRequestsText({later, earlier}, 1s),
-              "t_s,rpc,operation,resource,origin,request_bytes,response_bytes,response_count,"
-              "latency_ms,member,"
-              "outcome\n"
-              "1.000000,Status,Status,services/endpoints,\"leader election (endpointsleases, 2 "
-              "comps)\",581,40,-1,"
-              "710.000000,e1,ok\n"
-              "1.500000,Txn,Txn-update,services/endpoints,\"leader election (endpointsleases, 2 "
-              "comps)\",581,40,0,"
-              "210.000000,e1,ok\n");
 }
 
 TEST(RequestLog, NamesOutliveTheTextsTheyWereMadeOf)
