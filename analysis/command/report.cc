@@ -48,7 +48,7 @@ LadderDetail(const ReportedRun& run, const std::string& which)
                          "its scenario.json gives another result than its summary.json says");
     }
     const auto& requests = logged.result.requests;
-    const auto& request = ChooseRequest(requests, which, "--ladder");
+    const auto request = ChooseRequest(requests, which, "--ladder");
     const auto ladder =
         MakeLadder(request, requests, run.scenario->Nodes(), logged.messages, logged.syncs);
     const Bar hops{"all hops", Milliseconds(request.end - request.start), {}, ladder.hops};
