@@ -191,6 +191,12 @@ FaultHooks::StopGracefully(const std::string& member)
 }
 
 void
+FaultHooks::InstallVersion(const std::string& member, const std::string& version)
+{
+    Member(member)->InstallVersion(version);
+}
+
+void
 FaultHooks::Restart(const std::string& process)
 {
     m_processes[process].down.clear();

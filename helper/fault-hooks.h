@@ -9,6 +9,7 @@
 #include "model/fault/api-server-site.h"
 #include "model/fault/fault-type.h"
 #include "model/fault/recovery-site.h"
+#include "model/fault/upgrade-site.h"
 #include "model/proxy/tcp-proxy.h"
 #include "model/transport/wan.h"
 
@@ -45,7 +46,7 @@ struct RestartableApiServers
 };
 
 /// Remembers which fault holds what. So faults may overlap and heal in any order.
-class FaultHooks : public FaultSite, public ApiServerSite, public RecoverySite
+class FaultHooks : public FaultSite, public ApiServerSite, public RecoverySite, public UpgradeSite
 {
   public:
     FaultHooks(Wan& wan,
@@ -76,6 +77,7 @@ class FaultHooks : public FaultSite, public ApiServerSite, public RecoverySite
     void ChangeMembers(const MemberRequest& request, Duration patience, Answer done) override;
     Undo Crash(const std::string& process) override;
     Undo StopGracefully(const std::string& member) override;
+    void InstallVersion(const std::string& member, const std::string& version) override;
     void Restart(const std::string& process) override;
     Undo Pause(const std::string& member) override;
     bool MoveLeader(const std::string& to) override;

@@ -10,9 +10,11 @@ namespace etcdlab
 
 TcpProxyHelper::TcpProxyHelper(Network& network,
                                const ProxyConfig& config,
-                               std::vector<Endpoint> members)
+                               std::vector<Endpoint> members,
+                               bool tls)
     : m_network(network),
-      m_config(config)
+      m_config(config),
+      m_tls(tls)
 {
     for (const auto& target : config.targets)
     {
@@ -37,7 +39,7 @@ TcpProxyHelper::Install(const Wan& wan, const std::string& node)
     auto proxy = ns3::CreateObject<TcpProxy>();
     wan.GetNode(node)->AddApplication(proxy);
     proxy->SetConfig(m_config);
-    proxy->SetUp({&m_network, m_targets});
+    proxy->SetUp({&m_network, m_targets, m_tls});
     proxy->AssignStreams(PROXY_STREAMS + m_installed++ * STREAM_STRIDE);
     return proxy;
 }

@@ -16,7 +16,11 @@ class TcpProxyHelper
 {
   public:
     /// @param members the members' endpoints. The setting `targets` chooses among them; empty: all
-    TcpProxyHelper(Network& network, const ProxyConfig& config, std::vector<Endpoint> members);
+    /// @param tls whether the members speak it, which health checks then have to
+    TcpProxyHelper(Network& network,
+                   const ProxyConfig& config,
+                   std::vector<Endpoint> members,
+                   bool tls = false);
 
     /// @throws std::invalid_argument for an unknown node or target policy
     ns3::Ptr<TcpProxy> Install(const Wan& wan, const std::string& node);
@@ -27,6 +31,7 @@ class TcpProxyHelper
   private:
     Network& m_network;
     ProxyConfig m_config;
+    bool m_tls;
     std::vector<Endpoint> m_targets;
     std::int64_t m_installed = 0;
 };

@@ -118,7 +118,8 @@ void
 World::BuildProxies()
 {
     const auto& config = *m_scenario.proxy;
-    TcpProxyHelper helper(m_network, config, m_cluster.GetEndpoints());
+    TcpProxyHelper helper(
+        m_network, config, m_cluster.GetEndpoints(), m_scenario.client.tls.value_or(false));
     for (const auto& node : m_scenario.ProxyNodes())
     {
         m_proxies.push_back(helper.Install(m_wan, node));

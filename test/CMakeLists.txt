@@ -43,7 +43,8 @@ if(ETCDLAB_SANITIZE)
            ":*ReferenceFigures.*:Figures.TheLinkBetweenTheFollowersChangesNothing:Program.FitFindsDelaysAndProxyCost"
            ":SweepProgram.SensitivityFinds*:SweepPlans.LeaderOrProxy*:*/Labs.*:Documentation.EveryCommandRuns"
            ":Documentation.WhatIsShownAsFilesWorks:Fault.GracefulStopCutsOff*:Fault.GracefulStopThatDrains*"
-           ":Crash.NothingAcknowledgedIsLostWhenAllMembersDieAtOnce:Slurm.*:Installed.*")
+           ":Crash.NothingAcknowledgedIsLostWhenAllMembersDieAtOnce:Slurm.*:Installed.*"
+           ":WatchLinks.ForetellsFalseElectionsWithPreVote")
 endif()
 
 # What the manual shows as files to add is added: to the program, and to one of tests.

@@ -25,7 +25,7 @@ constexpr Duration PERIOD = 100ms;
 Duration
 LongestPause(const Scenario& scenario)
 {
-    return 4 * scenario.member.electionTimeout + scenario.client.keepaliveTime +
+    return 4 * scenario.member.electionTimeout + scenario.client.KeepaliveTime() +
            scenario.client.keepaliveTimeout;
 }
 

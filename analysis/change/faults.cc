@@ -44,6 +44,7 @@ StrikesOnly(const FaultConfig& fault, const std::string& member)
     return fault.Target() == member && Contains({"crash",
                                                  "pause",
                                                  "graceful-stop",
+                                                 "upgrade",
                                                  "restart",
                                                  "slow-disk",
                                                  "stuck-disk",

@@ -37,6 +37,7 @@ constexpr auto FAULT_WORDS = std::to_array<FaultWords>({
     {"site-loss", "% lost its power", "power cut", "away", "power back"},
     {"slow-disk", "% had a slow disk", "slow disk", "ails", "disk well"},
     {"stuck-disk", "% had a stuck disk", "disk stuck", "ails", "disk well"},
+    {"upgrade", "% was upgraded", "upgraded", "away", "starts again"},
 });
 
 void

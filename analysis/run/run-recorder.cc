@@ -260,7 +260,7 @@ RunRecorder::WatchWaiting()
     const auto& scenario = m_world.GetScenario();
     const auto& client = scenario.client;
     const auto patience =
-        client.timeout + client.keepaliveTime + client.keepaliveTimeout + LONGEST_RETRY_PAUSE;
+        client.timeout + client.KeepaliveTime() + client.keepaliveTimeout + LONGEST_RETRY_PAUSE;
     const auto begin = m_world.GetLoadBegin().value_or(m_world.GetBegin().value_or(Now()));
     const auto quietSince = std::max({m_lastCause, m_lastEnd, begin + LastFault(scenario)});
     if (!m_waiting.empty() && !m_world.GetFaultLog().empty() && Now() > quietSince + patience)

@@ -138,7 +138,9 @@ SchemaWriter::Own(const Setting& setting, const std::string& whose)
     }
     if (setting.presence == Setting::Presence::NEEDED && !m_policy.empty())
     {
-        property["type"].erase(property["type"].size() - 1); // null
+        auto& first = property.contains("anyOf") ? property["anyOf"][0] : property;
+        auto& allowed = first[first.contains("type") ? "type" : "enum"];
+        allowed.erase(allowed.size() - 1); // null
         m_required.push_back(name);
     }
 }

@@ -21,7 +21,7 @@ GrpcChannelOptions
 OptionsOf(const ClientConfig& config)
 {
     GrpcChannelOptions options;
-    options.keepalive = {config.keepaliveTime, config.keepaliveTimeout};
+    options.keepalive = {config.KeepaliveTime(), config.keepaliveTimeout};
     options.tls = config.tls.value_or(false);
     options.question = {STATUS_METHOD, 0, nullptr, true};
     return options;

@@ -5,6 +5,7 @@
 #include "model/base/policy.h"
 #include "model/base/units.h"
 
+#include <algorithm>
 #include <optional>
 #include <string>
 
@@ -23,6 +24,14 @@ struct ClientConfig
     std::optional<bool> tls;    //!< unset: API servers do, plain clients do not
     Duration timeout{0};        //!< of a call, its retries included; 0: none
     bool operator==(const ClientConfig&) const = default;
+
+    /// What gRPC makes of keepaliveTime (grpc-go dialoptions.go: KeepaliveMinPingTime).
+    Duration KeepaliveTime() const
+    {
+        return keepaliveTime == Duration(0)
+                   ? keepaliveTime
+                   : std::max<Duration>(keepaliveTime, std::chrono::seconds(10));
+    }
 };
 
 template <class Visitor>
@@ -40,12 +49,12 @@ Describe(Visitor& v, ClientConfig& c)
                  "all: every member; local: the member on the client's own node; proxy: the proxy; "
                  "auto: proxy if there is one, else local when stacked, else all",
              .choices = {"auto", "all", "local", "proxy"}});
-    v.Field(
-        "keepalive_time",
-        c.keepaliveTime,
-        {.help = "a connection with calls under way that is silent for so long is pinged; 0: never",
-         .source = "kube-apiserver 1.20 storage/storagebackend/factory/etcd3.go",
-         .max = 86400e9});
+    v.Field("keepalive_time",
+            c.keepaliveTime,
+            {.help = "a connection with calls under way that is silent for so long is pinged; gRPC "
+                     "takes less than 10s for 10s; 0: never",
+             .source = "kube-apiserver 1.20 storage/storagebackend/factory/etcd3.go",
+             .max = 86400e9});
     v.Field("keepalive_timeout",
             c.keepaliveTimeout,
             {.help = "and given up if it stays silent, or TCP's data unacknowledged, for so long",

@@ -14,9 +14,11 @@ namespace
 
 using namespace std::chrono_literals;
 
-// The interval of the send loop and of deadlineLoop, and the wait before a stream is opened again
-// (clientv3/lease.go: retryConnWait).
+// The interval of the send loop, and the wait before a stream is opened again (clientv3/lease.go:
+// retryConnWait).
 constexpr Duration RETRY_WAIT = 500ms;
+// clientv3/lease.go: deadlineLoop
+constexpr Duration DEADLINE_INTERVAL = 1s;
 // clientv3/lease.go: defaultTTL, if no dial timeout is set
 constexpr Duration FIRST_ANSWER_TIMEOUT = 5s;
 
@@ -74,7 +76,8 @@ LeaseKeeper::KeepAlive(LeaseId lease, Handlers handlers)
     m_kept[lease] = {now, now + FIRST_ANSWER_TIMEOUT, {}, std::move(handlers)};
     if (m_check.IsExpired())
     {
-        m_check = ns3::Simulator::Schedule(ToTime(RETRY_WAIT), &LeaseKeeper::CheckDeadlines, this);
+        m_check =
+            ns3::Simulator::Schedule(ToTime(DEADLINE_INTERVAL), &LeaseKeeper::CheckDeadlines, this);
     }
     if (!m_stream && m_reopen.IsExpired())
     {
@@ -159,7 +162,8 @@ LeaseKeeper::CheckDeadlines()
             late.push_back(lease);
         }
     }
-    m_check = ns3::Simulator::Schedule(ToTime(RETRY_WAIT), &LeaseKeeper::CheckDeadlines, this);
+    m_check =
+        ns3::Simulator::Schedule(ToTime(DEADLINE_INTERVAL), &LeaseKeeper::CheckDeadlines, this);
     for (const auto lease : late)
     {
         Lose(lease);

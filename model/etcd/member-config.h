@@ -63,6 +63,20 @@ struct MemberConfig
         snapshotCount = SnapshotCount();
     }
 
+    /// Take another version, and its defaults for the settings that have those of the present one.
+    void ChangeVersion(const std::string& other)
+    {
+        if (preVote == Version().preVote)
+        {
+            preVote.reset();
+        }
+        if (snapshotCount == Version().snapshotCount)
+        {
+            snapshotCount.reset();
+        }
+        version = other;
+    }
+
     /// How long a request may wait: 5 s + 2 election timeouts (etcdserver/config.go: ReqTimeout).
     Duration RequestTimeout() const
     {

@@ -35,6 +35,11 @@ struct EtcdVersion
     bool progressWhenSynced;
     bool readyz;
     bool walBytesTwice;
+    bool addsWithQuorum;
+    bool ensuresLeadership;
+    bool streamsRanges;
+    std::string_view catchUpFlag;  //!< empty: there is none
+    std::string_view progressFlag; //!< likewise
 };
 
 /// The table: each fact, with the releases that brought it (Release::Has).
@@ -61,7 +66,16 @@ EtcdVersionOf(Release r)
             .freshReadIds = r.Has({{3, 4, 42}, {3, 5, 28}, {3, 6, 9}}),
             .progressWhenSynced = r.Has({{3, 4, 31}, {3, 5, 13}}),
             .readyz = r.Has({{3, 4, 29}, {3, 5, 11}}),
-            .walBytesTwice = !since36};
+            .walBytesTwice = !since36,
+            .addsWithQuorum = r.Has({{3, 5, 30}, {3, 6, 11}}),
+            .ensuresLeadership = r.Has({{3, 4, 31}, {3, 5, 13}}),
+            .streamsRanges = since37,
+            .catchUpFlag = since36               ? "--snapshot-catchup-entries"
+                           : r.Has({{3, 5, 14}}) ? "--experimental-snapshot-catchup-entries"
+                                                 : "",
+            .progressFlag = since36               ? "--watch-progress-notify-interval"
+                            : r.Has({{3, 4, 11}}) ? "--experimental-watch-progress-notify-interval"
+                                                  : ""};
 }
 
 /// A minor version.
@@ -192,6 +206,27 @@ Describe(Visitor& v, const EtcdVersion& c)
             c.walBytesTwice,
             {.help = "etcd_disk_wal_write_bytes_total counts most bytes of the log twice",
              .source = "wal/encoder.go"});
+    v.Field("adds_with_quorum",
+            c.addsWithQuorum,
+            {.help = "a member may be added while a voter is down, if the others are a majority of "
+                     "the larger cluster",
+             .source = "etcdserver/server.go:mayAddMember"});
+    v.Field("ensures_leadership",
+            c.ensuresLeadership,
+            {.help =
+                 "a leader that has not ticked for three heartbeats, as with a stuck disk, makes "
+                 "a linearizable read before it renews or revokes a lease",
+             .source = "etcdserver/server.go:ensureLeadership"});
+    v.Field("streams_ranges",
+            c.streamsRanges,
+            {.help = "/metrics has the method KV.RangeStream; no simulated client calls it",
+             .source = "api/etcdserverpb/rpc.proto"});
+    v.Field("catch_up_flag",
+            c.catchUpFlag,
+            {.help = "the flag for `snapshot_catchup_entries`", .source = "embed/config.go"});
+    v.Field("progress_flag",
+            c.progressFlag,
+            {.help = "the flag for `watch_progress_notify_interval`", .source = "embed/config.go"});
 }
 
 } // namespace etcdlab

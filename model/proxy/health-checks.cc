@@ -16,10 +16,12 @@ HealthChecks::HealthChecks(Network& network,
                            ns3::Ptr<ns3::Node> node,
                            const std::vector<Endpoint>& targets,
                            const ProxyConfig& config,
+                           bool tls,
                            std::function<void(const std::string&)> changed)
     : m_network(network),
       m_node(std::move(node)),
       m_config(config),
+      m_tls(tls),
       m_changed(std::move(changed))
 {
     for (const auto& target : targets)
@@ -111,8 +113,18 @@ HealthChecks::Connected(std::size_t target, ByteStreamPtr stream)
     });
     connection->OnBroken([this, target] { End(target, false); });
     m_targets[target].connection = connection;
+    const auto ask = [own = connection.get()] {
+        own->SendRequest(1, {STATUS_METHOD, 0, nullptr, true});
+    };
+    if (m_tls)
+    {
+        connection->OnReady(ask); // the exchange of settings stands for the handshake's round trip
+    }
     connection->Start();
-    connection->SendRequest(1, {STATUS_METHOD, 0, nullptr, true});
+    if (!m_tls)
+    {
+        ask();
+    }
 }
 
 void

@@ -19,7 +19,7 @@ namespace etcdlab
 
 /**
  * A check opens a connection, asks the member for its status, and closes the connection: two round
- * trips. The member passes if it names itself as the leader. The next check begins an interval after
+ * trips, or three with TLS. The member passes if it names itself as the leader. The next check begins an interval after
  * the end of the last one. One result is enough (`rise 1 fall 1`). HAProxy asks over HTTP/1.1; the model
  * sends a gRPC call of about the same size. Source: haproxy 2.6 src/check.c, process_chk_conn.
  */
@@ -31,6 +31,7 @@ class HealthChecks : public LeaderSource
                  ns3::Ptr<ns3::Node> node,
                  const std::vector<Endpoint>& targets,
                  const ProxyConfig& config,
+                 bool tls,
                  std::function<void(const std::string&)> changed);
     ~HealthChecks() override;
 
@@ -70,6 +71,7 @@ class HealthChecks : public LeaderSource
     Network& m_network;
     ns3::Ptr<ns3::Node> m_node;
     ProxyConfig m_config;
+    bool m_tls;
     std::vector<Target> m_targets;
     std::function<void(const std::string&)> m_changed;
     std::string m_leader;

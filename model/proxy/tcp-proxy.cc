@@ -97,7 +97,7 @@ TcpProxy::MakeWatch()
     if (m_config.discovery == "health-check")
     {
         m_watch = std::make_unique<HealthChecks>(
-            *m_setup.network, GetNode(), m_setup.targets, m_config, changed);
+            *m_setup.network, GetNode(), m_setup.targets, m_config, m_setup.tls, changed);
         return;
     }
     m_watch = std::make_unique<LeaderWatch>(*m_setup.network,

@@ -26,6 +26,7 @@ struct ProxySetup
 {
     Network* network = nullptr;
     std::vector<Endpoint> targets;
+    bool tls = false; //!< whether they speak it
 };
 
 /**

@@ -21,6 +21,9 @@ struct TcpConfig
     std::uint32_t sendBuffer = 4 << 20;        //!< tcp_wmem[2]
     std::uint32_t initialWindow = 10;          //!< TCP_INIT_CWND, segments
     std::uint32_t synRetries = 6;              //!< tcp_syn_retries
+    /// SYNs that are repeated before the timeout doubles, besides those (tcp_syn_linear_timeouts, since
+    /// Linux 6.5): a SYN goes again after 1, 2, 3, 4, 5, 7, 11, 19, 35 and 67 s.
+    std::uint32_t synLinearTimeouts = 4;
     std::uint32_t dataRetries = 15;            //!< tcp_retries2
     std::uint32_t ackEvery = 2;         //!< segments that one delayed acknowledgement may cover
     Duration initialRto{1'000'000'000}; //!< TCP_TIMEOUT_INIT; SYN and first data

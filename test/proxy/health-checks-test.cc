@@ -54,5 +54,14 @@ TEST(HealthChecks, MustConnectWithinTheirInterval)
     EXPECT_THROW(RunWithChecks({"proxy.discovery_interval=40ms"}), RunError);
 }
 
+TEST(HealthChecks, TakeARoundTripMoreOverTls)
+{
+    // Once it is connected, a check of e2 takes 50 ms, or 100.
+    EXPECT_EQ(RunWithChecks({"proxy.discovery_timeout=75ms"}).summary.failed, 0U);
+    EXPECT_THROW(RunWithChecks({"proxy.discovery_timeout=75ms", "client.tls=true"}), RunError);
+    EXPECT_EQ(RunWithChecks({"proxy.discovery_timeout=125ms", "client.tls=true"}).summary.failed,
+              0U);
+}
+
 } // namespace
 } // namespace etcdlab

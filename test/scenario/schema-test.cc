@@ -298,7 +298,8 @@ Complete(const std::vector<std::string>& settings = {})
             {"type": "save-snapshot", "target": "e1"},
             {"type": "site-loss", "for": "1s", "target": "fra"},
             {"type": "slow-disk", "for": "1s", "target": "e1", "factor": 2, "latency": "1ms"},
-            {"type": "stuck-disk", "for": "1s", "target": "e1"}]})",
+            {"type": "stuck-disk", "for": "1s", "target": "e1"},
+            {"type": "upgrade", "for": "1s", "target": "e1", "version": "3.7"}]})",
         "x.json",
         settings)));
     scenario["$schema"] = "./etcdlab.schema.json";

@@ -111,9 +111,9 @@ TYPED_TEST(StreamTest, ADeadPathTimesOutAfterAllRetries)
     this->JoinTwo(20ms);
     this->network.Listen(this->wan.GetNode("b"), 80, {}, [](ByteStreamPtr) { FAIL(); });
     this->Link().SetDown(0, true);
-    // SYNs at 0, 1, 3, 7, 15, 31, 63 s; given up at 127 s.
-    EXPECT_EQ(this->Answers(false), std::vector{127'000.0});
-    EXPECT_EQ(this->Link().Lost(), 7U);
+    // SYNs at 0, 1, 2, 3, 4, 5, 7, 11, 19, 35, 67 s; given up at 131 s.
+    EXPECT_EQ(this->Answers(false), std::vector{131'000.0});
+    EXPECT_EQ(this->Link().Lost(), 11U);
 }
 
 TYPED_TEST(StreamTest, APortIsTakenOnceAndFreeAgainAfterwards)

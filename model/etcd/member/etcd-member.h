@@ -175,6 +175,9 @@ class EtcdMember : public Application
 
     bool IsRunning() const;
 
+    /// Run another version from the next start on. See MemberConfig::ChangeVersion.
+    void InstallVersion(const std::string& version);
+
     /// etcdctl snapshot save: the state as it is now. Only while it runs; no leader is needed.
     raft::SnapshotPtr SaveSnapshot() const;
 
@@ -285,6 +288,7 @@ class EtcdMember : public Application
 
     MemberSetup m_setup;
     MemberConfig m_config;
+    std::string m_installed; //!< the version of the next start; empty: as before
     raft::NodeId m_id = raft::NO_NODE;
     std::uint64_t m_clusterId = 0;
     raft::NodeId m_leader = raft::NO_NODE;

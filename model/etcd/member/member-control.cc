@@ -45,6 +45,12 @@ EtcdMember::StopGracefully()
 }
 
 void
+EtcdMember::InstallVersion(const std::string& version)
+{
+    m_installed = version;
+}
+
+void
 EtcdMember::HandOver()
 {
     m_transfer.Cancel();

@@ -326,6 +326,10 @@ EtcdMetrics::AddGrpc(MetricPage& page) const
     std::vector<std::pair<MetricLabels, const GrpcMethodCounts*>> methods;
     for (const auto& info : EtcdGrpcMethods())
     {
+        if (info.method == "RangeStream" && !m_parts.config.Version().streamsRanges)
+        {
+            continue;
+        }
         const auto found = std::find_if(counts.begin(), counts.end(), [&info](const auto& c) {
             return c.method.size() == info.service.size() + info.method.size() + 2 &&
                    c.method.substr(1).starts_with(info.service) && c.method.ends_with(info.method);

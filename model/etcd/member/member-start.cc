@@ -54,6 +54,10 @@ EtcdMember::StartApplication()
         m_restoring = ns3::Simulator::Schedule(ToTime(takes), &EtcdMember::StartApplication, this);
         return;
     }
+    if (!m_installed.empty())
+    {
+        m_config.ChangeVersion(std::exchange(m_installed, ""));
+    }
     const bool anew = m_forcesNewCluster;
     if (anew)
     {
@@ -118,6 +122,7 @@ EtcdMember::StartApplication()
     m_snapshots =
         std::make_unique<Snapshots>(m_config, *m_storage, *m_raft, *m_server, *m_posts, findNode);
     StartPeers();
+    m_server->SetActiveSince([this](raft::NodeId peer) { return m_peers->ActiveSince(peer); });
     std::vector<raft::NodeId> initial;
     for (const auto& peer : m_setup.cluster)
     {

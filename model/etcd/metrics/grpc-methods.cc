@@ -33,6 +33,7 @@ EtcdGrpcMethods()
         {"MoveLeader", "etcdserverpb.Maintenance", "unary"},
         {"Put", "etcdserverpb.KV", "unary"},
         {"Range", "etcdserverpb.KV", "unary"},
+        {"RangeStream", "etcdserverpb.KV", "server_stream"},
         {"RoleAdd", "etcdserverpb.Auth", "unary"},
         {"RoleDelete", "etcdserverpb.Auth", "unary"},
         {"RoleGet", "etcdserverpb.Auth", "unary"},

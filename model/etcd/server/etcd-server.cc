@@ -24,6 +24,10 @@ constexpr const char* ERROR_TOO_MANY_REQUESTS = "etcdserver: too many requests";
 constexpr const char* ERROR_TOO_LARGE = "etcdserver: request is too large";
 constexpr const char* ERROR_DROPPED = "raft proposal dropped";
 constexpr const char* ERROR_TOO_MANY_OPERATIONS = "etcdserver: too many operations in txn request";
+constexpr const char* ERROR_LEADER_FAILED =
+    "etcdserver: request timed out, possibly due to previous leader failure";
+constexpr const char* ERROR_CONNECTION_LOST =
+    "etcdserver: request timed out, possibly due to connection lost";
 
 /// v3rpc/key.go: checkTxnRequest
 bool
@@ -52,11 +56,7 @@ EtcdServer::EtcdServer(
       // Ids must differ from those before a restart: their proposals may still be committed.
       m_ids(id, static_cast<std::uint64_t>(Now() / 1ms)),
       m_id(id),
-      m_pending(config,
-                [this](auto request, bool waited) {
-                    m_counters.proposalsFailed += waited && !m_reads.Holds(request) ? 1 : 0;
-                    Unblock(request);
-                }),
+      m_pending(config, [this](Duration start) { return OnTimedOut(start); }),
       m_reads(
           config, raft, m_ids, m_pending, m_appliedIndex, [this](auto request, const auto& read) {
               Read(read, [this, request](const ServerResult& result) {
@@ -202,15 +202,21 @@ EtcdServer::OnCommitted(std::function<void(Duration)> handler)
     m_onCommitted = std::move(handler);
 }
 
+void
+EtcdServer::SetActiveSince(ActiveSince activeSince)
+{
+    m_activeSince = std::move(activeSince);
+}
+
 std::uint64_t
-EtcdServer::Handle(const Request& request, Done done)
+EtcdServer::Handle(const Request& request, Done done, Waits waits)
 {
     const auto* grant = std::get_if<LeaseGrantRequest>(&request);
     if (grant != nullptr && grant->id == 0)
     {
         // v3_server.go: LeaseGrant; ids are positive
         const auto id = static_cast<LeaseId>(m_ids.Next() & ~(1ULL << 63));
-        return Propose(LeaseGrantRequest{grant->ttl, id}, std::move(done));
+        return Propose(LeaseGrantRequest{grant->ttl, id}, std::move(done), std::move(waits));
     }
     if (HasTooManyOperations(request))
     {
@@ -223,7 +229,7 @@ EtcdServer::Handle(const Request& request, Done done)
     else if (IsReadOnly(request))
     {
         const auto id = m_ids.Next();
-        m_pending.Add(id, std::move(done));
+        m_pending.AddWithoutLimit(id, std::move(done)); // its round has one
         m_reads.Add(id, request);
         return id;
     }
@@ -235,7 +241,7 @@ EtcdServer::Handle(const Request& request, Done done)
     }
     else
     {
-        return Propose(request, std::move(done));
+        return Propose(request, std::move(done), std::move(waits));
     }
     return 0;
 }
@@ -243,7 +249,7 @@ EtcdServer::Handle(const Request& request, Done done)
 // --- Writes (v3_server.go: processInternalRaftRequestOnce) ---
 
 std::uint64_t
-EtcdServer::Propose(const Request& request, Done done)
+EtcdServer::Propose(const Request& request, Done done, Waits waits)
 {
     if (m_raft.Raft().GetCommitIndex() > m_appliedIndex + MAX_APPLY_GAP)
     {
@@ -258,8 +264,11 @@ EtcdServer::Propose(const Request& request, Done done)
         return 0;
     }
     m_pending.Add(id, std::move(done));
-    Offer(
-        {id, static_cast<std::uint32_t>(bytes), std::make_shared<Proposal>(id, request), nullptr});
+    Offer({id,
+           static_cast<std::uint32_t>(bytes),
+           std::make_shared<Proposal>(id, request),
+           nullptr,
+           std::move(waits)});
     return id;
 }
 
@@ -297,14 +306,39 @@ EtcdServer::Offer(Blocked proposal)
     }
 }
 
-/// Forget blocked proposals up to an id, which has timed out.
-void
-EtcdServer::Unblock(std::uint64_t id)
+/// A proposal has timed out. @return its error (server.go: parseProposeCtxErr)
+const char*
+EtcdServer::OnTimedOut(Duration start)
 {
-    while (!m_blocked.empty() && m_blocked.front().id <= id)
+    ++m_counters.proposalsFailed;
+    while (!m_blocked.empty() && !m_pending.Contains(m_blocked.front().id))
     {
         m_blocked.pop_front();
     }
+    if (m_leaderElected && start < *m_leaderElected &&
+        start > *m_leaderElected - 2 * m_config.electionTimeout)
+    {
+        return ERROR_LEADER_FAILED;
+    }
+    return m_leader == raft::NO_NODE || HasKeptConnection(start) ? ERROR_TIMEOUT
+                                                                 : ERROR_CONNECTION_LOST;
+}
+
+/// Whether a follower has been connected to its leader all the time, or a leader to a majority.
+bool
+EtcdServer::HasKeptConnection(Duration since) const
+{
+    const auto kept = [&](raft::NodeId id) {
+        return id == m_id || m_activeSince(id).value_or(since) < since;
+    };
+    if (!IsLeader())
+    {
+        return kept(m_leader);
+    }
+    const auto& members = m_members.Members();
+    const auto connected = std::count_if(
+        members.begin(), members.end(), [&kept](const auto& member) { return kept(member.id); });
+    return static_cast<std::size_t>(connected) > members.size() / 2;
 }
 
 void
@@ -331,6 +365,7 @@ EtcdServer::OnSoftState(const raft::SoftState& state)
     {
         return;
     }
+    m_leaderElected = Now();
     m_reads.OnNewLeader();
     if (m_blocked.empty())
     {
@@ -340,7 +375,12 @@ EtcdServer::OnSoftState(const raft::SoftState& state)
     ns3::Simulator::ScheduleNow(m_life.Guard([this] {
         for (auto& proposal : std::exchange(m_blocked, {}))
         {
-            if (m_pending.Contains(proposal.id)) // else it has timed out
+            if (proposal.waits && !proposal.waits() && m_pending.Contains(proposal.id))
+            {
+                ++m_counters.proposalsFailed;
+                m_pending.Fail(proposal.id, GrpcCode::CANCELLED, "context canceled");
+            }
+            else if (m_pending.Contains(proposal.id)) // else it has timed out
             {
                 Offer(std::move(proposal));
             }

@@ -49,6 +49,9 @@ class EtcdServer
 {
   public:
     using Done = PendingRequests::Done;
+    /// Whether the client still waits for the answer.
+    using Waits = std::function<bool()>;
+    using ActiveSince = std::function<std::optional<Duration>(raft::NodeId peer)>;
 
     EtcdServer(
         const MemberConfig& config, raft::NodeId id, ProcessCpu& cpu, Disk& disk, RaftNode& raft);
@@ -105,7 +108,11 @@ class EtcdServer
     /// Carry out a request; `done` is called once, possibly before this returns.
     /// @return the request's id. For a write, it is the Proposal's id. For a linearizable read, it
     /// is below the id of its round and above those of earlier rounds. 0: Raft is not involved
-    std::uint64_t Handle(const Request& request, Done done);
+    /// @param waits a write that has waited for a leader is dropped if its client has left
+    std::uint64_t Handle(const Request& request, Done done, Waits waits = {});
+
+    /// Tells since when peers are connected (PeerStreams::ActiveSince), for the errors of timeouts.
+    void SetActiveSince(ActiveSince activeSince);
 
     /// Apply committed entries, in log order. RaftNode's handler, like the next two.
     void Apply(std::vector<raft::Entry> entries);
@@ -128,6 +135,12 @@ class EtcdServer
     raft::Index AppliedIndex() const
     {
         return m_appliedIndex;
+    }
+
+    /// The last entry that Raft's loop has handed out. Raft itself may know of later ones.
+    raft::Index CommittedIndex() const
+    {
+        return m_toApply.empty() ? m_appliedIndex : m_toApply.back().index;
     }
 
     const KvStore& Store() const
@@ -188,8 +201,7 @@ class EtcdServer
         return m_counters;
     }
 
-    /// Proposals of this member's clients that it has not applied yet. The number is too low while
-    /// reads that timed out still wait for their round.
+    /// Proposals of this member's clients that it has not applied yet.
     std::size_t PendingProposals() const
     {
         return m_pending.Size() - std::min(m_pending.Size(), m_reads.Waiting());
@@ -202,16 +214,18 @@ class EtcdServer
         std::uint32_t bytes;
         raft::PayloadPtr payload;
         raft::ConfChangePtr change; //!< instead of a payload
+        Waits waits = {};
     };
 
     /// @return the proposal's id; 0 if it was refused
-    std::uint64_t Propose(const Request& request, Done done);
+    std::uint64_t Propose(const Request& request, Done done, Waits waits = {});
     /// Whether the quota leaves room for what a request may add (apply.go, quota.go).
     bool HasRoomFor(const Request& request) const;
     void RaiseAlarm();
     ServerResult Execute(const Request& request);
     void Offer(Blocked proposal);
-    void Unblock(std::uint64_t id);
+    const char* OnTimedOut(Duration start);
+    bool HasKeptConnection(Duration since) const;
     /// Count an applied request for /metrics.
     void Count(const Request& request, const Response& response);
 
@@ -238,6 +252,8 @@ class EtcdServer
     ServerCounters m_counters;
     std::set<raft::NodeId> m_alarms;
     raft::NodeId m_leader = raft::NO_NODE;
+    std::optional<Duration> m_leaderElected; //!< when the last new leader became known
+    ActiveSince m_activeSince;
     Membership m_members;
     raft::Index m_appliedIndex = 0;
     raft::Term m_appliedTerm = 0;

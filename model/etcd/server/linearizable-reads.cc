@@ -4,7 +4,6 @@
 #include "model/etcd/store/errors.h"
 #include "model/simulator/clock.h"
 
-#include <algorithm>
 #include <utility>
 
 namespace etcdlab
@@ -87,16 +86,6 @@ LinearizableReads::OnNewLeader()
         m_failedRounds += m_round != 0 ? 1 : 0;
         FailRound(GrpcCode::UNAVAILABLE, ERROR_LEADER_CHANGED);
     }
-}
-
-bool
-LinearizableReads::Holds(std::uint64_t id) const
-{
-    const auto has = [id](const std::vector<PendingRead>& reads) {
-        return std::any_of(
-            reads.begin(), reads.end(), [id](const PendingRead& read) { return read.id == id; });
-    };
-    return has(m_nextReads) || has(m_roundReads);
 }
 
 void

@@ -22,7 +22,8 @@ namespace etcdlab
  * Serves reads in rounds. A round asks Raft for the read index, again every 500 ms until Raft
  * answers. Since 3.5.28 each question has an id of its own, so that no answer is older than it. A
  * round's reads are served once the member has applied that index. A member has one round in
- * flight; reads that arrive meanwhile wait for the next one.
+ * flight; reads that arrive meanwhile wait for the next one. Only the wait for the index has a
+ * limit, so a read that cannot be served fails after one to two request timeouts.
  */
 class LinearizableReads
 {
@@ -55,9 +56,7 @@ class LinearizableReads
 
     void Stop();
 
-    /// Whether a request is a read that waits for the present round or the next one.
-    bool Holds(std::uint64_t id) const;
-    /// The number of these reads.
+    /// The reads that wait for the present round or the next one.
     std::size_t Waiting() const
     {
         return m_roundReads.size() + m_nextReads.size();

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "model/etcd/server/pending-requests.h"
 
-#include "model/etcd/store/errors.h"
 #include "model/simulator/clock.h"
 
 #include <utility>
@@ -9,8 +8,7 @@
 namespace etcdlab
 {
 
-PendingRequests::PendingRequests(const MemberConfig& config,
-                                 std::function<void(std::uint64_t, bool)> timedOut)
+PendingRequests::PendingRequests(const MemberConfig& config, TimedOut timedOut)
     : m_config(config),
       m_timedOut(std::move(timedOut))
 {
@@ -29,9 +27,15 @@ PendingRequests::Stop()
 }
 
 void
-PendingRequests::Add(std::uint64_t id, Done done)
+PendingRequests::AddWithoutLimit(std::uint64_t id, Done done)
 {
     m_waiters.emplace(id, std::move(done));
+}
+
+void
+PendingRequests::Add(std::uint64_t id, Done done)
+{
+    AddWithoutLimit(id, std::move(done));
     m_deadlines.push_back({Now() + m_config.RequestTimeout(), id});
     if (m_timeout.IsExpired())
     {
@@ -73,9 +77,10 @@ PendingRequests::CheckTimeouts()
     {
         const auto id = m_deadlines.front().id;
         m_deadlines.pop_front();
-        const bool waited = Contains(id);
-        Fail(id, GrpcCode::UNAVAILABLE, ERROR_TIMEOUT);
-        m_timedOut(id, waited);
+        if (Contains(id))
+        {
+            Fail(id, GrpcCode::UNAVAILABLE, m_timedOut(now - m_config.RequestTimeout()));
+        }
     }
     while (!m_deadlines.empty() && !m_waiters.contains(m_deadlines.front().id))
     {

@@ -15,21 +15,23 @@
 namespace etcdlab
 {
 
-/// Answers each request at most once: with its result, or with "request timed out".
+/// Answers each request at most once: with its result, or with the error of a timeout.
 class PendingRequests
 {
   public:
     using Done = std::function<void(const ServerResult&)>;
+    /// Gives the error for a request that began at `start`, and has no answer now that its time is over.
+    using TimedOut = std::function<const char*(Duration start)>;
 
     /// @param config must outlive this object
-    /// @param timedOut called when an id's time is over, by ascending id; true: it had no answer
-    PendingRequests(const MemberConfig& config, std::function<void(std::uint64_t, bool)> timedOut);
+    PendingRequests(const MemberConfig& config, TimedOut timedOut);
     ~PendingRequests();
     PendingRequests(const PendingRequests&) = delete;
     PendingRequests& operator=(const PendingRequests&) = delete;
 
-    /// @param id greater than all before
     void Add(std::uint64_t id, Done done);
+    /// The same for a request that never times out here.
+    void AddWithoutLimit(std::uint64_t id, Done done);
 
     /// Requests not answered yet.
     std::size_t Size() const
@@ -57,7 +59,7 @@ class PendingRequests
     void CheckTimeouts();
 
     const MemberConfig& m_config;
-    std::function<void(std::uint64_t, bool)> m_timedOut;
+    TimedOut m_timedOut;
     std::unordered_map<std::uint64_t, Done> m_waiters; //!< looked up, never iterated
     std::deque<Deadline> m_deadlines;                  //!< ascending: all timeouts are equal
     ns3::EventId m_timeout;

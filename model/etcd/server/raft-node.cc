@@ -38,6 +38,7 @@ RaftNode::Tick()
         TellChange(); // the election timeout ends a tick later
         return;
     }
+    m_lastTick = m_working ? m_lastTick : Now();
     m_raft.Tick();
     Work();
 }
@@ -363,7 +364,7 @@ RaftNode::Conclude(raft::Ready& ready)
     }
     m_raft.Advance();
     m_working = false;
-    m_ticked = false;
+    m_lastTick = std::exchange(m_ticked, false) ? Now() : m_lastTick;
 }
 
 void

@@ -57,6 +57,12 @@ class RaftNode
     /// leader does not notice how long its disk takes. It leads until another one is elected.
     void Tick();
 
+    /// When the loop last took a tick. During a write it takes none (etcdserver/raft.go: latestTickTs).
+    Duration LastTick() const
+    {
+        return m_lastTick;
+    }
+
     /// Each of these passes the call on to Raft, then handles the Readys that result.
     void AdvanceTicks(int ticks);
     void Step(const raft::Message& message);
@@ -123,6 +129,7 @@ class RaftNode
     std::optional<raft::Ready> m_unconcluded; //!< written, waits for m_confChanges
     bool m_working = false;                   //!< a Ready is being dealt with
     bool m_stopped = false;
+    Duration m_lastTick{0};
     bool m_ticked = false; //!< since m_working became true
 };
 

@@ -127,7 +127,9 @@ ClientService::Serve(const RpcRequest& call, const GrpcServer::Responder& respon
             return;
         }
         const auto id = m_server.Handle(
-            kv->request, [this, respond](const ServerResult& result) { Answer(result, respond); });
+            kv->request,
+            [this, respond](const ServerResult& result) { Answer(result, respond); },
+            [respond] { return respond.IsAwaited(); });
         m_self.taken(body, id);
     });
 }

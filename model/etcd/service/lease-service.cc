@@ -20,12 +20,16 @@ using Status = LeaseRenewResult::Status;
 constexpr Duration APPLY_TIMEOUT = 1s;
 // etcdserver/v3_server.go: LeaseRenew, between two requests to the leader
 constexpr Duration FORWARD_PAUSE = 50ms;
+// etcdserver/server.go: isActive
+constexpr int ACTIVE_TICKS = 3;
 // etcdserver/server.go: maxPendingRevokes
 constexpr std::size_t MAX_PENDING_REVOKES = 16;
 
 // etcdserver/api/v3rpc/rpctypes/error.go
 constexpr const char* ERROR_APPLIED_INDEX =
     "etcdserver: request timed out, waiting for the applied index took too long";
+// lease/lessor.go
+constexpr const char* ERROR_NOT_PRIMARY = "not a primary lessor";
 
 } // namespace
 
@@ -143,13 +147,8 @@ LeaseService::Renew(LeaseId lease, Duration deadline, RenewDone done)
     }
     if (m_server.IsLeader())
     {
-        RenewHere(lease, [this, lease, deadline, done](const LeaseRenewResult& result) {
-            if (result.status == Status::TIMED_OUT)
-            {
-                done({0, ERROR_APPLIED_INDEX});
-                return;
-            }
-            Renewal(lease, deadline, done, result);
+        EnsureLeadership([this, lease, deadline, done](bool leads) {
+            leads ? RenewAsLeader(lease, deadline, done) : done({0, ERROR_NOT_PRIMARY});
         });
         return;
     }
@@ -172,6 +171,35 @@ LeaseService::Renew(LeaseId lease, Duration deadline, RenewDone done)
                 Renewal(lease, deadline, done, result);
             }
         });
+}
+
+void
+LeaseService::RenewAsLeader(LeaseId lease, Duration deadline, const RenewDone& done)
+{
+    RenewHere(lease, [this, lease, deadline, done](const LeaseRenewResult& result) {
+        if (result.status == Status::TIMED_OUT)
+        {
+            done({0, ERROR_APPLIED_INDEX});
+            return;
+        }
+        Renewal(lease, deadline, done, result);
+    });
+}
+
+/// server.go: ensureLeadership. A leader that does not tick may have been deposed without knowing.
+void
+LeaseService::EnsureLeadership(std::function<void(bool)> done)
+{
+    if (!m_config.Version().ensuresLeadership ||
+        Now() < m_raft.LastTick() + ACTIVE_TICKS * m_config.heartbeatInterval)
+    {
+        done(true);
+        return;
+    }
+    m_server.Handle(RangeRequest{},
+                    m_life.Guard([this, done = std::move(done)](const ServerResult& result) {
+                        done(result.code == GrpcCode::OK && m_server.IsLeader());
+                    }));
 }
 
 void
@@ -233,7 +261,7 @@ LeaseService::RenewApplied(LeaseId lease, const LeaseForwarder::Done& done)
 void
 LeaseService::AwaitApplied(std::function<void(bool)> done)
 {
-    const auto index = m_raft.Raft().GetCommitIndex();
+    const auto index = m_server.CommittedIndex();
     if (m_server.AppliedIndex() >= index)
     {
         done(true);
@@ -298,11 +326,16 @@ LeaseService::OnStateChanged()
 void
 LeaseService::ExpireLeases()
 {
-    for (const auto lease : m_server.Leases().TakeExpired(Now()))
+    if (const auto expired = m_server.Leases().TakeExpired(Now()); !expired.empty())
     {
-        m_toRevoke.push_back(lease);
+        EnsureLeadership([this, expired](bool leads) {
+            if (leads)
+            {
+                m_toRevoke.insert(m_toRevoke.end(), expired.begin(), expired.end());
+                Revoke();
+            }
+        });
     }
-    Revoke();
     OnStateChanged();
 }
 

@@ -81,6 +81,8 @@ class LeaseService
 
     void Serve(const SessionPtr& session);
     void Renew(LeaseId lease, Duration deadline, RenewDone done);
+    void RenewAsLeader(LeaseId lease, Duration deadline, const RenewDone& done);
+    void EnsureLeadership(std::function<void(bool leads)> done);
     void Renewal(LeaseId lease,
                  Duration deadline,
                  const RenewDone& done,

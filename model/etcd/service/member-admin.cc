@@ -168,7 +168,11 @@ MemberAdmin::CheckAdd(bool learner) const
     {
         return NOT_ENOUGH_STARTED;
     }
-    return ConnectedLongEnough(voters) < voters.size() ? UNHEALTHY : OK;
+    // util.go: isConnectedToQuorumAfterAddingNewMemberSince
+    const auto needed = m_config.Version().addsWithQuorum
+                            ? std::min((voters.size() + 1) / 2 + 1, voters.size())
+                            : voters.size();
+    return ConnectedLongEnough(voters) < needed ? UNHEALTHY : OK;
 }
 
 /// server.go: mayRemoveMember

@@ -179,6 +179,14 @@ GrpcServer::Responder::operator()(RpcResponse response) const
     }
 }
 
+bool
+GrpcServer::Responder::IsAwaited() const
+{
+    const auto session = m_session.lock();
+    return session && session->connection->IsOpen() &&
+           std::binary_search(session->running.begin(), session->running.end(), m_call);
+}
+
 GrpcServer::~GrpcServer()
 {
     if (m_listening)

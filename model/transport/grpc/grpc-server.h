@@ -41,6 +41,9 @@ class GrpcServer
         Responder() = default;
         void operator()(RpcResponse response) const;
 
+        /// False once the call is answered or cancelled, or its connection has ended.
+        bool IsAwaited() const;
+
       private:
         friend class GrpcServer;
         Responder(std::weak_ptr<Session> session, std::uint32_t call, std::size_t method);

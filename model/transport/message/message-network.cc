@@ -76,14 +76,17 @@ class Attempt : public std::enable_shared_from_this<Attempt>
     {
         m_synSent = Now();
         ToServer(SYN_PACKET, &Attempt::SynArrived);
+        const auto doubled = m_syns - std::min(m_syns, m_context->config.synLinearTimeouts);
+        ++m_syns;
         m_timer = ns3::Simulator::Schedule(
-            ToTime(m_context->config.initialRto * (std::int64_t{1} << m_syns++)),
+            ToTime(m_context->config.initialRto * (std::int64_t{1} << doubled)),
             [this] { Unanswered(); });
     }
 
     void Unanswered()
     {
-        m_syns > m_context->config.synRetries ? Finish(nullptr) : SendSyn();
+        const auto& config = m_context->config;
+        m_syns > config.synLinearTimeouts + config.synRetries ? Finish(nullptr) : SendSyn();
     }
 
     void SynArrived()

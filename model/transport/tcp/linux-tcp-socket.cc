@@ -190,6 +190,7 @@ LinuxTcpSocket::Tune(const TcpConfig& config, bool loopback, bool nagle)
     SetInitialCwnd(config.initialWindow);
     SetConnTimeout(NanoSeconds(config.initialRto.count()));
     SetSynRetries(config.synRetries + 1); // ns-3 counts the first SYN too
+    m_linearSyns = config.synLinearTimeouts;
     SetDataRetries(config.dataRetries);
     SetDelAckTimeout(NanoSeconds(config.delayedAck.count()));
     m_ackEvery = config.ackEvery;
@@ -200,6 +201,18 @@ LinuxTcpSocket::Tune(const TcpConfig& config, bool loopback, bool nagle)
     SetAttribute("WindowScaling", BooleanValue(true));
     SetAttribute("Timestamp", BooleanValue(true));
     SetAttribute("Sack", BooleanValue(true));
+}
+
+void
+LinuxTcpSocket::SendEmptyPacket(std::uint8_t flags)
+{
+    // ns-3 doubles the timeout for each SYN that it has counted down.
+    if (flags == TcpHeader::SYN && m_synCount < m_synRetries && m_linearSyns > 0)
+    {
+        --m_linearSyns;
+        ++m_synCount;
+    }
+    TcpSocketBase::SendEmptyPacket(flags);
 }
 
 int

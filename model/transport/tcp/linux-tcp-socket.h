@@ -65,7 +65,7 @@ class LinuxCubic : public ns3::TcpCubic
  * attempt. Round trips are measured correctly when acknowledgements ride on data. Loopback
  * connections have their own segment size. The congestion window shrinks while a connection is
  * idle, and grows only when it is used. Nagle's algorithm does not hold back retransmissions. The
- * program can send a reset.
+ * program can send a reset. The first SYNs are repeated at even intervals.
  */
 class LinuxTcpSocket : public ns3::TcpSocketBase
 {
@@ -114,6 +114,7 @@ class LinuxTcpSocket : public ns3::TcpSocketBase
     std::uint32_t SendDataPacket(ns3::SequenceNumber32 sequence,
                                  std::uint32_t maxSize,
                                  bool withAck) override;
+    void SendEmptyPacket(std::uint8_t flags) override;
     void ReceivedData(ns3::Ptr<ns3::Packet> packet, const ns3::TcpHeader& header) override;
     void DelAckTimeout() override;
     std::uint32_t UnAckDataCount() const override;
@@ -125,6 +126,7 @@ class LinuxTcpSocket : public ns3::TcpSocketBase
 
     bool m_bbr = false;           //!< else CUBIC
     std::uint32_t m_ackEvery = 0; //!< segments, if nothing is acknowledged at once
+    std::uint32_t m_linearSyns = 0; //!< that may yet be repeated before the timeout doubles
     AcknowledgementMode m_acknowledgements;
     std::uint32_t m_loopbackSegmentSize = 0;
     void CheckUserTimeout(ns3::SequenceNumber32 unacknowledged);

@@ -41,7 +41,7 @@ class TcpNetwork : public Network
                 AcceptHandler accept) override;
     void StopListening(ns3::Ptr<ns3::Node> node, std::uint16_t port) override;
 
-    /// The handler gets nullptr if the other side refuses, if the SYN and its 6 retries are not
+    /// The handler gets nullptr if the other side refuses, if the SYN and its 10 retries are not
     /// answered (127 s), or, in the next event, if there is no route.
     void Connect(ns3::Ptr<ns3::Node> from,
                  ns3::Ptr<ns3::Node> to,

@@ -52,10 +52,11 @@ TEST(RandomScenario, HasEverythingThereIsSomewhere)
     // But for changes of members: whoever joins behind a leader it has not heard of may not catch up.
     const auto names = FaultRegistry::Names();
     std::set<std::string> types(names.begin(), names.end());
-    // Nor what an operator does for a full store, a lost majority or other endpoints.
+    // Nor what an operator does for a full store, a lost majority, other endpoints or a new version.
     std::erase_if(types, [](const auto& type) {
         return type.ends_with("-member") || type.ends_with("-snapshot") || type == "compact" ||
-               type == "disarm-alarm" || type == "force-new-cluster" || type == "restart-api-server";
+               type == "disarm-alarm" || type == "force-new-cluster" ||
+               type == "restart-api-server" || type == "upgrade";
     });
     EXPECT_EQ(faults, types);
     EXPECT_EQ(sites, (std::set<std::size_t>{0, 3}));

@@ -40,25 +40,30 @@ OnLossyLinks(const std::string& loss, const std::string& preVote)
 }
 
 void
-ExpectAsManyAsCounted(const Scenario& scenario)
+ExpectAsManyAsCounted(Scenario scenario, std::uint64_t seeds)
 {
     constexpr auto OBSERVED = 20'000s;
-    const double foretold =
-        Foretold({WatchLinks(scenario, OBSERVED), {1s, {}}}, scenario, OBSERVED);
-    const auto counted = static_cast<double>(WatchLeadership(scenario, OBSERVED).elections - 1);
+    double foretold = 0;
+    double counted = 0;
+    for (scenario.seed = 1; scenario.seed <= seeds; ++scenario.seed)
+    {
+        foretold += Foretold({WatchLinks(scenario, OBSERVED), {1s, {}}}, scenario, OBSERVED);
+        counted += static_cast<double>(WatchLeadership(scenario, OBSERVED).elections - 1);
+    }
     EXPECT_GT(counted, 100);
-    // Both have standard errors of a tenth.
+    // In one seed both have standard errors of a tenth.
     EXPECT_NEAR(foretold, counted, 0.4 * counted);
 }
 
 TEST(WatchLinks, ForetellsFalseElections)
 {
-    ExpectAsManyAsCounted(OnLossyLinks("3%", "false"));
+    ExpectAsManyAsCounted(OnLossyLinks("3%", "false"), 1);
 }
 
 TEST(WatchLinks, ForetellsFalseElectionsWithPreVote)
 {
-    ExpectAsManyAsCounted(OnLossyLinks("10%", "true"));
+    // The forecast is a third too high here, which leaves little room for chance.
+    ExpectAsManyAsCounted(OnLossyLinks("10%", "true"), 8);
 }
 
 /// Elections under the scenario's load, the first left out.

@@ -81,7 +81,7 @@ TEST(Crash, ALostLeaderIsReplacedWithinTwoElectionTimeoutsAndASplitVote)
     for (const auto& record : Failed(world))
     {
         // Forwarded to the dead leader and lost (7 s), or on a connection to it when it died.
-        EXPECT_TRUE(record.outcome == "etcdserver: request timed out" ||
+        EXPECT_TRUE(record.outcome.starts_with("etcdserver: request timed out") ||
                     record.outcome == "transport is closing")
             << record.outcome;
         EXPECT_LT(Milliseconds(record.start), 20'000);
@@ -102,7 +102,8 @@ TEST(Crash, AProposalForwardedToADeadLeaderFailsAfterSevenSeconds)
     ASSERT_FALSE(failed.empty());
     for (const auto& record : failed)
     {
-        EXPECT_EQ(record.outcome, "etcdserver: request timed out");
+        EXPECT_EQ(record.outcome,
+                  "etcdserver: request timed out, possibly due to previous leader failure");
         // ReqTimeout: 5 s + 2 election timeouts
         EXPECT_NEAR(Milliseconds(record.end - record.start), 7000, 2);
         // e2 follows the dead leader for one to two election timeouts, and then waits for a new one.

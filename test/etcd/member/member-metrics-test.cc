@@ -192,6 +192,19 @@ TEST_F(EtcdMetricsTest, LeasesAreCounted)
     EXPECT_EQ(Value(2, "etcd_debugging_lease_ttl_total_bucket{le=\"64\"}"), 1);
 }
 
+TEST_F(EtcdMetricsTest, RangeStreamIsNewIn37)
+{
+    MemberConfig config;
+    config.version = "3.7";
+    Build(1, 1, config);
+    RunUntil(Ms(3000));
+    EXPECT_EQ(
+        Value(
+            1,
+            R"(grpc_server_started_total{grpc_method="RangeStream",grpc_service="etcdserverpb.KV",grpc_type="server_stream"})"),
+        0);
+}
+
 } // namespace
 
 } // namespace etcdlab

@@ -280,6 +280,42 @@ TEST_F(LeaseTest, AWorkloadsKeysLiveAsLongAsItsLeasesAreKept)
     EXPECT_EQ(m_world->GetClients()[0]->Records().size(), 40U);
 }
 
+class LeaderWithAStuckDisk : public LeaseTest,
+                             public testing::WithParamInterface<std::pair<const char*, bool>>
+{
+};
+
+TEST_P(LeaderWithAStuckDisk, RenewsOnlyInOldReleases)
+{
+    // A put of the ninth second stops e1's loop. The client asks every 3 s.
+    Build("lan",
+          {std::string("member.version=") + GetParam().first, "member.backend.batch_interval=1h"});
+    At(5s, [this] { Connect("e1"); });
+    At(6s, [this] { Grant(9); });
+    At(7s, [this] { KeepAlive(); });
+    At(8s, [this] { Member(1).SetDiskStuck(true); });
+    m_world->Run();
+    ASSERT_FALSE(m_renewals.empty());
+    EXPECT_EQ(m_renewals.back().first > 9s, GetParam().second);
+}
+
+INSTANTIATE_TEST_SUITE_P(Releases,
+                         LeaderWithAStuckDisk,
+                         testing::Values(std::pair("3.5.12", true), std::pair("3.5.13", false)));
+
+TEST_F(LeaseTest, AClientLooksForOverdueLeasesEverySecond)
+{
+    // The first answer is due 5 s after the start. At that moment it is not yet late.
+    Build("lan");
+    At(5s, [this] { Member(3).Crash(); });
+    At(6s, [this] {
+        Connect("e3");
+        KeepAlive();
+    });
+    m_world->Run();
+    EXPECT_EQ(m_lost, 12s);
+}
+
 } // namespace
 
 } // namespace etcdlab

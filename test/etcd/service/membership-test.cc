@@ -337,6 +337,30 @@ TEST_F(MembershipChange, ThreeMembersAreReplacedOneByOne)
     }
 }
 
+class AddingWhileOneIsDown : public MembershipChange,
+                             public testing::WithParamInterface<std::pair<const char*, const char*>>
+{
+};
+
+TEST_P(AddingWhileOneIsDown, DependsOnThePatch)
+{
+    // Four of five are connected, and four are a majority of six.
+    auto config = Config();
+    config.version = GetParam().first;
+    Start(5, 6, config);
+    Member(5).Crash();
+    RunUntil(Now() + Ms(500));
+    EXPECT_EQ(Error(Change(1, MemberOperation::ADD_LEARNER, 6)), GetParam().second);
+}
+
+INSTANTIATE_TEST_SUITE_P(Releases,
+                         AddingWhileOneIsDown,
+                         testing::Values(std::pair("3.5.29", "etcdserver: unhealthy cluster"),
+                                         std::pair("3.5.30", "OK"),
+                                         std::pair("3.6.10", "etcdserver: unhealthy cluster"),
+                                         std::pair("3.6.11", "OK"),
+                                         std::pair("3.7.0", "OK")));
+
 } // namespace
 
 } // namespace etcdlab

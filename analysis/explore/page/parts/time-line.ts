@@ -15,7 +15,7 @@ import { type Plot, plotOf } from "./plot";
 
 /** The signs of a fault's start, and of its end if that is the scenario's to choose. */
 const SIGNS: Record<string, [string, string?] | undefined> = {
-  crash: ["×", "↑"], "graceful-stop": ["×", "↑"], "site-loss": ["×", "↑"], pause: ["‖", "▸"], partition: ["/", "↔"], "link-down": ["/", "↔"],
+  crash: ["×", "↑"], "graceful-stop": ["×", "↑"], upgrade: ["×", "↑"], "site-loss": ["×", "↑"], pause: ["‖", "▸"], partition: ["/", "↔"], "link-down": ["/", "↔"],
   "slow-disk": ["~", "–"], "stuck-disk": ["~", "–"], "link-change": ["~", "–"], "move-leader": ["★"], "add-member": ["+"], "remove-member": ["−"],
 };
 

@@ -79,6 +79,7 @@ const sentences = (run: Run, fault: Fault): [start: string, end?: string] => {
     case "stuck-disk": return [`${target}'s disk answers no more. With its next write, ${target} stands still.`, `${target}'s disk answers again.`];
     case "full-disk": return [`${target}'s disk is full. With its next write, ${target} dies.`, `${target}'s disk has room again.`];
     case "move-leader": return [handOver(run, fault)];
+    case "upgrade":
     case "graceful-stop": return [`${target} is told to stop.${leaderOf(momentOf(run.lives, start - INSTANT)) === target ? " A leader tries to hand over first." : ""}`];
     case "link-down": return [`The link ${target} loses every packet.`, `The link ${target} works again.`];
     case "link-change": return [`The link ${target} changes.`, `The link ${target} is as before.`];
