@@ -30,8 +30,15 @@ class RunTeller
 
     Headline Tell() const
     {
-        std::vector<std::string> effects = {
-            Lost(), Unanswered(), Releases(), Stopped(), Failed(), Slowed(), Elections()};
+        std::vector<std::string> effects = {Lost(),
+                                            Unanswered(),
+                                            Locks("kube-controller-manager", "controller manager"),
+                                            Locks("kube-scheduler", "scheduler"),
+                                            Releases(),
+                                            Stopped(),
+                                            Failed(),
+                                            Slowed(),
+                                            Elections()};
         std::erase(effects, "");
         const bool calm = effects.empty() && m_faults.empty();
         const auto first = !effects.empty() ? effects.front()
@@ -127,6 +134,28 @@ class RunTeller
                : m_run.failed == 0
                    ? "no request was made"
                    : "none of " + SpokenCount(m_run.failed, m_noun) + " was answered";
+    }
+
+    std::string Locks(const std::string& component, const std::string& noun) const
+    {
+        std::size_t times = 0;
+        Duration idle{0};
+        bool regained = true;
+        for (const auto& lost :
+             m_run.kubernetes ? m_run.kubernetes->lostLocks : std::vector<kube::LostLock>{})
+        {
+            if (lost.component == component)
+            {
+                ++times;
+                idle += lost.end - lost.start;
+                regained = lost.regained;
+            }
+        }
+        return times == 0 ? ""
+                          : "the " + noun + " lost its lock" +
+                                (times == 1 ? "" : " " + SpokenCount(times, "time")) +
+                                ": nobody did its work for " +
+                                (regained ? SpokenTime(idle) : "the rest of the run");
     }
 
     std::string Releases() const

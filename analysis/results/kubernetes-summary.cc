@@ -10,6 +10,23 @@
 namespace etcdlab
 {
 
+RequestRecord
+RecordOf(const kube::EtcdRequest& request, const std::string& client)
+{
+    RequestRecord record;
+    record.start = request.start;
+    record.end = request.end;
+    record.operation = request.kind;
+    record.client = client;
+    record.member = request.member;
+    record.requestBytes = request.requestBytes;
+    record.responseBytes = request.responseBytes;
+    record.outcome = request.outcome;
+    record.method = request.method;
+    record.call = request.call;
+    return record;
+}
+
 KubernetesSummary
 MakeKubernetesSummary(const KubernetesResult& result)
 {
@@ -41,6 +58,12 @@ MakeKubernetesSummary(const KubernetesResult& result)
                                 : traffic.others) += 1;
         traffic.requestBytes += request.requestBytes;
         traffic.responseBytes += request.responseBytes;
+    }
+    for (auto lost : result.lostLocks)
+    {
+        lost.start -= result.begin;
+        lost.end -= result.begin;
+        summary.lostLocks.push_back(std::move(lost));
     }
     summary.connections = result.connections;
     summary.watches = result.watches;
@@ -81,6 +104,18 @@ Describe(SummaryVisitor& v, kube::ReleaseResult& r)
 }
 
 void
+Describe(SummaryVisitor& v, kube::LostLock& l)
+{
+    auto duration = l.end - l.start;
+    v.Field({"component", "", "it could not renew its lock, and exited"}, l.component);
+    v.Field({"start_s", "s", "from when the releases began"}, l.start);
+    v.Field({"duration_s", "s", "how long nobody did its work"}, duration);
+    v.Field({"regained", "", "whether a new process got the lock before the run ended"},
+            l.regained);
+    l.end = l.start + duration;
+}
+
+void
 Describe(SummaryVisitor& v, OriginTraffic& t)
 {
     v.Field({"reads", "", "Range"}, t.reads);
@@ -104,6 +139,7 @@ Describe(SummaryVisitor& v, KubernetesSummary& k)
     v.Named("releases", {"<release>"}, k.releases, &kube::ReleaseResult::release);
     v.Map("etcd_requests", {"<component>", "", "the requests to etcd that it caused"}, k.origins);
     v.Map("pods", {"<phase>", "", "pods at the end"}, k.pods);
+    v.Field({"lost_locks", "", "only if any was lost"}, k.lostLocks, OnlyIf(!k.lostLocks.empty()));
 }
 
 std::string

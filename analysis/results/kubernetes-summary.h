@@ -35,8 +35,12 @@ struct KubernetesSummary
     std::vector<std::pair<std::string, std::uint64_t>> connections; //!< to each member at the end
     std::uint64_t watches = 0;
     std::map<std::string, std::uint64_t> pods; //!< at the end, by phase; only phases with any
+    std::vector<kube::LostLock> lostLocks = {};
     bool operator==(const KubernetesSummary&) const = default;
 };
+
+/// An API server's request to etcd as one of the run's requests. @param client its node
+RequestRecord RecordOf(const kube::EtcdRequest& request, const std::string& client);
 
 KubernetesSummary MakeKubernetesSummary(const KubernetesResult& result);
 

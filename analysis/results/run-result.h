@@ -7,6 +7,7 @@
 #include "analysis/results/traffic.h"
 #include "helper/scenario/scenario.h"
 #include "model/base/units.h"
+#include "model/kubernetes/api/lost-lock.h"
 #include "model/kubernetes/api/request-log.h"
 #include "model/kubernetes/profile/pod-counts.h"
 #include "model/kubernetes/profile/release-result.h"
@@ -86,12 +87,14 @@ struct EmulationFacts
     std::uint64_t packets = 0;     //!< that arrived
     Duration lateP99{0}; //!< 99 of 100 packets arrived no later than this after their time
     Duration lateLongest{0};
+    std::string kubernetes = {}; //!< the version of real API servers; empty: there were none
+    double stalled = 0;          //!< the share of the load's time in which the machine stood still
     bool operator==(const EmulationFacts&) const = default;
 
     /// Whether the machine kept time. A request needs several packets, so its error is a few of these.
     bool OnTime() const
     {
-        return lateP99 <= std::chrono::milliseconds(2);
+        return lateP99 <= std::chrono::milliseconds(2) && stalled <= 0.01;
     }
 };
 
@@ -142,6 +145,7 @@ struct KubernetesResult
     std::vector<kube::PodCounts> pods;
     std::vector<std::pair<std::string, std::uint64_t>> connections; //!< to each member at the end
     std::uint64_t watches = 0; //!< of etcd, by all API servers at the end
+    std::vector<kube::LostLock> lostLocks = {};
 };
 
 /// The values of a metric, e.g. by node or by member.

@@ -30,11 +30,17 @@ void
 Describe(SummaryVisitor& v, EmulationFacts& e)
 {
     v.Field({"etcd", "", "its version"}, e.etcd);
+    v.Field({"kubernetes", "", "the version of real API servers"},
+            e.kubernetes,
+            OnlyIf(!e.kubernetes.empty()));
     v.Field({"kernel", "", "Linux's release"}, e.kernel);
     v.Field({"congestion_control", "", "of TCP, on every host"}, e.congestionControl);
     v.Field({"packets", "", "that arrived"}, e.packets);
     v.Field({"late_p99_ms", "ms", "99 of 100 packets were late by no more"}, e.lateP99);
     v.Field({"late_longest_ms", "ms", "the most that a packet was late"}, e.lateLongest);
+    v.Field({"stalled", "", "the share of the load's time in which processor or disk stood still"},
+            e.stalled,
+            InFile::NEWER);
     v.Derived({"on_time", "", "whether the machine kept time"}, e.OnTime());
 }
 

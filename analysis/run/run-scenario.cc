@@ -3,6 +3,7 @@
 
 #include "analysis/process/progress-line.h"
 #include "analysis/results/fault-table.h"
+#include "analysis/results/kubernetes-summary.h"
 #include "analysis/results/summary.h"
 #include "analysis/run/link-traffic.h"
 #include "analysis/run/logged-faults.h"
@@ -84,18 +85,7 @@ CollectKubernetes(const World& world, RunResult& result)
         const auto node = world.GetScenario().ClientNodes()[server->Setup().number];
         for (const auto& each : log.EtcdRequests())
         {
-            RequestRecord record;
-            record.start = each.start;
-            record.end = each.end;
-            record.operation = each.kind;
-            record.client = node;
-            record.member = each.member;
-            record.requestBytes = each.requestBytes;
-            record.responseBytes = each.responseBytes;
-            record.outcome = each.outcome;
-            record.method = each.method;
-            record.call = each.call;
-            result.requests.push_back(std::move(record));
+            result.requests.push_back(RecordOf(each, node));
         }
         all.etcd.insert(all.etcd.end(), log.EtcdRequests().begin(), log.EtcdRequests().end());
         all.api.insert(all.api.end(), log.ApiRequests().begin(), log.ApiRequests().end());
@@ -103,6 +93,7 @@ CollectKubernetes(const World& world, RunResult& result)
     }
     all.releases = kubernetes->Releases();
     all.pods = kubernetes->GetCluster()->Phases().Rows();
+    all.lostLocks = kubernetes->GetCluster()->LostLocks();
     for (const auto& member : world.GetMembers())
     {
         all.connections.emplace_back(member->GetName(), member->GetClientServer().Connections());

@@ -36,6 +36,10 @@ OlderDefaults()
         {{0, 4, 0}, "", "/member/disk/profile", "ideal"},
         {{0, 4, 0}, "", "/member/cpu/profile", "ideal"},
         {{0, 4, 0}, "", "/client/tls", false},
+        {{0, 5, 0}, "/kubernetes", "/kubelet/api_rate", "5/s"},
+        {{0, 5, 0}, "/kubernetes", "/kubelet/api_burst", 10},
+        {{0, 5, 0}, "/kubernetes", "/kubelet/event_rate", "5/s"},
+        {{0, 5, 0}, "/kubernetes", "/kubelet/event_burst", 10},
     };
     return defaults;
 }

@@ -286,7 +286,8 @@ ScenarioReference(const std::string& schema)
     }
     return page +
            "\n## Versions\nWhat `member.version` and `kubernetes.version` change. Whatever the "
-           "version, all else is simulated as in etcd 3.4 and Kubernetes 1.20.\n" +
+           "version, all else is simulated as in etcd 3.4 and Kubernetes 1.20.\n"
+           "[Which releases are followed](../model/versions.md).\n" +
            VersionTable("etcd", ETCD_VERSIONS) +
            VersionTable("Kubernetes", kube::KUBERNETES_VERSIONS);
 }

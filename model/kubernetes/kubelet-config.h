@@ -7,6 +7,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <optional>
 
 namespace etcdlab::kube
 {
@@ -24,10 +25,11 @@ struct KubeletConfig
     Duration stop = std::chrono::milliseconds(500);
     Duration startSpread = std::chrono::seconds(10);
     bool serializeImagePulls = true;
-    double apiRate = 5;
-    std::uint64_t apiBurst = 10;
-    double eventRate = 5;
-    std::uint64_t eventBurst = 10;
+    // Unset: as in the version of Kubernetes.
+    std::optional<double> apiRate;
+    std::optional<std::uint64_t> apiBurst;
+    std::optional<double> eventRate;
+    std::optional<std::uint64_t> eventBurst;
     auto operator<=>(const KubeletConfig&) const = default;
 };
 
@@ -78,25 +80,30 @@ Describe(Visitor& v, KubeletConfig& c)
             {.help = "images are pulled one after another", .source = "serializeImagePulls"});
     v.Field("api_rate",
             c.apiRate,
-            {.help = "requests it may make per second",
+            {.help = "requests it may make per second; null: as in its version",
              .source = "kubeAPIQPS",
              .min = 0.01,
              .max = 1e6,
              .unit = "/s"});
-    v.Field(
-        "api_burst",
-        c.apiBurst,
-        {.help = "requests that may exceed it", .source = "kubeAPIBurst", .min = 1, .max = 1e6});
+    v.Field("api_burst",
+            c.apiBurst,
+            {.help = "requests that may exceed it; null: as in its version",
+             .source = "kubeAPIBurst",
+             .min = 1,
+             .max = 1e6});
     v.Field("event_rate",
             c.eventRate,
-            {.help = "events it may record per second",
+            {.help = "events it may record per second; null: as in its version",
              .source = "eventRecordQPS",
              .min = 0.01,
              .max = 1e6,
              .unit = "/s"});
     v.Field("event_burst",
             c.eventBurst,
-            {.help = "events that may exceed it", .source = "eventBurst", .min = 1, .max = 1e6});
+            {.help = "events that may exceed it; null: as in its version",
+             .source = "eventBurst",
+             .min = 1,
+             .max = 1e6});
 }
 
 } // namespace etcdlab::kube

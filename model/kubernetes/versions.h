@@ -17,32 +17,37 @@ struct StorageCount
     int storages;
 };
 
-/// A version; what is not said about it is as in 1.20. Describe has the meanings and the sources.
+/// What a version does. Describe has the meanings and the sources.
 struct KubernetesVersion
 {
     std::string_view name;
     std::string_view release;
-    std::span<const StorageCount> storages = {}; //!< where they are others than ResourceTypes has
-    std::string_view resourceLock = "leases";
-    bool controllerTokens = true;
-    bool slicesOfBothTypes = true;
-    bool readsPriorities = true;
-    bool stableApisOnly = false;
-    bool listsFromCache = false;
-    bool deletesCached = false;
-    bool asksForQuotas = true;
-    bool informed = false;
-    bool startsInSeries = false;
-    bool addressObjects = false;
-    bool retriesReads = false;
-    bool checksCaches = false;
-    bool peerEndpoints = false;
-    bool tokenSecrets = true;
-    bool podTokens = false;
-    bool readsLocks = true;
-    bool tracksJobs = false;
-    std::uint64_t nodeGraceSeconds = 40;
-    std::string_view watchLists = "none";
+    std::span<const StorageCount> storages; //!< where they are others than ResourceTypes has
+    std::string_view resourceLock;
+    bool controllerTokens;
+    bool slicesOfBothTypes;
+    bool readsPriorities;
+    bool stableApisOnly;
+    bool listsFromCache;
+    bool deletesCached;
+    bool asksForQuotas;
+    bool informed;
+    bool startsInSeries;
+    bool addressObjects;
+    bool retriesReads;
+    bool checksCaches;
+    bool peerEndpoints;
+    bool tokenSecrets;
+    bool podTokens;
+    bool readsLocks;
+    bool tracksJobs;
+    std::uint64_t nodeGraceSeconds;
+    std::string_view watchLists;
+    std::uint64_t kubeletRate;
+    std::uint64_t collectorRate;
+    std::uint64_t jobBatchSeconds;
+    std::uint64_t unschedulableSeconds;
+    std::uint64_t eventsPerLease; //!< 0: any number
 };
 
 /// No priority and fairness, no node.k8s.io/v1.
@@ -61,58 +66,62 @@ inline constexpr std::array<StorageCount, 9> STORAGES_OF_1_32 = {
      {"resourceslices", 0},
      {"volumeattributesclasses", 0}}};
 
-inline constexpr std::array<KubernetesVersion, 4> KUBERNETES_VERSIONS = {{
-    {.name = "1.19",
-     .release = "1.19.2",
-     .storages = STORAGES_OF_1_19,
-     .resourceLock = "endpointsleases",
-     .controllerTokens = false,
-     .slicesOfBothTypes = false,
-     .readsPriorities = false},
-    {.name = "1.20", .release = "1.20.2"},
-    {.name = "1.32",
-     .release = "1.32.13",
-     .storages = STORAGES_OF_1_32,
-     .readsPriorities = false,
-     .stableApisOnly = true,
-     .listsFromCache = true,
-     .deletesCached = true,
-     .asksForQuotas = false,
-     .informed = true,
-     .startsInSeries = true,
-     .tokenSecrets = false,
-     .podTokens = true,
-     .readsLocks = false,
-     .tracksJobs = true,
-     .nodeGraceSeconds = 50,
-     .watchLists = "controllers"},
-    {.name = "1.36",
-     .release = "1.36.2",
-     .readsPriorities = false,
-     .stableApisOnly = true,
-     .listsFromCache = true,
-     .deletesCached = true,
-     .asksForQuotas = false,
-     .informed = true,
-     .startsInSeries = true,
-     .addressObjects = true,
-     .retriesReads = true,
-     .checksCaches = true,
-     .peerEndpoints = true,
-     .tokenSecrets = false,
-     .podTokens = true,
-     .readsLocks = false,
-     .tracksJobs = true,
-     .nodeGraceSeconds = 50,
-     .watchLists = "all"},
-}};
+inline constexpr std::array<StorageCount, 2> STORAGES_OF_1_34 = {
+    {{"mutatingadmissionpolicies", 0}, {"mutatingadmissionpolicybindings", 0}}};
+
+/// The table: each fact, with the minor version that brought it. Of some it is only known that 1.32
+/// has them, and 1.20 has not.
+constexpr KubernetesVersion
+KubernetesVersionOf(int minor,
+                    std::string_view release,
+                    std::span<const StorageCount> storages = {})
+{
+    return {.name = release.substr(0, release.rfind('.')),
+            .release = release,
+            .storages = storages,
+            .resourceLock = minor >= 20 ? "leases" : "endpointsleases",
+            .controllerTokens = minor >= 20,
+            .slicesOfBothTypes = minor >= 20,
+            .readsPriorities = minor == 20,
+            .stableApisOnly = minor >= 32,
+            .listsFromCache = minor >= 31,
+            .deletesCached = minor >= 32,
+            .asksForQuotas = minor < 32,
+            .informed = minor >= 32,
+            .startsInSeries = minor >= 32,
+            .addressObjects = minor >= 33,
+            .retriesReads = minor >= 34,
+            .checksCaches = minor >= 34,
+            .peerEndpoints = minor >= 36,
+            .tokenSecrets = minor < 24,
+            .podTokens = minor >= 32,
+            .readsLocks = minor < 32,
+            .tracksJobs = minor >= 26,
+            .nodeGraceSeconds = minor >= 32 ? 50U : 40U,
+            .watchLists = minor >= 36   ? "all"
+                          : minor >= 32 ? "controllers"
+                                        : "none",
+            .kubeletRate = minor >= 27 ? 50U : 5U,
+            .collectorRate = minor >= 32 ? 40U : 20U,
+            .jobBatchSeconds = minor >= 32 ? 1U : 0U,
+            .unschedulableSeconds = minor >= 32 ? 300U : 60U,
+            .eventsPerLease = minor >= 21 ? 1000U : 0U};
+}
+
+inline constexpr std::array KUBERNETES_VERSIONS = {
+    KubernetesVersionOf(19, "1.19.2", STORAGES_OF_1_19),
+    KubernetesVersionOf(20, "1.20.2"),
+    KubernetesVersionOf(32, "1.32.13", STORAGES_OF_1_32),
+    KubernetesVersionOf(34, "1.34.3", STORAGES_OF_1_34),
+    KubernetesVersionOf(36, "1.36.2"),
+};
 
 /// Names the facts for the reference page.
 template <class Visitor>
 void
 Describe(Visitor& v, const KubernetesVersion& c)
 {
-    v.Field("release", c.release, {.help = "the release whose source the model follows"});
+    v.Field("release", c.release, {.help = "the release that the model follows"});
     v.Field("storages",
             c.storages,
             {.help = "etcd clients for a resource, where 1.20 has another number",
@@ -206,6 +215,28 @@ Describe(Visitor& v, const KubernetesVersion& c)
                      "list does: nobody's, those of the controllers, or all, with those for a "
                      "pod's secrets and config maps",
              .source = "tools/cache/reflector.go:watchList"});
+    v.Field("kubelet_rate",
+            c.kubeletRate,
+            {.help = "requests that a kubelet may make a second, and as many events; twice as many "
+                     "at once",
+             .source = "kubelet/apis/config/v1beta1/defaults.go, since 1.27"});
+    v.Field("collector_rate",
+            c.collectorRate,
+            {.help = "requests that the garbage collector may make a second",
+             .source = "kube-controller-manager/app/core.go:startGarbageCollectorController"});
+    v.Field("job_batch_seconds",
+            c.jobBatchSeconds,
+            {.help = "seconds from an event of a pod until its job is looked at",
+             .source = "job_controller.go:SyncJobBatchPeriod"});
+    v.Field("unschedulable_seconds",
+            c.unschedulableSeconds,
+            {.help = "seconds after which a pod that fits nowhere is tried again, though nothing "
+                     "has changed",
+             .source = "scheduling_queue.go:DefaultPodMaxInUnschedulablePodsDuration"});
+    v.Field("events_per_lease",
+            c.eventsPerLease,
+            {.help = "events that share a lease of etcd at most; 0: all of a minute",
+             .source = "storage/etcd3/lease_manager.go, since 1.21"});
 }
 
 } // namespace etcdlab::kube

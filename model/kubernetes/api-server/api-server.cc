@@ -54,8 +54,10 @@ ApiServer::Assemble()
     };
     m_process->admission =
         std::make_unique<Admission>(storage("limitranges"), storage("resourcequotas"));
-    m_process->eventLeases = std::make_unique<LeaseManager>(storage("events").Client(),
-                                                            m_setup.config.apiServer.eventTtl);
+    m_process->eventLeases =
+        std::make_unique<LeaseManager>(storage("events").Client(),
+                                       m_setup.config.apiServer.eventTtl,
+                                       m_setup.config.Version().eventsPerLease);
     for (auto& [type, resource] : m_process->resources)
     {
         MakeRegistry(resource);

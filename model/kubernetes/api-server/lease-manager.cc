@@ -24,9 +24,10 @@ ReuseFor(Duration ttl)
 
 } // namespace
 
-LeaseManager::LeaseManager(EtcdClient& client, Duration ttl)
+LeaseManager::LeaseManager(EtcdClient& client, Duration ttl, std::uint64_t most)
     : m_client(client),
-      m_ttl(ttl)
+      m_ttl(ttl),
+      m_most(most)
 {
 }
 
@@ -34,8 +35,10 @@ Later<EtcdLease>
 LeaseManager::Get()
 {
     return Later<EtcdLease>([this](Later<EtcdLease>::Callback done) {
-        if (m_waiting.empty() && m_lease.id != 0 && Now() < m_until)
+        if (m_waiting.empty() && m_lease.id != 0 && Now() < m_until &&
+            (m_most == 0 || m_given < m_most))
         {
+            ++m_given;
             done(m_lease);
             return;
         }
@@ -66,6 +69,7 @@ LeaseManager::Grant()
     {
         m_lease.error = ErrorOf(result);
     }
+    m_given = m_waiting.size();
     for (const auto& each : std::exchange(m_waiting, {}))
     {
         each(m_lease);

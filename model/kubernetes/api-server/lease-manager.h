@@ -25,8 +25,8 @@ struct EtcdLease
 class LeaseManager
 {
   public:
-    /// @param ttl how long objects must be kept
-    LeaseManager(EtcdClient& client, Duration ttl);
+    /// @param ttl how long objects must be kept  @param most objects under one lease; 0: any number
+    LeaseManager(EtcdClient& client, Duration ttl, std::uint64_t most = 0);
 
     Later<EtcdLease> Get();
 
@@ -35,6 +35,8 @@ class LeaseManager
 
     EtcdClient& m_client;
     Duration m_ttl;
+    std::uint64_t m_most;
+    std::uint64_t m_given = 0; //!< callers that have got m_lease
     EtcdLease m_lease;
     Duration m_until{0}; //!< when to grant a new one
     std::vector<Later<EtcdLease>::Callback> m_waiting;

@@ -5,6 +5,7 @@
 #include "model/kubernetes/versions.h"
 
 #include <stdexcept>
+#include <utility>
 
 namespace etcdlab::kube
 {
@@ -50,8 +51,11 @@ struct Cluster::ControllerManager
                   [this, &cluster](const std::string& name) {
                       const bool own = cluster.m_config.serviceAccountCredentials &&
                                        version.controllerTokens && name != "tokens-controller";
+                      const auto rate = name == "generic-garbage-collector"
+                                            ? static_cast<double>(version.collectorRate)
+                                            : CONTROLLER_RATE;
                       return LimitClient(cluster.m_makeClient(name),
-                                         {CONTROLLER_RATE, CONTROLLER_BURST, own ? name : ""});
+                                         {rate, CONTROLLER_BURST, own ? name : ""});
                   },
                   cluster.m_names,
                   cluster.m_random,
@@ -79,7 +83,8 @@ struct Cluster::SchedulerProcess
               cluster.m_makeClient(SCHEDULER), cluster.m_random, ListsFrom(cluster.m_version)),
           scheduler(
               LimitClient(cluster.m_makeClient(SCHEDULER), {SCHEDULER_RATE, SCHEDULER_BURST, ""}),
-              informers)
+              informers,
+              std::chrono::seconds(cluster.m_version.unschedulableSeconds))
     {
         informers.Start([this] { scheduler.Start(); });
     }
@@ -168,21 +173,36 @@ Cluster::StartComponent(const std::string& name)
         return;
     }
     component->client = m_makeClient(name);
-    ElectionConfig election{*m_config.leaderElection, name, "master"};
+    // Each process has an identity of its own, so it waits for the lock of the one before it.
+    ElectionConfig election{
+        *m_config.leaderElection, name, "master_" + std::to_string(m_lost.size())};
     election.readsLock = m_version.readsLocks;
     component->elector = std::make_unique<LeaderElector>(
         *component->client,
         election,
         m_random,
-        LeaderElector::Callbacks{[this, name] { m_components[name]->process = MakeProcess(name); },
-                                 [this, name] { Lost(name); }});
+        LeaderElector::Callbacks{[this, name] { Leads(name); }, [this, name] { Lost(name); }});
     component->elector->Start();
+}
+
+void
+Cluster::Leads(const std::string& name)
+{
+    m_components[name]->process = MakeProcess(name);
+    for (auto& lost : m_lost)
+    {
+        if (lost.component == name && !std::exchange(lost.regained, true))
+        {
+            lost.end = Now();
+        }
+    }
 }
 
 /// A component that loses the lead exits. Its kubelet starts it again.
 void
 Cluster::Lost(const std::string& name)
 {
+    m_lost.push_back({name, Now()});
     m_components[name]->restart = ns3::Simulator::ScheduleNow([this, name] {
         m_components[name]->process.reset();
         m_components[name]->restart = ns3::Simulator::Schedule(
@@ -216,6 +236,17 @@ const PodPhaseRecord&
 Cluster::Phases() const
 {
     return m_phases;
+}
+
+std::vector<LostLock>
+Cluster::LostLocks() const
+{
+    auto all = m_lost;
+    for (auto& lost : all)
+    {
+        lost.end = lost.regained ? lost.end : Now();
+    }
+    return all;
 }
 
 } // namespace etcdlab::kube

@@ -2,6 +2,7 @@
 // The clients of an API server in a Kubernetes cluster: kubelets, scheduler, controller manager.
 #pragma once
 
+#include "model/kubernetes/api/lost-lock.h"
 #include "model/kubernetes/cluster/controller.h"
 #include "model/kubernetes/cluster/kubelet.h"
 #include "model/kubernetes/cluster/leader-election.h"
@@ -59,6 +60,9 @@ class Cluster
 
     const PodPhaseRecord& Phases() const;
 
+    /// Until now, by their starts.
+    std::vector<LostLock> LostLocks() const;
+
   private:
     /// A component that leads or waits to lead.
     struct Component;
@@ -66,6 +70,7 @@ class Cluster
     struct SchedulerProcess;
 
     void StartComponent(const std::string& name);
+    void Leads(const std::string& name);
     void Lost(const std::string& name);
     std::shared_ptr<void> MakeProcess(const std::string& name);
 
@@ -80,6 +85,7 @@ class Cluster
     Kubelet::Common m_common;
     std::map<std::string, std::unique_ptr<Kubelet>> m_nodes;
     std::map<std::string, std::unique_ptr<Component>> m_components;
+    std::vector<LostLock> m_lost;
 };
 
 } // namespace etcdlab::kube

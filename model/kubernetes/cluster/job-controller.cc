@@ -26,6 +26,7 @@ class JobController : public QueueController
     explicit JobController(ControllerContext& context)
         : QueueController(context, "job-controller", 5, FIRST_JOB_BACKOFF, LONGEST_JOB_BACKOFF),
           m_tracks(context.version.tracksJobs),
+          m_batch(std::chrono::seconds(context.version.jobBatchSeconds)),
           m_jobs(context.informers.For("jobs")),
           m_pods(context.informers.For("pods"))
     {
@@ -42,7 +43,7 @@ class JobController : public QueueController
         if (const auto job = ControllerIn(m_jobs, pod))
         {
             m_expected.CreationObserved(job->key);
-            m_queue.Add(job->key);
+            m_queue.AddAfter(job->key, m_batch);
         }
     }
 
@@ -65,7 +66,7 @@ class JobController : public QueueController
         const int failures = m_queue.Failures(job->key);
         const bool failed = PodOf(pod).status.phase == PodPhase::FAILED;
         m_queue.AddAfter(job->key,
-                         failed && failures > 0 ? m_queue.BackOff(failures - 1) : Duration(0));
+                         failed && failures > 0 ? m_queue.BackOff(failures - 1) : m_batch);
     }
 
     Task<SyncResult> Sync(ObjectKey key) override
@@ -215,6 +216,7 @@ class JobController : public QueueController
     }
 
     bool m_tracks;
+    Duration m_batch; //!< from an event of a pod until its job is looked at
     Informer& m_jobs;
     Informer& m_pods;
     Expectations m_expected;

@@ -22,10 +22,10 @@ constexpr std::uint32_t IMAGE_BYTES = 150;
 /// What a crash ends.
 struct Kubelet::Process
 {
-    Process(std::unique_ptr<ApiClient> own, const KubeletConfig& config)
+    Process(std::unique_ptr<ApiClient> own, const KubeletConfig& config, std::uint64_t rate)
         : client(std::move(own)),
-          bucket(config.apiRate, config.apiBurst),
-          events(*client, config.eventRate, config.eventBurst),
+          bucket(config.apiRate.value_or(rate), config.apiBurst.value_or(2 * rate)),
+          events(*client, config.eventRate.value_or(rate), config.eventBurst.value_or(2 * rate)),
           status(*client, bucket)
     {
     }
@@ -62,8 +62,8 @@ Kubelet::~Kubelet() = default;
 void
 Kubelet::Start()
 {
-    m_process =
-        std::make_unique<Process>(m_common.makeClient("kubelet/" + m_name), m_common.config);
+    m_process = std::make_unique<Process>(
+        m_common.makeClient("kubelet/" + m_name), m_common.config, m_common.version.kubeletRate);
     m_process->tasks.Start(Boot());
 }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "model/kubernetes/cluster/leader-election.h"
 
+#include <algorithm>
+
 namespace etcdlab::kube
 {
 
@@ -87,20 +89,56 @@ LeaderElector::Acquire()
 Task<>
 LeaderElector::Renew()
 {
-    auto renewed = Now();
     while (true)
     {
         co_await Sleep(m_config.retryPeriod);
-        const bool kept = co_await TryAcquireOrRenew();
-        if (kept)
+        m_deadline = Now() + m_config.renewDeadline;
+        while (true)
         {
-            renewed = Now();
-        }
-        else if (Now() - renewed >= m_config.renewDeadline)
-        {
-            co_return;
+            const auto next = Now() + m_config.retryPeriod;
+            const bool kept = co_await TryAcquireOrRenew();
+            if (kept)
+            {
+                break;
+            }
+            co_await Sleep(std::min(next, m_deadline) - Now());
+            if (Now() >= m_deadline)
+            {
+                co_return;
+            }
         }
     }
+}
+
+/// Make a request. It has no answer if none comes within its own limit and before the deadline.
+ApiReply
+LeaderElector::Ask(ApiCall call)
+{
+    // resourcelock/interface.go: NewFromKubeconfig
+    const auto limit = std::min(m_config.renewDeadline / 2, m_deadline - Now());
+    return ApiReply([this, limit, call = std::move(call)](const ApiReply::Callback& done) {
+        ApiResult none;
+        none.status = 0;
+        if (limit <= Duration(0))
+        {
+            done(none);
+            return;
+        }
+        const auto late = ns3::Simulator::Schedule(ToTime(limit), [done, none] { done(none); });
+        m_client.Send(call, [done, late](const ApiResult& result) {
+            if (!late.IsExpired())
+            {
+                ns3::Simulator::Cancel(late);
+                done(result);
+            }
+        });
+    });
+}
+
+ApiReply
+LeaderElector::Read(const ResourceType& type, const ObjectKey& key)
+{
+    return Ask({"GET", &type, key});
 }
 
 Task<bool>
@@ -115,15 +153,14 @@ LeaderElector::TryAcquireOrRenew()
     const auto& endpoints = m_client.Types().Get("endpoints");
     const bool both = m_config.lock == LockType::ENDPOINTS_LEASES;
     const ObjectKey key{"kube-system", m_config.name};
-    const ApiResult primary =
-        co_await Get(m_client, both ? endpoints : leases, key, ReadFrom::ETCD);
+    const ApiResult primary = co_await Read(both ? endpoints : leases, key);
     if (!primary.Ok() && primary.status != 404)
     {
         co_return false;
     }
     if (both)
     {
-        const ApiResult secondary = co_await Get(m_client, leases, key, ReadFrom::ETCD);
+        const ApiResult secondary = co_await Read(leases, key);
         if (!secondary.Ok() && secondary.status != 404)
         {
             co_return false;
@@ -142,7 +179,7 @@ LeaderElector::TryAcquireOrRenew()
         co_return written;
     }
     // multilock.go: the secondary follows the primary
-    const ApiResult secondary = co_await Get(m_client, leases, key, ReadFrom::ETCD);
+    const ApiResult secondary = co_await Read(leases, key);
     const auto lease =
         secondary.Ok() ? *secondary.object : NewObject(leases, key, LEASE_BYTES, LeaseBody{});
     const bool followed = co_await Write(lease, secondary.Ok());
@@ -166,7 +203,8 @@ Task<bool>
 LeaderElector::Write(Object lock, bool exists)
 {
     Sign(lock, m_config.identity);
-    const ApiResult written = co_await kube::Write(m_client, lock, exists);
+    auto answer = Ask({exists ? "PUT" : "POST", lock.type, lock.key, ReadFrom::ETCD, lock});
+    const ApiResult written = co_await answer;
     m_held = written.object;
     co_return written.Ok();
 }

@@ -31,8 +31,8 @@ struct ElectionConfig
 /**
  * Tries to get the lock at random intervals of 1 to 2.2 `retryPeriod`. The leader renews it a
  * `retryPeriod` after the last renewal ended: with a latency L to etcd every 2 s + 5 L in endpoints
- * and leases, every 2 s + 2 L in leases, and every 2 s + L if it does not read the lock. After
- * `renewDeadline` without success it exits.
+ * and leases, every 2 s + 2 L in leases, and every 2 s + L if it does not read the lock. It exits
+ * `renewDeadline` after the first try of a renewal, however long a request hangs.
  */
 class LeaderElector
 {
@@ -57,6 +57,8 @@ class LeaderElector
     Task<> Run();
     Task<> Acquire();
     Task<> Renew();
+    ApiReply Ask(ApiCall call);
+    ApiReply Read(const ResourceType& type, const ObjectKey& key);
     Task<bool> TryAcquireOrRenew();
     Task<bool> RenewUnread();
     Task<bool> Write(Object lock, bool exists);
@@ -67,6 +69,7 @@ class LeaderElector
     Random m_random;
     Callbacks m_callbacks;
     bool m_leads = false;
+    Duration m_deadline = Duration::max(); //!< of the renewal under way
     Revision m_observed = 0; //!< the version of the record last seen
     Duration m_observedTime{0};
     ObjectPtr m_held; //!< the lock as this copy last wrote it

@@ -19,7 +19,6 @@ constexpr Duration ALGORITHM = 1ms;
 constexpr Duration FIRST_POD_BACKOFF = 1s;
 constexpr Duration LONGEST_POD_BACKOFF = 10s;
 constexpr Duration FLUSH_PERIOD = 30s;
-constexpr Duration LONGEST_STAY = 60s;
 // Measured: a binding, and the condition PodScheduled=False.
 constexpr std::uint32_t BINDING_BYTES = 49;
 constexpr std::uint32_t CONDITION_BYTES = 420;
@@ -33,8 +32,11 @@ OwnerOf(const Object& pod)
 
 } // namespace
 
-Scheduler::Scheduler(std::unique_ptr<ApiClient> client, InformerFactory& informers)
-    : m_client(std::move(client)),
+Scheduler::Scheduler(std::unique_ptr<ApiClient> client,
+                     InformerFactory& informers,
+                     Duration longestStay)
+    : m_longestStay(longestStay),
+      m_client(std::move(client)),
       m_events(*m_client),
       m_pods(informers.For("pods")),
       m_nodes(informers.For("nodes"))
@@ -189,7 +191,7 @@ Scheduler::FlushLeftovers()
         co_await Sleep(FLUSH_PERIOD);
         for (auto& [key, waiting] : m_unschedulable)
         {
-            if (!waiting.woken && Now() - waiting.since > LONGEST_STAY)
+            if (!waiting.woken && Now() - waiting.since > m_longestStay)
             {
                 waiting.woken = true;
                 Enqueue(key);

@@ -22,12 +22,12 @@ namespace etcdlab::kube
  *
  * If a pod fits nowhere, the scheduler records an event and writes the condition PodScheduled=False
  * before it goes on. The pod comes again after its back-off (1 s, doubling to 10 s) and a change of
- * a node, a service or another pod that may help; in any case after 60 to 90 s.
+ * a node, a service or another pod that may help; in any case up to 30 s after `longestStay`.
  */
 class Scheduler
 {
   public:
-    Scheduler(std::unique_ptr<ApiClient> client, InformerFactory& informers);
+    Scheduler(std::unique_ptr<ApiClient> client, InformerFactory& informers, Duration longestStay);
     ~Scheduler();
 
     /// Begin to schedule. Until then new pods are in the phase WAITING.
@@ -63,6 +63,7 @@ class Scheduler
     std::string Pick(const Object& pod);
     bool Fits(const PodBody& pod, const Object& node) const;
 
+    Duration m_longestStay;
     std::unique_ptr<ApiClient> m_client;
     EventRecorder m_events;
     Informer& m_pods;

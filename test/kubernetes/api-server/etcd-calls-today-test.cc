@@ -293,6 +293,24 @@ TEST(ApiServerToday, Version132HasNoObjectsForAddresses)
     EXPECT_EQ(lab.Calls(), (Calls{"Range-get", "Txn-update", "Txn-create"}));
 }
 
+TEST(EtcdCallsNearby, AThousandEventsShareALease)
+{
+    ApiServerLab lab("1ms", 1, TODAY);
+    const auto grants = [&lab] {
+        const auto& all = lab.Server().Log().EtcdRequests();
+        return std::count_if(all.begin(), all.end(), [](const auto& each) {
+            return each.rpc == "LeaseGrant" && each.resource == "events";
+        });
+    };
+    for (int i = 0; i < 1000; ++i)
+    {
+        lab.Post(lab.Make("events", std::to_string(i)));
+    }
+    EXPECT_EQ(grants(), 1);
+    lab.Post(lab.Make("events", "last"));
+    EXPECT_EQ(grants(), 2);
+}
+
 } // namespace
 
 } // namespace etcdlab::kube

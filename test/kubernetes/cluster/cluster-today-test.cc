@@ -98,5 +98,70 @@ TEST_F(ClusterTodayTest, ALeaderRenewsItsLockWithoutReadingIt)
     EXPECT_EQ(m_api.Writes("kube-scheduler", "leases") - writes, 50);
 }
 
+TEST_F(ClusterTodayTest, ARestartedComponentWaitsForTheLockOfItsLastProcess)
+{
+    // Renewals begin at 2.2, 4.3 and 6.4 s; the third fails for 10 s. The next process starts 10 s later, and sees the lock
+    // at 26.5 s. It looks every 2.1 s, and takes it at the first look that is 15 s later: 43.3 s, and a write.
+    m_config.leaderElection = LockType::LEASES;
+    StartCluster();
+    m_api.SetDown(true);
+    RunFor(20s);
+    EXPECT_EQ(m_cluster->LostLocks().at(0), (LostLock{"kube-scheduler", 16'400ms, 25s, false}));
+    m_api.SetDown(false);
+    RunFor(30s);
+    EXPECT_EQ(m_cluster->LostLocks(),
+              (std::vector<LostLock>{{"kube-scheduler", 16'400ms, 43'400ms, true},
+                                     {"kube-controller-manager", 16'400ms, 43'400ms, true}}));
+}
+
+TEST_F(ClusterTodayTest, AJobIsLookedAtASecondAfterItsPodHasEnded)
+{
+    StartCluster();
+    auto spec = OneContainer();
+    spec.restartPolicy = RestartPolicy::NEVER;
+    spec.containers[0].runs = 5s;
+    m_api.Create(Workload("jobs", "once", 1, spec));
+    RunFor(20s);
+    Duration ended{0};
+    Duration noted{0};
+    for (const auto& entry : m_api.Log())
+    {
+        ended = entry.write && entry.resource == "pods" && entry.component.starts_with("kubelet/")
+                    ? entry.time
+                    : ended;
+        noted = entry.write && entry.resource == "jobs" && noted < ended ? entry.time : noted;
+    }
+    EXPECT_NEAR(Milliseconds(noted - ended),
+                1100,
+                60); // the write, half a latency at most for its event, and the second
+}
+
+TEST_F(ClusterTodayTest, APodThatFitsNowhereIsTriedAgainAfterFiveMinutes)
+{
+    m_config.nodes = 0;
+    StartCluster();
+    m_api.Create(Workload("deployments", "web", 1, OneContainer()));
+    RunFor(290s);
+    EXPECT_EQ(m_api.Writes("kube-scheduler", "events"), 1);
+    RunFor(45s);
+    EXPECT_EQ(m_api.Writes("kube-scheduler", "events"), 2);
+}
+
+TEST_F(ClusterTodayTest, TheGarbageCollectorMakesFortyRequestsASecond)
+{
+    m_config.nodes = 0;
+    m_config.scheduler = false;
+    StartCluster();
+    m_api.Create(Workload("replicasets", "web", 300, OneContainer()));
+    RunFor(60s);
+    m_api.Delete("replicasets", {"default", "web"});
+    RunFor(4s); // its burst is used up
+    const auto before = m_api.All("pods").size();
+    RunFor(8s);
+    EXPECT_NEAR(static_cast<double>(before - m_api.All("pods").size()),
+                8 * 40 / 2,
+                20); // a GET and a DELETE each
+}
+
 } // namespace
 } // namespace etcdlab::kube

@@ -80,6 +80,46 @@ TEST_F(LeaderElectionTest, WhoCannotRenewForTenSecondsLeadsNoMore)
     EXPECT_EQ(m_lost, 1);
 }
 
+/// Passes requests on, until it hangs.
+struct HangingClient : ApiClient
+{
+    const ResourceTypes& Types() const override
+    {
+        return inner->Types();
+    }
+
+    void Send(ApiCall call, Done done) override
+    {
+        hangs ? unanswered.push_back(Now()) : inner->Send(std::move(call), std::move(done));
+    }
+
+    ApiWatchPtr Watch(const ResourceType&, const std::string&, Revision, WatchHandlers) override
+    {
+        return nullptr;
+    }
+
+    std::unique_ptr<ApiClient> inner;
+    bool hangs = false;
+    std::vector<Duration> unanswered;
+};
+
+TEST_F(LeaderElectionTest, ARenewalThatHangsIsGivenUpTenSecondsAfterItsFirstTry)
+{
+    HangingClient client;
+    client.inner = m_api.MakeClient("a");
+    Duration lost{0};
+    LeaderElector elector(client,
+                          {LockType::LEASES, "lock", "a"},
+                          [] { return 0.0; },
+                          {[] {}, [&] { lost = Now(); }});
+    elector.Start();
+    RunFor(1s); // it leads after a read and a write
+    client.hangs = true;
+    RunFor(30s);
+    EXPECT_EQ(client.unanswered, (std::vector<Duration>{2200ms, 7200ms}));
+    EXPECT_EQ(lost, 12'200ms);
+}
+
 TEST(WorkQueue, KeyIsWorkedOnOnceAtATimeAndAgainIfAddedMeanwhile)
 {
     std::vector<Duration> started;
