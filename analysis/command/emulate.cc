@@ -5,6 +5,7 @@
 #include "analysis/command/commands.h"
 #include "analysis/emulate/isolated-process.h"
 #include "analysis/emulate/machine-costs.h"
+#include "analysis/emulate/read-for-programs.h"
 #include "analysis/emulate/side-by-side.h"
 #include "analysis/report/run-text.h"
 #include "analysis/results/print-first.h"
@@ -30,9 +31,11 @@ struct EmulateOptions
     std::string file;
     std::vector<std::string> settings;
     std::string etcd;
+    std::string apiServer;
     std::string directory;
     std::string capture;
     std::string disk = "/var/tmp";
+    int tries = EmulationOptions().tries;
     bool compare = false;
     bool json = false;
 };
@@ -41,13 +44,14 @@ struct EmulateOptions
 constexpr std::uint64_t SEEDS = 20;
 
 std::string
-CompareText(Scenario scenario, const Summary& emulated, const MachineCosts& costs)
+CompareText(Scenario scenario, const RunResult& real, const MachineCosts& costs)
 {
+    const auto emulated = ComparedSummary(real);
     std::vector<Summary> simulated;
     scenario = OnThisMachine(std::move(scenario), costs);
     for (scenario.seed = 1; scenario.seed <= SEEDS; ++scenario.seed)
     {
-        simulated.push_back(MakeSummary(RunScenario(scenario)));
+        simulated.push_back(ComparedSummary(RunScenario(scenario)));
     }
     return SideBySideText(emulated, PairFigures(emulated, simulated)) + "\n" + CostsText(costs);
 }
@@ -55,9 +59,9 @@ CompareText(Scenario scenario, const Summary& emulated, const MachineCosts& cost
 void
 Run(const EmulateOptions& options)
 {
-    const auto programs = FindPrograms(options.etcd);
-    const auto scenario = ReadForEtcd(options.file, options.settings, programs);
-    if (const auto reason = WhyNotEmulated(scenario); !reason.empty())
+    const auto programs = FindPrograms(options.etcd, options.apiServer);
+    const auto scenario = ReadForPrograms(options.file, options.settings, programs);
+    if (const auto reason = WhyNotEmulated(scenario, !programs.apiServer.empty()); !reason.empty())
     {
         throw InputError(options.file + ": " + reason);
     }
@@ -71,17 +75,11 @@ Run(const EmulateOptions& options)
     std::optional<MachineCosts> costs;
     if (options.compare)
     {
-        costs = MeasureMachine(scenario, {programs, place / "idle"});
+        costs = MeasureMachine(scenario, {programs, place / "idle", {}, options.tries});
     }
-    const auto result = Emulate(scenario, {programs, place / "run", options.capture});
+    const auto result =
+        Emulate(scenario, {programs, place / "run", options.capture, options.tries});
     const auto summary = MakeSummary(result);
-    if (const auto& facts = *result.facts.emulation; !facts.OnTime())
-    {
-        std::cerr << "etcdlab: warning: this machine was too busy, and the result is of no use: "
-                     "one packet in "
-                     "a hundred was more than "
-                  << FixedNumber(Milliseconds(facts.lateP99), 1) << " ms late\n";
-    }
     const auto print = [&] {
         if (options.json)
         {
@@ -96,7 +94,7 @@ Run(const EmulateOptions& options)
         return;
     }
     // The simulations come last: if one fails, what was measured is kept.
-    std::cout << (costs ? CompareText(scenario, summary, *costs) : "") << "\nResults: " << directory
+    std::cout << (costs ? CompareText(scenario, result, *costs) : "") << "\nResults: " << directory
               << "/{summary.json,requests.csv,scenario.json}\n";
 }
 
@@ -112,6 +110,12 @@ AddEmulateCommand(CLI::App& app)
         ->required();
     AddSetOption(*command, options->settings);
     command->add_option("--etcd", options->etcd, "the etcd to run, 3.4 to 3.7 [the installed one]");
+    command->add_option("--kube-apiserver",
+                        options->apiServer,
+                        "run this API server, and load etcd through it [none]");
+    command->add_option("--tries", options->tries, "runs at most, until the machine keeps time")
+        ->check(CLI::Range(1, 100))
+        ->capture_default_str();
     command->add_option(
         "-o,--out", options->directory, "directory for the results [results/NAME-emulated]");
     command->add_option(
@@ -132,6 +136,7 @@ AddEmulateCommand(CLI::App& app)
         "--emulation`\n"
         "installs what it runs. Nothing is left behind, however it ends.\n\n"
         "  etcdlab emulate baseline --compare\n"
+        "  etcdlab emulate optimised --kube-apiserver ./kube-apiserver --compare\n"
         "  sudo etcdlab emulate leader-crash --etcd ./etcd-v3.6.0/etcd");
     command->callback([options] { Run(*options); });
 }

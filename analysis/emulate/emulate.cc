@@ -4,7 +4,11 @@
 #include "analysis/emulate/emulated-result.h"
 #include "analysis/emulate/process-faults.h"
 #include "analysis/emulate/real-clients.h"
+#include "analysis/emulate/real-control-plane.h"
 #include "analysis/emulate/real-proxies.h"
+#include "analysis/emulate/real-releases.h"
+#include "analysis/emulate/stall-watch.h"
+#include "analysis/results/text.h"
 #include "analysis/run/link-traffic.h"
 #include "analysis/run/logged-faults.h"
 #include "helper/fault-injector.h"
@@ -17,6 +21,7 @@
 #include <ns3/simulator.h>
 #include <ns3/string.h>
 
+#include <atomic>
 #include <future>
 #include <iostream>
 #include <sys/prctl.h>
@@ -63,6 +68,7 @@ class Emulation
         : m_scenario(scenario),
           m_options(options)
     {
+        std::filesystem::remove_all(options.directory); // of an earlier run
         std::filesystem::create_directories(options.directory);
         WriteFileAtomically(options.directory / "scenario.json", EffectiveScenario(scenario));
         ns3::RngSeedManager::SetSeed(1);
@@ -87,6 +93,7 @@ class Emulation
             address << m_wan.GetAddress(name);
             m_hosts[name] = std::make_unique<Host>(name, address.str(), CongestionControl());
             m_wan.Attach(*m_hosts[name]);
+            m_record.nodes[address.str()] = name;
         }
         if (!scenario.faults.empty() || scenario.randomFaults)
         {
@@ -96,7 +103,8 @@ class Emulation
         uname(&system);
         m_record.facts = {.etcd = options.programs.version,
                           .kernel = system.release,
-                          .congestionControl = CongestionControl()};
+                          .congestionControl = CongestionControl(),
+                          .kubernetes = options.programs.kubernetes};
     }
 
     RunResult Run()
@@ -145,22 +153,10 @@ class Emulation
     /// The steps of a run, in a thread that may wait.
     void Conduct()
     {
+        m_progress.Show("members start");
         m_cluster.Start();
         m_proxies.Start();
-        RealClients clients(m_scenario,
-                            m_hosts,
-                            m_options.programs.client,
-                            m_cluster.Certificate(),
-                            m_options.directory);
-        clients.WaitForConnections();
-        OnTheLinks([this] { Strike("warmup"); });
-        clients.Begin();
-        OnTheLinks([this] {
-            m_record.warmup = CollectLoad(m_scenario, m_wan);
-            m_wan.ForgetLateness(); // of the programs' starts
-            Strike("load");
-        });
-        m_record.requests = clients.Requests();
+        m_scenario.kubernetes ? LoadThroughKubernetes() : LoadByClients();
         for (const auto& name : m_scenario.AllMembers())
         {
             if (m_cluster.Runs(name))
@@ -169,6 +165,60 @@ class Emulation
             }
         }
         m_record.leader = m_cluster.Leader();
+    }
+
+    /// The measured load begins. @return what watches the machine meanwhile
+    StallWatch BeginLoad()
+    {
+        OnTheLinks([this] {
+            m_record.warmup = CollectLoad(m_scenario, m_wan);
+            m_wan.ForgetLateness(); // of the programs' starts
+            Strike("load");
+        });
+        return StallWatch(SyncProbe(m_options.directory / "probe"));
+    }
+
+    void LoadByClients()
+    {
+        RealClients clients(m_scenario,
+                            m_hosts,
+                            m_options.programs.client,
+                            m_cluster.Certificate(),
+                            m_options.directory,
+                            m_progress);
+        clients.WaitForConnections();
+        OnTheLinks([this] { Strike("warmup"); });
+        clients.Begin();
+        auto stalls = BeginLoad();
+        m_record.requests = clients.Requests();
+        m_record.facts.stalled = stalls.Stop();
+    }
+
+    void LoadThroughKubernetes()
+    {
+        const auto& config = *m_scenario.kubernetes;
+        m_progress.Show("API servers start");
+        m_controlPlane.Start(m_cluster.Certificate());
+        m_progress.Show("the cluster settles for " + Format(config.settle));
+        std::this_thread::sleep_for(config.settle);
+        m_controlPlane.CheckThatAllRun();
+        OnTheLinks([this] { Strike("warmup"); });
+        auto stalls = BeginLoad();
+        const auto end = std::chrono::steady_clock::now() + config.duration;
+        auto released = m_released.get_future();
+        OnTheLinks([this] {
+            m_releases.Begin(
+                [this](KubernetesResult seen) { m_released.set_value(std::move(seen)); });
+        });
+        while (released.wait_for(250ms) != std::future_status::ready)
+        {
+            OnTheLinks([this] { m_asked = m_releases.Requests(); });
+            m_progress.Show(m_asked, 0);
+        }
+        m_record.kubernetes = released.get();
+        m_progress.Show("the cluster runs for " + Format(config.duration));
+        std::this_thread::sleep_until(end);
+        m_record.facts.stalled = stalls.Stop();
     }
 
     void MakeFaults()
@@ -216,32 +266,39 @@ class Emulation
     EmulatedWan m_wan;
     RealCluster m_cluster{m_scenario, m_hosts, m_options.programs, m_options.directory};
     RealProxies m_proxies{m_scenario, m_hosts, m_options.directory};
+    RealControlPlane m_controlPlane{m_scenario, m_hosts, m_options.programs, m_options.directory};
+    RealReleases m_releases{m_scenario, m_hosts};
+    std::promise<KubernetesResult> m_released;
+    std::atomic<std::size_t> m_asked = 0; //!< the releases' requests so far
+    ProgressLine m_progress{m_scenario.name};
     std::unique_ptr<FaultInjector> m_faults; //!< nullptr if there are none
     EmulationRecord m_record;
 };
 
 } // namespace
 
-Scenario
-ReadForEtcd(const std::string& file,
-            std::vector<std::string> settings,
-            const RealPrograms& programs)
-{
-    const auto asked = ReadScenarioFile(file, settings).member.version;
-    const auto version = NearestEtcdVersion(programs.version).value();
-    if (asked != version && asked != FindEtcdVersion(version).name)
-    {
-        std::cerr << "etcdlab: warning: the scenario has etcd " << asked << ", and this machine "
-                  << programs.version << ": --etcd names another\n";
-    }
-    settings.push_back("member.version=" + version);
-    return ReadScenarioFile(file, settings);
-}
-
 RunResult
 Emulate(const Scenario& scenario, const EmulationOptions& options)
 {
-    return Emulation(scenario, options).Run();
+    for (int tries = 1;; ++tries)
+    {
+        auto result = Emulation(scenario, options).Run();
+        const auto& facts = *result.facts.emulation;
+        if (facts.OnTime())
+        {
+            return result;
+        }
+        const bool last = tries >= options.tries;
+        std::cerr << "etcdlab: warning: this machine was too busy for " << scenario.name
+                  << ": it stood still for " << FixedNumber(100 * facts.stalled, 1)
+                  << " % of the time, and one packet in a hundred was "
+                  << FixedNumber(Milliseconds(facts.lateP99), 1) << " ms late or more. "
+                  << (last ? "The result is of no use.\n" : "The run is repeated.\n");
+        if (last)
+        {
+            return result;
+        }
+    }
 }
 
 } // namespace etcdlab

@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/emulate/emulated-result.h"
 
+#include "analysis/emulate/logged-requests.h"
+#include "analysis/results/kubernetes-summary.h"
 #include "analysis/run/link-traffic.h"
 #include "analysis/run/run-outcomes.h"
+#include "helper/scenario/round-trips.h"
+#include "model/base/contains.h"
 
 #include <algorithm>
 #include <utility>
@@ -60,6 +64,52 @@ CollectRequests(const Scenario& scenario,
     NumberRequests(result.requests);
 }
 
+/// The API servers' requests to etcd during the load, from the members' logs.
+/// @param begin when the run's time began
+void
+CollectEtcdRequests(const Scenario& scenario,
+                    const EmulationRecord& record,
+                    const RealCluster& cluster,
+                    std::chrono::system_clock::time_point begin,
+                    RunResult& result)
+{
+    auto& kubernetes = *result.kubernetes;
+    const RoundTrips trips(scenario);
+    const auto clients = scenario.ClientNodes();
+    const auto proxies = scenario.ProxyNodes();
+    for (const auto& [member, calls] : cluster.Calls())
+    {
+        for (const auto& call : calls)
+        {
+            const Duration start = call.start - begin;
+            const auto from = record.nodes.contains(call.from) ? record.nodes.at(call.from) : "";
+            if (start + call.took < kubernetes.begin ||
+                (!Contains(clients, from) && !Contains(proxies, from)))
+            {
+                continue;
+            }
+            // A proxy on a node of its own hides who asks.
+            const auto client = Contains(clients, from) ? from : clients.front();
+            auto request = EtcdRequestOf(call,
+                                         start,
+                                         trips.Between(client, from) + trips.Between(from, member),
+                                         kubernetes.api);
+            request.member = kube::RequestLog::Name(member);
+            kubernetes.etcd.push_back(request);
+            result.requests.push_back(RecordOf(request, client));
+        }
+    }
+    std::sort(kubernetes.etcd.begin(), kubernetes.etcd.end(), [](const auto& a, const auto& b) {
+        return a.end < b.end;
+    });
+    for (const auto& [member, page] : record.pages)
+    {
+        kubernetes.watches +=
+            static_cast<std::uint64_t>(page.Sum("etcd_debugging_mvcc_watcher_total"));
+    }
+    NumberRequests(result.requests);
+}
+
 MemberResult
 CollectMember(const Scenario& scenario, const std::string& name, const ScrapedPage& page)
 {
@@ -89,6 +139,14 @@ MakeResult(const Scenario& scenario,
     RunResult result;
     StaleReads reads;
     CollectRequests(scenario, record, cluster, result, reads);
+    const auto begin = std::chrono::system_clock::now() -
+                       std::chrono::duration_cast<std::chrono::system_clock::duration>(
+                           std::chrono::steady_clock::now() - record.start);
+    result.kubernetes = record.kubernetes;
+    if (result.kubernetes)
+    {
+        CollectEtcdRequests(scenario, record, cluster, begin, result);
+    }
     auto& facts = result.facts;
     facts.scenario = scenario.name;
     facts.version = ETCDLAB_VERSION;
@@ -112,9 +170,6 @@ MakeResult(const Scenario& scenario,
     }
     facts.links = CollectLinks(wan);
     result.load = CollectLoad(scenario, wan, record.warmup);
-    const auto begin = std::chrono::system_clock::now() -
-                       std::chrono::duration_cast<std::chrono::system_clock::duration>(
-                           std::chrono::steady_clock::now() - record.start);
     const auto leaders = cluster.History(begin, facts.simulatedTime);
     facts.outcomes = MakeOutcomes(
         result.requests, leaders.elections, leaders.reigns, reads, facts.simulatedTime);

@@ -27,6 +27,8 @@ struct EmulationRecord
     FaultLog faults;
     std::vector<LoggedFault> struck = {}; //!< the same, with their members
     EmulationFacts facts;                 //!< without the packets' lateness
+    std::optional<KubernetesResult> kubernetes; //!< what its clients have seen
+    std::map<std::string, std::string> nodes;   //!< by their addresses
 };
 
 RunResult MakeResult(const Scenario& scenario,

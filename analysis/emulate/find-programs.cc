@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/emulate/real-cluster.h"
+#include "analysis/results/text.h"
 #include "model/base/errors.h"
 
 #include <array>
@@ -17,8 +18,7 @@ std::string
 OutputOf(const std::string& program)
 {
     std::string text;
-    const std::string quoted = "'" + program + "'";
-    if (FILE* output = popen((quoted + " --version 2>/dev/null").c_str(), "r"))
+    if (FILE* output = popen((ShellWord(program) + " --version 2>/dev/null").c_str(), "r"))
     {
         std::array<char, 256> buffer{};
         while (std::fgets(buffer.data(), buffer.size(), output) != nullptr)
@@ -47,10 +47,34 @@ FindClient()
         "clone on Debian 12 or newer, run `scenarios/setup.sh --emulation` and build it");
 }
 
+void
+FindKubernetes(const std::string& apiServer, RealPrograms& programs)
+{
+    static const std::regex version(R"(Kubernetes v(\d+\.\d+\.\d+\S*))");
+    const auto text = OutputOf(apiServer);
+    std::smatch found;
+    if (!std::regex_search(text, found, version))
+    {
+        throw InputError("--kube-apiserver: expected the program kube-apiserver, found " +
+                         (text.empty() ? "no program \"" + apiServer +
+                                             "\"; conda-forge's kubernetes-server has it"
+                                       : "\"" + text.substr(0, text.find('\n')) + "\""));
+    }
+    programs.apiServer = apiServer;
+    programs.kubernetes = found[1];
+    const auto directory = std::filesystem::path(apiServer).parent_path();
+    const std::string manager = directory / "kube-controller-manager";
+    const std::string scheduler = directory / "kube-scheduler";
+    if (!OutputOf(manager).empty() && !OutputOf(scheduler).empty())
+    {
+        programs.components = {manager, scheduler};
+    }
+}
+
 } // namespace
 
 RealPrograms
-FindPrograms(const std::string& etcd)
+FindPrograms(const std::string& etcd, const std::string& apiServer)
 {
     RealPrograms programs;
     programs.client = FindClient(); // first: without it, no etcd helps
@@ -78,6 +102,10 @@ FindPrograms(const std::string& etcd)
     if (std::find(names.begin(), names.end(), found[1].str()) == names.end())
     {
         throw InputError("--etcd: expected an etcd of 3.4 to 3.7, found " + programs.version);
+    }
+    if (!apiServer.empty())
+    {
+        FindKubernetes(apiServer, programs);
     }
     return programs;
 }

@@ -34,8 +34,8 @@ HaproxyConfig(const Scenario& scenario,
         targets = {own && Contains(targets, *own) ? *own : targets.front()};
     }
     const auto longest = [](Duration duration) {
-        // 0 stands for TCP's own patience: 6 retries of a SYN.
-        return TimeOf(duration > Duration(0) ? duration : std::chrono::seconds(127));
+        // 0 stands for TCP's own patience: 10 retries of a SYN.
+        return TimeOf(duration > Duration(0) ? duration : std::chrono::seconds(131));
     };
     const bool leader = proxy.targetPolicy.name == "leader";
     std::ostringstream text;
@@ -60,6 +60,8 @@ HaproxyConfig(const Scenario& scenario,
         const bool tls = scenario.client.tls.value_or(false);
         text << "    # Each member says who it is and who leads: only the leader names the same "
                 "twice.\n"
+             << "    # That needs etcd's JSON gateway on the client port. It is not there with\n"
+             << "    # --enable-grpc-gateway=false, or with --listen-client-http-urls.\n"
              << "    option httpchk\n"
              << "    http-check send meth POST uri /v3/maintenance/status ver HTTP/1.1 hdr Host "
                 "etcd body {}\n"

@@ -2,6 +2,7 @@
 #include "analysis/emulate/measure-again.h"
 
 #include "analysis/emulate/isolated-process.h"
+#include "analysis/emulate/read-for-programs.h"
 #include "analysis/results/summary.h"
 #include "analysis/results/text.h"
 #include "analysis/run/run-scenario.h"
@@ -52,7 +53,7 @@ class Measurements
 
     Scenario Read(const Observation& what) const
     {
-        return ReadForEtcd(what.scenario, what.settings, m_options.programs);
+        return ReadForPrograms(what.scenario, what.settings, m_options.programs);
     }
 
     static const nlohmann::json& Once(Seen& seen, const Observation& what, const auto& make)
@@ -140,7 +141,7 @@ MeasureShippedAgain(const std::string& which)
     const auto programs = FindPrograms("");
     const auto place = GoOnIsolated("/var/tmp");
     const auto costs =
-        MeasureMachine(ReadForEtcd("baseline", {}, programs), {programs, place / "idle"});
+        MeasureMachine(ReadForPrograms("baseline", {}, programs), {programs, place / "idle"});
     std::string page = CostsText(costs) + "\n";
     for (const auto& reference : references)
     {

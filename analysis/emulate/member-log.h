@@ -2,6 +2,8 @@
 // What a real member's log tells about its cluster.
 #pragma once
 
+#include "model/base/units.h"
+
 #include <chrono>
 #include <cstdint>
 #include <string>
@@ -17,6 +19,19 @@ struct LeaderNews
     std::string leader; //!< its id, in hexadecimal digits; empty: none
     std::uint64_t term = 0;
     bool operator==(const LeaderNews&) const = default;
+};
+
+/// A call that a member has answered. Members tell of all with --log-level=debug.
+struct AnsweredCall
+{
+    std::chrono::system_clock::time_point start;
+    Duration took{0};
+    std::string from;               //!< an address, without the port
+    std::string method;             //!< "Range", "Txn" …
+    std::string content;            //!< the request as text, without its values
+    std::int64_t requestBytes = 0;  //!< -1: not told, like the next two
+    std::int64_t responseBytes = 0; //!< 0: it failed
+    std::int64_t keys = 0;          //!< in the answer
 };
 
 /// Reads the lines that etcd 3.4 to 3.7 write with --logger=zap.
@@ -43,6 +58,11 @@ class MemberLog
         return m_news;
     }
 
+    const std::vector<AnsweredCall>& Calls() const
+    {
+        return m_calls;
+    }
+
     /// The last error; empty if there was none.
     const std::string& Error() const
     {
@@ -57,6 +77,7 @@ class MemberLog
     std::string m_error;
     bool m_serves = false;
     std::vector<LeaderNews> m_news;
+    std::vector<AnsweredCall> m_calls;
 };
 
 } // namespace etcdlab

@@ -11,10 +11,6 @@
 namespace etcdlab
 {
 
-namespace
-{
-
-/// The nodes that a client connects to, with the ports (World::EndpointsOf).
 std::vector<std::pair<std::string, std::uint64_t>>
 EndpointsOf(const Scenario& scenario, const std::string& client)
 {
@@ -36,15 +32,15 @@ EndpointsOf(const Scenario& scenario, const std::string& client)
     return endpoints;
 }
 
-} // namespace
-
 RealClients::RealClients(const Scenario& scenario,
                          const std::map<std::string, std::unique_ptr<Host>>& hosts,
                          const std::string& program,
                          const std::string& certificate,
-                         const std::filesystem::path& directory)
+                         const std::filesystem::path& directory,
+                         ProgressLine& progress)
     : m_total(scenario.workload.warmup + scenario.workload.count),
-      m_log(directory / "client.log")
+      m_log(directory / "client.log"),
+      m_progress(progress)
 {
     for (const auto& node : scenario.ClientNodes())
     {
@@ -74,13 +70,17 @@ RealClients::~RealClients()
 bool
 RealClients::ReadLine(const Client& client, std::string& line)
 {
-    const auto size = getline(&m_line, &m_size, client.output);
-    if (size <= 0)
+    const std::string ended = "ended ";
+    for (ssize_t size = 0; (size = getline(&m_line, &m_size, client.output)) > 0;)
     {
-        return false;
+        line.assign(m_line, static_cast<std::size_t>(size - 1));
+        if (!line.starts_with(ended))
+        {
+            return true;
+        }
+        m_progress.Show(std::stoull(line.substr(ended.size())), m_total);
     }
-    line.assign(m_line, static_cast<std::size_t>(size - 1));
-    return true;
+    return false;
 }
 
 void

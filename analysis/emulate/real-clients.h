@@ -4,6 +4,7 @@
 
 #include "analysis/emulate/real-cluster.h"
 #include "analysis/emulate/real-requests.h"
+#include "analysis/process/progress-line.h"
 
 #include <cstdio>
 #include <filesystem>
@@ -15,6 +16,10 @@
 namespace etcdlab
 {
 
+/// The nodes that a client connects to, with the ports (World::EndpointsOf).
+std::vector<std::pair<std::string, std::uint64_t>> EndpointsOf(const Scenario& scenario,
+                                                               const std::string& client);
+
 /// An etcdlab-client on each client's node. Each function waits for all of them.
 class RealClients
 {
@@ -22,11 +27,13 @@ class RealClients
     /// Start them. They connect to the endpoints that the scenario's clients have.
     /// @param program RealPrograms::client
     /// @param directory has the effective scenario, and takes their log
+    /// @param progress shows the requests of the first one
     RealClients(const Scenario& scenario,
                 const std::map<std::string, std::unique_ptr<Host>>& hosts,
                 const std::string& program,
                 const std::string& certificate,
-                const std::filesystem::path& directory);
+                const std::filesystem::path& directory,
+                ProgressLine& progress);
     ~RealClients();
     RealClients(const RealClients&) = delete;
     RealClients& operator=(const RealClients&) = delete;
@@ -52,6 +59,7 @@ class RealClients
 
     std::uint64_t m_total; //!< of requests that each makes
     std::filesystem::path m_log;
+    ProgressLine& m_progress;
     std::vector<Client> m_clients;
     char* m_line = nullptr; //!< getline's
     std::size_t m_size = 0;

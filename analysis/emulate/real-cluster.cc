@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/emulate/real-cluster.h"
 
+#include "analysis/emulate/member-flags.h"
 #include "analysis/import/http-get.h"
 #include "model/base/errors.h"
 
@@ -26,12 +27,6 @@ FromHexadecimal(const std::string& digits)
     std::uint64_t number = 0;
     std::from_chars(digits.data(), digits.data() + digits.size(), number, 16);
     return number;
-}
-
-std::string
-WholeMilliseconds(Duration duration)
-{
-    return std::to_string(duration / 1ms);
 }
 
 } // namespace
@@ -135,17 +130,13 @@ RealCluster::Command(const std::string& name, const std::string& existing) const
         "--advertise-client-urls=" + ClientUrl(name),
         "--listen-metrics-urls=http://" + address + ":" + std::to_string(config.metricsPort),
         "--initial-cluster=" + cluster,
-        std::string("--initial-cluster-state=") + (existing.empty() ? "new" : "existing"),
-        "--heartbeat-interval=" + WholeMilliseconds(config.heartbeatInterval),
-        "--election-timeout=" + WholeMilliseconds(config.electionTimeout),
-        std::string("--pre-vote=") + (config.PreVote() ? "true" : "false"),
-        "--snapshot-count=" + std::to_string(config.SnapshotCount()),
-        "--quota-backend-bytes=" + (config.quotaBackendBytes.bytes == 0
-                                        ? std::string("-1")
-                                        : std::to_string(config.quotaBackendBytes.bytes)),
-        "--auto-compaction-mode=" + config.autoCompactionMode,
-        "--auto-compaction-retention=" + config.autoCompactionRetention,
-        std::string("--strict-reconfig-check=") + (config.strictReconfigCheck ? "true" : "false")};
+        std::string("--initial-cluster-state=") + (existing.empty() ? "new" : "existing")};
+    const auto flags = FlagsOf(config).flags;
+    command.insert(command.end(), flags.begin(), flags.end());
+    if (m_scenario.kubernetes)
+    {
+        command.emplace_back("--log-level=debug"); // tells of each call
+    }
     if (const auto certificate = Certificate(); !certificate.empty())
     {
         command.push_back("--cert-file=" + certificate);
@@ -314,6 +305,19 @@ RealCluster::NameOf(std::uint64_t id) const
         return FromHexadecimal(member.second.log.Id()) == id;
     });
     return found == m_members.end() ? "" : found->first;
+}
+
+std::map<std::string, std::vector<AnsweredCall>>
+RealCluster::Calls() const
+{
+    const std::lock_guard lock(m_mutex);
+    ReadLogs();
+    std::map<std::string, std::vector<AnsweredCall>> calls;
+    for (const auto& [name, member] : m_members)
+    {
+        calls[name] = member.log.Calls();
+    }
+    return calls;
 }
 
 RealCluster::Leaders

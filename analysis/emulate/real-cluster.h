@@ -27,12 +27,17 @@ struct RealPrograms
     std::string etcdctl = "etcdctl"; //!< beside `etcd` if that has a path
     std::string version;             //!< etcd's own, as "3.4.23"
     std::string client;              //!< etcdlab-client, with its path
+    std::string apiServer = {};      //!< kube-apiserver; empty: none is wanted
+    std::string kubernetes = {};     //!< its version, as "1.34.3"
+    /// kube-controller-manager and kube-scheduler, if both are beside it.
+    std::vector<std::string> components = {};
 };
 
-/// Find them, and ask etcd for its version. @param etcd a path or a name; empty: "etcd"
+/// Find them, and ask for their versions. @param etcd a path or a name; empty: "etcd"
+/// @param apiServer a path or a name; empty: none
 /// @throws RunError if this etcdlab was built without the client
-/// @throws InputError if one of them is missing, or older or newer than 3.4 to 3.7
-RealPrograms FindPrograms(const std::string& etcd);
+/// @throws InputError if one of them is missing, or etcd is older or newer than 3.4 to 3.7
+RealPrograms FindPrograms(const std::string& etcd, const std::string& apiServer = "");
 
 /**
  * The members of a scenario as real processes, with its flags. All functions may be called by any
@@ -85,6 +90,9 @@ class RealCluster
 
     /// Who has led. @param begin when the run's time began  @param end in the run's time
     Leaders History(std::chrono::system_clock::time_point begin, Duration end) const;
+
+    /// The calls that members have logged, by member.
+    std::map<std::string, std::vector<AnsweredCall>> Calls() const;
 
     /// The file of the certificate that all members have; empty without TLS.
     std::string Certificate() const;

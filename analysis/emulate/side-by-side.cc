@@ -7,6 +7,7 @@
 #include <cmath>
 #include <functional>
 #include <optional>
+#include <set>
 
 namespace etcdlab
 {
@@ -81,7 +82,46 @@ Percent(double share)
     return (share > 0 ? "+" : "") + FixedNumber(100 * share, 1) + " %";
 }
 
+Read
+PhaseTime(std::size_t number)
+{
+    return [number](const Summary& run) -> std::optional<double> {
+        const auto& phases = run.kubernetes->releases.front().phases;
+        return number < phases.size()
+                   ? std::optional(Milliseconds(phases[number].end - phases[number].start))
+                   : std::nullopt;
+    };
+}
+
+Read
+CountOf(const std::string& operation)
+{
+    return [operation](const Summary& run) {
+        const auto all = run.latency.find(operation);
+        return std::optional(
+            all == run.latency.end() ? 0 : static_cast<double>(all->second.at(ALL_MEMBERS).count));
+    };
+}
+
 } // namespace
+
+Summary
+ComparedSummary(RunResult run)
+{
+    if (run.kubernetes && !run.kubernetes->releases.empty())
+    {
+        run.requests.clear();
+        for (const auto& request : run.kubernetes->etcd)
+        {
+            if (request.origin == "client")
+            {
+                run.requests.push_back(RecordOf(request, ""));
+            }
+        }
+        NumberRequests(run.requests);
+    }
+    return MakeSummary(run);
+}
 
 std::vector<FigurePair>
 PairFigures(const Summary& emulated, const std::vector<Summary>& simulated)
@@ -93,11 +133,38 @@ PairFigures(const Summary& emulated, const std::vector<Summary>& simulated)
             figures.push_back(*pair);
         }
     };
+    const auto& kubernetes = emulated.kubernetes;
+    if (kubernetes && !kubernetes->releases.empty())
+    {
+        const auto& phases = kubernetes->releases.front().phases;
+        for (std::size_t i = 0; i < phases.size(); ++i)
+        {
+            add("phase " + phases[i].name, "ms", PhaseTime(i));
+        }
+    }
+    std::set<std::string> operations; // also those that only one side asks for
+    for (const auto* run : {&emulated, &simulated.front()})
+    {
+        for (const auto& [operation, members] : run->latency)
+        {
+            if (kubernetes && operations.insert(operation).second)
+            {
+                add(operation + ", requests", "", CountOf(operation));
+            }
+        }
+    }
     for (const auto& [operation, members] : emulated.latency)
     {
         add(operation + ", mean", "ms", Latency(operation, ALL_MEMBERS, &LatencyStatistics::mean));
-        add(operation + ", median", "ms", Latency(operation, ALL_MEMBERS, &LatencyStatistics::p50));
-        add(operation + ", p90", "ms", Latency(operation, ALL_MEMBERS, &LatencyStatistics::p90));
+        if (!kubernetes) // its phases have few requests
+        {
+            add(operation + ", median",
+                "ms",
+                Latency(operation, ALL_MEMBERS, &LatencyStatistics::p50));
+            add(operation + ", p90",
+                "ms",
+                Latency(operation, ALL_MEMBERS, &LatencyStatistics::p90));
+        }
         for (const auto& [member, latency] : members)
         {
             if (member != ALL_MEMBERS && members.size() > 2)
@@ -108,7 +175,12 @@ PairFigures(const Summary& emulated, const std::vector<Summary>& simulated)
             }
         }
     }
-    add("answers", "/s", [](const Summary& run) { return std::optional(run.throughputPerSecond); });
+    if (!kubernetes)
+    {
+        add("answers", "/s", [](const Summary& run) {
+            return std::optional(run.throughputPerSecond);
+        });
+    }
     add("longest interruption", "s", LongestInterruption);
     return figures;
 }
@@ -126,11 +198,12 @@ SideBySideText(const Summary& emulated, const std::vector<FigurePair>& figures)
             worst = &figure;
         }
     }
-    auto text = name + (worst == nullptr ? ": the simulation agrees with real etcd.\n\n"
+    const std::string real = emulated.kubernetes ? "real Kubernetes" : "real etcd";
+    auto text = name + (worst == nullptr ? ": the simulation agrees with " + real + ".\n\n"
                                          : ": the simulation is off by " + Percent(worst->Error()) +
                                                " at most: " + worst->what + ".\n\n");
     std::vector<std::vector<std::string>> rows = {
-        {"", "real etcd", "simulated", "its range", "", "error"}};
+        {"", real, "simulated", "its range", "", "error"}};
     for (const auto& figure : figures)
     {
         rows.push_back({figure.what,

@@ -33,7 +33,11 @@ struct FigurePair
     }
 };
 
-/// Latencies by operation and member, answers per second, and interruptions.
+/// What is compared of a run. With releases it is only the requests to etcd that they caused.
+Summary ComparedSummary(RunResult run);
+
+/// Latencies by operation and member, answers per second, and interruptions. With Kubernetes: the
+/// phases of the first release, and the number of requests to etcd by operation.
 /// @param simulated the same scenario with several seeds; not empty
 std::vector<FigurePair> PairFigures(const Summary& emulated, const std::vector<Summary>& simulated);
 

@@ -23,6 +23,17 @@ ProgressLine::~ProgressLine()
 }
 
 void
+ProgressLine::Show(const std::string& step)
+{
+    if (m_wanted)
+    {
+        m_shown = true;
+        std::fprintf(stderr, "\r\033[K%s: %s", m_title.c_str(), step.c_str());
+        std::fflush(stderr);
+    }
+}
+
+void
 ProgressLine::Show(std::uint64_t done, std::uint64_t total)
 {
     // Wall-clock time only decides when the line is drawn. The simulation does not see it.

@@ -26,6 +26,8 @@ class ProgressLine
     }
 
     void Show(std::uint64_t done, std::uint64_t total);
+    /// What happens now, in words. It is drawn at once.
+    void Show(const std::string& step);
 
   private:
     std::string m_title;

@@ -6,12 +6,67 @@
 namespace etcdlab
 {
 
-std::string
-WhyNotEmulated(const Scenario& scenario)
+namespace
 {
-    if (scenario.kubernetes)
+
+/// The first resource in these steps that the real client does not know; empty: none.
+std::string
+OnlySimulatedIn(const std::vector<kube::StepConfig>& steps)
+{
+    for (const auto& step : steps)
     {
-        return "a Kubernetes cluster is only simulated: expected a scenario with a workload";
+        auto found = step.verb == "node" ? "nodes" : OnlySimulatedIn(step.steps);
+        if (found.empty() && !Contains({"", "configmaps", "secrets"}, step.resource))
+        {
+            found = step.resource;
+        }
+        if (!found.empty())
+        {
+            return found;
+        }
+    }
+    return "";
+}
+
+std::string
+WhyNoRealKubernetes(const Scenario& scenario)
+{
+    const auto& config = *scenario.kubernetes;
+    std::string resource;
+    const auto profile = config.profile.value_or(kube::Profile());
+    for (const auto& phase : profile.phases)
+    {
+        resource = resource.empty() ? OnlySimulatedIn(phase.steps) : resource;
+    }
+    for (const auto& [name, objects] : profile.objects)
+    {
+        for (const auto& object : objects)
+        {
+            resource =
+                Contains({"configmaps", "secrets"}, object.resource) ? resource : object.resource;
+        }
+    }
+    return !resource.empty() ? "the profile's " + resource +
+                                   " are only simulated: expected configmaps and secrets"
+           : config.nodes > 0 ? "kubelets are only simulated: expected kubernetes.nodes 0"
+           : scenario.client.balancer.name != "round-robin"
+               ? "a real API server has one balancer: expected client.balancer \"round-robin\""
+               : "";
+}
+
+} // namespace
+
+std::string
+WhyNotEmulated(const Scenario& scenario, bool apiServer)
+{
+    if (scenario.kubernetes && !apiServer)
+    {
+        return "a Kubernetes cluster is only simulated, unless `emulate --kube-apiserver` names a "
+               "real API server";
+    }
+    if (auto reason = scenario.kubernetes ? WhyNoRealKubernetes(scenario) : ""; !reason.empty())
+    {
+        return reason;
     }
     if (scenario.accounting == Accounting::THESIS)
     {
@@ -49,6 +104,7 @@ WhyNotEmulated(const Scenario& scenario)
                                                        "full-disk",
                                                        "site-loss",
                                                        "restart-api-server",
+                                                       "upgrade",
                                                        "save-snapshot",
                                                        "restore-snapshot",
                                                        "force-new-cluster"};

@@ -10,6 +10,7 @@ namespace etcdlab
 {
 
 /// Why real processes cannot do what a scenario asks for; empty: they can.
-std::string WhyNotEmulated(const Scenario& scenario);
+/// @param apiServer whether there is a real kube-apiserver
+std::string WhyNotEmulated(const Scenario& scenario, bool apiServer = false);
 
 } // namespace etcdlab

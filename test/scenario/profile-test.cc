@@ -337,7 +337,7 @@ TEST(Profiles, AllThatAreShippedCanBeRead)
             ++count;
         }
     }
-    EXPECT_EQ(count, 5);
+    EXPECT_EQ(count, 6);
 }
 
 TEST(Profiles, SchemaInTheRepositoryIsThePrograms)

@@ -15,6 +15,7 @@
 #include <filesystem>
 #include <map>
 #include <random>
+#include <regex>
 #include <sys/wait.h>
 #include <thread>
 #include <unistd.h>
@@ -60,7 +61,8 @@ class Emulation : public ProgramFixture
     /// Whether this machine lets us make network namespaces and devices.
     bool IsPossible()
     {
-        static const auto first = Run("emulate seed --set workload.count=1 --disk " + Disk());
+        static const auto first =
+            Run("emulate seed --tries 1 --set workload.count=1 --disk " + Disk());
         const bool possible = first.err.find("emulation needs") == std::string::npos;
         EXPECT_TRUE(!possible || first.code == 0) << first.err;
         return possible;
@@ -80,9 +82,10 @@ class Emulation : public ProgramFixture
         {
             // Named otherwise than the scenario, which would mean the directory at the next attempt.
             const auto result = m_directory / (scenario + "-" + std::to_string(attempt));
-            const auto outcome = Run("emulate " + scenario +
-                                     " --set workload.count=30 --set workload.warmup=3 --disk " +
-                                     Disk() + options + " --out " + result.string());
+            const auto outcome =
+                Run("emulate " + scenario +
+                    " --tries 1 --set workload.count=30 --set workload.warmup=3 --disk " + Disk() +
+                    options + " --out " + result.string());
             EXPECT_EQ(outcome.code, 0) << outcome.err;
             const auto summary = ReadSummary(result);
             if (Error(summary, demanded) <= ALLOWED || attempt == 3)
@@ -125,6 +128,85 @@ TEST_F(Emulation, RealEtcdTakesWhatTheThesisLinksDemand)
     EXPECT_LE(error, ALLOWED);
     EXPECT_EQ(optimised.latency.at("put").size(), 2U) << "HAProxy sent a put to a follower";
     EXPECT_EQ(optimised.facts.emulation->congestionControl, "cubic");
+}
+
+TEST_F(Emulation, ARealApiServerAsksEtcdWhatTheSimulatedOneDoes)
+{
+    if (!IsPossible() ||
+        Shell("'" ETCDLAB_SOURCE_DIR "/test/system/kubernetes-programs.sh' >programs 2>why") != 0)
+    {
+        GTEST_SKIP() << "no network namespaces, or no Kubernetes here: "
+                     << Contents(m_directory / "why");
+    }
+    for (const std::string scenario : {"baseline", "optimised"})
+    {
+        const auto run =
+            Run("emulate " + scenario +
+                " --kube-apiserver \"$(cat programs)/kube-apiserver\" --compare --tries 1 --disk " +
+                Disk() +
+                " --set kubernetes.settle=3s --set kubernetes.parameters.times=3 --set "
+                "transport=message");
+        ASSERT_EQ(run.code, 0) << run.err;
+        // Three of each verb. A deletion reads first; what is watched is created, too; etcd 3.4.23 serves each list.
+        for (const auto& [kind, count] : {std::pair("Range-get", "6"),
+                                          {"Range-list", "3"},
+                                          {"Txn-create", "6"},
+                                          {"Txn-update", "3"},
+                                          {"Txn-delete", "3"}})
+        {
+            const std::regex row(std::string(kind) + ", requests +" + count + R"(\.00 +)" + count +
+                                 R"(\.00 )");
+            EXPECT_TRUE(std::regex_search(run.out, row)) << kind << "\n" << run.out;
+        }
+        EXPECT_NE(run.out.find("phase watch"), std::string::npos) << run.out;
+    }
+}
+
+TEST_F(Emulation, RepeatsARunInWhichTheMachineStoodStill)
+{
+    if (!IsPossible())
+    {
+        GTEST_SKIP() << "no network namespaces here";
+    }
+    // The load has begun when the probe's file is there. The command's child leads a group of all its processes.
+    Write(
+        "stall.sh",
+        R"("$1" emulate lan --set workload.rate=20/s --set workload.count=60 --tries 2 --disk . --out out 2>err >log &
+        for i in $(seq 600); do [ -e etcdlab-emulate-*/run/probe ] && break; sleep 0.1; done
+        sleep 0.3
+        group=$(grep -ls "^PPid:.$!\$" /proc/[0-9]*/status | cut -d / -f 3)
+        kill -STOP -$group; sleep 0.5; kill -CONT -$group
+        wait $!)");
+    EXPECT_EQ(Shell("sh stall.sh '" ETCDLAB_PROGRAM "'"), 0);
+    const auto told = Contents(m_directory / "err");
+    EXPECT_TRUE(std::regex_search(
+        told, std::regex(R"(it stood still for [1-9]\d\.\d % .* The run is repeated\.)")))
+        << told;
+}
+
+TEST_F(Emulation, TakesAReleaseCandidateAndAnyTimeZone)
+{
+    if (!IsPossible())
+    {
+        GTEST_SKIP() << "no network namespaces here";
+    }
+    const auto etcd = Write("it's etcd", R"(#!/bin/sh
+        [ "$1" != --version ] || exec echo "etcd Version: 3.4.23-rc.1"
+        TZ=Asia/Kolkata exec etcd "$@")");
+    fs::permissions(etcd, fs::perms::owner_all);
+    const auto run =
+        Run("emulate lan --etcd \"./it's etcd\" --set workload.count=5 --set "
+            "member.snapshot_catchup_entries=7 "
+            "--set member.watch_progress_notify_interval=5s --tries 1 --out out --disk " +
+            Disk());
+    ASSERT_EQ(run.code, 0) << run.err;
+    EXPECT_NE(run.err.find("etcd 3.4.23-rc.1 has no flag for member.snapshot_catchup_entries"),
+              std::string::npos)
+        << run.err;
+    const auto facts = ReadSummary(m_directory / "out").facts;
+    const auto elections = facts.outcomes.value_or(Outcomes{}).elections;
+    ASSERT_FALSE(elections.empty());
+    EXPECT_LT(elections.back().time, facts.simulatedTime);
 }
 
 TEST_F(Emulation, LeavesNothingBehindHoweverItIsKilled)
@@ -175,7 +257,8 @@ TEST_F(Emulation, HaproxyTakesTheExportedConfiguration)
     EXPECT_EQ(Shell(std::string("'") + ETCDLAB_PROGRAM +
                     "' export haproxy optimised | sed -E 's/(server e[1-3]) e[1-3]/\\1 127.0.0.1/' "
                     ">proxy.cfg && "
-                    "grep -q 'server e3 127.0.0.1:2379' proxy.cfg && haproxy -c -f proxy.cfg "
+                    "grep -q 'JSON gateway' proxy.cfg && grep -q 'server e3 127.0.0.1:2379' "
+                    "proxy.cfg && haproxy -c -f proxy.cfg "
                     ">haproxy.log 2>&1"),
               0)
         << Contents(m_directory / "haproxy.log");
@@ -191,6 +274,19 @@ TEST_F(Emulation, SaysWhatItCannotDo)
     EXPECT_EQ(helm.code, 2);
     EXPECT_NE(helm.err.find("a Kubernetes cluster is only simulated"), std::string::npos)
         << helm.err;
+    const auto program = Run("emulate seed --kube-apiserver ./missing");
+    EXPECT_EQ(program.code, 2);
+    EXPECT_NE(program.err.find("--kube-apiserver: expected the program kube-apiserver"),
+              std::string::npos)
+        << program.err;
+    fs::permissions(Write("api", "#!/bin/sh\necho Kubernetes v1.34.3"), fs::perms::owner_all);
+    for (const auto& [scenario, reason] : {std::pair("idle-cluster", "kubelets are only simulated"),
+                                           {"many-pods", "the profile's pods are only simulated"}})
+    {
+        const auto run = Run(std::string("emulate --kube-apiserver ./api ") + scenario);
+        EXPECT_EQ(run.code, 2);
+        EXPECT_NE(run.err.find(reason), std::string::npos) << run.err;
+    }
 }
 
 } // namespace

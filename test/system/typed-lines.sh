@@ -17,12 +17,8 @@ for program in etcd etcdctl ip python3; do
 done
 isolated=(unshare --map-root-user --net --mount --pid --fork --kill-child)
 "${isolated[@]}" true || skip "there are no user namespaces"
-prefix=$(realpath ../..)/build/kubeadm
-if [[ ! -x $prefix/bin/kubeadm ]]; then
-    command -v micromamba >/dev/null || skip "micromamba, which installs kubeadm, is missing"
-    micromamba create --yes --quiet --prefix "$prefix" --channel conda-forge kubernetes-server=1.34 >&2
-fi
-export KUBEADM=$prefix/bin/kubeadm
+programs=$(./kubernetes-programs.sh) || skip "kubeadm is missing"
+export KUBEADM=$programs/kubeadm
 
 # kubeadm looks for a container runtime in /run, and for a default route. etcd wants a peer's address in its
 # certificate, and 127.0.0.1 is in all of them.

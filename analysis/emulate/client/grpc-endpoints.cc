@@ -28,7 +28,7 @@ ArgumentsOf(const ClientConfig& config)
     };
     if (config.keepaliveTime > Duration::zero())
     {
-        arguments.SetInt(GRPC_ARG_KEEPALIVE_TIME_MS, milliseconds(config.keepaliveTime));
+        arguments.SetInt(GRPC_ARG_KEEPALIVE_TIME_MS, milliseconds(config.KeepaliveTime()));
         arguments.SetInt(GRPC_ARG_KEEPALIVE_TIMEOUT_MS, milliseconds(config.keepaliveTimeout));
     }
     arguments.SetMaxReceiveMessageSize(-1);

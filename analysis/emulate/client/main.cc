@@ -81,9 +81,15 @@ main(int argc, char** argv)
         std::getline(std::cin, line);
         bool done = false;
         load.Begin([] { std::cout << "load" << std::endl; }, [&] { done = true; });
-        while (!done)
+        const bool first = std::string(argv[2]) == "0"; // only its output is read meanwhile
+        for (auto told = SteadyClock::now(); !done;)
         {
             io.run_one();
+            if (first && SteadyClock::now() > told + std::chrono::milliseconds(250))
+            {
+                told = SteadyClock::now();
+                std::cout << "ended " << load.Requests().size() << std::endl;
+            }
         }
         Print(load);
         std::cout.flush();

@@ -43,5 +43,32 @@ TEST(MemberLog, KeepsTheLastError)
     EXPECT_EQ(log.Error(), "discovery failed: \"member count is unequal\"");
 }
 
+TEST(MemberLog, ReadsLocalTimes)
+{
+    for (const std::string time :
+         {"02T00:00:01.5Z", "02T01:00:01.5+0100", "02T05:30:01.5+05:30", "01T20:30:01.5-0330"})
+    {
+        MemberLog log;
+        log.Add(R"({"ts":"1970-01-)" + time +
+                R"(","msg":"raft.node: a elected leader b at term 2"})");
+        EXPECT_EQ(log.News().at(0).time.time_since_epoch(), 24h + 1500ms) << time;
+    }
+}
+
+TEST(MemberLog, ReadsCalls)
+{
+    MemberLog log;
+    log.Add(
+        R"({"level":"debug","ts":"1970-01-01T00:00:02Z","msg":"request stats","start time":"1970-01-01T00:00:01.533Z","time spent":"230.953µs","remote":"10.0.0.1:41024","response type":"/etcdserverpb.KV/Range","request count":0,"request size":34,"response count":1,"response size":259,"request content":"key:\"/a\" "})");
+    log.Add(R"({"ts":"1970-01-01T00:00:02Z","msg":"request stats","time spent":"1m2.5s"})");
+    const auto& call = log.Calls().at(0);
+    EXPECT_EQ(call.start.time_since_epoch(), 1533ms);
+    EXPECT_EQ(call.took, 230'953ns);
+    EXPECT_EQ(call.from, "10.0.0.1");
+    EXPECT_EQ(call.method, "Range");
+    EXPECT_EQ(call.responseBytes, 259);
+    EXPECT_EQ(log.Calls().at(1).took, 62'500ms);
+}
+
 } // namespace
 } // namespace etcdlab
