@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab lab: gives out exercises and marks them.
 #include "analysis/command/commands.h"
+#include "analysis/explore/built-page.h"
 #include "analysis/lab/lab-directories.h"
 #include "analysis/run/run-scenario.h"
 
@@ -26,14 +27,32 @@ AddLabCommand(CLI::App& app)
         sub->add_option("--student",
                         options->student,
                         "whose numbers: each student has others [the lab's own]");
+        sub->add_option(
+            "--word", options->word, "the teacher's secret, which is part of an exam's draw");
         return sub;
     };
     auto* start = add("start", "Make a directory with a lab's task", "to be made [results/NAME]");
-    start->add_flag(
-        "--exam", options->exam, "no hints, and `lab check` does not say what is right");
-    start->callback([options] { StartLab(*options); });
-    auto* check =
-        add("check", "Mark what was handed in", "with answers.json, scenario.json [results/NAME]");
+    start
+        ->add_option(
+            "--names", options->names, "file with a name in each line: make a directory for each")
+        ->excludes("--student");
+    start->get_option("--word")->needs(start->add_flag(
+        "--exam", options->exam, "no hints, and `lab check` does not say what is right"));
+    start->add_flag_callback(
+        "--page",
+        [options] {
+            options->page = [](const Scenario& given, const nlohmann::ordered_json& task) {
+                return BuiltPage(given, {}, task);
+            };
+        },
+        "also write lab.html: the task for a browser, which saves a file to hand in");
+    start->callback([options] {
+        PrepareRuns();
+        StartLab(*options);
+    });
+    auto* check = add(
+        "check", "Mark what was handed in", "with the answers, or the page's file [results/NAME]");
+    check->add_flag("--why", options->why, "tell the reasons at once, without asking first");
     check->add_option("--all", options->all, "mark each directory in this one, named by student");
     check->add_option("--csv", options->csv, "file for the table of --all, with the reasons");
     check->footer("Exit code 0 if all points are earned, 4 if not; with --all always 0.");
@@ -44,7 +63,7 @@ AddLabCommand(CLI::App& app)
     command->footer("  etcdlab lab list\n"
                     "  etcdlab lab start 1\n"
                     "  etcdlab lab check 1\n"
-                    "  etcdlab lab start 1 class/ada --student ada\n"
+                    "  etcdlab lab start 1 class --names names.txt --page\n"
                     "  etcdlab lab check 1 --all class --csv marks.csv");
 }
 

@@ -72,7 +72,7 @@ HasBuiltPage()
 }
 
 std::string
-BuiltPage(const Scenario& start, const StartSites& sites)
+BuiltPage(const Scenario& start, const StartSites& sites, const nlohmann::ordered_json& task)
 {
     const auto path = BuiltPagePath();
     if (!HasBuiltPage())
@@ -81,7 +81,7 @@ BuiltPage(const Scenario& start, const StartSites& sites)
                          ", where scenarios/build-page.sh of etcdlab's source puts it");
     }
     static_cast<void>(ScenarioOf({{"scenario", ShortScenario(start)}})); // as the page will read it
-    return WithStart(ReadFile(path), StartElement(start, false, false, sites));
+    return WithStart(ReadFile(path), StartElement(start, false, false, sites, task));
 }
 
 PageAnswer

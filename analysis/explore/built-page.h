@@ -15,7 +15,9 @@ bool HasBuiltPage();
 
 /// That page, with another scenario to begin with.
 /// @throws InputError if there is no such page, or if the scenario needs other files
-std::string BuiltPage(const Scenario& start, const StartSites& sites = {});
+std::string BuiltPage(const Scenario& start,
+                      const StartSites& sites = {},
+                      const nlohmann::ordered_json& task = {});
 
 /// engine.js or engine.wasm out of that page: with them, a page goes on after the program has ended.
 /// The status is 404 if there is no such part, or no such page.

@@ -8,6 +8,7 @@
 #include "analysis/explore/page-scenario.h"
 #include "analysis/explore/simulated-answers.h"
 #include "analysis/lab/labs.h"
+#include "analysis/lab/topics.h"
 #include "analysis/ladder/film.h"
 #include "analysis/report/html-page.h"
 #include "analysis/report/report-assets.h"
@@ -98,9 +99,10 @@ Explorer::Page() const
     auto labs = OrderedJson::array();
     for (const auto& lab : ReadLabs({}))
     {
-        labs.push_back({{"name", lab.name}, {"title", lab.title}});
+        labs.push_back({{"name", lab.name}, {"title", lab.title}, {"minutes", lab.minutes}});
     }
-    OrderedJson given = {{"first", ShortScenario(FirstScenario({}))}, {"labs", labs}};
+    OrderedJson given = {
+        {"first", ShortScenario(FirstScenario({}))}, {"labs", labs}, {"topics", ReadTopics()}};
     for (const std::string name : {"regions", "three-regions"})
     {
         given["tables"][name] = ReadFile(ShippedDirectory() / "plans" / (name + ".csv"));

@@ -25,8 +25,8 @@ namespace etcdlab
  * | results | | `files`: those that `etcdlab run` writes, by name |
  * | film | `of`: "slowest", "first" or "leader-loss" | a film (film.h) |
  * | advise | no `scenario`, but `AdviceQuestion` and `simulate` | `Advice` (page/sites/advice.ts), also as each partial answer |
- * | lab | `lab`: its name | `title`, `text`, `hints`, `questions`, `may_change`, `scenario` |
- * | check | `lab`, `answers` | `lines`: what, points, of, says |
+ * | lab | `lab`: its name | `Task` (page/lessons/lab.ts), and `scenario` |
+ * | check | `lab`, `answers`, `student` if any | `lines`: what, points, of, says, asks |
  *
  * What is wrong comes as `error`, with the status 422. A scenario cannot name files, only what is
  * shipped.

@@ -92,12 +92,20 @@ RefuseFilesIn(const std::vector<std::string>& settings)
 }
 
 std::string
-StartElement(const Scenario& start, bool program, bool engine, const StartSites& sites)
+StartElement(const Scenario& start,
+             bool program,
+             bool engine,
+             const StartSites& sites,
+             const OrderedJson& task)
 {
     OrderedJson json = {{"scenario", ShortScenario(start)}};
     if (!sites.table.empty())
     {
         json["sites"] = {{"table", sites.table}, {"settings", sites.settings}};
+    }
+    if (!task.is_null())
+    {
+        json["task"] = task;
     }
     if (program)
     {

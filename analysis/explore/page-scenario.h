@@ -36,11 +36,13 @@ struct StartSites
  * @param program whether a program serves the page and answers it; then there is also `"program": true`
  * @param engine whether that program has an engine for the page, too (EnginePart); likewise `"engine": true`
  * @param sites with a table there is also `"sites": {"table", "settings"}`
+ * @param task a lab that is handed out with this scenario (PageTask); likewise `"task"`
  */
 std::string StartElement(const Scenario& start,
                          bool program,
                          bool engine = false,
-                         const StartSites& sites = {});
+                         const StartSites& sites = {},
+                         const nlohmann::ordered_json& task = {});
 
 /// The same page with another such element. @throws std::invalid_argument if it has none
 std::string WithStart(std::string page, const std::string& element);

@@ -153,34 +153,9 @@ LabAnswer(const nlohmann::json& question, PageWatch& watch)
     const auto name = question.value("lab", "");
     const auto& lab = FindLab(labs, name);
     StudentsLab own(lab, "", RunsFor(watch));
-    const auto whole = [&own](const std::vector<std::string>& texts) {
-        auto all = OrderedJson::array();
-        for (const auto& text : texts)
-        {
-            all.push_back(
-                WithValues(text, [&own](const LabValue& value) { return own.Value(value); }));
-        }
-        return all;
-    };
-    auto questions = OrderedJson::array();
-    for (const auto& each : lab.questions)
-    {
-        auto choices = OrderedJson::array();
-        for (const auto& mark : lab.marks)
-        {
-            if (mark.answer == each.key)
-            {
-                choices = Choices(mark);
-            }
-        }
-        questions.push_back({{"key", each.key}, {"ask", each.ask}, {"choices", choices}});
-    }
-    return {{"title", lab.title},
-            {"text", whole(lab.text)},
-            {"hints", whole(lab.hints)},
-            {"questions", questions},
-            {"may_change", lab.mayChange},
-            {"scenario", ShortScenario(own.Given())}};
+    auto task = PageTask(lab, own.Values());
+    task["scenario"] = ShortScenario(own.Given());
+    return task;
 }
 
 OrderedJson
@@ -191,14 +166,15 @@ CheckAnswer(const nlohmann::json& question, PageWatch& watch)
     const auto& lab = FindLab(labs, name);
     auto lines = OrderedJson::array();
     for (const auto& line :
-         StudentsLab(lab, "", RunsFor(watch))
+         StudentsLab(lab, question.value("student", ""), RunsFor(watch))
              .Check([&] { return question.value("answers", nlohmann::json::object()).dump(); },
                     [&] { return ScenarioOf(question); }))
     {
         lines.push_back({{"what", line.what},
                          {"points", line.verdict.points},
                          {"of", line.of},
-                         {"says", line.verdict.says}});
+                         {"says", line.verdict.says},
+                         {"asks", line.verdict.asks}});
     }
     return {{"lines", lines}};
 }

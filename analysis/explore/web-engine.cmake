@@ -63,7 +63,8 @@ list(FILTER studies INCLUDE REGEX "analysis/(advise|change|compare|explore|lab|l
 sweep/(expression|formula|plan-range|plan-value|run-row)\\.cc$")
 string(JOIN "|" unused page-server page-token built-page report-film film-cut # they serve, or read files
        advice-plan disk-silences false-elections timers advise-timers          # the page does not ask that
-       advise compare lab-directories editions simulate-[a-z]* message-order)  # they start processes
+       lab-directories lab-mistakes hand-out handed-in student-names editions  # for the directories of labs
+       advise compare class-[a-z]* simulate-[a-z]* message-order)              # they start processes
 list(FILTER studies EXCLUDE REGEX "/(${unused})\\.cc$")
 
 list(FILTER ETCDLAB_PURE EXCLUDE REGEX "/worker-pool\\.cc$") # a browser has no processes

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/lab/lab.h"
+#include "analysis/lab/lab-task.h"
+
+#include "analysis/lab/topics.h"
 #include "analysis/results/text.h"
 
 #include <algorithm>
@@ -39,16 +41,69 @@ WithProgram(std::string text, const std::string& program)
 }
 
 std::string
+WithValues(std::string text, const LabValues& values)
+{
+    for (auto start = text.find("${"); start != std::string::npos; start = text.find("${", start))
+    {
+        const auto end = text.find('}', start);
+        const auto formula = text.substr(start + 2, end - start - 2);
+        const auto value = formula.starts_with('/') ? values(LabMeasurement{{}, {}, formula})
+                                                    : values(LabFormula{formula});
+        text.replace(start,
+                     end - start + 1,
+                     value.is_string() ? value.get<std::string>()
+                                       : TrimmedNumber(value.get<double>(), 3));
+    }
+    return text;
+}
+
+/// The paragraphs that stand in one place.
+std::vector<std::string>
+TextsIn(std::string LabText::*place, const std::vector<LabText>& texts, const LabValues& values)
+{
+    std::vector<std::string> there;
+    for (const auto& text : texts)
+    {
+        if (!(text.*place).empty())
+        {
+            there.push_back(WithValues(text.*place, values));
+        }
+    }
+    return there;
+}
+
+std::vector<std::string>
+ChoicesFor(const Lab& lab, const LabQuestion& question)
+{
+    const auto mark = std::find_if(lab.marks.begin(), lab.marks.end(), [&](const LabMark& each) {
+        return each.answer == question.key;
+    });
+    return mark == lab.marks.end() ? std::vector<std::string>() : Choices(*mark);
+}
+
+/// The goal, the minutes, and what comes before and after.
+std::string
+Outline(const Lab& lab)
+{
+    std::string text;
+    const auto line = [&text](bool given, const std::string& label, const std::string& words) {
+        text += given ? "- **" + label + ":** " + words + "\n" : "";
+    };
+    line(!lab.goal.empty(), "Goal", lab.goal);
+    line(lab.minutes > 0, "Time", std::to_string(lab.minutes) + " minutes");
+    line(!lab.topics.empty(), "Read first", "[before.md](before.md)");
+    line(!lab.follows.empty(), "Do first", "lab " + Listed(lab.follows, "", "and"));
+    line(!lab.afterwards.empty(), "Afterwards", lab.afterwards);
+    return text.empty() ? "" : text + "\n";
+}
+
+std::string
 Questions(const Lab& lab)
 {
     std::string text = "In `answers.json`, in place of each `null`:\n\n";
     for (const auto& question : lab.questions)
     {
-        const auto mark =
-            std::find_if(lab.marks.begin(), lab.marks.end(), [&](const LabMark& candidate) {
-                return candidate.answer == question.key;
-            });
-        const auto choices = mark == lab.marks.end() ? std::vector<std::string>() : Choices(*mark);
+        const auto choices = ChoicesFor(lab, question);
         text += "- `" + question.key + "`: " + question.ask +
                 (choices.empty() ? "" : ": " + Listed(choices, "\"", "or")) + "\n";
     }
@@ -107,22 +162,6 @@ Hints(const std::vector<std::string>& hints)
 
 } // namespace
 
-std::string
-WithValues(std::string text, const LabValues& values)
-{
-    for (auto start = text.find("${"); start != std::string::npos; start = text.find("${", start))
-    {
-        const auto end = text.find('}', start);
-        const auto formula = text.substr(start + 2, end - start - 2);
-        const auto value = values(LabFormula{formula});
-        text.replace(start,
-                     end - start + 1,
-                     value.is_string() ? value.get<std::string>()
-                                       : TrimmedNumber(value.get<double>(), 3));
-    }
-    return text;
-}
-
 std::map<std::string, std::string>
 LabFiles(const Lab& lab,
          const OrderedJson& given,
@@ -133,8 +172,9 @@ LabFiles(const Lab& lab,
     files["given.json"] = given.dump(2) + "\n";
     files["scenario.json"] = OrderedJson{{"extends", "given.json"}}.dump(2) + "\n";
     auto& readme = files["README.md"];
-    readme = "# " + lab.title + "\n\n";
-    for (const auto& paragraph : lab.text)
+    readme = "# " + lab.title + "\n\n" + Outline(lab) +
+             "![The cluster, with its round trips in ms](picture.svg)\n\n";
+    for (const auto& paragraph : TextsIn(&LabText::commandLine, lab.text, values))
     {
         readme += paragraph + "\n\n";
     }
@@ -151,10 +191,14 @@ LabFiles(const Lab& lab,
     }
     readme += ScenarioTask(lab, given, commands);
     readme += "Then, from where you started the lab: `" + commands.check + "`.\n";
-    if (!lab.hints.empty())
+    if (!lab.topics.empty())
+    {
+        files["before.md"] = TopicsText(lab.topics);
+    }
+    if (const auto hints = TextsIn(&LabText::commandLine, lab.hints, values); !hints.empty())
     {
         readme += "\nThere are hints in `hints.md`, each after some empty lines.\n";
-        files["hints.md"] = Hints(lab.hints);
+        files["hints.md"] = Hints(hints);
     }
     for (const char* name : {"README.md", "hints.md"})
     {
@@ -164,6 +208,29 @@ LabFiles(const Lab& lab,
         }
     }
     return files;
+}
+
+OrderedJson
+PageTask(const Lab& lab, const LabValues& values)
+{
+    auto questions = OrderedJson::array();
+    for (const auto& question : lab.questions)
+    {
+        questions.push_back({{"key", question.key},
+                             {"ask", WithValues(question.ask, values)},
+                             {"choices", ChoicesFor(lab, question)}});
+    }
+    return {{"name", lab.name},
+            {"title", lab.title},
+            {"goal", lab.goal},
+            {"minutes", lab.minutes},
+            {"topics", lab.topics},
+            {"follows", lab.follows},
+            {"afterwards", lab.afterwards},
+            {"text", TextsIn(&LabText::page, lab.text, values)},
+            {"hints", TextsIn(&LabText::page, lab.hints, values)},
+            {"questions", questions},
+            {"may_change", lab.mayChange}};
 }
 
 } // namespace etcdlab

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/lab/lab.h"
 
+#include "analysis/lab/typed-answers.h"
 #include "analysis/results/text.h"
 #include "helper/scenario/document.h"
 
 #include <algorithm>
-#include <charconv>
 #include <cmath>
 #include <set>
 
@@ -26,28 +26,13 @@ Number(double value)
     return TrimmedNumber(value, 3);
 }
 
-/// A word in its normal form: "Commit notice." becomes "commit-notice".
-std::string
-Normal(std::string word)
-{
-    word.erase(word.find_last_not_of(" .") + 1);
-    word.erase(0, word.find_first_not_of(' '));
-    for (auto& c : word)
-    {
-        c = c == ' ' || c == '_'   ? '-'
-            : c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a')
-                                   : c;
-    }
-    return word;
-}
-
 /// Whether an answer is close enough to a value.
 bool
 Matches(const LabMark& mark, const Json& answer, const Json& value)
 {
     if (value.is_string())
     {
-        return answer.is_string() && Normal(answer) == Normal(value);
+        return answer.is_string() && IsWord(answer, value);
     }
     if (!answer.is_number() || !value.is_number())
     {
@@ -59,63 +44,12 @@ Matches(const LabMark& mark, const Json& answer, const Json& value)
     return std::abs(answer.get<double>() - number) <= tolerance;
 }
 
-/// An answer in the form that its question wants.
-struct TypedAnswer
+LabVerdict
+Wrong(const LabMark& mark, const std::string& found, const std::string& because)
 {
-    Json value;
-    std::string flaw = {}; //!< why it cannot be marked; empty: it can
-};
-
-/// Read a number in quotes: "450", "343,3", or "450 ms" if the question's key ends with "_ms".
-TypedAnswer
-NumberInAnswer(const std::string& key, const std::string& typed)
-{
-    auto text = typed;
-    const bool inMs = key.ends_with("_ms");
-    text.erase(text.find_last_not_of(' ') + 1);
-    if (inMs && text.ends_with("ms"))
-    {
-        text.erase(text.size() - 2);
-    }
-    text.erase(text.find_last_not_of(' ') + 1);
-    text.erase(0, text.find_first_not_of(' '));
-    std::replace(text.begin(), text.end(), ',', '.');
-    double number = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-    if (error != std::errc() || end != text.data() + text.size() || !std::isfinite(number))
-    {
-        return {typed,
-                typed + (inMs ? ": a number of milliseconds" : ": a number") +
-                    " is wanted, such as 1234.5"};
-    }
-    const auto point = text.find('.');
-    if (point != std::string::npos && point + 4 == text.size() && std::abs(number) >= 1 &&
-        std::abs(number) < 1000)
-    {
-        return {typed,
-                typed + ": may have a thousands separator; write " + text.substr(0, point) +
-                    text.substr(point + 1) + " or " + text + ", without quotes"};
-    }
-    return {number};
-}
-
-TypedAnswer
-AnswerAsWanted(const LabMark& mark, const Json& answer, bool wantsWord)
-{
-    if (answer.is_number())
-    {
-        return {answer,
-                wantsWord ? Number(answer.get<double>()) + ": a word in quotes is wanted" : ""};
-    }
-    const auto text = answer.get<std::string>();
-    if (!wantsWord)
-    {
-        return NumberInAnswer(mark.answer, text);
-    }
-    const auto choices = Choices(mark);
-    const auto chosen = [&](const std::string& word) { return Normal(word) == Normal(text); };
-    const bool known = choices.empty() || std::any_of(choices.begin(), choices.end(), chosen);
-    return {answer, known ? "" : text + ": not one of the answers to choose from"};
+    return {0,
+            because.empty() ? found : found + ": " + because,
+            mark.helps.empty() ? "" : found + ": not yet. " + mark.helps};
 }
 
 LabVerdict
@@ -137,14 +71,14 @@ MarkAnswer(const LabMark& mark, const Json& typed, const LabValues& values)
     {
         if (Matches(mark, answer, values(mistake.is)))
         {
-            return {0, found + ": " + mistake.because};
+            return Wrong(mark, found, mistake.because);
         }
     }
     if (!flaw.empty())
     {
         return {0, flaw};
     }
-    return {0, found + (mark.because.empty() ? ": no" : ": " + mark.because)};
+    return Wrong(mark, found, mark.because.empty() ? "no" : mark.because);
 }
 
 /// The median of a figure over all runs; of two in the middle the lower one.
@@ -192,7 +126,7 @@ MarkMeasurement(const LabMark& mark, const LabWork& work, const LabValues& value
                            : Number(*value);
     const auto wanted =
         most && *value > *most ? "at most " + Number(*most) : "at least " + Number(*least);
-    return {0, found + ", wanted " + wanted + (mark.because.empty() ? "" : ": " + mark.because)};
+    return Wrong(mark, found + ", wanted " + wanted, mark.because);
 }
 
 bool
@@ -200,7 +134,11 @@ MayChange(const Lab& lab, const std::string& pointer)
 {
     auto path = pointer.substr(1);
     std::replace(path.begin(), path.end(), '/', '.');
-    const auto covers = [&](const std::string& allowed) {
+    const auto covers = [&](std::string allowed) {
+        if (allowed.ends_with(".rtt")) // an effective scenario has delays
+        {
+            allowed.replace(allowed.rfind('.'), std::string::npos, ".delay");
+        }
         return path == allowed || path.rfind(allowed + ".", 0) == 0;
     };
     return path == "name" || path == "description" || path == "defaults" ||
@@ -239,6 +177,17 @@ FindChanges(const Lab& lab,
 }
 
 } // namespace
+
+std::vector<std::string>
+Lab::QuestionKeys() const
+{
+    std::vector<std::string> keys;
+    for (const auto& question : questions)
+    {
+        keys.push_back(question.key);
+    }
+    return keys;
+}
 
 std::vector<std::string>
 Choices(const LabMark& mark)
@@ -287,6 +236,13 @@ std::string
 FlawOfAnswer(const LabMark& mark, const Json& answer, const LabValues& values)
 {
     return AnswerAsWanted(mark, answer, values(mark.is).is_string()).flaw;
+}
+
+bool
+AreSameNumber(const LabMark& mark, const Json& one, const Json& other)
+{
+    const auto number = AnswerAsWanted(mark, other, false).value;
+    return number.is_number() && Matches(mark, AnswerAsWanted(mark, one, false).value, number);
 }
 
 LabVerdict

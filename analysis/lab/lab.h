@@ -66,7 +66,8 @@ struct LabMark
     std::optional<LabValue> atLeast;
     std::optional<LabValue> atMost;
 
-    std::string because; //!< a hint for wrong work, if no mistake says more
+    std::string helps;   //!< a question for those who are wrong the first time; may be empty
+    std::string because; //!< the reason for wrong work, if no mistake says more
 };
 
 /// The words to choose from, sorted: the right one and the mistakes. Else the answer is free.
@@ -79,12 +80,25 @@ struct LabQuestion
     std::string ask; //!< the question with the answer's unit, without the choices
 };
 
+/// A paragraph, as it reads in each place. Empty: it is left out there.
+struct LabText
+{
+    std::string commandLine;
+    std::string page;
+};
+
 struct Lab
 {
-    std::string name; //!< the name of its directory, "01-arithmetic"
+    std::filesystem::path file; //!< its lab.json
+    std::string name;           //!< the name of its directory, "01-arithmetic"
     std::string title;
-    std::vector<std::string> text;      //!< paragraphs
-    std::vector<std::string> hints;     //!< each one says more than the one before
+    std::string goal;
+    std::uint64_t minutes = 0;        //!< 0: unknown
+    std::vector<std::string> topics;  //!< what one must know before (topics.h)
+    std::vector<std::string> follows; //!< the labs that come before
+    std::string afterwards;           //!< what one will know
+    std::vector<LabText> text;
+    std::vector<LabText> hints;         //!< each one says more than the one before
     std::filesystem::path scenario;     //!< the scenario to start from
     std::vector<std::string> settings;  //!< for each of its scenarios: an older release's defaults
     bool countsFailures = true;         //!< whether failed requests count in latencies (LabSummary)
@@ -96,6 +110,8 @@ struct Lab
     std::uint64_t seeds = 1;            //!< what is handed in runs with so many; the median counts
     std::vector<LabQuestion> questions; //!< in the order of `marks`
     std::vector<LabMark> marks;
+
+    std::vector<std::string> QuestionKeys() const;
 };
 
 /**
@@ -106,14 +122,6 @@ struct Lab
  * @throws InputError
  */
 Lab ReadLab(std::string_view text, const std::filesystem::path& path);
-
-/**
- * Read answers: an object with a number, a word or null (no answer) for each question.
- * @throws InputError
- */
-std::map<std::string, nlohmann::json> ReadAnswers(const Lab& lab,
-                                                  std::string_view text,
-                                                  const std::string& label);
 
 /**
  * Changes in a scenario that the lab does not allow: "/links/api-e1/delay: is given as \"125ms\",
@@ -133,6 +141,7 @@ struct LabVerdict
 {
     unsigned points = 0; //!< the points earned
     std::string says;    //!< what was found, and what is wrong with it
+    std::string asks = {}; //!< what was found, and the question that helps; empty: there is none
 };
 
 /// The work that was handed in.
@@ -149,30 +158,10 @@ std::string FlawOfAnswer(const LabMark& mark,
                          const nlohmann::json& answer,
                          const LabValues& values);
 
+/// Whether two students gave the same number, as far as the mark can tell.
+bool AreSameNumber(const LabMark& mark, const nlohmann::json& one, const nlohmann::json& other);
+
 /// Mark a piece of work.
 LabVerdict Mark(const LabMark& mark, const LabWork& work, const LabValues& values);
-
-/// Replace each `${formula}` in a lab's text by what it comes to.
-std::string WithValues(std::string text, const LabValues& values);
-
-/// The commands in a lab's texts. They work in the directory from which the lab was started.
-struct LabCommands
-{
-    std::string program; //!< "etcdlab"
-    std::string run;     //!< simulates scenario.json in the lab's directory
-    std::string check;   //!< marks the work in the lab's directory
-};
-
-/**
- * Make the files of a lab's directory: README.md with the task, hints.md, answers.json, and
- * scenario.json, which extends given.json. They need no other files. `etcdlab …` in texts and hints
- * is replaced by a command that works, `${…}` by what the formula in it comes to.
- *
- * @param given the effective scenario to start from
- */
-std::map<std::string, std::string> LabFiles(const Lab& lab,
-                                            const nlohmann::ordered_json& given,
-                                            const LabValues& values,
-                                            const LabCommands& commands);
 
 } // namespace etcdlab

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/lab/labs.h"
 
+#include "analysis/lab/typed-answers.h"
+#include "analysis/ladder/topology-drawing.h"
 #include "analysis/results/summary.h"
 #include "analysis/sweep/expression.h"
 #include "analysis/sweep/run-row.h"
@@ -90,10 +92,20 @@ ReadLabs(const fs::path& directory)
     return all;
 }
 
+std::vector<std::string>
+LabNames(const std::vector<Lab>& labs)
+{
+    std::vector<std::string> names;
+    for (const auto& lab : labs)
+    {
+        names.push_back(lab.name);
+    }
+    return names;
+}
+
 const Lab&
 FindLab(const std::vector<Lab>& labs, const std::string& name)
 {
-    std::vector<std::string> names;
     for (const auto& lab : labs)
     {
         const auto number = lab.name.substr(0, lab.name.find('-'));
@@ -101,9 +113,8 @@ FindLab(const std::vector<Lab>& labs, const std::string& name)
         {
             return lab;
         }
-        names.push_back(lab.name);
     }
-    throw InputError(Unknown("lab", name, names));
+    throw InputError(Unknown("lab", name, LabNames(labs)));
 }
 
 Json
@@ -176,13 +187,19 @@ StudentsLab::Summarize(const Scenario& scenario) const
                                 : Json(SummaryJson(MakeSummary(result)));
 }
 
-Json
-StudentsLab::Measure(const LabMeasurement& measurement)
+Scenario
+StudentsLab::ScenarioOf(const LabMeasurement& measurement) const
 {
     auto settings = m_settings;
     settings.insert(settings.end(), measurement.settings.begin(), measurement.settings.end());
-    const auto& path = measurement.scenario.empty() ? m_lab.scenario : measurement.scenario;
-    const auto scenario = ReadScenarioFile(path, settings);
+    return ReadScenarioFile(measurement.scenario.empty() ? m_lab.scenario : measurement.scenario,
+                            settings);
+}
+
+Json
+StudentsLab::Measure(const LabMeasurement& measurement)
+{
+    const auto scenario = ScenarioOf(measurement);
     const auto [summary, added] =
         m_measured->summaries.try_emplace(EffectiveScenario(scenario), nullptr);
     if (added)
@@ -192,7 +209,7 @@ StudentsLab::Measure(const LabMeasurement& measurement)
     auto value = ValueAt(summary->second, measurement.at);
     if (value.is_null())
     {
-        throw InputError(m_lab.name + "/lab.json: a run of " + path.string() +
+        throw InputError(m_lab.name + "/lab.json: a run of " + scenario.name +
                          " measures nothing at " + measurement.at);
     }
     return value;
@@ -238,29 +255,45 @@ StudentsLab::Value(const LabValue& value)
     return word ? Json(*word) : Json(std::get<double>(value));
 }
 
+LabValues
+StudentsLab::Values()
+{
+    return [this](const LabValue& value) { return Value(value); };
+}
+
 std::map<std::string, std::string>
 StudentsLab::Files(const LabCommands& commands)
 {
-    auto given = nlohmann::ordered_json::parse(EffectiveScenario(Given()));
+    const auto scenario = Given();
+    auto given = nlohmann::ordered_json::parse(EffectiveScenario(scenario));
     given.erase("name"); // the new scenario has its own name and description
     given.erase("description");
     if (given["defaults"] == "")
     {
         given["defaults"] = ETCDLAB_VERSION; // see ReleaseOfWork
     }
-    return LabFiles(
-        m_lab, given, [this](const LabValue& value) { return Value(value); }, commands);
+    auto files = LabFiles(m_lab, given, Values(), commands);
+    files["picture.svg"] = TopologyPicture(scenario, scenario.leader);
+    return files;
+}
+
+std::string
+StudentsLab::ForbiddenIn(const Scenario& scenario) const
+{
+    const auto changes = ForbiddenChanges(m_lab, m_given, Json::parse(EffectiveScenario(scenario)));
+    if (changes.size() > 1)
+    {
+        return changes.front() + ", and " + std::to_string(changes.size() - 1) + " more";
+    }
+    return changes.empty() ? "" : changes.front();
 }
 
 void
 StudentsLab::RunHandedIn(const Scenario& scenario, LabWork& work)
 {
-    const auto changes = ForbiddenChanges(m_lab, m_given, Json::parse(EffectiveScenario(scenario)));
-    if (!changes.empty())
+    if (const auto changes = ForbiddenIn(scenario); !changes.empty())
     {
-        work.whyNoSummary =
-            "scenario.json changes what is given: " + changes.front() +
-            (changes.size() > 1 ? ", and " + std::to_string(changes.size() - 1) + " more" : "");
+        work.whyNoSummary = "the scenario changes what is given: " + changes;
         return;
     }
     try
@@ -309,9 +342,7 @@ StudentsLab::Check(const std::function<std::string()>& answers,
     std::vector<Line> lines;
     for (const auto& mark : m_lab.marks)
     {
-        lines.push_back({mark.what, mark.points, Mark(mark, work, [this](const LabValue& value) {
-                             return Value(value);
-                         })});
+        lines.push_back({mark.what, mark.points, Mark(mark, work, Values())});
     }
     return lines;
 }

@@ -2,7 +2,7 @@
 // Gives out labs and marks them. Each student has numbers of his own.
 #pragma once
 
-#include "analysis/lab/lab.h"
+#include "analysis/lab/lab-task.h"
 #include "analysis/results/simulation.h"
 
 #include <functional>
@@ -19,6 +19,8 @@ std::filesystem::path LabsDirectory(const std::filesystem::path& directory);
 /// The labs in a directory, by name. @param directory empty: the shipped ones @throws InputError
 std::vector<Lab> ReadLabs(const std::filesystem::path& directory);
 
+std::vector<std::string> LabNames(const std::vector<Lab>& labs);
+
 /// Find a lab by its number or its name. @throws InputError with the most similar name
 const Lab& FindLab(const std::vector<Lab>& labs, const std::string& name);
 
@@ -34,11 +36,20 @@ class StudentsLab
     /// The scenario to start from. @throws InputError
     Scenario Given() const;
 
+    /// The scenario of a measurement. @throws InputError
+    Scenario ScenarioOf(const LabMeasurement& measurement) const;
+
     /// Work out a value of the lab. @throws InputError if there is none
     nlohmann::json Value(const LabValue& value);
 
-    /// The files to give out, see LabFiles.
+    /// Value as a function. It must not outlive this object.
+    LabValues Values();
+
+    /// The files to give out: those of LabFiles, and picture.svg.
     std::map<std::string, std::string> Files(const LabCommands& commands);
+
+    /// What a scenario changes although it may not; empty: nothing.
+    std::string ForbiddenIn(const Scenario& scenario) const;
 
     struct Line
     {

@@ -2,7 +2,6 @@
 #include "analysis/lab/lab.h"
 #include "analysis/sweep/plan-range.h"
 #include "helper/scenario/plan-reader.h"
-#include "model/base/nearest.h"
 
 #include <algorithm>
 #include <charconv>
@@ -38,6 +37,36 @@ Texts(const PlanReader& reader, const std::string& key)
         texts.push_back(text);
     }
     return texts;
+}
+
+std::string
+TextIfGiven(const PlanReader& reader, const std::string& key)
+{
+    return reader.Has(key) ? reader.Text(key) : "";
+}
+
+/// Read a list of texts, each for both places or as {"command_line": "…", "page": "…"}.
+std::vector<LabText>
+Paragraphs(const PlanReader& reader, const std::string& key)
+{
+    const auto list = reader.Has(key) ? reader.Get(key) : Json::array();
+    if (!list.is_array())
+    {
+        reader.Fail(key, "expected a list of texts, found " + Found(list));
+    }
+    std::vector<LabText> paragraphs;
+    for (std::size_t i = 0; i < list.size(); ++i)
+    {
+        if (list[i].is_string())
+        {
+            paragraphs.push_back({list[i], list[i]});
+            continue;
+        }
+        const auto places = reader.Element(key, i);
+        places.Known({"command_line", "page"});
+        paragraphs.push_back({TextIfGiven(places, "command_line"), TextIfGiven(places, "page")});
+    }
+    return paragraphs;
 }
 
 /// Read a JSON pointer, which may end with "/#".
@@ -127,17 +156,6 @@ ReadWithin(const PlanReader& reader, LabMark& mark)
     }
 }
 
-std::vector<std::string>
-QuestionKeys(const Lab& lab)
-{
-    std::vector<std::string> keys;
-    for (const auto& question : lab.questions)
-    {
-        keys.push_back(question.key);
-    }
-    return keys;
-}
-
 void
 ReadMeasure(const PlanReader& reader, const Lab& lab, LabMark& mark)
 {
@@ -161,7 +179,7 @@ void
 ReadAnswer(const PlanReader& reader, const Lab& lab, LabMark& mark)
 {
     mark.answer = reader.Text("answer");
-    const auto keys = QuestionKeys(lab);
+    const auto keys = lab.QuestionKeys();
     if (std::find(keys.begin(), keys.end(), mark.answer) == keys.end())
     {
         reader.Fail("answer", Unknown("answer", mark.answer, keys));
@@ -196,11 +214,13 @@ ReadMark(const PlanReader& reader, const Lab& lab)
                   "measure",
                   "at_least",
                   "at_most",
+                  "helps",
                   "because"});
     LabMark mark;
     mark.points = static_cast<unsigned>(reader.Count("points", 1, 100));
     mark.what = reader.Text("what");
-    mark.because = reader.Has("because") ? reader.Text("because") : "";
+    mark.helps = TextIfGiven(reader, "helps");
+    mark.because = TextIfGiven(reader, "because");
     if (reader.Has("answer") == reader.Has("measure"))
     {
         reader.Fail("", "expected either \"answer\" or \"measure\"");
@@ -237,13 +257,32 @@ ReadLab(std::string_view text, const std::filesystem::path& path)
 {
     const auto document = ParseDocument(text, path.string());
     const PlanReader root(document, "");
-    root.Known(
-        {"title", "text", "hints", "scenario", "may_change", "vary", "seeds", "answers", "marks"});
+    root.Known({"title",
+                "goal",
+                "minutes",
+                "topics",
+                "follows",
+                "afterwards",
+                "text",
+                "hints",
+                "scenario",
+                "may_change",
+                "vary",
+                "seeds",
+                "answers",
+                "marks"});
     Lab lab;
+    lab.file = path;
     lab.name = path.parent_path().filename().string();
     lab.title = root.Text("title");
-    lab.text = Texts(root, "text");
-    lab.hints = Texts(root, "hints");
+    lab.goal = TextIfGiven(root, "goal");
+    constexpr std::uint64_t MOST_MINUTES = 10'000;
+    lab.minutes = root.Has("minutes") ? root.Count("minutes", 1, MOST_MINUTES) : 0;
+    lab.topics = Texts(root, "topics");
+    lab.follows = Texts(root, "follows");
+    lab.afterwards = TextIfGiven(root, "afterwards");
+    lab.text = Paragraphs(root, "text");
+    lab.hints = Paragraphs(root, "hints");
     lab.scenario = root.ScenarioFile("scenario");
     lab.wantsScenario = root.Has("may_change");
     lab.mayChange = Texts(root, "may_change");
@@ -276,38 +315,6 @@ ReadLab(std::string_view text, const std::filesystem::path& path)
     }
     OrderQuestions(lab);
     return lab;
-}
-
-std::map<std::string, Json>
-ReadAnswers(const Lab& lab, std::string_view text, const std::string& label)
-{
-    const auto document = ParseDocument(text, label);
-    if (!document.value.is_object())
-    {
-        document.Fail("",
-                      "expected an object {...} with the answers, found " + Found(document.value));
-    }
-    const auto keys = QuestionKeys(lab);
-    std::map<std::string, Json> answers;
-    for (const auto& [key, value] : document.value.items())
-    {
-        const auto meant = Nearest(key, keys);
-        if (meant && !document.value.contains(*meant))
-        {
-            document.Fail(Below("", key), Unknown("key", key, keys));
-        }
-        if (value.is_null() || std::find(keys.begin(), keys.end(), key) == keys.end())
-        {
-            continue;
-        }
-        if (!value.is_number() && !value.is_string())
-        {
-            document.Fail(Below("", key),
-                          "expected a number, a word in quotes or null, found " + Found(value));
-        }
-        answers[key] = value;
-    }
-    return answers;
 }
 
 } // namespace etcdlab

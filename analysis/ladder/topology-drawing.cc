@@ -44,31 +44,12 @@ Label(Spot at, const std::string& text, const char* style)
            Coordinate(at.x) + "\" y=\"" + Coordinate(at.y) + "\">" + EscapedHtml(text) + "</text>";
 }
 
-} // namespace
-
-std::map<std::string, Spot>
-NodeSpots(const Scenario& scenario)
-{
-    const auto nodes = scenario.Nodes();
-    // The nodes that have an API server but no member come first.
-    const auto left = static_cast<double>(std::count_if(
-        nodes.begin(), nodes.end(), [&topology = scenario.topology](const auto& node) {
-            return Contains(topology.apiServers, node) && !Contains(topology.members, node);
-        }));
-    const auto step = 2 * std::numbers::pi / static_cast<double>(nodes.size());
-    std::map<std::string, Spot> spots;
-    auto angle = std::numbers::pi - step * (left - 1) / 2;
-    for (const auto& node : nodes)
-    {
-        spots[node] = {CENTER_X + RADIUS_X * std::cos(angle),
-                       CENTER_Y + RADIUS_Y * std::sin(angle)};
-        angle += step;
-    }
-    return spots;
-}
-
+/// @param attributes further ones of the svg element @param first what stands first in it
 std::string
-TopologyDrawing(const Scenario& scenario, const std::string& leader)
+TopologySvg(const Scenario& scenario,
+            const std::string& leader,
+            const std::string& attributes,
+            const std::string& first)
 {
     const auto nodes = scenario.Nodes();
     const auto links = scenario.AllLinks();
@@ -105,11 +86,52 @@ TopologyDrawing(const Scenario& scenario, const std::string& leader)
         role += Contains(proxies, node) ? (role.empty() ? "" : ", ") + std::string("proxy") : "";
         circles += role.empty() ? "" : Label({at.x, at.y + 42}, role, "role");
     }
-    return "<div class=\"drawing\"><svg role=\"img\" class=\"topology\" viewBox=\"0 0 820 410\" "
+    return "<svg " + attributes +
+           "role=\"img\" class=\"topology\" viewBox=\"0 0 820 410\" "
            "aria-label=\"" +
            EscapedHtml("Topology; round-trip times: " + words +
                        (leader.empty() ? "" : "; leader: " + leader)) +
-           "\">" + lines + circles + "</svg></div>\n";
+           "\">" + first + lines + circles + "</svg>";
+}
+
+} // namespace
+
+std::map<std::string, Spot>
+NodeSpots(const Scenario& scenario)
+{
+    const auto nodes = scenario.Nodes();
+    // The nodes that have an API server but no member come first.
+    const auto left = static_cast<double>(std::count_if(
+        nodes.begin(), nodes.end(), [&topology = scenario.topology](const auto& node) {
+            return Contains(topology.apiServers, node) && !Contains(topology.members, node);
+        }));
+    const auto step = 2 * std::numbers::pi / static_cast<double>(nodes.size());
+    std::map<std::string, Spot> spots;
+    auto angle = std::numbers::pi - step * (left - 1) / 2;
+    for (const auto& node : nodes)
+    {
+        spots[node] = {CENTER_X + RADIUS_X * std::cos(angle),
+                       CENTER_Y + RADIUS_Y * std::sin(angle)};
+        angle += step;
+    }
+    return spots;
+}
+
+std::string
+TopologyDrawing(const Scenario& scenario, const std::string& leader)
+{
+    return "<div class=\"drawing\">" + TopologySvg(scenario, leader, "", "") + "</div>\n";
+}
+
+std::string
+TopologyPicture(const Scenario& scenario, const std::string& leader)
+{
+    const std::string look = "<style>text { font: 15px sans-serif; paint-order: stroke; stroke: "
+                             "white; stroke-width: 5 } "
+                             ".link { stroke: #aaa } .node { fill: white; stroke: black } "
+                             ".leads { fill: white; stroke: black }</style>"
+                             "<rect width=\"100%\" height=\"100%\" fill=\"white\"/>";
+    return TopologySvg(scenario, leader, "xmlns=\"http://www.w3.org/2000/svg\" ", look) + "\n";
 }
 
 } // namespace etcdlab

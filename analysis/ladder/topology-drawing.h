@@ -29,4 +29,7 @@ std::map<std::string, Spot> NodeSpots(const Scenario& scenario);
  */
 std::string TopologyDrawing(const Scenario& scenario, const std::string& leader);
 
+/// The same drawing as an SVG file, with its own style.
+std::string TopologyPicture(const Scenario& scenario, const std::string& leader);
+
 } // namespace etcdlab

@@ -62,9 +62,21 @@ AddNames(const std::vector<std::string>& names, std::vector<std::string>& all)
 } // namespace
 
 PossibleFigures::PossibleFigures(const Sweep& sweep)
-    : m_sweep(sweep)
+    : PossibleFigures(
+          sweep.plan.points.size(),
+          [&sweep](std::size_t point) {
+              return sweep.ScenarioOf({point, 0});
+          },
+          QuantilesOf(sweep.plan.metrics))
 {
-    const auto quantiles = QuantilesOf(sweep.plan.metrics);
+}
+
+PossibleFigures::PossibleFigures(std::size_t count,
+                                 std::function<Scenario(std::size_t)> scenario,
+                                 const std::vector<std::string>& quantiles)
+    : m_count(count),
+      m_scenario(std::move(scenario))
+{
     for (const auto& key : SummaryKeys())
     {
         AddPossible(m_summary, key.path, quantiles);
@@ -75,13 +87,13 @@ PossibleFigures::PossibleFigures(const Sweep& sweep)
 }
 
 std::string
-PossibleFigures::Objection(const FigurePath& path)
+PossibleFigures::Objection(const FigurePath& path, bool several)
 {
-    return path.file == "summary.json" ? InSummary(path) : InTable(path);
+    return path.file == "summary.json" ? InSummary(path, several) : InTable(path);
 }
 
 std::string
-PossibleFigures::InSummary(const FigurePath& path)
+PossibleFigures::InSummary(const FigurePath& path, bool several)
 {
     const Json* here = &m_summary;
     for (const auto& key : path.keys)
@@ -111,7 +123,9 @@ PossibleFigures::InSummary(const FigurePath& path)
         }
         here = &*found;
     }
-    return here->is_object() ? "expected one figure, found several: " + Joined(NamesOf(*here)) : "";
+    return here->is_object() && !several
+               ? "expected one figure, found several: " + Joined(NamesOf(*here))
+               : "";
 }
 
 std::string
@@ -162,15 +176,16 @@ PossibleFigures::InTable(const FigurePath& path)
 bool
 PossibleFigures::Has(const std::string& kind, const std::string& name)
 {
-    if ((kind != OPERATION && kind != NODE && kind != SITE && kind != METRIC) || name.empty())
+    if ((kind != OPERATION && kind != NODE && kind != SITE && kind != METRIC) || name.empty() ||
+        m_count == 0)
     {
         return true;
     }
     SweepProgress progress("looking for " + name, m_looked, "points");
-    while (!Contains(m_names[kind], name) && m_looked < m_sweep.plan.points.size())
+    while (!Contains(m_names[kind], name) && m_looked < m_count)
     {
-        const auto scenario = m_sweep.ScenarioOf({m_looked++, 0});
-        progress.Show(m_looked, m_sweep.plan.points.size(), 0);
+        const auto scenario = m_scenario(m_looked++);
+        progress.Show(m_looked, m_count, 0);
         AddNames(scenario.Nodes(), m_names[NODE]);
         AddNames(scenario.AllMembers(), m_names[NODE]);
         for (const auto& [site, nodes] : scenario.topology.sites)

@@ -23,7 +23,7 @@ const fs::path LABS = ETCDLAB_SOURCE_DIR "/scenarios/labs";
 const fs::path SOLUTIONS = ETCDLAB_SOURCE_DIR "/test/system/lab-solutions";
 
 std::vector<std::string>
-LabNames()
+ShippedLabs()
 {
     std::vector<std::string> names;
     for (const auto& entry : fs::directory_iterator(LABS))
@@ -78,7 +78,7 @@ TEST_P(Labs, WrongAnswersAreToldWhy)
     for (const auto& answer : wrong)
     {
         HandIn(answer);
-        const auto run = Run("lab check " + GetParam() + " work");
+        const auto run = Run("lab check " + GetParam() + " work --why");
         EXPECT_EQ(run.code, 4) << run.err;
         EXPECT_NE(run.out.find(answer.at("because").get<std::string>()), std::string::npos)
             << answer << "\n"
@@ -86,15 +86,17 @@ TEST_P(Labs, WrongAnswersAreToldWhy)
     }
 }
 
-/// Ten students have ten seeds and other numbers. What is right and what is wrong follows them.
+/// Twenty students have twenty seeds and other numbers. What is right and what is wrong follows them.
 TEST_P(Labs, FitEachStudent)
 {
     const auto labs = ReadLabs("");
     const auto& lab = FindLab(labs, GetParam());
     std::set<std::string> given;
-    for (const char* student :
-         {"ada", "ben", "cem", "dua", "eve", "fay", "gus", "hao", "ida", "jon"})
+    std::vector<LabWork> earlier;
+    int fitAnother = 0;
+    for (int i = 0; i < 20; ++i)
     {
+        const auto student = "s" + std::to_string(i);
         StudentsLab own(lab, student, [](const auto& scenario) { return RunScenario(scenario); });
         const auto name = std::string("of-") + student;
         fs::create_directories(m_directory / name);
@@ -126,6 +128,13 @@ TEST_P(Labs, FitEachStudent)
             EXPECT_EQ(line.verdict.points, line.of)
                 << student << ": " << line.what << ": " << line.verdict.says;
         }
+        for (const auto& work : earlier)
+        {
+            fitAnother += std::all_of(lab.marks.begin(), lab.marks.end(), [&](const LabMark& mark) {
+                return mark.answer.empty() || Mark(mark, work, own.Values()).points > 0;
+            });
+        }
+        earlier.push_back({.answers = answers});
         // Each common mistake is refused with its reason. The scenario need not run again.
         for (const auto& mark : lab.marks)
         {
@@ -140,7 +149,30 @@ TEST_P(Labs, FitEachStudent)
             }
         }
     }
-    EXPECT_GE(given.size(), 9U) << "students have numbers of their own";
+    EXPECT_EQ(given.size(), 20U) << "students have numbers of their own";
+    EXPECT_LE(fitAnother, 19) << "of 190 pairs at most a tenth can swap their answers";
+}
+
+TEST_P(Labs, TellWhatTheyAreForInWordsThatFitThePage)
+{
+    const auto labs = ReadLabs("");
+    const auto& lab = FindLab(labs, GetParam());
+    EXPECT_FALSE(lab.goal.empty() || lab.afterwards.empty() || lab.topics.empty() ||
+                 lab.minutes == 0);
+    auto texts = PageTask(lab, StudentsLab(lab, "", {}).Values()).dump();
+    for (const auto& mark : lab.marks)
+    {
+        EXPECT_TRUE(mark.helps.ends_with('?')) << mark.what;
+        texts += mark.helps + mark.because;
+        for (const auto& mistake : mark.mistakes)
+        {
+            texts += mistake.because;
+        }
+    }
+    for (const char* alien : {"`etcdlab ", ".json", ".csv", ".pcap", "--set", "sweep", "${"})
+    {
+        EXPECT_EQ(texts.find(alien), std::string::npos) << alien << " in " << texts;
+    }
 }
 
 TEST_P(Labs, ALabThatWasStartedHasNoPointsYetAndCanBeHandedIn)
@@ -158,7 +190,7 @@ TEST_P(Labs, ALabThatWasStartedHasNoPointsYetAndCanBeHandedIn)
               "collected: expected a new or an empty directory, found one with work in it\n");
 }
 
-INSTANTIATE_TEST_SUITE_P(Shipped, Labs, testing::ValuesIn(LabNames()), [](const auto& param) {
+INSTANTIATE_TEST_SUITE_P(Shipped, Labs, testing::ValuesIn(ShippedLabs()), [](const auto& param) {
     auto name = param.param;
     std::replace(name.begin(), name.end(), '-', '_');
     return name;
@@ -186,76 +218,72 @@ TEST_F(LabProgram, ListsAndNamesWhatIsThere)
               "none; " ETCDLAB_PROGRAM " lab start 01-arithmetic makes one\n");
 }
 
-/// Thirty students: right ones, wrong ones, damaged files, and two who copied.
-TEST_F(LabProgram, MarksAClassAtOnce)
+TEST_F(LabProgram, AsksFirstAndTellsTheReasonLater)
 {
-    const auto labs = ReadLabs("");
-    const auto& lab = FindLab(labs, "2");
-    std::map<std::string, unsigned> expected;
-    const auto simulate = [](const auto& scenario) { return RunScenario(scenario); };
-    for (int i = 0; i < 30; ++i)
-    {
-        const auto student = "s" + std::to_string(10 + i);
-        const auto directory = "class/" + student + "/";
-        fs::create_directories(m_directory / directory);
-        StudentsLab own(lab, student, simulate);
-        for (const auto& [name, text] : own.Files({}))
-        {
-            Write(directory + name, text);
-        }
-        Write(directory + "student.json", Json{{"student", student}}.dump());
-        Json answers;
-        for (const auto& mark : lab.marks)
-        {
-            answers[mark.answer] = own.Value(mark.is);
-        }
-        expected[student] = 6;
-        if (i % 5 == 1)
-        {
-            answers["majority"] = "e1";
-            answers["notice_ms"] = 1;
-            expected[student] = 4;
-        }
-        Write(directory + "answers.json", answers.dump());
-        if (i % 5 == 2)
-        {
-            Write(directory + "answers.json", answers.dump() + ",");
-            expected[student] = 0;
-        }
-    }
-    // s39 hands in what s10 has; s35 the answers alone, whose numbers are not his.
-    fs::remove_all(m_directory / "class/s39");
-    fs::copy(m_directory / "class/s10", m_directory / "class/s39");
-    fs::copy_file(m_directory / "class/s10/answers.json",
-                  m_directory / "class/s35/answers.json",
-                  fs::copy_options::overwrite_existing);
-    const auto run = Run("lab check 2 --all class --csv marks.csv");
-    EXPECT_EQ(run.code, 0) << run.err;
-    EXPECT_NE(run.out.find("s39: was given out to s10"), std::string::npos) << run.out;
+    ASSERT_EQ(Run("lab start 8 work").code, 0);
+    EXPECT_NE(Contents(m_directory / "work/before.md").find("**majority**"), std::string::npos);
+    EXPECT_NE(Contents(m_directory / "work/picture.svg").find(">e3</text>"), std::string::npos);
+    Write("work/answers.json", R"({"lost_of_even": 2})");
+    const auto first = Run("lab check 8 work").out;
+    EXPECT_NE(first.find("2: not yet. How many must be left for a majority?\n"), std::string::npos)
+        << first;
+    EXPECT_EQ(first.find("half of them"), std::string::npos) << first;
+    Write("work/answers.json", R"({"lost_of_even": 2, "majority": 2})");
+    const auto second = Run("lab check 8 work").out;
+    EXPECT_NE(second.find("2: half of them are no majority"), std::string::npos) << second;
+    EXPECT_NE(second.find("2: not yet. Could two groups"), std::string::npos) << second;
+}
 
-    const auto rows = ReadTable(Contents(m_directory / "marks.csv"), "marks.csv");
-    EXPECT_EQ(rows.at(0).cells.size(), 6U + 5);
-    std::size_t students = 0;
-    while (students + 1 < rows.size())
-    {
-        const auto& cells = rows[++students].cells;
-        const auto points = std::stoul(cells.at(7));
-        if (cells[0] == "s39" || cells[0] == "s35")
-        {
-            EXPECT_LT(points, 6U) << cells[0] << " has another one's numbers";
-        }
-        else
-        {
-            EXPECT_EQ(points, expected.at(cells[0])) << cells[0] << ": " << cells.at(10);
-        }
-    }
-    EXPECT_EQ(students, 30U);
+TEST_F(LabProgram, TimesInATextAreThoseOfTheFiles)
+{
+    ASSERT_EQ(Run("lab start 13 work").code, 0);
+    ASSERT_EQ(Run("run work/scenario.json --out out").code, 0);
+    const int cut =
+        Json::parse(Contents(m_directory / "out/summary.json"))["faults"][0]["start_ms"];
+    EXPECT_NE(Contents(m_directory / "work/README.md").find("begins at " + std::to_string(cut)),
+              std::string::npos);
+}
+
+TEST_F(LabProgram, RefusesALabWithAMistakeBeforeStudentsMeetIt)
+{
+    fs::create_directories(m_directory / "labs/01-mine");
+    const auto start = [this](const std::string& mayChange,
+                              const std::string& measure,
+                              const std::string& more = "") {
+        Write("labs/01-mine/lab.json",
+              R"({"title": "T", "scenario": "baseline", )" + more + "\n\"may_change\": [\"" +
+                  mayChange +
+                  "\"],\n"
+                  R"("marks": [{"points": 1, "what": "n", "at_most": 1, "measure": ")" +
+                  measure + "\"}]}");
+        fs::remove_all(m_directory / "work");
+        const auto run = Run("lab --labs labs start 1 work");
+        EXPECT_EQ(run.code, run.err.empty() ? 0 : 2);
+        EXPECT_EQ(fs::exists(m_directory / "work"), run.err.empty());
+        return run.err.substr(0, run.err.find(" Known"));
+    };
+    const std::string mean = "/latency_ms/put/all/mean";
+    EXPECT_EQ(
+        start("proxy.nagel", mean),
+        "labs/01-mine/lab.json:2: /may_change: unknown setting \"nagel\": did you mean \"nagle\"?");
+    EXPECT_EQ(start("leader", "/latency_ms/put/all/maen")
+                  .find("labs/01-mine/lab.json:3: /marks/0/measure: unknown key \"maen\""),
+              0U);
+    EXPECT_NE(start("leader", "/latency_ms/put/e4/mean"), "");
+    EXPECT_NE(start("leader", mean, R"("topics": ["reeds"],)").find("did you mean \"reads\""),
+              std::string::npos);
+    EXPECT_EQ(start("topology.members", "/latency_ms/put/e4/mean"), "");
+    EXPECT_EQ(start("links.api-e1.rtt", "/outcomes/elections/1/term"), "");
+    Write("work/scenario.json",
+          R"({"extends": "given.json", "links": {"api-e1": {"rtt": "9ms"}}})");
+    EXPECT_EQ(Run("lab --labs labs check 1 work").out.find("what is given"), std::string::npos);
 }
 
 TEST_F(LabProgram, AnExamKeepsItsMarks)
 {
     ASSERT_EQ(Run("lab start 2 exam/ada --student ada --exam").code, 0);
     EXPECT_FALSE(fs::exists(m_directory / "exam/ada/hints.md"));
+    EXPECT_EQ(Contents(m_directory / "exam/ada/README.md").find("hint"), std::string::npos);
     const auto own = Run("lab check 2 exam/ada");
     EXPECT_EQ(own.code, 0) << own.err;
     EXPECT_NE(own.out.find("0 of 6 questions are answered"), std::string::npos) << own.out;

@@ -2,7 +2,8 @@
 // Puts the page together.
 import { find } from "./dom";
 import { startEngines } from "./engine/engines";
-import { type Listed, showLessons } from "./lessons/panel";
+import type { Task } from "./lessons/lab";
+import { type Course, showLessons } from "./lessons/panel";
 import type { Situation } from "./link/situation";
 import { ClusterMap } from "./map/map";
 import { Menu } from "./map/menu";
@@ -20,13 +21,14 @@ import { showSites } from "./sites/view";
 import { completer } from "./starts";
 import { state, update } from "./state";
 
-const start: Situation & { program?: boolean; engine?: boolean } = JSON.parse(find("start").textContent ?? "");
-const given: { first: string; labs: Listed[]; tables: Record<string, string> } = JSON.parse(find("given").textContent ?? "");
+const start: Situation & { program?: boolean; engine?: boolean; task?: Task } = JSON.parse(find("start").textContent ?? "");
+const given: Course & { first: string; tables: Record<string, string> } = JSON.parse(find("given").textContent ?? "");
 
 const ask = startEngines(start.program, start.engine);
 const adviser = new Adviser(ask);
 const examples = examplesOf(given.tables);
-const session = new Session(ask, completer(ask, adviser, start, given.first, examples));
+const course = { ...given, task: start.task };
+const session = new Session(ask, completer(ask, adviser, start, given.first, examples, course));
 const player = new Player(session);
 const menu = new Menu(find("menu"));
 
@@ -37,7 +39,7 @@ showControls(player);
 showSites(session, player, adviser, menu, examples);
 showTimeLine(session, player);
 new ClusterMap(session, player, menu);
-showLessons(session, player, ask, given.labs);
+showLessons(session, player, ask, course);
 showSettings(session);
 const sizes = new ResizeObserver(() => requestAnimationFrame(() => update({ size: state.size + 1 })));
 for (const map of document.querySelectorAll(".map")) sizes.observe(map);

@@ -31,7 +31,7 @@ export class Session {
   constructor(private readonly engine: Ask, private readonly complete: Complete) {
     this.address = keepInAddress((trouble = "") => {
       const situation = this.address.now();
-      update({ trouble, now: situation.at ?? 0, ...(situation.at ? { playing: false } : {}) });
+      update({ trouble, now: situation.at ?? 0, ...(situation.at || situation.lecture || situation.present ? { playing: false } : {}) });
       this.inTurn(async () => {
         const whole = await complete(situation).catch((error) => { complain(error); return complete({}); });
         if (whole.view === "sites") update({ playing: false });

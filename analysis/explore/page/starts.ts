@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The scenario of a situation that names none: that of its lab, lesson, story or placement, or the page's start.
+// The scenario of a situation that names none: that of its lab, lesson, topic, lecture, story or placement, or the page's start.
 import type { Ask } from "./engine/engines";
+import { partOf } from "./lessons/lecture";
+import { LECTURES } from "./lessons/lectures";
 import { LESSONS } from "./lessons/lessons";
+import type { Course } from "./lessons/panel";
 import { STORIES } from "./lessons/stories";
 import type { Situation } from "./link/situation";
 import type { Change } from "./run/cluster";
@@ -18,11 +21,11 @@ const called = <T extends { name: string }>(kind: string, name: string, all: T[]
 };
 
 /** @param first the scenario of lessons and stories */
-export const completer = (ask: Ask, adviser: Adviser, start: Situation, first: string, examples: Example[]): Complete => {
+export const completer = (ask: Ask, adviser: Adviser, start: Situation, first: string, examples: Example[], { topics, task }: Course): Complete => {
   const answer = async (what: string, question: object) => (await ask<{ scenario: string }>(what, question)).scenario;
   const changed = (scenario: string, changes: Change[]) => answer("change", { scenario, changes });
   const scenarioOf = async ({ lab, lesson, story, sites, view, choice, leads, lost }: Situation) => {
-    if (lab) return answer("lab", { lab });
+    if (lab) return lab === task?.name ? start.scenario : answer("lab", { lab });
     if (lesson) return called("lesson", lesson, LESSONS) && first;
     if (story) {
       const { title, changes } = called("story", story, STORIES);
@@ -33,10 +36,17 @@ export const completer = (ask: Ask, adviser: Adviser, start: Situation, first: s
     const fewer: Change[] = view === "sites" ? [] : [{ do: "set", path: "workload.rate", value: "1/s" }, { do: "set", path: "workload.count", value: "18" }];
     return changed(JSON.stringify(placement.scenario), [...runChanges(placement, leads, lost), ...fewer]);
   };
-  return async ({ table, ...given }) => {
-    if (given.scenario !== undefined) return given;
+  const shownBy = ({ topic, lecture, part, lesson, story, table, sites }: Situation): Situation => {
+    if (sites) return {}; // the reader has gone on from there
+    if (topic) return called("topic", topic, topics).shows;
+    if (lecture) return partOf(called("lecture", lecture, LECTURES), part).shows;
+    return task && !(lesson || story || table) ? { lab: task.name } : {};
+  };
+  return async (asked) => {
+    if (asked.scenario !== undefined) return { ...asked, table: undefined };
+    const { table, ...given } = { ...shownBy(asked), ...asked };
     const sites = table ? called("table", table, examples).question : !(given.lab || given.lesson || given.story || given.sites) && start.sites;
-    const situation: Situation = sites ? { ...given, view: "sites", sites } : given;
+    const situation: Situation = sites ? { view: "sites", ...given, sites } : given;
     return { ...situation, scenario: await scenarioOf(situation) };
   };
 };

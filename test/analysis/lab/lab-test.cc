@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/lab/lab.h"
+#include "analysis/lab/lab-task.h"
+#include "analysis/lab/typed-answers.h"
 #include "helper/scenario/read-scenario.h"
 #include "test/thrown.h"
 
@@ -79,7 +80,14 @@ TEST(Lab, AnswersEarnPointsOrAReason)
     EXPECT_EQ(mean(454.6).points, 0U);
     EXPECT_EQ(mean(454.6).says, "454.6: add up");
     EXPECT_EQ(mean(500).says, "500: that is e1's");
-    for (const char* typed : {"450", "450 ms", " 450ms ", "450,0"})
+    for (const char* typed : {"450",
+                              "450 ms",
+                              " 450ms ",
+                              "450,0",
+                              "450 MS",
+                              "450\u00a0ms",
+                              "450 (by the run)",
+                              "450, I think"})
     {
         EXPECT_EQ(mean(typed).says, "450") << typed;
         EXPECT_EQ(mean(typed).points, mean(450).points) << typed;
@@ -156,9 +164,14 @@ TEST(Lab, AMistakeInAFileCostsItsOwnPoints)
 TEST(Lab, TextsHaveTheStudentsNumbers)
 {
     auto lab = TheLab();
-    lab.text = {"It takes ${a + b} ms."};
+    lab.text = {{"It takes ${a + b} ms.", ""}, {"", "Click ${a} times."}};
+    lab.questions[0].ask = "the mean of ${a}";
     const auto files = LabFiles(lab, nlohmann::ordered_json::object(), WorkedOut, {});
     EXPECT_NE(files.at("README.md").find("It takes 7 ms."), std::string::npos);
+    EXPECT_EQ(files.at("README.md").find("Click"), std::string::npos);
+    const auto task = PageTask(lab, WorkedOut);
+    EXPECT_EQ(task.at("text").dump(), R"(["Click 7 times."])");
+    EXPECT_EQ(task.at("questions").at(0).at("ask"), "the mean of 7");
 }
 
 TEST(Lab, OnlyWhatMayBeChangedMayBe)
@@ -197,6 +210,8 @@ TEST(Lab, StartsWithItsTaskAndNothingAnswered)
               "{\n  \"mean_ms\": null,\n  \"who\": null,\n  \"missing\": null\n}\n");
     EXPECT_TRUE(ReadAnswers(TheLab(), files.at("answers.json"), "answers.json").empty());
     EXPECT_EQ(files.at("README.md"), R"(# A lab
+
+![The cluster, with its round trips in ms](picture.svg)
 
 Think.
 
@@ -262,6 +277,27 @@ TEST(Lab, AKeyMoreCostsNoAnswer)
     EXPECT_EQ(Json(answers).dump(), R"({"mean_ms":450})");
 }
 
+TEST(Lab, TheWayOfTypingCostsNothing)
+{
+    const auto answers =
+        ReadAnswers(TheLab(),
+                    R"({" Mean_MS ": 450, "who": false, "missing": " ", "note": true})",
+                    "answers.json");
+    EXPECT_EQ(Json(answers).dump(), R"({"mean_ms":450,"who":"no"})");
+    for (const char* typed :
+         {"no", " No ", "False", "no (it is cut off)", "no, it is alone", "no. Never"})
+    {
+        EXPECT_TRUE(IsWord(typed, "no")) << typed;
+    }
+    for (const char* typed : {"not", "yes, no", "no or yes", "true"})
+    {
+        EXPECT_FALSE(IsWord(typed, "no")) << typed;
+    }
+    const LabWork work{.answers = ReadAnswers(TheLab(), R"({"mean_ms": [450], "who": "E 2"})", "")};
+    EXPECT_EQ(MarkOf(0, work).says, "[450]: a number of milliseconds is wanted, such as 1234.5");
+    EXPECT_EQ(MarkOf(1, work).points, 1U);
+}
+
 TEST(Lab, MistakesInAnswersAndLabsAreNamedWithTheirPlace)
 {
     const auto answers = [](const char* text) {
@@ -270,8 +306,6 @@ TEST(Lab, MistakesInAnswersAndLabsAreNamedWithTheirPlace)
     EXPECT_EQ(answers("{\n \"mean_s\": 1 }"),
               "answers.json:2: /mean_s: unknown key \"mean_s\": did you mean \"mean_ms\"? Known: "
               "mean_ms, who, missing");
-    EXPECT_EQ(answers("{ \"who\": true }"),
-              "answers.json:1: /who: expected a number, a word in quotes or null, found true");
     EXPECT_EQ(answers("[]"),
               "answers.json:1: expected an object {...} with the answers, found an empty list");
 

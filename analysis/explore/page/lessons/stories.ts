@@ -15,6 +15,7 @@ const kill = (member: string, at: string, lasts?: string): Change => ({ do: "cra
 const NO_SPLIT = set("seed", "2");
 
 export const STORIES: Story[] = [
+  { name: "write", title: "One write, message by message", changes: [] },
   { name: "election", title: "The leader dies", changes: [NO_SPLIT, kill("e2", "2.8s", "6s")] },
   { name: "split-vote", title: "A split vote, without PreVote", changes: [set("member.version", "3.4"), kill("e2", "2.8s", "8s")] },
   { name: "hand-over", title: "The leader hands over", changes: [{ do: "move-leader", member: "e3", at: "2.6s" }] },

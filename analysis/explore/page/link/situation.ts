@@ -22,11 +22,15 @@ export interface Situation {
   places?: Places; // of nodes on the map
   at?: number; // the moment on screen
   pinned?: Pinned;
-  lab?: string; // these four are names
+  lab?: string; // these six are names
+  topic?: string;
+  lecture?: string;
   lesson?: string;
   story?: string;
   table?: string;
-  view?: "sites"; // else the cluster's messages
+  part?: string; // of the lecture
+  present?: string; // any: for a projector, and at rest
+  view?: "sites" | "messages"; // none: sites for a table, else the cluster's messages
   sites?: AdviceQuestion;
   choice?: string; // the placement; none: the best
   leads?: string; // the site that leads at first; none: the best
@@ -36,8 +40,8 @@ export interface Situation {
 
 const isSituation = (value: unknown): value is Situation => {
   if (typeof value !== "object" || value === null) return false;
-  const { scenario = "", places = {}, at = 0, pinned, lab = "", lesson = "", story = "" } = value as Situation;
-  return [scenario, lab, lesson, story].every((text) => typeof text === "string") && Number.isFinite(at) && at >= 0 &&
+  const { scenario = "", places = {}, at = 0, pinned, lab = "", lesson = "", story = "", topic = "", lecture = "" } = value as Situation;
+  return [scenario, lab, lesson, story, topic, lecture].every((text) => typeof text === "string") && Number.isFinite(at) && at >= 0 &&
     typeof places === "object" && Object.values(places).every((spot) => Number.isFinite(spot?.x) && Number.isFinite(spot?.y)) &&
     (!pinned || (Number.isFinite(pinned.mean ?? 0) && pinned.ways.every(([, , ms]) => Number.isFinite(ms))));
 };
@@ -81,7 +85,7 @@ export const fromLink = async (link: string): Promise<Situation> => {
     const text = decode(link);
     if (/^[\s{/]/.test(text)) return { scenario: text.replace(/\}[).,;:!?>\]"']+$/, "}") }; // a link of 0.4.0
     const [, format, letters] = text.replace(/[\s>\u00ad\u200b-\u200f\u2060]/g, "").match(/^#?(\d)([\w-]*)/) ?? [];
-    const situation = format === "1" ? JSON.parse(await unpack(letters)) : /^(lab|lesson|story|table|at)=/.test(text) && named(text);
+    const situation = format === "1" ? JSON.parse(await unpack(letters)) : /^(lab|lesson|story|topic|lecture|table|at)=/.test(text) && named(text);
     if (isSituation(situation)) return situation;
   } catch {
     // Cut off, or changed.

@@ -23,7 +23,9 @@ export const showHeader = (session: Session): void => {
     update({ canUndo: false }); // until the browser is there
   });
   press("share", () => share(session).catch(complain));
-  press("present", () => set(find("present"), { "aria-pressed": String(root.classList.toggle("present")) }));
+  const present = (on?: boolean) => set(find("present"), { "aria-pressed": String(root.classList.toggle("present", on)) });
+  press("present", () => present());
+  watch(() => [state.situation.present], () => state.situation.present && present(true));
   press("stop", () => {
     toast(`Stopped after ${state.progress}.`);
     session.stop();

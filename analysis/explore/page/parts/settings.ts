@@ -73,7 +73,7 @@ export const showSettings = (session: Session): void => {
     write(find("warnings"), run.cluster.warnings.map((warning) => `Mind: ${warning}.`).join("\n"));
     write(find("figures"), run.text ?? run.trouble ?? "");
   });
-  press("restart", () => session.open({}));
+  press("restart", () => session.open({ lab: state.situation.lab }));
   press("results", () => session.ask<{ files: Record<string, string> }>("results").then(({ files }) => showFiles(files), complain));
   press("embed", () => session.link().then((src) => copyText(html("iframe", { src, title: "etcdlab", width: "100%", height: 700, allow: "clipboard-write" }).outerHTML))
     .then(() => toast("Copied. Paste it into your page's HTML."), complain));

@@ -39,9 +39,9 @@ export class Decisions {
 
   /** Of the same table, and the same placement unless another is named. */
   open(more: Situation): Promise<void> {
-    const { sites, leads, choice = placed()?.choice.name } = state.situation;
+    const { sites, leads, topic, lecture, part, choice = placed()?.choice.name } = state.situation;
     this.player.play(false);
-    return this.session.open({ view: "sites", sites, choice, leads, ...more });
+    return this.session.open({ view: "sites", sites, choice, leads, topic, lecture, part, ...more });
   }
 
   pick(choice: string): Promise<void> {

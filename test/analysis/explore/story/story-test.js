@@ -28,6 +28,7 @@ test("the first write is told hop by hop, each at its time", async () => {
 
 // What each story must tell, in this order, and what it must not.
 const PLOTS = {
+  write: [["e1 passes it on to e2", "That is a majority", "waited 710 ms"], /dead/],
   election: [["e2 is dead", "PreVote changes no term", "begins term 3", "e3 has two of three", "a write takes 420 ms", "e2 starts again", "repaired"], /split/],
   "split-vote": [["run out together", "nobody wins term 3", "new term: 4", "leads now, in term 4"], /PreVote/],
   "hand-over": [["e2 is asked to hand over to e3", "at once, in term 3", "leads no longer", "a write takes 403 ms"], /timer|gets none/],
