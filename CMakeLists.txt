@@ -12,7 +12,7 @@ set(ETCDLAB_STANDARD_HEADERS <algorithm> <chrono> <deque> <filesystem> <function
 # one run      etcdlab-pure       etcdlab-simulated    what analysis/command/first-table.cc needs
 # many runs    etcdlab-studies    etcdlab-analysis     what people do with results; the commands
 set(ETCDLAB_PURE_FOLDERS
-    model/base model/raft model/storage model/etcd/store model/etcd/wire model/etcd/metrics model/transport/balancer
+    model/base model/distribution model/raft model/storage model/etcd/store model/etcd/wire model/etcd/metrics model/transport/balancer
     model/proxy/target-policy model/workload model/fault model/monitoring/exposition model/kubernetes/api
     model/kubernetes/profile helper/scenario helper/topology
     analysis/process analysis/results analysis/closed-form analysis/check analysis/metric)
@@ -65,23 +65,17 @@ foreach(part PURE SIMULATED STUDIES ANALYSIS)
 endforeach()
 list(FILTER ETCDLAB_ANALYSIS EXCLUDE REGEX "analysis/command/(main|first-table)\\.cc$")
 
-# Pages have everything they need in them. A script is joined from its modules, without their types, and a style from its sheets.
-find_program(ESBUILD_PROGRAM esbuild REQUIRED)
-file(GLOB_RECURSE page_parts CONFIGURE_DEPENDS analysis/*.ts analysis/*.css analysis/explore/page/*.html)
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${page_parts})
-function(join_page_parts variable first)
-    execute_process(COMMAND ${ESBUILD_PROGRAM} --bundle --target=es2022 --log-level=warning ${first}
-                    WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}/analysis OUTPUT_VARIABLE text COMMAND_ERROR_IS_FATAL ANY)
-    set(${variable} "${text}" PARENT_SCOPE)
-endfunction()
-file(READ analysis/explore/page/page.html EXPLORE_MARKUP)
-join_page_parts(EXPLORE_SCRIPT explore/page/main.ts)
-join_page_parts(EXPLORE_STYLE explore/page/style/page.css)
-join_page_parts(REPORT_SCRIPT report/page/main.ts)
-join_page_parts(REPORT_STYLE report/page/style.css)
-configure_file(analysis/report/report-assets.cc.in report-assets.cc @ONLY)
-list(APPEND ETCDLAB_STUDIES ${CMAKE_CURRENT_BINARY_DIR}/report-assets.cc)
-set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/report-assets.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+set(commit ${PROJECT_BINARY_DIR}/build-commit.cc)
+add_custom_target(etcdlab-commit BYPRODUCTS ${commit}
+                  COMMAND ${CMAKE_COMMAND} -Dout=${commit} -P ${PROJECT_SOURCE_DIR}/helper/build-commit.cmake)
+set_source_files_properties(${commit} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
+list(APPEND ETCDLAB_PURE ${commit})
+
+if(PROJECT_IS_TOP_LEVEL)
+    include(analysis/pages.cmake)
+else()
+    set(CMAKE_UNITY_BUILD ON) # as the presets have it
+endif()
 
 set(ETCDLAB_DEFINITIONS ETCDLAB_VERSION="${PROJECT_VERSION}"
     # Quantiles to 16 digits will do; and valgrind, which knows no longer doubles, can run the program.
@@ -98,10 +92,7 @@ option(ETCDLAB_BENCHMARKS "build the benchmark programs" OFF)
 include(helper/find-ns3.cmake)
 find_package(Boost 1.74 REQUIRED CONFIG)
 find_package(nlohmann_json 3.11 REQUIRED)
-find_package(CLI11 REQUIRED)
-find_package(SQLite3 REQUIRED)
 find_library(UTF8PROC_LIBRARY utf8proc REQUIRED)
-find_package(GTest QUIET)
 
 # One set of flags for every target. Debian's ns-3 is built with logging and assertions, and the layout of
 # some of its classes depends on the two macros, yet its imported targets define neither.
@@ -129,10 +120,27 @@ endif()
 add_library(etcdlab-pure OBJECT ${ETCDLAB_PURE})
 target_link_libraries(etcdlab-pure PUBLIC etcdlab-flags Boost::headers nlohmann_json::nlohmann_json ${UTF8PROC_LIBRARY})
 target_precompile_headers(etcdlab-pure PRIVATE ${ETCDLAB_STANDARD_HEADERS})
+add_dependencies(etcdlab-pure etcdlab-commit)
 
 add_library(etcdlab-simulated OBJECT ${ETCDLAB_SIMULATED})
 target_link_libraries(etcdlab-simulated PUBLIC etcdlab-pure etcdlab-ns3)
 target_precompile_headers(etcdlab-simulated PRIVATE model/ns3-headers.h)
+
+etcdlab_join_by_folder(etcdlab-pure)
+etcdlab_join_by_folder(etcdlab-simulated)
+
+# Both as a library, for programs of one's own. A project that fetches this one gets no more than that.
+add_library(etcdlab-library STATIC $<TARGET_OBJECTS:etcdlab-pure> $<TARGET_OBJECTS:etcdlab-simulated>)
+set_target_properties(etcdlab-library PROPERTIES OUTPUT_NAME etcdlab)
+include(helper/library-target.cmake)
+etcdlab_library_target(etcdlab-library ${PROJECT_SOURCE_DIR} "${ETCDLAB_DEFINITIONS}")
+if(NOT PROJECT_IS_TOP_LEVEL)
+    return()
+endif()
+
+find_package(CLI11 REQUIRED)
+find_package(SQLite3 REQUIRED)
+find_package(GTest QUIET)
 
 # Where no simulated time passes, optimising takes longer than it gains: the commands (CLI11's templates take three times
 # as long to optimise fully) and the tests.
@@ -148,9 +156,8 @@ target_link_libraries(etcdlab-analysis PUBLIC etcdlab-studies etcdlab-simulated 
 target_compile_options(etcdlab-analysis PRIVATE ${ETCDLAB_COMMAND_FLAGS})
 target_precompile_headers(etcdlab-analysis PRIVATE model/ns3-headers.h ${ETCDLAB_STANDARD_HEADERS} <CLI/CLI.hpp>)
 
-foreach(part pure simulated studies analysis)
-    etcdlab_join_by_folder(etcdlab-${part})
-endforeach()
+etcdlab_join_by_folder(etcdlab-studies)
+etcdlab_join_by_folder(etcdlab-analysis)
 
 add_executable(etcdlab analysis/command/main.cc)
 target_link_libraries(etcdlab PRIVATE etcdlab-analysis etcdlab-studies etcdlab-simulated etcdlab-pure)
@@ -162,6 +169,7 @@ if(NOT ETCDLAB_SANITIZE)
 endif()
 target_compile_options(etcdlab PRIVATE ${ETCDLAB_COMMAND_FLAGS})
 target_precompile_headers(etcdlab REUSE_FROM etcdlab-analysis)
+add_dependencies(etcdlab etcdlab-library) # so that `cmake --install` finds all
 
 # Programs on top of what one run needs: quickstart's first, and one as an ns-3 user would write it.
 foreach(program analysis/command/first-table scenarios/seed-topology)

@@ -16,6 +16,18 @@ install(DIRECTORY scenarios/ DESTINATION share/etcdlab
         FILES_MATCHING PATTERN *.json PATTERN *.csv PATTERN sweep-job.yaml PATTERN etcdlab.html)
 install(PROGRAMS scenarios/prometheus.sh scenarios/setup.sh DESTINATION share/etcdlab)
 install(FILES analysis/command/completion.bash DESTINATION share/bash-completion/completions RENAME etcdlab)
+install(DIRECTORY analysis/python/etcdlab DESTINATION lib/python3/dist-packages FILES_MATCHING PATTERN *.py PATTERN py.typed
+        PATTERN __pycache__ EXCLUDE)
+
+# For `find_package(etcdlab)`. The packages leave it out: it fits only the ns-3 that it was built with.
+include(CMakePackageConfigHelpers)
+configure_file(helper/etcdlab-config.cmake.in package/etcdlab-config.cmake @ONLY)
+write_basic_package_version_file(package/etcdlab-config-version.cmake COMPATIBILITY AnyNewerVersion)
+install(FILES ${PROJECT_BINARY_DIR}/package/etcdlab-config.cmake ${PROJECT_BINARY_DIR}/package/etcdlab-config-version.cmake
+              helper/find-ns3.cmake helper/library-target.cmake DESTINATION lib/cmake/etcdlab COMPONENT library)
+install(TARGETS etcdlab-library DESTINATION lib COMPONENT library)
+install(DIRECTORY model helper analysis DESTINATION include/etcdlab COMPONENT library FILES_MATCHING PATTERN *.h)
+set(CPACK_INSTALL_CMAKE_PROJECTS "${PROJECT_BINARY_DIR};${PROJECT_NAME};Unspecified;/")
 
 set(CPACK_GENERATOR DEB)
 set(CPACK_PACKAGE_CONTACT "etcdlab maintainers <maintainers@users.noreply.etcdlab.example>")
@@ -27,7 +39,7 @@ set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_RELEASE 1)
 set(CPACK_DEBIAN_PACKAGE_SECTION science)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
-set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "bash-completion, gnuplot-nox, poppler-utils")
+set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "bash-completion, gnuplot-nox, poppler-utils, python3-pandas")
 set(CPACK_DEBIAN_PACKAGE_SUGGESTS "prometheus, etcd-server, etcd-client, haproxy, openssl")
 set(CPACK_INSTALL_DEFAULT_DIRECTORY_PERMISSIONS ${CMAKE_INSTALL_DEFAULT_DIRECTORY_PERMISSIONS})
 set(CPACK_PACKAGE_FILE_NAME ${PROJECT_NAME}-${PROJECT_VERSION}-linux-${CMAKE_SYSTEM_PROCESSOR}) # the archive's

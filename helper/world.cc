@@ -433,8 +433,13 @@ World::WatchStall(std::uint64_t endedBefore)
         return;
     }
     const auto& workload = m_scenario.workload;
-    const auto pause = workload.rate > 0 ? Duration(static_cast<std::int64_t>(1e9 / workload.rate))
-                                         : workload.thinkTime;
+    constexpr double LONGEST_RANDOM_GAP = 25; // times the mean: one gap in 10^11 is longer
+    const auto gaps = static_cast<double>(workload.burst) *
+                      (workload.arrivals == "even" ? 1 : LONGEST_RANDOM_GAP);
+    const auto pause =
+        workload.rate > 0
+            ? Duration(static_cast<std::int64_t>(std::min(1e17, gaps * 1e9 / workload.rate)))
+            : workload.thinkTime;
     ns3::Simulator::Schedule(ToTime(STALL_LIMIT + pause), &World::WatchStall, this, ended);
 }
 

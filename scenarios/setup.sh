@@ -11,6 +11,7 @@
 #   scenarios/setup.sh --tests        also what all tests need
 #   scenarios/setup.sh --page         only what builds the page (scenarios/build-page.sh)
 #   scenarios/setup.sh --firefox      only what opens the page in Firefox, too
+#   scenarios/setup.sh --notebook     only what installs the Python package, and runs it in a notebook
 set -euo pipefail
 
 packages=(
@@ -42,6 +43,9 @@ fi
 if [[ ${1:-} == --firefox ]]; then
     packages=(firefox-esr python3-selenium)
 fi
+if [[ ${1:-} == --notebook ]]; then
+    packages=(git python3-{venv,pip,setuptools,wheel,pandas,matplotlib,nbclient,ipykernel})
+fi
 if [[ ${1:-} == --emulation || ${1:-} == --tests ]]; then
     packages+=(
         libgrpc++-dev libprotobuf-dev protobuf-compiler-grpc # the client is a real one
@@ -61,6 +65,7 @@ if [[ ${1:-} == --tests ]]; then
         patch                    # makes the deliberately broken builds
         clang                    # fuzzing
         bzip2 python3            # unpack ns-3's source, and drive its build
+        python3-pandas           # the Python package gives its tables
         jq                       # looks into results as a user would
         tshark                   # reads packets as Wireshark does
         valgrind                 # counts instructions

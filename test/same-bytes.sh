@@ -22,7 +22,7 @@ for transport in tcp message; do
 done
 # What a new version of etcdlab changes in any case.
 rm ./*/*/scenario.json
-sed -i '/^  "version"/d' ./*/*/summary.json
+sed -i '/^  "version"/d; /^  "commit"/d' ./*/*/summary.json
 
 if [[ ${2:-} == --renew ]]; then
     sha256sum ./*/*/* >"$sums"

@@ -34,6 +34,7 @@ void AddImportCommand(CLI::App& app);
 void AddExploreCommand(CLI::App& app);
 void AddExportCommand(CLI::App& app);
 void AddMergeCommand(CLI::App& app);
+void AddVerifyCommand(CLI::App& app);
 void AddAdviseCommand(CLI::App& app);
 void AddLabCommand(CLI::App& app);
 

@@ -7,6 +7,7 @@
 #include "analysis/results/summary.h"
 #include "analysis/results/text.h"
 #include "analysis/sweep/store.h"
+#include "analysis/sweep/sweep-tables.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/monitoring/exposition/host-port.h"
 
@@ -78,6 +79,19 @@ ExportPrometheus(const PrometheusOptions& options)
         WithLogs(ReadFile(path), options.result), ParseUtcSeconds(options.start), path);
 }
 
+std::string
+StoredText(const std::string& file, const std::string& key)
+{
+    const auto text = SweepFact(OpenSweep(file), key);
+    if (text.empty())
+    {
+        throw InputError(
+            file +
+            ": expected a sweep of etcdlab 0.5.0 or later, which holds its plan and scenario");
+    }
+    return text + (text.ends_with('\n') ? "" : "\n");
+}
+
 struct HaproxyOptions
 {
     std::string scenario;
@@ -134,6 +148,14 @@ AddExportCommand(CLI::App& app)
     auto* csv = command->add_subcommand("csv", "A sweep's runs as CSV, a line each");
     csv->add_option("file", *file, "results of a sweep")->required();
     csv->callback([file] { std::cout << SweepCsv(OpenSweep(*file)); });
+
+    const auto addText = [&](const char* name, const char* what, const char* key) {
+        auto* text = command->add_subcommand(name, what);
+        text->add_option("file", *file, "results of a sweep")->required();
+        text->callback([file, key] { std::cout << StoredText(*file, key); });
+    };
+    addText("plan", "The plan of a sweep, as it was written", "plan");
+    addText("scenario", "The scenario that a sweep's points change", "base");
 
     auto options = std::make_shared<PrometheusOptions>();
     auto* prometheus = command->add_subcommand(

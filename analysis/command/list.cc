@@ -6,6 +6,7 @@
 #include "helper/scenario/shipped.h"
 #include "helper/topology/topology.h"
 #include "model/base/cpu-profile.h"
+#include "model/distribution/distribution.h"
 #include "model/fault/fault-type.h"
 #include "model/proxy/target-policy/target-policy.h"
 #include "model/storage/disk-profile.h"
@@ -98,6 +99,9 @@ Sections()
             SectionOf<TargetPolicyRegistry>("target-policies",
                                             "proxy target policies (proxy.target_policy)"),
             SectionOf<WorkloadRegistry>("workloads", "workloads (workload.type)"),
+            SectionOf<DistributionRegistry>(
+                "distributions",
+                "distributions (workload.value_distribution, a link's jitter_distribution)"),
             {"disks", "disk profiles (member.disk)", [] { return EntriesOf(DiskProfiles()); }},
             {"cpus", "processor profiles (member.cpu)", [] { return EntriesOf(CpuProfiles()); }},
             SectionOf<FaultRegistry>("faults", "faults (faults, random_faults.types)"),

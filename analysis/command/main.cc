@@ -2,6 +2,7 @@
 // etcdlab: a network simulation of an API server and its external etcd cluster.
 #include "analysis/command/commands.h"
 #include "analysis/lab/lab-directories.h"
+#include "analysis/results/build-commit.h"
 #include "analysis/results/summary.h"
 #include "analysis/run/run-scenario.h"
 #include "helper/scenario/read-scenario.h"
@@ -65,7 +66,8 @@ Execute(int argc, char** argv)
     app.formatter(std::make_shared<OrderedHelp>());
     app.require_subcommand(1);
     app.set_help_all_flag("--help-all", "Print the help of all commands");
-    app.set_version_flag("--version", std::string("etcdlab ") + ETCDLAB_VERSION);
+    app.set_version_flag("--version",
+                         std::string("etcdlab " ETCDLAB_VERSION " (commit ") + BuildCommit() + ")");
     app.footer(
         "Start here:\n"
         "  etcdlab reproduce                                  the thesis' comparison as a table\n"
@@ -95,6 +97,7 @@ Execute(int argc, char** argv)
     AddPlotCommand(app);
     AddExportCommand(app);
     AddMergeCommand(app);
+    AddVerifyCommand(app);
     AddLabCommand(app);
     try
     {

@@ -21,7 +21,7 @@ struct PlotOptions
 {
     std::string sweep;
     std::string out; //!< without ending; empty: beside the sweep
-    PlotChoice choice;
+    PlotChoice choice = {.width = 0};
     std::vector<std::string> only;
     std::string log;
 };
@@ -61,7 +61,13 @@ AddPlotCommand(CLI::App& app)
         "-o,--out", options->out, "the figure, without ending [beside the sweep's file]");
     command->add_option("--x", choice.x, "column along the axis [the number with the most values]");
     command->add_option("--y", choice.metrics, "metrics, a panel for each [the first]");
-    command->add_option("--panels", choice.panels, "column with a panel for each value [chosen]");
+    command
+        ->add_option(
+            "--panels", choice.panels, "columns with a panel for each choice of values [chosen]")
+        ->delimiter(',')
+        ->allow_extra_args(false);
+    command->add_flag(
+        "--own-scales", choice.ownScales, "each panel has the scale of its own points");
     command->add_option("--only", options->only, "points with this value alone: COLUMN=VALUE")
         ->type_name("COLUMN=VALUE")
         ->take_all()
@@ -70,7 +76,9 @@ AddPlotCommand(CLI::App& app)
         ->check(CLI::IsMember({"x", "y", "xy"}));
     command->add_option("--x-label", choice.xLabel, "text at the axis [from the column's name]");
     command->add_option("--y-label", choice.yLabel, "text at the axis [from the metric's name]");
-    command->add_option("--width", choice.width, "mm [85, a journal's column]")
+    command
+        ->add_option(
+            "--width", choice.width, "mm [85, a journal's column; 175 for over three panels]")
         ->check(CLI::Range(40, 1000));
     command->add_option("--height", choice.height, "mm [by the number of panels]")
         ->check(CLI::Range(30, 1000));

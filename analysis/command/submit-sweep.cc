@@ -4,6 +4,7 @@
 #include "analysis/results/summary.h"
 #include "analysis/results/text.h"
 #include "analysis/sweep/run-row.h"
+#include "analysis/sweep/same-model.h"
 #include "analysis/sweep/slurm.h"
 #include "model/base/errors.h"
 
@@ -17,24 +18,15 @@ namespace etcdlab
 namespace
 {
 
-/// Whether a shard has runs to do: missing ones, or with --retry-failed also failed ones.
 bool
 HasRunsLeft(const SweepCommandOptions& options, const Sweep& sweep, Shard shard)
 {
-    SweepSchedule schedule(sweep.plan, shard);
     const auto file = FileOf(options, shard);
-    if (std::filesystem::exists(file))
-    {
-        // This throws if a task is writing to the file.
-        for (const auto& row : SweepStore(file, sweep.plan, sweep.scenario).Rows())
-        {
-            if (IsComplete(row, options.retryFailed))
-            {
-                RecordRow(sweep.plan, row, schedule);
-            }
-        }
-    }
-    return !schedule.AllStarted();
+    // This throws if a task is writing to the file. The task looks at the file's model.
+    const auto rows = std::filesystem::exists(file)
+                          ? SweepStore(file, sweep.plan, sweep.scenario, {.anyBuild = true}).Rows()
+                          : std::vector<RunRow>();
+    return HasRunsLeft(sweep.plan, rows, shard, options.retryFailed);
 }
 
 /// The program as others can start it. In the archive for any Linux, that is a script in bin/, and

@@ -2,7 +2,9 @@
 #include "analysis/command/sweep-options.h"
 
 #include "analysis/run/run-scenario.h"
+#include "analysis/sweep/same-model.h"
 #include "analysis/sweep/shard.h"
+#include "analysis/sweep/sweep-origin.h"
 #include "analysis/sweep/table.h"
 #include "analysis/trial/simulate-run.h"
 #include "helper/scenario/read-scenario.h"
@@ -48,6 +50,28 @@ Left(const SweepSchedule& schedule)
     return schedule.Known() - schedule.Ended();
 }
 
+/// Before runs are added to another build's file, some of its runs are repeated.
+void
+CheckModel(const std::filesystem::path& file,
+           const Sweep& sweep,
+           const SweepOptions& how,
+           const RegrowOptions& regrow)
+{
+    if (const Database database(file, Database::Mode::READ);
+        !HasRuns(database, file) || BuildOf(database) == ThisBuild())
+    {
+        return;
+    }
+    const auto rows =
+        SweepStore(file, sweep.plan, sweep.scenario, {.regrow = regrow, .onCopy = true}).Rows();
+    if (HasRunsLeft(sweep.plan, rows, how.shard, how.retryFailed))
+    {
+        const auto repeated = ConfirmModel(file, sweep, rows, how);
+        std::cerr << "etcdlab: " << file.string() << " is of etcdlab " << BuildOf(OpenSweep(file))
+                  << ". " << repeated << " of its runs were repeated, and came out the same.\n";
+    }
+}
+
 } // namespace
 
 void
@@ -78,6 +102,9 @@ AddSweepOptions(CLI::App& command, SweepCommandOptions& options)
             }
         });
     command.add_flag("--retry-failed", options.retryFailed, "do again what is not ok");
+    command.add_flag("--set-aside",
+                     options.setAside,
+                     "go on although the plan has lost points: their runs wait in the file");
     command.add_flag("--dry-run", options.dryRun, "time one run, and say what all would take");
 }
 
@@ -97,8 +124,16 @@ ExecuteSweep(const SweepCommandOptions& options, Sweep sweep)
         finished.sweep.CheckPoints(how.shard); // a refused plan leaves no file
         how.checked = true;
     }
-    SweepStore store(finished.file, finished.sweep.plan, finished.sweep.scenario);
     PrepareRuns();
+    const RegrowOptions regrow{.setAside = options.setAside};
+    if (std::filesystem::is_regular_file(finished.file))
+    {
+        CheckModel(finished.file, finished.sweep, how, regrow);
+    }
+    SweepStore store(finished.file,
+                     finished.sweep.plan,
+                     finished.sweep.scenario,
+                     {.regrow = regrow, .anyBuild = true});
     finished.counts = RunSweep(finished.sweep, how, store);
     finished.rows = store.Rows();
     return finished;
@@ -114,7 +149,8 @@ PrintDryRun(const SweepCommandOptions& options, const Sweep& sweep)
     const auto file = FileOf(options, ShardOf(options));
     if (std::filesystem::exists(file))
     {
-        for (const auto& row : SweepStore(file, sweep.plan, sweep.scenario).Rows())
+        const StoreOptions look{.regrow = {.setAside = options.setAside}, .onCopy = true};
+        for (const auto& row : SweepStore(file, sweep.plan, sweep.scenario, look).Rows())
         {
             if (IsComplete(row, options.retryFailed))
             {
@@ -143,6 +179,10 @@ PrintDryRun(const SweepCommandOptions& options, const Sweep& sweep)
     estimate.jobs = options.jobs;
     estimate.bytesEach =
         120 + row.command.size() + 12 * (sweep.plan.parameters.size() + sweep.plan.metrics.size());
+    for (const auto& [name, content] : row.kept)
+    {
+        estimate.bytesEach += content.size();
+    }
     std::cout << Describe(estimate);
 }
 

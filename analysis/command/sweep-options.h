@@ -17,6 +17,7 @@ struct SweepCommandOptions
     std::string out;
     std::string shard;
     std::size_t jobs = 1;
+    bool setAside = false;
     bool retryFailed = false;
     bool allowFailed = false;
     bool dryRun = false;

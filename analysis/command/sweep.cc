@@ -1,16 +1,19 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// etcdlab sweep, merge: does the runs of a plan, and merges files of results.
+// etcdlab sweep, merge, verify: does the runs of a plan, merges files of results, and repeats them.
 #include "analysis/command/commands.h"
 #include "analysis/command/submit-sweep.h"
 #include "analysis/command/sweep-options.h"
 #include "analysis/run/run-scenario.h"
 #include "analysis/sweep/merge.h"
+#include "analysis/sweep/same-model.h"
 #include "analysis/sweep/sweep-headline.h"
 #include "analysis/sweep/table.h"
+#include "analysis/trial/simulate-run.h"
 #include "model/base/file.h"
 
 #include <iostream>
 #include <memory>
+#include <thread>
 
 namespace etcdlab
 {
@@ -52,6 +55,20 @@ RunSweepCommand(const SweepCommandOptions& options)
     }
 }
 
+SweepOptions
+OnAllCores()
+{
+    PrepareRuns();
+    return {.jobs = std::max(1U, std::thread::hardware_concurrency()), .simulate = SimulateRun};
+}
+
+struct VerifyOptions
+{
+    std::string file;
+    std::string plan;
+    std::size_t runs = 0;
+};
+
 struct MergeOptions
 {
     std::string out;
@@ -61,7 +78,8 @@ struct MergeOptions
 void
 Merge(const MergeOptions& options)
 {
-    const auto added = MergeSweeps(options.out, {options.parts.begin(), options.parts.end()});
+    const auto added =
+        MergeSweeps(options.out, {options.parts.begin(), options.parts.end()}, OnAllCores());
     std::cout << added << " rows added to " << options.out << "\n";
 }
 
@@ -80,7 +98,7 @@ AddSweepCommand(CLI::App& app)
         command
             ->add_option("--engine", options->engine, "here, or slurm: submit a job array [here]")
             ->check(CLI::IsMember({"here", "slurm"}));
-    engine->excludes("--out")->excludes("--shard");
+    engine->excludes("--out")->excludes("--shard")->excludes("--set-aside");
     command->add_option("--shards", options->shards, "tasks of the array [16]")
         ->check(CLI::Range(1, 100'000));
     command->footer("Runs happen in processes of their own; one that crashes, hangs or eats memory "
@@ -103,6 +121,26 @@ AddMergeCommand(CLI::App& app)
                     "again adds nothing.\n\n"
                     "  etcdlab merge results/all.db results/plan.*-of-16.db");
     command->callback([options] { Merge(*options); });
+}
+
+void
+AddVerifyCommand(CLI::App& app)
+{
+    auto options = std::make_shared<VerifyOptions>();
+    auto* command = app.add_subcommand("verify", "Prove that a sweep's results come from a plan");
+    command->add_option("file", options->file, "results of a sweep")->required();
+    command->add_option(
+        "plan", options->plan, "plan file, or a shipped one's name [the one in the file]");
+    command->add_option("--runs", options->runs, "repeat only so many, spread over the plan [all]")
+        ->check(CLI::PositiveNumber);
+    command->footer("The file must have all runs of the plan and no others, and each must come out "
+                    "the same again.\n"
+                    "Exit code 1 if not.\n\n"
+                    "  etcdlab sweep leader-or-proxy\n"
+                    "  etcdlab verify results/leader-or-proxy.db leader-or-proxy --runs 5");
+    command->callback([options] {
+        std::cout << VerifySweep(options->file, options->plan, options->runs, OnAllCores()) << "\n";
+    });
 }
 
 } // namespace etcdlab

@@ -2,6 +2,7 @@
 #include "analysis/emulate/emulated-result.h"
 
 #include "analysis/emulate/logged-requests.h"
+#include "analysis/results/build-commit.h"
 #include "analysis/results/kubernetes-summary.h"
 #include "analysis/run/link-traffic.h"
 #include "analysis/run/run-outcomes.h"
@@ -150,6 +151,7 @@ MakeResult(const Scenario& scenario,
     auto& facts = result.facts;
     facts.scenario = scenario.name;
     facts.version = ETCDLAB_VERSION;
+    facts.commit = BuildCommit();
     facts.defaults = scenario.defaults;
     facts.seed = scenario.seed;
     facts.transport = scenario.transport;

@@ -22,9 +22,10 @@ namespace etcdlab
 struct LabMeasurement
 {
     std::filesystem::path scenario; //!< empty: the lab's own
-    std::vector<std::string> settings;
+    std::vector<std::string> settings; //!< a value may be one of the lab's variables
     std::string
         at; //!< JSON pointer (RFC 6901). With "/#" at its end: the length of that list or object
+    bool difference = false; //!< less the value of the same run without the settings
 };
 
 /// An expression (sweep/expression.h) over the given scenario and the lab's variables. Durations

@@ -191,7 +191,14 @@ Scenario
 StudentsLab::ScenarioOf(const LabMeasurement& measurement) const
 {
     auto settings = m_settings;
-    settings.insert(settings.end(), measurement.settings.begin(), measurement.settings.end());
+    for (const auto& setting : measurement.settings)
+    {
+        const auto value = setting.find('=') + 1;
+        const auto variable = m_variables.find(setting.substr(value));
+        settings.push_back(variable == m_variables.end()
+                               ? setting
+                               : setting.substr(0, value) + variable->second.text);
+    }
     return ReadScenarioFile(measurement.scenario.empty() ? m_lab.scenario : measurement.scenario,
                             settings);
 }
@@ -211,6 +218,11 @@ StudentsLab::Measure(const LabMeasurement& measurement)
     {
         throw InputError(m_lab.name + "/lab.json: a run of " + scenario.name +
                          " measures nothing at " + measurement.at);
+    }
+    if (measurement.difference && value.is_number())
+    {
+        return value.get<double>() -
+               Measure({measurement.scenario, {}, measurement.at}).get<double>();
     }
     return value;
 }

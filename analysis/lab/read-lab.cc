@@ -90,7 +90,7 @@ ReadPlace(const PlanReader& reader, const std::string& key)
 LabMeasurement
 ReadMeasurement(const PlanReader& reader)
 {
-    reader.Known({"scenario", "settings", "at"});
+    reader.Known({"scenario", "settings", "at", "difference"});
     LabMeasurement measurement;
     if (reader.Has("scenario"))
     {
@@ -105,6 +105,7 @@ ReadMeasurement(const PlanReader& reader)
         }
     }
     measurement.at = ReadPlace(reader, "at");
+    measurement.difference = reader.Has("difference") && reader.Truth("difference");
     return measurement;
 }
 

@@ -45,6 +45,39 @@ RunTool(const fs::path& directory,
     }
 }
 
+const std::string UNCHANGED = "# etcdlab writes this file anew only while it has this checksum: ";
+
+std::string
+Sealed(const std::string& script)
+{
+    return script + UNCHANGED + HashOf(script) + "\n";
+}
+
+/// Write the script, but lose none that somebody has changed. @return what to tell of that
+std::string
+WriteScript(const std::string& stem, const std::string& script)
+{
+    const auto file = stem + ".gp";
+    const auto there = fs::exists(file) ? ReadFile(file) : "";
+    if (there.empty() || there == Sealed(there.substr(0, there.rfind(UNCHANGED))))
+    {
+        WriteFileAtomically(file, Sealed(script));
+        return "";
+    }
+    if (there.find("of(panel, line, value)") !=
+        std::string::npos) // up to 0.4.0: its lines had other names
+    {
+        fs::rename(file, stem + ".old.gp");
+        WriteFileAtomically(file, Sealed(script));
+        return "The script of an earlier version is " + stem + ".old.gp now.\n";
+    }
+    WriteFileAtomically(stem + ".new.gp", Sealed(script));
+    return file +
+           " has been changed, so it stays and has drawn the figure. New lines, ranges and options "
+           "are only in " +
+           stem + ".new.gp.\n";
+}
+
 } // namespace
 
 std::string
@@ -54,14 +87,14 @@ DrawPlot(const SweepPlot& figure, const fs::path& stem)
     const auto directory = stem.has_parent_path() ? stem.parent_path() : fs::path(".");
     fs::create_directories(directory);
     WriteFileAtomically(stem.string() + ".csv", PlotCsv(figure));
-    WriteFileAtomically(stem.string() + ".gp", GnuplotScript(figure, name));
+    const auto remark = WriteScript(stem.string(), GnuplotScript(figure, name));
     RunTool(directory, "gnuplot", "gnuplot-nox", ShellWord("./" + name + ".gp"));
     RunTool(directory,
             "pdftocairo",
             "poppler-utils",
             "-svg " + ShellWord("./" + name + ".pdf") + " " + ShellWord("./" + name + ".svg"));
     return "Figure: " + stem.string() + ".pdf and .svg\nIts data: " + stem.string() +
-           ".csv. What draws it, to be changed: " + stem.string() + ".gp\n";
+           ".csv. What draws it, to be changed: " + stem.string() + ".gp\n" + remark;
 }
 
 } // namespace etcdlab

@@ -11,7 +11,8 @@ namespace etcdlab
 {
 
 /**
- * Draw a figure as STEM.pdf and STEM.svg, and keep its data and gnuplot's script beside them.
+ * Draw a figure as STEM.pdf and STEM.svg, and keep its data and gnuplot's script beside them. A script
+ * that somebody has changed stays, and draws.
  *
  * @return where the files are, to print
  * @throws RunError if gnuplot or pdftocairo is missing, or fails. Data and script are there then

@@ -50,28 +50,42 @@ LabelOf(std::string column)
     return column + unit;
 }
 
-/// The first and the last row of a line in a panel, as arguments for gnuplot: "4, 7, ".
+/// Ranges that hold a metric's rows of all panels.
 std::string
-RowsOf(const SweepPlot& figure, const std::string& panel, const std::string& line)
+CommonRanges(const SweepPlot& figure, const std::string& metric)
 {
-    const auto belongs = [&](const PlotRow& row) { return row.panel == panel && row.line == line; };
-    const auto first = std::find_if(figure.rows.begin(), figure.rows.end(), belongs);
-    const auto end = std::find_if_not(first, figure.rows.end(), belongs);
-    return std::to_string(first - figure.rows.begin()) + ", " +
-           std::to_string(end - figure.rows.begin() - 1) + ", ";
-}
-
-/// By row, the number of its word along the axis.
-std::string
-Places(const SweepPlot& figure)
-{
-    std::string places;
+    std::vector<double> xs;
+    std::vector<double> ys;
     for (const auto& row : figure.rows)
     {
-        const auto word = std::find(figure.words.begin(), figure.words.end(), row.x);
-        places += (places.empty() ? "" : " ") + std::to_string(word - figure.words.begin() + 1);
+        xs.push_back(figure.words.empty() ? std::stod(row.x) : 1);
+        for (const double y : {row.low, row.mean, row.high})
+        {
+            if (row.metric == metric && (y > 0 || !figure.choice.logY))
+            {
+                ys.push_back(y);
+            }
+        }
     }
-    return places;
+    if (!figure.words.empty())
+    {
+        xs.push_back(static_cast<double>(figure.words.size()));
+    }
+    const auto range =
+        [](const char* axis, const std::vector<double>& values, bool logarithmic) -> std::string {
+        const auto [least, most] = std::minmax_element(values.begin(), values.end());
+        if (values.empty() || *least == *most || (logarithmic && *least <= 0))
+        {
+            return "set autoscale " + std::string(axis) + "\n";
+        }
+        constexpr double MARGIN = 0.03;
+        const auto at = [&, from = *least, to = *most](double share) {
+            return TrimmedNumber(
+                logarithmic ? from * std::pow(to / from, share) : from + (to - from) * share, 9);
+        };
+        return "set " + std::string(axis) + "range [" + at(-MARGIN) + ":" + at(1 + MARGIN) + "]\n";
+    };
+    return range("x", xs, figure.choice.logX) + range("y", ys, figure.choice.logY);
 }
 
 /// The figure's measures, in millimetres.
@@ -131,11 +145,7 @@ GnuplotScript(const SweepPlot& figure, const std::string& name)
         (choice.logX ? "set logscale x\n" : "") + (choice.logY ? "set logscale y\n" : "") +
         "set offsets graph 0.03, graph 0.03, graph 0.05, graph 0\n";
     const auto x = choice.xLabel.empty() ? LabelOf(choice.x) : choice.xLabel;
-    const auto y = choice.yLabel.empty() && choice.metrics.size() == 1
-                       ? LabelOf(choice.metrics.front())
-                       : choice.yLabel;
-    text += "set xlabel " + Quote(x) + "\nset ylabel " + Quote(y) + "\n";
-    std::string column = "column(3)";
+    text += "set xlabel " + Quote(x) + "\n";
     if (!figure.words.empty())
     {
         std::string tics;
@@ -143,13 +153,11 @@ GnuplotScript(const SweepPlot& figure, const std::string& name)
         {
             tics += (i == 0 ? "" : ", ") + Quote(figure.words[i]) + " " + std::to_string(i + 1);
         }
-        text += "set xtics (" + tics + ")\n# Where each row stands along the axis.\nplaces = '" +
-                Places(figure) + "'\nplace(row) = real(word(places, int(row) + 1))\n";
-        column = "place(column(0))";
+        text += "set xtics (" + tics + ")\n";
     }
     // Not by their names: gnuplot's strcol ends at a comma, also in quotes.
-    text += "# The value of a row, if it is one of these. Rows count from 0 below the header.\n"
-            "of(first, last, value) = column(0) >= first && column(0) <= last ? value : NaN\n" +
+    text += "# A column of the rows that have this number in the column series.\n"
+            "of(series, number) = column(9) == series ? column(number) : NaN\n" +
             std::string("set multiplot layout ") + std::to_string(layout.rows) + "," +
             std::to_string(layout.columns) + " margins " + share(11, choice.width) + "," +
             share(choice.width - 2, choice.width) + "," + share(layout.bottom, layout.height) +
@@ -161,17 +169,22 @@ GnuplotScript(const SweepPlot& figure, const std::string& name)
     for (const auto& panel : figure.panels)
     {
         text += panel.empty() ? "" : "set title " + Quote(panel) + " offset 0,-0.7\n";
+        const auto& metric = std::ranges::find(figure.rows, panel, &PlotRow::panel)->metric;
+        text +=
+            "set ylabel " + Quote(choice.yLabel.empty() ? LabelOf(metric) : choice.yLabel) + "\n";
+        text += choice.ownScales || figure.panels.size() == 1 ? "" : CommonRanges(figure, metric);
         text += "plot";
         for (std::size_t i = 0; i < figure.lines.size(); ++i)
         {
-            const auto rows = RowsOf(figure, panel, figure.lines[i]);
-            const auto value = [&](const std::string& what) { return "(of(" + rows + what + "))"; };
+            const auto value = [&](const char* column) {
+                return "(of(" + SeriesOf(panel, figure.lines[i]) + ", " + column + "))";
+            };
             text += std::string(i == 0 ? " " : ", \\\n     ") + Quote(name + ".csv") +
-                    " skip 1 using " + value(column) + ":" + value("column(4)") + ":" +
-                    value("column(5)") + ":" + value("column(6)") + " with yerrorlines lc rgb '" +
-                    COLOURS[i % COLOURS.size()] + "' dt " + std::to_string(i % DASHES + 1) +
-                    " pt " + std::to_string(i % MARKS + 4) + " ps 0.4 title " +
-                    Quote(figure.lines[i]);
+                    " skip 1 using " + value("10") + ":" + value("4") + ":" + value("5") + ":" +
+                    value("6") + (figure.joined ? " with yerrorlines" : " with yerrorbars") +
+                    " lc rgb '" + COLOURS[i % COLOURS.size()] + "' dt " +
+                    std::to_string(i % DASHES + 1) + " pt " + std::to_string(i % MARKS + 4) +
+                    " ps 0.4 title " + Quote(figure.lines[i]);
         }
         text += "\nunset key\n";
     }

@@ -2,6 +2,8 @@
 #include "analysis/plot/sweep-plot.h"
 
 #include "analysis/results/text.h"
+#include "analysis/sweep/run-row.h"
+#include "analysis/sweep/sweep-view.h"
 #include "helper/scenario/document.h"
 #include "model/base/contains.h"
 #include "model/base/errors.h"
@@ -10,6 +12,7 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <numeric>
 
 namespace etcdlab
 {
@@ -18,6 +21,8 @@ namespace
 {
 
 constexpr std::size_t MOST_LINES = 35; // so many differ in colour or dash
+constexpr std::size_t FEW_LINES = 7;   // so many differ in colour
+constexpr std::size_t FEW_PANELS = 12; // so many fit on a page
 
 using Json = nlohmann::json;
 
@@ -88,12 +93,13 @@ IsNumber(const ReportedSweep& sweep, std::size_t parameter)
 struct Axes
 {
     std::size_t x = 0;
-    std::vector<std::size_t> panels; //!< none or one
+    std::vector<std::size_t> panels;
     std::vector<std::size_t> lines;
 };
 
 /// What is not said: x is the number with the most values. Of two or more other parameters, the one
-/// with the fewest values makes the panels, unless several metrics do.
+/// with the fewest values makes the panels, unless several metrics do. More join it while there are
+/// too many lines. Numbers that were drawn make neither lines nor panels.
 Axes
 AxesOf(const ReportedSweep& sweep, const PlotChoice& choice)
 {
@@ -122,32 +128,88 @@ AxesOf(const ReportedSweep& sweep, const PlotChoice& choice)
                    std::pair(IsNumber(sweep, b), values(b));
         }));
     }
-    if (!choice.panels.empty())
+    std::erase_if(free, [&](auto parameter) {
+        return sweep.sampled.contains(parameter) && IsNumber(sweep, parameter) &&
+               values(parameter) > FEW_LINES;
+    });
+    for (const auto& name : choice.panels)
     {
-        axes.panels = {take(Find(sweep.parameters, choice.panels, "parameter"))};
+        axes.panels.push_back(take(Find(sweep.parameters, name, "parameter")));
     }
-    else if (free.size() > 1 && choice.metrics.size() < 2)
+    const auto combinations = [&](const std::vector<std::size_t>& parameters) {
+        return std::accumulate(
+            parameters.begin(), parameters.end(), 1.0, [&](double product, auto each) {
+                return product * static_cast<double>(values(each));
+            });
+    };
+    while (choice.panels.empty() && free.size() > 1)
     {
-        axes.panels = {take(*std::min_element(
-            free.begin(), free.end(), [&](auto a, auto b) { return values(a) < values(b); }))};
+        const auto fewest = *std::min_element(
+            free.begin(), free.end(), [&](auto a, auto b) { return values(a) < values(b); });
+        const auto panels =
+            combinations(axes.panels) * static_cast<double>(values(fewest) * choice.metrics.size());
+        const bool first = axes.panels.empty() && choice.metrics.size() < 2;
+        if (!first && combinations(free) <= (panels <= FEW_PANELS ? FEW_LINES : MOST_LINES))
+        {
+            break;
+        }
+        axes.panels.push_back(take(fewest));
     }
     axes.lines = free;
     return axes;
 }
 
-/// "leader = e2, rtt = 20"
+/// A parameter's last word, or all of them if another parameter ends the same way.
 std::string
-ChoiceText(const ReportedSweep& sweep,
-           const ReportedPoint& point,
-           const std::vector<std::size_t>& parameters)
+ShortName(const ReportedSweep& sweep, std::size_t parameter)
+{
+    const auto last = [&sweep](std::size_t each) {
+        const auto name = ParameterName(sweep, each);
+        return name.substr(name.find_last_of("./") + 1);
+    };
+    const auto free = FreeParameters(sweep);
+    const bool twice = std::any_of(free.begin(), free.end(), [&](auto other) {
+        return other != parameter && last(other) == last(parameter);
+    });
+    auto name = twice ? ParameterName(sweep, parameter) : last(parameter);
+    std::replace_if(
+        name.begin(), name.end(), [](char c) { return c == '_' || c == '.'; }, ' ');
+    return name;
+}
+
+/// As people write it: "3 members", "0.5 % loss", "concurrency 4", "no nagle", "round-robin".
+std::string
+ValueWords(const ReportedSweep& sweep, const ReportedPoint& point, std::size_t parameter)
+{
+    auto name = ShortName(sweep, parameter);
+    auto value = ParameterValue(point, parameter);
+    if (point.texts.empty() && name.ends_with(" ms")) // a column's name: the plan is not known
+    {
+        name.resize(name.rfind(' '));
+        value += "ms";
+    }
+    if (!point.values[parameter].is_number())
+    {
+        return value == "true" ? name : value == "false" ? "no " + name : value;
+    }
+    const auto unit = value.find_last_of("0123456789") + 1;
+    if (unit == value.size())
+    {
+        const bool counts = name.ends_with('s') && !name.ends_with("ss");
+        return counts ? value + " " + name : name + " " + value;
+    }
+    return value.insert(unit, value[unit] == '/' ? "" : " ") + " " + name;
+}
+
+std::string
+ChoiceWords(const ReportedSweep& sweep,
+            const ReportedPoint& point,
+            const std::vector<std::size_t>& parameters)
 {
     std::string text;
     for (const auto parameter : parameters)
     {
-        const auto value = ValueText(point.values[parameter]);
-        text += text.empty() ? "" : ", ";
-        text += point.values[parameter].is_number() ? sweep.parameters[parameter] + " = " + value
-                                                    : value;
+        text += (text.empty() ? "" : ", ") + ValueWords(sweep, point, parameter);
     }
     return text;
 }
@@ -174,6 +236,9 @@ MakePlot(const ReportedSweep& all, PlotChoice choice)
     const auto axes = AxesOf(sweep, choice);
     choice.x = sweep.parameters[axes.x];
     SweepPlot figure{.choice = choice, .rows = {}, .panels = {}, .lines = {}, .words = {}};
+    figure.joined = std::none_of(sweep.sampled.begin(), sweep.sampled.end(), [&](auto parameter) {
+        return IsNumber(sweep, parameter);
+    });
     const auto xs = Texts(DistinctValues(sweep, axes.x));
     if (!IsNumber(sweep, axes.x))
     {
@@ -190,17 +255,18 @@ MakePlot(const ReportedSweep& all, PlotChoice choice)
                 continue;
             }
             const double half = std::isfinite(mean.halfWidth) ? mean.halfWidth : 0;
-            const auto panel = ChoiceText(sweep, point, axes.panels);
+            const auto panel = ChoiceWords(sweep, point, axes.panels);
             figure.rows.push_back({.panel = choice.metrics.size() > 1
                                                 ? name + (panel.empty() ? "" : ", " + panel)
                                                 : panel,
-                                   .line = ChoiceText(sweep, point, axes.lines),
+                                   .line = ChoiceWords(sweep, point, axes.lines),
                                    .x = ValueText(point.values[axes.x]),
                                    .mean = mean.mean,
                                    .low = mean.mean - half,
                                    .high = mean.mean + half,
                                    .runs = mean.count,
-                                   .requests = point.requests[metric]});
+                                   .requests = point.requests[metric],
+                                   .metric = name});
             AddOnce(figure.panels, figure.rows.back().panel);
             AddOnce(figure.lines, figure.rows.back().line);
         }
@@ -222,6 +288,12 @@ MakePlot(const ReportedSweep& all, PlotChoice choice)
             ": each combination of the other parameters makes one. --panels and --only "
             "leave fewer");
     }
+    if (figure.choice.width == 0)
+    {
+        constexpr double COLUMN = 85;
+        constexpr double PAGE = 175;
+        figure.choice.width = figure.panels.size() > 3 ? PAGE : COLUMN;
+    }
     const auto place = [](const std::vector<std::string>& texts, const std::string& text) {
         return std::find(texts.begin(), texts.end(), text);
     };
@@ -232,6 +304,12 @@ MakePlot(const ReportedSweep& all, PlotChoice choice)
                    place(figure.panels, b.panel), place(figure.lines, b.line), place(xs, b.x));
     });
     return figure;
+}
+
+std::string
+SeriesOf(const std::string& panel, const std::string& line)
+{
+    return std::to_string(std::stoul(HashOf(panel + "\n" + line).substr(0, 8), nullptr, 16));
 }
 
 std::string
@@ -246,13 +324,16 @@ PlotCsv(const SweepPlot& figure)
         }
         return CsvField(name);
     };
-    std::string text = "panel,line,x,mean,low,high,runs,requests\n";
+    std::string text = "panel,line,x,mean,low,high,runs,requests,series,place\n";
     for (const auto& row : figure.rows)
     {
+        const auto word =
+            std::find(figure.words.begin(), figure.words.end(), row.x) - figure.words.begin();
         text += field(row.panel) + "," + field(row.line) + "," + field(row.x) + "," +
                 TrimmedNumber(row.mean, DECIMALS) + "," + TrimmedNumber(row.low, DECIMALS) + "," +
                 TrimmedNumber(row.high, DECIMALS) + "," + std::to_string(row.runs) + "," +
-                std::to_string(row.requests) + "\n";
+                std::to_string(row.requests) + "," + SeriesOf(row.panel, row.line) + "," +
+                (figure.words.empty() ? row.x : std::to_string(word + 1)) + "\n";
     }
     return text;
 }

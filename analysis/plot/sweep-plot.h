@@ -17,13 +17,14 @@ struct PlotChoice
 {
     std::string x = {};                    //!< empty: the number with the most values
     std::vector<std::string> metrics = {}; //!< each has a panel; empty: the first number
-    std::string panels = {};               //!< a parameter: a panel for each value; empty: chosen
+    std::vector<std::string> panels = {};  //!< parameters: a panel for each choice; empty: chosen
     std::vector<std::pair<std::string, std::string>> only = {}; //!< points with these values alone
     std::string xLabel = {};                                    //!< empty: from the column's name
     std::string yLabel = {};
     bool logX = false;
     bool logY = false;
-    double width = 85; //!< mm: a column of a journal
+    bool ownScales = false; //!< else the panels of a metric have one scale
+    double width = 85;      //!< mm; 0: a journal's column, or its page for many panels
     double height = 0; //!< mm; 0: chosen
 };
 
@@ -38,6 +39,7 @@ struct PlotRow
     double high = 0;
     std::size_t runs = 0;
     std::uint64_t requests = 0; //!< behind each run's quantile, at least; 0: it is none
+    std::string metric = {};
 };
 
 struct SweepPlot
@@ -47,12 +49,16 @@ struct SweepPlot
     std::vector<std::string> panels;
     std::vector<std::string> lines;
     std::vector<std::string> words; //!< the values of x, if they are no numbers
+    bool joined = true;             //!< whether lines join the points: not those that were drawn
 };
 
 /// @throws InputError if the sweep has no such column, with the most similar one
 SweepPlot MakePlot(const ReportedSweep& sweep, PlotChoice choice);
 
-/// The rows as CSV: panel, line, x, mean, low, high, runs, requests.
+/// The number by which a script finds the rows of a line in a panel. It stays when a sweep grows.
+std::string SeriesOf(const std::string& panel, const std::string& line);
+
+/// The rows as CSV: panel, line, x, mean, low, high, runs, requests, series, place along the axis.
 std::string PlotCsv(const SweepPlot& figure);
 
 /// A script for gnuplot that draws NAME.csv into NAME.pdf. @param name without a directory

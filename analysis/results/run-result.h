@@ -103,6 +103,7 @@ struct RunFacts
 {
     std::string scenario; //!< its name
     std::string version;  //!< etcdlab's
+    std::string commit = {}; //!< see BuildCommit
     std::uint64_t seed = 0;
     Accounting accounting = Accounting::ETCD;
     std::string transport = "tcp";

@@ -164,6 +164,7 @@ Describe(SummaryVisitor& v, Summary& s)
     auto& f = s.facts;
     v.Field({"scenario", "", "its name"}, f.scenario);
     v.Field({"version", "", "of etcdlab"}, f.version);
+    v.Field({"commit", "", "that etcdlab was built from"}, f.commit, OnlyIf(!f.commit.empty()));
     v.Field({"defaults", "", "the release whose defaults the scenario names, if any"},
             f.defaults,
             OnlyIf(!f.defaults.empty()));

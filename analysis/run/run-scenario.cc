@@ -2,6 +2,7 @@
 #include "analysis/run/run-scenario.h"
 
 #include "analysis/process/progress-line.h"
+#include "analysis/results/build-commit.h"
 #include "analysis/results/fault-table.h"
 #include "analysis/results/kubernetes-summary.h"
 #include "analysis/results/summary.h"
@@ -131,6 +132,7 @@ CollectFacts(const Scenario& scenario, World& world, Duration time)
     RunFacts facts;
     facts.scenario = scenario.name;
     facts.version = ETCDLAB_VERSION;
+    facts.commit = BuildCommit();
     facts.seed = scenario.seed;
     facts.accounting = scenario.accounting;
     facts.transport = scenario.transport;

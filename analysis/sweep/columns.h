@@ -22,7 +22,16 @@ std::vector<std::string> RunColumns();
 /// For comparing column names: SQL ignores their case.
 std::string LowerCase(std::string text);
 
-/// Name the parameters' columns. A column has a unit if all its values are of one kind.
+/// A column's name that SQL tells from all that are taken: "n", or "n_2" beside "N". It is added to them.
+std::string TakeColumn(const std::string& name, std::vector<std::string>& taken);
+
+/// Sort the parameters and their values by one of their names. Those that `order` lacks come last.
+void OrderParameters(SweepPlan& plan,
+                     std::string SweepParameter::*name,
+                     const std::vector<std::string>& order);
+
+/// Name the parameters' columns, and give the values of each one unit. A column with values of
+/// several kinds has them as texts.
 /// @throws InputError if there is such a column already
 void NameColumns(const PlanReader& root, SweepPlan& plan);
 

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/sweep/merge.h"
 
+#include "analysis/sweep/common-plan.h"
 #include "analysis/sweep/store.h"
+#include "analysis/sweep/sweep-origin.h"
 #include "analysis/sweep/sweep-tables.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/file.h"
@@ -47,7 +49,8 @@ OriginOf(const Database& database)
 bool
 MayDiffer(const std::string& column)
 {
-    return column == "wall_s" || column == "command" || column == "message";
+    return column == "wall_s" || column == "command" || column == "message" ||
+           column == "version" || column == "scenario";
 }
 
 /// Whether two rows of a run say the same, as far as both say it: a metric that was added later may
@@ -82,18 +85,9 @@ class Merger
     {
     }
 
-    std::uint64_t Add(const fs::path& part)
+    /// @param database of the same plan
+    std::uint64_t Add(const fs::path& part, const Database& database)
     {
-        const auto database = OpenSweep(part);
-        const auto mine = OriginOf(m_out);
-        for (const auto& [key, value] : OriginOf(database))
-        {
-            if (!mine.contains(key) || mine.at(key) != value)
-            {
-                throw InputError(part.string() + ": expected the sweep of " + m_path.string() +
-                                 ", found one of another " + key + ": nothing has been merged");
-            }
-        }
         std::uint64_t added = 0;
         auto rows = database.Prepare("SELECT * FROM runs");
         while (rows.Step())
@@ -101,6 +95,7 @@ class Merger
             added += Add(part, ReadRow(rows)) ? 1 : 0;
         }
         Copy(database, "kept", "INSERT OR IGNORE INTO kept VALUES (?, ?, ?, ?)");
+        Copy(database, "aside", "INSERT OR IGNORE INTO aside VALUES (?, ?, ?)");
         Copy(database,
              "empty_cells",
              "INSERT INTO empty_cells VALUES (?, ?, ?, ?, ?) ON CONFLICT DO UPDATE SET "
@@ -230,7 +225,7 @@ ForgetFilledCells(const Database& database)
 } // namespace
 
 std::uint64_t
-MergeSweeps(const fs::path& out, const std::vector<fs::path>& parts)
+MergeSweeps(const fs::path& out, const std::vector<fs::path>& parts, const SweepOptions& options)
 {
     for (const auto& part : parts)
     {
@@ -246,6 +241,16 @@ MergeSweeps(const fs::path& out, const std::vector<fs::path>& parts)
     {
         fs::create_directories(out.parent_path());
     }
+    auto files = parts;
+    if (!fresh)
+    {
+        files.insert(files.begin(), out);
+    }
+    const CommonPlan common(files, options);
+    for (const auto& file : files)
+    {
+        common.Confirm(file);
+    }
     try
     {
         const Database database(out, Database::Mode::WRITE);
@@ -254,12 +259,15 @@ MergeSweeps(const fs::path& out, const std::vector<fs::path>& parts)
         {
             MakeLike(database, parts.front());
         }
+        common.Give(database, files.front());
         MakeOtherTables(database);
         std::uint64_t added = 0;
         Merger merger(out, database);
         for (const auto& part : parts)
         {
-            added += merger.Add(part);
+            const auto source = common.Open(part);
+            added += merger.Add(part, source);
+            NoteEarlierBuild(database, BuildOf(source));
         }
         ForgetFilledCells(database);
         transaction.Commit();

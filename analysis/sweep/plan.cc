@@ -4,6 +4,7 @@
 #include "analysis/sweep/columns.h"
 #include "analysis/sweep/points.h"
 #include "helper/scenario/plan-reader.h"
+#include "model/base/contains.h"
 #include "model/base/units.h"
 
 #include <algorithm>
@@ -19,31 +20,54 @@ using Json = nlohmann::json;
 /// The end of the names of columns that count.
 const std::string COUNTS = "_requests";
 
+/// The keys of the object at a place of the plan, in the order of the text; of a list, its objects'.
+std::vector<std::string>
+WrittenKeys(const nlohmann::ordered_json& value)
+{
+    std::vector<std::string> keys;
+    for (const auto& [key, part] : value.items())
+    {
+        const auto own = value.is_array() ? WrittenKeys(part) : std::vector{key};
+        keys.insert(keys.end(), own.begin(), own.end());
+    }
+    return value.is_structured() ? keys : std::vector<std::string>();
+}
+
+std::vector<std::string>
+WrittenParameters(const nlohmann::ordered_json& plan)
+{
+    auto parts = nlohmann::ordered_json::array();
+    for (const auto& axis : plan.at("axes"))
+    {
+        std::copy(axis.begin(), axis.end(), std::back_inserter(parts));
+    }
+    parts.push_back(plan.value("derived", nlohmann::ordered_json()));
+    return WrittenKeys(parts);
+}
+
 std::vector<SweepMetric>
-ReadMetrics(const PlanReader& reader)
+ReadMetrics(const PlanReader& reader, const std::vector<std::string>& names)
 {
     std::vector<SweepMetric> metrics;
     auto taken = RunColumns();
-    for (const auto& [name, value] : reader.Here().items())
+    for (const auto& name : names)
     {
         if (name != ColumnName(name, PlanValue::Kind::NUMBER))
         {
             reader.Fail(name,
                         "expected a name of letters, digits and \"_\", found " + Quoted(name));
         }
-        if (std::find(taken.begin(), taken.end(), LowerCase(name)) != taken.end())
+        if (Contains(RunColumns(), name))
         {
             reader.Fail(name, Quoted(name) + " is a column that every table has");
         }
-        taken.push_back(LowerCase(name));
-        metrics.push_back({name, reader.Quantity(name, [](const std::string& text) {
-                               return FigurePath(text);
-                           })});
-        const auto counts = name + COUNTS;
-        if (!metrics.back().path.Quantile().empty() && !reader.Has(counts))
+        const auto column = TakeColumn(name, taken);
+        const auto path =
+            reader.Quantity(name, [](const std::string& text) { return FigurePath(text); });
+        metrics.push_back({column, path});
+        if (!path.Quantile().empty() && !reader.Has(column + COUNTS))
         {
-            metrics.push_back({counts, metrics.back().path.Count(), true});
-            taken.push_back(LowerCase(counts));
+            metrics.push_back({TakeColumn(column + COUNTS, taken), path.Count(), true});
         }
     }
     if (metrics.empty())
@@ -213,14 +237,15 @@ ReadSweepPlan(std::string_view text, const std::string& label)
     SweepPlan plan;
     plan.description = root.Has("description") ? root.Text("description") : "";
     plan.scenario = root.ScenarioFile("scenario");
-    plan.metrics = (root.Get("metrics"), ReadMetrics(root.Object("metrics")));
+    plan.text = text;
+    const auto written = nlohmann::ordered_json::parse(text, nullptr, true, true);
+    const auto metrics = (root.Get("metrics"), root.Object("metrics"));
+    plan.metrics = ReadMetrics(metrics, WrittenKeys(written.at("metrics")));
     plan.keep = root.Has("keep") ? ReadKept(root) : std::vector<std::string>{};
-    constexpr std::uint64_t MOST_REPLICATIONS = 100'000;
+    plan.keepsFigures =
+        !root.Has("keep") || (!plan.keep.empty() && !Contains(plan.keep, "summary.json"));
     plan.replications =
         root.Has("replications") ? root.Count("replications", 1, MOST_REPLICATIONS) : 1;
-    plan.seed = root.Has("seed") ? root.Count("seed", 0, UINT32_MAX) : 1;
-    plan.commonRandomNumbers =
-        !root.Has("common_random_numbers") || root.Truth("common_random_numbers");
     if (root.Has("until"))
     {
         plan.until = ReadUntil(root.Object("until"), plan);
@@ -231,6 +256,10 @@ ReadSweepPlan(std::string_view text, const std::string& label)
     }
     MakePoints(root, plan);
     CheckSeeds(root, plan);
+    if (plan.saltelliSamples == 0) // its points follow the order of the names
+    {
+        OrderParameters(plan, &SweepParameter::name, WrittenParameters(written));
+    }
     plan.design = DesignText(document.value);
     return plan;
 }
@@ -251,15 +280,15 @@ SweepPlan::SeedOf(std::size_t point, std::uint64_t replication) const
 std::string
 SweepPlan::DescribePoint(std::size_t point) const
 {
-    std::string text;
+    std::string words;
     for (std::size_t i = 0; i < parameters.size(); ++i)
     {
         if (const auto& value = points[point].values[i])
         {
-            text += (text.empty() ? "" : ", ") + parameters[i].name + "=" + value->text;
+            words += (words.empty() ? "" : ", ") + parameters[i].name + "=" + value->text;
         }
     }
-    return text.empty() ? "the scenario as it is" : text;
+    return words.empty() ? "the scenario as it is" : words;
 }
 
 } // namespace etcdlab

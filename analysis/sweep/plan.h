@@ -15,6 +15,8 @@
 namespace etcdlab
 {
 
+inline constexpr std::uint64_t MOST_REPLICATIONS = 100'000;
+
 /// Something that varies between the points of a sweep.
 struct SweepParameter
 {
@@ -74,6 +76,9 @@ struct SweepPlan
     std::uint64_t saltelliSamples = 0;         //!< 0: no Saltelli design
     /// Everything that decides on the points, their numbers and their seeds, as text.
     std::string design;
+    std::string text = {}; //!< the plan as it was written
+    /// Whether the file keeps a short form of each run's summary, for metrics that come later.
+    bool keepsFigures = true;
 
     /**
      * The seed of a run. With common random numbers, replication r has the same seed at every
@@ -114,8 +119,9 @@ struct SweepPlan
  *     }
  *
  * The points are all combinations of the axes' rows, without those for which `where` is false. The
- * last axis changes fastest. A setting that has a "$" is an expression (expression.h). Within an axis, parameters are sorted by name. The scenario's path is
- * relative to the plan's directory.
+ * last axis changes fastest, and within a grid the parameter whose name comes last. Parameters and
+ * metrics stand in the order of the text. A setting that has a "$" is an expression (expression.h).
+ * The scenario's path is relative to the plan's directory.
  *
  * @param label the file's name, for messages
  * @throws InputError

@@ -354,6 +354,9 @@ class PointMaker
 void
 MakePoints(const PlanReader& root, SweepPlan& plan)
 {
+    plan.seed = root.Has("seed") ? root.Count("seed", 0, UINT32_MAX) : 1;
+    plan.commonRandomNumbers =
+        !root.Has("common_random_numbers") || root.Truth("common_random_numbers");
     PointMaker(root, plan).Make();
 }
 

@@ -30,25 +30,18 @@ CsvCell(const Json& value)
 } // namespace
 
 std::vector<RunRow>
-SweepStore::Rows() const
-{
-    return Read({});
-}
-
-/// @param one of all runs this one alone
-std::vector<RunRow>
-SweepStore::Read(const std::optional<RunKey>& one) const
+ReadRunRows(const Database& database, const SweepPlan& plan, const std::optional<RunKey>& one)
 {
     const std::string which = (one ? " WHERE point = " + std::to_string(one->point) +
                                          " AND replication = " + std::to_string(one->replication)
                                    : "") +
                               std::string(" ORDER BY point, replication");
-    const auto names = MetricNames(m_plan);
+    const auto names = MetricNames(plan);
     std::vector<RunRow> rows;
     auto query =
-        m_database.Prepare("SELECT " + Listed(RunsColumns(m_plan, names)) + " FROM runs" + which);
-    const int metrics = static_cast<int>(FIRST_COLUMNS.size() + m_plan.parameters.size());
-    const int last = metrics + static_cast<int>(m_plan.metrics.size());
+        database.Prepare("SELECT " + Listed(RunsColumns(plan, names)) + " FROM runs" + which);
+    const int metrics = static_cast<int>(FIRST_COLUMNS.size() + plan.parameters.size());
+    const int last = metrics + static_cast<int>(plan.metrics.size());
     while (query.Step())
     {
         auto& row = rows.emplace_back();
@@ -64,7 +57,7 @@ SweepStore::Read(const std::optional<RunKey>& one) const
         row.wall = query.Value(last + 3).get<double>();
         row.scenario = query.Value(last + 5).get<std::string>();
     }
-    auto cells = m_database.Prepare(
+    auto cells = database.Prepare(
         "SELECT point, replication, metric, status, message FROM empty_cells" + which);
     auto row = rows.begin();
     while (cells.Step())
@@ -251,7 +244,7 @@ ReadReportedSweep(const fs::path& path)
             sweep.paths.push_back(paths.at(metric).get<std::string>());
         }
         sweep.version = SweepFact(database, "version");
-        AddStoredDesign(SweepFact(database, "design"), sweep);
+        AddStoredDesign(database, sweep);
         return sweep;
     }
     catch (const Json::exception& error)

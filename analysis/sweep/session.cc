@@ -203,19 +203,33 @@ RunSweep(const Sweep& sweep, const SweepOptions& options, SweepStore& store)
     return Session(sweep, options, store).Run();
 }
 
+void
+RunAgain(const Sweep& sweep,
+         const std::vector<RunKey>& runs,
+         const SweepOptions& options,
+         const std::function<bool(std::size_t, const RunRow&)>& take)
+{
+    SweepProgress progress("repeating", 0);
+    RunInProcesses(
+        runs.size(),
+        options.jobs,
+        RulesOf(sweep.plan),
+        [&](std::size_t number) { return Packed(options.simulate(sweep, runs[number])); },
+        [&](std::size_t number, const TaskResult& result) {
+            progress.Show(number + 1, runs.size(), 0);
+            return take(number, RowOf(sweep, runs[number], result));
+        });
+}
+
 RunRow
 RunOnce(const Sweep& sweep, RunKey run, const SweepSimulation& simulate)
 {
-    ProcessPool pool(RulesOf(sweep.plan),
-                     [&](std::size_t) { return Packed(simulate(sweep, run)); });
-    pool.Start({0});
-    for (;;)
-    {
-        for (const auto& [task, result] : pool.Wait())
-        {
-            return RowOf(sweep, run, result);
-        }
-    }
+    RunRow only;
+    RunAgain(sweep, {run}, {.simulate = simulate}, [&](std::size_t, const RunRow& row) {
+        only = row;
+        return true;
+    });
+    return only;
 }
 
 } // namespace etcdlab

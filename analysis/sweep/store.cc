@@ -1,14 +1,17 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/sweep/store.h"
 
+#include "analysis/results/build-commit.h"
 #include "analysis/sweep/columns.h"
 #include "analysis/sweep/database-place.h"
 #include "analysis/sweep/sweep-origin.h"
 #include "analysis/sweep/sweep-tables.h"
 #include "model/base/contains.h"
+#include "model/base/errors.h"
 #include "model/base/file.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace etcdlab
 {
@@ -18,44 +21,6 @@ namespace
 
 using Json = nlohmann::json;
 namespace fs = std::filesystem;
-
-/// The paths of metrics by name. A file's columns have the order of the names.
-Json
-MetricsJson(const SweepPlan& plan)
-{
-    Json json = Json::object();
-    for (const auto& metric : plan.metrics)
-    {
-        json[metric.name] = metric.path.text;
-    }
-    return json;
-}
-
-std::vector<std::string>
-NamesIn(const Json& metrics)
-{
-    std::vector<std::string> names;
-    for (const auto& [name, path] : metrics.items())
-    {
-        names.push_back(name);
-    }
-    return names;
-}
-
-/// The columns of derived parameters, for reports: the other parameters determine them.
-Json
-DerivedColumns(const SweepPlan& plan)
-{
-    Json columns = Json::array();
-    for (const auto& parameter : plan.parameters)
-    {
-        if (parameter.derived)
-        {
-            columns.push_back(parameter.column);
-        }
-    }
-    return columns;
-}
 
 /// @return nullptr if the file may only be read
 std::unique_ptr<FileLock>
@@ -73,6 +38,15 @@ LockToWrite(const fs::path& path)
     return std::make_unique<FileLock>(path);
 }
 
+/// An empty file, as a kill may leave it, has no runs yet.
+Database
+CopyOf(const fs::path& path)
+{
+    std::error_code unknown;
+    return fs::file_size(path, unknown) == 0 ? Database("", Database::Mode::WRITE)
+                                             : OpenSweep(path).TemporaryCopy();
+}
+
 /// Whether a run's requests tell all there is to tell of a figure.
 bool
 IsOfRequests(const FigurePath& path)
@@ -81,22 +55,53 @@ IsOfRequests(const FigurePath& path)
     return path.file == "summary.json" && !path.keys.empty() && Contains(PARTS, path.keys.front());
 }
 
+/// Whether a kept summary shows that its run lacks a figure. One of another build may lack more.
+bool
+LacksForCertain(const RunFigures& figures, const FigurePath& path)
+{
+    if (path.file != "summary.json" || !figures.summary.is_object() ||
+        figures.summary.value("commit", "") != BuildCommit())
+    {
+        return false;
+    }
+    // It has only some quantiles, but the count of all latencies that there are.
+    return path.Quantile().empty() ||
+           !figures.summary.contains(Json::json_pointer(path.Count().text));
+}
+
 } // namespace
 
-SweepStore::SweepStore(const fs::path& path, const SweepPlan& plan, const std::string& scenario)
+SweepStore::SweepStore(const fs::path& path,
+                       const SweepPlan& plan,
+                       const std::string& scenario,
+                       const StoreOptions& options)
     : m_path(path),
-      m_lock(LockToWrite(path)),
-      m_database(m_lock ? Database(path, Database::Mode::WRITE) : OpenSweep(path).TemporaryCopy()),
+      m_lock(options.onCopy ? nullptr : LockToWrite(path)),
+      m_database(m_lock ? Database(path, Database::Mode::WRITE) : CopyOf(path)),
       m_plan(plan)
 {
-    const bool goesOn = HasRunsOf(m_database, path, plan, scenario);
+    const bool goesOn = HasRuns(m_database, path);
+    if (goesOn && m_lock && !options.anyBuild && BuildOf(m_database) != ThisBuild())
+    {
+        throw InputError(path.string() + ": its results were made by etcdlab " +
+                         BuildOf(m_database) +
+                         ", and are not mixed with this sweep's: expected another --out");
+    }
+    {
+        Transaction transaction(m_database);
+        if (!goesOn)
+        {
+            Make();
+        }
+        Regrow(m_database, path, plan, scenario, options.regrow);
+        transaction.Commit();
+    }
     // With synchronous = NORMAL, a row survives the end of the process immediately, and a crash of
     // the machine after the next checkpoint.
     m_database.Execute(IsOnNetwork(path)
                            ? "PRAGMA journal_mode = DELETE"
                            : "PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL;");
     Transaction transaction(m_database);
-    goesOn ? AddMetrics() : Make(scenario);
     for (const auto& point : plan.points)
     {
         m_cells.emplace_back();
@@ -137,52 +142,19 @@ SweepStore::~SweepStore()
 }
 
 void
-SweepStore::Make(const std::string& scenario) const
+SweepStore::Make() const
 {
     m_database.Execute("DROP TABLE IF EXISTS sweep; DROP TABLE IF EXISTS runs; "
                        "DROP TABLE IF EXISTS kept; DROP TABLE IF EXISTS empty_cells");
-    const auto metrics = MetricsJson(m_plan);
-    MakeSweepTables(m_database, RunsColumns(m_plan, NamesIn(metrics)));
-    auto put = m_database.Prepare("INSERT INTO sweep VALUES (?, ?)");
-    put.Bind({"derived", DerivedColumns(m_plan).dump()}).Step();
-    put.Bind({"metrics", metrics.dump()}).Step();
-    for (const auto& origin : OriginsOf(m_plan, scenario))
-    {
-        put.Bind({origin.key, origin.value}).Step();
-    }
+    MakeSweepTables(m_database, RunColumns());
+    SetSweepFact(m_database, "metrics", "{}");
+    NoteThisBuild(m_database);
 }
 
-void
-SweepStore::AddMetrics() const
+std::vector<RunRow>
+SweepStore::Rows() const
 {
-    if (!m_database.HasTable("empty_cells"))
-    {
-        ModerniseSweepTables(m_database);
-    }
-    const auto there = Json::parse(SweepFact(m_database, "metrics"));
-    auto all = there;
-    all.update(MetricsJson(m_plan));
-    if (all == there)
-    {
-        return;
-    }
-    auto same = there;
-    for (const auto& name : NamesIn(there))
-    {
-        if (there[name] != all[name]) // the name now stands for another figure
-        {
-            same.erase(name);
-            m_database.Prepare("DELETE FROM empty_cells WHERE metric = ?").Bind({name}).Step();
-        }
-    }
-    const auto columns = Listed(RunsColumns(m_plan, NamesIn(same)));
-    m_database.Execute("ALTER TABLE runs RENAME TO earlier");
-    MakeRunsTable(m_database, RunsColumns(m_plan, NamesIn(all)));
-    m_database.Execute("INSERT INTO runs (" + columns + ") SELECT " + columns +
-                       " FROM earlier; DROP TABLE earlier");
-    m_database.Prepare("UPDATE sweep SET value = ? WHERE key = 'metrics'")
-        .Bind({all.dump()})
-        .Step();
+    return ReadRunRows(m_database, m_plan);
 }
 
 void
@@ -208,13 +180,13 @@ SweepStore::TakeFromKept() const
         {
             const bool requests = kept.contains("requests.csv");
             const auto known = row.empty;
-            TakeMetrics(m_plan.metrics,
-                        RunFigures::OfFiles(std::move(kept), QuantilesOf(m_plan.metrics)),
-                        row);
+            const auto figures = RunFigures::OfFiles(std::move(kept), QuantilesOf(m_plan.metrics));
+            TakeMetrics(m_plan.metrics, figures, row);
             std::erase_if(row.empty, [&](const auto& cell) {
                 // Else what was kept does not say it, and the run is made again.
-                return !known.contains(cell.first) &&
-                       !(requests && IsOfRequests(m_plan.metrics[cell.first].path));
+                const auto& path = m_plan.metrics[cell.first].path;
+                return !known.contains(cell.first) && !(requests && IsOfRequests(path)) &&
+                       !LacksForCertain(figures, path);
             });
             auto values = row.metrics;
             values.emplace_back(row.key.point);
@@ -239,6 +211,10 @@ SweepStore::Put(const RunRow& row)
 {
     CheckWritable();
     Transaction transaction(m_database);
+    if (!std::exchange(m_isOfThisBuild, true))
+    {
+        NoteThisBuild(m_database);
+    }
     std::optional<RunStatus> earlier;
     m_find->Bind({row.key.point, row.key.replication});
     while (m_find->Step())
@@ -247,7 +223,7 @@ SweepStore::Put(const RunRow& row)
     }
     if (earlier && !Replaces(row.status, *earlier))
     {
-        auto stays = Read(row.key).front();
+        auto stays = ReadRunRows(m_database, m_plan, row.key).front();
         for (std::size_t i = 0; stays.status == RunStatus::OK && i < stays.metrics.size(); ++i)
         {
             const auto cell = stays.empty.find(i);

@@ -4,6 +4,7 @@
 
 #include "analysis/sweep/file-lock.h"
 #include "analysis/sweep/plan.h"
+#include "analysis/sweep/regrow.h"
 #include "analysis/sweep/reported-sweep.h"
 #include "analysis/sweep/run-row.h"
 #include "analysis/sweep/sqlite.h"
@@ -17,14 +18,21 @@
 namespace etcdlab
 {
 
+struct StoreOptions
+{
+    RegrowOptions regrow = {};
+    bool anyBuild = false; //!< the caller has seen that the file's model is this one (same-model.h)
+    bool onCopy = false;   //!< only to look: the file stays as it is, and may be of any build
+};
+
 /**
  * The results of a sweep in a file. The table `runs` has a row for each run that has ended, by
  * point and replication. The other tables are described in sweep-tables.h.
  *
  * When Put returns, the row is stored, even if the process is then killed. Others may read the file
- * at the same time. A file of another version, scenario or plan is refused, and stays as it is,
- * unless it has no runs. One with other metrics gets further columns. They are filled from what the
- * file has kept of each run; runs of which it has too little are not complete (IsComplete).
+ * at the same time. The plan may have grown since the file was written (Regrow). New metrics are
+ * filled from what the file has kept of each run; runs of which it has too little are not complete
+ * (IsComplete). A file that is refused stays as it is.
  */
 class SweepStore
 {
@@ -39,7 +47,8 @@ class SweepStore
      */
     SweepStore(const std::filesystem::path& path,
                const SweepPlan& plan,
-               const std::string& scenario);
+               const std::string& scenario,
+               const StoreOptions& options = {});
     ~SweepStore();
     SweepStore(const SweepStore&) = delete;
     SweepStore& operator=(const SweepStore&) = delete;
@@ -59,16 +68,15 @@ class SweepStore
     std::vector<RunRow> Rows() const;
 
   private:
-    void Make(const std::string& scenario) const;
-    void AddMetrics() const;
+    void Make() const;
     void TakeFromKept() const;
-    std::vector<RunRow> Read(const std::optional<RunKey>& one) const;
     void PutCells(const RunRow& row) const;
 
     std::filesystem::path m_path;
     std::unique_ptr<FileLock> m_lock; //!< none: the file may only be read, and this is a copy
     Database m_database;
     const SweepPlan& m_plan;
+    bool m_isOfThisBuild = false;
     std::vector<std::vector<nlohmann::json>> m_cells; //!< the parameters' cells, by point
     std::unique_ptr<Statement> m_find;
     std::unique_ptr<Statement> m_put;
@@ -76,6 +84,11 @@ class SweepStore
     std::unique_ptr<Statement> m_forgetCells; //!< the reasons for empty cells of a run
     std::unique_ptr<Statement> m_putCell;
 };
+
+/// The rows of a file that has this plan's columns. @param one of all runs this one alone
+std::vector<RunRow> ReadRunRows(const Database& database,
+                                const SweepPlan& plan,
+                                const std::optional<RunKey>& one = {});
 
 /// Open a sweep's file for reading. @throws InputError if it does not exist or is no sweep
 Database OpenSweep(const std::filesystem::path& path);

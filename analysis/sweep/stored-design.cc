@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/sweep/stored-design.h"
 
+#include "analysis/sweep/columns.h"
 #include "analysis/sweep/points.h"
+#include "analysis/sweep/sweep-tables.h"
 #include "model/base/errors.h"
 
 #include <algorithm>
@@ -18,14 +20,10 @@ HasPointsOf(const SweepPlan& plan, const ReportedSweep& sweep)
     const auto isColumn = [](const SweepParameter& parameter, const std::string& column) {
         return parameter.column == column;
     };
-    const auto isCell = [](const std::optional<PlanValue>& value, const nlohmann::json& cell) {
-        const auto planned = value ? CellOf(*value) : nlohmann::json();
-        return planned.is_boolean() || planned == cell; // SQLite has 0 and 1 for truths
-    };
     const auto isPlanned = [&](const ReportedPoint& point) {
         const auto number = point.number.value_or(plan.points.size());
         return number < plan.points.size() &&
-               std::ranges::equal(plan.points[number].values, point.values, isCell);
+               std::ranges::equal(plan.points[number].values, point.values, IsCellOf);
     };
     return std::ranges::equal(plan.parameters, sweep.parameters, isColumn) &&
            std::ranges::all_of(sweep.points, isPlanned);
@@ -49,25 +47,44 @@ IsSampledIn(const nlohmann::json& design, const std::string& parameter)
 
 } // namespace
 
-void
-AddStoredDesign(const std::string& design, ReportedSweep& sweep)
+std::optional<SweepPlan>
+StoredPlan(const Database& database)
 {
     SweepPlan plan;
+    plan.design = SweepFact(database, "design");
+    plan.text = SweepFact(database, "plan");
+    plan.scenario = SweepFact(database, "scenario_file");
+    plan.metrics = StoredMetrics(database);
     try
     {
-        const auto document = ParseDocument(design, sweep.name);
+        const auto document = ParseDocument(plan.design, "design");
         MakePoints(PlanReader(document, ""), plan);
     }
     catch (const InputError&)
     {
+        return {};
+    }
+    OrderParameters(plan, &SweepParameter::column, StoredColumns(database));
+    return plan;
+}
+
+bool
+IsCellOf(const std::optional<PlanValue>& value, const nlohmann::json& cell)
+{
+    return cell == (value ? CellOf(*value) : nlohmann::json());
+}
+
+void
+AddStoredDesign(const Database& database, ReportedSweep& sweep)
+{
+    const auto stored = StoredPlan(database);
+    if (!stored || !HasPointsOf(*stored, sweep))
+    {
         return; // another version's plan: the rows are read without it
     }
-    if (!HasPointsOf(plan, sweep))
-    {
-        return;
-    }
+    const auto& plan = *stored;
     sweep.planned = plan.points.size();
-    const auto json = nlohmann::json::parse(design);
+    const auto json = nlohmann::json::parse(plan.design);
     for (const auto& parameter : plan.parameters)
     {
         if (IsSampledIn(json, parameter.name))

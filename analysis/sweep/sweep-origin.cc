@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/sweep/sweep-origin.h"
 
+#include "analysis/results/build-commit.h"
 #include "analysis/sweep/run-row.h"
 #include "analysis/sweep/sweep-tables.h"
 #include "helper/scenario/read-scenario.h"
@@ -8,38 +9,19 @@
 namespace etcdlab
 {
 
-namespace fs = std::filesystem;
-
 namespace
 {
 
-[[noreturn]] void
-RefuseToMix(const fs::path& path, const std::string& complaint)
+std::string
+BuildText(const std::string& version, const std::string& commit)
 {
-    throw InputError(path.string() + ": its results " + complaint +
-                     ", and are not mixed with this sweep's: expected another --out");
+    return version + (commit.empty() ? "" : " (commit " + commit + ")");
 }
 
 } // namespace
 
-std::vector<Origin>
-OriginsOf(const SweepPlan& plan, const std::string& scenario)
-{
-    return {
-        {"version", ETCDLAB_VERSION, "were made by another version of etcdlab"},
-        {"scenario",
-         HashOf(scenario),
-         "are of another scenario: " + plan.scenario.string() + " or what it extends has changed"},
-        {"design",
-         plan.design,
-         "are of another plan: its axes, settings, expressions or seeds have changed"}};
-}
-
 bool
-HasRunsOf(const Database& database,
-          const fs::path& path,
-          const SweepPlan& plan,
-          const std::string& scenario)
+HasRuns(const Database& database, const std::filesystem::path& path)
 {
     try
     {
@@ -57,18 +39,64 @@ HasRunsOf(const Database& database,
         throw InputError(path.string() +
                          ": expected the results of a sweep, found another database");
     }
-    if (!database.Prepare("SELECT 1 FROM runs").Step())
+    return database.Prepare("SELECT 1 FROM runs").Step() ||
+           (database.HasTable("aside") && database.Prepare("SELECT 1 FROM aside").Step());
+}
+
+void
+NotePlan(const Database& database, const SweepPlan& plan, const std::string& scenario)
+{
+    auto derived = nlohmann::json::array();
+    for (const auto& parameter : plan.parameters)
     {
-        return false; // so there is nothing to mix with
-    }
-    for (const auto& origin : OriginsOf(plan, scenario))
-    {
-        if (SweepFact(database, origin.key) != origin.value)
+        if (parameter.derived)
         {
-            RefuseToMix(path, origin.complaint);
+            derived.push_back(parameter.column);
         }
     }
-    return true;
+    SetSweepFact(database, "derived", derived.dump());
+    SetSweepFact(database, "design", plan.design);
+    SetSweepFact(database, "plan", plan.text);
+    if (!scenario.empty() && scenario != SweepFact(database, "base"))
+    {
+        SetSweepFact(database, "base", scenario);
+        SetSweepFact(database, "scenario", HashOf(scenario));
+        SetSweepFact(database, "scenario_file", plan.scenario.string());
+        SetSweepFact(database,
+                     "effective_scenario",
+                     EffectiveScenario(ReadScenarioText(scenario, plan.scenario.string())));
+    }
+}
+
+std::string
+BuildOf(const Database& database)
+{
+    return BuildText(SweepFact(database, "version"), SweepFact(database, "commit"));
+}
+
+std::string
+ThisBuild()
+{
+    return BuildText(ETCDLAB_VERSION, BuildCommit());
+}
+
+void
+NoteThisBuild(const Database& database)
+{
+    const auto before = BuildOf(database);
+    SetSweepFact(database, "version", ETCDLAB_VERSION);
+    SetSweepFact(database, "commit", BuildCommit());
+    NoteEarlierBuild(database, before);
+}
+
+void
+NoteEarlierBuild(const Database& database, const std::string& build)
+{
+    const auto known = SweepFact(database, "earlier_builds");
+    if (build != BuildOf(database) && known.find(build) == std::string::npos)
+    {
+        SetSweepFact(database, "earlier_builds", known + (known.empty() ? "" : ", ") + build);
+    }
 }
 
 } // namespace etcdlab

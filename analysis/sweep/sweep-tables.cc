@@ -2,6 +2,7 @@
 #include "analysis/sweep/sweep-tables.h"
 
 #include "analysis/sweep/columns.h"
+#include "model/base/errors.h"
 
 namespace etcdlab
 {
@@ -56,8 +57,9 @@ void
 MakeOtherTables(const Database& database)
 {
     database.Execute("CREATE TABLE IF NOT EXISTS kept (point INTEGER, replication INTEGER, "
-                     "file TEXT, content TEXT, PRIMARY KEY (point, replication, file)) "
-                     "WITHOUT ROWID");
+                     "file TEXT, content TEXT, PRIMARY KEY (point, replication, file))");
+    database.Execute("CREATE TABLE IF NOT EXISTS aside (scenario TEXT, seed INTEGER, run TEXT, "
+                     "PRIMARY KEY (scenario, seed))");
     database.Execute("CREATE TABLE IF NOT EXISTS empty_cells (point INTEGER, replication INTEGER, "
                      "metric TEXT, status TEXT, message TEXT, "
                      "PRIMARY KEY (point, replication, metric)) WITHOUT ROWID");
@@ -95,6 +97,49 @@ SweepFact(const Database& database, const std::string& key)
     auto query = database.Prepare("SELECT value FROM sweep WHERE key = ?");
     query.Bind({key});
     return query.Step() ? query.Value(0).get<std::string>() : "";
+}
+
+void
+SetSweepFact(const Database& database, const std::string& key, const std::string& value)
+{
+    if (SweepFact(database, key) != value)
+    {
+        database.Prepare("INSERT OR REPLACE INTO sweep VALUES (?, ?)").Bind({key, value}).Step();
+    }
+}
+
+std::vector<std::string>
+StoredColumns(const Database& database)
+{
+    const auto query = database.Prepare("SELECT * FROM runs");
+    std::vector<std::string> columns;
+    for (int i = 0; i < query.Columns(); ++i)
+    {
+        columns.push_back(query.Name(i));
+    }
+    return columns;
+}
+
+std::vector<SweepMetric>
+StoredMetrics(const Database& database)
+{
+    std::vector<SweepMetric> metrics;
+    try
+    {
+        const auto paths = nlohmann::json::parse(SweepFact(database, "metrics"));
+        for (const auto& column : StoredColumns(database))
+        {
+            if (paths.contains(column))
+            {
+                metrics.push_back({column, FigurePath(paths[column])});
+            }
+        }
+    }
+    catch (const nlohmann::json::exception& error)
+    {
+        throw InputError(std::string("expected the metrics of a sweep, found: ") + error.what());
+    }
+    return metrics;
 }
 
 } // namespace etcdlab

@@ -16,10 +16,11 @@ namespace etcdlab
  *
  * | table | what |
  * |---|---|
- * | sweep | by key what the rows depend on, and the metrics' paths by name (JSON) |
+ * | sweep | by key what the rows depend on (sweep-origin.h), and the metrics' paths by name (JSON) |
  * | runs | a row for each run that has ended |
  * | kept | result files of runs, as the plan's `keep` asks for |
  * | empty_cells | why an ok run has no value of a metric: `status` is ok if the run does not have the figure, else how the repetition ended that was to supply it |
+ * | aside | runs of points that the plan no longer has (regrow.h) |
  *
  * A cell of an ok run that is NULL and not in `empty_cells` belongs to a metric that is newer than
  * the row: it is not known yet.
@@ -29,7 +30,7 @@ void MakeSweepTables(const Database& database, const std::vector<std::string>& r
 /// Make the table `runs` alone. @param columns in their order
 void MakeRunsTable(const Database& database, const std::vector<std::string>& columns);
 
-/// Make the tables `kept` and `empty_cells`, where an earlier version's file has none.
+/// Make the tables `kept`, `empty_cells` and `aside`, where an earlier version's file has none.
 void MakeOtherTables(const Database& database);
 
 /**
@@ -51,5 +52,13 @@ std::string Listed(const std::vector<std::string>& names, const std::string& tex
 
 /// The value of a key in the table `sweep`; empty if there is none.
 std::string SweepFact(const Database& database, const std::string& key);
+
+void SetSweepFact(const Database& database, const std::string& key, const std::string& value);
+
+/// The columns that the table `runs` has, in their order.
+std::vector<std::string> StoredColumns(const Database& database);
+
+/// The metrics that it has, likewise. @throws InputError if the file's list of them is damaged
+std::vector<SweepMetric> StoredMetrics(const Database& database);
 
 } // namespace etcdlab

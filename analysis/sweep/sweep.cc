@@ -44,12 +44,12 @@ Sweep::CheckPoints(Shard shard) const
 std::string
 Sweep::CommandOf(RunKey run) const
 {
-    std::string command = "etcdlab run " + ShellWord(plan.scenario.string());
+    auto line = command.empty() ? "etcdlab run " + ShellWord(plan.scenario.string()) : command;
     for (const auto& setting : plan.points.at(run.point).settings)
     {
-        command += " --set " + ShellWord(setting);
+        line += " --set " + ShellWord(setting);
     }
-    return command + " --set seed=" + std::to_string(plan.SeedOf(run.point, run.replication));
+    return line + " --set seed=" + std::to_string(plan.SeedOf(run.point, run.replication));
 }
 
 RunRow
@@ -83,6 +83,24 @@ CheckMetrics(const Sweep& sweep, const std::string& text, const std::string& lab
     }
 }
 
+/// A shipped scenario is named, and a short one of one's own is in the command. Else nothing.
+std::string
+PortableCommand(const std::filesystem::path& file, nlohmann::json scenario)
+{
+    if (std::error_code no;
+        std::filesystem::equivalent(file, ShippedDirectory() / file.filename(), no))
+    {
+        return "etcdlab run " + file.stem().string();
+    }
+    scenario.erase("$schema");
+    scenario.erase("description");
+    scenario.emplace("name", file.stem().string());
+    constexpr std::size_t LONGEST = 2000; // every row has it
+    const auto text = scenario.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+    return text.size() > LONGEST ? ""
+                                 : "printf %s " + ShellWord(text) + " | etcdlab run /dev/stdin";
+}
+
 } // namespace
 
 Sweep
@@ -105,6 +123,7 @@ ReadSweep(const std::filesystem::path& path)
         }
     }
     sweep.scenario = scenario.dump();
+    sweep.command = PortableCommand(sweep.plan.scenario, scenario);
     CheckMetrics(sweep, text, file.string());
     return sweep;
 }

@@ -19,6 +19,8 @@ struct Sweep
 {
     SweepPlan plan;
     std::string scenario; //!< the text, with everything it extends
+    /// How the commands of its runs begin, on any machine; empty: with the scenario's path.
+    std::string command = {};
 
     /// The scenario of a run. @throws InputError
     Scenario ScenarioOf(RunKey run) const;
@@ -74,6 +76,13 @@ class Interrupted : public std::runtime_error
  * @throws Interrupted
  */
 SweepCounts RunSweep(const Sweep& sweep, const SweepOptions& options, SweepStore& store);
+
+/// Do runs without storing them. @param take gets them in order, by their number in the list;
+/// returns whether to go on
+void RunAgain(const Sweep& sweep,
+              const std::vector<RunKey>& runs,
+              const SweepOptions& options,
+              const std::function<bool(std::size_t, const RunRow&)>& take);
 
 /// Do one run in its own process, with the plan's limits.
 RunRow RunOnce(const Sweep& sweep, RunKey run, const SweepSimulation& simulate);

@@ -37,13 +37,23 @@ SimulateRun(const Sweep& sweep, RunKey run)
         row.scenario = HashOf(EffectiveScenario(scenario));
         const bool samples = NeedsSamples(sweep.plan);
         const auto result = RunScenario(scenario, {.samples = samples});
-        const auto summary = MakeSummary(result, QuantilesOf(sweep.plan.metrics));
+        auto quantiles = QuantilesOf(sweep.plan.metrics);
+        if (sweep.plan.keepsFigures)
+        {
+            quantiles.insert(quantiles.end(), {"p95", "p99.9"}); // those that people add most often
+        }
+        const auto summary = MakeSummary(result, quantiles);
         if (summary.ok == 0)
         {
             throw RunError("no request succeeded");
         }
         const auto files = ResultFiles(result);
-        TakeMetrics(sweep.plan.metrics, {SummaryJson(summary), files}, row);
+        const RunFigures figures{SummaryJson(summary), files};
+        TakeMetrics(sweep.plan.metrics, figures, row);
+        if (sweep.plan.keepsFigures)
+        {
+            row.kept["summary.json"] = figures.summary.dump();
+        }
         for (const auto& name : sweep.plan.keep)
         {
             if (const auto file = files.find(name); file != files.end())

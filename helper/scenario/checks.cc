@@ -437,6 +437,12 @@ class Checker
                                    "expected one of them (--set workload.concurrency=1 takes this "
                                    "one back)");
             }
+            if (workload.rate == 0 && (workload.arrivals != "even" || workload.burst > 1))
+            {
+                throw SettingError(
+                    workload.burst > 1 ? "burst" : "arrivals",
+                    "means nothing without a rate: expected one, as \"rate\": \"100/s\"");
+            }
         }
         catch (const SettingError& error)
         {

@@ -80,6 +80,11 @@ WhyNotEmulated(const Scenario& scenario, bool apiServer)
     {
         return "logged requests and leases are only simulated";
     }
+    if (scenario.workload.arrivals != "even" || scenario.workload.burst > 1 ||
+        scenario.workload.connections > 1)
+    {
+        return "Poisson arrivals, bursts and further connections are only simulated";
+    }
     if (scenario.client.balancer.name == "leader-aware-responses")
     {
         return "the balancer leader-aware-responses needs what etcd does not have yet";

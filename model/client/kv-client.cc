@@ -62,7 +62,7 @@ void
 KvClient::SetUp(ClientSetup setup)
 {
     m_setup = std::move(setup);
-    SetUpChannel();
+    SetUpChannels();
     const WorkloadContext context{
         m_workloadConfig, m_setup.number, [random = m_random] { return random->GetValue(0, 1); }};
     m_workload = WorkloadRegistry::Make(m_workloadConfig.type, context);
@@ -70,21 +70,32 @@ KvClient::SetUp(ClientSetup setup)
 }
 
 void
-KvClient::SetUpChannel()
+KvClient::SetUpChannels()
 {
-    m_channel = std::make_unique<GrpcChannel>(*m_setup.network,
-                                              GetNode(),
-                                              m_setup.endpoints,
-                                              MakeBalancer(m_clientConfig, m_setup.endpoints),
-                                              OptionsOf(m_clientConfig));
-    std::optional<RetryPolicy> retry;
-    if (m_clientConfig.retry == "clientv3")
+    m_connections.clear();
+    m_connections.resize(m_workloadConfig.connections);
+    for (auto& [channel, interceptor] : m_connections)
     {
-        retry.emplace(m_setup.endpoints.size(),
-                      [random = m_retryRandom] { return random->GetValue(0, 1); });
+        channel = std::make_unique<GrpcChannel>(*m_setup.network,
+                                                GetNode(),
+                                                m_setup.endpoints,
+                                                MakeBalancer(m_clientConfig, m_setup.endpoints),
+                                                OptionsOf(m_clientConfig));
+        std::optional<RetryPolicy> retry;
+        if (m_clientConfig.retry == "clientv3")
+        {
+            retry.emplace(m_setup.endpoints.size(),
+                          [random = m_retryRandom] { return random->GetValue(0, 1); });
+        }
+        interceptor =
+            std::make_unique<UnaryInterceptor>(*channel, std::move(retry), m_clientConfig.timeout);
     }
-    m_interceptor =
-        std::make_unique<UnaryInterceptor>(*m_channel, std::move(retry), m_clientConfig.timeout);
+}
+
+GrpcChannel&
+KvClient::FirstChannel() const
+{
+    return *m_connections.front().channel;
 }
 
 void
@@ -94,7 +105,7 @@ KvClient::SetUpLeases()
     if (workload.leases > 0)
     {
         const auto seconds = std::chrono::ceil<std::chrono::seconds>(workload.leaseTtl).count();
-        m_leases = std::make_unique<LeaseLoad>(*m_channel, workload.leases, seconds);
+        m_leases = std::make_unique<LeaseLoad>(FirstChannel(), workload.leases, seconds);
     }
 }
 
@@ -106,14 +117,14 @@ KvClient::SetUpLoads()
     if (workload.watchers > 0)
     {
         const std::string prefix = "/"; // all workloads' keys have it
-        m_watches =
-            std::make_unique<WatchLoad>(*m_channel, workload.watchers, prefix, PrefixEnd(prefix));
+        m_watches = std::make_unique<WatchLoad>(
+            FirstChannel(), workload.watchers, prefix, PrefixEnd(prefix));
     }
     SetUpLeases();
     if (m_watches || m_leases)
     {
-        m_channel->OnChange([this, started = false]() mutable {
-            if (!m_channel->AllReady() || std::exchange(started, true))
+        FirstChannel().OnChange([this, started = false]() mutable {
+            if (!FirstChannel().AllReady() || std::exchange(started, true))
             {
                 return;
             }
@@ -132,8 +143,9 @@ KvClient::SetUpLoads()
 bool
 KvClient::IsConnected() const
 {
-    return m_channel->AllReady() && (!m_watches || m_watches->IsReady()) &&
-           (!m_leases || m_leases->IsReady());
+    const auto isReady = [](const Connection& each) { return each.channel->AllReady(); };
+    return std::all_of(m_connections.begin(), m_connections.end(), isReady) &&
+           (!m_watches || m_watches->IsReady()) && (!m_leases || m_leases->IsReady());
 }
 
 void
@@ -167,8 +179,11 @@ KvClient::EndProcess()
         m_watches->Stop();
     }
     m_leases.reset(); // they run out
-    m_interceptor->Shutdown();
-    m_channel->Shutdown();
+    for (auto& [channel, interceptor] : m_connections)
+    {
+        interceptor->Shutdown();
+        channel->Shutdown();
+    }
 }
 
 void
@@ -176,13 +191,12 @@ KvClient::StartProcess(std::vector<Endpoint> endpoints)
 {
     m_runs = true;
     m_setup.endpoints = std::move(endpoints);
-    m_interceptor.reset();
-    SetUpChannel();
-    m_channel->AssignStreams(m_streams + 1);
-    m_channel->Start();
+    SetUpChannels();
+    AssignChannelStreams();
+    StartApplication();
     if (m_watches)
     {
-        m_watches->GoOn(*m_channel);
+        m_watches->GoOn(FirstChannel());
     }
     SetUpLeases();
     if (m_leases)
@@ -220,19 +234,29 @@ KvClient::AssignStreams(std::int64_t stream)
 {
     m_streams = stream;
     m_random->SetStream(stream);
-    const auto used = 1 + m_channel->AssignStreams(stream + 1);
-    m_retryRandom->SetStream(stream + used);
-    return used + 1;
+    m_retryRandom->SetStream(stream + 2);
+    AssignChannelStreams();
+    return 2 + static_cast<std::int64_t>(m_connections.size());
+}
+
+/// The first channel's stream stands before that of the retries, the others' behind it.
+void
+KvClient::AssignChannelStreams()
+{
+    for (std::size_t i = 0; i < m_connections.size(); ++i)
+    {
+        m_connections[i].channel->AssignStreams(m_streams +
+                                                (i == 0 ? 1 : 2 + static_cast<std::int64_t>(i)));
+    }
 }
 
 void
 KvClient::DoDispose()
 {
     StopApplication();
-    m_interceptor.reset();
     m_watches.reset();
     m_leases.reset();
-    m_channel.reset();
+    m_connections.clear();
     m_workload.reset();
     m_done = nullptr;
     ns3::Application::DoDispose();
@@ -241,7 +265,10 @@ KvClient::DoDispose()
 void
 KvClient::StartApplication()
 {
-    m_channel->Start();
+    for (auto& connection : m_connections)
+    {
+        connection.channel->Start();
+    }
 }
 
 void
@@ -256,10 +283,10 @@ KvClient::StopApplication()
     {
         m_leases->Stop();
     }
-    if (m_channel)
+    for (auto& [channel, interceptor] : m_connections)
     {
-        m_interceptor->Abort();
-        m_channel->Abort();
+        interceptor->Abort();
+        channel->Abort();
     }
 }
 
@@ -284,35 +311,37 @@ KvClient::Begin(std::function<void()> done)
     }
     if (m_workloadConfig.rate > 0)
     {
+        m_arrivals.emplace(m_workloadConfig,
+                           [random = m_random] { return random->GetValue(0, 1); });
         IssueAtRate();
         return;
     }
     const auto first = std::min(m_workloadConfig.concurrency, GetTotal());
     for (std::uint64_t i = 0; i < first; ++i)
     {
-        Issue(m_issued++);
+        Issue(m_issued++, i);
     }
 }
 
 void
 KvClient::IssueAtRate()
 {
-    Issue(m_issued++);
+    const auto number = m_issued++;
+    Issue(number, number);
     if (m_issued < GetTotal())
     {
-        const auto offset = static_cast<double>(m_issued) / m_workloadConfig.rate;
-        const auto when = m_begin + Duration(static_cast<std::int64_t>(offset * 1e9));
+        const auto when = m_begin + m_arrivals->Next();
         m_next = ns3::Simulator::Schedule(ToTime(when - Now()), &KvClient::IssueAtRate, this);
     }
 }
 
 void
-KvClient::Issue(std::uint64_t number)
+KvClient::Issue(std::uint64_t number, std::uint64_t chain)
 {
-    Send(m_workload->Next(), number < m_workloadConfig.warmup, 0);
+    Send(m_workload->Next(), number < m_workloadConfig.warmup, chain);
 }
 
-/// @param chain of a script
+/// @param chain of a script, or of a closed loop. It keeps to one connection
 void
 KvClient::Send(Operation operation, bool warmup, std::uint64_t chain)
 {
@@ -345,7 +374,7 @@ KvClient::Send(Operation operation, bool warmup, std::uint64_t chain)
     const auto body = call.body;
     const bool repeatable = // clientv3/retry.go
         std::holds_alternative<RangeRequest>(static_cast<const KvCall&>(*body).request);
-    m_interceptor->Call(
+    m_connections[chain % m_connections.size()].interceptor->Call(
         std::move(call), repeatable, [this, record, body, chain](const RpcResult& result) {
             Ended(record, static_cast<const KvCall&>(*body), result, chain);
         });
@@ -408,7 +437,7 @@ KvClient::GoOn(std::uint64_t chain)
     {
         // A time without power or process must not use up all requests that there are to make.
         const auto pause = m_power && m_runs ? m_workloadConfig.thinkTime : DOWN_PAUSE;
-        ns3::Simulator::Schedule(ToTime(pause), &KvClient::Issue, this, m_issued++);
+        ns3::Simulator::Schedule(ToTime(pause), &KvClient::Issue, this, m_issued++, chain);
     }
     else if (m_completed == GetTotal() && m_done)
     {

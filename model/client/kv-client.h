@@ -9,6 +9,7 @@
 #include "model/etcd/kv-messages.h"
 #include "model/simulator/random-stream.h"
 #include "model/transport/grpc/grpc-channel.h"
+#include "model/workload/arrivals.h"
 #include "model/workload/request-record.h"
 #include "model/workload/workload-config.h"
 #include "model/workload/workload.h"
@@ -100,20 +101,29 @@ class KvClient : public Application
     /// How many requests it makes in all, warm-up included.
     std::uint64_t GetTotal() const;
 
-    /// @return the number of streams used: 3 (the workload, the channel's backoff, the retries)
+    /// @return the number of streams used: the workload's, the retries', and a backoff for each connection
     std::int64_t AssignStreams(std::int64_t stream) override;
 
   protected:
     void DoDispose() override;
 
   private:
+    /// A connection to each endpoint.
+    struct Connection
+    {
+        std::unique_ptr<GrpcChannel> channel;
+        std::unique_ptr<UnaryInterceptor> interceptor;
+    };
+
     void StartApplication() override;
     void StopApplication() override;
 
-    void SetUpChannel();
+    void SetUpChannels();
+    void AssignChannelStreams();
+    GrpcChannel& FirstChannel() const;
     void SetUpLoads();
     void SetUpLeases();
-    void Issue(std::uint64_t number);
+    void Issue(std::uint64_t number, std::uint64_t chain);
     void IssueAtRate();
     void Send(Operation operation, bool warmup, std::uint64_t chain);
     void Ended(RequestRecord record,
@@ -129,8 +139,8 @@ class KvClient : public Application
     ClientSetup m_setup;
     ClientConfig m_clientConfig;
     WorkloadConfig m_workloadConfig;
-    std::unique_ptr<GrpcChannel> m_channel;
-    std::unique_ptr<UnaryInterceptor> m_interceptor;
+    std::vector<Connection> m_connections; //!< watches and leases use the first
+    std::optional<Arrivals> m_arrivals;    //!< of an open loop
     std::unique_ptr<Workload> m_workload;
     std::unique_ptr<WatchLoad> m_watches; //!< null if it has none
     std::unique_ptr<LeaseLoad> m_leases;  //!< null if it has none

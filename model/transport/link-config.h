@@ -16,13 +16,15 @@ struct LinkConfig
     Duration delay{0};            //!< one way; scenarios may give `rtt`, twice this, instead
     DataRate rate{1'000'000'000}; //!< transmission rate of each direction
     std::uint64_t queue = 10240;  //!< packets a device holds before it drops
-    Share loss{};                 //!< chance of each packet to be lost, independent of others
+    Share loss{};                 //!< chance of each packet to be lost
     Duration jitter{0};           //!< extra delay, uniform in [0, jitter]; packets keep their order
     /// Delay from the end named second to the one named first; the same as `delay` if not given. In
     /// a Scenario, the ends are in the order of NodePair, whatever order its text has.
     std::optional<Duration> returnDelay = std::nullopt;
     double pricePerGb = 0;  //!< US dollars for 10^9 bytes, in either direction; results sum it up
     double delayFactor = 1; //!< multiplies the delays, not the jitter
+    double lossBurst = 1;   //!< packets that are lost in a row, on average; 1: each by itself
+    std::string jitterDistribution = "uniform"; //!< its mean is half of `jitter`
     auto operator<=>(const LinkConfig&) const = default;
 
     /// One-way delay from the end named first, or from the second.
@@ -64,10 +66,20 @@ Describe(Visitor& v, LinkConfig& c)
              .max = 1e6,
              .unit = "p"});
     v.Field("loss", c.loss, {.help = "chance of each packet to be lost", .max = 0.5});
+    v.Field("loss_burst",
+            c.lossBurst,
+            {.help = "packets that are lost in a row, on average, in Gilbert's model; the share "
+                     "that is lost stays; 1: each by itself",
+             .min = 1,
+             .max = 1000});
     v.Field("jitter",
             c.jitter,
             {.help = "extra delay of each packet, uniform from zero to this; order is kept",
              .max = 10e9});
+    v.Field("jitter_distribution",
+            c.jitterDistribution,
+            {.help = "another distribution of the extra delay, with the same mean: half of jitter",
+             .kind = "distribution"});
     v.Field("price_per_gb",
             c.pricePerGb,
             {.help = "US dollars for each GB (10^9 bytes) that passes, in either direction: clouds "

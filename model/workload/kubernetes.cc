@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The Kubernetes traffic of etcd's robustness tests: get, list, update, create and delete objects
 // under one prefix.
+#include "model/workload/value-sizes.h"
 #include "model/workload/workload.h"
+#include "model/workload/zipf.h"
 
 #include <map>
 
@@ -21,6 +23,7 @@ class KubernetesWorkload : public Workload
         : m_config(context.config),
           m_client(context.client),
           m_random(context.random),
+          m_sizes(context),
           m_prefix("/registry/pods/client" + std::to_string(context.client) + "/"),
           m_weights(WeightsOf(own, {"get", "list", "update", "create", "delete"}))
     {
@@ -85,15 +88,16 @@ class KubernetesWorkload : public Workload
         }
         PutRequest put;
         put.key = range.key;
-        put.value = {static_cast<std::uint32_t>(m_config.valueSize.bytes),
-                     m_client << 40 | ++m_writes};
+        put.value = {m_sizes.Next(), m_client << 40 | ++m_writes};
         return TxnRequest{{compare}, {put}, {range}};
     }
 
     std::map<std::string, Revision>::iterator Any()
     {
         const auto index =
-            static_cast<std::size_t>(m_random() * static_cast<double>(m_known.size()));
+            m_config.keySkew > 0
+                ? static_cast<std::size_t>(DrawZipf(m_known.size(), m_config.keySkew, m_random))
+                : static_cast<std::size_t>(m_random() * static_cast<double>(m_known.size()));
         return std::next(m_known.begin(),
                          static_cast<std::ptrdiff_t>(std::min(index, m_known.size() - 1)));
     }
@@ -109,6 +113,7 @@ class KubernetesWorkload : public Workload
     WorkloadConfig m_config;
     std::uint64_t m_client;
     std::function<double()> m_random;
+    ValueSizes m_sizes;
     std::string m_prefix;
     std::vector<OperationWeight> m_weights;
     /// The objects that this client has created, with the mod revision it last saw.

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Puts, ranges, deletes and compare-and-swap transactions on a set of keys, by weight.
+#include "model/workload/value-sizes.h"
 #include "model/workload/workload.h"
+#include "model/workload/zipf.h"
 
 #include <map>
 
@@ -17,6 +19,7 @@ class MixWorkload : public Workload
         : m_config(context.config),
           m_client(context.client),
           m_random(context.random),
+          m_sizes(context),
           m_weights(WeightsOf(
               own, {"put", "linearizable_range", "serializable_range", "delete_range", "txn"}))
     {
@@ -35,7 +38,9 @@ class MixWorkload : public Workload
     Operation Next() override
     {
         const auto& name = DrawOperation(m_weights, m_random);
-        const auto key = Key(m_count++ % m_config.keys);
+        const auto inTurn = m_count++ % m_config.keys;
+        const auto key = Key(
+            m_config.keySkew > 0 ? DrawZipf(m_config.keys, m_config.keySkew, m_random) : inTurn);
         return {name, Make(name, key)};
     }
 
@@ -74,8 +79,7 @@ class MixWorkload : public Workload
         // Values differ from each other, so that a reader can tell which write it sees.
         PutRequest put;
         put.key = key;
-        put.value = {static_cast<std::uint32_t>(m_config.valueSize.bytes),
-                     m_client << 40 | m_count};
+        put.value = {m_sizes.Next(), m_client << 40 | m_count};
         if (name == "put")
         {
             return put;
@@ -92,6 +96,7 @@ class MixWorkload : public Workload
     WorkloadConfig m_config;
     std::uint64_t m_client;
     std::function<double()> m_random;
+    ValueSizes m_sizes;
     std::vector<OperationWeight> m_weights;
     std::uint64_t m_count = 0;
     std::map<std::string, Revision> m_modRevisions; //!< by key, as this client last saw them

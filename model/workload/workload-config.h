@@ -19,13 +19,18 @@ struct WorkloadConfig
     /// Time from an answer to the next call. A Go program takes some tens of microseconds to wake
     /// up. gRPC's own frames leave before that, which matters to a proxy with Nagle's algorithm.
     Duration thinkTime{50'000};
-    double rate = 0; //!< requests per second, evenly spaced (open loop); 0: as fast as answers come
+    double rate = 0;          //!< requests per second (open loop); 0: as fast as answers come
     std::uint64_t keys = 100; //!< distinct keys
     ByteSize keySize{40};
     ByteSize valueSize{1024};
     std::uint64_t watchers = 0; //!< watches of all keys that each API server's node keeps open
     std::uint64_t leases = 0; //!< leases that each keeps alive; its keys are put under them in turn
     Duration leaseTtl{60'000'000'000}; //!< whole seconds
+    std::string arrivals = "even";     //!< or "poisson"
+    std::uint64_t burst = 1;           //!< requests that arrive together
+    double keySkew = 0;                //!< the exponent of Zipf's law
+    std::string valueDistribution = "constant"; //!< around valueSize
+    std::uint64_t connections = 1;              //!< to each endpoint
     bool operator==(const WorkloadConfig&) const = default;
 };
 
@@ -49,17 +54,40 @@ Describe(Visitor& v, WorkloadConfig& c)
              .max = 3600e9});
     v.Field("rate",
             c.rate,
-            {.help =
-                 "requests per second, evenly spaced; 0/s: each as soon as one of the concurrent "
-                 "ones is answered",
+            {.help = "requests per second; 0/s: each as soon as one of the concurrent "
+                     "ones is answered",
              .max = 1e6,
              .unit = "/s"});
+    v.Field("arrivals",
+            c.arrivals,
+            {.help = "with a rate: even, at equal distances; poisson, each at a random time",
+             .choices = {"even", "poisson"}});
+    v.Field("burst",
+            c.burst,
+            {.help = "with a rate: so many requests arrive together; the mean rate stays",
+             .min = 1,
+             .max = 1e5});
+    v.Field("connections",
+            c.connections,
+            {.help = "connections to each endpoint, which the concurrent requests share",
+             .source = "etcd tools/benchmark: --conns",
+             .min = 1,
+             .max = 64});
     v.Field("keys", c.keys, {.help = "distinct keys", .min = 1, .max = 1e8});
+    v.Field("key_skew",
+            c.keySkew,
+            {.help = "the n-th key is asked for n^-skew times as often as the first (Zipf's law); "
+                     "YCSB has 0.99; 0: all alike",
+             .max = 10});
     v.Field("key_size", c.keySize, {.help = "bytes of a key", .min = 1, .max = 65536});
     v.Field("value_size",
             c.valueSize,
             {.help = "bytes of a value; etcd takes no request above 1.5 MiB",
              .max = 1.5 * 1024 * 1024});
+    v.Field("value_distribution",
+            c.valueDistribution,
+            {.help = "how the sizes of values scatter around value_size, up to etcd's limit",
+             .kind = "distribution"});
     v.Field("watchers",
             c.watchers,
             {.help =

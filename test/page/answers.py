@@ -3,6 +3,7 @@
 import itertools
 import json
 import pathlib
+import re
 import subprocess
 import tempfile
 
@@ -15,6 +16,11 @@ SHIPPED = ["baseline", "optimised", "leader-crash", "three-regions", "monitoring
 
 def contents(path):
     return path.read_text(encoding="utf-8")
+
+
+def without_commit(text):
+    """A commit can hold only a page that was built before it."""
+    return re.sub(r'"commit": ".*"', "", text)
 
 
 def extended(given, more):
@@ -55,4 +61,4 @@ class AnswersOnFile(OnFile, Page):
                 self.assertEqual(sorted(files), sorted(expected))
                 for file, content in expected.items():
                     # assertEqual would look for the differences for minutes.
-                    self.assertTrue(files[file] == content, file)
+                    self.assertTrue(without_commit(files[file]) == without_commit(content), file)

@@ -69,9 +69,7 @@ class Specimen:
     def test_sweeps(self):
         stored = rows((self.folder / "sweep/whole.csv").read_text())
         self.etcdlab("merge", "merged.db", *self.files("sweep/part-*.db"))
-        # Runs of two versions are never mixed in one file.
-        is_older = self.archive.name.removesuffix(".tar.gz") not in self.etcdlab("--version")
-        self.etcdlab("sweep", "sweep/plan.json", "--out", "merged.db", code=2 if is_older else 0)
+        self.assertIn("of them from before", self.etcdlab("sweep", "sweep/plan.json", "--out", "merged.db"))
         self.etcdlab("sweep", "sweep/plan.json", "--out", "again.db")
         for file in ("sweep/whole.db", "merged.db"):
             self.assertEqual(rows(self.etcdlab("export", "csv", file)), stored)

@@ -99,7 +99,7 @@ const std::vector<Malformed> MALFORMED = {
     {"UnknownNestedKey", In(R"("member": {"cpu": {"request_time": "1ms"}})"), R"(bad.json:3: /member/cpu/request_time: unknown key "request_time". Known: profile, cores, request, message, apply, request_wakeup, message_wakeup, sync, scrape)"},
     {"UnknownLinkKey", R"({
   "default_link": {"rtt": "1ms", "qeue": "10p"}
-})", R"(bad.json:2: /default_link/qeue: unknown key "qeue": did you mean "queue"? Known: delay, return_delay, rate, queue, loss, jitter, price_per_gb, delay_factor, rtt)"},
+})", R"(bad.json:2: /default_link/qeue: unknown key "qeue": did you mean "queue"? Known: delay, return_delay, rate, queue, loss, loss_burst, jitter, jitter_distribution, price_per_gb, delay_factor, rtt)"},
     {"KeyWithControlCharacter", In(R"("see\nd": 1)"), R"(bad.json:3: /see?d: unknown key "see\nd": did you mean "seed"? Known: extends, $schema, name, description, defaults, seed, accounting, transport, topology, prometheus, proxy, links, default_link, delay_factor, leader, member, member_overrides, client, workload, kubernetes, faults, random_faults, metrics)"},
     {"WrongTypeText", In(R"("leader": 2)"), R"(bad.json:3: /leader: expected a text in quotes, found the number 2)"},
     {"WrongTypeBool", In(R"("proxy": {"nagle": "yes"})"), R"(bad.json:3: /proxy/nagle: expected true or false, found "yes")"},

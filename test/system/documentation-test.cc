@@ -121,6 +121,7 @@ TEST_F(Documentation, WhatIsShownAsFilesWorks)
     m_program = PROGRAM_WITH_SHOWN;
     EXPECT_GE(RunCommands({"model/transport/balancer/README.md",
                            "model/proxy/target-policy/README.md",
+                           "model/distribution/README.md",
                            "model/fault/README.md",
                            "model/workload/README.md",
                            "helper/topology/README.md",

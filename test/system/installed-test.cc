@@ -62,7 +62,7 @@ TEST_F(Installed, WorksAnywhere)
     EXPECT_EQ(Completions("etcdlab explain optimised-"), "optimised-nagle optimised-thesis\n");
     EXPECT_EQ(Completions("etcdlab advise reg"), "regions\n");
     EXPECT_EQ(Completions("etcdlab lab check 12"), "12-five-cities\n");
-    EXPECT_EQ(Completions("etcdlab list dis"), "disks\n");
+    EXPECT_EQ(Completions("etcdlab list disk"), "disks\n");
     EXPECT_EQ(Completions("etcdlab check mi"), "mine.json\n");
     EXPECT_EQ(Completions("etcdlab explore --save m"), "mine.json\n") << "no scenarios' names";
 

@@ -131,11 +131,11 @@ TEST_F(SweepProgram, ReplicationsDifferAndAreRepeatedByTheirCommand)
     std::string line;
     std::getline(lines, line);
     EXPECT_EQ(line,
-              "point,replication,seed,default_link_rtt_ms,leader,leads,put_mean_ms,status,message,"
+              "point,replication,seed,default_link_rtt_ms,leader,put_mean_ms,leads,status,message,"
               "command,wall_s,version,"
               "scenario");
     std::getline(lines, line);
-    const auto mean = [](const std::string& row) { return row.substr(row.find(",e1,e1,") + 7, 6); };
+    const auto mean = [](const std::string& row) { return row.substr(row.find(",e1,") + 4, 6); };
     const auto first = mean(line);
     const auto begin = line.find("etcdlab run");
     // CSV doubles the quotation marks.

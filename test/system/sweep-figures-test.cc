@@ -75,7 +75,7 @@ TEST_F(SweepFigures, ReadsThatTheFirstPointDoesNotMakeAreEmptyCellsEverywhere)
     const auto csv = Run("export csv results/plan.db").out;
     EXPECT_EQ(csv.find("nan"), std::string::npos) << csv;
     // Columns by name: puts, reads, reads_requests.
-    EXPECT_NE(csv.find(",,,ok,"), std::string::npos) << "no reads: " << csv;
+    EXPECT_NE(csv.find("\n0,0,1,0,1,,,2."), std::string::npos) << "no reads: " << csv;
     EXPECT_EQ(csv.find("failed"), std::string::npos) << csv;
 
     ASSERT_EQ(Run("plot results/plan.db --y reads --x workload_concurrency").code, 0);

@@ -29,9 +29,11 @@ MessageLink::MessageLink(NodePair names, const LinkConfig& settings)
         direction.delay = config.DelayFrom(end == 0);
         direction.jitter = config.jitter;
         direction.loss = config.loss.value;
+        direction.losses = PacketLoss(config.lossBurst);
         direction.rate = config.rate.bitsPerSecond;
         direction.random = ns3::Create<RandomStream>();
     }
+    m_jitters = DistributionRegistry::Make(config.jitterDistribution);
 }
 
 void
@@ -128,7 +130,8 @@ MessageLink::Jitter(const Direction& direction, std::uint32_t packets) const
     {
         return direction.jitter;
     }
-    const double longest = std::pow(m_random->GetValue(0, 1), 1.0 / packets);
+    const double longest =
+        m_jitters->Quantile(std::pow(m_random->GetValue(0, 1), 1.0 / packets)) / 2;
     return Duration(
         static_cast<std::int64_t>(longest * static_cast<double>(direction.jitter.count())));
 }
@@ -152,7 +155,7 @@ MessageLink::DrawLost(Direction& direction, std::uint32_t packets, Passage& pass
 {
     for (std::uint32_t place = 0; direction.loss > 0 && place < packets; ++place)
     {
-        if (direction.random->GetValue(0, 1) < direction.loss)
+        if (direction.losses.LosesNext(direction.loss, direction.random->GetValue(0, 1)))
         {
             passage.lost.push_back(place);
             ++direction.lostByChance;
@@ -216,7 +219,8 @@ MessageLink::PassAcknowledgements(
         direction.free = sent;
         arrival = direction.lastArrival = std::max(arrival, direction.lastArrival);
     }
-    if (direction.loss > 0 && direction.random->GetValue(0, 1) < direction.loss)
+    if (direction.loss > 0 &&
+        direction.losses.LosesNext(direction.loss, direction.random->GetValue(0, 1)))
     {
         ++direction.lostByChance;
         return {};

@@ -2,7 +2,9 @@
 // Links without packets. The delays and losses of what is sent are computed at once.
 #pragma once
 
+#include "model/distribution/distribution.h"
 #include "model/simulator/random-stream.h"
+#include "model/transport/packet-loss.h"
 #include "model/transport/wan.h"
 
 #include <array>
@@ -76,6 +78,7 @@ class MessageLink : public Link
         Duration delay{0};
         Duration jitter{0};
         double loss = 0;
+        PacketLoss losses;
         std::uint64_t rate = 0;
         Duration free{0};        //!< when the device has sent all that it has
         Duration lastArrival{0}; //!< of the last packet sent
@@ -94,6 +97,7 @@ class MessageLink : public Link
 
     std::array<Direction, 2> m_directions;
     ns3::Ptr<RandomStream> m_random; //!< for jitter
+    std::unique_ptr<Distribution> m_jitters;
     std::uint64_t m_lost = 0;
 };
 

@@ -3,6 +3,7 @@
 
 #include "model/base/nearest.h"
 #include "model/simulator/clock.h"
+#include "model/transport/packet-loss.h"
 
 #include <ns3/data-rate.h>
 #include <ns3/drop-tail-queue.h>
@@ -55,6 +56,12 @@ void
 WanChannel::SetJitter(std::size_t direction, Time jitter)
 {
     m_directions.at(direction).jitter = jitter;
+}
+
+void
+WanChannel::SetJitterDistribution(const std::string& name)
+{
+    m_jitters = DistributionRegistry::Make(name);
 }
 
 void
@@ -126,8 +133,9 @@ WanChannel::TransmitStart(Ptr<const Packet> packet, Ptr<PointToPointNetDevice> s
     Time delay = direction.delay;
     if (direction.jitter.IsStrictlyPositive())
     {
-        delay += NanoSeconds(
-            static_cast<std::int64_t>(m_random->GetValue(0, direction.jitter.GetNanoSeconds())));
+        const double part = m_jitters->Quantile(m_random->GetValue(0, 1)) / 2;
+        delay += NanoSeconds(static_cast<std::int64_t>(
+            part * static_cast<double>(direction.jitter.GetNanoSeconds())));
     }
     const Time now = Simulator::Now();
     const Time arrival = std::max(now + txTime + delay, direction.lastArrival);
@@ -146,6 +154,28 @@ DeviceRate(DataRate rate)
     return ns3::DataRate(rate.bitsPerSecond == 0 ? 1'000'000'000'000'000 : rate.bitsPerSecond);
 }
 
+/// ns-3's BurstErrorModel is given how often a burst begins, not the share that is lost.
+class LossesInRows : public RateErrorModel
+{
+  public:
+    static Ptr<RateErrorModel> Make(double burst)
+    {
+        auto model = CreateObject<LossesInRows>();
+        model->m_losses = PacketLoss(burst);
+        model->SetRandomVariable(model->m_random); // so it gets its stream
+        return model;
+    }
+
+  private:
+    bool DoCorrupt(Ptr<Packet> /*packet*/) override
+    {
+        return IsEnabled() && m_losses.LosesNext(GetRate(), m_random->GetValue());
+    }
+
+    PacketLoss m_losses;
+    Ptr<UniformRandomVariable> m_random = CreateObject<UniformRandomVariable>();
+};
+
 /// One end of a link: a device with a packet queue and an error model. Nothing above it queues.
 Ptr<PointToPointNetDevice>
 MakeDevice(const Ptr<Node>& node, const Ptr<WanChannel>& channel, const LinkConfig& config)
@@ -153,7 +183,8 @@ MakeDevice(const Ptr<Node>& node, const Ptr<WanChannel>& channel, const LinkConf
     auto queue = CreateObject<DropTailQueue<Packet>>();
     queue->SetMaxSize(QueueSize(QueueSizeUnit::PACKETS, static_cast<std::uint32_t>(config.queue)));
 
-    auto errors = CreateObject<RateErrorModel>();
+    auto errors = config.lossBurst > 1 ? LossesInRows::Make(config.lossBurst)
+                                       : CreateObject<RateErrorModel>();
     errors->SetUnit(RateErrorModel::ERROR_UNIT_PACKET);
 
     auto device = CreateObject<PointToPointNetDevice>();
@@ -191,6 +222,7 @@ WanLink::WanLink(NodePair names,
         WanLink::SetDelay(end, config.DelayFrom(end == 0));
         WanLink::SetJitter(end, config.jitter);
     }
+    channel->SetJitterDistribution(config.jitterDistribution);
     channel->SetBlocked(std::move(blocked));
     SetLoss(config.loss.value);
 }

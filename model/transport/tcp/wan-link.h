@@ -3,6 +3,7 @@
 // that joins nodes by them, installs TCP/IP and fills in the routes.
 #pragma once
 
+#include "model/distribution/distribution.h"
 #include "model/simulator/random-stream.h"
 #include "model/transport/wan.h"
 
@@ -45,6 +46,9 @@ class WanChannel : public ns3::PointToPointChannel
     /// Extra delay of each packet, uniform in [0, jitter].
     void SetJitter(std::size_t direction, ns3::Time jitter);
 
+    /// Another distribution of that delay, with the same mean.
+    void SetJitterDistribution(const std::string& name);
+
     /// A direction that is down loses every packet sent from now on; those under way still arrive.
     void SetDown(std::size_t direction, bool down);
     bool IsDown(std::size_t direction) const;
@@ -78,6 +82,7 @@ class WanChannel : public ns3::PointToPointChannel
     ns3::Time m_base; //!< what the parent class adds: the lesser of the two delays
     std::shared_ptr<const BlockedPairs> m_blocked;
     ns3::Ptr<RandomStream> m_random;
+    std::unique_ptr<Distribution> m_jitters = DistributionRegistry::Make("uniform");
     std::uint64_t m_lost = 0;
 };
 

@@ -41,22 +41,34 @@ TEST(SweepPlot, ChoosesAxisPanelsAndLines)
 {
     const auto plot = MakePlot(Sweep(), {});
     EXPECT_EQ(plot.choice.x, "distance_ms") << "the number with the most values";
-    EXPECT_EQ(plot.panels, (std::vector<std::string>{"loss = 0", "loss = 0.5"}));
+    EXPECT_EQ(plot.panels, (std::vector<std::string>{"loss 0", "loss 0.5"}));
     EXPECT_EQ(plot.lines, (std::vector<std::string>{"direct", "proxy"}));
     ASSERT_EQ(plot.rows.size(), 12U);
     EXPECT_EQ(plot.rows[4].line, "proxy");
     EXPECT_EQ(plot.rows[4].x, "10");
     EXPECT_EQ(plot.rows[4].mean, 11);
     EXPECT_NEAR(plot.rows[4].high, 11 + 12.706, 1e-3) << "Student's t for one degree of freedom";
-    EXPECT_EQ(PlotCsv(plot).substr(0, 87),
-              "panel,line,x,mean,low,high,runs,requests\nloss = "
-              "0,direct,5,5,-7.706205,17.706205,2,300\n");
+    EXPECT_TRUE(PlotCsv(plot).starts_with("panel,line,x,mean,low,high,runs,requests,series,place\n"
+                                          "loss 0,direct,5,5,-7.706205,17.706205,2,300,"));
+}
+
+TEST(SweepPlot, PanelsHaveOneScaleAndSamplesNoLines)
+{
+    // From 5 - 12.7 to 21 + 12.7, and 3 % more at each end; the first panel alone has no 21.
+    const auto script = GnuplotScript(MakePlot(Sweep(), {}), "s");
+    EXPECT_NE(script.find("set yrange [-8.948"), script.rfind("set yrange [-8.948")) << script;
+    EXPECT_EQ(GnuplotScript(MakePlot(Sweep(), {.ownScales = true}), "s").find("range"),
+              std::string::npos);
+    auto sampled = Sweep();
+    sampled.sampled = {0};
+    EXPECT_EQ(GnuplotScript(MakePlot(sampled, {}), "s").find("yerrorlines"), std::string::npos);
 }
 
 TEST(SweepPlot, ShowsWhatIsAskedFor)
 {
     const auto plot = MakePlot(
-        Sweep(), {.x = "route", .metrics = {}, .panels = "distance_ms", .only = {{"loss", "0.5"}}});
+        Sweep(),
+        {.x = "route", .metrics = {}, .panels = {"distance_ms"}, .only = {{"loss", "0.5"}}});
     EXPECT_EQ(plot.panels.size(), 3U);
     EXPECT_EQ(plot.lines, std::vector<std::string>{""});
     EXPECT_EQ(plot.words, (std::vector<std::string>{"direct", "proxy"}));
@@ -78,16 +90,15 @@ TEST(SweepPlot, FindsALinesRowsWhateverItIsCalled)
     {
         point.values[2] = point.values[2] == "proxy" ? "leader, \"proxy\"" : "leader, plain";
     }
-    // Three distances each: the rows of a panel's line stand together.
     const auto script = GnuplotScript(MakePlot(sweep, {}), "s");
-    EXPECT_NE(script.find("(of(9, 11, column(3))):(of(9, 11, column(4)))"), std::string::npos)
+    const auto series = SeriesOf("loss 0.5", "leader, \"proxy\"");
+    EXPECT_NE(script.find("(of(" + series + ", 10)):(of(" + series + ", 4))"), std::string::npos)
         << script;
     EXPECT_NE(script.find("title 'leader, \"proxy\"'"), std::string::npos);
     // Along the axis: plain and proxy at each distance.
-    const auto words = GnuplotScript(
-        MakePlot(sweep, {.x = "route", .metrics = {}, .panels = "loss", .only = {{"loss", "0"}}}),
-        "s");
-    EXPECT_NE(words.find("places = '1 2 1 2 1 2'"), std::string::npos) << words;
+    const auto words = PlotCsv(MakePlot(
+        sweep, {.x = "route", .metrics = {}, .panels = {"loss"}, .only = {{"loss", "0"}}}));
+    EXPECT_NE(words.find(SeriesOf("loss 0", "5 ms distance") + ",2\n"), std::string::npos) << words;
 }
 
 TEST(SweepPlot, LeavesOutWhatAPointDoesNotHave)
@@ -104,7 +115,7 @@ TEST(SweepPlot, LeavesOutWhatAPointDoesNotHave)
     const auto plot = MakePlot(sweep, {});
     EXPECT_EQ(plot.choice.metrics, std::vector<std::string>{"put_ms"}) << "the first with numbers";
     EXPECT_EQ(plot.rows.size(), 11U);
-    EXPECT_NE(PlotCsv(plot).find("loss = 0,proxy,5,5,5,5,1,300\n"), std::string::npos)
+    EXPECT_NE(PlotCsv(plot).find("loss 0,proxy,5,5,5,5,1,300,"), std::string::npos)
         << PlotCsv(plot);
     EXPECT_EQ(WhatIsThrown<InputError>([&] {
                   MakePlot(sweep, {.x = {}, .metrics = {"lacking_ms"}, .panels = {}, .only = {}});

@@ -146,11 +146,11 @@ TEST_F(FinishedSweepTest, WhatARunDoesNotHaveIsAnEmptyCellAndIsNotAskedForAgain)
     EXPECT_EQ(counts.failed, 0U);
     EXPECT_EQ(Good("a.db"), "10|10|10");
     EXPECT_EQ(Run(sweep, "a.db", {.simulate = Never, .retryFailed = true}).earlier, 10U);
-    EXPECT_NE(SweepCsv(OpenSweep(Path("a.db"))).find("\n0,0,1,1,,0.1,ok,,"), std::string::npos)
+    EXPECT_NE(SweepCsv(OpenSweep(Path("a.db"))).find("\n0,0,1,1,0.1,,ok,,"), std::string::npos)
         << SweepCsv(OpenSweep(Path("a.db")));
     const auto reported = ReadReportedSweep(Path("a.db"));
-    EXPECT_EQ(reported.points[0].metrics[0], std::vector<double>{});
-    EXPECT_EQ(reported.points[1].metrics[0], std::vector<double>{7});
+    EXPECT_EQ(reported.points[0].metrics[1], std::vector<double>{});
+    EXPECT_EQ(reported.points[1].metrics[1], std::vector<double>{7});
     EXPECT_EQ(reported.failures.size(), 0U);
 }
 
@@ -324,11 +324,8 @@ TEST_F(FinishedSweepTest, ARunThatAnEarlierVersionFailedForAMetricIsMadeAgain)
                           {"reads", FigurePath("/latency_ms/linearizable_range/all/mean")}};
     {
         const Database database(Path("a.db"), Database::Mode::WRITE);
-        auto put = database.Prepare("UPDATE sweep SET value = ? WHERE key = ?");
-        for (const auto& origin : OriginsOf(sweep.plan, sweep.scenario))
-        {
-            put.Bind({origin.value, origin.key}).Step();
-        }
+        NotePlan(database, sweep.plan, sweep.scenario);
+        NoteThisBuild(database);
     }
     const auto counts = Run(sweep, "a.db", {.simulate = [](const Sweep& s, RunKey run) {
                                 auto row = s.OutlineOf(run);

@@ -74,17 +74,17 @@ TEST(SweepPlan, AQuantileBringsTheNumberOfItsRequests)
         R"({"scenario": "a.json", "axes": [], "metrics": {"p": "/latency_ms/put/all/p95", "m": "/latency_ms/put/all/mean"}})",
         "p.json");
     ASSERT_EQ(plan.metrics.size(), 3U);
-    EXPECT_EQ(plan.metrics[2].name, "p_requests");
-    EXPECT_EQ(plan.metrics[2].path.text, "/latency_ms/put/all/count");
+    EXPECT_EQ(plan.metrics[1].name, "p_requests");
+    EXPECT_EQ(plan.metrics[1].path.text, "/latency_ms/put/all/count");
     RunRow row;
     row.status = RunStatus::OK;
-    row.metrics = {5, 9, 19};
+    row.metrics = {5, 19, 9};
     const auto text = DescribeSweep(plan, {row});
     EXPECT_EQ(text.find("p_requests"), std::string::npos) << "a table has no column for it";
     EXPECT_NE(text.find("p is of 19 requests in each run. Too few: of less than 20"),
               std::string::npos)
         << text;
-    row.metrics = {5, 9, 20};
+    row.metrics = {5, 20, 9};
     EXPECT_EQ(DescribeSweep(plan, {row}).find("Too few"), std::string::npos);
 }
 
@@ -143,9 +143,9 @@ TEST(SweepPlan, AListSaysEachPoint)
     EXPECT_EQ(Points(R"("axes": [{"list": [{"b": 1}, {"a": [1, "x"], "b": null}, {}]}])"),
               (Texts{"b=1", "a=[1,\"x\"] b=null", ""}));
     ASSERT_EQ(plan.parameters.size(), 2U);
-    EXPECT_EQ(plan.parameters[0].name, "a");
-    EXPECT_FALSE(plan.points[0].values[0].has_value()) << "as the scenario has it";
-    EXPECT_EQ(plan.DescribePoint(1), "a=[1,\"x\"], b=null");
+    EXPECT_EQ(plan.parameters[1].name, "a");
+    EXPECT_FALSE(plan.points[0].values[1].has_value()) << "as the scenario has it";
+    EXPECT_EQ(plan.DescribePoint(1), "b=null, a=[1,\"x\"]");
     EXPECT_EQ(plan.DescribePoint(2), "the scenario as it is");
 }
 
@@ -223,8 +223,8 @@ TEST(SweepPlan, ColumnsCarryTheUnitThatAllTheirValuesHave)
         columns.push_back(plan.parameters[i].column);
         cells.push_back(CellOf(*plan.points[0].values[i]));
     }
-    EXPECT_EQ(columns, (Texts{"d_ms", "loss", "mixed", "r_bps", "s_bytes"}));
-    EXPECT_EQ(cells.dump(), "[0.001,0.01,1,1000000,1024]");
+    EXPECT_EQ(columns, (Texts{"d_ms", "r_bps", "s_bytes", "loss", "mixed"}));
+    EXPECT_EQ(cells.dump(), R"([0.001,1000000,1024,0.01,"1ms"])");
 }
 
 TEST(SweepPlan, SamplesStayWithinTheirRanges)
@@ -328,8 +328,8 @@ TEST(SweepPlan, SaysWhatIsWrong)
          "p.json:1: /metrics: expected at least one metric, found none"},
         {R"({"scenario": "a.json", "metrics": {"a b": "/m"}})",
          R"(p.json:1: /metrics/a b: expected a name of letters, digits and "_", found "a b")"},
-        {R"({"scenario": "a.json", "metrics": {"Status": "/m"}})",
-         R"(p.json:1: /metrics/Status: "Status" is a column that every table has)"},
+        {R"({"scenario": "a.json", "metrics": {"status": "/m"}})",
+         R"(p.json:1: /metrics/status: "status" is a column that every table has)"},
         {R"({"scenario": "a.json", "metrics": {"m": "m"}})",
          R"(p.json:1: /metrics/m: expected a path in summary.json, as "/latency_ms/put/all/p95", or in a table, as "members.csv/member=e1/wal_bytes/max", found "m")"},
         {R"({"scenario": "a.json", "metrics": {"m": "members.csv/wal_bytes/maximum"}})",

@@ -265,9 +265,8 @@ TEST_F(SweepTest, OtherSweepsResultsAreNotMixedIn)
     Run(MakeSweep(""), "a.db", {.simulate = Quick});
     const std::string end = ", and are not mixed with this sweep's: expected another --out";
     EXPECT_EQ(ComplaintAbout(MakeSweep(R"("seed": 2)"), "a.db"),
-              "a.db: its results are of another plan: its axes, settings, expressions or seeds "
-              "have changed" +
-                  end);
+              "a.db: it has a run that this plan lacks, workload.count=1 with seed 1: expected a "
+              "plan that only grows, another --out, or --set-aside");
     auto other = MakeSweep("");
     other.scenario = R"({"default_link": {"rtt": "2ms"}, "leader": "e1"})";
     EXPECT_EQ(ComplaintAbout(other, "a.db"),
@@ -275,10 +274,10 @@ TEST_F(SweepTest, OtherSweepsResultsAreNotMixedIn)
                   end);
     {
         const Database database(m_directory.Path() / "a.db", Database::Mode::WRITE);
-        database.Execute("UPDATE sweep SET value = '0.0.1' WHERE key = 'version'");
+        database.Execute("UPDATE sweep SET value = '0.0.1' WHERE key IN ('version', 'commit')");
     }
     EXPECT_EQ(ComplaintAbout(MakeSweep(""), "a.db"),
-              "a.db: its results were made by another version of etcdlab" + end);
+              "a.db: its results were made by etcdlab 0.0.1 (commit 0.0.1)" + end);
     {
         const Database database(m_directory.Path() / "other.db", Database::Mode::WRITE);
         database.Execute("CREATE TABLE t (x)");
@@ -367,7 +366,7 @@ TEST_F(SweepTest, MergingRefusesConflictsAndThenAddsNothingAtAll)
     EXPECT_EQ(Rows("half.db"), before);
     EXPECT_THROW(MergeSweeps(path("fresh.db"), {path("a.db"), path("b.db")}), InputError);
     EXPECT_FALSE(fs::exists(path("fresh.db")));
-    Run(MakeSweep(R"("seed": 2)"), "other.db", {.simulate = Quick});
+    Run(MakeSweep(R"("settings": {"leader": "e2"})"), "other.db", {.simulate = Quick});
     EXPECT_THROW(MergeSweeps(path("a.db"), {path("other.db")}), InputError);
     EXPECT_THROW(MergeSweeps(path("a.db"), {path("missing.db")}), InputError);
 }

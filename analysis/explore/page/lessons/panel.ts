@@ -28,6 +28,9 @@ export interface Course {
   task?: Task; // a lab that this page was made for
 }
 
+/** Stories and settings have the names of some topics. */
+const keyOf = (kind: string, name: string) => (kind === "topic" ? `topic ${name}` : name);
+
 const solve = (name: string) => keep(name, "solved");
 
 const openLesson = () => LESSONS.find(({ name }) => name === state.situation.lesson);
@@ -47,7 +50,7 @@ export const showLessons = (session: Session, player: Player, ask: Ask, { topics
   const panel = find("lessons");
   const open = (situation: Situation) => session.open(situation).then(() => situation.lecture || player.goOn());
   const list = (heading: string, kind: string, all: Listed[]) => [html("h2", {}, heading), html("ol", {}, ...all.map(({ name, title, minutes }) => html("li", {},
-    html("button", { class: "lesson", "data-key": name, "data-kind": kind, click: () => open({ [kind]: name }) },
+    html("button", { class: "lesson", "data-key": keyOf(kind, name), click: () => open({ [kind]: name }) },
       html("span", { class: "done" }, recall(name) && "✓"), title, html("small", {}, Boolean(minutes) && `${minutes} min`)))))];
   const lists = () => [...list("Find out yourself", "lesson", LESSONS), ...list("What you need to know", "topic", topics), ...list("Watch", "story", STORIES),
     ...list("Labs", "lab", labs), ...list("Lectures", "lecture", LECTURES.map((lecture) => ({ ...lecture, minutes: minutesOf(lecture.parts) })))];
@@ -75,7 +78,7 @@ export const showLessons = (session: Session, player: Player, ask: Ask, { topics
   let last = ""; // the focus comes back to it
   watch(() => ["lesson", "lab", "topic", "lecture", "part"].map((key) => state.situation[key]), () => {
     const [{ lab, topic, lecture }, lesson, focused] = [state.situation, openLesson(), panel.contains(document.activeElement)];
-    const name = lesson?.name ?? topic ?? lab ?? lecture;
+    const name = lesson?.name ?? (topic && keyOf("topic", topic)) ?? lab ?? lecture;
     last = name ?? last;
     if (!topic) left = undefined;
     const task = html("div", { id: "task" }, name && backTo(name));

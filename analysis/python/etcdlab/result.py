@@ -1,0 +1,71 @@
+# SPDX-License-Identifier: GPL-2.0-only
+"""One run, and its results."""
+import functools
+import io
+import json
+import os
+import pathlib
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+import pandas
+
+from .program import EtcdlabError, Scenario, as_json, call, scenario_file, scratch
+
+# Names and errors stay texts, even "NA" or "1".
+TEXT_COLUMNS = dict.fromkeys(["operation", "client", "member", "leader", "outcome"], str)
+
+
+class Result(Mapping[str, Any]):
+    """A run's summary.json, as in `result["latency_ms"]["put"]["all"]["mean"]`, and its tables."""
+
+    def __init__(self, files: Mapping[str, str]) -> None:
+        self.files = files
+        """The texts of the run's files, by name."""
+
+    @functools.cached_property
+    def summary(self) -> dict[str, Any]:
+        return dict(json.loads(self._text("summary.json")))
+
+    @functools.cached_property
+    def requests(self) -> pandas.DataFrame:
+        """A row for each request, also for those of the warm-up."""
+        return self.table("requests")
+
+    def table(self, name: str) -> pandas.DataFrame:
+        """Any table of the run: "members", "pods", …"""
+        text = io.StringIO(self._text(f"{name}.csv"))
+        return pandas.read_csv(text, dtype=TEXT_COLUMNS, keep_default_na=False, na_values=[""])
+
+    def _text(self, file: str) -> str:
+        if file not in self.files:
+            raise EtcdlabError(f"this run has no {file}, only {', '.join(self.files)}: a sweep has what `keep` names")
+        return self.files[file]
+
+    def __getitem__(self, key: str) -> Any:
+        return self.summary[key]
+
+    def __iter__(self) -> Iterator[str]:
+        return iter(self.summary)
+
+    def __len__(self) -> int:
+        return len(self.summary)
+
+    def __repr__(self) -> str:
+        return f"<run of {self['scenario']} with seed {self['seed']}: {', '.join(self)}>"
+
+
+def run(scenario: Scenario, settings: Mapping[str, Any] | None = None, *, seed: int | None = None,
+        out: str | os.PathLike[str] | None = None) -> Result:
+    """Simulate a scenario.
+
+    settings: values by path, as for `--set`: `{"links.api-e1.rtt": "20ms"}`
+    out: a directory in which the files stay
+    """
+    changes = {**(settings or {}), **({} if seed is None else {"seed": seed})}
+    sets = [f"--set={path}={value if isinstance(value, str) else as_json(value)}" for path, value in changes.items()]
+    with scratch() as directory:
+        results = pathlib.Path(out or pathlib.Path(directory) / "results")
+        call(["run", scenario_file(scenario, pathlib.Path(directory)), *sets, f"--out={results}"])
+        files = [file for file in results.iterdir() if file.suffix in (".json", ".csv")]
+        return Result({file.name: file.read_text(encoding="utf-8") for file in files})

@@ -1,0 +1,131 @@
+# SPDX-License-Identifier: GPL-2.0-only
+"""Sweeps as tables. The program's file of a sweep is all that is kept, so nothing is simulated twice."""
+import contextlib
+import itertools
+import json
+import math
+import os
+import pathlib
+import sqlite3
+import sys
+import warnings
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from typing import Any
+
+import pandas
+
+from .program import EtcdlabError, Scenario, as_json, call, scenario_file, scratch
+from .result import Result
+
+Metric = str | Callable[[Result], Any]
+"""A figure's path, as in plans, or a function of a run's result."""
+
+
+def _opened(file: str | os.PathLike[str]) -> "contextlib.closing[sqlite3.Connection]":
+    return contextlib.closing(sqlite3.connect(f"{pathlib.Path(file).resolve().as_uri()}?mode=ro", uri=True))
+
+
+def _figure(function: Callable[[Result], Any], result: Result) -> Any:
+    try:
+        return function(result)
+    except KeyError as missing:
+        return missing  # as the latency of reads where a point has none
+
+
+def _add_figures(runs: pandas.DataFrame, database: sqlite3.Connection,
+                 functions: Mapping[str, Callable[[Result], Any]]) -> None:
+    columns: dict[str, list[Any]] = {name: [] for name in functions}
+    for point, replication, status in zip(runs["point"], runs["replication"], runs["status"]):
+        kept = database.execute("SELECT file, content FROM kept WHERE point = ? AND replication = ?",
+                                (point, replication))
+        result = Result(dict(kept.fetchall()))
+        for name, function in functions.items():
+            columns[name].append(_figure(function, result) if status == "ok" else None)
+    for name, column in columns.items():
+        missing = [value for value in column if isinstance(value, KeyError)]
+        if missing and all(value is None or isinstance(value, KeyError) for value in column):
+            warnings.warn(f"no run has the metric {name}: none has the key {missing[0]}", stacklevel=4)
+        runs.insert(runs.columns.get_loc("status"), name,
+                    [None if isinstance(value, KeyError) else value for value in column])
+
+
+def _read(file: str | os.PathLike[str], functions: Mapping[str, Callable[[Result], Any]],
+          replications: int = sys.maxsize) -> pandas.DataFrame:
+    try:
+        with _opened(file) as database:
+            facts = dict(database.execute("SELECT key, value FROM sweep").fetchall())
+            rows = database.execute("SELECT * FROM runs WHERE replication < ? ORDER BY point, replication",
+                                    (replications,))
+            runs = pandas.DataFrame(rows.fetchall(), columns=[column[0] for column in rows.description])
+            if functions:
+                runs = runs.drop(columns=list(functions.keys() & json.loads(facts["metrics"]).keys()))
+                _add_figures(runs, database, functions)
+    except sqlite3.Error as error:
+        raise EtcdlabError(f"{os.fspath(file)}: expected the results of a sweep: {error}", 2) from error
+    runs.attrs.update(facts, file=os.fspath(file))
+    return runs
+
+
+def load(file: str | os.PathLike[str],
+         metrics: Mapping[str, Callable[[Result], Any]] | None = None) -> pandas.DataFrame:
+    """The runs of a sweep's file, a row each. `attrs` has its plan, its scenario, the version and the commit.
+
+    metrics: further columns, from what the file has kept of each run
+    """
+    return _read(file, metrics or {})
+
+
+def _progress(file: pathlib.Path, total: int, replications: int) -> Callable[[], None]:
+    """One line that is written over, in a terminal as in a notebook."""
+    def show() -> None:
+        with contextlib.suppress(sqlite3.Error), _opened(file) as database:  # the file is still being made
+            ended = database.execute("SELECT count(*) FROM runs WHERE replication < ?", (replications,)).fetchone()[0]
+            print(f"\r{min(ended, total)} of {total} runs", end="", flush=True)
+    return show
+
+
+def sweep(scenario: Scenario, grid: Mapping[str, Iterable[Any]], metrics: Mapping[str, Metric],
+          settings: Mapping[str, Any] | None = None, replications: int = 1, *, seed: int = 1,
+          keep: Sequence[str] = ("summary", "requests"), out: str | os.PathLike[str] | None = None,
+          jobs: int | None = None, progress: bool | None = None) -> pandas.DataFrame:
+    """Simulate each combination of the grid's values, and return a row for each run.
+
+    grid: lists of values, by a setting's path or by a variable such as "$distance"
+    metrics: the figures, by their columns' names
+    settings: what all points set; a value may use the variables
+    keep: the files of each run that functions can look at
+    out: the sweep's file, by default results/SCENARIO.python.db. What it has is not simulated again
+    progress: by default in a terminal and in a notebook
+    """
+    for path, values in grid.items():
+        if isinstance(values, (str, Mapping)):
+            raise EtcdlabError(f"grid: {path}: expected a list of values, found {values!r}", 2)
+    axes = {path: list(values) for path, values in grid.items()}
+    paths = {name: metric for name, metric in metrics.items() if isinstance(metric, str)}
+    functions = {name: metric for name, metric in metrics.items() if not isinstance(metric, str)}
+    with scratch() as name:
+        directory = pathlib.Path(name)
+        plan = {"scenario": scenario_file(scenario, directory), "settings": settings or {},
+                "axes": [{"grid": {path: values}} for path, values in axes.items()],
+                "metrics": paths or {"requests_ok": "/requests/ok"},
+                "keep": keep, "replications": replications, "seed": seed}
+        (directory / "plan.json").write_text(as_json(plan), encoding="utf-8")
+        file = pathlib.Path(out or f"results/{pathlib.Path(str(plan['scenario'])).stem}.python.db")
+        shows = progress if progress is not None else sys.stdout.isatty() or "ipykernel" in sys.modules
+        show = _progress(file, math.prod(map(len, axes.values())) * replications, replications)
+        call(["sweep", str(directory / "plan.json"), f"--out={file}", "--set-aside", "--allow-failed",
+              *([f"--jobs={jobs}"] if jobs else [])], show if shows else lambda: None)
+    if shows:
+        show()
+        print()
+    runs = _read(file, functions, replications)
+    runs = runs.drop(columns=[name for name in json.loads(runs.attrs["metrics"])
+                              if name not in metrics and name.removesuffix("_requests") not in paths])
+    points = list(itertools.product(*axes.values()))
+    for i, path in enumerate(axes):
+        if path not in runs:
+            runs.insert(runs.columns.get_loc("point"), path, [points[point][i] for point in runs["point"]])
+    failed = runs[runs["status"] != "ok"]
+    if len(failed) > 0:
+        warnings.warn(f"{len(failed)} of {len(runs)} runs are not ok: {failed['message'].iloc[0]}", stacklevel=2)
+    return runs
