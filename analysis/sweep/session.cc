@@ -17,20 +17,27 @@ namespace
 
 using Json = nlohmann::json;
 
-/// Convert a row to text, to send it from the simulating process to the parent.
+/// Convert a row to text, to send it from the simulating process to the parent: a line of JSON,
+/// then the kept files as they are.
 std::string
 Packed(const RunRow& row)
 {
     Json json = {{"status", row.status},
                  {"message", row.message},
                  {"metrics", row.metrics},
-                 {"kept", row.kept},
+                 {"kept", Json::object()},
                  {"scenario", row.scenario}};
     for (const auto& [metric, cell] : row.empty)
     {
         json["lacks"][std::to_string(metric)] = cell.message;
     }
-    return json.dump(-1, ' ', false, Json::error_handler_t::replace);
+    std::string files;
+    for (const auto& [name, content] : row.kept)
+    {
+        json["kept"][name] = content.size();
+        files += content;
+    }
+    return json.dump(-1, ' ', false, Json::error_handler_t::replace) + "\n" + files;
 }
 
 RunRow
@@ -40,12 +47,17 @@ RowOf(const Sweep& sweep, RunKey run, const TaskResult& result)
     row.wall = result.seconds;
     if (result.end == TaskResult::End::DONE)
     {
-        const auto json = Json::parse(result.output);
+        auto at = result.output.find('\n') + 1;
+        const auto json = Json::parse(std::string_view(result.output).substr(0, at));
         row.status = json.at("status");
         row.message = json.at("message");
         row.metrics = json.at("metrics").get<std::vector<Json>>();
         row.scenario = json.at("scenario");
-        row.kept = json.at("kept");
+        for (const auto& [name, size] : json.at("kept").items())
+        {
+            row.kept[name] = result.output.substr(at, size);
+            at += size.get<std::size_t>();
+        }
         const auto lacks = json.value("lacks", Json::object());
         for (const auto& [metric, message] : lacks.items())
         {

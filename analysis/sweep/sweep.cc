@@ -14,11 +14,17 @@ namespace etcdlab
 Scenario
 Sweep::ScenarioOf(RunKey run) const
 {
-    auto settings = plan.points.at(run.point).settings;
-    settings.push_back("seed=" + std::to_string(plan.SeedOf(run.point, run.replication)));
     try
     {
-        return ReadScenarioText(scenario, plan.scenario.string(), settings);
+        if (!lastRead || lastRead->first != run.point)
+        {
+            lastRead = {run.point,
+                        ReadScenarioText(
+                            scenario, plan.scenario.string(), plan.points.at(run.point).settings)};
+        }
+        auto read = lastRead->second;
+        read.seed = plan.SeedOf(run.point, run.replication);
+        return read;
     }
     catch (const InputError& error)
     {

@@ -22,6 +22,9 @@ struct Sweep
     /// How the commands of its runs begin, on any machine; empty: with the scenario's path.
     std::string command = {};
 
+    /// The scenario that was read last, and its point. Replications differ only in their seeds.
+    mutable std::optional<std::pair<std::size_t, Scenario>> lastRead = {};
+
     /// The scenario of a run. @throws InputError
     Scenario ScenarioOf(RunKey run) const;
 
