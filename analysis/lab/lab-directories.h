@@ -21,7 +21,7 @@ struct LabOptions
     bool exam = false;
     std::string word; //!< the teacher's, which is part of the draw
     bool why = false; //!< tell reasons at once
-    std::string all; //!< a directory with one of each student
+    std::string all;  //!< a directory with one of each student
     std::string csv;
     Simulation simulate;
     /// Makes the page with a student's scenario and task; empty: none is wanted.
