@@ -18,7 +18,7 @@ namespace
 constexpr std::size_t LONGEST_NAME = 200;
 
 std::vector<std::size_t>
-ColumnsOfNames(const TableRow& first)
+ColumnsOfNames(const TableRow& header)
 {
     const std::vector<std::string> headings = {"name",
                                                "names",
@@ -31,9 +31,9 @@ ColumnsOfNames(const TableRow& first)
                                                "family name",
                                                "surname"};
     std::vector<std::size_t> columns;
-    for (std::size_t i = 0; i < first.cells.size(); ++i)
+    for (std::size_t i = 0; i < header.cells.size(); ++i)
     {
-        if (Contains(headings, NameKey(first.cells[i])))
+        if (Contains(headings, NameKey(header.cells[i])))
         {
             columns.push_back(i);
         }
@@ -73,12 +73,16 @@ ReadStudentNames(const std::filesystem::path& file)
 {
     auto rows = ReadTable(ReadInputFile(file), file.string());
     std::erase_if(rows, [](const TableRow& row) {
-        return row.At(0).starts_with('#') || row.At(0).starts_with("sep=");
+        return row.At(0).starts_with('#') || row.At(0).starts_with("sep=") ||
+               row.At(0).starts_with("```");
     });
-    const auto columns = rows.empty() ? std::vector<std::size_t>() : ColumnsOfNames(rows.front());
+    const auto header = std::find_if(
+        rows.begin(), rows.end(), [](const TableRow& row) { return !ColumnsOfNames(row).empty(); });
+    const auto columns =
+        header == rows.end() ? std::vector<std::size_t>() : ColumnsOfNames(*header);
     std::vector<std::string> names;
     std::map<std::string, std::size_t> lines;
-    for (auto row = rows.begin() + (columns.empty() ? 0 : 1); row != rows.end(); ++row)
+    for (auto row = columns.empty() ? rows.begin() : header + 1; row != rows.end(); ++row)
     {
         const auto name = NameInRow(*row, columns);
         const auto place = file.string() + ":" + std::to_string(row->line) + ": ";

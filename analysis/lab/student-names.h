@@ -10,8 +10,8 @@ namespace etcdlab
 {
 
 /**
- * Read a name from each line of a file. If the first line names columns, those with names count.
- * The cells of a line are joined by blanks.
+ * Read a name from each line of a file. Below a header, only its columns with names count. The
+ * cells of a line are joined by blanks.
  *
  * @throws InputError for a name that is there twice, or that no directory can have
  */

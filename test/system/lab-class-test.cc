@@ -46,7 +46,7 @@ class LabClass : public ProgramFixture
 TEST_F(LabClass, ThirtyStudentsInAnExam)
 {
     std::vector<std::string> names = {"Zo\u00eb"};
-    std::string list = "Name,Mail\r\nZo\u00eb,z@example.org\r\n";
+    std::string list = "Winter term\r\nName,Mail\r\nZo\u00eb,z@example.org\r\n";
     for (int i = 10; i < 39; ++i)
     {
         names.push_back("s" + std::to_string(i));
