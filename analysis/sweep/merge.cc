@@ -271,6 +271,7 @@ MergeSweeps(const fs::path& out, const std::vector<fs::path>& parts, const Sweep
         }
         ForgetFilledCells(database);
         transaction.Commit();
+        GiveBackRoom(database);
         return added;
     }
     catch (...)

@@ -314,6 +314,16 @@ PathsOf(const std::vector<SweepMetric>& metrics)
 } // namespace
 
 void
+GiveBackRoom(const Database& database)
+{
+    const char* const worthIt = "SELECT 1 FROM pragma_freelist_count WHERE freelist_count > 100";
+    if (const bool has = database.Prepare(worthIt).Step(); has)
+    {
+        database.Execute("VACUUM");
+    }
+}
+
+void
 AddOtherMetrics(SweepPlan& plan, const std::vector<SweepMetric>& others)
 {
     auto taken = RunsColumns(plan, MetricNames(plan));

@@ -96,6 +96,7 @@ SweepStore::SweepStore(const fs::path& path,
         Regrow(m_database, path, plan, scenario, options.regrow);
         transaction.Commit();
     }
+    GiveBackRoom(m_database);
     // With synchronous = NORMAL, a row survives the end of the process immediately, and a crash of
     // the machine after the next checkpoint.
     m_database.Execute(IsOnNetwork(path)

@@ -94,8 +94,10 @@ class Study(InEmptyDirectory):
         self.assertIn('"3 members, round-robin",0.5 % loss,5,', figure)
         plan["metrics"] |= {"put_p95_ms": "/latency_ms/put/all/p95", "per_s": "/throughput_per_s",
                             "reads_ms": "/latency_ms/linearizable_range/all/p99"}  # no run has reads
+        size = os.path.getsize("study.db")
         second = sweep()
         self.assert_only_new_runs(first, second, 0)
+        self.assertLess(os.path.getsize("study.db"), 1.2 * size)
         self.assertTrue((second.put_p95_ms <= second.put_p99_ms).all() and (second.per_s > 0).all())
         plan["axes"][0]["grid"]["$distance"] = [f"{5 + 15 * i}ms" for i in range(7)]
         third = sweep()
