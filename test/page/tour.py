@@ -101,6 +101,7 @@ class TourOnFile(OnFile, Page):
         self.assertEqual((self.bars(), self.text("#clock")), (typed, "1.10 s"))
 
     def lab(self):
+        self.browser.execute_script("sessionStorage.clear()")  # it has the answers of the last way
         self.change(self.press, "[data-key='01-arithmetic']")
         answers = (ROOT / "test/system/lab-solutions/01-arithmetic/answers.json").read_text(encoding="utf-8")
         for key, answer in json.loads(answers).items():
