@@ -151,7 +151,7 @@ HandedIn::GivenTo() const
     const auto document = DocumentIn(file);
     const PlanReader owner(document, "");
     const auto text = [&](const std::string& key) {
-        return owner.Has(key) && owner.Get(key) != "" ? owner.Text(key) : "";
+        return owner.Has(key) && owner.Get(key).dump() != R"("")" ? owner.Text(key) : "";
     };
     return {text("student"), owner.Has("exam") && owner.Truth("exam"), text("seal")};
 }
