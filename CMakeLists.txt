@@ -9,7 +9,7 @@ set(ETCDLAB_STANDARD_HEADERS <algorithm> <chrono> <deque> <filesystem> <function
 # the others are linked without it.
 #
 #              without ns-3       with ns-3
-# one run      etcdlab-pure       etcdlab-simulated    what analysis/command/first-table.cc needs
+# one run      etcdlab-pure       etcdlab-simulated    the model, its helpers, and the results of a run
 # many runs    etcdlab-studies    etcdlab-analysis     what people do with results; the commands
 set(ETCDLAB_PURE_FOLDERS
     model/base model/distribution model/raft model/storage model/etcd/store model/etcd/wire model/etcd/metrics model/transport/balancer
@@ -54,8 +54,12 @@ set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 
-# -O3 takes longer to build, and no fewer instructions to run.
+# -O3 takes longer to build, and no fewer instructions to run. These three parts of GCC's -O2 take a quarter of the build's time,
+# and gain a run next to nothing.
 set(CMAKE_CXX_FLAGS_RELEASE "-O2 -DNDEBUG")
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
+    string(APPEND CMAKE_CXX_FLAGS_RELEASE " -fno-inline-functions -fno-devirtualize-speculatively -fno-schedule-insns2")
+endif()
 
 # Adding a policy is adding a file: the lists are globs, looked at again by every build. Object libraries, because a linker
 # drops from static ones whatever registers itself.
@@ -117,20 +121,30 @@ if(ETCDLAB_SANITIZE)
 endif()
 
 # What needs no ns-3 is compiled, and its tests are linked, without it.
-add_library(etcdlab-pure OBJECT ${ETCDLAB_PURE})
-target_link_libraries(etcdlab-pure PUBLIC etcdlab-flags Boost::headers nlohmann_json::nlohmann_json ${UTF8PROC_LIBRARY})
-target_precompile_headers(etcdlab-pure PRIVATE ${ETCDLAB_STANDARD_HEADERS})
+include(analysis/command/first-table.cmake)
+add_library(etcdlab-pure-first OBJECT ${ETCDLAB_PURE_FIRST})
+target_link_libraries(etcdlab-pure-first PUBLIC etcdlab-flags Boost::headers nlohmann_json::nlohmann_json ${UTF8PROC_LIBRARY})
+target_precompile_headers(etcdlab-pure-first PRIVATE ${ETCDLAB_STANDARD_HEADERS})
+
+add_library(etcdlab-simulated-first OBJECT ${ETCDLAB_SIMULATED_FIRST})
+target_link_libraries(etcdlab-simulated-first PUBLIC etcdlab-pure-first etcdlab-ns3)
+target_precompile_headers(etcdlab-simulated-first PRIVATE model/ns3-headers.h)
+
+# Who links one of these two gets its first part, too.
+foreach(part pure simulated)
+    string(TOUPPER ETCDLAB_${part} sources)
+    add_library(etcdlab-${part} OBJECT ${${sources}})
+    target_link_libraries(etcdlab-${part} PUBLIC etcdlab-${part}-first
+                          INTERFACE "$<FILTER:$<TARGET_OBJECTS:etcdlab-${part}-first>,INCLUDE,[.]o$>")
+    target_precompile_headers(etcdlab-${part} REUSE_FROM etcdlab-${part}-first)
+    etcdlab_join_by_folder(etcdlab-${part}-first)
+    etcdlab_join_by_folder(etcdlab-${part})
+    list(APPEND ETCDLAB_OBJECTS $<TARGET_OBJECTS:etcdlab-${part}> $<TARGET_OBJECTS:etcdlab-${part}-first>)
+endforeach()
 add_dependencies(etcdlab-pure etcdlab-commit)
 
-add_library(etcdlab-simulated OBJECT ${ETCDLAB_SIMULATED})
-target_link_libraries(etcdlab-simulated PUBLIC etcdlab-pure etcdlab-ns3)
-target_precompile_headers(etcdlab-simulated PRIVATE model/ns3-headers.h)
-
-etcdlab_join_by_folder(etcdlab-pure)
-etcdlab_join_by_folder(etcdlab-simulated)
-
 # Both as a library, for programs of one's own. A project that fetches this one gets no more than that.
-add_library(etcdlab-library STATIC $<TARGET_OBJECTS:etcdlab-pure> $<TARGET_OBJECTS:etcdlab-simulated>)
+add_library(etcdlab-library STATIC ${ETCDLAB_OBJECTS})
 set_target_properties(etcdlab-library PROPERTIES OUTPUT_NAME etcdlab)
 include(helper/library-target.cmake)
 etcdlab_library_target(etcdlab-library ${PROJECT_SOURCE_DIR} "${ETCDLAB_DEFINITIONS}")
@@ -171,12 +185,12 @@ target_compile_options(etcdlab PRIVATE ${ETCDLAB_COMMAND_FLAGS})
 target_precompile_headers(etcdlab REUSE_FROM etcdlab-analysis)
 add_dependencies(etcdlab etcdlab-library) # so that `cmake --install` finds all
 
-# Programs on top of what one run needs: quickstart's first, and one as an ns-3 user would write it.
-foreach(program analysis/command/first-table scenarios/seed-topology)
-    get_filename_component(name ${program} NAME)
-    add_executable(${name} ${program}.cc)
-    target_link_libraries(${name} PRIVATE etcdlab-simulated etcdlab-pure)
-endforeach()
+# Quickstart's first program, and one as an ns-3 user would write it.
+add_executable(first-table analysis/command/first-table.cc)
+target_link_libraries(first-table PRIVATE etcdlab-simulated-first etcdlab-pure-first)
+target_precompile_headers(first-table REUSE_FROM etcdlab-simulated-first)
+add_executable(seed-topology scenarios/seed-topology.cc)
+target_link_libraries(seed-topology PRIVATE etcdlab-simulated etcdlab-pure)
 
 # The client that `etcdlab emulate` starts: a program of its own, because libgrpc takes longer to load than a simulation to run.
 find_library(GRPC_LIBRARY grpc++)

@@ -19,8 +19,9 @@ echo
 build/release/first-table
 
 echo
-echo "Building everything else (as long again)"
+echo "Building everything else (three times as long)"
 build etcdlab
+build/release/etcdlab reproduce >/dev/null
 build/release/etcdlab report results/baseline-thesis results/optimised-thesis results/baseline results/optimised \
     --out results/report.html >/dev/null
 cat <<'TEXT'

@@ -5,6 +5,8 @@
 #include "analysis/results/reference.h"
 #include "analysis/results/text.h"
 #include "helper/ideal-member.h"
+#include "helper/scenario/read-scenario.h"
+#include "helper/scenario/shipped.h"
 
 namespace etcdlab
 {
@@ -75,6 +77,31 @@ QuickstartTable(const QuickstartColumn& thesisArithmetic,
           Gain(simulatedThesis, 2),
           Gain(simulatedEtcd, 2),
           Gain(measured, 1)}});
+}
+
+std::vector<Scenario>
+QuickstartScenarios()
+{
+    std::vector<Scenario> scenarios;
+    for (const std::string name : {"baseline", "optimised", "baseline-thesis", "optimised-thesis"})
+    {
+        scenarios.push_back(ReadScenarioFile(ShippedDirectory() / (name + ".json"), {}));
+    }
+    return scenarios;
+}
+
+std::string
+QuickstartTable(const std::vector<Scenario>& scenarios,
+                const std::function<double(const Scenario&)>& meanPut)
+{
+    const auto arithmetic = ThesisArithmetic(scenarios[2], scenarios[3]);
+    const auto measured =
+        MeasuredColumn(ShippedDirectory() / "reference/etcd-3.4.23-seed-links.json");
+    const QuickstartColumn thesis{
+        "simulated, thesis' accounting", meanPut(scenarios[2]), meanPut(scenarios[3])};
+    const QuickstartColumn etcd{
+        "simulated, etcd's protocol", meanPut(scenarios[0]), meanPut(scenarios[1])};
+    return QuickstartTable(arithmetic, thesis, etcd, measured);
 }
 
 } // namespace etcdlab

@@ -5,7 +5,9 @@
 #include "helper/scenario/scenario.h"
 
 #include <filesystem>
+#include <functional>
 #include <string>
+#include <vector>
 
 namespace etcdlab
 {
@@ -40,5 +42,13 @@ std::string QuickstartTable(const QuickstartColumn& thesisArithmetic,
                             const QuickstartColumn& simulatedThesis,
                             const QuickstartColumn& simulatedEtcd,
                             const QuickstartColumn& measured);
+
+/// The shipped scenarios of the table: baseline and optimised in etcd's accounting, then in the thesis'.
+/// @throws InputError
+std::vector<Scenario> QuickstartScenarios();
+
+/// The table of these. @param meanPut simulates one, and gives ms @throws as MeasuredColumn
+std::string QuickstartTable(const std::vector<Scenario>& scenarios,
+                            const std::function<double(const Scenario&)>& meanPut);
 
 } // namespace etcdlab

@@ -6,7 +6,6 @@
 #include "analysis/results/summary.h"
 #include "analysis/run/run-scenario.h"
 #include "helper/scenario/read-scenario.h"
-#include "helper/scenario/shipped.h"
 
 #include <iostream>
 
@@ -39,30 +38,18 @@ MeanPut(const Scenario& scenario, UnsavedRuns& runs)
 void
 Reproduce(const std::filesystem::path& results)
 {
-    const auto shipped = ShippedDirectory();
-    const auto read = [&shipped](const char* name) { return ReadScenarioFile(shipped / name, {}); };
-    const auto baseline = read("baseline.json");
-    const auto optimised = read("optimised.json");
-    const auto baselineThesis = read("baseline-thesis.json");
-    const auto optimisedThesis = read("optimised-thesis.json");
+    const auto scenarios = QuickstartScenarios();
     // No warnings about timeouts: this reproduces the thesis, and its links are too slow for etcd's
     // default election timeout.
-    PrintWarnings({baseline, optimised, baselineThesis, optimisedThesis}, false);
-
-    for (const auto* scenario : {&baseline, &optimised, &baselineThesis, &optimisedThesis})
+    PrintWarnings(scenarios, false);
+    for (const auto& scenario : scenarios)
     {
-        TryResultsPlace(ResultDirectory(*scenario, results));
+        TryResultsPlace(ResultDirectory(scenario, results));
     }
     UnsavedRuns runs;
-    const auto arithmetic = ThesisArithmetic(baselineThesis, optimisedThesis);
-    const auto measured = MeasuredColumn(shipped / "reference/etcd-3.4.23-seed-links.json");
-    const QuickstartColumn thesis{"simulated, thesis' accounting",
-                                  MeanPut(baselineThesis, runs),
-                                  MeanPut(optimisedThesis, runs)};
-    const QuickstartColumn etcd{
-        "simulated, etcd's protocol", MeanPut(baseline, runs), MeanPut(optimised, runs)};
-    PrintThenWrite([&] { std::cout << QuickstartTable(arithmetic, thesis, etcd, measured); },
-                   [&] { SaveRuns(results, runs); });
+    const auto table =
+        QuickstartTable(scenarios, [&](const Scenario& each) { return MeanPut(each, runs); });
+    PrintThenWrite([&] { std::cout << table; }, [&] { SaveRuns(results, runs); });
 }
 
 } // namespace etcdlab

@@ -34,7 +34,7 @@ foreach(patch ${patches})
         WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
         DEPENDS ${patch} ${originals} ${CMAKE_CURRENT_SOURCE_DIR}/apply.sh
         VERBATIM)
-    set(objects "$<TARGET_OBJECTS:etcdlab-analysis>" "$<TARGET_OBJECTS:etcdlab-studies>" "$<TARGET_OBJECTS:etcdlab-simulated>" "$<TARGET_OBJECTS:etcdlab-pure>")
+    set(objects "$<TARGET_OBJECTS:etcdlab-analysis>" "$<TARGET_OBJECTS:etcdlab-studies>" ${ETCDLAB_OBJECTS})
     set(kept "${objects}")
     foreach(file ${touched})
         string(REPLACE "." "[.]" pattern "/${file}")

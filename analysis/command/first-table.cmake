@@ -1,0 +1,22 @@
+# SPDX-License-Identifier: GPL-2.0-only
+# Takes the files that first-table.cc needs out of ETCDLAB_PURE and ETCDLAB_SIMULATED, into ETCDLAB_PURE_FIRST and
+# ETCDLAB_SIMULATED_FIRST. Quickstart compiles only these before it prints its table, and none of them twice. Where the table begins
+# to need more, the linker names that.
+set(needed
+    "model/(base|raft|storage|simulator|client|proxy|proxy/target-policy|distribution|monitoring/exposition)/[^/]+"
+    "model/etcd/.+" "model/monitoring/http-server"
+    "model/transport/(grpc/|tcp/)?[^/]+" "model/transport/balancer/(round-robin|pick-first)" "model/workload/(workload|mix)"
+    "helper/(plain-world|etcd-cluster-helper|kv-client-helper|tcp-proxy-helper|topology/.+)"
+    "analysis/results/(text|reference)" "analysis/closed-form/(closed-form|scenario-form|message-sizes|thesis-table)"
+    # The reader of scenarios. It also checks their faults and profiles.
+    "helper/scenario/(read-.+|.*document|layers|json-reader|leaf-reader|.*check.*|composed-names)"
+    "helper/scenario/(scenario|older-defaults|shipped|round-trips)"
+    "model/fault/(fault-type|fault-checks|random-faults)" "model/kubernetes/(api/resource-type|profile/profile)")
+foreach(part PURE SIMULATED)
+    foreach(pattern ${needed})
+        set(files ${ETCDLAB_${part}})
+        list(FILTER files INCLUDE REGEX "/${pattern}\\.cc$")
+        list(APPEND ETCDLAB_${part}_FIRST ${files})
+    endforeach()
+    list(REMOVE_ITEM ETCDLAB_${part} ${ETCDLAB_${part}_FIRST})
+endforeach()
