@@ -3,6 +3,7 @@
 
 #include "analysis/lab/typed-answers.h"
 #include "analysis/ladder/topology-drawing.h"
+#include "analysis/results/ending-early.h"
 #include "analysis/results/summary.h"
 #include "analysis/sweep/expression.h"
 #include "analysis/sweep/run-row.h"
@@ -206,7 +207,9 @@ StudentsLab::ScenarioOf(const LabMeasurement& measurement) const
 Json
 StudentsLab::Measure(const LabMeasurement& measurement)
 {
-    const auto scenario = ScenarioOf(measurement);
+    const bool isMean =
+        measurement.at.starts_with("/latency_ms/") && measurement.at.ends_with("/mean");
+    const auto scenario = isMean ? EndingEarly(ScenarioOf(measurement)) : ScenarioOf(measurement);
     const auto [summary, added] =
         m_measured->summaries.try_emplace(EffectiveScenario(scenario), nullptr);
     if (added)

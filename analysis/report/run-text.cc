@@ -55,6 +55,20 @@ FreeOfChargeLine(const RunFacts& facts)
                : Capitalized(SpokenList(facts.freeOfCharge)) + " cost the members no time here.\n";
 }
 
+std::string
+UntilLine(const RunFacts& facts)
+{
+    if (!facts.until)
+    {
+        return "";
+    }
+    const auto& [metric, within, met, requests] = *facts.until;
+    return SpokenCount(requests, "request") + " of each API server " +
+           (met ? "told" : "did not tell") + " the " + metric + " within " +
+           TrimmedNumber(100 * within, 4) + " %" +
+           (met ? ".\n" : ": workload.count allows no more.\n");
+}
+
 std::vector<std::string>
 SpeedRow(const std::string& operation, const std::string& through, const LatencyStatistics& latency)
 {
@@ -238,7 +252,8 @@ std::string
 RunText(const Summary& run, const std::vector<RequestRecord>& requests)
 {
     return RunHeadline(run, requests).Text() + DefaultsLine(run.facts) +
-           FreeOfChargeLine(run.facts) + Speed(run) + Trouble(run, LoadBeginText(requests));
+           FreeOfChargeLine(run.facts) + UntilLine(run.facts) + Speed(run) +
+           Trouble(run, LoadBeginText(requests));
 }
 
 } // namespace etcdlab

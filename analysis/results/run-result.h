@@ -98,6 +98,16 @@ struct EmulationFacts
     }
 };
 
+/// What came of a scenario's `until`.
+struct UntilFacts
+{
+    std::string metric;
+    double within = 0;
+    bool met = false;
+    std::uint64_t requests = 0; //!< measured ones of each client
+    bool operator==(const UntilFacts&) const = default;
+};
+
 /// Facts about the whole run.
 struct RunFacts
 {
@@ -119,6 +129,7 @@ struct RunFacts
     std::optional<EmulationFacts> emulation = {}; //!< only of real members
     std::vector<LoggedFault> faults = {};         //!< as they stood when the load ended, by start
     std::string defaults = {}; //!< the release whose defaults the scenario names, if any
+    std::optional<UntilFacts> until = {};
     bool operator==(const RunFacts&) const = default;
 };
 

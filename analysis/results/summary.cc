@@ -45,6 +45,15 @@ Describe(SummaryVisitor& v, EmulationFacts& e)
 }
 
 void
+Describe(SummaryVisitor& v, UntilFacts& u)
+{
+    v.Field({"metric", "", "as in the scenario"}, u.metric);
+    v.Field({"within", "", "as in the scenario, as a share"}, u.within);
+    v.Field({"met", "", "whether it is known so well; else `workload.count` ended the run"}, u.met);
+    v.Field({"requests", "", "measured requests that each API server's node made"}, u.requests);
+}
+
+void
 Describe(SummaryVisitor& v, MemberResult& m)
 {
     v.Field({"wal_bytes", "bytes", "written to its log"}, m.walBytes);
@@ -174,6 +183,7 @@ Describe(SummaryVisitor& v, Summary& s)
     v.Field({"simulated_time_s", "s", "when the last request ended"}, f.simulatedTime);
     v.Field({"leader", "", "who led at the end; empty if nobody did"}, f.leader);
     DescribeRequests(v, s);
+    v.Field({"until", "", "only if the scenario has `until`"}, f.until);
     v.Field({"free_of_charge", "", "`disks`, `processors`: what cost the members no time"},
             f.freeOfCharge,
             OnlyIf(!f.freeOfCharge.empty()));

@@ -13,6 +13,7 @@
 #include "analysis/run/run-metrics.h"
 #include "analysis/run/run-outcomes.h"
 #include "analysis/run/run-recorder.h"
+#include "analysis/run/run-until.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/world.h"
 #include "model/simulator/clock.h"
@@ -229,6 +230,11 @@ RunAndJudge(World& world, const RunWatch& watch, RunRecorder* recorder, RunResul
     {
         judge.emplace(world);
     }
+    std::optional<RunUntil> until;
+    if (scenario.until && !judge) // a study may have added faults
+    {
+        until.emplace(world);
+    }
     std::vector<LinkLoad> warmup;
     world.OnLoad([&] { warmup = CollectLoad(scenario, world.GetWan()); });
     try
@@ -247,6 +253,7 @@ RunAndJudge(World& world, const RunWatch& watch, RunRecorder* recorder, RunResul
             recorder->EndLoad();
         }
         result.facts = CollectFacts(scenario, world, world.GetEnd());
+        result.facts.until = until ? std::optional(until->Facts()) : std::nullopt;
         result.load = CollectLoad(scenario, world.GetWan(), warmup);
         if (sampler)
         {

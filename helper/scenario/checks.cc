@@ -68,6 +68,7 @@ class Checker
         CheckReleases();
         CheckClient();
         CheckWorkload();
+        CheckUntil();
         CheckFaults();
         CheckMetrics();
     }
@@ -447,6 +448,22 @@ class Checker
         catch (const SettingError& error)
         {
             Report(FaultProblem{error.Key(), error.what()}, "/workload");
+        }
+    }
+
+    /// The first requests must tell of the later ones.
+    void CheckUntil() const
+    {
+        const auto& s = m_scenario;
+        const std::string found = s.kubernetes                          ? "a Kubernetes cluster"
+                                  : !s.faults.empty() || s.randomFaults ? "faults"
+                                  : s.workload.type.name == "replay"    ? "logged requests"
+                                                                        : "";
+        if (s.until && !found.empty())
+        {
+            Fail("/until",
+                 "expected a workload that goes on as it begins, found " + found +
+                     " (--set until=null takes it back)");
         }
     }
 

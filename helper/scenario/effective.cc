@@ -42,9 +42,12 @@ class JsonWriter
     }
 
     template <class T>
-    void Optional(const char* name, const std::optional<T>& config, const Knob&)
+    void Optional(const char* name, const std::optional<T>& config, const Knob& knob)
     {
-        m_object[name] = config ? Write(*config) : OrderedJson();
+        if (config || !knob.unwrittenIfUnset)
+        {
+            m_object[name] = config ? Write(*config) : OrderedJson();
+        }
     }
 
     void Policy(const char* name, const PolicyConfig& policy, const Knob& knob)

@@ -76,6 +76,10 @@ WhyNotEmulated(const Scenario& scenario, bool apiServer)
     {
         return "Prometheus is only simulated: expected \"prometheus\": null";
     }
+    if (scenario.until)
+    {
+        return "only simulated runs end early: expected \"until\": null";
+    }
     if (scenario.workload.type.name == "replay" || scenario.workload.leases > 0)
     {
         return "logged requests and leases are only simulated";

@@ -22,6 +22,10 @@ Read(Document document, const std::string& label, const std::vector<std::string>
     AddOlderDefaults(document);
     Scenario scenario;
     scenario.name = std::filesystem::path(label).stem().string();
+    if (document.value.contains("until") && !document.value["until"].is_null())
+    {
+        scenario.workload.warmup = WARMUP_UNTIL;
+    }
     const LeafReader leaf{document};
     JsonReader reader(leaf, document.value, "", scenario);
     Describe(reader, scenario);

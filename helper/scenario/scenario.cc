@@ -2,6 +2,7 @@
 #include "helper/scenario/scenario.h"
 
 #include "model/base/contains.h"
+#include "model/workload/workload.h"
 
 #include <algorithm>
 #include <cmath>
@@ -49,6 +50,18 @@ Scenario::Complete()
         config.Complete();
     }
     client.tls = client.tls.value_or(kubernetes.has_value());
+}
+
+bool
+Scenario::LeavesLatencyToChance() const
+{
+    const auto all = AllLinks();
+    const auto isRandom = [](const auto& link) {
+        return link.second.loss.value > 0 || link.second.jitter > Duration(0);
+    };
+    return FreeOfCharge().size() < 2 || std::any_of(all.begin(), all.end(), isRandom) ||
+           MixedOperations(workload).size() != 1 || workload.arrivals != "even" ||
+           workload.valueDistribution != "constant";
 }
 
 std::vector<std::string>

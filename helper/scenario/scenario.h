@@ -2,6 +2,7 @@
 // A scenario: everything that a run depends on, as plain data. No ns-3.
 #pragma once
 
+#include "helper/scenario/until-config.h"
 #include "helper/topology/topology.h"
 #include "model/base/routes.h"
 #include "model/client/client-config.h"
@@ -54,6 +55,7 @@ struct Scenario
     std::vector<FaultConfig> faults;
     std::optional<RandomFaultsConfig> randomFaults;
     std::vector<PolicyConfig> metrics; //!< registered metrics that this run also computes
+    std::optional<UntilConfig> until;  //!< RunScenario applies it, as it does `metrics`
 
     bool operator==(const Scenario&) const = default;
 
@@ -61,6 +63,8 @@ struct Scenario
     void Complete();
     /// The parts of members that cost no time at any of them: "disks", "processors".
     std::vector<std::string> FreeOfCharge() const;
+    /// Whether latencies depend on random numbers, or on disks and processors, whose work comes in bursts.
+    bool LeavesLatencyToChance() const;
     /// The names of all nodes: API servers, members, then the proxies' and Prometheus' own nodes.
     std::vector<std::string> Nodes() const;
     /// The names of the initial members and of those that may join.
@@ -140,6 +144,12 @@ Describe(Visitor& v, Scenario& c)
         {.help = "settings of single members, by name, where they differ from the common ones"});
     v.Group("client", c.client, {.help = "how an API server's etcd client spreads its calls"});
     v.Group("workload", c.workload, {.help = "the load that API servers put on etcd"});
+    v.Optional("until",
+               c.until,
+               {.help =
+                    "the run ends when latencies are known well enough, at the latest after "
+                    "workload.count; workload.warmup is then 6 unless given; null: at that count",
+                .unwrittenIfUnset = true});
     v.Optional(
         "kubernetes",
         c.kubernetes,

@@ -43,6 +43,9 @@ struct Knob
     std::string_view unit = {};
     /// For lists of names: returns the names that a plain number stands for.
     std::vector<std::string> (*numbered)(std::uint64_t count) = nullptr;
+    /// For optional groups: the effective scenario has no `null` for it. So a new one changes no
+    /// file, and no hash, of those who do not use it.
+    bool unwrittenIfUnset = false;
 };
 
 } // namespace etcdlab

@@ -298,6 +298,30 @@ KvClient::GetTotal() const
                   : m_workloadConfig.warmup + m_workloadConfig.count;
 }
 
+std::uint64_t
+KvClient::GetMeasuredSoFar() const
+{
+    return m_issued - std::min(m_issued, m_workloadConfig.warmup);
+}
+
+void
+KvClient::EndAfter(std::uint64_t count)
+{
+    if (count >= m_workloadConfig.count)
+    {
+        return;
+    }
+    m_workloadConfig.count = count;
+    if (m_issued == GetTotal())
+    {
+        m_next.Cancel();
+    }
+    if (m_completed == GetTotal() && m_done)
+    {
+        m_done();
+    }
+}
+
 void
 KvClient::Begin(std::function<void()> done)
 {

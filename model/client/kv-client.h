@@ -101,6 +101,12 @@ class KvClient : public Application
     /// How many requests it makes in all, warm-up included.
     std::uint64_t GetTotal() const;
 
+    /// How many measured requests it has made, or is about to make.
+    std::uint64_t GetMeasuredSoFar() const;
+
+    /// While it runs: end as if `count` had been at most this. @param count at least GetMeasuredSoFar
+    void EndAfter(std::uint64_t count);
+
     /// @return the number of streams used: the workload's, the retries', and a backoff for each connection
     std::int64_t AssignStreams(std::int64_t stream) override;
 

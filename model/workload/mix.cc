@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Puts, ranges, deletes and compare-and-swap transactions on a set of keys, by weight.
+#include "model/workload/request-record.h"
 #include "model/workload/value-sizes.h"
 #include "model/workload/workload.h"
 #include "model/workload/zipf.h"
 
+#include <algorithm>
+#include <iterator>
 #include <map>
 
 namespace etcdlab
@@ -116,5 +119,20 @@ const bool workloadMixRegistered = WorkloadRegistry::Add(
     });
 
 } // namespace
+
+std::vector<std::string>
+MixedOperations(const WorkloadConfig& config)
+{
+    std::vector<std::string> made;
+    if (config.type.name == "mix")
+    {
+        const auto own = CompleteSettings(EntryOf("workload", "mix"), config.type.settings);
+        std::copy_if(OperationNames().begin(),
+                     OperationNames().end(),
+                     std::back_inserter(made),
+                     [&own](const auto& name) { return own.Get<double>(name) > 0; });
+    }
+    return made;
+}
 
 } // namespace etcdlab

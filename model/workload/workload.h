@@ -103,6 +103,9 @@ Setting WeightSetting(const char* operation,
 std::vector<OperationWeight> WeightsOf(const Settings& own,
                                        const std::vector<std::string>& operations);
 
+/// The operations that a workload of type "mix" makes. Of other types: none.
+std::vector<std::string> MixedOperations(const WorkloadConfig& config);
+
 /// An operation drawn by weight. @param random uniform in [0, 1); not called for a single operation
 const std::string& DrawOperation(const std::vector<OperationWeight>& weights,
                                  const std::function<double()>& random);

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// The settings by which a run ends before its last request.
+#pragma once
+
+#include "model/base/knob.h"
+#include "model/base/units.h"
+
+#include <cstdint>
+#include <string>
+
+namespace etcdlab
+{
+
+/// The warm-up of a run with `until` that names none: two requests through each of three members.
+inline constexpr std::uint64_t WARMUP_UNTIL = 6;
+
+struct UntilConfig
+{
+    std::string metric = "mean";
+    Share within{0.01};
+    double confidence = 0.95;
+    std::uint64_t atLeast = 0;
+    bool operator==(const UntilConfig&) const = default;
+};
+
+template <class Visitor>
+void
+Describe(Visitor& v, UntilConfig& c)
+{
+    v.Field("metric",
+            c.metric,
+            {.help = "what must be known of each operation's latency",
+             .choices = {"mean", "p50", "p90", "p95", "p99", "p99.9"}});
+    v.Field("within",
+            c.within,
+            {.help = "half the width of its confidence interval, as a share of it",
+             .min = 1e-6,
+             .max = 1});
+    v.Field("confidence", c.confidence, {.help = "of that interval", .min = 0.5, .max = 0.9999});
+    v.Field("at_least",
+            c.atLeast,
+            {.help = "measured requests of each API server's node in any case", .max = 1e8});
+}
+
+} // namespace etcdlab
