@@ -108,7 +108,8 @@ Ties(const std::vector<Choice>& choices, const AdviceQuestion& question)
         {
             ties += (ties.empty() ? "" : " | ") + other.name;
         }
-        else if (other.failure.empty() && other.Fatal() == best.Fatal() && !ToldApart(other, best))
+        else if (other.simulated && other.failure.empty() && other.Fatal() == best.Fatal() &&
+                 !ToldApart(other, best))
         {
             unsure += (unsure.empty() ? "" : " | ") + other.name;
         }

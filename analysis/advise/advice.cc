@@ -57,15 +57,15 @@ ChoicesTable(const std::vector<Choice>& choices, const AdviceQuestion& question)
         const auto interval = IntervalOfMean(choice.Means(), ADVICE_CONFIDENCE);
         const auto& fastest = choice.FastestLeader();
         const auto& slowest = choice.SlowestLeader();
-        rows.push_back(
-            {choice.name,
-             std::to_string(choice.losses.size() - choice.Fatal()) + " of " +
-                 std::to_string(choice.losses.size()),
-             FixedNumber(interval.mean, 2) + (interval.count > 1 && interval.halfWidth >= 0.005
-                                                  ? " +- " + FixedNumber(interval.halfWidth, 2)
-                                                  : ""),
-             FixedNumber(fastest.Mean(), 2) + " " + fastest.leader,
-             FixedNumber(slowest.Mean(), 2) + " " + slowest.leader});
+        rows.push_back({choice.name,
+                        std::to_string(choice.losses.size() - choice.Fatal()) + " of " +
+                            std::to_string(choice.losses.size()),
+                        (choice.simulated ? "" : "~") + FixedNumber(interval.mean, 2) +
+                            (interval.count > 1 && interval.halfWidth >= 0.005
+                                 ? " +- " + FixedNumber(interval.halfWidth, 2)
+                                 : ""),
+                        FixedNumber(fastest.Mean(), 2) + " " + fastest.leader,
+                        FixedNumber(slowest.Mean(), 2) + " " + slowest.leader});
         if (question.priced)
         {
             rows.back().push_back(FixedNumber(choice.dollarsPerMillion.value_or(NAN), 2));
@@ -82,7 +82,9 @@ LossesTable(const std::vector<Choice>& choices, const AdviceQuestion& question)
     for (const auto& choice : choices)
     {
         auto name = choice.name;
-        for (const auto& loss : choice.failure.empty() ? choice.losses : std::vector<LossFigures>())
+        for (const auto& loss : choice.failure.empty() && choice.HasPauses()
+                                    ? choice.losses
+                                    : std::vector<LossFigures>())
         {
             const bool stop = !loss.takes.empty();
             rows.push_back({name,
@@ -180,6 +182,14 @@ Choice::Fatal() const
         losses.begin(), losses.end(), [](const auto& loss) { return !loss.takes.empty(); }));
 }
 
+bool
+Choice::HasPauses() const
+{
+    return std::none_of(losses.begin(), losses.end(), [](const auto& loss) {
+        return loss.takes.empty() && loss.pauses.empty();
+    });
+}
+
 std::vector<std::size_t>
 Shortlist(const std::vector<Estimate>& estimates, std::size_t keep)
 {
@@ -227,10 +237,16 @@ AdviceText(const std::vector<Choice>& choices, const AdviceQuestion& question, s
                     ? ""
                     : "Not judged: " + choice.name + ": " + choice.failure + "\n";
     }
-    return text + "Simulated: " + std::to_string(choices.size()) + " of " + std::to_string(all) +
-           " choices, those that survive most and are fastest by the closed form; " +
+    const auto simulated = std::count_if(
+        choices.begin(), choices.end(), [](const auto& choice) { return choice.simulated; });
+    return text + "Simulated: " + std::to_string(simulated) + " of " + std::to_string(all) +
+           " choices, those that survive most and are fastest by the closed form; up to " +
            std::to_string(question.replications) + " x each leader, and each loss " +
-           std::to_string(LOSSES_SIMULATED) + " x.\n";
+           std::to_string(LOSSES_SIMULATED) + " x.\n" +
+           (simulated == std::ssize(choices) ? "" : "~: by the closed form alone.\n") +
+           (question.all ? ""
+                         : "--all simulates every choice with its losses, and what a paused member "
+                           "does to clients.\n");
 }
 
 } // namespace etcdlab

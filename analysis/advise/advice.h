@@ -111,6 +111,8 @@ struct Choice
     const LeaderFigures& SlowestLeader() const;
     /// How many losses stop writes.
     std::size_t Fatal() const;
+    /// Whether each loss after which writes go on has been simulated.
+    bool HasPauses() const;
 };
 
 /// How often each loss is simulated: an election takes its time at random.
@@ -121,10 +123,12 @@ struct AdviceQuestion
     std::string operation = "put"; //!< the operation whose latency counts
     std::string unit = "site";     //!< what is lost: "site", or "member" where there are no sites
     std::size_t sites = 0;         //!< how many there are to build at; 0: not known
-    std::size_t keep = 10;         //!< how many choices to simulate
+    std::size_t keep = 10;         //!< how many choices to show
     std::size_t replications = 3;
     std::string with = {}; //!< the site that must have a member; empty: none
     bool priced = false;   //!< whether traffic between sites has a price
+    bool all = false;      //!< simulate all of each choice that is shown; else see NextSteps
+    std::vector<std::string> also = {}; //!< the names of choices to simulate in any case
 };
 
 /// What the closed form and quorum arithmetic say of a choice, before it is simulated.
@@ -144,7 +148,7 @@ void Rank(std::vector<Choice>& choices);
 
 /**
  * What to build and why, most important first: an answer to quote, what else to know, then a table
- * of the choices and one of what each survives.
+ * of the choices and one of what those survive whose losses were simulated.
  *
  * Choices share their seeds. Two are told apart if the 95 % interval (Student's t) of their
  * differences, seed by seed, does not contain 0. One seed says nothing about differences.

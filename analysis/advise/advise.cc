@@ -4,9 +4,12 @@
 #include "analysis/advise/advice-plan.h"
 #include "analysis/advise/advice-remarks.h"
 #include "analysis/advise/advice.h"
+#include "analysis/advise/early-answer.h"
+#include "analysis/advise/formula-choices.h"
 #include "analysis/advise/message-order.h"
 #include "analysis/advise/simulate-choices.h"
 #include "analysis/advise/whole-advice.h"
+#include "analysis/process/progress-line.h"
 #include "analysis/results/print-first.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/contains.h"
@@ -15,6 +18,7 @@
 #include "model/workload/request-record.h"
 
 #include <iostream>
+#include <unistd.h>
 
 namespace etcdlab
 {
@@ -92,8 +96,33 @@ GoOnWithTheBest(const Choice& best,
         return {};
     }
     scenario.leader = best.FastestLeader().member;
-    return {SimulateClients(scenario, options.proxyRestart, options.jobs, simulate),
+    ProgressLine line("simulating");
+    line.Show("clients");
+    const auto troubles = options.question.all ? std::optional(options.proxyRestart) : std::nullopt;
+    return {SimulateClients(scenario, troubles, options.jobs, simulate),
             MessageOrderWarning(scenario, simulate)};
+}
+
+/// Tell the answer by formula. A firm one is the first line of the text, another one is only for those
+/// who watch. @return the choice of the first line, if that is printed
+std::optional<Choice>
+TellEarly(const std::optional<EarlyAnswer>& early, const AdviseOptions& options)
+{
+    if (!early)
+    {
+        return std::nullopt;
+    }
+    const auto answer = AdviceAnswer(early->best, options.question) + "\n";
+    if (early->firm && !options.json)
+    {
+        std::cout << answer << std::flush;
+        return early->best;
+    }
+    if (::isatty(STDERR_FILENO) != 0)
+    {
+        std::cerr << "By formula: " << answer;
+    }
+    return std::nullopt;
 }
 
 void
@@ -136,7 +165,9 @@ Advise(AdviseOptions& options, const Simulation& simulate)
         matrix ? AlternativesOfTable(*matrix, options) : AlternativesOfPlan(options);
     TryPlace(options.output);
     const auto [clusters, indices] = FinalistsOf(alternatives, options);
-    auto choices = SimulateChoices(clusters, options.question, options.jobs, simulate);
+    auto choices = ChoicesByFormula(clusters, options.question);
+    const auto told = TellEarly(AnswerByFormula(choices, clusters), options);
+    SimulateChoices(choices, clusters, options.question, options.jobs, simulate);
     Rank(choices);
     const auto& best = choices.front();
     const auto scenario = alternatives.read(indices[best.alternative]).scenario;
@@ -158,7 +189,8 @@ Advise(AdviseOptions& options, const Simulation& simulate)
             const auto all =
                 matrix ? CountPlacements(*matrix, options.placement) : alternatives.count;
             const auto typed = AdviceToType(best);
-            std::cout << AdviceText(choices, options.question, all)
+            const auto text = AdviceText(choices, options.question, all);
+            std::cout << (told ? AfterEarlyAnswer(text, *told, best) : text)
                       << (clients.empty() ? "" : "\n" + ClientWaysText(best.name, clients))
                       << (typed.empty() ? "" : "\n" + typed)
                       << (warning.empty() ? "" : "\nWarning: " + warning + "\n");

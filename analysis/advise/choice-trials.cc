@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/advise/choice-trials.h"
 
+#include "analysis/results/ending-early.h"
 #include "analysis/results/summary.h"
 #include "model/base/errors.h"
 
@@ -14,42 +15,79 @@ namespace
 
 using namespace std::chrono_literals;
 
-/// When the loss comes, and how long latencies are measured after its effects are over.
-constexpr Duration LOSS_AT = 5s;
-constexpr Duration AFTERWARDS = 10s;
 /// The time between two requests of an API server.
 constexpr Duration PERIOD = 100ms;
 
-/// How long a loss can be felt: an election may take two timeouts and be split once, and a connection
-/// to a silent node is given up after both keepalive times.
-Duration
-LongestPause(const Scenario& scenario)
+/// The parts of a run in which a site is lost.
+struct LossTimes
 {
-    return 4 * scenario.member.electionTimeout + scenario.client.KeepaliveTime() +
-           scenario.client.keepaliveTimeout;
+    Duration before;
+    Duration felt;
+    Duration afterwards; //!< latencies are measured
+};
+
+/// Long enough for any cluster. Clients have time to find the leader. An election may take two timeouts
+/// and be split once, and a connection to a silent node is given up after both keepalive times.
+LossTimes
+AmpleTimes(const Scenario& scenario)
+{
+    return {5s,
+            4 * scenario.member.electionTimeout + scenario.client.KeepaliveTime() +
+                scenario.client.keepaliveTimeout,
+            10s};
 }
 
-void
-AddLoss(Scenario& scenario, const ChoiceTrial& trial, const std::string& operation)
+/// Enough where each API server uses its own member, unless the vote is split.
+LossTimes
+ShortTimes(const Scenario& scenario)
+{
+    const auto& member = scenario.member;
+    return {1s,
+            2 * member.electionTimeout + 6 * member.heartbeatInterval,
+            scenario.LeavesLatencyToChance() ? AmpleTimes(scenario).afterwards : 5 * PERIOD};
+}
+
+Scenario
+WithLoss(Scenario scenario,
+         const ChoiceTrial& trial,
+         const std::string& operation,
+         const LossTimes& times)
 {
     scenario.workload.type = {"mix", {{operation, 1.0}, {"put", 0.0}}}; // the first "put" counts
     scenario.workload.rate = 1 / ToSeconds(PERIOD);
     scenario.workload.count =
-        static_cast<std::uint64_t>((LOSS_AT + LongestPause(scenario) + AFTERWARDS) / PERIOD);
+        static_cast<std::uint64_t>((times.before + times.felt + times.afterwards) / PERIOD);
     scenario.workload.warmup = 0;
-    scenario.faults = {{LOSS_AT, PolicyConfig("site-loss", {{"target", trial.lostSite}})}};
+    scenario.faults = {{times.before, PolicyConfig("site-loss", {{"target", trial.lostSite}})}};
+    return scenario;
+}
+
+/// Whether a leader elsewhere had settled in before latencies were measured.
+bool
+WasOver(const Scenario& scenario,
+        const ChoiceTrial& trial,
+        const RunResult& result,
+        const LossTimes& times)
+{
+    const auto& last = result.facts.outcomes->reigns.back();
+    return scenario.topology.SiteOf(last.leader) != trial.lostSite &&
+           last.time.start + 3 * scenario.member.heartbeatInterval <
+               result.requests.back().start - times.afterwards;
 }
 
 /// What API servers elsewhere saw of a loss.
 nlohmann::ordered_json
-AfterLoss(const Scenario& scenario, const ChoiceTrial& trial, const RunResult& result)
+AfterLoss(const Scenario& scenario,
+          const ChoiceTrial& trial,
+          const RunResult& result,
+          const LossTimes& times)
 {
     const auto isElsewhere = [&](const std::string& client) {
         return scenario.topology.SiteOf(client) != trial.lostSite;
     };
     double sum = 0;
     double count = 0;
-    const auto over = result.requests.back().start - AFTERWARDS;
+    const auto over = result.requests.back().start - times.afterwards;
     for (const auto& request : result.requests)
     {
         if (request.outcome == "ok" && request.start >= over && isElsewhere(request.client))
@@ -62,12 +100,35 @@ AfterLoss(const Scenario& scenario, const ChoiceTrial& trial, const RunResult& r
     {
         throw RunError("no request was answered after the loss");
     }
+    // Those that the loss has taken may time out long after the load. That wait is no silence.
+    auto requests = result.requests;
+    std::erase_if(requests,
+                  [&](const auto& each) { return each.outcome != "ok" && each.start < over; });
     auto longest = PERIOD;
-    for (const auto& [client, silence] : result.facts.outcomes->silences)
+    for (const auto& [client, silence] : FindSilences(requests))
     {
         longest = std::max(longest, isElsewhere(client) ? silence.all : PERIOD);
     }
     return {{"mean_ms", sum / count}, {"pause_s", ToSeconds(longest - PERIOD)}};
+}
+
+nlohmann::ordered_json
+FiguresOfLoss(const Scenario& scenario,
+              const ChoiceTrial& trial,
+              const std::string& operation,
+              const Simulation& simulate)
+{
+    if (scenario.Endpoints() == "local")
+    {
+        const auto times = ShortTimes(scenario);
+        const auto result = simulate(WithLoss(scenario, trial, operation, times));
+        if (WasOver(scenario, trial, result, times))
+        {
+            return AfterLoss(scenario, trial, result, times);
+        }
+    }
+    const auto times = AmpleTimes(scenario);
+    return AfterLoss(scenario, trial, simulate(WithLoss(scenario, trial, operation, times)), times);
 }
 
 /// Simulate, with the transport "message".
@@ -81,17 +142,11 @@ FiguresOfTrial(Scenario scenario,
     scenario.transport = "message";
     scenario.seed += trial.replication;
     scenario.leader = trial.leader;
-    const bool loss = !trial.lostSite.empty();
-    if (loss)
+    if (!trial.lostSite.empty())
     {
-        AddLoss(scenario, trial, operation);
+        return FiguresOfLoss(scenario, trial, operation, simulate);
     }
-    const auto result = simulate(scenario);
-    if (loss)
-    {
-        return AfterLoss(scenario, trial, result);
-    }
-    const auto summary = MakeSummary(result);
+    const auto summary = MakeSummary(simulate(EndingEarly(scenario)));
     const auto found = summary.latency.find(operation);
     if (found == summary.latency.end())
     {
@@ -102,22 +157,28 @@ FiguresOfTrial(Scenario scenario,
     return {{"mean_ms", found->second.at(ALL_MEMBERS).mean}};
 }
 
-} // namespace
-
 std::vector<ChoiceTrial>
-BeginTrials(Choice& choice, const Scenario& scenario, const AdviceQuestion& question)
+BeginLeaderTrials(Choice& choice, const Scenario& scenario, const AdviceQuestion& question)
 {
+    const auto seeds = scenario.LeavesLatencyToChance() ? question.replications : 1;
     choice.simulated = true;
     choice.failure.clear();
     std::vector<ChoiceTrial> trials;
     for (std::size_t i = 0; i < choice.leaders.size(); ++i)
     {
         choice.leaders[i].means.assign(question.replications, 0);
-        for (std::size_t r = 0; r < question.replications; ++r)
+        for (std::size_t r = 0; r < seeds; ++r)
         {
             trials.push_back({i, choice.leaders[i].member, r});
         }
     }
+    return trials;
+}
+
+std::vector<ChoiceTrial>
+BeginLossTrials(Choice& choice, const Scenario& scenario)
+{
+    std::vector<ChoiceTrial> trials;
     const auto sites = SitesOf(scenario);
     for (std::size_t i = 0; i < sites.size(); ++i)
     {
@@ -130,6 +191,18 @@ BeginTrials(Choice& choice, const Scenario& scenario, const AdviceQuestion& ques
         }
     }
     return trials;
+}
+
+} // namespace
+
+std::vector<ChoiceTrial>
+BeginTrials(Choice& choice,
+            AdviceStep::Part part,
+            const Scenario& scenario,
+            const AdviceQuestion& question)
+{
+    return part == AdviceStep::Part::LEADERS ? BeginLeaderTrials(choice, scenario, question)
+                                             : BeginLossTrials(choice, scenario);
 }
 
 std::string
@@ -155,7 +228,11 @@ TakeTrial(Choice& choice, const ChoiceTrial& trial, const TriedRun& run)
     }
     else if (site.empty())
     {
-        choice.leaders[trial.index].means[trial.replication] = run.figures["mean_ms"];
+        // It stands for later seeds, too: where nothing is left to chance, they are not simulated.
+        auto& means = choice.leaders[trial.index].means;
+        std::fill(means.begin() + static_cast<std::ptrdiff_t>(trial.replication),
+                  means.end(),
+                  run.figures["mean_ms"].get<double>());
     }
     else
     {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "analysis/advise/cluster.h"
+#include "analysis/advise/next-steps.h"
 #include "analysis/process/tried-run.h"
 #include "analysis/results/simulation.h"
 
@@ -18,8 +19,9 @@ struct ChoiceTrial
     std::string lostSite = {}; //!< loses its power for good; empty: none
 };
 
-/// The simulations that a choice by formula needs. It loses the figures that they will replace.
+/// The simulations of a part of a choice. It loses the figures that they will replace.
 std::vector<ChoiceTrial> BeginTrials(Choice& choice,
+                                     AdviceStep::Part part,
                                      const Scenario& scenario,
                                      const AdviceQuestion& question);
 
@@ -29,7 +31,7 @@ std::string RunChoiceTrial(const Scenario& scenario,
                            const std::string& operation,
                            const Simulation& simulate);
 
-/// Give a choice the figures of a simulation, or its failure.
+/// Give a choice the figures of a simulation, or its failure. Call it in the order of BeginTrials.
 void TakeTrial(Choice& choice, const ChoiceTrial& trial, const TriedRun& run);
 
 } // namespace etcdlab

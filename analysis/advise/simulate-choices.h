@@ -13,16 +13,17 @@ namespace etcdlab
 {
 
 /**
- * Simulate each cluster with the transport "message": with every possible leader, and with the loss
- * of each site that it can survive. When a site with members is lost, one of them leads.
+ * Simulate what NextSteps asks for, with the transport "message": clusters with every possible leader,
+ * and with the loss of each site that they can survive. When a site with members is lost, one of them
+ * leads. A terminal shows the progress.
  *
- * @param alternatives with sites, see GiveSites
+ * @param choices by formula, those of `alternatives`
  * @param jobs the number of simulations at a time
- * @return a choice for each, in the same order
  */
-std::vector<Choice> SimulateChoices(const std::vector<Alternative>& alternatives,
-                                    const AdviceQuestion& question,
-                                    std::size_t jobs,
-                                    const Simulation& simulate);
+void SimulateChoices(std::vector<Choice>& choices,
+                     const std::vector<Alternative>& alternatives,
+                     const AdviceQuestion& question,
+                     std::size_t jobs,
+                     const Simulation& simulate);
 
 } // namespace etcdlab

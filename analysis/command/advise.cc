@@ -81,8 +81,12 @@ AddAdviseCommand(CLI::App& app)
         ->transform(CLI::CheckedTransformer(std::map<std::string, Survives>{
             {"site", Survives::SITE}, {"member", Survives::MEMBER}}));
     command->add_option("--operation", options->question.operation, "whose latency counts [put]");
-    command->add_option("-k,--keep", options->question.keep, "choices to simulate [10]")
-        ->check(CLI::Range(1, 10'000));
+    command->add_flag("--all",
+                      options->question.all,
+                      "simulate every choice that is shown with its losses, and clients' troubles; "
+                      "--keep and --json do so, too");
+    auto* keep = command->add_option("-k,--keep", options->question.keep, "choices to show [10]")
+                     ->check(CLI::Range(1, 10'000));
     command
         ->add_option("-n,--replications",
                      options->question.replications,
@@ -111,14 +115,16 @@ AddAdviseCommand(CLI::App& app)
     command->add_option("-j,--jobs", options->jobs, "runs at a time [one for each core]")
         ->check(CLI::Range(1, 1024));
     command->footer(
-        "Every choice is judged by quorum arithmetic and the closed form; the best are simulated, "
+        "Every choice is judged by quorum arithmetic and the closed form; the best three are "
+        "simulated, "
         "each with every\n"
         "leader, and with the loss of each site. A plan has a scenario and axes, as a sweep's.\n\n"
         "  etcdlab advise regions\n"
         "  etcdlab advise regions --members 5 --api-server frankfurt --out best.json\n"
         "  etcdlab advise where-to-lead\n"
         "  etcdlab advise lan --timers --set default_link.loss=0.1%");
-    command->callback([options] {
+    command->callback([options, keep] {
+        options->question.all = options->question.all || options->json || keep->count() > 0;
         options->label = InputFile(*options).string();
         options->content = ReadInputFile(options->label);
         PrepareRuns();

@@ -260,7 +260,8 @@ ClientWaysText(const std::string& scenario, const std::vector<ClientFigures>& fi
     return scenario + ": a " + operation + " takes " + FixedNumber(mean(*best), 1) + " ms with " +
            fastest + ", and " + FixedNumber(mean(figures.front()), 1) + " ms with " +
            figures.front().way + " while " + LeaderText(figures.front().run.facts) + " leads.\n\n" +
-           CostsTable(figures) + "\n" + TroublesTable(figures);
+           CostsTable(figures) +
+           (figures.front().leaderPaused ? "\n" + TroublesTable(figures) : "");
 }
 
 nlohmann::ordered_json

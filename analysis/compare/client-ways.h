@@ -64,7 +64,7 @@ struct ClientFigures
 /// How long a member is paused.
 inline constexpr Duration TROUBLE_LASTS = std::chrono::minutes(1);
 
-/// What is fastest, a table of costs, and one of troubles. @param figures of at least one way
+/// What is fastest, a table of costs, and one of troubles if there were any. @param figures of at least one way
 std::string ClientWaysText(const std::string& scenario, const std::vector<ClientFigures>& figures);
 
 /// The same as data: [{"clients": "round-robin", "leader": "e2", "latency_ms": {"put": 450.03}, …}]

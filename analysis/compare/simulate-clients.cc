@@ -104,19 +104,16 @@ PutsIn(const nlohmann::ordered_json& json)
     return {json["late"], json["no_answer_s"]};
 }
 
-/// Add the simulations of one way.
+/// Add the simulations of one way's troubles.
 void
-Plan(std::size_t way,
-     const Scenario& scenario,
-     Duration proxyRestart,
-     std::vector<ClientTask>& tasks)
+PlanTroubles(std::size_t way,
+             const Scenario& scenario,
+             Duration proxyRestart,
+             std::vector<ClientTask>& tasks)
 {
     const auto pause = [&](const std::string& member) {
         return InTrouble(scenario, {"pause", {{"target", member}, {"for", TROUBLE_LASTS}}});
     };
-    tasks.push_back({way, AtWork(scenario), [](ClientFigures& to, const auto& json) {
-                         to.run = ParseSummary(json["summary"].dump(), to.way);
-                     }});
     tasks.push_back({way, pause(scenario.leader), [](ClientFigures& to, const auto& json) {
                          to.leaderPaused = PutsIn(json);
                      }});
@@ -145,7 +142,7 @@ Plan(std::size_t way,
 
 std::vector<ClientFigures>
 SimulateClients(const Scenario& scenario,
-                Duration proxyRestart,
+                std::optional<Duration> proxyRestart,
                 std::size_t jobs,
                 const Simulation& simulate)
 {
@@ -153,7 +150,14 @@ SimulateClients(const Scenario& scenario,
     std::vector<ClientTask> tasks;
     for (const auto& way : ClientWays(scenario))
     {
-        Plan(figures.size(), way.scenario, proxyRestart, tasks);
+        tasks.push_back(
+            {figures.size(), AtWork(way.scenario), [](ClientFigures& to, const auto& json) {
+                 to.run = ParseSummary(json["summary"].dump(), to.way);
+             }});
+        if (proxyRestart)
+        {
+            PlanTroubles(figures.size(), way.scenario, *proxyRestart, tasks);
+        }
         figures.push_back({.way = way.name});
     }
     constexpr unsigned SECONDS_EACH = 600;

@@ -6,6 +6,7 @@
 #include "analysis/results/simulation.h"
 
 #include <cstddef>
+#include <optional>
 #include <vector>
 
 namespace etcdlab
@@ -21,12 +22,12 @@ inline constexpr Duration PROXY_RESTART{100'000'000};
  *
  * Without a rate of its own, each API server makes 10 requests a second; in troubles 5 puts a second.
  *
- * @param proxyRestart how long a proxy that died stays away
+ * @param proxyRestart how long a proxy that died stays away; none: no troubles at all
  * @param jobs the number of simulations at a time
  * @throws RunError if one comes to no result
  */
 std::vector<ClientFigures> SimulateClients(const Scenario& scenario,
-                                           Duration proxyRestart,
+                                           std::optional<Duration> proxyRestart,
                                            std::size_t jobs,
                                            const Simulation& simulate);
 

@@ -41,12 +41,14 @@ AskedAdvice(const nlohmann::json& question)
     input.placement.members = members.get<std::size_t>();
     input.placement.pricePerGb = price.get<double>();
     input.question.with = question.value("with", "");
+    input.question.also = question.value("also", std::vector<std::string>{});
     return input;
 }
 
-/// All trials of a choice, in this process. @throws what `watch.look` throws
+/// The trials of a part of a choice, in this process. @throws what `watch.look` throws
 Choice
 SimulatedChoice(Choice choice,
+                AdviceStep::Part part,
                 const Scenario& scenario,
                 const AdviceQuestion& question,
                 const RunWatch& watch)
@@ -64,7 +66,7 @@ SimulatedChoice(Choice choice,
         }
     };
     const auto simulate = [&](const Scenario& each) { return RunScenario(each, {.look = look}); };
-    for (const auto& trial : BeginTrials(choice, scenario, question))
+    for (const auto& trial : BeginTrials(choice, part, scenario, question))
     {
         TaskResult result;
         result.output = RunChoiceTrial(scenario, trial, question.operation, simulate);
@@ -91,15 +93,17 @@ AdviseAnswer(const nlohmann::json& question, PageWatch& watch)
     {
         return advice();
     }
-    auto bestFirst = choices;
-    Rank(bestFirst);
     const RunWatch runs{.look = watch.Look([&](const RunSoFar&) { return advice(); })};
     try
     {
-        for (const auto& choice : bestFirst)
+        const auto next = [&] { return NextSteps(choices, input.question); };
+        for (auto steps = next(); !steps.empty(); steps = next())
         {
-            const auto i = choice.alternative;
-            choices[i] = SimulatedChoice(choice, clusters[i].scenario, input.question, runs);
+            for (const auto& [i, part] : steps)
+            {
+                choices[i] =
+                    SimulatedChoice(choices[i], part, clusters[i].scenario, input.question, runs);
+            }
         }
     }
     catch (const TooMuch&)

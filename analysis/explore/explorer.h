@@ -24,7 +24,7 @@ namespace etcdlab
  * | history | `from`: ms, 0 if left out | `Told` (page/run/history.ts): `history`, and as "simulate" or `trouble` |
  * | results | | `files`: those that `etcdlab run` writes, by name |
  * | film | `of`: "slowest", "first" or "leader-loss" | a film (film.h) |
- * | advise | no `scenario`, but `AdviceQuestion` and `simulate` | `Advice` (page/sites/advice.ts), also as each partial answer |
+ * | advise | no `scenario`, but `AdviceQuestion`, `simulate`, and `also`: choices' names | `Advice` (page/sites/advice.ts), also as each partial answer |
  * | lab | `lab`: its name | `Task` (page/lessons/lab.ts), and `scenario` |
  * | check | `lab`, `answers`, `student` if any | `lines`: what, points, of, says, asks |
  *

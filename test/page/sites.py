@@ -39,9 +39,13 @@ class SitesOnFile(OnFile, Sites):
         expected = json.loads(self.program("advise", "table.csv", "--json"))
         self.wait(lambda: "Confirmed" in self.text("#remarks"))
         shown = json.loads(self.browser.execute_script("return JSON.stringify(etcdlab.state.advice)"))
-        self.assertEqual((shown["answer"], shown["choices"]), (expected["answer"], expected["choices"]))
-        self.change(self.find(".choice").send_keys, Keys.DOWN)
-        self.assertEqual(self.texts(".site strong"), [site["name"] for site in expected["choices"][1]["sites"]])
+        self.assertEqual((shown["answer"], shown["choices"][:3]), (expected["answer"], expected["choices"][:3]))
+        self.assertFalse(shown["choices"][3]["simulated"])
+        self.change(self.find(".choice").send_keys, Keys.UP)  # to the last, which is simulated now
+        self.assertEqual(self.texts(".site strong"), [site["name"] for site in expected["choices"][3]["sites"]])
+        self.wait(lambda: "Confirmed by simulation." in self.text("#remarks"))
+        shown = json.loads(self.browser.execute_script("return JSON.stringify(etcdlab.state.advice)"))
+        self.assertEqual(shown["choices"], expected["choices"])
 
     def test_what_is_no_table_is_told(self):
         self.open()

@@ -110,6 +110,34 @@ TEST_F(Program, AdviseSaysWhichRegionsCannotBeCompared)
         << run.err;
 }
 
+// Frankfurt is 7.1 ms from Amsterdam and 12.4 from London, and these are 6.3 apart. Without Frankfurt, a put takes 6.3 ms through
+// the leader and twice that through the other.
+TEST_F(Program, AdviseAnswersByFormulaAndSimulatesTheBestThree)
+{
+    const auto run = Run("advise regions");
+    ASSERT_EQ(run.code, 0) << run.err;
+    EXPECT_EQ(
+        run.out.find("Best is frankfurt, amsterdam, london: a put takes 12.3 ms, and writes go "
+                     "on when any one site is lost.\nThe simulation confirms this: 12.32 ms.\n"),
+        0U)
+        << run.out;
+    EXPECT_TRUE(Has(run.out, " 9.47\n")) << run.out;
+    EXPECT_TRUE(Has(run.out, "Simulated: 3 of 10 choices")) << run.out;
+    EXPECT_FALSE(Has(run.out, "leader paused")) << run.out;
+    const auto all = Run("advise regions --all").out;
+    EXPECT_TRUE(Has(all, "Simulated: 10 of 10 choices") && Has(all, "leader paused")) << all;
+}
+
+TEST_F(Program, AdviseBeginsWithTheSimulationWhereChanceDecides)
+{
+    const std::string advise = "advise SCENARIOS/plans/three-regions.csv --set member.disk=hdd "
+                               "--set workload.count=30";
+    const std::string answer = json::parse(Run(advise + " --json").out)["answer"];
+    const auto run = Run(advise);
+    EXPECT_EQ(run.out.find(answer + "\n"), 0U) << run.out;
+    EXPECT_FALSE(Has(run.out, "The simulation co")) << run.out;
+}
+
 TEST_F(Program, AdviseSaysThatNothingSurvivesWithTwoSites)
 {
     Write("two.csv", ",north,south\nnorth,0.4,8\nsouth,8,0.4\n");

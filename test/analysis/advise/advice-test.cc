@@ -3,6 +3,8 @@
 #include "analysis/advise/advice-json.h"
 #include "analysis/advise/advice-plan.h"
 #include "analysis/advise/advice.h"
+#include "analysis/advise/early-answer.h"
+#include "analysis/advise/next-steps.h"
 #include "helper/scenario/read-scenario.h"
 
 #include <gtest/gtest.h>
@@ -32,6 +34,7 @@ MakeChoice(const std::string& name, std::vector<double> means, const std::string
 {
     Choice choice;
     choice.name = name;
+    choice.simulated = true;
     choice.leaders = {{"a", std::move(means)}};
     choice.losses = {{"a", taken, {1.5}, {9}}, {"b", "", {0.4, 0.6}, {8}}};
     choice.sites = {{"a", "a", {"e1", "e2"}}, {"b", "b", {"e3"}}};
@@ -43,6 +46,43 @@ std::string
 FirstLine(const std::string& text)
 {
     return text.substr(0, text.find('\n'));
+}
+
+TEST(Advice, WhatCouldChangeTheAnswerIsSimulatedBestFirst)
+{
+    using enum AdviceStep::Part;
+    using Steps = std::vector<AdviceStep>;
+    std::vector<Choice> choices;
+    for (const double ms : {30.0, 10.9, 10.0, 10.2, 10.1, 11.1})
+    {
+        auto& choice = choices.emplace_back(MakeChoice(std::to_string(choices.size()), {ms}));
+        choice.simulated = false;
+        choice.losses = {{"a"}};
+        choice.alternative = choices.size() - 1;
+    }
+    EXPECT_EQ(NextSteps(choices, {}),
+              (Steps{{2, LEADERS}, {4, LEADERS}, {3, LEADERS}, {1, LEADERS}}));
+    for (const std::size_t i : {1, 2, 3, 4})
+    {
+        choices[i].simulated = true;
+    }
+    EXPECT_EQ(NextSteps(choices, {}), (Steps{{2, LOSSES}, {4, LOSSES}, {3, LOSSES}}));
+    EXPECT_EQ(NextSteps(choices, {.also = {"0"}}), (Steps{{0, LEADERS}}));
+    choices[2].leaders[0].means = {20}; // slower than its formula: now 11.1 ms are near the best
+    EXPECT_EQ(NextSteps(choices, {}), (Steps{{5, LEADERS}}));
+}
+
+TEST(Advice, TheSimulationConfirmsOrCorrectsTheFormula)
+{
+    const auto early = MakeChoice("a", {10});
+    const std::string text = "Best is it.\nMore.\n";
+    EXPECT_EQ(AfterEarlyAnswer(text, early, MakeChoice("a", {10.02})),
+              "The simulation confirms this: 10.02 ms.\nMore.\n");
+    const auto corrected = "The simulation corrects this. " + text;
+    EXPECT_EQ(AfterEarlyAnswer(text, early, MakeChoice("a", {10.2})), corrected);
+    auto other = MakeChoice("b", {10});
+    other.alternative = 1;
+    EXPECT_EQ(AfterEarlyAnswer(text, early, other), corrected);
 }
 
 TEST(Advice, SurvivalCountsBeforeLatency)

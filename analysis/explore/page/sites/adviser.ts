@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// Gets the advice for the situation's table: by formula at once, then as the simulation confirms it.
+// Gets the advice for the situation's table: by formula at once, then as the simulation confirms it. That takes the best three
+// choices, and those that are picked.
 import type { Ask } from "../engine/engines";
 import { complain, state, update, watch } from "../state";
-import type { Advice, AdviceQuestion } from "./advice";
+import type { Advice, AdviceQuestion, Choice } from "./advice";
+import { choicesOf, chosen } from "./placement";
+
+const isWhole = ({ simulated, losses }: Choice) => simulated && Object.values(losses).every((loss) => !loss.writes_go_on || loss.pause_s !== undefined);
 
 export class Adviser {
   private readonly known = new Map<string, Advice>(); // by the question's text
@@ -10,7 +14,7 @@ export class Adviser {
   private simulation = new AbortController();
 
   constructor(private readonly engine: Ask) {
-    watch(() => [state.situation.sites], () => this.follow(state.situation.sites).catch(complain));
+    watch(() => [state.situation.sites, state.situation.choice], () => this.follow(state.situation.sites, state.situation.choice).catch(complain));
   }
 
   /** What is known of a question, without waiting for a simulation. */
@@ -21,10 +25,10 @@ export class Adviser {
     return advice;
   }
 
-  private async follow(question?: AdviceQuestion) {
-    const text: string | undefined = JSON.stringify(question);
-    if (text === this.followed) return;
-    this.followed = text;
+  private async follow(question?: AdviceQuestion, picked?: string) {
+    const [text, followed] = [JSON.stringify(question), JSON.stringify([question, picked])];
+    if (followed === this.followed) return;
+    this.followed = followed;
     this.simulation.abort();
     this.simulation = new AbortController();
     const { signal } = this.simulation;
@@ -39,9 +43,12 @@ export class Adviser {
     try {
       const first = await this.quickly(question);
       take(first);
-      if (first.choices.every(({ simulated }) => simulated)) return;
+      const whole = choicesOf(first).filter(isWhole).map(({ name }) => name);
+      const also = [...whole, chosen(first, picked).name];
+      if ([...choicesOf(first).slice(0, 3), chosen(first, picked)].every(isWhole)) return;
       await new Promise((later) => setTimeout(later, 300)); // the run on screen comes first
-      take(await this.engine<Advice, Partial<Advice>>("advise", { ...question, simulate: true }, { signal, onPartial: take }));
+      const onPartial = whole.length === 0 ? take : () => {}; // they begin anew with the formula
+      take(await this.engine<Advice, Partial<Advice>>("advise", { ...question, simulate: true, also }, { signal, onPartial }));
     } finally {
       if (!signal.aborted) update({ confirming: false });
     }

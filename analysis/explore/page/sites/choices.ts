@@ -18,12 +18,13 @@ const row = (choice: Choice, most: number, checked: boolean, leader: string | un
     html("span", { class: choice.simulated ? "total" : "total estimate" }, spread(choice.leaders, "–")));
 };
 
-const remarks = ({ advice: { choices }, choice: { free_of_charge, dollars_per_million } }: Placed) => {
+const remarks = ({ advice: { choices }, choice: { free_of_charge, dollars_per_million, simulated: confirmed } }: Placed) => {
   const simulated = choices.filter((choice) => choice.simulated).length;
   return [
     free_of_charge.length > 0 && `${capital(list(free_of_charge))} take no time here.`,
     dollars_per_million !== undefined && `Traffic: $${dollars_per_million.toFixed(2)} for a million writes.`,
-    simulated === choices.length ? "Confirmed by simulation." : `By formula; simulated: ${simulated} of ${choices.length}${state.confirming ? " …" : "."}`,
+    state.confirming || !confirmed ? `By formula; simulated: ${simulated} of ${choices.length}${state.confirming ? " …" : "."}`
+      : `Confirmed by simulation${simulated < choices.length ? `: ${simulated} of ${choices.length}, and any that you pick` : ""}.`,
   ].filter(Boolean).join(" ");
 };
 
