@@ -50,6 +50,22 @@ Left(const SweepSchedule& schedule)
     return schedule.Known() - schedule.Ended();
 }
 
+/// Time a run once more: without packets, or with them.
+void
+TimeOtherTransport(Sweep sweep, RunKey run, SweepEstimate& estimate)
+{
+    const std::string other = sweep.ScenarioOf(run).transport == "message" ? "tcp" : "message";
+    sweep.plan.points[run.point].settings.push_back("transport=" + other);
+    sweep.lastRead.reset();
+    constexpr std::uint64_t LONGEST = 20; // seconds; nobody has asked for this run
+    sweep.plan.timeLimit = std::min(sweep.plan.timeLimit, LONGEST);
+    if (const auto row = RunOnce(sweep, run, SimulateRun); row.status == RunStatus::OK)
+    {
+        estimate.otherTransport = other;
+        estimate.otherSecondsEach = row.wall;
+    }
+}
+
 /// Before runs are added to another build's file, some of its runs are repeated.
 void
 CheckModel(const std::filesystem::path& file,
@@ -105,7 +121,9 @@ AddSweepOptions(CLI::App& command, SweepCommandOptions& options)
     command.add_flag("--set-aside",
                      options.setAside,
                      "go on although the plan has lost points: their runs wait in the file");
-    command.add_flag("--dry-run", options.dryRun, "time one run, and say what all would take");
+    command.add_flag("--dry-run",
+                     options.dryRun,
+                     "time one run over tcp and over message, and say what all would take");
 }
 
 FinishedSweep
@@ -167,7 +185,8 @@ PrintDryRun(const SweepCommandOptions& options, const Sweep& sweep)
     }
     // Time a point in the middle, because the first and the last are often extreme.
     PrepareRuns();
-    const auto row = RunOnce(sweep, {sweep.plan.points.size() / 2, 0}, SimulateRun);
+    const RunKey timed{sweep.plan.points.size() / 2, 0};
+    const auto row = RunOnce(sweep, timed, SimulateRun);
     if (row.status != RunStatus::OK)
     {
         throw RunError("the run that was timed is no good: " + NameOf(row.status) + ": " +
@@ -183,6 +202,7 @@ PrintDryRun(const SweepCommandOptions& options, const Sweep& sweep)
     {
         estimate.bytesEach += content.size();
     }
+    TimeOtherTransport(sweep, timed, estimate);
     std::cout << Describe(estimate);
 }
 

@@ -134,18 +134,25 @@ DescribeSweep(const SweepPlan& plan, const std::vector<RunRow>& rows)
 std::string
 Describe(const SweepEstimate& e)
 {
-    const auto time = [&](std::uint64_t runs) {
-        const auto rounds = std::ceil(static_cast<double>(runs) / static_cast<double>(e.jobs));
-        return About(rounds * e.secondsEach);
+    const auto time = [&](double secondsEach) {
+        const auto of = [&](std::uint64_t runs) {
+            return About(std::ceil(static_cast<double>(runs) / static_cast<double>(e.jobs)) *
+                         secondsEach);
+        };
+        return "about " + SpanText(of(e.fewest), of(e.most));
     };
+    const auto other = e.otherTransport.empty()
+                           ? ""
+                           : "         " + time(e.otherSecondsEach) +
+                                 R"( with the setting "transport": ")" + e.otherTransport + "\"\n";
     const auto size = [&](std::uint64_t runs) {
         return TrimmedNumber(static_cast<double>(runs * e.bytesEach) / 1e6, 2) + " MB";
     };
     return "points:  " + std::to_string(e.points) +
            "\nruns:    " + SpanText(std::to_string(e.fewest), std::to_string(e.most)) +
-           "\ntime:    about " + SpanText(time(e.fewest), time(e.most)) + " with " +
-           std::to_string(e.jobs) + " at a time; one took " + TrimmedNumber(e.secondsEach, 3) +
-           " s\nresults: about " + SpanText(size(e.fewest), size(e.most)) + "\n";
+           "\ntime:    " + time(e.secondsEach) + " with " + std::to_string(e.jobs) +
+           " at a time; one took " + TrimmedNumber(e.secondsEach, 3) + " s\n" + other +
+           "results: about " + SpanText(size(e.fewest), size(e.most)) + "\n";
 }
 
 } // namespace etcdlab

@@ -25,6 +25,8 @@ struct SweepEstimate
     double secondsEach = 0;   //!< of the run that was timed
     std::size_t jobs = 1;
     std::size_t bytesEach = 0; //!< of a row in the file
+    std::string otherTransport = {}; //!< that the run was timed with, too; empty: none
+    double otherSecondsEach = 0;
 };
 
 std::string Describe(const SweepEstimate& estimate);

@@ -239,6 +239,8 @@ TEST_F(SweepProgram, ADryRunSaysWhatItWouldTakeAndLeavesNothing)
         << Text("err");
     EXPECT_NE(Text("out").find("points:  8\nruns:    16 to 32\ntime:    about "), std::string::npos)
         << Text("out");
+    EXPECT_NE(Text("out").find(R"( with the setting "transport": ")"), std::string::npos)
+        << Text("out");
     EXPECT_FALSE(fs::exists(m_directory.Path() / "results"));
     const auto wrong = text.replace(text.find("put/all"), 3, "putt");
     EXPECT_EQ(Etcdlab("sweep " + Write("wrong.json", wrong).string() + " --dry-run"), 2);
