@@ -103,6 +103,26 @@ GoOnWithTheBest(const Choice& best,
             MessageOrderWarning(scenario, simulate)};
 }
 
+nlohmann::ordered_json
+WithMore(nlohmann::ordered_json advice, const MoreOfTheBest& more)
+{
+    advice["clients"] = ClientWaysJson(more.clients);
+    if (!more.warning.empty())
+    {
+        advice["warnings"] = std::vector<std::string>{more.warning};
+    }
+    return advice;
+}
+
+std::string
+MoreText(const Choice& best, const MoreOfTheBest& more)
+{
+    const auto typed = AdviceToType(best);
+    return (more.clients.empty() ? "" : "\n" + ClientWaysText(best.name, more.clients)) +
+           (typed.empty() ? "" : "\n" + typed) +
+           (more.warning.empty() ? "" : "\nWarning: " + more.warning + "\n");
+}
+
 /// Tell the answer by formula. A firm one is the first line of the text, another one is only for those
 /// who watch. @return the choice of the first line, if that is printed
 std::optional<Choice>
@@ -164,39 +184,35 @@ Advise(AdviseOptions& options, const Simulation& simulate)
     const auto alternatives =
         matrix ? AlternativesOfTable(*matrix, options) : AlternativesOfPlan(options);
     TryPlace(options.output);
-    const auto [clusters, indices] = FinalistsOf(alternatives, options);
-    auto choices = ChoicesByFormula(clusters, options.question);
-    const auto told = TellEarly(AnswerByFormula(choices, clusters), options);
-    SimulateChoices(choices, clusters, options.question, options.jobs, simulate);
-    Rank(choices);
-    const auto& best = choices.front();
-    const auto scenario = alternatives.read(indices[best.alternative]).scenario;
-    const auto more = GoOnWithTheBest(best, scenario, options, simulate);
-    const auto print = [&, &finalists = clusters] {
-        const auto& [clients, warning] = more;
+    const auto finalists = FinalistsOf(alternatives, options);
+    auto choices = ChoicesByFormula(finalists.clusters, options.question);
+    std::optional<Choice> told;
+    const auto begin = [&] {
+        told = TellEarly(AnswerByFormula(choices, finalists.clusters), options);
+    };
+    const auto goOn = [&] {
+        SimulateChoices(choices, finalists.clusters, options.question, options.jobs, simulate);
+        Rank(choices);
+        const auto& best = choices.front();
+        const auto scenario = alternatives.read(finalists.indices[best.alternative]).scenario;
+        const auto more = GoOnWithTheBest(best, scenario, options, simulate);
         if (options.json)
         {
-            auto json = WholeAdviceJson(choices, finalists, options, matrix);
-            json["clients"] = ClientWaysJson(clients);
-            if (!warning.empty())
-            {
-                json["warnings"] = std::vector<std::string>{warning};
-            }
-            PrintJson(json);
+            PrintJson(
+                WithMore(WholeAdviceJson(choices, finalists.clusters, options, matrix), more));
         }
         else
         {
             const auto all =
                 matrix ? CountPlacements(*matrix, options.placement) : alternatives.count;
-            const auto typed = AdviceToType(best);
             const auto text = AdviceText(choices, options.question, all);
             std::cout << (told ? AfterEarlyAnswer(text, *told, best) : text)
-                      << (clients.empty() ? "" : "\n" + ClientWaysText(best.name, clients))
-                      << (typed.empty() ? "" : "\n" + typed)
-                      << (warning.empty() ? "" : "\nWarning: " + warning + "\n");
+                      << MoreText(best, more);
         }
+        std::cout.flush();
+        SaveTheBest(best, scenario, options.output);
     };
-    PrintThenWrite(print, [&] { SaveTheBest(best, scenario, options.output); });
+    PrintThenWrite(begin, goOn); // `head -1` does not cost the file
     ThrowFailuresOfChoices(choices);
 }
 

@@ -26,25 +26,28 @@ struct LossTimes
     Duration afterwards; //!< latencies are measured
 };
 
-/// Long enough for any cluster. Clients have time to find the leader. An election may take two timeouts
-/// and be split once, and a connection to a silent node is given up after both keepalive times.
+/// Long enough for any cluster. Clients that have a choice get time to find the leader. An election may
+/// take two timeouts and be split once, and a connection to a silent node is given up after both
+/// keepalive times.
 LossTimes
 AmpleTimes(const Scenario& scenario)
 {
-    return {5s,
+    return {scenario.Endpoints() == "local" ? 1s : 5s,
             4 * scenario.member.electionTimeout + scenario.client.KeepaliveTime() +
                 scenario.client.keepaliveTimeout,
             10s};
 }
 
-/// Enough where each API server uses its own member, unless the vote is split.
+/// Enough where each API server uses its own member, unless the vote is split. The loss comes at the same
+/// time, so the longer run has the same election.
 LossTimes
 ShortTimes(const Scenario& scenario)
 {
     const auto& member = scenario.member;
-    return {1s,
+    const auto ample = AmpleTimes(scenario);
+    return {ample.before,
             2 * member.electionTimeout + 6 * member.heartbeatInterval,
-            scenario.LeavesLatencyToChance() ? AmpleTimes(scenario).afterwards : 5 * PERIOD};
+            scenario.LeavesLatencyToChance() ? ample.afterwards : 5 * PERIOD};
 }
 
 Scenario

@@ -55,7 +55,7 @@ struct Scenario
     std::vector<FaultConfig> faults;
     std::optional<RandomFaultsConfig> randomFaults;
     std::vector<PolicyConfig> metrics; //!< registered metrics that this run also computes
-    std::optional<UntilConfig> until;  //!< RunScenario applies it, as it does `metrics`
+    std::optional<UntilConfig> until = {}; //!< RunScenario applies it, as it does `metrics`
 
     bool operator==(const Scenario&) const = default;
 

@@ -210,6 +210,16 @@ TEST_F(Program, AdviceIsAScenarioToGoOnWith)
     EXPECT_EQ(run.code, 0) << run.err;
 }
 
+TEST_F(Program, AdviceIsSavedAfterItsReaderHasGone)
+{
+    for (const std::string reader : {"true", "head -1 >first"})
+    {
+        Shell("rm -f best.json; '" + m_program.string() + "' advise regions --out best.json | " +
+              reader);
+        EXPECT_EQ(Run("check best.json").code, 0) << reader;
+    }
+}
+
 TEST_F(Program, AdviceOnAPlanHasScenariosToo)
 {
     const auto advice = json::parse(Run("advise where-to-lead -k 1 -n 1 --json").out);
