@@ -59,6 +59,23 @@ SettingIn(const Json& given, const std::string& path)
     throw std::invalid_argument("the scenario has no " + path);
 }
 
+bool
+IsMeanLatency(const std::string& at)
+{
+    return at.starts_with("/latency_ms/") && at.ends_with("/mean");
+}
+
+/// A limit may be a run's figure to the last digit. So students' runs and those of limits end early
+/// both, if marks look only at means, or neither.
+Scenario
+Shortened(const Lab& lab, const Scenario& scenario)
+{
+    const bool onlyMeans = std::all_of(lab.marks.begin(), lab.marks.end(), [](const auto& mark) {
+        return mark.measure.empty() || IsMeanLatency(mark.measure);
+    });
+    return onlyMeans ? EndingEarly(scenario) : scenario;
+}
+
 } // namespace
 
 fs::path
@@ -207,9 +224,8 @@ StudentsLab::ScenarioOf(const LabMeasurement& measurement) const
 Json
 StudentsLab::Measure(const LabMeasurement& measurement)
 {
-    const bool isMean =
-        measurement.at.starts_with("/latency_ms/") && measurement.at.ends_with("/mean");
-    const auto scenario = isMean ? EndingEarly(ScenarioOf(measurement)) : ScenarioOf(measurement);
+    const auto scenario = IsMeanLatency(measurement.at) ? Shortened(m_lab, ScenarioOf(measurement))
+                                                        : ScenarioOf(measurement);
     const auto [summary, added] =
         m_measured->summaries.try_emplace(EffectiveScenario(scenario), nullptr);
     if (added)
@@ -315,7 +331,7 @@ StudentsLab::RunHandedIn(const Scenario& scenario, LabWork& work)
     {
         for (std::uint64_t i = 0; i < m_lab.seeds; ++i)
         {
-            auto run = scenario;
+            auto run = Shortened(m_lab, scenario);
             run.seed += i;
             work.summaries.push_back(Summarize(run));
         }

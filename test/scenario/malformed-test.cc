@@ -46,7 +46,8 @@ Registered(std::string_view kind)
 }
 
 // clang-format off
-const std::vector<Malformed> MALFORMED = {
+// No constant: policies may register themselves later than constants are made.
+std::vector<Malformed> MalformedTexts() { return {
     // not JSON
     {"Empty", "", R"(bad.json:1: the file is empty: expected an object {...})"},
     {"OnlyAComment", R"(// nothing here
@@ -94,13 +95,13 @@ const std::vector<Malformed> MALFORMED = {
   "seed": 2
 })", R"(bad.json:4: /seed: given twice, before in line 2)"},
     // keys and types
-    {"UnknownKey", In(R"("leeder": "e1")"), R"(bad.json:3: /leeder: unknown key "leeder": did you mean "leader"? Known: extends, $schema, name, description, defaults, seed, accounting, transport, topology, prometheus, proxy, links, default_link, delay_factor, leader, member, member_overrides, client, workload, kubernetes, faults, random_faults, metrics)"},
-    {"UnknownKeyWithNull", In(R"("leeder": null)"), R"(bad.json:3: /leeder: unknown key "leeder": did you mean "leader"? Known: extends, $schema, name, description, defaults, seed, accounting, transport, topology, prometheus, proxy, links, default_link, delay_factor, leader, member, member_overrides, client, workload, kubernetes, faults, random_faults, metrics)"},
+    {"UnknownKey", In(R"("leeder": "e1")"), R"(bad.json:3: /leeder: unknown key "leeder": did you mean "leader"? Known: extends, $schema, name, description, defaults, seed, accounting, transport, topology, prometheus, proxy, links, default_link, delay_factor, leader, member, member_overrides, client, workload, until, kubernetes, faults, random_faults, metrics)"},
+    {"UnknownKeyWithNull", In(R"("leeder": null)"), R"(bad.json:3: /leeder: unknown key "leeder": did you mean "leader"? Known: extends, $schema, name, description, defaults, seed, accounting, transport, topology, prometheus, proxy, links, default_link, delay_factor, leader, member, member_overrides, client, workload, until, kubernetes, faults, random_faults, metrics)"},
     {"UnknownNestedKey", In(R"("member": {"cpu": {"request_time": "1ms"}})"), R"(bad.json:3: /member/cpu/request_time: unknown key "request_time". Known: profile, cores, request, message, apply, request_wakeup, message_wakeup, sync, scrape)"},
     {"UnknownLinkKey", R"({
   "default_link": {"rtt": "1ms", "qeue": "10p"}
 })", R"(bad.json:2: /default_link/qeue: unknown key "qeue": did you mean "queue"? Known: delay, return_delay, rate, queue, loss, loss_burst, jitter, jitter_distribution, price_per_gb, delay_factor, rtt)"},
-    {"KeyWithControlCharacter", In(R"("see\nd": 1)"), R"(bad.json:3: /see?d: unknown key "see\nd": did you mean "seed"? Known: extends, $schema, name, description, defaults, seed, accounting, transport, topology, prometheus, proxy, links, default_link, delay_factor, leader, member, member_overrides, client, workload, kubernetes, faults, random_faults, metrics)"},
+    {"KeyWithControlCharacter", In(R"("see\nd": 1)"), R"(bad.json:3: /see?d: unknown key "see\nd": did you mean "seed"? Known: extends, $schema, name, description, defaults, seed, accounting, transport, topology, prometheus, proxy, links, default_link, delay_factor, leader, member, member_overrides, client, workload, until, kubernetes, faults, random_faults, metrics)"},
     {"WrongTypeText", In(R"("leader": 2)"), R"(bad.json:3: /leader: expected a text in quotes, found the number 2)"},
     {"WrongTypeBool", In(R"("proxy": {"nagle": "yes"})"), R"(bad.json:3: /proxy/nagle: expected true or false, found "yes")"},
     {"WrongTypeObject", In(R"("proxy": true)"), R"(bad.json:3: /proxy: expected an object {...}, found true)"},
@@ -332,12 +333,12 @@ const std::vector<Malformed> MALFORMED = {
     {"RandomFaultsTooOften", In(R"("random_faults": {"every": "1ms", "until": "1h"})"), R"(bad.json:3: /random_faults/every: that would be more than 100000 faults: expected a longer time between them)"},
     {"RandomPartitionOfOne", In(R"("topology": {"members": 1}, "random_faults": {"types": ["partition"]})"), R"(bad.json:3: /random_faults/types/0: a fault of type "partition" finds nothing to strike here)"},
     {"ExtendsNothing", In(R"("extends": 7)"), R"(bad.json:3: /extends: expected a file's path in quotes, found the number 7)"},
-};
+}; }
 // clang-format on
 
 TEST(MalformedScenario, EachGetsItsOneClearMessage)
 {
-    for (const auto& [what, text, message] : MALFORMED)
+    for (const auto& [what, text, message] : MalformedTexts())
     {
         EXPECT_EQ(MessageOf(text), message) << what;
     }
@@ -346,14 +347,14 @@ TEST(MalformedScenario, EachGetsItsOneClearMessage)
 TEST(MalformedScenario, EveryMessageIsOneLineWithItsPlaceAndIsSaidForOneReason)
 {
     std::set<std::string> names;
-    for (const auto& [what, text, message] : MALFORMED)
+    for (const auto& [what, text, message] : MalformedTexts())
     {
         const auto said = MessageOf(text);
         EXPECT_TRUE(said.starts_with("bad.json:")) << what;
         EXPECT_EQ(said.find('\n'), std::string::npos) << what;
         EXPECT_TRUE(names.insert(what).second) << what;
     }
-    EXPECT_GE(MALFORMED.size(), 45U);
+    EXPECT_GE(MalformedTexts().size(), 45U);
 }
 
 TEST(MalformedScenario, TheSoundOneIsSound)

@@ -362,6 +362,9 @@ TEST(Schema, KeysAreThoseOfTheEffectiveScenario)
         }
     };
     walk(walk, Complete(), "");
+    const auto until =
+        ReadScenarioText(R"({"default_link": {"rtt": "1ms"}, "until": {}})", "x.json");
+    walk(walk, json::parse(EffectiveScenario(until)), ""); // it goes with no faults
     for (const auto& [kind, key] : {std::pair{"balancer", "client.balancer="},
                                     {"target policy", "proxy.target_policy="},
                                     {"workload", "workload.type="}})
@@ -443,7 +446,8 @@ IsBeyondSchemas(const std::string& message)
         "without slashes|expected a profile's file|belong to a profile|is not after|expected the "
         "member|when stacked|a default link has|cannot read|no shipped|etcdlab "
         "ships|nothing "
-        "to choose|nothing to remove|there are no sites|at least one node|node [^ ]+ is given "
+        "to choose|goes on as it begins|"
+        "nothing to remove|there are no sites|at least one node|node [^ ]+ is given "
         "twice");
     return std::regex_search(message, beyond);
 }
