@@ -135,7 +135,7 @@ PlainWorld::EndpointsOf(const std::string& client) const
         });
     };
     const auto begin = m_cluster.GetEndpoints().begin();
-    const std::vector<Endpoint> members( // without those that have joined
+    std::vector<Endpoint> members( // without those that have joined
         begin,
         begin + static_cast<std::ptrdiff_t>(m_scenario.topology.members.size()));
     const auto choice = m_scenario.Endpoints();
