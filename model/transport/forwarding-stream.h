@@ -46,7 +46,7 @@ class ForwardingStream : public ByteStream, public std::enable_shared_from_this<
         m_bytesSent = m_below->BytesSent();
     }
 
-    void Close() final
+    void Close() override
     {
         m_below->Close();
     }

@@ -6,3 +6,4 @@ target_link_libraries(etcdlab-benchmark PRIVATE etcdlab-analysis etcdlab-studies
 target_compile_definitions(etcdlab-benchmark PRIVATE ETCDLAB_PROGRAM="$<TARGET_FILE:etcdlab>"
                            ETCDLAB_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 add_dependencies(etcdlab-benchmark etcdlab)
+set_target_properties(etcdlab-benchmark PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}) # beside the shipped files

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The bare ns-3 program: ns-3's helpers, plain TCP sockets, and the sends of a recording. Nothing of etcdlab's
-// model is included here.
+// The bare ns-3 program: ns-3's helpers, its IP, and the sends of a recording. Of etcdlab it has only the socket, which
+// acknowledges as Linux does: ns-3's own would send other packets.
+#include "model/transport/tcp/linux-tcp-socket.h"
 #include "test/benchmark/recording.h"
 
-#include <ns3/boolean.h>
 #include <ns3/config.h>
-#include <ns3/double.h>
 #include <ns3/inet-socket-address.h>
 #include <ns3/internet-stack-helper.h>
 #include <ns3/ipv4-address-helper.h>
@@ -18,11 +17,7 @@
 #include <ns3/simulator.h>
 #include <ns3/socket.h>
 #include <ns3/string.h>
-#include <ns3/tcp-cubic.h>
-#include <ns3/tcp-prr-recovery.h>
-#include <ns3/tcp-socket-factory.h>
 #include <ns3/traffic-control-helper.h>
-#include <ns3/uinteger.h>
 
 #include <map>
 #include <stdexcept>
@@ -36,32 +31,6 @@ using namespace ns3;
 namespace
 {
 
-/**
- * The settings of the model's sockets (TcpConfig), as a program of one's own would make them. One is left at
- * ns-3's default: the least RTO, 1 s. The model's 200 ms need its own RTT estimator, for ns-3's would take delayed
- * acknowledgements on long paths for losses; without losses the value changes nothing that is sent.
- */
-void
-SetSocketDefaults()
-{
-    Config::SetDefault("ns3::TcpL4Protocol::SocketType", TypeIdValue(TcpCubic::GetTypeId()));
-    Config::SetDefault("ns3::TcpL4Protocol::RecoveryType",
-                       TypeIdValue(TcpPrrRecovery::GetTypeId()));
-    Config::SetDefault("ns3::TcpSocket::SegmentSize", UintegerValue(1448));
-    Config::SetDefault("ns3::TcpSocket::RcvBufSize", UintegerValue(6 << 20));
-    Config::SetDefault("ns3::TcpSocket::SndBufSize", UintegerValue(4 << 20));
-    Config::SetDefault("ns3::TcpSocket::InitialCwnd", UintegerValue(10));
-    Config::SetDefault("ns3::TcpSocket::ConnTimeout", TimeValue(Seconds(1)));
-    Config::SetDefault("ns3::TcpSocket::ConnCount", UintegerValue(7));
-    Config::SetDefault("ns3::TcpSocket::DataRetries", UintegerValue(15));
-    Config::SetDefault("ns3::TcpSocket::DelAckTimeout", TimeValue(MilliSeconds(40)));
-    Config::SetDefault("ns3::TcpSocket::DelAckCount", UintegerValue(2));
-    Config::SetDefault("ns3::TcpSocketBase::MaxSegLifetime", DoubleValue(30));
-    Config::SetDefault("ns3::TcpSocketBase::WindowScaling", BooleanValue(true));
-    Config::SetDefault("ns3::TcpSocketBase::Timestamp", BooleanValue(true));
-    Config::SetDefault("ns3::TcpSocketBase::Sack", BooleanValue(true));
-}
-
 class Replay
 {
   public:
@@ -69,7 +38,6 @@ class Replay
         : m_recording(recording),
           m_connections(recording.connections.size())
     {
-        SetSocketDefaults();
         BuildNetwork();
         for (std::uint32_t i = 0; i < recording.connections.size(); ++i)
         {
@@ -101,6 +69,7 @@ class Replay
         Ptr<Socket> socket;
         std::uint64_t received = 0;
         std::size_t answered = 0; //!< of the recording's answers
+        bool closed = false;
     };
 
     using NodePort = std::pair<std::uint32_t, std::uint16_t>;
@@ -117,7 +86,7 @@ class Replay
         for (const RecordedLink& link : m_recording.links)
         {
             PointToPointHelper helper;
-            helper.SetDeviceAttribute("DataRate", DataRateValue(DataRate(link.bitsPerSecond)));
+            helper.SetDeviceAttribute("DataRate", DataRateValue(ns3::DataRate(link.bitsPerSecond)));
             helper.SetChannelAttribute("Delay", TimeValue(NanoSeconds(link.delay)));
             helper.SetQueue(
                 "ns3::DropTailQueue", "MaxSize", StringValue(std::to_string(link.queue) + "p"));
@@ -132,9 +101,7 @@ class Replay
 
     static Ptr<Socket> MakeSocket(const Ptr<Node>& node, bool nagle)
     {
-        const auto socket = Socket::CreateSocket(node, TcpSocketFactory::GetTypeId());
-        socket->SetAttribute("TcpNoDelay", BooleanValue(!nagle));
-        return socket;
+        return LinuxTcpSocket::Make({}, false, nagle)->CopyTo(node);
     }
 
     void Listen(const RecordedConnection& connection)
@@ -180,6 +147,10 @@ class Replay
         m_connections[index][side].socket = socket;
         socket->SetRecvCallback(Callback<void, Ptr<Socket>>(
             [this, index, side](Ptr<Socket> s) { Receive(index, side, s); }));
+        socket->SetCloseCallbacks(Callback<void, Ptr<Socket>>([this, index, side](Ptr<Socket>) {
+                                      Close(m_connections[index][side]);
+                                  }),
+                                  MakeNullCallback<void, Ptr<Socket>>());
         Answer(index, side);
     }
 
@@ -202,10 +173,22 @@ class Replay
         }
     }
 
+    static void Close(End& end)
+    {
+        if (!std::exchange(end.closed, true))
+        {
+            end.socket->Close();
+        }
+    }
+
     void Send(const RecordedSend& send)
     {
         const auto& socket = m_connections[send.end.connection][send.end.side].socket;
-        if (!socket || socket->Send(Create<Packet>(send.bytes)) < 0)
+        if (socket && send.bytes == CLOSE)
+        {
+            Close(m_connections[send.end.connection][send.end.side]);
+        }
+        else if (!socket || socket->Send(Create<Packet>(send.bytes)) < 0)
         {
             throw std::runtime_error("the replay could not send what the run sent");
         }
@@ -262,7 +245,6 @@ ReplayBare(const Recording& recording, bool count)
         moved = replay.Run();
     }
     Simulator::Destroy();
-    Config::Reset();
     return moved;
 }
 

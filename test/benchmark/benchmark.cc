@@ -271,7 +271,11 @@ Main(int repetitions)
     Comparison(directory.Path() / "reproduce");
     Sweeps(directory.Path());
     Clusters(directory.Path());
-    AgainstBare("baseline.json", {"workload.count=3000"}, repetitions);
+    for (const int times : {1, 10, 100})
+    {
+        const auto count = "workload.count=" + std::to_string(300 * times);
+        AgainstBare("baseline.json", {count}, std::max(1, repetitions / times));
+    }
     AgainstBare("lan.json", {"workload.count=10000"}, repetitions);
     AgainstTcp("baseline.json", repetitions);
     AgainstTcp("optimised.json", repetitions);

@@ -37,6 +37,12 @@ class RecordingStream : public ForwardingStream
     {
     }
 
+    void Close() override
+    {
+        m_recorder->NoteSend(m_number, CLOSE);
+        ForwardingStream::Close();
+    }
+
   private:
     void Leaving(Chunk& chunk) override
     {

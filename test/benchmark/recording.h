@@ -36,6 +36,9 @@ struct RecordedEnd
     std::uint32_t side = 0;
 };
 
+/// The bytes of a RecordedSend that closes its connection. ns-3 gets slower with each one that stays open.
+inline constexpr std::uint32_t CLOSE = 0;
+
 /// One Send of a program, and what made it send.
 struct RecordedSend
 {

@@ -1,13 +1,30 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-only
-# Build the preset `benchmark` and print the table of figures, their limits, and whether they are met.
-# What is measured and how is told in benchmark.cc. It takes about three minutes after the build; a machine
-# that does nothing else gives the narrowest spreads. test/run.sh does not run it: timings are figures to look at, not tests.
+# Build the preset `benchmark` and another commit, and print two tables: how times grow (growth.py), and figures with their limits
+# (benchmark.cc). A machine that does nothing else gives the narrowest spreads. test/run.sh does not run it: timings are figures to
+# look at, not tests.
 #
-#   test/benchmark/run.sh [REPETITIONS]     of each run against the bare ns-3 program; default 15
+#   test/benchmark/run.sh [REPETITIONS [COMMIT]]
+#
+# REPETITIONS of a run against the bare ns-3 program; default 15. COMMIT to compare with; default 5c61b05, as in README.md here.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 
-cmake --preset benchmark >&2
-cmake --build --preset benchmark --target etcdlab-benchmark >&2
-build/benchmark/test/benchmark/etcdlab-benchmark "$@"
+commit=$(git rev-parse --verify --short "${2:-5c61b05}^{commit}") || exit 2
+other=build/benchmark/commit-$commit
+{
+    scenarios/setup.sh
+    cmake --preset benchmark
+    cmake --build --preset benchmark --target etcdlab-benchmark
+    if [[ ! -x $other/build/release/etcdlab ]]; then
+        rm -rf "$other"
+        git clone --quiet --shared --no-checkout . "$other"
+        (cd "$other" && git checkout --quiet "$commit" && cmake --preset release && cmake --build --preset release --target etcdlab)
+    fi
+} >&2
+
+echo "$(build/benchmark/etcdlab --version) against $commit, on $(nproc) cores of$(grep -m 1 'model name' /proc/cpuinfo | cut -d: -f2)"
+echo
+test/benchmark/growth.py build/benchmark/etcdlab "$other/build/release/etcdlab"
+echo
+build/benchmark/etcdlab-benchmark "${1:-15}"
