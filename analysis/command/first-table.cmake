@@ -12,11 +12,14 @@ set(needed
     "helper/scenario/(read-.+|.*document|layers|json-reader|leaf-reader|.*check.*|composed-names)"
     "helper/scenario/(scenario|older-defaults|shipped|round-trips)"
     "model/fault/(fault-type|fault-checks|random-faults)" "model/kubernetes/(api/resource-type|profile/profile)")
+string(JOIN "|" but csv-rows table table-numbers replay-log recorded-series exponential lognormal pareto
+       target-policy/pinned target-policy/round-robin stacked)
 foreach(part PURE SIMULATED)
     foreach(pattern ${needed})
         set(files ${ETCDLAB_${part}})
         list(FILTER files INCLUDE REGEX "/${pattern}\\.cc$")
         list(APPEND ETCDLAB_${part}_FIRST ${files})
     endforeach()
+    list(FILTER ETCDLAB_${part}_FIRST EXCLUDE REGEX "/(${but})\\.cc$")
     list(REMOVE_ITEM ETCDLAB_${part} ${ETCDLAB_${part}_FIRST})
 endforeach()
