@@ -43,8 +43,10 @@ def measure(*command):
     return Cost(first_line, usage.ru_utime + usage.ru_stime, usage.ru_maxrss * 1024 / 1e6)
 
 
-def median(*command):
-    return sorted((measure(*command) for _ in range(3)), key=lambda cost: cost.processor)[1]
+def least(*commands):
+    """Of five turns each, in alternation: whatever else the machine does only adds."""
+    turns = [[measure(*command) for command in commands] for _ in range(5)]
+    return [min(costs, key=lambda cost: cost.processor) for costs in zip(*turns)]
 
 
 def run(program, scenario, *settings):
@@ -53,7 +55,7 @@ def run(program, scenario, *settings):
 
 
 def runs(program, other, size):
-    own, theirs = (median(*run(each, "baseline", f"workload.count={300 * size}")) for each in (program, other))
+    own, theirs = least(*(run(each, "baseline", f"workload.count={300 * size}") for each in (program, other)))
     return {"**a run** over `message`: requests": f"{300 * size}",
             "seconds": f"{own.processor:.2f}",
             "as a share of the other commit's": f"{own.processor / theirs.processor:.2f}",
@@ -98,8 +100,9 @@ def advice(program, other, size):
     lines = [["", *(f"s{i}" for i in range(len(sites)))]]
     lines += [[f"s{i}", *(f"{1 + math.dist(a, b):.1f}" for b in sites)] for i, a in enumerate(sites)]
     pathlib.Path("sites.csv").write_text("".join(",".join(line) + "\n" for line in lines))
-    own, theirs = median(program, "advise", "sites.csv"), measure(other, "advise", "sites.csv")
-    comparison = sum(median(*run(program, scenario)).processor for scenario in ("baseline", "optimised"))
+    own, *sides = least((program, "advise", "sites.csv"), run(program, "baseline"), run(program, "optimised"))
+    theirs = measure(other, "advise", "sites.csv")
+    comparison = sum(side.processor for side in sides)
     return {"**an advice**: sites": f"{len(sites)}",
             "seconds on the clock to the first sentence": f"{own.first_line:.2f}",
             "seconds in all": f"{own.processor:.2f}",

@@ -73,7 +73,7 @@ EfficiencyOfTwoWorkers(const std::filesystem::path& scenarios,
     const auto wall = [&](const std::string& jobs) {
         return MeasureProgram({ETCDLAB_PROGRAM,
                                "sweep",
-                               (scenarios / "plans" / "leader-or-proxy.json").string(),
+                               (scenarios / "plans" / "loss-and-distance.json").string(),
                                "-j" + jobs,
                                "-o",
                                (directory / ("jobs" + jobs + ".db")).string()})
