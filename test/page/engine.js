@@ -27,4 +27,10 @@ const tell = (line) => {
   }
 };
 require("../../build/page/engine.js")({ tell }).then((engine) =>
-  engine.ccall("Answer", null, ["string", "string"], ["results", JSON.stringify({ scenario: JSON.stringify(scenario) })]));
+  engine.ccall(
+    "Answer",
+    null,
+    ["string", "string"],
+    ["results", JSON.stringify({ scenario: JSON.stringify(scenario) })],
+  ),
+);

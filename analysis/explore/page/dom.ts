@@ -20,8 +20,11 @@ const filled = <E extends Element>(element: E, attributes: Attributes, children:
   return element;
 };
 
-export const html = <Tag extends keyof HTMLElementTagNameMap>(tag: Tag, attributes: Attributes = {}, ...children: Child[]): HTMLElementTagNameMap[Tag] =>
-  filled(document.createElement(tag), attributes, children);
+export const html = <Tag extends keyof HTMLElementTagNameMap>(
+  tag: Tag,
+  attributes: Attributes = {},
+  ...children: Child[]
+): HTMLElementTagNameMap[Tag] => filled(document.createElement(tag), attributes, children);
 
 export const svg = (tag: keyof SVGElementTagNameMap, attributes: Attributes = {}, ...children: Child[]): SVGElement =>
   filled(document.createElementNS("http://www.w3.org/2000/svg", tag), attributes, children);
@@ -55,7 +58,8 @@ export const renew = (element: Element, children: Node[]): void => {
   for (const [i, next] of children.entries()) {
     const node = old[i];
     if (node instanceof Element && next instanceof Element) {
-      for (const name of [...node.getAttributeNames(), ...next.getAttributeNames()]) set(node, { [name]: next.getAttribute(name) ?? false });
+      for (const name of [...node.getAttributeNames(), ...next.getAttributeNames()])
+        set(node, { [name]: next.getAttribute(name) ?? false });
       renew(node, [...next.childNodes]);
     } else if (node.nodeValue !== next.nodeValue) node.nodeValue = next.nodeValue;
   }

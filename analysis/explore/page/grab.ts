@@ -5,7 +5,12 @@
 export type Drag = (dx: number, dy: number, dropped: boolean) => void;
 
 const TREMBLE = 6; // px
-const ARROWS: Record<string, [number, number] | undefined> = { ArrowLeft: [-15, 0], ArrowRight: [15, 0], ArrowUp: [0, -15], ArrowDown: [0, 15] };
+const ARROWS: Record<string, [number, number] | undefined> = {
+  ArrowLeft: [-15, 0],
+  ArrowRight: [15, 0],
+  ArrowUp: [0, -15],
+  ArrowDown: [0, 15],
+};
 
 /** @param take called when a drag begins */
 export const grab = (element: HTMLElement, pressed: () => void, take: () => Drag): void => {

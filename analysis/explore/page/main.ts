@@ -21,7 +21,9 @@ import { showSites } from "./sites/view";
 import { completer } from "./starts";
 import { state, update } from "./state";
 
-const start: Situation & { program?: boolean; engine?: boolean; task?: Task } = JSON.parse(find("start").textContent ?? "");
+const start: Situation & { program?: boolean; engine?: boolean; task?: Task } = JSON.parse(
+  find("start").textContent ?? "",
+);
 const given: Course & { first: string; tables: Record<string, string> } = JSON.parse(find("given").textContent ?? "");
 
 const ask = startEngines(start.program, start.engine);

@@ -16,10 +16,13 @@ export class Player {
   private frame = 0;
 
   constructor(private readonly session: Session) {
-    watch(() => [state.playing], () => {
-      cancelAnimationFrame(this.frame);
-      if (state.playing) this.proceed(performance.now());
-    });
+    watch(
+      () => [state.playing],
+      () => {
+        cancelAnimationFrame(this.frame);
+        if (state.playing) this.proceed(performance.now());
+      },
+    );
   }
 
   play(playing: boolean): void {

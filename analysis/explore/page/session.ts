@@ -28,27 +28,44 @@ export class Session {
   private drafted?: Change[];
   private drafting = false;
 
-  constructor(private readonly engine: Ask, private readonly complete: Complete) {
+  constructor(
+    private readonly engine: Ask,
+    private readonly complete: Complete,
+  ) {
     this.address = keepInAddress((trouble = "") => {
       const situation = this.address.now();
-      update({ trouble, now: situation.at ?? 0, ...(situation.at || situation.lecture || situation.present ? { playing: false } : {}) });
+      update({
+        trouble,
+        now: situation.at ?? 0,
+        ...(situation.at || situation.lecture || situation.present ? { playing: false } : {}),
+      });
       this.inTurn(async () => {
-        const whole = await complete(situation).catch((error) => { complain(error); return complete({}); });
+        const whole = await complete(situation).catch((error) => {
+          complain(error);
+          return complete({});
+        });
         if (whole.view === "sites") update({ playing: false });
         if (situation === this.address.now()) this.show(whole);
       });
     });
     let resting: number | undefined;
-    watch(() => [state.playing || state.now], () => {
-      clearTimeout(resting);
-      if (!state.playing && state.run) resting = setTimeout(() => state.busy || this.keepMoment(), 500);
-    });
+    watch(
+      () => [state.playing || state.now],
+      () => {
+        clearTimeout(resting);
+        if (!state.playing && state.run) resting = setTimeout(() => state.busy || this.keepMoment(), 500);
+      },
+    );
     // Of a long run the engine tells the messages for a part of the time.
-    watchRun(({ now, busy }) => [now, busy], ({ run: { history }, now, busy }) => {
-      const [begin, end] = history.window;
-      const from = Math.max(0, Math.floor(now < begin ? now - (end - begin) / 3 : now)); // who goes back may go further
-      if ((now < begin || now > end) && from !== this.from && !busy && this.asked && !this.questions.signal.aborted) this.simulate(from);
-    });
+    watchRun(
+      ({ now, busy }) => [now, busy],
+      ({ run: { history }, now, busy }) => {
+        const [begin, end] = history.window;
+        const from = Math.max(0, Math.floor(now < begin ? now - (end - begin) / 3 : now)); // who goes back may go further
+        if ((now < begin || now > end) && from !== this.from && !busy && this.asked && !this.questions.signal.aborted)
+          this.simulate(from);
+      },
+    );
   }
 
   /** Asks about the scenario on screen. */
@@ -60,7 +77,11 @@ export class Session {
       onPartial?.(known);
     };
     try {
-      return await this.engine<Answer, Progress>(what, { scenario: state.situation.scenario, ...question }, { signal, onPartial: tell });
+      return await this.engine<Answer, Progress>(
+        what,
+        { scenario: state.situation.scenario, ...question },
+        { signal, onPartial: tell },
+      );
     } finally {
       if (!signal.aborted) update({ progress: "" });
     }
@@ -70,7 +91,9 @@ export class Session {
   async change(changes: Change[], more: Situation = {}): Promise<boolean> {
     this.drafted = undefined;
     update({ trouble: "" });
-    const done = await this.inTurn(async () => this.become({ ...state.situation, ...more, scenario: await this.changed(changes) }));
+    const done = await this.inTurn(async () =>
+      this.become({ ...state.situation, ...more, scenario: await this.changed(changes) }),
+    );
     if (!done && this.asked) this.show(state.situation);
     await this.simulation;
     return done;
@@ -79,10 +102,15 @@ export class Session {
   /** Simulates changes that are likely to be asked for next, while somebody reads a menu. */
   prepare(changes: Change[]): void {
     if (state.busy || !state.run || state.run.history.requests.length > FEW_REQUESTS) return;
-    this.turn = this.turn.then(async () => {
-      const scenario = await this.changed(changes);
-      this.prepared = { scenario, told: await this.engine<Told>("history", { scenario }, { signal: AbortSignal.timeout(1000) }) };
-    }).catch(() => undefined); // the change itself will say why
+    this.turn = this.turn
+      .then(async () => {
+        const scenario = await this.changed(changes);
+        this.prepared = {
+          scenario,
+          told: await this.engine<Told>("history", { scenario }, { signal: AbortSignal.timeout(1000) }),
+        };
+      })
+      .catch(() => undefined); // the change itself will say why
   }
 
   /** Shows what changes would cost, without making them. Of those that come meanwhile only the last is worked out. */
@@ -90,7 +118,8 @@ export class Session {
     this.drafted = changes;
     if (this.drafting) return;
     this.drafting = true;
-    const draft = await this.changed(changes).then((scenario) => this.engine<Cluster>("cluster", { scenario, conditions: state.run?.conditions }))
+    const draft = await this.changed(changes)
+      .then((scenario) => this.engine<Cluster>("cluster", { scenario, conditions: state.run?.conditions }))
       .catch(() => undefined); // the change itself will say why
     this.drafting = false;
     if (!this.drafted) return;
@@ -126,16 +155,26 @@ export class Session {
   }
 
   private async changed(changes: Change[]): Promise<string> {
-    return (await this.engine<{ scenario: string }>("change", { scenario: state.situation.scenario, changes })).scenario;
+    return (await this.engine<{ scenario: string }>("change", { scenario: state.situation.scenario, changes }))
+      .scenario;
   }
 
   private inTurn(task: () => Promise<void>): Promise<boolean> {
     ++this.waiting;
     this.tellBusy();
-    const done = this.turn.then(task).then(() => true, (error) => { complain(error); return false; }).finally(() => {
-      --this.waiting;
-      this.tellBusy();
-    });
+    const done = this.turn
+      .then(task)
+      .then(
+        () => true,
+        (error) => {
+          complain(error);
+          return false;
+        },
+      )
+      .finally(() => {
+        --this.waiting;
+        this.tellBusy();
+      });
     this.turn = done;
     return done;
   }
@@ -157,12 +196,17 @@ export class Session {
       this.stop();
       this.questions = new AbortController();
       this.simulate(state.now >= this.from ? this.from : 0);
-    } else if (state.run && !this.simulation) update({ draft: undefined, places: placesOf(state.run.cluster, situation.places) });
+    } else if (state.run && !this.simulation)
+      update({ draft: undefined, places: placesOf(state.run.cluster, situation.places) });
   }
 
   private async historyOf(scenario: string | undefined, from: number, soFar: (told: Told) => void): Promise<Told> {
     if (this.prepared && this.prepared.scenario === scenario && from === 0) return this.prepared.told;
-    return this.ask<Told>("history", { from }, (known) => known.history && known.history.until >= state.now && soFar(known as Told));
+    return this.ask<Told>(
+      "history",
+      { from },
+      (known) => known.history && known.history.until >= state.now && soFar(known as Told),
+    );
   }
 
   private simulate(from: number) {
@@ -176,17 +220,26 @@ export class Session {
       const run = { ...course, cluster };
       // A node that is on its way to another place stays there.
       const places = placesOf(cluster, this.drafted || this.waiting > 0 ? state.places : state.situation.places);
-      update({ run, steps: storyOf(run), draft: undefined, places, now: whole ? Math.min(state.now, told.history.until) : state.now });
+      update({
+        run,
+        steps: storyOf(run),
+        draft: undefined,
+        places,
+        now: whole ? Math.min(state.now, told.history.until) : state.now,
+      });
     };
     const fail = (error: Error) => {
       if (error.name === "AbortError" || this.asked !== scenario) return;
       this.asked = undefined;
       update({ trouble: error.message, run: undefined, steps: [], playing: false }); // the old run is not this scenario's
     };
-    const simulation = this.historyOf(scenario, from, (told) => take(told, false).catch(complain)).then((told) => take(told, true)).catch(fail).finally(() => {
-      if (this.simulation === simulation) this.simulation = undefined;
-      this.tellBusy();
-    });
+    const simulation = this.historyOf(scenario, from, (told) => take(told, false).catch(complain))
+      .then((told) => take(told, true))
+      .catch(fail)
+      .finally(() => {
+        if (this.simulation === simulation) this.simulation = undefined;
+        this.tellBusy();
+      });
     this.simulation = simulation;
     this.tellBusy();
   }

@@ -21,7 +21,14 @@ const called = <T extends { name: string }>(kind: string, name: string, all: T[]
 };
 
 /** @param first the scenario of lessons and stories */
-export const completer = (ask: Ask, adviser: Adviser, start: Situation, first: string, examples: Example[], { topics, task }: Course): Complete => {
+export const completer = (
+  ask: Ask,
+  adviser: Adviser,
+  start: Situation,
+  first: string,
+  examples: Example[],
+  { topics, task }: Course,
+): Complete => {
   const answer = async (what: string, question: object) => (await ask<{ scenario: string }>(what, question)).scenario;
   const changed = (scenario: string, changes: Change[]) => answer("change", { scenario, changes });
   const scenarioOf = async ({ lab, lesson, story, sites, view, choice, leads, lost }: Situation) => {
@@ -33,7 +40,13 @@ export const completer = (ask: Ask, adviser: Adviser, start: Situation, first: s
     }
     if (!sites) return start.scenario;
     const placement = chosen(await adviser.quickly(sites), choice);
-    const fewer: Change[] = view === "sites" ? [] : [{ do: "set", path: "workload.rate", value: "1/s" }, { do: "set", path: "workload.count", value: "18" }];
+    const fewer: Change[] =
+      view === "sites"
+        ? []
+        : [
+            { do: "set", path: "workload.rate", value: "1/s" },
+            { do: "set", path: "workload.count", value: "18" },
+          ];
     return changed(JSON.stringify(placement.scenario), [...runChanges(placement, leads, lost), ...fewer]);
   };
   const shownBy = ({ topic, lecture, part, lesson, story, table, sites }: Situation): Situation => {
@@ -45,7 +58,9 @@ export const completer = (ask: Ask, adviser: Adviser, start: Situation, first: s
   return async (asked) => {
     if (asked.scenario !== undefined) return { ...asked, table: undefined };
     const { table, ...given } = { ...shownBy(asked), ...asked };
-    const sites = table ? called("table", table, examples).question : !(given.lab || given.lesson || given.story || given.sites) && start.sites;
+    const sites = table
+      ? called("table", table, examples).question
+      : !(given.lab || given.lesson || given.story || given.sites) && start.sites;
     const situation: Situation = sites ? { view: "sites", ...given, sites } : given;
     return { ...situation, scenario: await scenarioOf(situation) };
   };

@@ -28,7 +28,19 @@ export interface State {
 /** The state once there is a run. */
 export type Shown = Readonly<State> & { run: Run };
 
-const current: State = { situation: {}, canUndo: false, steps: [], places: {}, confirming: false, now: 0, playing: false, busy: true, progress: "", trouble: "", size: 0 };
+const current: State = {
+  situation: {},
+  canUndo: false,
+  steps: [],
+  places: {},
+  confirming: false,
+  now: 0,
+  playing: false,
+  busy: true,
+  progress: "",
+  trouble: "",
+  size: 0,
+};
 export const state: Readonly<State> = current;
 
 const watchers: (() => void)[] = [];
@@ -57,11 +69,17 @@ export const watch = (of: () => unknown[], draw: () => void): void => {
 
 /** The same for parts that show a run. A new run and a new size count as changes. */
 export const watchRun = (of: (shown: Shown) => unknown[], draw: (shown: Shown) => void): void =>
-  watch(() => (state.run ? [state.run, state.size, ...of(state as Shown)] : []), () => state.run && draw(state as Shown));
+  watch(
+    () => (state.run ? [state.run, state.size, ...of(state as Shown)] : []),
+    () => state.run && draw(state as Shown),
+  );
 
 /** The same for parts that the view of sites does not have. */
 export const watchCluster = (of: (shown: Shown) => unknown[], draw: (shown: Shown) => void): void =>
-  watchRun((shown) => (shown.situation.view === "sites" ? [] : [true, ...of(shown)]), (shown) => shown.situation.view === "sites" || draw(shown));
+  watchRun(
+    (shown) => (shown.situation.view === "sites" ? [] : [true, ...of(shown)]),
+    (shown) => shown.situation.view === "sites" || draw(shown),
+  );
 
 export const complain = (error: Error): void => {
   if (error.name !== "AbortError") update({ trouble: error.message });

@@ -5,10 +5,19 @@ import { copyText } from "../../explore/page/link/copy-text";
 import { toast } from "../../explore/page/look/frame";
 
 export const copyButton = (says: string, what: string, text: () => string, name?: string): HTMLElement => {
-  const click = () => copyText(text()).then(() => toast(`${what} copied.`), () => toast("The browser does not allow copying here."));
+  const click = () =>
+    copyText(text()).then(
+      () => toast(`${what} copied.`),
+      () => toast("The browser does not allow copying here."),
+    );
   return html("button", { class: "framed copier screen", "aria-label": name, click }, says);
 };
 
 /** Its lines break between words, not at an option's dashes. */
-export const commandOf = (text: string): HTMLElement => html("div", { class: "command" },
-  html("code", {}, ...text.split(/(\s+)/).map((word) => (word.includes("-") ? html("span", {}, word) : word))), copyButton("Copy", "Command", () => text, `Copy ${text}`));
+export const commandOf = (text: string): HTMLElement =>
+  html(
+    "div",
+    { class: "command" },
+    html("code", {}, ...text.split(/(\s+)/).map((word) => (word.includes("-") ? html("span", {}, word) : word))),
+    copyButton("Copy", "Command", () => text, `Copy ${text}`),
+  );

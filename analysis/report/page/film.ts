@@ -24,22 +24,44 @@ export interface Film {
 }
 
 const mapOf = (cluster: Cluster) => {
-  const [marks, tip] = [svg("svg", { class: "layer marks", role: "group", "aria-label": "Messages under way" }), html("p", { class: "tip", hidden: true })];
+  const [marks, tip] = [
+    svg("svg", { class: "layer marks", role: "group", "aria-label": "Messages under way" }),
+    html("p", { class: "tip", hidden: true }),
+  ];
   const map = html("div", { class: "map" });
   const drawing = new Drawing(map, new Marks(marks, tip));
   drawing.links = cluster.links.map(fixedLink);
-  drawing.nodes = new Map(cluster.nodes.map((node) => [node.name, nodeView(node, cluster, html("div", { pointerenter: () => drawing.point(node.name) }))]));
-  map.append(svg("svg", { class: "layer", "aria-hidden": "true" }, ...drawing.links.map(({ line }) => line)),
-    ...[...drawing.nodes.values()].map(({ element }) => element), ...drawing.links.map(({ label }) => label), marks, tip);
+  drawing.nodes = new Map(
+    cluster.nodes.map((node) => [
+      node.name,
+      nodeView(node, cluster, html("div", { pointerenter: () => drawing.point(node.name) })),
+    ]),
+  );
+  map.append(
+    svg("svg", { class: "layer", "aria-hidden": "true" }, ...drawing.links.map(({ line }) => line)),
+    ...[...drawing.nodes.values()].map(({ element }) => element),
+    ...drawing.links.map(({ label }) => label),
+    marks,
+    tip,
+  );
   return { map, drawing };
 };
 
 const controlsOf = (reel: Reel) => {
   const icon = svg("path");
-  const play = html("button", { class: "play", click: () => reel.toggle() }, svg("svg", { viewBox: "0 0 16 16", "aria-hidden": "true" }, icon));
+  const play = html(
+    "button",
+    { class: "play", click: () => reel.toggle() },
+    svg("svg", { viewBox: "0 0 16 16", "aria-hidden": "true" }, icon),
+  );
   const back = html("button", { class: "framed", click: () => reel.step(-1) }, "Back");
   const next = html("button", { class: "solid", click: () => reel.step(1) }, "Next step");
-  const slider = html("input", { type: "range", max: reel.steps.length, step: "any", "aria-label": "Moment of the film" });
+  const slider = html("input", {
+    type: "range",
+    max: reel.steps.length,
+    step: "any",
+    "aria-label": "Moment of the film",
+  });
   set(slider, { input: () => reel.go(slider.valueAsNumber) });
   const [says, clock] = [html("p", { class: "says", "aria-live": "polite" }), html("span", { class: "clock" })];
   const show = (time: string) => {
@@ -66,12 +88,15 @@ const onKey = (reel: Reel, event: KeyboardEvent) => {
   else reel.toggle();
 };
 
-const noteOf = ({ of, zero, thinned, history: { begin, window, until } }: Film) => [
-  `The clock counts from ${of === "election" ? "the loss of the leader" : "the start of the request"}, ${seconds(zero, 2)} into the run.`,
-  begin > zero && "The film has room for the end only.",
-  thinned && "Other requests are left out.",
-  window[1] < until && `After ${ms(begin + window[1] - zero)} it has no messages but votes.`,
-].filter(Boolean).join(" ");
+const noteOf = ({ of, zero, thinned, history: { begin, window, until } }: Film) =>
+  [
+    `The clock counts from ${of === "election" ? "the loss of the leader" : "the start of the request"}, ${seconds(zero, 2)} into the run.`,
+    begin > zero && "The film has room for the end only.",
+    thinned && "Other requests are left out.",
+    window[1] < until && `After ${ms(begin + window[1] - zero)} it has no messages but votes.`,
+  ]
+    .filter(Boolean)
+    .join(" ");
 
 export const filmOf = (film: Film): HTMLElement => {
   const { of, zero, cluster, history } = film;
@@ -83,12 +108,25 @@ export const filmOf = (film: Film): HTMLElement => {
     const time = history.begin + reel.now - zero;
     controls.show(`${time < -0.001 ? "−" : ""}${ms(Math.abs(time))}`);
   };
-  const main = history.messages.filter((each) => each.from !== each.to
-    && (of === "request" ? each.kind !== "beat" : each.request === film.request || /(ask|yes|no|over)$/.test(each.kind)));
+  const main = history.messages.filter(
+    (each) =>
+      each.from !== each.to &&
+      (of === "request" ? each.kind !== "beat" : each.request === film.request || /(ask|yes|no|over)$/.test(each.kind)),
+  );
   const reel = new Reel(filmStoryOf(run, of, request), history.until, main, draw);
   const controls = controlsOf(reel);
-  const element = html("div", { class: cluster.nodes.length > FEW_NODES ? "film many" : "film", role: "group", "aria-label": `Film of the ${of}`, tabindex: -1 },
-    map, ...controls.elements, html("small", {}, noteOf(film)));
+  const element = html(
+    "div",
+    {
+      class: cluster.nodes.length > FEW_NODES ? "film many" : "film",
+      role: "group",
+      "aria-label": `Film of the ${of}`,
+      tabindex: -1,
+    },
+    map,
+    ...controls.elements,
+    html("small", {}, noteOf(film)),
+  );
   element.addEventListener("keydown", (event) => onKey(reel, event));
   new ResizeObserver(() => {
     if (map.clientWidth === 0) return;

@@ -26,17 +26,26 @@ export class Lens {
   private pressed?: number; // where a drag began
   private stopGliding = () => {};
 
-  constructor(private sheet: Sheet, private axis: Axis) {
+  constructor(
+    private sheet: Sheet,
+    private axis: Axis,
+  ) {
     const { element } = sheet;
     this.range = axis.whole;
     this.buttons.append(...axis.views.map(([name, range]) => html("button", { click: () => this.zoom(range) }, name)));
     this.markView(axis.whole);
     set(element, {
-      role: "slider", tabindex: 0, "aria-label": `${axis.name}. Arrow keys read, + and - zoom, 0 shows all.`,
-      "aria-valuemin": axis.whole[0], "aria-valuemax": axis.whole[1], "aria-valuenow": axis.whole[0],
-      dblclick: () => this.zoom(axis.whole), blur: () => this.point(),
+      role: "slider",
+      tabindex: 0,
+      "aria-label": `${axis.name}. Arrow keys read, + and - zoom, 0 shows all.`,
+      "aria-valuemin": axis.whole[0],
+      "aria-valuemax": axis.whole[1],
+      "aria-valuenow": axis.whole[0],
+      dblclick: () => this.zoom(axis.whole),
+      blur: () => this.point(),
     });
-    for (const type of ["down", "move", "up", "cancel", "leave"] as const) element.addEventListener(`pointer${type}`, (event) => this.onPointer(type, event));
+    for (const type of ["down", "move", "up", "cancel", "leave"] as const)
+      element.addEventListener(`pointer${type}`, (event) => this.onPointer(type, event));
     element.addEventListener("keydown", (event) => this.onKey(event));
   }
 
@@ -59,7 +68,8 @@ export class Lens {
 
   private markView(range: Range) {
     const { views, whole } = this.axis;
-    for (const [i, [, view]] of views.entries()) set(this.buttons.children[i], { "aria-pressed": String(String(view) === String(range)) });
+    for (const [i, [, view]] of views.entries())
+      set(this.buttons.children[i], { "aria-pressed": String(String(view) === String(range)) });
     this.buttons.hidden = views.length === 1 && String(range) === String(whole);
   }
 
@@ -73,7 +83,10 @@ export class Lens {
 
   private point(at?: number) {
     this.at = at;
-    set(this.sheet.element, { "aria-valuenow": at ?? this.range[0], "aria-valuetext": this.axis.read(at) || undefined });
+    set(this.sheet.element, {
+      "aria-valuenow": at ?? this.range[0],
+      "aria-valuetext": this.axis.read(at) || undefined,
+    });
     this.sheet.above.replaceChildren(at === undefined ? "" : this.band(this.x(at) - 0.6, this.x(at) + 0.6, "pointer"));
   }
 
@@ -83,7 +96,10 @@ export class Lens {
 
   private nearest(pixel: number) {
     const stops = this.axis.stops?.filter((stop) => stop === clamp(stop, ...this.range)) ?? [this.x.valueAt(pixel)];
-    return stops.reduce((best, stop) => (Math.abs(this.x(stop) - pixel) < Math.abs(this.x(best) - pixel) ? stop : best), stops[0]);
+    return stops.reduce(
+      (best, stop) => (Math.abs(this.x(stop) - pixel) < Math.abs(this.x(best) - pixel) ? stop : best),
+      stops[0],
+    );
   }
 
   private onPointer(type: string, event: PointerEvent) {
@@ -113,17 +129,33 @@ export class Lens {
   }
 
   private onKey(event: KeyboardEvent) {
-    const { x, at, axis: { whole, stops } } = this;
+    const {
+      x,
+      at,
+      axis: { whole, stops },
+    } = this;
     const span = x.pixels[1] - x.pixels[0];
     const step = (share: number) => {
       const to = at === undefined ? this.range[0] : x.valueAt(x(at) + share * span);
-      this.reach(!stops ? to : share > 0 ? (stops.find((stop) => stop >= to) ?? stops[stops.length - 1]) : (stops.findLast((stop) => stop <= to) ?? stops[0]));
+      this.reach(
+        !stops
+          ? to
+          : share > 0
+            ? (stops.find((stop) => stop >= to) ?? stops[stops.length - 1])
+            : (stops.findLast((stop) => stop <= to) ?? stops[0]),
+      );
     };
     const middle = at === undefined ? x.pixels[0] + span / 2 : x(at);
     const widen = (factor: number) => this.zoom([-0.5, 0.5].map((side) => x.valueAt(middle + side * factor * span)));
     const action = {
-      ArrowLeft: () => step(-0.01), ArrowRight: () => step(0.01), Home: () => this.reach(stops?.[0] ?? whole[0]), End: () => this.reach(stops?.at(-1) ?? whole[1]),
-      "+": () => widen(0.5), "-": () => widen(2), "0": () => this.zoom(whole), Escape: () => this.zoom(whole),
+      ArrowLeft: () => step(-0.01),
+      ArrowRight: () => step(0.01),
+      Home: () => this.reach(stops?.[0] ?? whole[0]),
+      End: () => this.reach(stops?.at(-1) ?? whole[1]),
+      "+": () => widen(0.5),
+      "-": () => widen(2),
+      "0": () => this.zoom(whole),
+      Escape: () => this.zoom(whole),
     }[event.key];
     if (!action || event.ctrlKey || event.altKey || event.metaKey) return;
     event.preventDefault();

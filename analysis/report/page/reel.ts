@@ -10,7 +10,11 @@ const still = matchMedia("(prefers-reduced-motion: reduce)");
 /** The moments that divide a step into equal parts on screen. So a vote is seen that flies for a fiftieth of it. */
 const momentsOf = (from: number, to: number, messages: Message[]) => {
   const brief = messages.filter(({ sent, arrives }) => sent >= from && sent < to && arrives - sent < (to - from) / 10);
-  return [from, ...new Set(brief.flatMap(({ sent, arrives }) => [sent, arrives]).filter((t) => t > from && t < to)), to].sort((a, b) => a - b);
+  return [
+    from,
+    ...new Set(brief.flatMap(({ sent, arrives }) => [sent, arrives]).filter((t) => t > from && t < to)),
+    to,
+  ].sort((a, b) => a - b);
 };
 
 export class Reel {
@@ -21,8 +25,15 @@ export class Reel {
   private readonly moments: number[][];
 
   /** @param messages those that the reader must see */
-  constructor(readonly steps: Step[], until: number, messages: Message[], private readonly draw: () => void) {
-    this.moments = steps.map(({ t }, i) => momentsOf(t, Math.max(t, (steps[i + 1]?.t ?? until) - INSTANT / 2), messages));
+  constructor(
+    readonly steps: Step[],
+    until: number,
+    messages: Message[],
+    private readonly draw: () => void,
+  ) {
+    this.moments = steps.map(({ t }, i) =>
+      momentsOf(t, Math.max(t, (steps[i + 1]?.t ?? until) - INSTANT / 2), messages),
+    );
   }
 
   get index(): number {
@@ -44,7 +55,9 @@ export class Reel {
     this.playing = position < halt;
     this.draw();
     if (!this.playing) return;
-    this.frame = requestAnimationFrame((time) => this.go(position + clamp(time - last, 0, LONGEST_FRAME) / readingTime(this.steps[this.index]), halt, time));
+    this.frame = requestAnimationFrame((time) =>
+      this.go(position + clamp(time - last, 0, LONGEST_FRAME) / readingTime(this.steps[this.index]), halt, time),
+    );
   }
 
   toggle(): void {

@@ -8,7 +8,11 @@ export type Cell = Table["rows"][number][number];
 /** A filter is a part of a text, or a number with an operator. */
 const accepts = (filter: string): ((cell: Cell) => unknown) => {
   const [, operator, number] = /^([<>]=?|=)\s*(-?[\d.]+(?:e[-+]?\d+)?)$/.exec(filter) ?? [];
-  if (!operator) return (cell) => String(cell ?? "").toLowerCase().includes(filter);
+  if (!operator)
+    return (cell) =>
+      String(cell ?? "")
+        .toLowerCase()
+        .includes(filter);
   const limit = Number(number);
   return (cell) => typeof cell === "number" && operator.includes(cell < limit ? "<" : cell > limit ? ">" : "=");
 };
@@ -22,15 +26,27 @@ const order = (a: Cell, b: Cell, direction: number) => {
 };
 
 /** The columns' names become buttons that sort, with a filter below each. @param show gets the numbers of the rows that pass */
-export const makeSearchable = (head: HTMLTableSectionElement, rows: Cell[][], show: (found: number[]) => void): void => {
+export const makeSearchable = (
+  head: HTMLTableSectionElement,
+  rows: Cell[][],
+  show: (found: number[]) => void,
+): void => {
   const names = [...head.rows[0].cells];
   const sorted = [...rows.keys()];
   const search = () => {
-    const tests = filters.flatMap(({ value }, column) => (value.trim() ? [{ column, passes: accepts(value.trim().toLowerCase()) }] : []));
+    const tests = filters.flatMap(({ value }, column) =>
+      value.trim() ? [{ column, passes: accepts(value.trim().toLowerCase()) }] : [],
+    );
     show(sorted.filter((row) => tests.every(({ column, passes }) => passes(rows[row][column]))));
   };
   const filters = names.map((name) =>
-    html("input", { size: 5, "aria-label": `filter ${name.textContent}`, placeholder: name.className === "number" ? "> 0" : "filter", input: search }));
+    html("input", {
+      size: 5,
+      "aria-label": `filter ${name.textContent}`,
+      placeholder: name.className === "number" ? "> 0" : "filter",
+      input: search,
+    }),
+  );
   for (const [column, name] of names.entries()) {
     const click = () => {
       const down = name.getAttribute("aria-sort") === "ascending";

@@ -26,14 +26,20 @@ export const sheetOf = (picture: (width: number) => Picture): Sheet => {
   const [drawing, above] = [svg("svg", { "aria-hidden": "true" }), svg("g", { class: "screen" })];
   const element = html("div", { class: "sheet" }, drawing);
   const room = () => (isPrinting() ? WIDTH_ON_PAPER : element.clientWidth / zoom());
-  const sheet = { element, above, width: 0, height: 0, draw: () => {
-    sheet.width = room() || sheet.width || WIDTH_ON_PAPER;
-    const { parts, height } = picture(sheet.width);
-    sheet.height = height;
-    set(drawing, { viewBox: `0 0 ${sheet.width} ${height}` });
-    above.replaceChildren();
-    drawing.replaceChildren(...parts, above);
-  } };
+  const sheet = {
+    element,
+    above,
+    width: 0,
+    height: 0,
+    draw: () => {
+      sheet.width = room() || sheet.width || WIDTH_ON_PAPER;
+      const { parts, height } = picture(sheet.width);
+      sheet.height = height;
+      set(drawing, { viewBox: `0 0 ${sheet.width} ${height}` });
+      above.replaceChildren();
+      drawing.replaceChildren(...parts, above);
+    },
+  };
   const fit = () => room() !== sheet.width && sheet.draw();
   queueMicrotask(fit); // by then it is in the document
   new ResizeObserver(() => requestAnimationFrame(fit)).observe(element);

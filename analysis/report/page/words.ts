@@ -4,7 +4,8 @@ import { html, svg } from "../../explore/page/dom";
 import { figure } from "../../explore/page/story/words";
 
 /** The page's figure, also of what is tiny or negative. */
-export const digits = (value: number): string => (value < 0 ? `−${digits(-value)}` : value < 0.1 ? String(Number(value.toPrecision(3))) : figure(value));
+export const digits = (value: number): string =>
+  value < 0 ? `−${digits(-value)}` : value < 0.1 ? String(Number(value.toPrecision(3))) : figure(value);
 
 /** Without what binary fractions add: 0.3, not 0.30000000000000004. */
 export const exact = (value: number): number => Number(value.toPrecision(12));
@@ -48,7 +49,10 @@ export const label = (x: number, y: number, text: string, look = "", anchor = "s
 export class Row {
   private taken: [from: number, to: number][] = [];
 
-  constructor(private left: number, private right: number) {}
+  constructor(
+    private left: number,
+    private right: number,
+  ) {}
 
   block(from: number, to: number): void {
     this.taken.push([from, to]);
@@ -56,8 +60,12 @@ export class Row {
 
   /** Takes the first free place that begins between `first` and `last`, and says where it begins. */
   take(width: number, first: number, last = first): number | undefined {
-    const isFree = (x: number) => x >= this.left && x <= this.right - width && this.taken.every(([from, to]) => to <= x || x + width <= from);
-    const found = [first, ...this.taken.map(([, to]) => to)].filter((x) => first <= x && x <= last).sort((a, b) => a - b).find(isFree);
+    const isFree = (x: number) =>
+      x >= this.left && x <= this.right - width && this.taken.every(([from, to]) => to <= x || x + width <= from);
+    const found = [first, ...this.taken.map(([, to]) => to)]
+      .filter((x) => first <= x && x <= last)
+      .sort((a, b) => a - b)
+      .find(isFree);
     if (found !== undefined) this.block(found - 8, found + width + 8);
     return found;
   }

@@ -29,16 +29,24 @@ beforeEach(() => {
   at = 0;
   globalThis.window = new EventTarget();
   globalThis.location = {
-    get href() { return entries[at].address; },
-    get hash() { return new URL(entries[at].address).hash; },
+    get href() {
+      return entries[at].address;
+    },
+    get hash() {
+      return new URL(entries[at].address).hash;
+    },
   };
   globalThis.history = {
-    get state() { return entries[at].state; },
+    get state() {
+      return entries[at].state;
+    },
     pushState: (state) => {
       entries.splice(at + 1, Infinity, { address: location.href, state: structuredClone(state) });
       ++at;
     },
-    replaceState: (state, _, address = location.href) => { entries[at] = { address, state: structuredClone(state) }; },
+    replaceState: (state, _, address = location.href) => {
+      entries[at] = { address, state: structuredClone(state) };
+    },
   };
 });
 
@@ -75,7 +83,10 @@ test("the address follows a change, and Back undoes each one, however quickly th
   go(at - 1);
   await until(() => shown.length === 4);
   assert.equal(location.href, PAGE);
-  assert.deepEqual(shown.map(([scenario]) => scenario), [undefined, "2", "1", undefined]);
+  assert.deepEqual(
+    shown.map(([scenario]) => scenario),
+    [undefined, "2", "1", undefined],
+  );
 });
 
 test("a link opens in an open page; a damaged one shows the start and says so", async () => {

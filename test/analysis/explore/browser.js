@@ -15,13 +15,15 @@ export const workers = new Set();
 globalThis.Worker = class {
   constructor(address) {
     workers.add(this);
-    this.thread = resolveObjectURL(address).text().then((code) => {
-      const thread = new Thread(IN_THREAD + code, { eval: true });
-      thread.on("message", (data) => this.onmessage({ data }));
-      thread.on("error", (error) => this.onerror(error));
-      thread.unref();
-      return thread;
-    });
+    this.thread = resolveObjectURL(address)
+      .text()
+      .then((code) => {
+        const thread = new Thread(IN_THREAD + code, { eval: true });
+        thread.on("message", (data) => this.onmessage({ data }));
+        thread.on("error", (error) => this.onerror(error));
+        thread.unref();
+        return thread;
+      });
   }
 
   postMessage(message) {

@@ -28,15 +28,29 @@ test("the page's own engine answers, and is kept for the next question", async (
   const ask = startEngines(false);
   assert.deepEqual(await ask("explain", {}), { what: "explain", asked: 1 });
   const seen = [];
-  assert.deepEqual(await ask("simulate", { partials: 3 }, { onPartial: ({ ended, total }) => seen.push([ended, total]) }), { what: "simulate", asked: 2 });
-  assert.deepEqual(seen, [[1, 3], [2, 3], [3, 3]]);
+  assert.deepEqual(
+    await ask("simulate", { partials: 3 }, { onPartial: ({ ended, total }) => seen.push([ended, total]) }),
+    { what: "simulate", asked: 2 },
+  );
+  assert.deepEqual(seen, [
+    [1, 3],
+    [2, 3],
+    [3, 3],
+  ]);
   await assert.rejects(ask("simulate", { error: "unknown key: leeder" }), { message: "unknown key: leeder" });
 });
 
 test("questions at the same time have an engine each", async () => {
   const ask = startEngines(false);
   const answers = await Promise.all([ask("simulate", { sleep: 50 }), ask("film", {}), ask("lab", {})]);
-  assert.deepEqual(answers.map(({ what, asked }) => [what, asked]), [["simulate", 1], ["film", 1], ["lab", 1]]);
+  assert.deepEqual(
+    answers.map(({ what, asked }) => [what, asked]),
+    [
+      ["simulate", 1],
+      ["film", 1],
+      ["lab", 1],
+    ],
+  );
 });
 
 test("Stop ends a run at once, and the next question finds an engine", async () => {
@@ -52,7 +66,10 @@ test("Stop ends a run at once, and the next question finds an engine", async () 
 
 test("an engine that broke off says so, and begins again", async () => {
   const ask = startEngines(false);
-  await assert.rejects(ask("simulate", { breaks: true }), /broke off in this browser \(RuntimeError: unreachable\).*fewer requests/);
+  await assert.rejects(
+    ask("simulate", { breaks: true }),
+    /broke off in this browser \(RuntimeError: unreachable\).*fewer requests/,
+  );
   assert.equal((await ask("explain", {})).what, "explain");
 });
 
@@ -85,7 +102,9 @@ test("the engine comes from any web server, later if it was away", async () => {
 });
 
 test("the program answers in lines, however they are cut", async () => {
-  const body = Buffer.from('{"partial":{"ended":1,"text":"Zürich"}}\n{"partial":{"ended":2}}\n{"status":200,"answer":{"text":"中"}}\n');
+  const body = Buffer.from(
+    '{"partial":{"ended":1,"text":"Zürich"}}\n{"partial":{"ended":2}}\n{"status":200,"answer":{"text":"中"}}\n',
+  );
   respond = async (request, response) => {
     assert.equal(request.method, "POST");
     response.writeHead(200, lines);
@@ -96,7 +115,9 @@ test("the program answers in lines, however they are cut", async () => {
     response.end();
   };
   const seen = [];
-  assert.deepEqual(await startEngines(true)("simulate", {}, { onPartial: (partial) => seen.push(partial) }), { text: "中" });
+  assert.deepEqual(await startEngines(true)("simulate", {}, { onPartial: (partial) => seen.push(partial) }), {
+    text: "中",
+  });
   assert.deepEqual(seen, [{ ended: 1, text: "Zürich" }, { ended: 2 }]);
 });
 
@@ -117,7 +138,8 @@ test("a program that is gone has left its page an engine", async () => {
   const fetched = new Set();
   const parts = new Promise((all) => {
     respond = ({ url }, response) => {
-      if (url === "/explain") return response.writeHead(200, lines).end('{"status":200,"answer":{"what":"by the program"}}\n');
+      if (url === "/explain")
+        return response.writeHead(200, lines).end('{"status":200,"answer":{"what":"by the program"}}\n');
       staticFiles({ url }, response);
       if (fetched.add(url).size === 2) response.on("finish", all);
     };

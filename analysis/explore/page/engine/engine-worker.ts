@@ -28,10 +28,12 @@ export const answerQuestions = (worker: Scope): void => {
   const start = () => {
     program = new Promise((resolve, reject) => {
       const instantiateWasm = (imports: WebAssembly.Imports, made: Made) => {
-        WebAssembly.instantiate(module, imports).then((instance) => {
-          memory = Object.values(instance.exports).find((each) => each instanceof WebAssembly.Memory);
-          made(instance, module);
-        }).catch(reject);
+        WebAssembly.instantiate(module, imports)
+          .then((instance) => {
+            memory = Object.values(instance.exports).find((each) => each instanceof WebAssembly.Memory);
+            made(instance, module);
+          })
+          .catch(reject);
         return {};
       };
       Engine({ tell: (line) => worker.postMessage(line), instantiateWasm }).then(resolve, reject);

@@ -11,7 +11,12 @@ export interface Answer {
  * Answers a question. `tell` gets what is known while it works, in the answer's shape. When the signal says so, it stops and throws.
  * @throws NoAnswer if another engine may have an answer
  */
-export type Engine = (what: string, question: string, tell: (partial: object) => void, signal?: AbortSignal) => Promise<Answer>;
+export type Engine = (
+  what: string,
+  question: string,
+  tell: (partial: object) => void,
+  signal?: AbortSignal,
+) => Promise<Answer>;
 
 /** An engine that cannot be reached, or has ended. */
 export class NoAnswer extends Error {}

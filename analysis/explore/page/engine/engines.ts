@@ -20,42 +20,48 @@ export interface Asking<Part> {
 const MOST_BYTES = 1e6;
 
 const tabIsBack = async () => {
-  while (document.hidden) await new Promise((changed) => document.addEventListener("visibilitychange", changed, { once: true }));
+  while (document.hidden)
+    await new Promise((changed) => document.addEventListener("visibilitychange", changed, { once: true }));
 };
 
 /** Asks the first engine, and the next one if that has no answer. A question that got lost while the tab was away is asked again. */
-export const askOf = (...engines: Engine[]): Ask => async <Answer, Part>(what: string, question: object, { signal, onPartial }: Asking<Part> = {}) => {
-  const text = JSON.stringify({ ...question, live: true });
-  if (new TextEncoder().encode(text).length > MOST_BYTES) throw new Error("This is more than 1 MB, too large for a scenario on this page. Was it another file?");
-  const ask = async () => {
-    const reasons: NoAnswer[] = [];
-    for (const engine of engines) {
-      try {
-        return await engine(what, text, (partial) => onPartial?.(partial as Part), signal);
-      } catch (error) {
-        signal?.throwIfAborted();
-        if (!(error instanceof NoAnswer)) throw error;
-        reasons.push(error);
+export const askOf =
+  (...engines: Engine[]): Ask =>
+  async <Answer, Part>(what: string, question: object, { signal, onPartial }: Asking<Part> = {}) => {
+    const text = JSON.stringify({ ...question, live: true });
+    if (new TextEncoder().encode(text).length > MOST_BYTES)
+      throw new Error("This is more than 1 MB, too large for a scenario on this page. Was it another file?");
+    const ask = async () => {
+      const reasons: NoAnswer[] = [];
+      for (const engine of engines) {
+        try {
+          return await engine(what, text, (partial) => onPartial?.(partial as Part), signal);
+        } catch (error) {
+          signal?.throwIfAborted();
+          if (!(error instanceof NoAnswer)) throw error;
+          reasons.push(error);
+        }
       }
-    }
-    throw reasons[0];
-  };
+      throw reasons[0];
+    };
 
-  let away = document.hidden;
-  const leave = () => { away = true; };
-  document.addEventListener("visibilitychange", leave);
-  try {
-    const { status, answer } = await ask().catch(async (error) => {
-      if (!(error instanceof NoAnswer) || !away) throw error;
-      await tabIsBack();
-      return ask();
-    });
-    if (status !== 200) throw new Error(answer.error);
-    return answer as Answer;
-  } finally {
-    document.removeEventListener("visibilitychange", leave);
-  }
-};
+    let away = document.hidden;
+    const leave = () => {
+      away = true;
+    };
+    document.addEventListener("visibilitychange", leave);
+    try {
+      const { status, answer } = await ask().catch(async (error) => {
+        if (!(error instanceof NoAnswer) || !away) throw error;
+        await tabIsBack();
+        return ask();
+      });
+      if (status !== 200) throw new Error(answer.error);
+      return answer as Answer;
+    } finally {
+      document.removeEventListener("visibilitychange", leave);
+    }
+  };
 
 /**
  * @param served whether `etcdlab explore` serves this page: then the program answers

@@ -15,27 +15,36 @@ const MOST_IDLE = 2;
 // A module whose function catches an exception. Of what the engine needs, browsers learned this last.
 const CATCHES = [0, 97, 115, 109, 1, 0, 0, 0, 1, 4, 1, 96, 0, 0, 3, 2, 1, 0, 10, 8, 1, 6, 0, 6, 64, 25, 11, 11];
 const checkBrowser = () => {
-  if (typeof DecompressionStream === "undefined" || typeof WebAssembly === "undefined" || !WebAssembly.validate(new Uint8Array(CATCHES))) {
-    throw new NoAnswer("This browser cannot run the simulation. Chrome and Edge can from version 97 on, Firefox from 113, " +
-      "Safari from 16.4, unless WebAssembly is switched off.");
+  if (
+    typeof DecompressionStream === "undefined" ||
+    typeof WebAssembly === "undefined" ||
+    !WebAssembly.validate(new Uint8Array(CATCHES))
+  ) {
+    throw new NoAnswer(
+      "This browser cannot run the simulation. Chrome and Edge can from version 97 on, Firefox from 113, " +
+        "Safari from 16.4, unless WebAssembly is switched off.",
+    );
   }
 };
 
 const file = async (name: string): Promise<Response> => {
   // An old engine from the cache would not fit a new page.
   const response = await fetch(name, { cache: "no-cache" }).catch(() => undefined);
-  if (!response?.ok) throw new NoAnswer(`The simulation cannot start: there is no ${name}. It belongs beside this page.`);
+  if (!response?.ok)
+    throw new NoAnswer(`The simulation cannot start: there is no ${name}. It belongs beside this page.`);
   return response;
 };
 
 /** The parts are elements of the page (etcdlab.html), or files beside it. */
 const load = async (): Promise<Parts> => {
   checkBrowser();
-  if (document.readyState === "loading") await new Promise((loaded) => document.addEventListener("DOMContentLoaded", loaded));
+  if (document.readyState === "loading")
+    await new Promise((loaded) => document.addEventListener("DOMContentLoaded", loaded));
   const element = (id: string) => document.getElementById(id)?.textContent;
   const packed = element("engine-wasm");
   // Web servers need not know the type.
-  const wasm = packed ? through(new DecompressionStream("gzip"), fromBase64(packed), WASM)
+  const wasm = packed
+    ? through(new DecompressionStream("gzip"), fromBase64(packed), WASM)
     : file("engine.wasm").then(({ body }) => new Response(body, { headers: { "content-type": WASM } }));
   const engine = element("engine-code") ?? file("engine.js").then((code) => code.text());
   const [module, text] = await Promise.all([WebAssembly.compileStreaming(wasm), engine]);
@@ -43,10 +52,19 @@ const load = async (): Promise<Parts> => {
   return { code: URL.createObjectURL(code), module };
 };
 
-const answerOf = (worker: Worker, question: [string, string], tell: (partial: object) => void, signal?: AbortSignal): Promise<Answer> =>
+const answerOf = (
+  worker: Worker,
+  question: [string, string],
+  tell: (partial: object) => void,
+  signal?: AbortSignal,
+): Promise<Answer> =>
   new Promise((resolve, reject) => {
     const lose = (reason: string) =>
-      reject(new NoAnswer(`The simulation broke off in this browser (${reason}). Ask for fewer requests, or use the command line.`));
+      reject(
+        new NoAnswer(
+          `The simulation broke off in this browser (${reason}). Ask for fewer requests, or use the command line.`,
+        ),
+      );
     worker.onerror = ({ message }) => lose(message);
     worker.onmessage = ({ data }) => {
       const told = JSON.parse(data);
@@ -65,7 +83,11 @@ export const ownEngine = (): Engine => {
     parts ??= load();
     const { code, module } = await parts.catch((error) => {
       parts = undefined; // the next question tries again
-      throw error instanceof NoAnswer ? error : new NoAnswer(`The simulation cannot start. A part of this page may be missing: get it again. (${error.message})`);
+      throw error instanceof NoAnswer
+        ? error
+        : new NoAnswer(
+            `The simulation cannot start. A part of this page may be missing: get it again. (${error.message})`,
+          );
     });
     const worker = new Worker(code);
     worker.postMessage(module);

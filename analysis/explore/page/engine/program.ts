@@ -22,7 +22,8 @@ async function* linesOf(body: ReadableStream<Uint8Array>): AsyncGenerator<string
 export const program: Engine = async (what, question, tell, signal) => {
   try {
     const { ok, body } = await fetch(what, { method: "POST", body: question, signal });
-    if (ok && body) { // else it is another etcdlab at the same port, which does not know this address
+    if (ok && body) {
+      // else it is another etcdlab at the same port, which does not know this address
       for await (const line of linesOf(body)) {
         const told = JSON.parse(line);
         if (!("partial" in told)) return told;

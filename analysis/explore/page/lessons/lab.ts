@@ -33,19 +33,24 @@ interface Mark {
 
 type Field = HTMLInputElement | HTMLSelectElement;
 
-const answerOf = (typed: string) => (typed.trim() === "" ? null : /^-?(0?\.\d+|\d+(\.\d+)?)$/.test(typed.trim()) ? Number(typed) : typed.trim());
+const answerOf = (typed: string) =>
+  typed.trim() === "" ? null : /^-?(0?\.\d+|\d+(\.\d+)?)$/.test(typed.trim()) ? Number(typed) : typed.trim();
 
 const answersIn = (fields: Field[]) => Object.fromEntries(fields.map((field) => [field.name, answerOf(field.value)]));
 
 const placeOf = ({ name, hand_in }: Task, what: string) => `${name} ${hand_in?.student ?? ""} ${what}`;
 
-const fieldsOf = (task: Task): Field[] => task.questions.map(({ key, choices }) => {
-  const field = choices.length > 0 ? html("select", {}, ...["", ...choices].map((choice) => html("option", {}, choice))) : html("input", { autocomplete: "off" });
-  field.value = recall(placeOf(task, key));
-  const note = () => keep(placeOf(task, key), field.value);
-  set(field, { name: key, input: note, change: note });
-  return field;
-});
+const fieldsOf = (task: Task): Field[] =>
+  task.questions.map(({ key, choices }) => {
+    const field =
+      choices.length > 0
+        ? html("select", {}, ...["", ...choices].map((choice) => html("option", {}, choice)))
+        : html("input", { autocomplete: "off" });
+    field.value = recall(placeOf(task, key));
+    const note = () => keep(placeOf(task, key), field.value);
+    set(field, { name: key, input: note, change: note });
+    return field;
+  });
 
 /** Who is wrong for the first time gets a question, and the reason later. */
 const markView = (task: Task, { what, points, of, says, asks }: Mark) => {
@@ -65,22 +70,45 @@ export const labView = (session: Session, task: Task, before: Node[], solved: ()
   const fields = fieldsOf(task);
   const marks = html("ul", { id: "points", "aria-live": "polite" });
   const check = async () => {
-    const { lines } = await session.ask<{ lines: Mark[] }>("check", { lab: name, student: hand_in?.student, answers: answersIn(fields) });
+    const { lines } = await session.ask<{ lines: Mark[] }>("check", {
+      lab: name,
+      student: hand_in?.student,
+      answers: answersIn(fields),
+    });
     marks.replaceChildren(...lines.map((line) => markView(task, line)));
     marks.scrollIntoView({ block: "nearest" });
     if (lines.every(({ points, of }) => points === of)) solved();
   };
-  const rule = may_change.length === 0 ? "Change the cluster as you like: only your answers are marked."
-    : `The cluster on screen is marked, too. In it only ${may_change.join(", ")} may differ, and no fault may be added.`;
-  const fact = (term: string, ...told: (Node | string)[]) => (told[0] ? [html("dt", {}, term), html("dd", {}, ...told)] : []);
-  const button = (id: string, says: string, click: () => unknown) => html("button", { id, class: "framed", click }, says);
-  return [html("h2", {}, title),
-    html("dl", {}, ...fact("For", hand_in?.student ?? ""), ...fact("Goal", goal), ...fact("Time", minutes > 0 ? `${minutes} minutes` : ""),
-      ...fact("Before", ...before), ...fact("After", afterwards)),
-    ...text.map(paragraph), html("small", {}, `${rule} "Begin again" brings back the given cluster, and keeps your answers.`),
+  const rule =
+    may_change.length === 0
+      ? "Change the cluster as you like: only your answers are marked."
+      : `The cluster on screen is marked, too. In it only ${may_change.join(", ")} may differ, and no fault may be added.`;
+  const fact = (term: string, ...told: (Node | string)[]) =>
+    told[0] ? [html("dt", {}, term), html("dd", {}, ...told)] : [];
+  const button = (id: string, says: string, click: () => unknown) =>
+    html("button", { id, class: "framed", click }, says);
+  return [
+    html("h2", {}, title),
+    html(
+      "dl",
+      {},
+      ...fact("For", hand_in?.student ?? ""),
+      ...fact("Goal", goal),
+      ...fact("Time", minutes > 0 ? `${minutes} minutes` : ""),
+      ...fact("Before", ...before),
+      ...fact("After", afterwards),
+    ),
+    ...text.map(paragraph),
+    html("small", {}, `${rule} "Begin again" brings back the given cluster, and keeps your answers.`),
     ...hints.map((hint, i) => html("details", {}, html("summary", {}, `Hint ${i + 1}`), paragraph(hint))),
     ...questions.map(({ ask }, i) => html("label", { class: "asked" }, ask, fields[i])),
-    html("div", { class: "doings" }, marked && button("check", "Check", () => check().catch(complain)),
-      hand_in && button("hand-in", "Save to hand in", () => save(task, fields)), button("again", "Begin again", () => session.open({ lab: name }))),
-    marks];
+    html(
+      "div",
+      { class: "doings" },
+      marked && button("check", "Check", () => check().catch(complain)),
+      hand_in && button("hand-in", "Save to hand in", () => save(task, fields)),
+      button("again", "Begin again", () => session.open({ lab: name })),
+    ),
+    marks,
+  ];
 };

@@ -12,11 +12,20 @@ export const partOf = ({ parts }: Lecture, part?: string): Part => parts[Number(
 
 export const lectureView = (lecture: Lecture, shown?: string): Node[] => [
   html("h2", {}, lecture.title),
-  html("small", {}, "The projector gets a window without these notes. Go through it with the arrow keys or a presenter's remote."),
+  html(
+    "small",
+    {},
+    "The projector gets a window without these notes. Go through it with the arrow keys or a presenter's remote.",
+  ),
   ...lecture.parts.map((part, i) => {
     const [href, begins] = [`#lecture=${lecture.name}&part=${i + 1}`, minutesOf(lecture.parts.slice(0, i))];
-    return html("div", { class: "part", "aria-current": part === partOf(lecture, shown) && "step" },
-      html("small", {}, `minute ${begins} to ${begins + part.minutes}`), html("h3", {}, html("a", { href }, part.title)),
-      ...part.notes.map(paragraph), html("a", { href: `${href}&present=1`, target: "projector" }, "On the projector"));
+    return html(
+      "div",
+      { class: "part", "aria-current": part === partOf(lecture, shown) && "step" },
+      html("small", {}, `minute ${begins} to ${begins + part.minutes}`),
+      html("h3", {}, html("a", { href }, part.title)),
+      ...part.notes.map(paragraph),
+      html("a", { href: `${href}&present=1`, target: "projector" }, "On the projector"),
+    );
   }),
 ];

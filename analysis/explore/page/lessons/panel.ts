@@ -37,38 +37,100 @@ const openLesson = () => LESSONS.find(({ name }) => name === state.situation.les
 
 const judge = ({ name, because, question }: Lesson, right: boolean) => {
   set(find("verdict"), { class: right && "right" });
-  write(find("verdict"), right ? `Right. ${because}` : question?.helps ?? "");
+  write(find("verdict"), right ? `Right. ${because}` : (question?.helps ?? ""));
   if (right) solve(name);
 };
 
-const lessonView = (lesson: Lesson) => [html("h2", {}, lesson.title), html("p", {}, lesson.text),
+const lessonView = (lesson: Lesson) => [
+  html("h2", {}, lesson.title),
+  html("p", {}, lesson.text),
   ...(lesson.question?.choices ?? []).map((choice, i) =>
-    html("label", {}, html("input", { type: "radio", name: "choice", change: () => judge(lesson, i === lesson.question?.right) }), choice)),
-  html("div", { id: "verdict", role: "status" }, lesson.goal && "Not yet.")];
+    html(
+      "label",
+      {},
+      html("input", { type: "radio", name: "choice", change: () => judge(lesson, i === lesson.question?.right) }),
+      choice,
+    ),
+  ),
+  html("div", { id: "verdict", role: "status" }, lesson.goal && "Not yet."),
+];
 
-export const showLessons = (session: Session, player: Player, ask: Ask, { topics, labs, task: handedOut }: Course): void => {
+export const showLessons = (
+  session: Session,
+  player: Player,
+  ask: Ask,
+  { topics, labs, task: handedOut }: Course,
+): void => {
   const panel = find("lessons");
   const open = (situation: Situation) => session.open(situation).then(() => situation.lecture || player.goOn());
-  const list = (heading: string, kind: string, all: Listed[]) => [html("h2", {}, heading), html("ol", {}, ...all.map(({ name, title, minutes }) => html("li", {},
-    html("button", { class: "lesson", "data-key": keyOf(kind, name), click: () => open({ [kind]: name }) },
-      html("span", { class: "done" }, recall(name) && "✓"), title, html("small", {}, Boolean(minutes) && `${minutes} min`)))))];
-  const lists = () => [...list("Find out yourself", "lesson", LESSONS), ...list("What you need to know", "topic", topics), ...list("Watch", "story", STORIES),
-    ...list("Labs", "lab", labs), ...list("Lectures", "lecture", LECTURES.map((lecture) => ({ ...lecture, minutes: minutesOf(lecture.parts) })))];
+  const list = (heading: string, kind: string, all: Listed[]) => [
+    html("h2", {}, heading),
+    html(
+      "ol",
+      {},
+      ...all.map(({ name, title, minutes }) =>
+        html(
+          "li",
+          {},
+          html(
+            "button",
+            { class: "lesson", "data-key": keyOf(kind, name), click: () => open({ [kind]: name }) },
+            html("span", { class: "done" }, recall(name) && "✓"),
+            title,
+            html("small", {}, Boolean(minutes) && `${minutes} min`),
+          ),
+        ),
+      ),
+    ),
+  ];
+  const lists = () => [
+    ...list("Find out yourself", "lesson", LESSONS),
+    ...list("What you need to know", "topic", topics),
+    ...list("Watch", "story", STORIES),
+    ...list("Labs", "lab", labs),
+    ...list(
+      "Lectures",
+      "lecture",
+      LECTURES.map((lecture) => ({ ...lecture, minutes: minutesOf(lecture.parts) })),
+    ),
+  ];
 
   let left: Situation | undefined; // a lab that was left for one of its topics
   const before = ({ topics: names, follows }: Task) => [
-    ...topics.filter(({ name }) => names.includes(name)).map(({ name, title }) => html("button", { class: "linked", click: () => {
-      left = state.situation;
-      open({ topic: name });
-    } }, title)),
-    ...follows.map((name) => html("span", {}, `Lab ${name}`))];
+    ...topics
+      .filter(({ name }) => names.includes(name))
+      .map(({ name, title }) =>
+        html(
+          "button",
+          {
+            class: "linked",
+            click: () => {
+              left = state.situation;
+              open({ topic: name });
+            },
+          },
+          title,
+        ),
+      ),
+    ...follows.map((name) => html("span", {}, `Lab ${name}`)),
+  ];
   const backTo = (name: string) => {
-    const lab = state.situation.lab ? undefined : left ?? (handedOut && { lab: handedOut.name });
-    const click = () => (lab ? session.open(lab) : session.note({ lesson: undefined, lab: undefined, topic: undefined, lecture: undefined, part: undefined }));
-    return (lab || !handedOut) && html("button", { class: "plain", "data-key": name, click }, lab ? "‹ Back to the lab" : "‹ All lessons");
+    const lab = state.situation.lab ? undefined : (left ?? (handedOut && { lab: handedOut.name }));
+    const click = () =>
+      lab
+        ? session.open(lab)
+        : session.note({ lesson: undefined, lab: undefined, topic: undefined, lecture: undefined, part: undefined });
+    return (
+      (lab || !handedOut) &&
+      html("button", { class: "plain", "data-key": name, click }, lab ? "‹ Back to the lab" : "‹ All lessons")
+    );
   };
   const viewOf = ({ topic, lecture, part }: Situation): Node[] => {
-    const [lesson, at, plan] = [openLesson(), topics.findIndex(({ name }) => name === topic), LECTURES.find(({ name }) => name === lecture)];
+    const [lesson, at, plan] = [
+      openLesson(),
+      topics.findIndex(({ name }) => name === topic),
+      LECTURES.find(({ name }) => name === lecture),
+    ];
     if (lesson) return lessonView(lesson);
     if (at >= 0) return topicView(topics[at], topics[at + 1]);
     return plan ? lectureView(plan, part) : [];
@@ -76,23 +138,34 @@ export const showLessons = (session: Session, player: Player, ask: Ask, { topics
   const taskOf = async (lab: string) => (handedOut?.name === lab ? handedOut : ask<Task>("lab", { lab }));
 
   let last = ""; // the focus comes back to it
-  watch(() => ["lesson", "lab", "topic", "lecture", "part"].map((key) => state.situation[key]), () => {
-    const [{ lab, topic, lecture }, lesson, focused] = [state.situation, openLesson(), panel.contains(document.activeElement)];
-    const name = lesson?.name ?? (topic && keyOf("topic", topic)) ?? lab ?? lecture;
-    last = name ?? last;
-    if (!topic) left = undefined;
-    const task = html("div", { id: "task" }, name && backTo(name));
-    panel.replaceChildren(...(name ? [task] : lists()));
-    set(panel, { class: name ? false : "list of-cluster" });
-    document.documentElement.classList.toggle("reading", Boolean(name && !lesson));
-    panel.scrollTop = 0;
-    if (focused) panel.querySelector<HTMLElement>(`[data-key="${CSS.escape(last)}"]`)?.focus();
-    task.append(...viewOf(state.situation));
-    task.querySelector("[aria-current]")?.scrollIntoView({ block: "nearest" });
-    if (lab && name === lab) taskOf(lab).then((told) => task.append(...labView(session, told, before(told), () => solve(lab))), complain);
-  });
-  watchRun(({ run, steps, now, busy }) => [latest(steps, now), latest(run.phases, now), busy], ({ run, now, busy }) => {
-    const lesson = openLesson();
-    if (!busy && lesson?.goal?.(run, now)) judge(lesson, true);
-  });
+  watch(
+    () => ["lesson", "lab", "topic", "lecture", "part"].map((key) => state.situation[key]),
+    () => {
+      const [{ lab, topic, lecture }, lesson, focused] = [
+        state.situation,
+        openLesson(),
+        panel.contains(document.activeElement),
+      ];
+      const name = lesson?.name ?? (topic && keyOf("topic", topic)) ?? lab ?? lecture;
+      last = name ?? last;
+      if (!topic) left = undefined;
+      const task = html("div", { id: "task" }, name && backTo(name));
+      panel.replaceChildren(...(name ? [task] : lists()));
+      set(panel, { class: name ? false : "list of-cluster" });
+      document.documentElement.classList.toggle("reading", Boolean(name && !lesson));
+      panel.scrollTop = 0;
+      if (focused) panel.querySelector<HTMLElement>(`[data-key="${CSS.escape(last)}"]`)?.focus();
+      task.append(...viewOf(state.situation));
+      task.querySelector("[aria-current]")?.scrollIntoView({ block: "nearest" });
+      if (lab && name === lab)
+        taskOf(lab).then((told) => task.append(...labView(session, told, before(told), () => solve(lab))), complain);
+    },
+  );
+  watchRun(
+    ({ run, steps, now, busy }) => [latest(steps, now), latest(run.phases, now), busy],
+    ({ run, now, busy }) => {
+      const lesson = openLesson();
+      if (!busy && lesson?.goal?.(run, now)) judge(lesson, true);
+    },
+  );
 };

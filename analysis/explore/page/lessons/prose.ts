@@ -2,5 +2,17 @@
 // Paragraphs with `code` and **terms**.
 import { html } from "../dom";
 
-export const paragraph = (text: string): HTMLElement => html("p", {}, ...text.split(/(`[^`]+`|\*\*[^*]+\*\*)/).map((part, i) =>
-  (i % 2 === 0 ? part : part.startsWith("`") ? html("code", {}, part.slice(1, -1)) : html("dfn", {}, part.slice(2, -2)))));
+export const paragraph = (text: string): HTMLElement =>
+  html(
+    "p",
+    {},
+    ...text
+      .split(/(`[^`]+`|\*\*[^*]+\*\*)/)
+      .map((part, i) =>
+        i % 2 === 0
+          ? part
+          : part.startsWith("`")
+            ? html("code", {}, part.slice(1, -1))
+            : html("dfn", {}, part.slice(2, -2)),
+      ),
+  );

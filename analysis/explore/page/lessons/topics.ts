@@ -13,7 +13,8 @@ export interface Topic {
 }
 
 export const topicView = ({ title, text, sources }: Topic, next?: Topic): Node[] => [
-  html("h2", {}, title), ...text.map(paragraph),
+  html("h2", {}, title),
+  ...text.map(paragraph),
   ...Object.entries(sources).map(([source, href]) => html("a", { href, target: "_blank", rel: "noreferrer" }, source)),
   ...(next ? [html("a", { class: "framed", href: `#topic=${next.name}` }, `Next: ${next.title}`)] : []),
 ];

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Bytes as text, and through the browser's compression.
 
-export const toBase64 = (bytes: Uint8Array): string => btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
+export const toBase64 = (bytes: Uint8Array): string =>
+  btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
 
 export const fromBase64 = (text: string): Uint8Array<ArrayBuffer> => {
   const letters = atob(text);

@@ -2,7 +2,10 @@
 
 /** Puts a text on the clipboard. Pages that come without https, or in a frame, may copy only what is selected. */
 export const copyText = async (text: string): Promise<void> => {
-  const isCopied = await navigator.clipboard?.writeText(text).then(() => true, () => false);
+  const isCopied = await navigator.clipboard?.writeText(text).then(
+    () => true,
+    () => false,
+  );
   if (isCopied) return;
   const field = document.createElement("textarea");
   field.value = text;
@@ -10,5 +13,6 @@ export const copyText = async (text: string): Promise<void> => {
   field.select();
   const copied = document.execCommand("copy");
   field.remove();
-  if (!copied) throw new Error("This browser does not let the page copy. Copy the address from the browser's own line.");
+  if (!copied)
+    throw new Error("This browser does not let the page copy. Copy the address from the browser's own line.");
 };

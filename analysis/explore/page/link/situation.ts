@@ -40,10 +40,25 @@ export interface Situation {
 
 const isSituation = (value: unknown): value is Situation => {
   if (typeof value !== "object" || value === null) return false;
-  const { scenario = "", places = {}, at = 0, pinned, lab = "", lesson = "", story = "", topic = "", lecture = "" } = value as Situation;
-  return [scenario, lab, lesson, story, topic, lecture].every((text) => typeof text === "string") && Number.isFinite(at) && at >= 0 &&
-    typeof places === "object" && Object.values(places).every((spot) => Number.isFinite(spot?.x) && Number.isFinite(spot?.y)) &&
-    (!pinned || (Number.isFinite(pinned.mean ?? 0) && pinned.ways.every(([, , ms]) => Number.isFinite(ms))));
+  const {
+    scenario = "",
+    places = {},
+    at = 0,
+    pinned,
+    lab = "",
+    lesson = "",
+    story = "",
+    topic = "",
+    lecture = "",
+  } = value as Situation;
+  return (
+    [scenario, lab, lesson, story, topic, lecture].every((text) => typeof text === "string") &&
+    Number.isFinite(at) &&
+    at >= 0 &&
+    typeof places === "object" &&
+    Object.values(places).every((spot) => Number.isFinite(spot?.x) && Number.isFinite(spot?.y)) &&
+    (!pinned || (Number.isFinite(pinned.mean ?? 0) && pinned.ways.every(([, , ms]) => Number.isFinite(ms))))
+  );
 };
 
 /** A link that people can write: "story=partition&at=5.2", with seconds. */
@@ -85,10 +100,15 @@ export const fromLink = async (link: string): Promise<Situation> => {
     const text = decode(link);
     if (/^[\s{/]/.test(text)) return { scenario: text.replace(/\}[).,;:!?>\]"']+$/, "}") }; // a link of 0.4.0
     const [, format, letters] = text.replace(/[\s>\u00ad\u200b-\u200f\u2060]/g, "").match(/^#?(\d)([\w-]*)/) ?? [];
-    const situation = format === "1" ? JSON.parse(await unpack(letters)) : /^(lab|lesson|story|topic|lecture|table|at)=/.test(text) && named(text);
+    const situation =
+      format === "1"
+        ? JSON.parse(await unpack(letters))
+        : /^(lab|lesson|story|topic|lecture|table|at)=/.test(text) && named(text);
     if (isSituation(situation)) return situation;
   } catch {
     // Cut off, or changed.
   }
-  throw new Error("This link is damaged, or of a newer version: a part of it may be missing. The page shows its start instead.");
+  throw new Error(
+    "This link is damaged, or of a newer version: a part of it may be missing. The page shows its start instead.",
+  );
 };

@@ -12,15 +12,27 @@ export const round = (value: number): number => {
 
 /** Fills what has the class `gap`. A document needs it once. */
 export const hatching = (): SVGElement =>
-  svg("pattern", { id: "hatching", width: 7, height: 7, patternUnits: "userSpaceOnUse", patternTransform: "rotate(45)" }, svg("path", { d: "M1 0v7" }));
+  svg(
+    "pattern",
+    { id: "hatching", width: 7, height: 7, patternUnits: "userSpaceOnUse", patternTransform: "rotate(45)" },
+    svg("path", { d: "M1 0v7" }),
+  );
 
-const kindOf = (hop: string) => (isWork(hop) ? "work" : /quorum/.test(hop) ? "copy" : /client|proxy/.test(hop) ? "write" : "pass");
+const kindOf = (hop: string) =>
+  isWork(hop) ? "work" : /quorum/.test(hop) ? "copy" : /client|proxy/.test(hop) ? "write" : "pass";
 
 /** The parts of a way's bar: the formula's hops, and what the simulation `took` beyond them. A kind is the class of a colour. */
-export const stretchesOf = (hops: { name: string; ms: number; node?: string }[], took: number): { kind: string; time: number; name: string }[] => {
+export const stretchesOf = (
+  hops: { name: string; ms: number; node?: string }[],
+  took: number,
+): { kind: string; time: number; name: string }[] => {
   const total = sum(hops.map(({ ms }) => ms));
   return [
-    ...hops.map(({ name, ms, node }) => ({ kind: kindOf(name), time: ms * Math.min(1, took / total), name: node ? `${name} (${node})` : name })),
+    ...hops.map(({ name, ms, node }) => ({
+      kind: kindOf(name),
+      time: ms * Math.min(1, took / total),
+      name: node ? `${name} (${node})` : name,
+    })),
     { kind: "work", time: took - total, name: "waiting" },
   ].filter(({ time }) => time > took / 200);
 };

@@ -18,14 +18,18 @@ export class Drawing<Link extends DrawnLink> {
   spots: Record<string, Spot> = {};
   sheet: Sheet;
 
-  constructor(private readonly map: HTMLElement, private readonly marks: Marks) {
+  constructor(
+    private readonly map: HTMLElement,
+    private readonly marks: Marks,
+  ) {
     this.sheet = sheetOf(map);
   }
 
   place(places: Places): void {
     this.sheet = sheetOf(this.map);
     this.spots = Object.fromEntries(Object.entries(places).map(([name, place]) => [name, this.sheet.toPixels(place)]));
-    for (const [name, { element }] of this.nodes) Object.assign(element.style, { left: `${this.spots[name].x}px`, top: `${this.spots[name].y}px` });
+    for (const [name, { element }] of this.nodes)
+      Object.assign(element.style, { left: `${this.spots[name].x}px`, top: `${this.spots[name].y}px` });
     placeLinks(this.links, this.spots, this.sheet);
   }
 
@@ -41,7 +45,9 @@ export class Drawing<Link extends DrawnLink> {
     for (const { ends, line, label } of this.links) {
       const members = ends.map((name) => moment.get(name));
       const off = members.some((member, i) => member && (!member.up || member.apart.includes(ends[1 - i])));
-      const used = members.every(Boolean) ? members.some((member) => member?.role === "leader") : members.some(Boolean) && ends.some((name) => name === asker);
+      const used = members.every(Boolean)
+        ? members.some((member) => member?.role === "leader")
+        : members.some(Boolean) && ends.some((name) => name === asker);
       set(line, { class: `link${off ? " off" : ""}${used ? "" : " idle"}` });
       set(label, { "data-idle": !used });
     }

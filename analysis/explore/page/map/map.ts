@@ -19,14 +19,30 @@ export class ClusterMap {
   private readonly drawing = new Drawing<LinkView>(find("map"), new Marks(find<SVGElement>("marks"), find("tip")));
   private shape = ""; // elements stay while this does: somebody may be typing in one, or dragging it
 
-  constructor(private readonly session: Session, private readonly player: Player, private readonly menu: Menu) {
-    watchCluster(() => [], ({ run }) => this.build(run.cluster));
+  constructor(
+    private readonly session: Session,
+    private readonly player: Player,
+    private readonly menu: Menu,
+  ) {
+    watchCluster(
+      () => [],
+      ({ run }) => this.build(run.cluster),
+    );
     // While changes wait for their run, fields keep what was typed.
-    watchCluster(({ draft, busy }) => [draft, busy], ({ run, draft, busy, progress }) => {
-      if (draft || !busy || progress) this.showTrips(draft ?? run.cluster);
-    });
-    watchCluster(({ places }) => [places], ({ places }) => this.drawing.place(places));
-    watchCluster(({ now, places, playing }) => [now, places, playing], ({ run, now, playing, client }) => this.drawing.draw(run, now, playing, client));
+    watchCluster(
+      ({ draft, busy }) => [draft, busy],
+      ({ run, draft, busy, progress }) => {
+        if (draft || !busy || progress) this.showTrips(draft ?? run.cluster);
+      },
+    );
+    watchCluster(
+      ({ places }) => [places],
+      ({ places }) => this.drawing.place(places),
+    );
+    watchCluster(
+      ({ now, places, playing }) => [now, places, playing],
+      ({ run, now, playing, client }) => this.drawing.draw(run, now, playing, client),
+    );
     press("add", () => state.run && !state.busy && this.act(addMember(state.run.cluster, state.places)));
     if (matchMedia("(pointer: coarse)").matches) write(find("hint"), "Tap a member to kill it. Drag it.");
   }
@@ -50,16 +66,31 @@ export class ClusterMap {
     this.menu.close();
     document.body.classList.toggle("many", cluster.nodes.length > FEW_NODES);
     find("add").hidden = !addMember(cluster, state.places);
-    this.drawing.links = cluster.links.map((link) => linkView(link, (rtt) => this.change([{ do: "round-trip", ends: link.ends, rtt }])));
-    this.drawing.nodes = new Map(cluster.nodes.map((node) => {
-      const view = nodeView(node, cluster, html("button", { "data-key": node.name, "aria-haspopup": "dialog", "aria-describedby": "moving" }));
-      const point = () => this.drawing.point(node.name);
-      set(view.element, { pointerenter: point, focus: point });
-      grab(view.element, () => this.openMenu(node, view.element), () => this.take(node.name));
-      return [node.name, view];
-    }));
+    this.drawing.links = cluster.links.map((link) =>
+      linkView(link, (rtt) => this.change([{ do: "round-trip", ends: link.ends, rtt }])),
+    );
+    this.drawing.nodes = new Map(
+      cluster.nodes.map((node) => {
+        const view = nodeView(
+          node,
+          cluster,
+          html("button", { "data-key": node.name, "aria-haspopup": "dialog", "aria-describedby": "moving" }),
+        );
+        const point = () => this.drawing.point(node.name);
+        set(view.element, { pointerenter: point, focus: point });
+        grab(
+          view.element,
+          () => this.openMenu(node, view.element),
+          () => this.take(node.name),
+        );
+        return [node.name, view];
+      }),
+    );
     find("links").replaceChildren(...this.drawing.links.map(({ line }) => line));
-    refill(find("nodes"), [...[...this.drawing.nodes.values()].map(({ element }) => element), ...this.drawing.links.map(({ label }) => label)]);
+    refill(find("nodes"), [
+      ...[...this.drawing.nodes.values()].map(({ element }) => element),
+      ...this.drawing.links.map(({ label }) => label),
+    ]);
     this.showTrips(cluster);
   }
 
@@ -70,9 +101,17 @@ export class ClusterMap {
   private openMenu(node: ClusterNode, element: HTMLElement) {
     const { run, now, places } = state as Shown;
     this.player.play(false);
-    const title = node.member ? `${node.name}, at ${seconds(now, 2)}` : node.api ? capital(clientName(run.cluster, node.name)) : node.name;
+    const title = node.member
+      ? `${node.name}, at ${seconds(now, 2)}`
+      : node.api
+        ? capital(clientName(run.cluster, node.name))
+        : node.name;
     const actions = actionsFor(run, node, now, places);
-    this.menu.open(element, title, actions.map((action) => [action[0], action[1], () => this.act(action)]));
+    this.menu.open(
+      element,
+      title,
+      actions.map((action) => [action[0], action[1], () => this.act(action)]),
+    );
     for (const [, , ...changes] of actions.slice(0, 1)) this.session.prepare(changes);
   }
 

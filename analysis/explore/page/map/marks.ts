@@ -10,7 +10,12 @@ import { distance } from "./places";
 import type { Sheet } from "./sheet";
 
 const circle = (r: number) => `M-${r} 0a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0-${2 * r} 0`;
-const [SQUARE, DIAMOND, TRIANGLE, CROSS] = ["M-5-5h10v10h-10z", "M0-7L7 0L0 7L-7 0z", "M0-7L7 5.5H-7z", "M-5-5L5 5M5-5L-5 5"];
+const [SQUARE, DIAMOND, TRIANGLE, CROSS] = [
+  "M-5-5h10v10h-10z",
+  "M0-7L7 0L0 7L-7 0z",
+  "M0-7L7 5.5H-7z",
+  "M-5-5L5 5M5-5L-5 5",
+];
 
 type Look = [style: string, shape: string, word: string];
 const LOOKS: Record<Kind, Look> = {
@@ -47,8 +52,12 @@ const isAwaited = (run: Run, { kind, to, n = 0, sent, arrives, lost, request }: 
   if (lost) return request !== undefined || (kind === "copy" && Boolean(momentOf(run.lives, sent).get(to)?.up));
   if (kind !== "safe" && kind !== "has") return true;
   const commit = momentOf(run.lives, arrives - INSTANT).get(to)?.commit ?? 0;
-  return kind === "has" ? commit < n
-    : run.history.requests.some(({ via, entry = 0, start, end }) => via === to && entry > commit && entry <= n && start <= sent && end >= arrives);
+  return kind === "has"
+    ? commit < n
+    : run.history.requests.some(
+        ({ via, entry = 0, start, end }) =>
+          via === to && entry > commit && entry <= n && start <= sent && end >= arrives,
+      );
 };
 
 /** A lost message stays to be seen for as long again as it flew. */
@@ -56,7 +65,11 @@ const goneAt = ({ kind, lost, sent, arrives }: Message) => (lost && kind !== "be
 
 /** What TCP delivers after a cut has healed flies only then, and does not creep across the cut. */
 const leavesAt = ({ history, cluster }: Run, { from, to, sent, arrives, lost }: Message) => {
-  const healed = !lost && history.faults.some(({ type, end = Infinity }) => ["partition", "link-down"].includes(type) && sent < end && end < arrives);
+  const healed =
+    !lost &&
+    history.faults.some(
+      ({ type, end = Infinity }) => ["partition", "link-down"].includes(type) && sent < end && end < arrives,
+    );
   const link = healed && cluster.links.find(({ ends }) => ends.includes(from) && ends.includes(to));
   return link ? Math.max(sent, arrives - link.rtt_ms / 2) : sent;
 };
@@ -69,12 +82,18 @@ export class Marks {
   private pointed?: Message;
 
   /** @param tip shows what the protocol calls the mark that one points at */
-  constructor(private readonly layer: SVGElement, private readonly tip: HTMLElement) {}
+  constructor(
+    private readonly layer: SVGElement,
+    private readonly tip: HTMLElement,
+  ) {}
 
   /** @param resting whether the keyboard can go from mark to mark */
   draw(run: Run, now: number, resting: boolean, spots: Record<string, Spot>, sheet: Sheet): void {
-    const flying = new Set(run.history.messages
-      .filter((each) => each.sent <= now && now < goneAt(each) && each.from !== each.to && leavesAt(run, each) <= now).slice(0, MOST_MARKS));
+    const flying = new Set(
+      run.history.messages
+        .filter((each) => each.sent <= now && now < goneAt(each) && each.from !== each.to && leavesAt(run, each) <= now)
+        .slice(0, MOST_MARKS),
+    );
     for (const [message, mark] of this.shown) {
       if (flying.has(message)) continue;
       mark.remove();
@@ -85,8 +104,15 @@ export class Marks {
     for (const message of flying) {
       const mark = this.shown.get(message) ?? this.make(run, message);
       const [style, shape, word] = now >= message.arrives ? LOST : LOOKS[message.kind];
-      const spot = this.move(mark, { ...message, sent: leavesAt(run, message) }, now, [spots[message.from], spots[message.to]], sheet);
-      const silent = !word || "idle" in mark.dataset || said.some(([other, where]) => other === word && distance(spot, where) < 70);
+      const spot = this.move(
+        mark,
+        { ...message, sent: leavesAt(run, message) },
+        now,
+        [spots[message.from], spots[message.to]],
+        sheet,
+      );
+      const silent =
+        !word || "idle" in mark.dataset || said.some(([other, where]) => other === word && distance(spot, where) < 70);
       if (!silent) said.push([word, spot]);
       set(mark, { class: `mark ${style}`, tabindex: resting && word !== "" && 0 });
       set(mark.children[1], { d: shape });
@@ -96,15 +122,34 @@ export class Marks {
 
   private make(run: Run, message: Message) {
     const [on, off] = [() => this.point(message), () => this.point()];
-    const mark = svg("g", { role: "img", "aria-label": factsOf(message), "data-idle": !isAwaited(run, message), pointerenter: on, click: on, mouseleave: off },
-      svg("line"), svg("path"), svg("text"), svg("circle", { r: message.kind === "beat" ? 4 : 10 }));
+    const mark = svg(
+      "g",
+      {
+        role: "img",
+        "aria-label": factsOf(message),
+        "data-idle": !isAwaited(run, message),
+        pointerenter: on,
+        click: on,
+        mouseleave: off,
+      },
+      svg("line"),
+      svg("path"),
+      svg("text"),
+      svg("circle", { r: message.kind === "beat" ? 4 : 10 }),
+    );
     if (message.kind !== "beat") set(mark, { focus: on, blur: off });
     this.layer.append(mark);
     this.shown.set(message, mark);
     return mark;
   }
 
-  private move(mark: SVGElement, { kind, sent, arrives }: Message, now: number, [a, b]: Spot[], { node, zoom }: Sheet): Spot {
+  private move(
+    mark: SVGElement,
+    { kind, sent, arrives }: Message,
+    now: number,
+    [a, b]: Spot[],
+    { node, zoom }: Sheet,
+  ): Spot {
     const length = distance(a, b) || 1;
     const [ux, uy] = [(b.x - a.x) / length, (b.y - a.y) / length];
     const flown = Math.min(1, (now - sent) / (arrives - sent)) * Math.max(0, length - node);
@@ -113,8 +158,12 @@ export class Marks {
     set(mark, { transform: `translate(${spot.x.toFixed(1)} ${spot.y.toFixed(1)}) scale(${zoom})` });
     if (kind === "beat") return spot;
     set(mark.children[0], { x2: (-ux * flown) / zoom, y2: (-uy * flown) / zoom });
-    set(mark.children[2], Math.abs(uy) < 0.45 ? { "text-anchor": "middle", x: 0, y: ux > 0 ? 21 : -12 }
-      : { "text-anchor": uy < 0 ? "start" : "end", x: uy < 0 ? 12 : -12, y: 4 + 6 * ux });
+    set(
+      mark.children[2],
+      Math.abs(uy) < 0.45
+        ? { "text-anchor": "middle", x: 0, y: ux > 0 ? 21 : -12 }
+        : { "text-anchor": uy < 0 ? "start" : "end", x: uy < 0 ? 12 : -12, y: 4 + 6 * ux },
+    );
     return spot;
   }
 

@@ -23,11 +23,27 @@ export class Menu {
   open(owner: HTMLElement, title: string, items: Item[]): void {
     const { element } = this;
     this.owner = owner;
-    const buttons = items.map(([says, means, act]) => html("button", { click: () => { this.close(); act(); } }, html("b", {}, says), " ", html("small", {}, means)));
+    const buttons = items.map(([says, means, act]) =>
+      html(
+        "button",
+        {
+          click: () => {
+            this.close();
+            act();
+          },
+        },
+        html("b", {}, says),
+        " ",
+        html("small", {}, means),
+      ),
+    );
     element.replaceChildren(html("h2", { id: "menu-title" }, title), ...buttons);
     element.hidden = false;
     const { left, right, top } = owner.getBoundingClientRect();
-    element.style.setProperty("--x", `${right + 14 + element.offsetWidth < innerWidth ? right + 14 : left - 14 - element.offsetWidth}px`);
+    element.style.setProperty(
+      "--x",
+      `${right + 14 + element.offsetWidth < innerWidth ? right + 14 : left - 14 - element.offsetWidth}px`,
+    );
     element.style.setProperty("--y", `${clamp(top - 20, 8, innerHeight - element.offsetHeight - 8)}px`);
     (buttons[0] ?? element).focus({ preventScroll: true });
   }

@@ -19,11 +19,21 @@ export const ailmentOf = (moment: Moment, member: Member): string => {
   if (member.seat === "none") return "no member";
   if (!member.up) return "dead";
   const near = votersOf(moment).filter((name) => !member.apart.includes(name));
-  return [member.paused && "paused", near.length < majorityOf(moment) && "cut off", member.stuck ? "stuck disk" : member.slow > 0 && "slow disk"].filter(Boolean).join(", ");
+  return [
+    member.paused && "paused",
+    near.length < majorityOf(moment) && "cut off",
+    member.stuck ? "stuck disk" : member.slow > 0 && "slow disk",
+  ]
+    .filter(Boolean)
+    .join(", ");
 };
 
 const votesOf = ({ history }: Run, name: string, { term }: Member, now: number) =>
-  1 + history.messages.filter((message) => message.kind === "yes" && message.to === name && message.term === term && !message.lost && message.arrives <= now).length;
+  1 +
+  history.messages.filter(
+    (message) =>
+      message.kind === "yes" && message.to === name && message.term === term && !message.lost && message.arrives <= now,
+  ).length;
 
 /** Long names have smaller letters. Of a host's name the first part will do. */
 const nameplate = (name: string) => {
@@ -36,25 +46,49 @@ const memberView = ({ name, api, proxy, site }: ClusterNode, element: HTMLElemen
   const [timer, role, more] = [circle("timer", 37), html("em"), html("span")];
   set(timer, { pathLength: 100, transform: "rotate(-90 40 40)" });
   const guests = [api && "API", proxy && "proxy"].filter(Boolean).join(", ");
-  element.append(svg("svg", { viewBox: "0 0 80 80", "aria-hidden": "true" }, circle("track", 37), timer, circle("body", 31)),
-    nameplate(name), " ", guests && html("i", {}, guests), " ", html("small", {}, role, " ", more));
+  element.append(
+    svg("svg", { viewBox: "0 0 80 80", "aria-hidden": "true" }, circle("track", 37), timer, circle("body", 31)),
+    nameplate(name),
+    " ",
+    guests && html("i", {}, guests),
+    " ",
+    html("small", {}, role, " ", more),
+  );
   const draw = (run: Run, moment: Moment, now: number) => {
     const member = moment.get(name);
     if (!member) return set(element, { class: "node absent" });
     const { up, seat, term, due, patience, paused, stuck } = member;
     const { window, syncs } = run.history;
-    const waits = up && seat === "voter" && member.role !== "leader" && !paused && !stuck && now >= window[0] && now <= window[1];
+    const waits =
+      up && seat === "voter" && member.role !== "leader" && !paused && !stuck && now >= window[0] && now <= window[1];
     const left = clamp(due - now, 0, patience);
     const silent = waits && patience - left > 3.5 * run.cluster.heartbeat_ms;
     const syncing = syncs.some(([who, begin, end]) => begin <= now && now < end && who === name);
     const ailment = ailmentOf(moment, member);
-    const is = seat === "learner" ? "learns" : member.role === "follower" && !member.leader ? "has no leader" : ROLES[member.role];
+    const is =
+      seat === "learner"
+        ? "learns"
+        : member.role === "follower" && !member.leader
+          ? "has no leader"
+          : ROLES[member.role];
     set(element, { class: `node ${seat === "none" ? "absent" : up ? member.role : "dead"}${ailment && " ailing"}` });
-    set(timer, { "stroke-dasharray": `${waits ? ((100 * left) / patience).toFixed(1) : 0} 100`, class: silent ? "timer runs-out" : "timer" });
+    set(timer, {
+      "stroke-dasharray": `${waits ? ((100 * left) / patience).toFixed(1) : 0} 100`,
+      class: silent ? "timer runs-out" : "timer",
+    });
     write(role, ailment || is);
-    write(more, !up ? "" : syncing ? "writes to its disk"
-      : member.role === "candidate" ? `${isNarrow() ? "" : `term ${term}, `}${votesOf(run, name, member, now)} of ${votersOf(moment).length} votes`
-        : silent ? `${isNarrow() || member.role !== "follower" ? "" : "hears nobody, "}${seconds(left)} left` : `${site ? `${site}, ` : ""}term ${term}`);
+    write(
+      more,
+      !up
+        ? ""
+        : syncing
+          ? "writes to its disk"
+          : member.role === "candidate"
+            ? `${isNarrow() ? "" : `term ${term}, `}${votesOf(run, name, member, now)} of ${votersOf(moment).length} votes`
+            : silent
+              ? `${isNarrow() || member.role !== "follower" ? "" : "hears nobody, "}${seconds(left)} left`
+              : `${site ? `${site}, ` : ""}term ${term}`,
+    );
   };
   return { element, draw };
 };
@@ -64,12 +98,20 @@ const boxView = ({ name, api, proxy, site }: ClusterNode, cluster: Cluster, elem
   const kind = api ? "API server" : proxy && name !== "proxy" && "proxy";
   set(element, { class: "node box" });
   element.append(
-    svg("svg", { viewBox: "0 0 80 80", "aria-hidden": "true" }, svg("rect", { class: "body", x: 4, y: 12, width: 72, height: 56, rx: api ? 9 : 24 })),
-    only ? html("b", { class: "long" }, "API server") : nameplate(name), " ", api && proxy ? html("i", {}, "proxy") : "", " ",
-    html("small", {}, html("span", {}, !only && kind), " ", html("span", {}, site)));
+    svg(
+      "svg",
+      { viewBox: "0 0 80 80", "aria-hidden": "true" },
+      svg("rect", { class: "body", x: 4, y: 12, width: 72, height: 56, rx: api ? 9 : 24 }),
+    ),
+    only ? html("b", { class: "long" }, "API server") : nameplate(name),
+    " ",
+    api && proxy ? html("i", {}, "proxy") : "",
+    " ",
+    html("small", {}, html("span", {}, !only && kind), " ", html("span", {}, site)),
+  );
   return { element, draw: () => undefined };
 };
 
 /** @param element is filled: a button, if people can act on the node */
 export const nodeView = (node: ClusterNode, cluster: Cluster, element: HTMLElement): NodeView =>
-  (node.member ? memberView(node, element) : boxView(node, cluster, element));
+  node.member ? memberView(node, element) : boxView(node, cluster, element);

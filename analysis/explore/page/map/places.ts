@@ -29,19 +29,28 @@ const relax = (a: Spot, b: Spot, wanted: number, part: number) => {
   }
 };
 
-const extent = (spots: Spot[], axis: keyof Spot) => [Math.min, Math.max].map((pick) => pick(...spots.map((spot) => spot[axis])));
+const extent = (spots: Spot[], axis: keyof Spot) =>
+  [Math.min, Math.max].map((pick) => pick(...spots.map((spot) => spot[axis])));
 
-const scales = (spots: Spot[]) => AXES.map((axis) => FRAME[axis] / (extent(spots, axis).reduce((least, most) => most - least) || 1e-9));
+const scales = (spots: Spot[]) =>
+  AXES.map((axis) => FRAME[axis] / (extent(spots, axis).reduce((least, most) => most - least) || 1e-9));
 
 /** Turned so that they are largest in the frame, and stretched by half at most. */
 const fitted = (spots: Spot[]): Spot[] => {
-  const turns = Array.from({ length: 36 }, (_, i) => (i * Math.PI) / 36)
-    .map((angle) => spots.map(({ x, y }) => ({ x: x * Math.cos(angle) - y * Math.sin(angle), y: x * Math.sin(angle) + y * Math.cos(angle) })));
-  const best = turns.reduce((one, other) => (Math.min(...scales(other)) > 1.001 * Math.min(...scales(one)) ? other : one));
+  const turns = Array.from({ length: 36 }, (_, i) => (i * Math.PI) / 36).map((angle) =>
+    spots.map(({ x, y }) => ({
+      x: x * Math.cos(angle) - y * Math.sin(angle),
+      y: x * Math.sin(angle) + y * Math.cos(angle),
+    })),
+  );
+  const best = turns.reduce((one, other) =>
+    Math.min(...scales(other)) > 1.001 * Math.min(...scales(one)) ? other : one,
+  );
   const both = scales(best);
   AXES.forEach((axis, i) => {
     const middle = sum(extent(best, axis)) / 2;
-    for (const spot of best) spot[axis] = FRAME[axis] / 2 + (spot[axis] - middle) * Math.min(both[i], 1.5 * both[1 - i]);
+    for (const spot of best)
+      spot[axis] = FRAME[axis] / 2 + (spot[axis] - middle) * Math.min(both[i], 1.5 * both[1 - i]);
   });
   return best;
 };
@@ -53,29 +62,49 @@ export const arranged = (count: number, trips: number[][]): Spot[] => {
   // Few springs can get stuck, so they begin several times, and come to rest slowly.
   const few = count <= 12;
   const tries = (few ? [1, 2, 2.4, 4] : [2.4]).map((angle) => {
-    const spots = Array.from({ length: count }, (_, i) => ({ x: 50 * Math.cos(i * i * angle), y: 50 * Math.sin(i * i * angle) }));
-    for (let part = 0.4; part > 0.005; part *= few ? 0.96 : 0.8) for (const { a, b, length } of wanted) relax(spots[a], spots[b], length, part);
+    const spots = Array.from({ length: count }, (_, i) => ({
+      x: 50 * Math.cos(i * i * angle),
+      y: 50 * Math.sin(i * i * angle),
+    }));
+    for (let part = 0.4; part > 0.005; part *= few ? 0.96 : 0.8)
+      for (const { a, b, length } of wanted) relax(spots[a], spots[b], length, part);
     return { spots, strain: sum(wanted.map(({ a, b, length }) => (distance(spots[a], spots[b]) - length) ** 2)) };
   });
   return fitted(tries.reduce((one, other) => (other.strain < one.strain - 1 ? other : one)).spots);
 };
 
 const layOut = ({ nodes, links }: Cluster): Places => {
-  const spots = arranged(nodes.length, links.map(({ ends, rtt_ms }) => [...ends.map((name) => nodes.findIndex((node) => node.name === name)), rtt_ms]));
+  const spots = arranged(
+    nodes.length,
+    links.map(({ ends, rtt_ms }) => [...ends.map((name) => nodes.findIndex((node) => node.name === name)), rtt_ms]),
+  );
   for (let round = 0; round < 60; ++round) {
     for (const a of spots) for (const b of spots) if (a !== b && distance(a, b) < NEAREST) relax(a, b, NEAREST, 0.2);
     for (const spot of spots) for (const axis of AXES) spot[axis] = Math.max(0, Math.min(spot[axis], FRAME[axis]));
   }
   // The first member stands left, the first API server low.
-  const [member, api] = (["member", "api"] as const).map((kind) => spots[Math.max(0, nodes.findIndex((node) => node[kind]))]);
-  const mirrored = ({ x, y }: Spot) => ({ x: member.x > FRAME.x / 2 ? FRAME.x - x : x, y: api.y < FRAME.y / 2 ? FRAME.y - y : y });
+  const [member, api] = (["member", "api"] as const).map(
+    (kind) =>
+      spots[
+        Math.max(
+          0,
+          nodes.findIndex((node) => node[kind]),
+        )
+      ],
+  );
+  const mirrored = ({ x, y }: Spot) => ({
+    x: member.x > FRAME.x / 2 ? FRAME.x - x : x,
+    y: api.y < FRAME.y / 2 ? FRAME.y - y : y,
+  });
   return Object.fromEntries(nodes.map(({ name }, i) => [name, rounded(mirrored(spots[i]))]));
 };
 
 /** Where there is most room. */
 const freest = (places: Places): Spot => {
   const room = (spot: Spot) => Math.min(...Object.values(places).map((other) => distance(spot, other)));
-  return Array.from({ length: 21 * 10 }, (_, i) => ({ x: (i % 21) * 5, y: Math.floor(i / 21) * 5 })).reduce((best, spot) => (room(spot) > room(best) ? spot : best));
+  return Array.from({ length: 21 * 10 }, (_, i) => ({ x: (i % 21) * 5, y: Math.floor(i / 21) * 5 })).reduce(
+    (best, spot) => (room(spot) > room(best) ? spot : best),
+  );
 };
 
 /** Nodes keep the places that they were given. */
@@ -89,7 +118,9 @@ export const placesOf = (cluster: Cluster, given: Places = {}): Places => {
 
 /** ms for a unit of distance, and how to write a round trip in steps that suit it: 5 ms on the thesis' links. */
 const scaleOf = ({ links }: Cluster, places: Places) => {
-  const scale = sum(links.map(({ rtt_ms }) => rtt_ms)) / sum(links.map(({ ends: [a, b] }) => distance(places[a], places[b]))) || 0.01;
+  const scale =
+    sum(links.map(({ rtt_ms }) => rtt_ms)) / sum(links.map(({ ends: [a, b] }) => distance(places[a], places[b]))) ||
+    0.01;
   const step = 5 * 10 ** Math.floor(Math.log10(scale));
   return { scale, text: (rtt: number) => `${Number(Math.max(step / 5, step * Math.round(rtt / step)).toFixed(6))}ms` };
 };
@@ -97,10 +128,12 @@ const scaleOf = ({ links }: Cluster, places: Places) => {
 /** Each round trip of a node changes by as much as its way gets longer. */
 export const tripsAfterMove = (cluster: Cluster, before: Places, after: Places, name: string): Change[] => {
   const { scale, text } = scaleOf(cluster, before);
-  return cluster.links.filter(({ ends }) => ends.includes(name)).map(({ ends, rtt_ms }) => {
-    const [was, is] = [before, after].map((places) => distance(places[ends[0]], places[ends[1]]));
-    return { do: "round-trip", ends, rtt: text(rtt_ms + (is - was) * scale) };
-  });
+  return cluster.links
+    .filter(({ ends }) => ends.includes(name))
+    .map(({ ends, rtt_ms }) => {
+      const [was, is] = [before, after].map((places) => distance(places[ends[0]], places[ends[1]]));
+      return { do: "round-trip", ends, rtt: text(rtt_ms + (is - was) * scale) };
+    });
 };
 
 /** The round trips of one more node, at the place that `placesOf` will give it. */

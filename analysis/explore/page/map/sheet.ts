@@ -23,10 +23,17 @@ export const sheetOf = (map: HTMLElement): Sheet => {
   const [wide, high] = [(width - 2 * side) / frame.x, (height - top - bottom) / frame.y];
   const scale = { x: Math.min(wide, stretch * high), y: Math.min(high, stretch * wide) };
   const origin = { x: (width - frame.x * scale.x) / 2, y: top + (height - top - bottom - frame.y * scale.y) / 2 };
-  const inside = ({ x, y }: Spot) => ({ x: clamp(x, node / 2, width - node / 2), y: clamp(y, node / 2, height - node / 2 - 36 * by) });
+  const inside = ({ x, y }: Spot) => ({
+    x: clamp(x, node / 2, width - node / 2),
+    y: clamp(y, node / 2, height - node / 2 - 36 * by),
+  });
   return {
-    width, height, node, zoom: by,
+    width,
+    height,
+    node,
+    zoom: by,
     toPixels: (place) => inside({ x: origin.x + turned(place).x * scale.x, y: origin.y + turned(place).y * scale.y }),
-    toPlace: (pixels) => rounded(turned({ x: (inside(pixels).x - origin.x) / scale.x, y: (inside(pixels).y - origin.y) / scale.y })),
+    toPlace: (pixels) =>
+      rounded(turned({ x: (inside(pixels).x - origin.x) / scale.x, y: (inside(pixels).y - origin.y) / scale.y })),
   };
 };

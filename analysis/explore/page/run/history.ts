@@ -2,13 +2,27 @@
 // What an engine tells of a run: its answer to "history" (explorer.h). Times are ms since the measured load began, as those of faults.
 
 export type Kind =
-  | "write" | "read" | "answer" | "error" // a client's call and its end; each hop to and from a proxy is a message
+  | "write"
+  | "read"
+  | "answer"
+  | "error" // a client's call and its end; each hop to and from a proxy is a message
   | "pass" // MsgProp
-  | "copy" | "safe" | "has" | "lacks" // MsgApp with and without entries; MsgAppResp that accepts, and that rejects
+  | "copy"
+  | "safe"
+  | "has"
+  | "lacks" // MsgApp with and without entries; MsgAppResp that accepts, and that rejects
   | "snapshot" // MsgSnap
   | "beat" // MsgHeartbeat; its answer is left out
-  | "read-index" | "confirm" | "confirmed" | "read-at" // MsgReadIndex, a read's MsgHeartbeat and its answer, MsgReadIndexResp
-  | "pre-ask" | "pre-yes" | "pre-no" | "ask" | "yes" | "no" // MsgPreVote, MsgVote, and their answers
+  | "read-index"
+  | "confirm"
+  | "confirmed"
+  | "read-at" // MsgReadIndex, a read's MsgHeartbeat and its answer, MsgReadIndexResp
+  | "pre-ask"
+  | "pre-yes"
+  | "pre-no"
+  | "ask"
+  | "yes"
+  | "no" // MsgPreVote, MsgVote, and their answers
   | "over"; // MsgTimeoutNow
 
 export interface Message {

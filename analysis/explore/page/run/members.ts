@@ -39,7 +39,8 @@ export const livesOf = ({ changes }: History): Lives => {
   return lives;
 };
 
-export const momentOf = (lives: Lives, t: number): Moment => new Map([...lives].map(([name, life]) => [name, latest(life, t).is]));
+export const momentOf = (lives: Lives, t: number): Moment =>
+  new Map([...lives].map(([name, life]) => [name, latest(life, t).is]));
 
 /** The turns of all members since the load began, by time. */
 export const turnsOf = (lives: Lives, matters: (turn: Turn) => boolean): Turn[] =>
@@ -62,11 +63,18 @@ export const reachOf = (moment: Moment, name: string): string[] => {
 
 /** The most voters that one of them reaches. */
 export const largestGroup = (moment: Moment): string[] =>
-  votersOf(moment).map((name) => reachOf(moment, name)).sort((a, b) => b.length - a.length)[0] ?? [];
+  votersOf(moment)
+    .map((name) => reachOf(moment, name))
+    .sort((a, b) => b.length - a.length)[0] ?? [];
 
 /** Who leads, and reaches a majority that knows no later term. Others may still believe that they lead. */
-export const leaderOf = (moment: Moment): string | undefined => namesOf(moment, ({ role, term }, name) =>
-  role === "leader" && reachOf(moment, name).filter((other) => (moment.get(other)?.term ?? 0) <= term).length >= majorityOf(moment))[0];
+export const leaderOf = (moment: Moment): string | undefined =>
+  namesOf(
+    moment,
+    ({ role, term }, name) =>
+      role === "leader" &&
+      reachOf(moment, name).filter((other) => (moment.get(other)?.term ?? 0) <= term).length >= majorityOf(moment),
+  )[0];
 
 /** The term of an entry of a member's log; 0 if it has none there. */
 export const termAt = ({ terms, last }: Member, entry: number): number =>

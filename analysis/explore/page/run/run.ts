@@ -32,7 +32,9 @@ const conditionOf = (moment: Moment): Condition | undefined => {
   const leader = leaderOf(moment);
   if (leader === undefined) return undefined;
   const [voters, reach] = [votersOf(moment), reachOf(moment, leader)];
-  const slow = Object.fromEntries([...moment].filter(([, member]) => member.slow > 0).map(([name, member]) => [name, member.slow]));
+  const slow = Object.fromEntries(
+    [...moment].filter(([, member]) => member.slow > 0).map(([name, member]) => [name, member.slow]),
+  );
   return { leader, voters, away: voters.filter((name) => !reach.includes(name)), slow };
 };
 
@@ -61,22 +63,47 @@ export const sum = (values: number[]): number => values.reduce((all, value) => a
 const ENOUGH = 3;
 
 /** What the run's requests took on a way: the mean of a calm run, as in its results; the median of a phase. */
-const simulated = ({ history, summary, phases, cluster }: Run, phase: Phase, operation: Operation, way: Way): number | undefined => {
+const simulated = (
+  { history, summary, phases, cluster }: Run,
+  phase: Phase,
+  operation: Operation,
+  way: Way,
+): number | undefined => {
   const [from, to] = [Math.max(phase.t, history.window[0]), Math.min(phase.to, history.window[1])];
-  const requests = history.requests.filter(({ write, client, via, outcome, start }) =>
-    write === (operation === "write") && client === way.client && via === way.member && outcome === "ok" && start >= from && start < to);
+  const requests = history.requests.filter(
+    ({ write, client, via, outcome, start }) =>
+      write === (operation === "write") &&
+      client === way.client &&
+      via === way.member &&
+      outcome === "ok" &&
+      start >= from &&
+      start < to,
+  );
   // What was sent before a phase's first answer may have waited for the way to open.
   const open = phase === phases[0] ? 0 : requests[0]?.end;
-  const times = requests.filter(({ start }) => start >= open).map(({ start, end }) => end - start).sort((a, b) => a - b);
+  const times = requests
+    .filter(({ start }) => start >= open)
+    .map(({ start, end }) => end - start)
+    .sort((a, b) => a - b);
   if (phases.length > 1) return times.length < ENOUGH ? undefined : times[Math.floor((times.length - 1) / 2)];
   if (times.length === 0) return undefined;
-  const alike = cluster.nodes.filter(({ api }) => api).length === 1 && requests.every((each) => each.operation === requests[0].operation);
+  const alike =
+    cluster.nodes.filter(({ api }) => api).length === 1 &&
+    requests.every((each) => each.operation === requests[0].operation);
   return (alike && summary?.latency_ms?.[requests[0].operation]?.[way.member]?.mean) || sum(times) / times.length;
 };
 
 /** The member that gets a client's next requests, if one gets them all. Balancers that keep to one may keep to the wrong one. */
-const keptTo = ({ history }: Run, from: number, to: number, operation: Operation, client: string): string | undefined => {
-  const own = history.requests.filter((each) => each.client === client && each.write === (operation === "write") && each.via && each.start < to);
+const keptTo = (
+  { history }: Run,
+  from: number,
+  to: number,
+  operation: Operation,
+  client: string,
+): string | undefined => {
+  const own = history.requests.filter(
+    (each) => each.client === client && each.write === (operation === "write") && each.via && each.start < to,
+  );
   const next = own.findIndex(({ start }) => start >= from);
   const vias = (next < 0 ? [] : own.slice(next, next + ENOUGH)).map(({ via }) => via);
   return vias.every((via) => via === vias[0]) ? vias[0] : undefined;
@@ -92,13 +119,26 @@ export const waysAt = (run: Run, t: number, operation: Operation, draft: Cluster
   if (condition === undefined || run.cluster.costs.length === 0) return [];
   const moment = momentOf(run.lives, t);
   const ways = run.cluster.costs[condition][operation];
-  const since = Math.max(phase.t, Math.min(t, run.history.requests.findLast(({ start }) => start < phase.to)?.start ?? t));
-  const kept = new Map(ways.filter(({ share }) => share === 1).map(({ client }) => [client, keptTo(run, since, phase.to, operation, client)]));
-  return ways.map((way, i) => {
-    const share = kept.get(way.client) ? Number(kept.get(way.client) === way.member) : way.share;
-    const drafted = draft.costs[condition]?.[operation][i] ?? way;
-    return { ...drafted, share, ms: (simulated(run, phase, operation, way) ?? way.total_ms) + drafted.total_ms - way.total_ms };
-  }).filter(({ client, member }) => run.cluster.endpoints === "proxy" || !moment.get(member)?.apart.includes(client));
+  const since = Math.max(
+    phase.t,
+    Math.min(t, run.history.requests.findLast(({ start }) => start < phase.to)?.start ?? t),
+  );
+  const kept = new Map(
+    ways
+      .filter(({ share }) => share === 1)
+      .map(({ client }) => [client, keptTo(run, since, phase.to, operation, client)]),
+  );
+  return ways
+    .map((way, i) => {
+      const share = kept.get(way.client) ? Number(kept.get(way.client) === way.member) : way.share;
+      const drafted = draft.costs[condition]?.[operation][i] ?? way;
+      return {
+        ...drafted,
+        share,
+        ms: (simulated(run, phase, operation, way) ?? way.total_ms) + drafted.total_ms - way.total_ms,
+      };
+    })
+    .filter(({ client, member }) => run.cluster.endpoints === "proxy" || !moment.get(member)?.apart.includes(client));
 };
 
 /** None if no way is used. */
@@ -109,7 +149,17 @@ export const meanOf = (ways: TakenWay[]): number | undefined => {
 
 /** Each time from when nobody leads a majority to the first write that is answered under the next leader. */
 export const outagesOf = ({ phases, history: { requests, until } }: Course): [from: number, to: number][] =>
-  phases.filter(({ condition }, i) => condition === undefined && phases[i - 1]?.condition !== undefined).map(({ t }) => {
-    const led = phases.find((phase) => phase.t > t && phase.condition !== undefined)?.t ?? until;
-    return [t, Math.min(until, ...requests.filter(({ write, outcome, end }) => write && outcome === "ok" && end >= led).map(({ end }) => end))];
-  });
+  phases
+    .filter(({ condition }, i) => condition === undefined && phases[i - 1]?.condition !== undefined)
+    .map(({ t }) => {
+      const led = phases.find((phase) => phase.t > t && phase.condition !== undefined)?.t ?? until;
+      return [
+        t,
+        Math.min(
+          until,
+          ...requests
+            .filter(({ write, outcome, end }) => write && outcome === "ok" && end >= led)
+            .map(({ end }) => end),
+        ),
+      ];
+    });

@@ -47,7 +47,12 @@ export interface Choice {
   free_of_charge: string[]; // "disks", "processors"
   dollars_per_million?: number; // writes, if there is a price
   election_timeout_ms: number;
-  to_type: { topic: "build" | "timers" | "witness" | "leader" | "way-out"; title: string; says: string; lines: string[] }[]; // each of `lines` is a block to copy
+  to_type: {
+    topic: "build" | "timers" | "witness" | "leader" | "way-out";
+    title: string;
+    says: string;
+    lines: string[];
+  }[]; // each of `lines` is a block to copy
   failure?: string; // of its simulation; then only `name` is there
 }
 

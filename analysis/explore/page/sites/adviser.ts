@@ -6,7 +6,8 @@ import { complain, state, update, watch } from "../state";
 import type { Advice, AdviceQuestion, Choice } from "./advice";
 import { choicesOf, chosen } from "./placement";
 
-const isWhole = ({ simulated, losses }: Choice) => simulated && Object.values(losses).every((loss) => !loss.writes_go_on || loss.pause_s !== undefined);
+const isWhole = ({ simulated, losses }: Choice) =>
+  simulated && Object.values(losses).every((loss) => !loss.writes_go_on || loss.pause_s !== undefined);
 
 export class Adviser {
   private readonly known = new Map<string, Advice>(); // by the question's text
@@ -14,13 +15,16 @@ export class Adviser {
   private simulation = new AbortController();
 
   constructor(private readonly engine: Ask) {
-    watch(() => [state.situation.sites, state.situation.choice], () => this.follow(state.situation.sites, state.situation.choice).catch(complain));
+    watch(
+      () => [state.situation.sites, state.situation.choice],
+      () => this.follow(state.situation.sites, state.situation.choice).catch(complain),
+    );
   }
 
   /** What is known of a question, without waiting for a simulation. */
   async quickly(question: AdviceQuestion): Promise<Advice> {
     const text = JSON.stringify(question);
-    const advice = this.known.get(text) ?? await this.engine<Advice>("advise", question);
+    const advice = this.known.get(text) ?? (await this.engine<Advice>("advise", question));
     if (!this.known.has(text)) this.known.set(text, advice);
     return advice;
   }
@@ -43,12 +47,20 @@ export class Adviser {
     try {
       const first = await this.quickly(question);
       take(first);
-      const whole = choicesOf(first).filter(isWhole).map(({ name }) => name);
+      const whole = choicesOf(first)
+        .filter(isWhole)
+        .map(({ name }) => name);
       const also = [...whole, chosen(first, picked).name];
       if ([...choicesOf(first).slice(0, 3), chosen(first, picked)].every(isWhole)) return;
       await new Promise((later) => setTimeout(later, 300)); // the run on screen comes first
       const onPartial = whole.length === 0 ? take : () => {}; // they begin anew with the formula
-      take(await this.engine<Advice, Partial<Advice>>("advise", { ...question, simulate: true, also }, { signal, onPartial }));
+      take(
+        await this.engine<Advice, Partial<Advice>>(
+          "advise",
+          { ...question, simulate: true, also },
+          { signal, onPartial },
+        ),
+      );
     } finally {
       if (!signal.aborted) update({ confirming: false });
     }

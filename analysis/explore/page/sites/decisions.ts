@@ -26,15 +26,24 @@ export const placed = (): Placed | undefined => {
 
 /** As `watch`, for the parts of this view. A new advice, choice and size count as changes. */
 export const watchSites = (of: () => unknown[], draw: (placed: Placed) => void): void =>
-  watch(() => [state.advice, placed()?.choice, state.size, ...of()], () => {
-    const now = placed();
-    if (now) draw(now);
-  });
+  watch(
+    () => [state.advice, placed()?.choice, state.size, ...of()],
+    () => {
+      const now = placed();
+      if (now) draw(now);
+    },
+  );
 
 export class Decisions {
-  constructor(private readonly session: Session, private readonly player: Player) {
+  constructor(
+    private readonly session: Session,
+    private readonly player: Player,
+  ) {
     // Who has chosen nothing sees the best, also when the simulation finds another one.
-    watchSites(() => [state.busy], ({ run }) => run || state.busy || state.trouble || state.situation.choice || this.open({ choice: undefined }));
+    watchSites(
+      () => [state.busy],
+      ({ run }) => run || state.busy || state.trouble || state.situation.choice || this.open({ choice: undefined }),
+    );
   }
 
   /** Of the same table, and the same placement unless another is named. */
@@ -84,15 +93,35 @@ export class Decisions {
 
   itemsFor({ choice }: Placed, { name, members, api_servers }: Site): Item[] {
     const { writes_go_on, pause_s, longest_pause_s = 0 } = choice.losses[name];
-    const outcome = !writes_go_on ? "writes stop until it is back"
-      : pause_s && members.length > 0 ? `if it leads, writes go on after ${seconds(1000 * pause_s)}, at most ${seconds(1000 * longest_pause_s)}` : "writes go on";
-    const others = choice.sites.filter((site) => site.name !== name).flatMap((site) => site.api_servers.map(() => site.name));
+    const outcome = !writes_go_on
+      ? "writes stop until it is back"
+      : pause_s && members.length > 0
+        ? `if it leads, writes go on after ${seconds(1000 * pause_s)}, at most ${seconds(1000 * longest_pause_s)}`
+        : "writes go on";
+    const others = choice.sites
+      .filter((site) => site.name !== name)
+      .flatMap((site) => site.api_servers.map(() => site.name));
     const mayLead = members.length > 0 && this.leader() !== name && !choice.sites.some((site) => this.isCut(site.name));
     const items: (Item | false)[] = [
-      this.isCut(name) ? ["Power back", "it starts, and gets what it missed", () => this.switchPower(name)] : ["Cut the power", outcome, () => this.switchPower(name)],
-      mayLead && ["Make it lead", `a write takes ${ms(choice.leaders[name].mean_ms)} then`, () => this.open({ leads: name })],
-      api_servers.length === 0 ? ["Give it an API server", "writes begin there, too", () => this.ask({ api_servers: [...others, name] }, choice.name)]
-        : others.length > 0 && ["Take its API server away", "a member alone is enough to vote", () => this.ask({ api_servers: others }, choice.name)],
+      this.isCut(name)
+        ? ["Power back", "it starts, and gets what it missed", () => this.switchPower(name)]
+        : ["Cut the power", outcome, () => this.switchPower(name)],
+      mayLead && [
+        "Make it lead",
+        `a write takes ${ms(choice.leaders[name].mean_ms)} then`,
+        () => this.open({ leads: name }),
+      ],
+      api_servers.length === 0
+        ? [
+            "Give it an API server",
+            "writes begin there, too",
+            () => this.ask({ api_servers: [...others, name] }, choice.name),
+          ]
+        : others.length > 0 && [
+            "Take its API server away",
+            "a member alone is enough to vote",
+            () => this.ask({ api_servers: others }, choice.name),
+          ],
     ];
     return items.filter((item) => item !== false);
   }

@@ -11,23 +11,38 @@ import { pairsOf } from "./layout";
 import type { Example } from "./tables";
 
 const gist = ({ table: { sites, rtt_ms, warnings } }: Advice) => {
-  const [longest] = pairsOf([...sites.keys()]).map(([a, b]) => [rtt_ms[a][b] ?? 0, a, b]).sort((one, other) => other[0] - one[0]);
-  const way = longest ? `${sites.length} sites. The longest way is ${ms(longest[0])}, between ${sites[longest[1]]} and ${sites[longest[2]]}.` : "One site.";
+  const [longest] = pairsOf([...sites.keys()])
+    .map(([a, b]) => [rtt_ms[a][b] ?? 0, a, b])
+    .sort((one, other) => other[0] - one[0]);
+  const way = longest
+    ? `${sites.length} sites. The longest way is ${ms(longest[0])}, between ${sites[longest[1]]} and ${sites[longest[2]]}.`
+    : "One site.";
   return [way, ...warnings.map((warning) => `Mind: ${warning}`)].join("\n");
 };
 
 export const showOwnTable = (adviser: Adviser, decisions: Decisions, examples: Example[]): void => {
-  const [dialog, text, price] = [find<HTMLDialogElement>("paste"), find<HTMLTextAreaElement>("csv"), find<HTMLInputElement>("price")];
+  const [dialog, text, price] = [
+    find<HTMLDialogElement>("paste"),
+    find<HTMLTextAreaElement>("csv"),
+    find<HTMLInputElement>("price"),
+  ];
   let base: Partial<AdviceQuestion> = {};
   let reading: Promise<AdviceQuestion | undefined> = Promise.resolve(undefined);
   const judge = async () => {
     const dollars = Number(price.value.replace(",", ".").replace("$", ""));
     if (!(dollars >= 0)) throw new Error(`Expected a price such as 0.02, found "${price.value}".`);
-    const plain = { table: text.value, members: base.members, settings: base.settings, price_per_gb: dollars || undefined };
+    const plain = {
+      table: text.value,
+      members: base.members,
+      settings: base.settings,
+      price_per_gb: dollars || undefined,
+    };
     const advice = await adviser.quickly(plain);
     write(find("read"), gist(advice));
     // API servers stay where they are while the table has their sites.
-    return base.api_servers?.every((site) => advice.table.sites.includes(site)) ? { ...plain, api_servers: base.api_servers } : plain;
+    return base.api_servers?.every((site) => advice.table.sites.includes(site))
+      ? { ...plain, api_servers: base.api_servers }
+      : plain;
   };
   const read = () => {
     reading = reading.then(judge).catch((error) => write(find("read"), error.message) ?? undefined);
@@ -45,7 +60,11 @@ export const showOwnTable = (adviser: Adviser, decisions: Decisions, examples: E
     read();
   };
   for (const field of [text, price]) field.addEventListener("input", read);
-  find("examples").append(...examples.map(({ name, title, question }) => html("button", { class: "framed", "data-key": name, click: () => open(question) }, title)));
+  find("examples").append(
+    ...examples.map(({ name, title, question }) =>
+      html("button", { class: "framed", "data-key": name, click: () => open(question) }, title),
+    ),
+  );
   for (const id of ["own-table", "doubts"]) press(id, () => open(state.situation.sites));
   press("leave", () => dialog.close());
   press("use", async () => {

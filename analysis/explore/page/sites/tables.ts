@@ -10,10 +10,15 @@ export interface Example {
 
 export const examplesOf = (shipped: Record<string, string>): Example[] => [
   { name: "regions", title: "Five places in Europe", question: { table: shipped.regions } },
-  { name: "three-regions", title: "Three regions of a cloud provider", question: { table: shipped["three-regions"], price_per_gb: 0.02 } },
+  {
+    name: "three-regions",
+    title: "Three regions of a cloud provider",
+    question: { table: shipped["three-regions"], price_per_gb: 0.02 },
+  },
   { name: "two-sites", title: "Two data centres", question: { table: ",dc1,dc2\ndc1,,2\ndc2,2,\n" } },
   {
-    name: "witness", title: "Two data centres and a witness",
+    name: "witness",
+    title: "Two data centres and a witness",
     question: { table: ",dc1,dc2,witness\ndc1,,2,40\ndc2,2,,42\nwitness,40,42,\n", api_servers: ["dc1", "dc2"] },
   },
 ];

@@ -15,54 +15,86 @@ interface Campaign extends Turn {
   succeeds: boolean;
 }
 
-const campaignsOf = ({ lives, history, cluster }: Run): Campaign[] => [...lives].flatMap(([name, life]) => {
-  const asks = history.messages.filter(({ kind, from, sent }) => from === name && kind.endsWith("ask") && sent >= 0);
-  const answers = history.messages.filter(({ kind, to }) => to === name && /(yes|no)$/.test(kind));
-  const shifts = life.filter(({ t, was, is }) => t >= 0 && (was.role !== is.role || was.term !== is.term));
-  const begins = shifts.filter(({ is }) => is.role.endsWith("candidate"));
-  // A second PreVote changes nothing in the member: only its messages tell of it.
-  for (const { kind, sent } of asks) {
-    const { is } = latest(life, sent);
-    const known = begins.some(({ t }) => t <= sent && sent - t < cluster.election_ms / 2);
-    if (kind === "pre-ask" && is.role === "pre-candidate" && !known) begins.push({ t: sent, name, was: is, is });
-  }
-  return begins.sort((a, b) => a.t - b.t).map((turn, i) => {
-    const pre = turn.is.role === "pre-candidate";
-    const end = Math.min(begins[i + 1]?.t ?? Infinity, shifts.find(({ t }) => t > turn.t)?.t ?? Infinity);
-    const own = ({ kind, sent }: Message) => kind.startsWith("pre") === pre && sent >= turn.t && sent < end;
-    const succeeds = shifts.some(({ t, was, is }) => t >= turn.t && t <= end && was.role === turn.is.role && is.role === (pre ? "candidate" : "leader"));
-    return { ...turn, pre, end, asks: asks.filter(own), answers: answers.filter(own), succeeds };
-  });
-}).sort((a, b) => a.t - b.t);
+const campaignsOf = ({ lives, history, cluster }: Run): Campaign[] =>
+  [...lives]
+    .flatMap(([name, life]) => {
+      const asks = history.messages.filter(
+        ({ kind, from, sent }) => from === name && kind.endsWith("ask") && sent >= 0,
+      );
+      const answers = history.messages.filter(({ kind, to }) => to === name && /(yes|no)$/.test(kind));
+      const shifts = life.filter(({ t, was, is }) => t >= 0 && (was.role !== is.role || was.term !== is.term));
+      const begins = shifts.filter(({ is }) => is.role.endsWith("candidate"));
+      // A second PreVote changes nothing in the member: only its messages tell of it.
+      for (const { kind, sent } of asks) {
+        const { is } = latest(life, sent);
+        const known = begins.some(({ t }) => t <= sent && sent - t < cluster.election_ms / 2);
+        if (kind === "pre-ask" && is.role === "pre-candidate" && !known) begins.push({ t: sent, name, was: is, is });
+      }
+      return begins
+        .sort((a, b) => a.t - b.t)
+        .map((turn, i) => {
+          const pre = turn.is.role === "pre-candidate";
+          const end = Math.min(begins[i + 1]?.t ?? Infinity, shifts.find(({ t }) => t > turn.t)?.t ?? Infinity);
+          const own = ({ kind, sent }: Message) => kind.startsWith("pre") === pre && sent >= turn.t && sent < end;
+          const succeeds = shifts.some(
+            ({ t, was, is }) =>
+              t >= turn.t && t <= end && was.role === turn.is.role && is.role === (pre ? "candidate" : "leader"),
+          );
+          return { ...turn, pre, end, asks: asks.filter(own), answers: answers.filter(own), succeeds };
+        });
+    })
+    .sort((a, b) => a.t - b.t);
 
 /** Raft paper, section 5.4.1. */
-const isNewer = (one: Member, other: Member) => (termAt(one, one.last) - termAt(other, other.last) || one.last - other.last) > 0;
+const isNewer = (one: Member, other: Member) =>
+  (termAt(one, one.last) - termAt(other, other.last) || one.last - other.last) > 0;
 
 const refusal = (run: Run, { name, is, asks, answers, end }: Campaign): Step[] => {
   for (const { kind, from, sent } of answers) {
     const voter = momentOf(run.lives, sent).get(from);
-    if (kind.endsWith("no") && voter && isNewer(voter, is)) return [{ t: sent, says: `${from} says no: its log is newer than ${name}'s. Who may lack a safe entry must not lead.` }];
+    if (kind.endsWith("no") && voter && isNewer(voter, is))
+      return [
+        { t: sent, says: `${from} says no: its log is newer than ${name}'s. Who may lack a safe entry must not lead.` },
+      ];
   }
   // etcd raft/raft.go:Step, inLease
   for (const { to, arrives, lost } of asks) {
     const voter = momentOf(run.lives, arrives).get(to);
-    if (lost || arrives > end || !voter?.leader || voter.leader === to || voter.paused || voter.stuck || answers.some(({ from }) => from === to)) continue;
-    return [{ t: arrives, says: `${to} does not answer: it heard ${voter.leader} less than ${long(run.cluster.election_ms)} ago, and still takes it for the leader.` }];
+    if (
+      lost ||
+      arrives > end ||
+      !voter?.leader ||
+      voter.leader === to ||
+      voter.paused ||
+      voter.stuck ||
+      answers.some(({ from }) => from === to)
+    )
+      continue;
+    return [
+      {
+        t: arrives,
+        says: `${to} does not answer: it heard ${voter.leader} less than ${long(run.cluster.election_ms)} ago, and still takes it for the leader.`,
+      },
+    ];
   }
   return [];
 };
 
 const beginning = ({ name, pre, was, is }: Campaign, rivals: string[], again: boolean): string => {
   if (pre && rivals.length > 0) return `${name}'s timer runs out, too. It asks the same as ${list(rivals)}.`;
-  if (pre) return `${name}'s timer runs out. ${again ? "It asks again whether it would get the votes." : "It first asks whether it would get the votes. This PreVote changes no term."}`;
-  if (rivals.length > 0) return `${name} asks for votes, too, in the same term as ${list(rivals)}. Each has voted for itself.`;
-  if (was.role === "pre-candidate") return `A majority would vote for ${name}. So it begins term ${is.term}, votes for itself, and asks in earnest.`;
+  if (pre)
+    return `${name}'s timer runs out. ${again ? "It asks again whether it would get the votes." : "It first asks whether it would get the votes. This PreVote changes no term."}`;
+  if (rivals.length > 0)
+    return `${name} asks for votes, too, in the same term as ${list(rivals)}. Each has voted for itself.`;
+  if (was.role === "pre-candidate")
+    return `A majority would vote for ${name}. So it begins term ${is.term}, votes for itself, and asks in earnest.`;
   return `${name}'s timer runs out. ${again ? `It asks again, in a new term: ${is.term}.` : `It votes for itself in term ${is.term}, and asks the others.`}`;
 };
 
 const together = ({ pre, was, is }: Campaign, names: string): string => {
   if (pre) return `The timers of ${names} run out together. Each first asks whether it would get the votes: a PreVote.`;
-  return was.role === "pre-candidate" ? `A majority would vote for each. So ${names} begin term ${is.term}, and each votes for itself.`
+  return was.role === "pre-candidate"
+    ? `A majority would vote for each. So ${names} begin term ${is.term}, and each votes for itself.`
     : `The timers of ${names} run out together. Each votes for itself in term ${is.term}, and asks the others.`;
 };
 
@@ -71,25 +103,52 @@ const tell = (run: Run, campaign: Campaign, all: Campaign[]): Step[] => {
   const moment = momentOf(run.lives, t - INSTANT);
   const again = was.role === is.role || was.role === "candidate";
   if (majorityOf(moment) === 1) return [];
-  const over = run.history.messages.findLast(({ kind, to, term, lost, arrives }) => kind === "over" && to === name && term === is.term - 1 && !lost && arrives <= t);
+  const over = run.history.messages.findLast(
+    ({ kind, to, term, lost, arrives }) =>
+      kind === "over" && to === name && term === is.term - 1 && !lost && arrives <= t,
+  );
   if (over && was.role === "follower" && !pre) {
-    return [{ t: over.sent, says: `${name} has the whole log. ${over.from} tells it to take over.` },
-      { t, says: `${name} asks for votes at once, in term ${is.term}. In a hand-over the others may vote although they have a leader.` },
-      ...(succeeds ? [] : refusal(run, campaign))];
+    return [
+      { t: over.sent, says: `${name} has the whole log. ${over.from} tells it to take over.` },
+      {
+        t,
+        says: `${name} asks for votes at once, in term ${is.term}. In a hand-over the others may vote although they have a leader.`,
+      },
+      ...(succeeds ? [] : refusal(run, campaign)),
+    ];
   }
   const asks = pre ? "asks whether it would get the votes" : `asks for votes in term ${is.term}`;
   if (!succeeds && reachOf(moment, name).length < majorityOf(moment)) {
     const term = pre ? `so its term stays ${is.term}` : "and without PreVote each further try raises its term";
-    return was.role === is.role ? [] : [{ t, says: `${name} hears no leader, and ${asks}. It reaches no majority, ${term}.` }];
+    return was.role === is.role
+      ? []
+      : [{ t, says: `${name} hears no leader, and ${asks}. It reaches no majority, ${term}.` }];
   }
   const leader = leaderOf(moment);
   if (leader && !answers.some(({ kind }) => kind.endsWith("yes"))) {
-    return [{ t, says: `${name} has not heard ${leader} in time, and ${asks}. The others follow ${leader}: it gets none.` }];
+    return [
+      { t, says: `${name} has not heard ${leader} in time, and ${asks}. The others follow ${leader}: it gets none.` },
+    ];
   }
-  const alike = all.filter((other) => other.pre === pre && other.is.term === is.term && reachOf(moment, name).includes(other.name));
+  const alike = all.filter(
+    (other) => other.pre === pre && other.is.term === is.term && reachOf(moment, name).includes(other.name),
+  );
   const close = alike.filter((other) => Math.abs(other.t - t) < run.cluster.heartbeat_ms / 2);
-  const rivals = alike.filter((other) => other.name !== name && other.t < t && t - other.t < run.cluster.election_ms && moment.get(other.name)?.role === is.role);
-  const says = close.length > 1 ? together(campaign, list(close.map((each) => each.name).sort())) : beginning(campaign, rivals.map((each) => each.name), again);
+  const rivals = alike.filter(
+    (other) =>
+      other.name !== name &&
+      other.t < t &&
+      t - other.t < run.cluster.election_ms &&
+      moment.get(other.name)?.role === is.role,
+  );
+  const says =
+    close.length > 1
+      ? together(campaign, list(close.map((each) => each.name).sort()))
+      : beginning(
+          campaign,
+          rivals.map((each) => each.name),
+          again,
+        );
   return [...(close.indexOf(campaign) > 0 ? [] : [{ t, says }]), ...(succeeds ? [] : refusal(run, campaign))];
 };
 
@@ -97,10 +156,16 @@ const tell = (run: Run, campaign: Campaign, all: Campaign[]): Step[] => {
 const splitVotes = (run: Run, all: Campaign[]): Step[] => {
   const settled = new Set(turnsOf(run.lives, ({ is }) => is.role === "leader").map(({ is }) => is.term));
   return all.flatMap(({ is: { term }, answers }) => {
-    const no = answers.find(({ kind, from }) => kind === "no" && all.some((rival) => !rival.pre && rival.name === from && rival.is.term === term));
+    const no = answers.find(
+      ({ kind, from }) =>
+        kind === "no" && all.some((rival) => !rival.pre && rival.name === from && rival.is.term === term),
+    );
     if (!no || settled.has(term)) return [];
     settled.add(term);
-    return { t: no.sent, says: `Nobody has a second vote in the same term. A split vote: nobody wins term ${term}, and the timers decide again.` };
+    return {
+      t: no.sent,
+      says: `Nobody has a second vote in the same term. A split vote: nobody wins term ${term}, and the timers decide again.`,
+    };
   });
 };
 

@@ -12,8 +12,16 @@ import { capital, clientName } from "./words";
 
 /** @param request of an election: the first write that is answered after it */
 export const filmStoryOf = (run: Run, of: "request" | "election", request?: Request): Step[] => {
-  const own = !request ? [] : of === "request" ? oneRequest(run, request)
-    : [{ t: request.end, says: `${capital(clientName(run.cluster, request.client))} has its answer from ${request.via}. Writes go on.` }];
+  const own = !request
+    ? []
+    : of === "request"
+      ? oneRequest(run, request)
+      : [
+          {
+            t: request.end,
+            says: `${capital(clientName(run.cluster, request.client))} has its answer from ${request.via}. Writes go on.`,
+          },
+        ];
   const steps = [opening(run), ...faults(run), ...campaigns(run), ...leaders(run), ...own, ...failures(run)];
   return inOrder(steps.filter(({ t }) => t >= 0 && t <= run.history.until));
 };

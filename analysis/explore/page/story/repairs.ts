@@ -10,20 +10,28 @@ const isSnapshot = ({ was, is }: Turn) => is.snapshot > was.snapshot;
 
 export const isOverwritten = (turn: Turn): boolean => {
   const { was, is } = turn;
-  return was.up && is.up && was.last > was.commit && !isSnapshot(turn) && termAt(is, was.last) !== termAt(was, was.last);
+  return (
+    was.up && is.up && was.last > was.commit && !isSnapshot(turn) && termAt(is, was.last) !== termAt(was, was.last)
+  );
 };
 
 const comesBack = ({ was, is }: Turn) => works(is) && (!works(was) || is.apart.length < was.apart.length);
 
 /** When the message left that brought a turn about, but not before `since`. */
 const sentFor = ({ history }: Run, { t, name }: Turn, kind: Kind, since: number) =>
-  Math.max(since, history.messages.findLast((message) => message.kind === kind && message.to === name && !message.lost && message.arrives <= t)?.sent ?? t);
+  Math.max(
+    since,
+    history.messages.findLast(
+      (message) => message.kind === kind && message.to === name && !message.lost && message.arrives <= t,
+    )?.sent ?? t,
+  );
 
 const catchesUp = (run: Run, back: Turn): Step[] => {
   const { name } = back;
   const later = run.lives.get(name)?.filter(({ t }) => t >= back.t) ?? [];
   const grows = later.find(({ was, is }) => !works(is) || (was.up && is.last !== was.last));
-  if (!grows?.is.leader || grows.is.role === "leader" || !works(grows.is) || isSnapshot(grows) || isOverwritten(grows)) return [];
+  if (!grows?.is.leader || grows.is.role === "leader" || !works(grows.is) || isSnapshot(grows) || isOverwritten(grows))
+    return [];
   if (works(back.was) && !back.was.apart.includes(grows.is.leader)) return []; // it is another one who comes back
   const moment = momentOf(run.lives, back.t);
   const goal = moment.get(leaderOf(moment) ?? name)?.last ?? 0;
@@ -31,7 +39,10 @@ const catchesUp = (run: Run, back: Turn): Step[] => {
   if (!whole || goal <= grows.was.last || back.t < run.history.window[0] || whole.t > run.history.window[1]) return [];
   const missed = whole.is.last - grows.was.last;
   return [
-    { t: sentFor(run, grows, "copy", back.t), says: `${grows.is.leader} sends ${name} the ${missed === 1 ? "entry" : `${count(missed)} entries`} that it missed.` },
+    {
+      t: sentFor(run, grows, "copy", back.t),
+      says: `${grows.is.leader} sends ${name} the ${missed === 1 ? "entry" : `${count(missed)} entries`} that it missed.`,
+    },
     { t: whole.t, says: `${name} has caught up. Its log is repaired.` },
   ];
 };
@@ -41,14 +52,26 @@ const replaced = (run: Run, turn: Turn): Step[] => {
   const since = run.lives.get(name)?.findLast((each) => each.t <= t && comesBack(each))?.t ?? 0;
   if (isSnapshot(turn)) {
     const why = was.last === 0 ? "is new" : "was away too long";
-    return [{ t: sentFor(run, turn, "snapshot", since), says: `${name} ${why}: ${is.leader} no longer has the entries that it lacks, and sends its whole store.` },
-      { t, says: `This snapshot takes the place of ${name}'s log, up to entry ${is.snapshot}.` }];
+    return [
+      {
+        t: sentFor(run, turn, "snapshot", since),
+        says: `${name} ${why}: ${is.leader} no longer has the entries that it lacks, and sends its whole store.`,
+      },
+      { t, says: `This snapshot takes the place of ${name}'s log, up to entry ${is.snapshot}.` },
+    ];
   }
-  return [{ t: sentFor(run, turn, "copy", since), says: `The end of ${name}'s log never became safe. ${is.leader} sends its own entries for that place.` },
-    { t, says: `${name}'s log is overwritten, and so repaired. No client had been told that those entries were safe.` }];
+  return [
+    {
+      t: sentFor(run, turn, "copy", since),
+      says: `The end of ${name}'s log never became safe. ${is.leader} sends its own entries for that place.`,
+    },
+    { t, says: `${name}'s log is overwritten, and so repaired. No client had been told that those entries were safe.` },
+  ];
 };
 
 export const repairs = (run: Run): Step[] => [
   ...turnsOf(run.lives, comesBack).flatMap((turn) => catchesUp(run, turn)),
-  ...turnsOf(run.lives, (turn) => turn.is.leader !== "" && (isSnapshot(turn) || isOverwritten(turn))).flatMap((turn) => replaced(run, turn)),
+  ...turnsOf(run.lives, (turn) => turn.is.leader !== "" && (isSnapshot(turn) || isOverwritten(turn))).flatMap((turn) =>
+    replaced(run, turn),
+  ),
 ];

@@ -13,12 +13,16 @@ const MOST_WAYS = 3;
 const wordFor = ({ write }: Request) => (write ? "write" : "read");
 
 const choice = ({ endpoints, proxy, settings, nodes }: Cluster, { via, write }: Request, leader: string): string => {
-  if (endpoints === "proxy") return `A proxy hands it to ${proxy === "leader" && via === leader ? "the leader, " : ""}${via}.`;
+  if (endpoints === "proxy")
+    return `A proxy hands it to ${proxy === "leader" && via === leader ? "the leader, " : ""}${via}.`;
   if (endpoints === "local") return "It asks the member on its own machine.";
   if (nodes.filter(({ member }) => member).length === 1) return `There is only ${via} to ask.`;
   const balancer = settings["client.balancer"]?.value ?? "";
   const knows = balancer.startsWith("leader-aware");
-  if (knows && write) return via === leader ? `It goes straight to the leader, ${via}.` : `It does not know the leader yet, and asks ${via}.`;
+  if (knows && write)
+    return via === leader
+      ? `It goes straight to the leader, ${via}.`
+      : `It does not know the leader yet, and asks ${via}.`;
   if (knows || balancer === "round-robin") return `It asks one member after the other; now it is ${via}'s turn.`;
   return ["pinned", "pick-first"].includes(balancer) ? `It keeps to one member: ${via}.` : `It has chosen ${via}.`;
 };
@@ -26,32 +30,52 @@ const choice = ({ endpoints, proxy, settings, nodes }: Cluster, { via, write }: 
 const at = (message: Message | undefined, says: string): Step[] => (message ? [{ t: message.sent, says }] : []);
 
 const during = ({ history }: Run, { start, end }: Request, kind: Kind, fits: (message: Message) => boolean) =>
-  history.messages.find((message) => message.kind === kind && message.sent >= start && message.sent <= end && fits(message));
+  history.messages.find(
+    (message) => message.kind === kind && message.sent >= start && message.sent <= end && fits(message),
+  );
 
 const writeInside = (run: Run, request: Request, leader: string): Step[] => {
   const { via, id, entry = Infinity } = request;
   const moment = momentOf(run.lives, request.start);
   const [majority, voters] = [majorityOf(moment), votersOf(moment).length];
   const safe = run.lives.get(leader)?.find(({ is }) => is.commit >= entry);
-  const enough = voters === 1 ? `${leader} has it on its disk, and is a majority by itself`
-    : run.cluster.accounting === "thesis" && via !== leader ? `The thesis counts ${via} as having it, which etcd does not. That makes a majority`
-      : `Now ${count(majority)} of ${count(voters)} are known to have it. That is a majority`;
+  const enough =
+    voters === 1
+      ? `${leader} has it on its disk, and is a majority by itself`
+      : run.cluster.accounting === "thesis" && via !== leader
+        ? `The thesis counts ${via} as having it, which etcd does not. That makes a majority`
+        : `Now ${count(majority)} of ${count(voters)} are known to have it. That is a majority`;
   return [
-    ...at(during(run, request, "pass", (pass) => pass.request === id), `Only the leader may accept a write. ${via} passes it on to ${leader}.`),
-    ...at(during(run, request, "copy", ({ n = 0 }) => n >= entry), `${leader} writes it into its log, and sends a copy to every other member.`),
-    ...(safe ? [{ t: safe.t, says: `${enough}: the write is safe.${via === leader ? "" : ` ${leader} tells ${via}.`}` }] : []),
+    ...at(
+      during(run, request, "pass", (pass) => pass.request === id),
+      `Only the leader may accept a write. ${via} passes it on to ${leader}.`,
+    ),
+    ...at(
+      during(run, request, "copy", ({ n = 0 }) => n >= entry),
+      `${leader} writes it into its log, and sends a copy to every other member.`,
+    ),
+    ...(safe
+      ? [{ t: safe.t, says: `${enough}: the write is safe.${via === leader ? "" : ` ${leader} tells ${via}.`}` }]
+      : []),
   ];
 };
 
 const readInside = (run: Run, request: Request, leader: string, arrives: number): Step[] => {
   const { via } = request;
-  if (request.operation === "serializable_range") return [{ t: arrives, says: `The read is serializable: ${via} asks nobody. What it has may be old.` }];
+  if (request.operation === "serializable_range")
+    return [{ t: arrives, says: `The read is serializable: ${via} asks nobody. What it has may be old.` }];
   const asks = during(run, request, "read-index", ({ from, sent }) => from === via && sent >= arrives);
   const after = ({ sent }: Message) => sent >= (asks?.arrives ?? arrives);
   return [
     ...at(asks, `${via} may be behind. It asks ${leader} up to which entry the log is safe.`),
-    ...at(during(run, request, "confirm", after), `${leader} makes sure that it still leads: a majority must say so. Nothing is written.`),
-    ...at(asks && during(run, request, "read-at", (told) => told.to === via && after(told)), `A majority says so. ${leader} tells ${via} which entry it must have.`),
+    ...at(
+      during(run, request, "confirm", after),
+      `${leader} makes sure that it still leads: a majority must say so. Nothing is written.`,
+    ),
+    ...at(
+      asks && during(run, request, "read-at", (told) => told.to === via && after(told)),
+      `A majority says so. ${leader} tells ${via} which entry it must have.`,
+    ),
   ];
 };
 
@@ -61,16 +85,28 @@ export const isWork = (hop: string): boolean => /CPU|disk|handling|apply/.test(h
 const hopByHop = (run: Run, request: Request, leader: string): Step[] => {
   const { via, id, start, end } = request;
   const client = clientName(run.cluster, request.client);
-  const arrives = during(run, request, wordFor(request), (call) => call.request === id && call.to === via)?.arrives ?? start;
-  const hops = waysAt(run, start, wordFor(request)).find((way) => way.member === via && way.client === request.client)?.hops ?? [];
+  const arrives =
+    during(run, request, wordFor(request), (call) => call.request === id && call.to === via)?.arrives ?? start;
+  const hops =
+    waysAt(run, start, wordFor(request)).find((way) => way.member === via && way.client === request.client)?.hops ?? [];
   const distance = sum(hops.filter(({ name }) => !isWork(name)).map((hop) => hop.ms));
-  const why = distance > 0.99 * (end - start) ? "It is all distance." : `Of these, ${ms(distance)} are distance. The rest is work and waiting.`;
+  const why =
+    distance > 0.99 * (end - start)
+      ? "It is all distance."
+      : `Of these, ${ms(distance)} are distance. The rest is work and waiting.`;
   const answer = during(run, request, "answer", (each) => each.request === id);
   return [
     // The story's opening has the first part of the way.
-    { t: start > 0 ? start : arrives * 0.4, says: `${capital(client)} sends a ${wordFor(request)}. ${choice(run.cluster, request, leader)}` },
+    {
+      t: start > 0 ? start : arrives * 0.4,
+      says: `${capital(client)} sends a ${wordFor(request)}. ${choice(run.cluster, request, leader)}`,
+    },
     ...(request.write ? writeInside(run, request, leader) : readInside(run, request, leader, arrives)),
-    { t: answer?.sent ?? end, end, says: `${via} answers ${client}, which has waited ${ms(end - start)} in all.${hops.length > 0 ? ` ${why}` : ""}` },
+    {
+      t: answer?.sent ?? end,
+      end,
+      says: `${via} answers ${client}, which has waited ${ms(end - start)} in all.${hops.length > 0 ? ` ${why}` : ""}`,
+    },
   ];
 };
 
@@ -80,14 +116,20 @@ export const oneRequest = (run: Run, request: Request): Step[] => {
   const [first, leader] = [start, end].map((t) => leaderOf(momentOf(run.lives, t)));
   if (outcome === "ok" && start > 0 && leader && leader === first) return hopByHop(run, request, leader);
   const who = capital(clientName(run.cluster, client));
-  return [{ t: start, says: `${who} sends a ${wordFor(request)}.` },
-    ...(outcome === "ok" ? [{ t: end, says: `${who} has its answer from ${via}, after ${long(end - start)}.` }] : [])];
+  return [
+    { t: start, says: `${who} sends a ${wordFor(request)}.` },
+    ...(outcome === "ok" ? [{ t: end, says: `${who} has its answer from ${via}, after ${long(end - start)}.` }] : []),
+  ];
 };
 
 const inShort = (request: Request, leader: string): Step => {
   const { via, start, end } = request;
-  const how = request.operation === "serializable_range" ? via
-    : via === leader ? `${via} itself. Nothing to pass on, nobody to tell` : `${via}, which must ask ${leader}`;
+  const how =
+    request.operation === "serializable_range"
+      ? via
+      : via === leader
+        ? `${via} itself. Nothing to pass on, nobody to tell`
+        : `${via}, which must ask ${leader}`;
   return { t: start, end, says: `This ${wordFor(request)} goes to ${how}: ${ms(end - start)}.` };
 };
 
@@ -116,20 +158,31 @@ const causeOfFailure = (run: Run, { id, via, start, end }: Request): string => {
   const member = moment.get(via);
   if (later?.seat === "none") return `${via}, which was asked, has been removed.`;
   if (member?.paused || member?.stuck) return `${via}, which was asked, stood still.`;
-  if (member?.up && reachOf(moment, via).length < majorityOf(moment)) return `${via}, which was asked, reached no majority.`;
-  if (!member?.up || run.lives.get(via)?.some(({ t, is }) => t >= start && t <= end && !is.up)) return `${via}, which was asked, had stopped.`;
+  if (member?.up && reachOf(moment, via).length < majorityOf(moment))
+    return `${via}, which was asked, reached no majority.`;
+  if (!member?.up || run.lives.get(via)?.some(({ t, is }) => t >= start && t <= end && !is.up))
+    return `${via}, which was asked, had stopped.`;
   const pass = run.history.messages.find(({ kind, request }) => kind === "pass" && request === id);
   if (pass?.lost) return `${via} passed it on to ${pass.to}, where it never arrived.`;
-  return pass && momentOf(run.lives, pass.arrives).get(pass.to)?.paused ? `${via} passed it on to ${pass.to}, which stood still.` : "";
+  return pass && momentOf(run.lives, pass.arrives).get(pass.to)?.paused
+    ? `${via} passed it on to ${pass.to}, which stood still.`
+    : "";
 };
 
 /** The first request that fails after each fault. */
 export const failures = (run: Run): Step[] => {
-  const failed = run.history.requests.filter(({ outcome, start }) => start >= 0 && outcome !== "ok" && outcome !== "waits").sort((a, b) => a.end - b.end);
-  const firsts = [0, ...run.history.faults.map(({ start }) => start)].flatMap((t) => failed.find(({ end }) => end >= t) ?? []);
+  const failed = run.history.requests
+    .filter(({ outcome, start }) => start >= 0 && outcome !== "ok" && outcome !== "waits")
+    .sort((a, b) => a.end - b.end);
+  const firsts = [0, ...run.history.faults.map(({ start }) => start)].flatMap(
+    (t) => failed.find(({ end }) => end >= t) ?? [],
+  );
   return [...new Set(firsts)].map((request) => {
     const cause = causeOfFailure(run, request) || `The error is "${request.outcome}".`;
     const doubt = request.entry ? " Its sender can't tell whether it was written." : "";
-    return { t: request.end, says: `A ${wordFor(request)} fails, after ${long(request.end - request.start)}. ${cause}${doubt}` };
+    return {
+      t: request.end,
+      says: `A ${wordFor(request)} fails, after ${long(request.end - request.start)}. ${cause}${doubt}`,
+    };
   });
 };

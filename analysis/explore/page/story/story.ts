@@ -13,9 +13,13 @@ import { capital, count, long } from "./words";
 export const opening = ({ lives, cluster }: Run): Step => {
   const moment = momentOf(lives, 0);
   const [voters, leader] = [votersOf(moment), leaderOf(moment)];
-  if (voters.length === 1) return { t: 0, says: `${voters[0]} keeps the log alone. It needs nobody, and nobody can take its place.` };
+  if (voters.length === 1)
+    return { t: 0, says: `${voters[0]} keeps the log alone. It needs nobody, and nobody can take its place.` };
   const often = cluster.heartbeat_ms === 100 ? "ten times a second" : `every ${long(cluster.heartbeat_ms)}`;
-  return { t: 0, says: `${capital(count(voters.length))} members keep one log. ${leader ? `${leader} leads, and says so ${often}: the small dots.` : "Nobody leads."}` };
+  return {
+    t: 0,
+    says: `${capital(count(voters.length))} members keep one log. ${leader ? `${leader} leads, and says so ${often}: the small dots.` : "Nobody leads."}`,
+  };
 };
 
 /** What follows the first requests: the time line, and in a calm run an invitation. */
@@ -23,10 +27,16 @@ const afterwards = (run: Run, last: Step, calm: boolean): Step[] => {
   const t = last.end ?? last.t;
   const pause = Math.min(t - last.t, (run.history.until - t) / 3);
   const member = leaderOf(momentOf(run.lives, t));
-  const steps: Step[] = [{ t, says: "On the line below, each stroke is a request. It rises while it waits, and ends when it is answered." }];
+  const steps: Step[] = [
+    { t, says: "On the line below, each stroke is a request. It rises while it waits, and ends when it is answered." },
+  ];
   if (calm && member) {
-    steps.push({ t: t + pause, end: t + 2 * pause, says: `And now kill the leader. Click ${member}, or let the next step do it.`,
-      offers: (at) => ({ do: "crash", member, at: `${Math.ceil(at)}ms`, for: `${6 * run.cluster.election_ms}ms` }) });
+    steps.push({
+      t: t + pause,
+      end: t + 2 * pause,
+      says: `And now kill the leader. Click ${member}, or let the next step do it.`,
+      offers: (at) => ({ do: "crash", member, at: `${Math.ceil(at)}ms`, for: `${6 * run.cluster.election_ms}ms` }),
+    });
   }
   return steps;
 };
@@ -39,7 +49,9 @@ export const inOrder = (told: Step[]): Step[] => {
 };
 
 export const storyOf = (run: Run): Step[] => {
-  const events = [...faults(run), ...campaigns(run), ...leaders(run), ...repairs(run), ...failures(run)].filter(({ t }) => t >= 0 && t <= run.history.until);
+  const events = [...faults(run), ...campaigns(run), ...leaders(run), ...repairs(run), ...failures(run)].filter(
+    ({ t }) => t >= 0 && t <= run.history.until,
+  );
   const trouble = Math.min(...events.map(({ t }) => t));
   const first = firstRequests(run, trouble);
   const last = first.at(-1);

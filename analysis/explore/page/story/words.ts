@@ -3,7 +3,8 @@
 import type { Cluster } from "../run/cluster";
 
 /** Three digits, but whole milliseconds. */
-export const figure = (value: number): string => String(value >= 100 ? Math.round(value) : Number(Number(value.toPrecision(3)).toFixed(3)));
+export const figure = (value: number): string =>
+  String(value >= 100 ? Math.round(value) : Number(Number(value.toPrecision(3)).toFixed(3)));
 
 export const ms = (value: number): string => `${figure(value)}\u00a0ms`;
 
@@ -11,7 +12,8 @@ export const seconds = (value: number, digits = 1): string => `${(value / 1000).
 
 export const long = (value: number): string => (value < 1000 ? ms(value) : seconds(value));
 
-export const list = (words: string[]): string => (words.length < 2 ? words.join("") : `${words.slice(0, -1).join(", ")} and ${words.at(-1)}`);
+export const list = (words: string[]): string =>
+  words.length < 2 ? words.join("") : `${words.slice(0, -1).join(", ")} and ${words.at(-1)}`;
 
 export const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
@@ -24,5 +26,7 @@ export const clientsOf = ({ nodes }: Cluster): string[] => nodes.filter(({ api }
 /** "the API server", with its name if there are several. */
 export const clientName = (cluster: Cluster, name: string): string => {
   if (clientsOf(cluster).length === 1) return "the API server";
-  return cluster.nodes.some((node) => node.name === name && node.member) ? `the API server on ${name}` : `the API server ${name}`;
+  return cluster.nodes.some((node) => node.name === name && node.member)
+    ? `the API server on ${name}`
+    : `the API server ${name}`;
 };
