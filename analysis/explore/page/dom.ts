@@ -45,7 +45,8 @@ export const refill = (element: Element, children: Node[]): void => {
 };
 
 /**
- * The same for what changes by itself, while somebody may be pressing it: nodes stay, with their listeners, and take over what differs.
+ * The same for what changes by itself, while somebody may be pressing it: nodes stay, with their listeners, and take
+ * over what differs.
  * So equal keys must mean equal listeners.
  */
 export const renew = (element: Element, children: Node[]): void => {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// From what people do to what the page shows: a change makes a scenario, that goes into the address, and the address is simulated.
+// From what people do to what the page shows: a change makes a scenario, that goes into the address, and the address is
+// simulated.
 import type { Ask } from "./engine/engines";
 import { type Address, keepInAddress } from "./link/address";
 import type { Situation } from "./link/situation";
@@ -61,7 +62,8 @@ export class Session {
       ({ now, busy }) => [now, busy],
       ({ run: { history }, now, busy }) => {
         const [begin, end] = history.window;
-        const from = Math.max(0, Math.floor(now < begin ? now - (end - begin) / 3 : now)); // who goes back may go further
+        // who goes back may go further
+        const from = Math.max(0, Math.floor(now < begin ? now - (end - begin) / 3 : now));
         if ((now < begin || now > end) && from !== this.from && !busy && this.asked && !this.questions.signal.aborted)
           this.simulate(from);
       },
@@ -231,7 +233,8 @@ export class Session {
     const fail = (error: Error) => {
       if (error.name === "AbortError" || this.asked !== scenario) return;
       this.asked = undefined;
-      update({ trouble: error.message, run: undefined, steps: [], playing: false }); // the old run is not this scenario's
+      // the old run is not this scenario's
+      update({ trouble: error.message, run: undefined, steps: [], playing: false });
     };
     const simulation = this.historyOf(scenario, from, (told) => take(told, false).catch(complain))
       .then((told) => take(told, true))

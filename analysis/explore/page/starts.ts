@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The scenario of a situation that names none: that of its lab, lesson, topic, lecture, story or placement, or the page's start.
+// The scenario of a situation that names none: that of its lab, lesson, topic, lecture, story or placement, or the
+// page's start.
 import type { Ask } from "./engine/engines";
 import { partOf } from "./lessons/lecture";
 import { LECTURES } from "./lessons/lectures";

@@ -131,7 +131,8 @@ export const courseOf = (course: Course): HTMLElement => {
   const begin = Math.min(
     ...runs.flatMap(({ answered, failed }) => [answered, failed].map(([first]) => first?.[0] ?? end)),
   );
-  const whole: Range = [begin > end / 5 && begin < end ? begin - (end - begin) / 50 : 0, end]; // Kubernetes settles before its first request counts
+  // Kubernetes settles before its first request counts
+  const whole: Range = [begin > end / 5 && begin < end ? begin - (end - begin) / 50 : 0, end];
   const heights = heightsOf(
     runs.flatMap(({ answered }) => answered.map(([, ms]) => ms)).filter((ms) => ms > 0),
     0.25,

@@ -45,7 +45,9 @@ export const ticksOf = ([from, to]: Range, most: number, logarithmic = false): n
 
 const STEPS_UP = 5;
 
-/** An upright axis with round ends. It is logarithmic if the lowest `share` of the values would lie flat on its ground. */
+/**
+ * An upright axis with round ends. It is logarithmic if the lowest `share` of the values would lie flat on its ground.
+ */
 export const heightsOf = (
   values: number[],
   share: number,

@@ -25,7 +25,10 @@ const order = (a: Cell, b: Cell, direction: number) => {
   return direction * (typeof a === "number" && typeof b === "number" ? a - b : compare(String(a), String(b)));
 };
 
-/** The columns' names become buttons that sort, with a filter below each. @param show gets the numbers of the rows that pass */
+/**
+ * The columns' names become buttons that sort, with a filter below each.
+ * @param show gets the numbers of the rows that pass
+ */
 export const makeSearchable = (
   head: HTMLTableSectionElement,
   rows: Cell[][],

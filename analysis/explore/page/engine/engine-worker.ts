@@ -17,8 +17,8 @@ interface Scope {
 }
 
 /**
- * Gets the compiled module first, then questions, one at a time: path and JSON. Sends lines as explorer.h has them, or `died` with the
- * reason. own-engine.ts makes a text of this function, so it names nothing from outside.
+ * Gets the compiled module first, then questions, one at a time: path and JSON. Sends lines as explorer.h has them, or
+ * `died` with the reason. own-engine.ts makes a text of this function, so it names nothing from outside.
  */
 export const answerQuestions = (worker: Scope): void => {
   const LARGE = 500e6; // bytes; WebAssembly never gives memory back

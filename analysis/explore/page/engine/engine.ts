@@ -8,7 +8,8 @@ export interface Answer {
 }
 
 /**
- * Answers a question. `tell` gets what is known while it works, in the answer's shape. When the signal says so, it stops and throws.
+ * Answers a question. `tell` gets what is known while it works, in the answer's shape. When the signal says so, it
+ * stops and throws.
  * @throws NoAnswer if another engine may have an answer
  */
 export type Engine = (

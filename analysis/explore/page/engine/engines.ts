@@ -5,8 +5,8 @@ import { ownEngine } from "./own-engine";
 import { program } from "./program";
 
 /**
- * Asks what explorer.h lists. `onPartial` gets what is known so far of a simulation that goes on: its answer for the requests that
- * have ended, with `ended` and `total`.
+ * Asks what explorer.h lists. `onPartial` gets what is known so far of a simulation that goes on: its answer for the
+ * requests that have ended, with `ended` and `total`.
  * @throws Error with a sentence for the page, or the signal's reason
  */
 export type Ask = <Answer, Part = object>(what: string, question: object, asking?: Asking<Part>) => Promise<Answer>;
@@ -24,7 +24,10 @@ const tabIsBack = async () => {
     await new Promise((changed) => document.addEventListener("visibilitychange", changed, { once: true }));
 };
 
-/** Asks the first engine, and the next one if that has no answer. A question that got lost while the tab was away is asked again. */
+/**
+ * Asks the first engine, and the next one if that has no answer. A question that got lost while the tab was away is
+ * asked again.
+ */
 export const askOf =
   (...engines: Engine[]): Ask =>
   async <Answer, Part>(what: string, question: object, { signal, onPartial }: Asking<Part> = {}) => {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The page's own engine: the program as WebAssembly. Each question has a Web Worker for itself; to stop it is to end that.
+// The page's own engine: the program as WebAssembly. Each question has a Web Worker for itself; to stop it is to end
+// that.
 import { fromBase64, through } from "../link/bytes";
 import { type Answer, type Engine, NoAnswer } from "./engine";
 import { answerQuestions } from "./engine-worker";

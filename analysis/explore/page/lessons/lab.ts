@@ -19,7 +19,8 @@ export interface Task {
   hints: string[];
   questions: { key: string; ask: string; choices: string[] }[];
   may_change: string[];
-  hand_in?: { student: string; exam: boolean; seal: string; release: string }; // if `etcdlab lab start --page` has made this page
+  // if `etcdlab lab start --page` has made this page
+  hand_in?: { student: string; exam: boolean; seal: string; release: string };
   marked?: boolean; // false: only the teacher can mark it
 }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// What you need to know: a short text, while the page shows what it is about. The texts are in scenarios/labs/topics.json.
+// What you need to know: a short text, while the page shows what it is about. The texts are in
+// scenarios/labs/topics.json.
 import { html } from "../dom";
 import type { Situation } from "../link/situation";
 import { paragraph } from "./prose";

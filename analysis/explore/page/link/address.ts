@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// Keeps a situation in the page's address, so that Undo is the browser's Back. The situation changes at once, the address a moment
-// later: links are compressed.
+// Keeps a situation in the page's address, so that Undo is the browser's Back. The situation changes at once, the
+// address a moment later: links are compressed.
 import { fromLink, type Situation, toLink } from "./situation";
 
 export interface Address {
@@ -21,7 +21,10 @@ interface Entry {
   first: boolean;
 }
 
-/** @param arrived called soon for the first situation, and for each that the browser goes to; with a sentence if it could not be read */
+/**
+ * @param arrived called soon for the first situation, and for each that the browser goes to; with a sentence if it
+ * could not be read
+ */
 export const keepInAddress = (arrived: (trouble?: string) => void): Address => {
   let entry: Entry = { situation: {}, first: true };
   const link = async () => `${location.href.split("#", 1)[0]}#${await toLink(entry.situation)}`;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// What a link holds, and the link: "#1" and zlib's bytes of the JSON. They have a checksum, so that a damaged link is noticed.
+// What a link holds, and the link: "#1" and zlib's bytes of the JSON. They have a checksum, so that a damaged link is
+// noticed.
 import type { AdviceQuestion } from "../sites/advice";
 import { fromBase64, through, toBase64 } from "./bytes";
 

@@ -21,7 +21,10 @@ export const hatching = (): SVGElement =>
 const kindOf = (hop: string) =>
   isWork(hop) ? "work" : /quorum/.test(hop) ? "copy" : /client|proxy/.test(hop) ? "write" : "pass";
 
-/** The parts of a way's bar: the formula's hops, and what the simulation `took` beyond them. A kind is the class of a colour. */
+/**
+ * The parts of a way's bar: the formula's hops, and what the simulation `took` beyond them. A kind is the class of a
+ * colour.
+ */
 export const stretchesOf = (
   hops: { name: string; ms: number; node?: string }[],
   took: number,

@@ -83,7 +83,8 @@ export const placeLinks = (
   { node, zoom, width, height }: Sheet,
 ): void => {
   const lines = views.map(({ ends }) => ends.map((name) => spots[name]));
-  const label = { x: (views[0]?.label.offsetWidth ?? 0) / 2, y: 13 * zoom }; // half of its size, as are those of what is taken
+  // half of its size, as are those of what is taken
+  const label = { x: (views[0]?.label.offsetWidth ?? 0) / 2, y: 13 * zoom };
   const taken = Object.values(spots).flatMap(({ x, y }) => [
     { x, y, wide: node * 0.45, high: node * 0.45 },
     { x, y: y + node / 2 + 19 * zoom, wide: 26 * zoom, high: 15 * zoom },

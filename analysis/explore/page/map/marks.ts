@@ -47,7 +47,10 @@ const LOST: Look = ["error", CROSS, "lost"];
 /** More would hide each other. */
 const MOST_MARKS = 120;
 
-/** A receipt matters until a majority has the entry, a notice only where a client waits for it, a loss only if it is a request's. */
+/**
+ * A receipt matters until a majority has the entry, a notice only where a client waits for it, a loss only if it is a
+ * request's.
+ */
 const isAwaited = (run: Run, { kind, to, n = 0, sent, arrives, lost, request }: Message): boolean => {
   if (lost) return request !== undefined || (kind === "copy" && Boolean(momentOf(run.lives, sent).get(to)?.up));
   if (kind !== "safe" && kind !== "has") return true;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// Where nodes stand: the longer a round trip, the farther apart. And the other way round, for nodes that are moved or added.
+// Where nodes stand: the longer a round trip, the farther apart. And the other way round, for nodes that are moved or
+// added.
 import type { Places, Spot } from "../link/situation";
 import type { Change, Cluster } from "../run/cluster";
 import { sum } from "../run/run";

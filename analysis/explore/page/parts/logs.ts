@@ -33,7 +33,8 @@ export const showLogs = (): void => {
       [...momentOf(run.lives, now).values()].flatMap(({ last, commit, terms }) => [last, commit, terms]),
     ({ run, now }) => {
       const moment = momentOf(run.lives, now);
-      const atBegin = [...momentOf(run.lives, 0).values()].map(({ commit }) => commit); // what set the cluster up is left out
+      // what set the cluster up is left out
+      const atBegin = [...momentOf(run.lives, 0).values()].map(({ commit }) => commit);
       const longest = Math.max(...[...moment.values()].map(({ last }) => last));
       const first = Math.max(1, longest - room + 1, Math.min(longest, Math.max(...atBegin)));
       find("entries").replaceChildren(

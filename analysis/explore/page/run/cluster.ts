@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// What an engine tells of a scenario without simulating it, and the changes that it makes: "cluster" and "change" (explorer.h).
+// What an engine tells of a scenario without simulating it, and the changes that it makes: "cluster" and "change"
+// (explorer.h).
 
 export interface ClusterNode {
   name: string;
@@ -45,7 +46,10 @@ export interface Cluster {
   description: string;
   nodes: ClusterNode[];
   links: Link[];
-  /** By path: member.{version,disk,cpu,heartbeat_interval,election_timeout}, client.balancer, workload.{rate,count}, leader, transport, seed. */
+  /**
+   * By path: member.{version,disk,cpu,heartbeat_interval,election_timeout}, client.balancer, workload.{rate,count},
+   * leader, transport, seed.
+   */
   settings: Record<string, Setting | undefined>;
   heartbeat_ms: number;
   election_ms: number;
@@ -59,7 +63,9 @@ export interface Cluster {
 
 export type Strike = "crash" | "pause" | "cut-off" | "slow-disk" | "move-leader";
 
-/** Times and round trips are texts with a unit, as in scenarios: "3380ms". `fault` is an index in the scenario's list. */
+/**
+ * Times and round trips are texts with a unit, as in scenarios: "3380ms". `fault` is an index in the scenario's list.
+ */
 export type Change =
   | { do: Strike; member: string; at: string; for?: string }
   | { do: "site-loss"; site: string; at: string; for?: string }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// What an engine tells of a run: its answer to "history" (explorer.h). Times are ms since the measured load began, as those of faults.
+// What an engine tells of a run: its answer to "history" (explorer.h). Times are ms since the measured load began, as
+// those of faults.
 
 export type Kind =
   | "write"
@@ -84,12 +85,16 @@ export interface Fault {
 export interface History {
   begin: number; // the simulated time, in ms, that is 0 here
   until: number;
-  /** A long run has too much to tell. Outside this time there are no routine changes, no syncs, and only messages of elections and snapshots. */
+  /**
+   * A long run has too much to tell. Outside this time there are no routine changes, no syncs, and only messages of
+   * elections and snapshots.
+   */
   window: [from: number, to: number];
   /** By time, from the start of the run. A member's first change has all fields. */
   changes: [t: number, member: string, change: Partial<Member>][];
   messages: Message[]; // by `sent`
-  requests: Request[]; // by `start`; outside the window some 1000 stand for all, with the slowest and failed ones among them
+  // by `start`; outside the window some 1000 stand for all, with the slowest and failed ones among them
+  requests: Request[];
   syncs: [member: string, begin: number, end: number][]; // of logs, if they take time; by `begin`
   faults: Fault[]; // by `start`
 }

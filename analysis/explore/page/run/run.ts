@@ -93,7 +93,10 @@ const simulated = (
   return (alike && summary?.latency_ms?.[requests[0].operation]?.[way.member]?.mean) || sum(times) / times.length;
 };
 
-/** The member that gets a client's next requests, if one gets them all. Balancers that keep to one may keep to the wrong one. */
+/**
+ * The member that gets a client's next requests, if one gets them all. Balancers that keep to one may keep to the wrong
+ * one.
+ */
 const keptTo = (
   { history }: Run,
   from: number,

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The question "advise" (explorer.h) and its answer, which is that of `etcdlab advise --json`. Sites are called as in the table.
+// The question "advise" (explorer.h) and its answer, which is that of `etcdlab advise --json`. Sites are called as in
+// the table.
 
 export interface AdviceQuestion {
   table: string; // its text

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// Gets the advice for the situation's table: by formula at once, then as the simulation confirms it. That takes the best three
-// choices, and those that are picked.
+// Gets the advice for the situation's table: by formula at once, then as the simulation confirms it. That takes the
+// best three choices, and those that are picked.
 import type { Ask } from "../engine/engines";
 import { complain, state, update, watch } from "../state";
 import type { Advice, AdviceQuestion, Choice } from "./advice";

@@ -37,7 +37,10 @@ const crowding = (boxes: Box[], gap: number) =>
     }),
   );
 
-/** Outlines go from their places towards a ring around the map's middle, no farther than it takes. @param size the map's */
+/**
+ * Outlines go from their places towards a ring around the map's middle, no farther than it takes.
+ * @param size the map's
+ */
 export const spreadOut = (boxes: Box[], size: Spot, gap: number): Box[] => {
   const middle = { x: sum(boxes.map(({ x }) => x)) / boxes.length, y: sum(boxes.map(({ y }) => y)) / boxes.length };
   const angleOf = ({ x, y }: Spot) => Math.atan2(y - middle.y, x - middle.x);

@@ -29,7 +29,10 @@ export const laneName = (choice: Choice, member: string): string | undefined => 
 export const tripOf = ({ table: { sites, rtt_ms } }: Advice, a: string, b: string): number | undefined =>
   rtt_ms[sites.indexOf(a)]?.[sites.indexOf(b)] ?? undefined;
 
-/** What makes a run of a placement's scenario: ten writes a second, and perhaps a power cut after 2 s, for six election timeouts. */
+/**
+ * What makes a run of a placement's scenario: ten writes a second, and perhaps a power cut after 2 s, for six election
+ * timeouts.
+ */
 export const runChanges = (choice: Choice, leads?: string, lost?: string): Change[] => {
   const called = (name?: string) => choice.sites.find((site) => site.name === name);
   const lasts = 6 * choice.election_timeout_ms;
