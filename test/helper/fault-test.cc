@@ -490,7 +490,7 @@ const std::vector<std::string> BUSY = {"client.balancer=round-robin",
                                        "client.pinned_endpoint=null",
                                        "workload.concurrency=64",
                                        "workload.rate=null",
-                                       "workload.count=20000"};
+                                       "workload.count=7000"}; // until e2 is back
 const std::string STOP_E2 = R"([{"type":"graceful-stop","target":"e2","at":"1.05s","for":"1s"}])";
 
 TEST_F(Fault, GracefulStopCutsOffTheCallsThatAreUnderWay)

@@ -65,11 +65,12 @@ TEST(Figures, TheLinkBetweenTheFollowersChangesNothing)
     {
         const std::string operation =
             std::string(name) == "linearizable-reads" ? "linearizable_range" : "put";
-        const auto shipped = RunShipped(name);
+        const std::string few = "workload.count=30"; // the latencies repeat with every third
+        const auto shipped = RunShipped(name, {few});
         for (const char* rtt : {"1ms", "1s"})
         {
             SCOPED_TRACE(std::string(name) + " " + rtt);
-            const auto changed = RunShipped(name, {std::string("links.e1-e3.rtt=") + rtt});
+            const auto changed = RunShipped(name, {few, std::string("links.e1-e3.rtt=") + rtt});
             EXPECT_NEAR(changed.Mean(operation), shipped.Mean(operation), 0.01);
         }
     }

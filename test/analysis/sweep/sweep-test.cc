@@ -241,16 +241,16 @@ TEST_F(SweepTest, KilledAtAnyMomentItGoesOnToTheSameRows)
 TEST_F(SweepTest, AskedToStopItKeepsWhatHasEnded)
 {
     const auto sweep = MakeSweep(R"("replications": 20)");
-    const auto slow = [](const Sweep& s, RunKey run) {
+    // One of the runs presses Ctrl-C, so that some have ended by then however busy the machine is.
+    const auto slow = [parent = ::getpid()](const Sweep& s, RunKey run) {
+        if (run.point == 1 && run.replication == 1)
+        {
+            ::kill(parent, SIGINT);
+        }
         std::this_thread::sleep_for(std::chrono::milliseconds(20));
         return Quick(s, run);
     };
-    std::thread killer([] {
-        std::this_thread::sleep_for(std::chrono::milliseconds(300));
-        ::kill(::getpid(), SIGINT);
-    });
     EXPECT_THROW(Run(sweep, "a.db", {.jobs = 2, .simulate = slow}), Interrupted);
-    killer.join();
     const auto rows = SweepStore(m_directory.Path() / "a.db", sweep.plan, sweep.scenario).Rows();
     EXPECT_GT(rows.size(), 0U);
     EXPECT_LT(rows.size(), 200U);
