@@ -2,6 +2,7 @@
 #include "analysis/emulate/side-by-side.h"
 
 #include "analysis/results/text.h"
+#include "analysis/run/run-outcomes.h"
 
 #include <algorithm>
 #include <cmath>

@@ -14,6 +14,8 @@ namespace etcdlab
 namespace
 {
 
+using Names = std::vector<std::string>;
+
 using namespace std::chrono_literals;
 namespace fs = std::filesystem;
 
@@ -209,7 +211,6 @@ TEST(Scenario, SomeStackedMembersHaveNoApiServer)
                                     apiServers + "}}",
                                 "x.json");
     };
-    using Names = std::vector<std::string>;
     const auto masters = read(R"(["cp1", "cp2"])");
     EXPECT_EQ(masters.ClientNodes(), (Names{"cp1", "cp2"}));
     EXPECT_EQ(masters.Nodes(), (Names{"cp1", "arb", "cp2"}));
@@ -313,7 +314,6 @@ TEST(Scenario, ProxiesMayHaveMachinesOfTheirOwn)
                                     on + "}}",
                                 "x.json");
     };
-    using Names = std::vector<std::string>;
     EXPECT_EQ(read(R"("localhost")").ProxyNodes(), (Names{"api1", "api2"}));
     const auto one = read(R"("lb")");
     EXPECT_EQ(one.Nodes(), (Names{"api1", "api2", "e1", "e2", "e3", "lb"}));

@@ -15,6 +15,8 @@ namespace etcdlab
 namespace
 {
 
+using Names = std::vector<std::string>;
+
 const std::string ONE_OF_THREE =
     ETCDLAB_SOURCE_DIR "/test/analysis/import/pages/one-of-three/10.0.0.1.txt";
 
@@ -47,7 +49,6 @@ TEST_F(MemberPages, AreNamedByWhatTellsThemApart)
         }
         return all;
     };
-    using Names = std::vector<std::string>;
     EXPECT_EQ(names({Write("etcd-1.example.com.txt", "a"), Write("etcd-2.example.com.txt", "b")}),
               (Names{"etcd-1.example.com", "etcd-2.example.com"}));
     EXPECT_EQ(names({Write("m1/metrics.txt", "a"), Write("m2/metrics.txt", "b")}),

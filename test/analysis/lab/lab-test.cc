@@ -265,7 +265,7 @@ TEST(Lab, ShowsAChangeOfWhatIsGiven)
 /// What reading complains of.
 template <class Read>
 std::string
-Complaint(Read read)
+LabComplaint(Read read)
 {
     return WhatIsThrown<InputError>([&] { read(); }, "nothing");
 }
@@ -301,7 +301,7 @@ TEST(Lab, TheWayOfTypingCostsNothing)
 TEST(Lab, MistakesInAnswersAndLabsAreNamedWithTheirPlace)
 {
     const auto answers = [](const char* text) {
-        return Complaint([&] { ReadAnswers(TheLab(), text, "answers.json"); });
+        return LabComplaint([&] { ReadAnswers(TheLab(), text, "answers.json"); });
     };
     EXPECT_EQ(answers("{\n \"mean_s\": 1 }"),
               "answers.json:2: /mean_s: unknown key \"mean_s\": did you mean \"mean_ms\"? Known: "
@@ -310,7 +310,7 @@ TEST(Lab, MistakesInAnswersAndLabsAreNamedWithTheirPlace)
               "answers.json:1: expected an object {...} with the answers, found an empty list");
 
     const auto lab = [](const std::string& mark) {
-        return Complaint([&] {
+        return LabComplaint([&] {
             ReadLab(
                 R"({"title": "x", "text": [], "scenario": "s.json", "answers": {"a": "?"}, "marks": [)" +
                     mark + "]}",

@@ -13,7 +13,7 @@ namespace
 
 /// Three distances, two routes, two losses; each mean is the distance, and one more behind the proxy.
 ReportedSweep
-Sweep()
+SampleSweep()
 {
     ReportedSweep sweep{.name = "s",
                         .parameters = {"distance_ms", "loss", "route"},
@@ -39,7 +39,7 @@ Sweep()
 
 TEST(SweepPlot, ChoosesAxisPanelsAndLines)
 {
-    const auto plot = MakePlot(Sweep(), {});
+    const auto plot = MakePlot(SampleSweep(), {});
     EXPECT_EQ(plot.choice.x, "distance_ms") << "the number with the most values";
     EXPECT_EQ(plot.panels, (std::vector<std::string>{"loss 0", "loss 0.5"}));
     EXPECT_EQ(plot.lines, (std::vector<std::string>{"direct", "proxy"}));
@@ -55,11 +55,11 @@ TEST(SweepPlot, ChoosesAxisPanelsAndLines)
 TEST(SweepPlot, PanelsHaveOneScaleAndSamplesNoLines)
 {
     // From 5 - 12.7 to 21 + 12.7, and 3 % more at each end; the first panel alone has no 21.
-    const auto script = GnuplotScript(MakePlot(Sweep(), {}), "s");
+    const auto script = GnuplotScript(MakePlot(SampleSweep(), {}), "s");
     EXPECT_NE(script.find("set yrange [-8.948"), script.rfind("set yrange [-8.948")) << script;
-    EXPECT_EQ(GnuplotScript(MakePlot(Sweep(), {.ownScales = true}), "s").find("range"),
+    EXPECT_EQ(GnuplotScript(MakePlot(SampleSweep(), {.ownScales = true}), "s").find("range"),
               std::string::npos);
-    auto sampled = Sweep();
+    auto sampled = SampleSweep();
     sampled.sampled = {0};
     EXPECT_EQ(GnuplotScript(MakePlot(sampled, {}), "s").find("yerrorlines"), std::string::npos);
 }
@@ -67,14 +67,14 @@ TEST(SweepPlot, PanelsHaveOneScaleAndSamplesNoLines)
 TEST(SweepPlot, ShowsWhatIsAskedFor)
 {
     const auto plot = MakePlot(
-        Sweep(),
+        SampleSweep(),
         {.x = "route", .metrics = {}, .panels = {"distance_ms"}, .only = {{"loss", "0.5"}}});
     EXPECT_EQ(plot.panels.size(), 3U);
     EXPECT_EQ(plot.lines, std::vector<std::string>{""});
     EXPECT_EQ(plot.words, (std::vector<std::string>{"direct", "proxy"}));
     EXPECT_NE(GnuplotScript(plot, "it's").find("'it''s.csv'"), std::string::npos);
     const auto complaint = [](PlotChoice choice) {
-        return WhatIsThrown<InputError>([&] { MakePlot(Sweep(), std::move(choice)); });
+        return WhatIsThrown<InputError>([&] { MakePlot(SampleSweep(), std::move(choice)); });
     };
     EXPECT_EQ(complaint({.x = "distance", .metrics = {}, .panels = {}, .only = {}}),
               "unknown parameter \"distance\": did you mean \"distance_ms\"? Known: distance_ms, "
@@ -85,7 +85,7 @@ TEST(SweepPlot, ShowsWhatIsAskedFor)
 
 TEST(SweepPlot, FindsALinesRowsWhateverItIsCalled)
 {
-    auto sweep = Sweep();
+    auto sweep = SampleSweep();
     for (auto& point : sweep.points)
     {
         point.values[2] = point.values[2] == "proxy" ? "leader, \"proxy\"" : "leader, plain";
@@ -103,7 +103,7 @@ TEST(SweepPlot, FindsALinesRowsWhateverItIsCalled)
 
 TEST(SweepPlot, LeavesOutWhatAPointDoesNotHave)
 {
-    auto sweep = Sweep();
+    auto sweep = SampleSweep();
     sweep.metrics = {"lacking_ms", "put_ms"};
     for (auto& point : sweep.points)
     {

@@ -32,7 +32,7 @@ Read(const std::string& members)
 
 /// All points' settings, as "a=1 b=2".
 std::vector<std::string>
-Points(const std::string& members)
+PointSettings(const std::string& members)
 {
     std::vector<std::string> points;
     for (const auto& point : Read(members).points)
@@ -51,17 +51,17 @@ using Texts = std::vector<std::string>;
 
 TEST(SweepPlan, AGridHasAllCombinationsTheLastKeyFastest)
 {
-    EXPECT_EQ(Points(R"("axes": [{"grid": {"a": [1, 2], "b": ["x", "y"]}}])"),
+    EXPECT_EQ(PointSettings(R"("axes": [{"grid": {"a": [1, 2], "b": ["x", "y"]}}])"),
               (Texts{"a=1 b=x", "a=1 b=y", "a=2 b=x", "a=2 b=y"}));
 }
 
 TEST(SweepPlan, SettingsCalculateWithVariables)
 {
     EXPECT_EQ(
-        Points(
+        PointSettings(
             R"("settings": {"x.rtt": "$far / 2"}, "axes": [{"grid": {"$far": ["10ms", "20ms"]}}])"),
         (Texts{"x.rtt=5ms", "x.rtt=10ms"}));
-    EXPECT_EQ(Points(R"("axes": [{"grid": {"$far": ["10ms"]}},
+    EXPECT_EQ(PointSettings(R"("axes": [{"grid": {"$far": ["10ms"]}},
                                  {"variants": {"$way": {"a": {"x": "2 * $far"}, "b": {"y": {"z": ["$far", "$more"]}}}}}],
                         "derived": {"$more": "$far + $extra", "$extra": "($way == 'b') * 1ms"})"),
               (Texts{"x=20ms", R"(y={"z":["10ms","11ms"]})"}))
@@ -90,10 +90,10 @@ TEST(SweepPlan, AQuantileBringsTheNumberOfItsRequests)
 
 TEST(SweepPlan, ARangeIsCutEvenlyOrByFactors)
 {
-    EXPECT_EQ(Points(R"("axes": [{"grid": {"a": {"from": 0.1, "to": 0.4, "count": 4}}}])"),
+    EXPECT_EQ(PointSettings(R"("axes": [{"grid": {"a": {"from": 0.1, "to": 0.4, "count": 4}}}])"),
               (Texts{"a=0.1", "a=0.2", "a=0.3", "a=0.4"}));
     EXPECT_EQ(
-        Points(
+        PointSettings(
             R"("axes": [{"grid": {"a": {"from": "10ms", "to": "1s", "count": 3, "scale": "log"}}}])"),
         (Texts{"a=10ms", "a=100ms", "a=1s"}));
 }
@@ -101,7 +101,7 @@ TEST(SweepPlan, ARangeIsCutEvenlyOrByFactors)
 TEST(SweepPlan, ValuesBetweenARangesEndsAreRoundedAsTheSettingNeedsIt)
 {
     const auto values = [](const std::string& setting, const std::string& range) {
-        return Points(R"("axes": [{"grid": {")" + setting + R"(": {)" + range + "}}}]");
+        return PointSettings(R"("axes": [{"grid": {")" + setting + R"(": {)" + range + "}}}]");
     };
     const std::tuple<std::string, std::string, std::string> cases[] = {
         {"default_link.rtt", R"("from": "10ms", "to": "400ms", "count": 10)", "53333us"},
@@ -125,14 +125,14 @@ TEST(SweepPlan, ValuesBetweenARangesEndsAreRoundedAsTheSettingNeedsIt)
     }
     EXPECT_EQ(values("workload.keys", R"("from": 1, "to": 3, "count": 9)"),
               (Texts{"workload.keys=1", "workload.keys=2", "workload.keys=3"}));
-    EXPECT_EQ(Points(R"("axes": [{"grid": {"$f": [3]}}], "derived": {"workload.keys": "10 / $f"})"),
+    EXPECT_EQ(PointSettings(R"("axes": [{"grid": {"$f": [3]}}], "derived": {"workload.keys": "10 / $f"})"),
               Texts{"workload.keys=3"});
 }
 
 TEST(SweepPlan, AZipGoesThroughAllListsAtOnce)
 {
     EXPECT_EQ(
-        Points(
+        PointSettings(
             R"("axes": [{"zip": {"a": [1, 2, 3], "b": {"from": "1ms", "to": "3ms", "count": 3}}}])"),
         (Texts{"a=1 b=1ms", "a=2 b=2ms", "a=3 b=3ms"}));
 }
@@ -140,7 +140,7 @@ TEST(SweepPlan, AZipGoesThroughAllListsAtOnce)
 TEST(SweepPlan, AListSaysEachPoint)
 {
     const auto plan = Read(R"("axes": [{"list": [{"b": 1}, {"a": [1, "x"], "b": null}, {}]}])");
-    EXPECT_EQ(Points(R"("axes": [{"list": [{"b": 1}, {"a": [1, "x"], "b": null}, {}]}])"),
+    EXPECT_EQ(PointSettings(R"("axes": [{"list": [{"b": 1}, {"a": [1, "x"], "b": null}, {}]}])"),
               (Texts{"b=1", "a=[1,\"x\"] b=null", ""}));
     ASSERT_EQ(plan.parameters.size(), 2U);
     EXPECT_EQ(plan.parameters[1].name, "a");
@@ -153,7 +153,7 @@ TEST(SweepPlan, VariantsHaveAColumnForTheirNameAlone)
 {
     const std::string members =
         R"("axes": [{"variants": {"$route": {"direct": {}, "proxy": {"proxy": {"nagle": true}, "x": 1}}}}])";
-    EXPECT_EQ(Points(members), (Texts{"", "proxy={\"nagle\":true} x=1"}));
+    EXPECT_EQ(PointSettings(members), (Texts{"", "proxy={\"nagle\":true} x=1"}));
     const auto plan = Read(members);
     ASSERT_EQ(plan.parameters.size(), 1U);
     EXPECT_EQ(plan.parameters[0].column, "route");
@@ -176,21 +176,21 @@ TEST(SweepPlan, AVariantMayReplaceAParameterAtSomePoints)
 
 TEST(SweepPlan, AxesMultiply)
 {
-    EXPECT_EQ(Points(R"("axes": [{"grid": {"a": [1, 2]}}, {"zip": {"b": [3, 4], "c": [5, 6]}}])"),
+    EXPECT_EQ(PointSettings(R"("axes": [{"grid": {"a": [1, 2]}}, {"zip": {"b": [3, 4], "c": [5, 6]}}])"),
               (Texts{"a=1 b=3 c=5", "a=1 b=4 c=6", "a=2 b=3 c=5", "a=2 b=4 c=6"}));
-    EXPECT_EQ(Points(R"("axes": [])"), (Texts{""})) << "the scenario as it is, with replications";
+    EXPECT_EQ(PointSettings(R"("axes": [])"), (Texts{""})) << "the scenario as it is, with replications";
 }
 
 TEST(SweepPlan, SettingsComeFirstAndAxesOverrideThem)
 {
-    EXPECT_EQ(Points(R"("settings": {"a": 0, "z": "5ms"}, "axes": [{"grid": {"a": [1]}}])"),
+    EXPECT_EQ(PointSettings(R"("settings": {"a": 0, "z": "5ms"}, "axes": [{"grid": {"a": [1]}}])"),
               (Texts{"a=0 z=5ms a=1"}));
 }
 
 TEST(SweepPlan, ConstraintsLeavePointsOut)
 {
     EXPECT_EQ(
-        Points(
+        PointSettings(
             R"("axes": [{"grid": {"links.api-e1.rtt": ["1ms", "2ms", "3ms"], "links.api-e2.rtt": ["2ms", "3ms"]}}],
                         "where": "links.api-e1.rtt <= links.api-e2.rtt and not links.api-e1.rtt == 1ms")"),
         (Texts{"links.api-e1.rtt=2ms links.api-e2.rtt=2ms",
@@ -202,7 +202,7 @@ TEST(SweepPlan, DerivedValuesFollowFromOthers)
 {
     const std::string members = R"("settings": {"z": "5ms"}, "axes": [{"grid": {"$f": [1, 2.5]}}],
                                    "derived": {"links.a-b.rtt": "$f * 20ms + z"}, "where": "links.a-b.rtt > 25ms")";
-    EXPECT_EQ(Points(members), (Texts{"z=5ms links.a-b.rtt=55ms"})) << "$f is no setting";
+    EXPECT_EQ(PointSettings(members), (Texts{"z=5ms links.a-b.rtt=55ms"})) << "$f is no setting";
     const auto plan = Read(members);
     ASSERT_EQ(plan.parameters.size(), 2U);
     EXPECT_EQ(plan.parameters[0].column, "f");
