@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-only
 # The archive does what the README says, wherever a user without rights unpacks it: test/archive.sh ARCHIVE
-# Meant for a system that has none of its libraries (.ci/other-release).
+# Meant for a system that has none of its libraries (test/clean-root.sh).
 set -euo pipefail
 archive=$(realpath "$1")
 readme=$(realpath "$(dirname "$0")/../README.md")
@@ -22,11 +22,12 @@ lib=${program%/bin/*}/lib
 strange=$("$lib/etcdlab" --library-path "$lib" --list "$lib/etcdlab-program" | grep '=>' | grep -vF "=> $lib/" || true)
 [[ -z $strange ]] || fail "these libraries are not its own: $strange"
 
-[[ $(etcdlab reproduce | grep '^| ') == "$(grep -A 4 "^| .* thesis' arithmetic" "$readme" | grep '^| ')" ]] ||
-    fail "\`etcdlab reproduce\` does not print the README's table"
+table=$(grep -A 4 "^| .* thesis' arithmetic" "$readme" | grep '^| ')
+commands=$(grep -A 9 '^```sh' "$readme" | grep '^etcdlab ')
+[[ $(etcdlab reproduce | grep '^| ') == "$table" ]] || fail "\`etcdlab reproduce\` does not print the README's table"
 while read -r command; do
     eval "$command" >log 2>&1 || { cat log; fail "this command of the README fails: $command"; }
-done < <(grep -A 9 '^```sh' "$readme" | grep '^etcdlab ')
+done <<<"$commands"
 
 # What others start is the archive's script: here the task of a Slurm that takes any job.
 printf '#!/bin/sh\necho 1\n' >"$place/bin/sbatch"

@@ -12,9 +12,15 @@ trap 'rm -r "$work"' EXIT
 
 # @param transport  @param requests
 count() {
-    valgrind --tool=callgrind --callgrind-out-file=/dev/null --log-file="$work/$1.$2.log" \
-        "$program" run scenarios/baseline.json --set "transport=$1" --set "workload.count=$2" --out "$work/$1.$2" >"$work/$1.$2.out" 2>&1
-    awk '/Collected/ { print $4 }' "$work/$1.$2.log"
+    local run=$work/$1.$2
+    if ! valgrind --tool=callgrind --callgrind-out-file=/dev/null --log-file="$run.log" \
+        "$program" run scenarios/baseline.json --set "transport=$1" --set "workload.count=$2" --out "$run" >"$run.out" 2>&1 ||
+        ! grep -qs "^    \"ok\": $2,\$" "$run/summary.json"; then
+        cat "$run.out" >&2
+        echo "$program did not complete $2 requests over $1" >&2
+        return 1
+    fi
+    awk '/Collected/ { print $4; found = 1 } END { exit !found }' "$run.log"
 }
 
 failed=0
@@ -24,7 +30,13 @@ row() {
     (($2 <= $3)) || failed=1
 }
 
-row 'a run of one request' $(($(count message 1) / 1000)) 51700
-row 'a put, transport "message"' $((($(count message 1300) - $(count message 300)) / 1000 / 1000)) 225
-row 'a put, transport "tcp"' $((($(count tcp 200) - $(count tcp 100)) / 100 / 1000)) 4150
+# Assigned one by one: a failure inside an argument would go unnoticed.
+one=$(count message 1)
+few=$(count message 300)
+many=$(count message 1300)
+row 'a run of one request' $((one / 1000)) 51700
+row 'a put, transport "message"' $(((many - few) / 1000 / 1000)) 225
+few=$(count tcp 100)
+many=$(count tcp 200)
+row 'a put, transport "tcp"' $(((many - few) / 100 / 1000)) 4150
 exit $failed

@@ -5,7 +5,6 @@ import pathlib
 import re
 import subprocess
 import sys
-import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 PROGRAM = os.path.abspath(os.environ.get("ETCDLAB", ROOT / "build/release/etcdlab"))
@@ -24,7 +23,7 @@ def serve(test, command):
 
 def need(built):
     if not built.exists():
-        raise unittest.SkipTest(f"{built.relative_to(ROOT)} has not been built: scenarios/build-page.sh does it")
+        raise FileNotFoundError(f"{built.relative_to(ROOT)} has not been built: scenarios/build-page.sh does it")
 
 
 class OnProgram:

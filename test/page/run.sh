@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-only
-# The page in a real browser. What has not been built is skipped, with a message.
+# The page in a real browser.
 #
 #   test/page/run.sh                     what scenarios/build-page.sh has built, in Chromium: as a file, on a web server, and when
 #                                        the program ends that served it
@@ -34,4 +34,7 @@ if ! cmp --silent package-lock.json "$axe/package-lock.json" || [[ ! -d $axe/nod
 fi
 
 # Debian's Python has its python3-selenium.
-exec /usr/bin/python3 -B -m unittest discover --verbose --pattern '*.py' "${places[@]/#/-k}"
+log=$(mktemp)
+trap 'rm "$log"' EXIT
+/usr/bin/python3 -B -m unittest discover --verbose --pattern '*.py' "${places[@]/#/-k}" 2>&1 | tee "$log"
+! grep -q '^Ran 0 tests' "$log" || { echo "no test has any of these in its name: ${places[*]}" >&2; exit 2; }
