@@ -10,7 +10,7 @@ set(ETCDLAB_STANDARD_HEADERS <algorithm> <chrono> <deque> <filesystem> <function
 #
 #              without ns-3       with ns-3
 # one run      etcdlab-pure       etcdlab-simulated    the model, its helpers, and the results of a run
-# many runs    etcdlab-studies    etcdlab-analysis     what people do with results; the commands
+# many runs    etcdlab-studies    etcdlab-analysis     what people do with results
 set(ETCDLAB_PURE_FOLDERS
     model/base model/distribution model/raft model/storage model/etcd/store model/etcd/wire model/etcd/metrics model/transport/balancer
     model/proxy/target-policy model/workload model/fault model/monitoring/exposition model/kubernetes/api
@@ -24,19 +24,9 @@ set(ETCDLAB_SIMULATED_FOLDERS
 set(ETCDLAB_STUDIES_FOLDERS
     helper/schema analysis/compare analysis/sweep analysis/ladder analysis/trust analysis/advise
     analysis/lab analysis/swarm analysis/report analysis/plot analysis/import analysis/change)
-set(ETCDLAB_ANALYSIS_FOLDERS analysis/trial analysis/emulate analysis/explore analysis/command)
+set(ETCDLAB_ANALYSIS_FOLDERS analysis/trial analysis/emulate analysis/explore)
 
-# A unity build compiles the files of a folder as one. So names that are local to a file can clash only inside its folder.
-function(etcdlab_join_by_folder target)
-    get_target_property(sources ${target} SOURCES)
-    foreach(source ${sources})
-        get_filename_component(folder ${source} DIRECTORY)
-        string(REGEX MATCH "[^/]*/?[^/]*$" folder "${folder}")
-        string(MAKE_C_IDENTIFIER "${folder}" folder)
-        set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${folder})
-    endforeach()
-    set_target_properties(${target} PROPERTIES UNITY_BUILD_MODE GROUP)
-endfunction()
+include(${CMAKE_CURRENT_LIST_DIR}/helper/unity-build.cmake)
 
 # In contrib/ of an ns-3 tree this is one of its modules: the model and its helpers. ns-3 looks for the names of the
 # modules it needs in this file's text: no other variable here may begin with "lib".
@@ -54,20 +44,12 @@ set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 
-# -O3 takes longer to build, and no fewer instructions to run. These three parts of GCC's -O2 take a quarter of the build's time,
-# and gain a run next to nothing.
-set(CMAKE_CXX_FLAGS_RELEASE "-O2 -DNDEBUG")
-if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
-    string(APPEND CMAKE_CXX_FLAGS_RELEASE " -fno-inline-functions -fno-devirtualize-speculatively -fno-schedule-insns2")
-endif()
-
 # Adding a policy is adding a file: the lists are globs, looked at again by every build. Object libraries, because a linker
 # drops from static ones whatever registers itself.
 foreach(part PURE SIMULATED STUDIES ANALYSIS)
     list(TRANSFORM ETCDLAB_${part}_FOLDERS APPEND /*.cc OUTPUT_VARIABLE sources)
     file(GLOB ETCDLAB_${part} CONFIGURE_DEPENDS ${sources})
 endforeach()
-list(FILTER ETCDLAB_ANALYSIS EXCLUDE REGEX "analysis/command/(main|first-table)\\.cc$")
 
 set(commit ${PROJECT_BINARY_DIR}/build-commit.cc)
 add_custom_target(etcdlab-commit BYPRODUCTS ${commit}
@@ -79,6 +61,7 @@ if(PROJECT_IS_TOP_LEVEL)
     include(analysis/pages.cmake)
 else()
     set(CMAKE_UNITY_BUILD ON) # as the presets have it
+    set(CMAKE_COMPILE_WARNING_AS_ERROR OFF) # a warning in etcdlab must not break the project that fetches it
 endif()
 
 set(ETCDLAB_DEFINITIONS ETCDLAB_VERSION="${PROJECT_VERSION}"
@@ -104,7 +87,7 @@ add_library(etcdlab-flags INTERFACE)
 target_compile_definitions(etcdlab-flags INTERFACE NS3_LOG_ENABLE NS3_ASSERT_ENABLE ${ETCDLAB_DEFINITIONS})
 # GCC 12 takes std::string's operator+ for overlapping copies (its bug 105651, mended in 13), and with -O1 a moved variant for
 # an uninitialised one.
-target_compile_options(etcdlab-flags INTERFACE -Wall -Wextra -Wpedantic -Wshadow -Werror -Wno-restrict -Wno-maybe-uninitialized)
+target_compile_options(etcdlab-flags INTERFACE -Wall -Wextra -Wpedantic -Wshadow -Wno-restrict -Wno-maybe-uninitialized)
 if(CMAKE_UNITY_BUILD)
     # GCC takes the files joined for headers, whose unnamed namespaces it would be right to mind.
     target_compile_options(etcdlab-flags INTERFACE -Wno-subobject-linkage)
@@ -112,12 +95,17 @@ endif()
 # __FILE__, which ns-3's logs have, names no directory of the machine that builds.
 target_compile_options(etcdlab-flags INTERFACE -fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=)
 target_include_directories(etcdlab-flags INTERFACE ${PROJECT_SOURCE_DIR})
-if(ETCDLAB_SANITIZE)
+include(helper/fast-build.cmake)
+
+function(etcdlab_sanitize target scope sanitizers)
     # A third of the build's time is checks of null and of alignment: AddressSanitizer reports the first, x86 has no need
     # of the second.
-    target_compile_options(etcdlab-flags INTERFACE -fsanitize=${ETCDLAB_SANITIZE} -fno-sanitize=null,alignment
+    target_compile_options(${target} ${scope} -fsanitize=${sanitizers} -fno-sanitize=null,alignment
                            -fno-sanitize-recover=all -fno-omit-frame-pointer)
-    target_link_options(etcdlab-flags INTERFACE -fsanitize=${ETCDLAB_SANITIZE})
+    target_link_options(${target} ${scope} -fsanitize=${sanitizers})
+endfunction()
+if(ETCDLAB_SANITIZE)
+    etcdlab_sanitize(etcdlab-flags INTERFACE ${ETCDLAB_SANITIZE})
 endif()
 
 # What needs no ns-3 is compiled, and its tests are linked, without it.
@@ -130,21 +118,27 @@ add_library(etcdlab-simulated-first OBJECT ${ETCDLAB_SIMULATED_FIRST})
 target_link_libraries(etcdlab-simulated-first PUBLIC etcdlab-pure-first etcdlab-ns3)
 target_precompile_headers(etcdlab-simulated-first PRIVATE model/ns3-headers.h)
 
-# Who links one of these two gets its first part, too.
+set(ETCDLAB_JOINED_TREES model/etcd model/kubernetes model/transport)
 foreach(part pure simulated)
     string(TOUPPER ETCDLAB_${part} sources)
     add_library(etcdlab-${part} OBJECT ${${sources}})
-    target_link_libraries(etcdlab-${part} PUBLIC etcdlab-${part}-first
-                          INTERFACE "$<FILTER:$<TARGET_OBJECTS:etcdlab-${part}-first>,INCLUDE,[.]o$>")
+    target_link_libraries(etcdlab-${part} PUBLIC etcdlab-${part}-first)
     target_precompile_headers(etcdlab-${part} REUSE_FROM etcdlab-${part}-first)
-    etcdlab_join_by_folder(etcdlab-${part}-first)
-    etcdlab_join_by_folder(etcdlab-${part})
-    list(APPEND ETCDLAB_OBJECTS $<TARGET_OBJECTS:etcdlab-${part}> $<TARGET_OBJECTS:etcdlab-${part}-first>)
+    foreach(target etcdlab-${part}-first etcdlab-${part})
+        etcdlab_join_by_folder(${target} ${ETCDLAB_JOINED_TREES})
+    endforeach()
 endforeach()
 add_dependencies(etcdlab-pure etcdlab-commit)
 
-# Both as a library, for programs of one's own. A project that fetches this one gets no more than that.
-add_library(etcdlab-library STATIC ${ETCDLAB_OBJECTS})
+# What programs link. The order matters: of a template that several objects instantiate, the linker keeps the first copy, so the
+# fully optimised objects come first.
+set(ETCDLAB_PURE_PARTS etcdlab-pure-first etcdlab-pure)
+set(ETCDLAB_LIBRARY_PARTS ${ETCDLAB_PURE_PARTS} etcdlab-simulated-first etcdlab-simulated)
+set(ETCDLAB_ALL_PARTS ${ETCDLAB_LIBRARY_PARTS} etcdlab-studies etcdlab-analysis)
+
+# One run as a library, for programs of one's own. A project that fetches this one gets no more than that.
+list(TRANSFORM ETCDLAB_LIBRARY_PARTS REPLACE ".+" "$<TARGET_OBJECTS:\\0>" OUTPUT_VARIABLE objects)
+add_library(etcdlab-library STATIC ${objects})
 set_target_properties(etcdlab-library PROPERTIES OUTPUT_NAME etcdlab)
 include(helper/library-target.cmake)
 etcdlab_library_target(etcdlab-library ${PROJECT_SOURCE_DIR} "${ETCDLAB_DEFINITIONS}")
@@ -156,9 +150,13 @@ find_package(CLI11 REQUIRED)
 find_package(SQLite3 REQUIRED)
 find_package(GTest QUIET)
 
-# Where no simulated time passes, optimising takes longer than it gains: the commands (CLI11's templates take three times
-# as long to optimise fully) and the tests.
-set(ETCDLAB_COMMAND_FLAGS $<IF:$<CONFIG:Release>,-Og,-O0>)
+# A simulation allocates and frees small objects all the time, and mimalloc takes half of glibc's instructions for that. Its own
+# `new` aborts where there is no memory. The one of libstdc++ calls a handler, and so comes first.
+set(ETCDLAB_ALLOCATOR)
+if(NOT ETCDLAB_SANITIZE)
+    find_package(mimalloc REQUIRED)
+    set(ETCDLAB_ALLOCATOR stdc++ mimalloc)
+endif()
 
 add_library(etcdlab-studies OBJECT ${ETCDLAB_STUDIES})
 target_link_libraries(etcdlab-studies PUBLIC etcdlab-pure SQLite::SQLite3)
@@ -166,31 +164,34 @@ target_compile_options(etcdlab-studies PRIVATE ${ETCDLAB_COMMAND_FLAGS})
 target_precompile_headers(etcdlab-studies PRIVATE ${ETCDLAB_STANDARD_HEADERS})
 
 add_library(etcdlab-analysis OBJECT ${ETCDLAB_ANALYSIS})
-target_link_libraries(etcdlab-analysis PUBLIC etcdlab-studies etcdlab-simulated etcdlab-pure CLI11::CLI11)
+target_link_libraries(etcdlab-analysis PUBLIC etcdlab-studies etcdlab-simulated)
 target_compile_options(etcdlab-analysis PRIVATE ${ETCDLAB_COMMAND_FLAGS})
-target_precompile_headers(etcdlab-analysis PRIVATE model/ns3-headers.h ${ETCDLAB_STANDARD_HEADERS} <CLI/CLI.hpp>)
+target_precompile_headers(etcdlab-analysis PRIVATE model/ns3-headers.h ${ETCDLAB_STANDARD_HEADERS})
 
-etcdlab_join_by_folder(etcdlab-studies)
-etcdlab_join_by_folder(etcdlab-analysis)
-
-add_executable(etcdlab analysis/command/main.cc)
-target_link_libraries(etcdlab PRIVATE etcdlab-analysis etcdlab-studies etcdlab-simulated etcdlab-pure)
-if(NOT ETCDLAB_SANITIZE)
-    # A simulation makes and forgets small objects all the time. This takes half of glibc's instructions for them. Its own
-    # `new` aborts where there is no memory. The one of libstdc++ calls a handler, and so comes first.
-    find_package(mimalloc REQUIRED)
-    target_link_libraries(etcdlab PRIVATE stdc++ mimalloc)
-endif()
+file(GLOB commands CONFIGURE_DEPENDS analysis/command/*.cc)
+list(FILTER commands EXCLUDE REGEX "/first-table\\.cc$")
+add_executable(etcdlab ${commands})
+target_link_libraries(etcdlab PRIVATE ${ETCDLAB_ALL_PARTS} CLI11::CLI11 ${ETCDLAB_ALLOCATOR})
 target_compile_options(etcdlab PRIVATE ${ETCDLAB_COMMAND_FLAGS})
 target_precompile_headers(etcdlab REUSE_FROM etcdlab-analysis)
 add_dependencies(etcdlab etcdlab-library) # so that `cmake --install` finds all
+
+etcdlab_join_by_folder(etcdlab-studies)
+block()
+    if(ETCDLAB_UNITY_BYTES) # Asio, Beast and CLI11 take half of the time that an edit may cost
+        math(EXPR ETCDLAB_UNITY_BYTES "${ETCDLAB_UNITY_BYTES} / 2")
+    endif()
+    etcdlab_join_by_folder(etcdlab-analysis)
+    etcdlab_join_by_folder(etcdlab)
+endblock()
 
 # Quickstart's first program, and one as an ns-3 user would write it.
 add_executable(first-table analysis/command/first-table.cc)
 target_link_libraries(first-table PRIVATE etcdlab-simulated-first etcdlab-pure-first)
 target_precompile_headers(first-table REUSE_FROM etcdlab-simulated-first)
 add_executable(seed-topology scenarios/seed-topology.cc)
-target_link_libraries(seed-topology PRIVATE etcdlab-simulated etcdlab-pure)
+target_link_libraries(seed-topology PRIVATE ${ETCDLAB_LIBRARY_PARTS})
+target_precompile_headers(seed-topology REUSE_FROM etcdlab-simulated-first)
 
 # The client that `etcdlab emulate` starts: a program of its own, because libgrpc takes longer to load than a simulation to run.
 find_library(GRPC_LIBRARY grpc++)
@@ -211,7 +212,8 @@ if(GRPC_LIBRARY AND GRPC_PLUGIN AND Protobuf_FOUND AND absl_FOUND)
     set_target_properties(etcdlab-client PROPERTIES UNITY_BUILD OFF)
     target_include_directories(etcdlab-client SYSTEM PRIVATE ${PROJECT_BINARY_DIR})
     target_compile_options(etcdlab-client PRIVATE ${ETCDLAB_COMMAND_FLAGS})
-    target_link_libraries(etcdlab-client PRIVATE etcdlab-pure ${GRPC_LIBRARY} grpc gpr absl::synchronization protobuf::libprotobuf)
+    target_link_libraries(etcdlab-client PRIVATE ${ETCDLAB_PURE_PARTS} ${GRPC_LIBRARY} grpc gpr absl::synchronization
+                          protobuf::libprotobuf)
 else()
     message(STATUS "gRPC is missing: `etcdlab emulate` will have no client (scenarios/setup.sh --emulation installs it)")
 endif()

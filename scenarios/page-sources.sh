@@ -6,8 +6,8 @@
 #   scenarios/page-sources.sh --check   fails if the page has another one
 set -euo pipefail
 cd "$(dirname "$0")/.."
-sum=$(find CMakeLists.txt model helper analysis scenarios -type f |
-    grep -E '\.(cc|h|in|ts|css|json|csv)$|/page\.html$|/(web-engine|pages)\.cmake$|/build-page\.sh$|^CMakeLists' |
+sum=$(find CMakeLists.txt CMakePresets.json model helper analysis scenarios -type f |
+    grep -E '\.(cc|h|in|ts|css|json|csv)$|/page\.html$|/(web-engine|pages|unity-build)\.cmake$|/build-page\.sh$|^CMakeLists' |
     grep -vE '^analysis/(command|emulate|import|plot|swarm|trust)/' |
     LC_ALL=C sort | xargs -d '\n' sha256sum | sha256sum | cut -d ' ' -f 1)
 if [[ ${1:-} != --check ]]; then

@@ -2,19 +2,17 @@
 # SPDX-License-Identifier: GPL-2.0-only
 # Install what is missing from Debian's packages. Needs root (or sudo) only if something is.
 #
-#   scenarios/setup.sh                what building and running etcdlab needs
-#   scenarios/setup.sh --prometheus   only Prometheus, for results to be looked at in it
-#   scenarios/setup.sh --emulation    also what `etcdlab emulate` builds with and runs
-#   scenarios/setup.sh --package      also what makes a Debian package, and the archive for any Linux
-#   scenarios/setup.sh --quick-tests  also what the tests without simulation need
-#   scenarios/setup.sh --linters      only the linters
-#   scenarios/setup.sh --tests        also what all tests need
-#   scenarios/setup.sh --page         only what builds the page (scenarios/build-page.sh)
-#   scenarios/setup.sh --firefox      only what opens the page in Firefox, too
-#   scenarios/setup.sh --notebook     only what installs the Python package, and runs it in a notebook
+#   scenarios/setup.sh                  what building and running etcdlab needs
+#   scenarios/setup.sh --emulation      also what `etcdlab emulate` builds with and runs
+#   scenarios/setup.sh --package        also what makes a Debian package, and the archive for any Linux
+#   scenarios/setup.sh --tests          also what all tests need. test/run.sh installs only what its parts need
+#   scenarios/setup.sh --prometheus     only Prometheus, for results to be looked at in it
+#   scenarios/setup.sh --page           only what builds the page (scenarios/build-page.sh)
+#
+# Options can be combined. The others below belong to the parts of test/run.sh.
 set -euo pipefail
 
-packages=(
+build=(
     g++ cmake ninja-build        # the tools
     libns3-dev ns3               # ns-3; its CMake files name a program of the second package
     libgsl-dev libxml2-dev libsqlite3-dev # ns-3's libraries do not link without, and do not depend on them; sweeps keep results in SQLite
@@ -25,57 +23,43 @@ packages=(
     esbuild                      # joins the scripts of pages and reports
     gnuplot-nox poppler-utils    # draw figures for print
 )
-if [[ ${1:-} == --prometheus ]]; then
-    packages=(prometheus)        # promtool and the server
-fi
-if [[ ${1:-} == --linters ]]; then
-    packages=(git clang-format clang-tidy shellcheck flake8 mypy)
-    command -v npm >/dev/null || packages+=(npm)
-fi
-if [[ ${1:-} == --page ]]; then
-    packages=(
-        emscripten               # compiles for browsers, and brings Node.js
-        cmake ninja-build bzip2
-        git                      # says where the source is, which the page names
-        libboost-dev nlohmann-json3-dev esbuild
-    )
-fi
-if [[ ${1:-} == --firefox ]]; then
-    packages=(firefox-esr python3-selenium)
-fi
-if [[ ${1:-} == --notebook ]]; then
-    packages=(git python3-{venv,pip,setuptools,wheel,pandas,matplotlib,nbclient,ipykernel})
-fi
-if [[ ${1:-} == --emulation || ${1:-} == --tests ]]; then
-    packages+=(
-        libgrpc++-dev libprotobuf-dev protobuf-compiler-grpc # the client is a real one
-        etcd-server etcd-client haproxy
-        openssl                  # makes the members' certificate
-    )
-fi
-if [[ ${1:-} == --package || ${1:-} == --tests ]]; then
-    packages+=(dpkg-dev file help2man) # what it depends on, and the man page
-fi
-if [[ ${1:-} == --quick-tests || ${1:-} == --tests ]]; then
-    packages+=(libgtest-dev)
-fi
-if [[ ${1:-} == --tests ]]; then
-    packages+=(
-        prometheus
-        patch                    # makes the deliberately broken builds
-        clang                    # fuzzing
-        bzip2 python3            # unpack ns-3's source, and drive its build
-        python3-pandas           # the Python package gives its tables
-        jq                       # looks into results as a user would
-        tshark                   # reads packets as Wireshark does
-        valgrind                 # counts instructions
-        slurm-wlm munge          # a sweep as a job array, on a Slurm of one machine
-        nodejs                   # runs the modules of the page of `etcdlab explore`, and its engine
-        chromium                 # opens the reports as readers do
-        chromium-driver python3-selenium # and plays with that page
-    )
-    command -v npm >/dev/null || packages+=(npm) # fetches axe, which judges its accessibility
-fi
+packages=()
+need() { packages+=("$@"); }
+need_npm() { command -v npm >/dev/null || need npm; } # other builds of Node.js contain it
+add() {
+    local option
+    for option in "$@"; do
+        case $option in
+            --emulation) # the client is a real gRPC client; OpenSSL makes the members' certificate
+                need "${build[@]}" libgrpc++-dev libprotobuf-dev protobuf-compiler-grpc etcd-server etcd-client haproxy openssl ;;
+            --package) need "${build[@]}" dpkg-dev file help2man ;; # what it depends on, and the man page
+            --prometheus) need prometheus ;;
+            --page) # Emscripten brings Node.js; git says where the source is, which the page names
+                need emscripten cmake ninja-build bzip2 git libboost-dev nlohmann-json3-dev esbuild ;;
+            --tests)
+                add --{quick-tests,default-tests,emulation,package,integration,browser,mutants,slurm,kubernetes,fuzz,ns3-module} ;;
+            --quick-tests) need "${build[@]}" libgtest-dev python3 nodejs ;; # Node.js runs the web app's modules
+            --default-tests) need python3-pandas ;;                          # the Python package returns its tables
+            --linters) need "${build[@]}" libgtest-dev git clang-format clang-tidy shellcheck flake8 mypy && need_npm ;;
+            --integration) need prometheus tshark valgrind ;;                # tshark reads packets, Valgrind counts instructions
+            --browser) need chromium chromium-driver python3-selenium && need_npm ;; # npm fetches axe, which checks accessibility
+            --firefox) need firefox-esr python3-selenium ;;
+            --mutants) need patch ;;
+            --notebook) need git python3-{venv,pip,setuptools,wheel,pandas,matplotlib,nbclient,ipykernel} ;;
+            --slurm) need slurm-wlm munge ;;
+            --kubernetes) need iproute2 ;;
+            --fuzz) need "${build[@]}" clang libclang-rt-dev ;;
+            --ns3-module) need clang bzip2 python3 ;;                        # unpack ns-3's source, and drive its build
+            *)
+                echo "scenarios/setup.sh: unknown option \"$option\". The usual ones are:" >&2
+                sed -n 's/^#   /  /p' "$0" >&2
+                exit 2
+                ;;
+        esac
+    done
+}
+add "$@"
+(($# > 0)) || need "${build[@]}"
 
 # Debian 12 is the first with an ns-3 that is new enough; its glibc is 2.36.
 if ! command -v apt-get >/dev/null ||
@@ -106,7 +90,7 @@ install() {
     local missing=() sudo=() package status
     for package in "$@"; do
         status=$(dpkg-query -W -f '${db:Status-Status}' "$package" 2>/dev/null || true)
-        [[ $status == installed ]] || missing+=("$package")
+        [[ $status == installed || " ${missing[*]} " == *" $package "* ]] || missing+=("$package")
     done
     ((${#missing[@]} > 0)) || return 0
 
@@ -120,7 +104,3 @@ install() {
 }
 
 install "${packages[@]}"
-if [[ ${1:-} == --tests ]]; then
-    clang=$(clang -dumpversion)
-    install "libclang-rt-${clang%%.*}-dev" # the part of Clang that fuzzers link; its name has the version
-fi

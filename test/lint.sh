@@ -1,60 +1,75 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-only
-# The usual linters, on every file that has come since 0.4.0. Older files are exempt.
+# Formatters, linters and type checkers. Files that existed in 0.4.0 are exempt.
+#
+#   test/lint.sh         the files that have changed since 0.5.0
+#   test/lint.sh --all   all that are not exempt, also with Clang's static analyzer
+#   test/lint.sh --fix   formats the changed C++, TypeScript and JavaScript first
 set -euo pipefail
 cd "$(dirname "$0")/.."
-since=9272b0d # released as 0.4.0
-if ! git rev-parse --quiet --verify "$since^{commit}" >/dev/null 2>&1; then
-    echo "Nothing is linted: without the history of $since nobody knows which files are new" >&2
-    exit
-fi
+exempt=9272b0d # released as 0.4.0
+linted=d25b1a1 # released as 0.5.0
+[[ $* =~ ^(--all|--fix)?$ ]] || { echo "expected nothing, --all or --fix; found: $*" >&2; exit 2; }
+for commit in $exempt $linted; do
+    if ! git rev-parse --quiet --verify "$commit^{commit}" >/dev/null 2>&1; then
+        echo "Nothing is linted: it takes git, and the history back to $commit, to know which files are new" >&2
+        exit 77
+    fi
+done
 scenarios/setup.sh --linters
-tree=$PWD/build/lint
-rm -rf "$tree"
-mkdir -p "$tree"
+work=$PWD/build/lint
+mkdir -p "$work"
+rm -f "$work"/*.cc
 
-# New files that match one of the patterns. A moved file is as old as before.
-new() {
-    git diff --find-renames --diff-filter=A --name-only "$since" -- "$@"
-    git ls-files --others --exclude-standard -- "$@"
-}
+# A moved file is as old as it was before.
+git diff -l0 --find-renames --diff-filter=A --name-only $exempt | sort >"$work/new"
+analyzer=()
+if [[ $* == --all ]]; then
+    cp "$work/new" "$work/files"
+else
+    git diff --no-renames --name-only $linted | sort | comm -12 - "$work/new" >"$work/files"
+    analyzer=('--checks=-clang-analyzer-*')
+fi
+git ls-files --others --exclude-standard >>"$work/files"
 failed=0
 check() { "$@" || failed=1; }
 
-mapfile -t cpp < <(new '*.cc' '*.h')
+mapfile -t cpp < <(grep -E '\.(cc|h)$' "$work/files")
 if ((${#cpp[@]} > 0)); then
     # Each version of clang-format breaks lines in its own way.
     if clang-format --version | grep -q 'version 14\.'; then
+        [[ $* != --fix ]] || clang-format -i "${cpp[@]}"
         check clang-format --dry-run --Werror "${cpp[@]}"
+    else
+        echo "The format of C++ is not checked: that needs clang-format 14, which Debian 12 has" >&2
     fi
-    # The new files of a folder are read as one: most of the time goes into the headers that they share.
-    # The old name of a moved header has no code.
+    # Most of the time goes into the headers that files share, so those below one folder (model/etcd, test/analysis) are read as
+    # one. A forwarding header has no code.
     while read -r file; do
-        folder=$(dirname "$file")
-        echo "#include \"$file\"" >>"$tree/${folder//\//-}.cc"
+        group=$(dirname "$file" | cut -d / -f 1,2)
+        echo "#include \"$file\"" >>"$work/${group//\//-}.cc"
     done < <(grep -L '^// This header has moved' "${cpp[@]}")
     files=$(IFS='|'; echo "${cpp[*]//./\\.}")
-    check xargs -P "$(nproc)" -I {} clang-tidy --quiet --header-filter="/($files)$" {} -- \
+    check xargs --no-run-if-empty -P "$(nproc)" -I {} clang-tidy --quiet "${analyzer[@]}" --header-filter="/($files)$" {} -- \
         -std=c++20 -I. -DETCDLAB_{VERSION,SOURCE_DIR,PROGRAM}='"text"' -DNS3_{LOG,ASSERT}_ENABLE \
-        < <(ls "$tree"/*.cc)
+        < <(find "$work" -maxdepth 1 -name '*.cc')
 fi
 
-mapfile -t shell < <(new | while read -r file; do ! sed -n 1p "$file" | grep -qE '^#!.*\b(ba)?sh\b' || echo "$file"; done)
-((${#shell[@]} == 0)) || check shellcheck "${shell[@]}"
+mapfile -t shell < <(xargs -r -d '\n' grep -IlE '^#!.*\b(ba)?sh$|^# shellcheck shell=' <"$work/files" | grep -E '\.sh$|/[^.]+$')
+((${#shell[@]} == 0)) || check shellcheck --external-sources "${shell[@]}"
 
-mapfile -t python < <(new '*.py')
-if ((${#python[@]} > 0)); then
-    check flake8 --max-line-length 120 "${python[@]}"
-    mapfile -t sources < <(printf '%s\n' "${python[@]}" | grep -v '^test/')
-    ((${#sources[@]} == 0)) || check mypy --strict --cache-dir "$tree" "${sources[@]}"
-fi
+mapfile -t python < <(grep '\.py$' "$work/files")
+((${#python[@]} == 0)) || check flake8 --max-line-length 120 "${python[@]}"
+mapfile -t typed < <(grep '\.py$' "$work/files" | grep -v '^test/')
+((${#typed[@]} == 0)) || check mypy --strict --cache-dir "$work" "${typed[@]}"
 
-mapfile -t pages < <(new '*.js' '*.mjs' '*.ts' '*.css')
-if ((${#pages[@]} > 0)); then
-    cp test/lint/package*.json "$tree"
-    npm ci --prefix "$tree" --no-audit --no-fund --loglevel=error
-    check "$tree/node_modules/.bin/biome" lint --error-on-warnings "${pages[@]}"
-    mapfile -t sources < <(printf '%s\n' "${pages[@]}" | grep '\.ts$')
-    ((${#sources[@]} == 0)) || check "$tree/node_modules/.bin/tsc" --noEmit --strict --target es2022 --lib es2023,dom "${sources[@]}"
+mapfile -t web < <(grep -E '\.(js|mjs|ts|css)$' "$work/files")
+if ((${#web[@]} > 0)); then
+    cp test/lint/package*.json "$work"
+    npm ci --prefix "$work" --no-audit --no-fund --loglevel=error
+    [[ $* != --fix ]] || "$work/node_modules/.bin/biome" format --write "${web[@]}"
+    check "$work/node_modules/.bin/biome" check --error-on-warnings "${web[@]}"
+    check "$work/node_modules/.bin/tsc" --project .
 fi
+echo "Linted: ${#cpp[@]} C++, ${#shell[@]} shell, ${#python[@]} Python, ${#web[@]} for the web"
 exit "$failed"

@@ -1,49 +1,158 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-only
-# Set up what is missing, build, and run tests.
+# Install what is missing, build, and run tests.
 #
-#   test/run.sh quick        linters, and what needs no simulation: a minute once it is built
-#   test/run.sh release      everything, as released
-#   test/run.sh asan+ubsan   the same under the sanitizers, but for what would take hours
-#   test/run.sh              what CI has the time for: the release without its long tests (label "long": fuzzing, ns-3 built with
-#                            etcdlab in it, the page in Firefox and on every screen, and whether it is of today's sources),
-#                            and under the sanitizers all but test/system
+#   test/run.sh                  the unit, simulation and command-line tests: the part "default"
+#   test/run.sh PART...          those parts
+#   test/run.sh release          all parts, which takes hours
 #
-# ETCDLAB_LINT=no leaves out the linters.
+#   --resume                     leave out the tests that have passed with the same sources
+#   --allowed-skips FILE         a skipped test fails unless FILE lists it with a reason
+#   ETCDLAB_PRESET=NAME          build with this CMake preset [release]
+#   ETCDLAB_LINT=no              leave out the linters
+#
+# The parts (test/README.md says which change needs which):
 set -euo pipefail
 cd "$(dirname "$0")/.."
-(($# < 2)) || { echo "expected at most one of quick, release, asan+ubsan; found: $*" >&2; exit 2; }
+# shellcheck source=test/runner/runner.sh
+source test/runner/runner.sh
+preset=${ETCDLAB_PRESET:-release}
 
-# @param preset  @param targets; empty: all  @param what ctest needs to choose tests; none: all
-run() {
-    cmake --preset "$1"
-    cmake --build --preset "$1" ${2:+--target $2}
-    ctest --test-dir "build/$1" --no-tests=error --output-on-failure --parallel "$(nproc)" --timeout 600 "${@:3}"
+# build TARGET...
+build() {
+    cmake --preset "$preset" --log-level=warning >/dev/null
+    cmake --build --preset "$preset" --parallel "${CMAKE_BUILD_PARALLEL_LEVEL:-$(nproc)}" --target "$@"
+}
+run() { ctest_label "build/$preset" "$1"; }
+# Whatever is built with the tests needs these.
+setup() { scenarios/setup.sh --quick-tests "$@"; }
+lint() { [[ ${ETCDLAB_LINT:-yes} == no ]] || check Lint test/lint.sh "$@"; }
+
+# The parts, in the order of a release. --help prints the comments.
+part_quickstart() { # the README's first command prints the README's table
+    check Quickstart test/quickstart.sh
+}
+part_default() { # the unit, simulation and command-line tests
+    setup --default-tests
+    build default-tests
+    run 'quick|simulated|system'
+}
+part_quick() { # only "lint", and the tests that simulate nothing
+    setup
+    lint
+    build etcdlab-test-pure
+    run quick
+}
+part_lint() { # formatters, linters and type checkers, on the files that have changed since 0.5.0
+    lint
+}
+part_integration() { # with real etcd, HAProxy, Prometheus, Wireshark and Valgrind; the Debian package; the manual's extensions
+    setup --emulation --package --integration
+    build integration-tests
+    run integration
+}
+part_browser() { # `etcdlab explore` and reports in Chromium
+    setup --browser
+    build etcdlab
+    run browser
+}
+part_sanitizers() { # the parsers and the core of the model under AddressSanitizer and UndefinedBehaviorSanitizer
+    setup
+    build sanitized-tests
+    run sanitizers
+}
+part_slow() { # long simulations: validation against measurements, statistics, Helm installs, 200 random scenarios
+    setup --default-tests
+    build default-tests
+    run slow
+}
+part_mutants() { # the random scenarios catch each deliberately broken protocol
+    setup --mutants
+    build mutants
+    run mutants
+}
+part_packaging() { # pip and a notebook, FetchContent, the C++ of older manuals; the committed web app is up to date
+    setup --notebook
+    build etcdlab
+    run packaging
+}
+part_slurm() { # a sweep as a job array on a real Slurm
+    setup --slurm
+    build etcdlab-test-integration
+    run slurm
+}
+part_kubernetes() { # with a real kube-apiserver and kubeadm
+    setup --emulation --kubernetes
+    build etcdlab-test-integration
+    run kubernetes
+}
+part_fuzz() { # a minute of fuzzing of the parsers
+    scenarios/setup.sh --fuzz
+    check Fuzz test/fuzz/run.sh 60
+}
+part_lint-all() { # "lint" on all files that are newer than 0.4.0, with Clang's static analyzer
+    lint --all
+}
+part_asan+ubsan() { # the whole product and nearly all tests under the sanitizers
+    preset=asan+ubsan
+    setup --default-tests --emulation --integration
+    build all
+    run 'quick|simulated|system|slow|integration'
+}
+part_ns3-module() { # etcdlab in contrib/ of an ns-3 tree
+    setup --ns3-module
+    # Clang takes half as long as GCC where nothing is optimised. Debug information would add a sixth.
+    check Ns3Module env CC=clang CXX=clang++ 'CCC_OVERRIDE_OPTIONS=#x-g' test/ns3-module.sh
+}
+part_other-debian() { # the README's two commands and the portable archive, in a clean root of the other Debian release
+    preset=release
+    setup --package
+    build etcdlab
+    check CleanRoot test/clean-root.sh
+}
+part_web() { # regenerates scenarios/etcdlab.html (WebAssembly), and tests it in Node.js and Chromium
+    setup --browser
+    build etcdlab
+    scenarios/build-page.sh
+    run web
+}
+part_screens() { # the committed web app in Chromium, at every screen size and with every input device
+    setup --browser
+    build etcdlab
+    run screens
+}
+part_firefox() { # the same in Firefox
+    setup --browser --firefox
+    build etcdlab
+    run firefox
 }
 
-lint() { [[ ${ETCDLAB_LINT:-yes} == no ]] || test/lint.sh; }
-
-if [[ ${1:-} == quick ]]; then
-    scenarios/setup.sh --quick-tests
-    lint
-    run release etcdlab-test-pure --label-regex quick
-    exit
+mapfile -t known < <(sed -n 's/^part_\(.*\)() {.*/\1/p' test/run.sh)
+refuse() { echo "test/run.sh: $1 (see --help)" >&2; exit 2; }
+parts=()
+release=no
+while (($# > 0)); do
+    case $1 in
+        -h | --help)
+            sed -n '3,/^set /s/^# \{0,1\}//p' test/run.sh
+            sed -n 's/^part_\(.*\)() { # /\1\t/p' test/run.sh | awk -F '\t' '{ printf "  %-14s %s\n", $1, $2 }'
+            exit
+            ;;
+        --resume) resume=yes ;;
+        --allowed-skips)
+            [[ -f ${2:-} ]] || refuse "--allowed-skips: expected a file, found \"${2:-}\""
+            allowed_skips=$2
+            shift
+            ;;
+        release) release=yes ;;
+        *)
+            declare -F -- "part_$1" >/dev/null || refuse "expected release, or some of: ${known[*]}; found \"$1\""
+            [[ " ${parts[*]} " == *" $1 "* ]] || parts+=("$1")
+            ;;
+    esac
+    shift
+done
+if [[ $release == yes && ${#parts[@]} == 0 ]]; then
+    mapfile -t parts < <(printf '%s\n' "${known[@]}" | grep -vxE 'quick|lint') # other parts contain these
 fi
-
-# The newcomer's path, by the README's commands: from the clone to the first what-if. Its build is the tests' build, begun.
-if [[ ${1:-release} == release ]]; then
-    SECONDS=0
-    scenarios/quickstart.sh
-    (PATH=$PWD/build/release:$PATH; eval "$(grep -m 1 '^etcdlab run .* --set ' README.md)")
-    echo "From the clone to the first what-if: $SECONDS s"
-fi
-
-scenarios/setup.sh --tests
-if (($# > 0)); then
-    [[ $1 != release ]] || scenarios/setup.sh --firefox
-    run "$1"
-else
-    lint
-    run release '' --label-exclude long
-    run asan+ubsan 'etcdlab etcdlab-test-pure etcdlab-test-simulated' --label-regex 'quick|simulated'
-fi
+run_parts "${parts[@]:-default}"

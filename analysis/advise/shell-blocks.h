@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The commands that build and repair a cluster. test/system/typed-lines.py runs them.
+// The commands that build and repair a cluster. test/integration/typed-lines.py runs them.
 #pragma once
 
 #include "analysis/advise/advice.h"

@@ -2,7 +2,7 @@
 # Figures, not tests: see benchmark.cc. `run.sh` here builds the preset and prints the table.
 file(GLOB ETCDLAB_BENCHMARK_SOURCES CONFIGURE_DEPENDS *.cc)
 add_executable(etcdlab-benchmark ${ETCDLAB_BENCHMARK_SOURCES})
-target_link_libraries(etcdlab-benchmark PRIVATE etcdlab-analysis etcdlab-studies etcdlab-simulated etcdlab-pure)
+target_link_libraries(etcdlab-benchmark PRIVATE ${ETCDLAB_ALL_PARTS})
 target_compile_definitions(etcdlab-benchmark PRIVATE ETCDLAB_PROGRAM="$<TARGET_FILE:etcdlab>"
                            ETCDLAB_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 add_dependencies(etcdlab-benchmark etcdlab)

@@ -37,26 +37,10 @@ if [[ -z $built ]]; then
     cmake --build "$build" --target "${names[@]/#/etcdlab-mutant-}" >&2
 fi
 
-output=$(mktemp)
-trap 'rm -f "$output"' EXIT
 survivors=0
-printf '%-28s %6s %8s  %s\n' mutation seed seconds 'what noticed'
 for name in "${names[@]}"; do
-    start=$(date +%s.%N)
-    code=0
-    "$build/test/mutation/etcdlab-mutant-$name" swarm --seeds "${SEEDS:-1-200}" --limit "${LIMIT:-120}" --first \
-        >"$output" 2>/dev/null || code=$?
-    seconds=$(date +%s.%N | awk -v start="$start" '{ printf "%.1f", $1 - start }')
-    # "seed 17: VIOLATION of raft:" and the finding below it, or "seed 17: BROKEN: why".
-    if ((code == 3)); then
-        seed=$(sed -n 's/^seed \([0-9]*\): VIOLATION.*/\1/p' "$output" | head -n 1)
-        rule=$(sed -n 's/^seed [0-9]*: VIOLATION of \(.*\):$/\1/p' "$output" | head -n 1)
-        what=$(sed -n '/VIOLATION/{n;s/^ *//;p;q}' "$output")
-        printf '%-28s %6s %8s  %s: %s\n' "$name" "$seed" "$seconds" "$rule" "$what"
-    else
-        survivors=$((survivors + 1))
-        printf '%-28s %6s %8s  %s\n' "$name" - "$seconds" "SURVIVED (exit code $code): $(head -n 1 "$output")"
-    fi
+    printf '%-28s ' "$name"
+    "$here/caught.sh" "$build/test/etcdlab-mutant-$name" || survivors=$((survivors + 1))
 done
 if ((survivors > 0)); then
     echo "$survivors of ${#names[@]} mutants survived: the swarm would not notice these mistakes" >&2

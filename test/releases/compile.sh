@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-only
-# Builds today's program with a specimen's policies, and runs them: compile.sh ARCHIVE MAIN.o OBJECT...
+# Builds today's program with a specimen's policies, and runs them: compile.sh ARCHIVE COMMAND.o[:COMMAND.o...] OBJECT...
 set -euo pipefail
 source=$(realpath "$(dirname "$0")/../..")
 work=$(mktemp -d)
@@ -11,7 +11,8 @@ compile() { "${CXX:-c++}" -std=c++20 -I"$source" -DNS3_{LOG,ASSERT}_ENABLE "$@" 
 
 find cpp/{model,helper,analysis} -name '*.cc' -printf '#include "%p"\n' >shown.cc
 grep -rl '^// This header has moved' "$source"/{model,analysis} | sed 's/.*/#include "&"/' >>shown.cc
-compile shown.cc "${@:2}" -o etcdlab
+IFS=: read -ra commands <<<"$2"
+compile shown.cc "${commands[@]}" "${@:3}" -o etcdlab
 run() { ./etcdlab run "$@" --out run >/dev/null; }
 
 # Each release's balancer names its own setting. All 12 requests go to that member.

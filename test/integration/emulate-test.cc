@@ -46,26 +46,14 @@ Error(const Summary& summary, const Means& demanded)
     return error;
 }
 
-/// Whether others use this machine so much that real programs wait for a core.
-bool
-IsBusy(const Summary& summary)
-{
-    double load = 0;
-    return !summary.facts.emulation->OnTime() || getloadavg(&load, 1) != 1 ||
-           load > std::thread::hardware_concurrency();
-}
-
 class Emulation : public ProgramFixture
 {
   protected:
-    /// Whether this machine lets us make network namespaces and devices.
-    bool IsPossible()
+    /// Whether this machine allows network namespaces and TUN devices. The program under test is not asked.
+    bool IsPossible() const
     {
-        static const auto first =
-            Run("emulate seed --tries 1 --set workload.count=1 --disk " + Disk());
-        const bool possible = first.err.find("emulation needs") == std::string::npos;
-        EXPECT_TRUE(!possible || first.code == 0) << first.err;
-        return possible;
+        const std::string unshare = geteuid() == 0 ? "unshare" : "unshare --map-root-user";
+        return Shell(unshare + " --net test -w /dev/net/tun 2>/dev/null") == 0;
     }
 
     std::string Disk() const
@@ -87,7 +75,7 @@ class Emulation : public ProgramFixture
                     " --tries 1 --set workload.count=30 --set workload.warmup=3 --disk " + Disk() +
                     options + " --out " + result.string());
             EXPECT_EQ(outcome.code, 0) << outcome.err;
-            const auto summary = ReadSummary(result);
+            auto summary = ReadSummary(result);
             if (Error(summary, demanded) <= ALLOWED || attempt == 3)
             {
                 return summary;
@@ -120,24 +108,27 @@ TEST_F(Emulation, RealEtcdTakesWhatTheThesisLinksDemand)
     const Means byLeader = {{"all", 210}};
     const auto baseline = Measure("baseline", byMember, " --compare");
     const auto optimised = Measure("optimised", byLeader);
-    const auto error = std::max(Error(baseline, byMember), Error(optimised, byLeader));
-    if (error > ALLOWED && (IsBusy(baseline) || IsBusy(optimised)))
-    {
-        GTEST_SKIP() << "this machine is too busy: the means are " << 100 * error << " % off";
-    }
-    EXPECT_LE(error, ALLOWED);
+    EXPECT_LE(Error(baseline, byMember), ALLOWED)
+        << "the machine kept time: " << baseline.facts.emulation->OnTime();
+    EXPECT_LE(Error(optimised, byLeader), ALLOWED)
+        << "the machine kept time: " << optimised.facts.emulation->OnTime();
     EXPECT_EQ(optimised.latency.at("put").size(), 2U) << "HAProxy sent a put to a follower";
     EXPECT_EQ(optimised.facts.emulation->congestionControl, "cubic");
 }
 
 TEST_F(Emulation, ARealApiServerAsksEtcdWhatTheSimulatedOneDoes)
 {
-    if (!IsPossible() ||
-        Shell("'" ETCDLAB_SOURCE_DIR "/test/system/kubernetes-programs.sh' >programs 2>why") != 0)
+    if (!IsPossible())
     {
-        GTEST_SKIP() << "no network namespaces, or no Kubernetes here: "
-                     << Contents(m_directory / "why");
+        GTEST_SKIP() << "no network namespaces here";
     }
+    const auto installed =
+        Shell("'" ETCDLAB_SOURCE_DIR "/test/integration/kubernetes-programs.sh' >programs 2>why");
+    if (installed == 77) // the script's exit code where there is no micromamba
+    {
+        GTEST_SKIP() << Contents(m_directory / "why");
+    }
+    ASSERT_EQ(installed, 0) << Contents(m_directory / "why");
     for (const std::string scenario : {"baseline", "optimised"})
     {
         const auto run =

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-only
 # Runs typed-lines.py with kubeadm, in a network that has nothing but loopback.
 #
-#   test/system/typed-lines.sh build/release/etcdlab
+#   test/integration/typed-lines.sh build/release/etcdlab
 set -euo pipefail
 ETCDLAB=$(realpath "$1")
 export ETCDLAB
@@ -12,12 +12,9 @@ skip() {
     exit 77
 }
 
-for program in etcd etcdctl ip python3; do
-    command -v $program >/dev/null || skip "$program is missing"
-done
 isolated=(unshare --map-root-user --net --mount --pid --fork --kill-child)
 "${isolated[@]}" true || skip "there are no user namespaces"
-programs=$(./kubernetes-programs.sh) || skip "kubeadm is missing"
+programs=$(./kubernetes-programs.sh)
 export KUBEADM=$programs/kubeadm
 
 # kubeadm looks for a container runtime in /run, and for a default route. etcd wants a peer's address in its

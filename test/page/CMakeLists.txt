@@ -1,0 +1,19 @@
+# SPDX-License-Identifier: GPL-2.0-only
+# The web app and the reports: their modules in Node.js, and as a whole in a browser.
+etcdlab_script_test(PageModules quick ${CMAKE_CURRENT_SOURCE_DIR}/modules.sh ${tests}/analysis/explore)
+etcdlab_script_test(PageStories system env ETCDLAB=${program} ${CMAKE_CURRENT_SOURCE_DIR}/modules.sh ${tests}/analysis/explore/story)
+if(ETCDLAB_SANITIZE)
+    return()
+endif()
+
+set(run ETCDLAB=${program} ${CMAKE_CURRENT_SOURCE_DIR}/run.sh)
+etcdlab_script_test(ExplorePage browser env ${run} chromium OnProgram)
+etcdlab_script_test(ReportPage browser env ${run} chromium Reports)
+
+# These need scenarios/build-page.sh to have run.
+etcdlab_script_test(WebEngine web ${tests}/web-engine.sh)
+etcdlab_script_test(PageOnFile web env ${run} chromium OnFile)
+etcdlab_script_test(PageOnWebServer web env ${run} chromium OnWebServer EndOnProgram)
+
+etcdlab_script_test(PageInEveryWay screens env EVERY_WAY=yes ${run} chromium Tour)
+etcdlab_script_test(PageInFirefox firefox env EVERY_WAY=yes ${run} firefox OnFile Motion Still)

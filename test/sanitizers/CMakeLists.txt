@@ -1,0 +1,30 @@
+# SPDX-License-Identifier: GPL-2.0-only
+# The fast unit and simulation tests, with the parsers and the core of the model under AddressSanitizer and
+# UndefinedBehaviorSanitizer. Only these trees are compiled again; the tests and the rest of the product are the objects of the
+# ordinary build. The preset asan+ubsan sanitizes everything.
+set(core model/base model/raft model/storage model/etcd model/transport model/client model/proxy model/simulator)
+# analysis/process sets no memory limit when it is sanitized: the sanitizer reserves more address space than any limit allows.
+set(parsers helper/scenario model/monitoring analysis/import analysis/results analysis/sweep analysis/advise analysis/process)
+etcdlab_take_out(sources other_objects ${core} ${parsers})
+
+add_library(etcdlab-sanitized OBJECT EXCLUDE_FROM_ALL ${sources})
+target_link_libraries(etcdlab-sanitized PUBLIC etcdlab-flags Boost::headers nlohmann_json::nlohmann_json etcdlab-ns3 SQLite::SQLite3
+                      ${UTF8PROC_LIBRARY})
+target_compile_options(etcdlab-sanitized PRIVATE -Og -g1)
+etcdlab_sanitize(etcdlab-sanitized PUBLIC address,undefined)
+target_precompile_headers(etcdlab-sanitized PRIVATE ${PROJECT_SOURCE_DIR}/model/ns3-headers.h ${ETCDLAB_STANDARD_HEADERS})
+etcdlab_join_by_folder(etcdlab-sanitized model/etcd)
+
+add_custom_target(sanitized-tests)
+string(JOIN ":" except ${ETCDLAB_SLOW_TESTS} Install.* SweepTest.RunsThatEatMemory*) # the last needs a memory limit
+foreach(tier pure simulated)
+    set(name etcdlab-test-${tier}-sanitized)
+    add_executable(${name} EXCLUDE_FROM_ALL ${other_objects} $<TARGET_OBJECTS:etcdlab-test-${tier}>)
+    target_link_libraries(${name} PRIVATE etcdlab-sanitized GTest::gtest_main)
+    add_dependencies(sanitized-tests ${name})
+    # In shards, because a sanitized process takes longer to start than most tests take to run.
+    foreach(shard 0 1 2 3)
+        etcdlab_script_test(Sanitized.${tier}.${shard} sanitizers env GTEST_TOTAL_SHARDS=4 GTEST_SHARD_INDEX=${shard}
+                            $<TARGET_FILE:${name}> --gtest_brief=1 --gtest_filter=-${except})
+    endforeach()
+endforeach()

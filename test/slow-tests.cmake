@@ -1,0 +1,32 @@
+# SPDX-License-Identifier: GPL-2.0-only
+# The tests of the part "slow", as GoogleTest filters. A test belongs here if it needs more than about 3 s of CPU time and cannot be
+# shortened. What it tests must also have a short test in the default part.
+set(ETCDLAB_SLOW_TESTS
+    # Validation against measurements of real systems.
+    */ReferenceFigures.* Import.PredictsWhatTheClientOfTheRealClusterMeasured Import.ComparesTheScenarioWithThePages
+    Install.TheFitted* Install.Todays* OrdinaryMachines.DelayWatchesAlikeOverBothTransports
+    # Statistics over many runs.
+    *LeaderLossTrials.AreDistributed* *ElectionRtt.IsToldByThePage* *ElectionThreshold.* WatchLinks.ForetellsFalseElections*
+    Crash.NothingAcknowledgedIsLostWhenAllMembersDieAtOnce Program.AdviseFindsTimers Program.FitFindsDelaysAndProxyCost
+    SweepProgram.SensitivityFinds* SweepPlans.LeaderOrProxy*
+    # Further seeds and inputs of tests that run with their first ones by default.
+    *RandomWorlds.*/1 *RandomWorlds.*/2 *RandomWorlds.*/3 *RandomWorlds.*/4 *RandomWorlds.*/5 *RandomWorlds.*/6 *RandomWorlds.*/7
+    *RoughWorlds.*/0 *RoughWorlds.*/1 *RoughWorlds.*/3
+    # Exhaustive checks.
+    */Labs.FitEachStudent/* */Labs.*/06_disks */Labs.*/10_large_objects LabClass.ThirtyStudentsInAnExam
+    */Labs.WrongAnswers*/08_quorum */Labs.WrongAnswers*/12_five_cities */Labs.WrongAnswers*/14_clients_that_know
+    Schema.AgreesWithTheReader* Documentation.EveryCommandRuns
+    # Whole Helm installs beyond the first.
+    Install.SameWork* Install.ACrash* ReportProgram.ShowsTheThesis*)
+
+# What takes minutes under the sanitizers, and only does more of what other tests do.
+set(ETCDLAB_TOO_SLOW_TO_SANITIZE
+    *LeaderLossTrials.AreDistributed* *ElectionRtt.IsToldByThePage* *ElectionThreshold.* WatchLinks.ForetellsFalseElectionsWithPreVote
+    *RandomWorlds.*/1 *RandomWorlds.*/2 *RandomWorlds.*/3 *RandomWorlds.*/4 *RandomWorlds.*/5 *RandomWorlds.*/6 *RandomWorlds.*/7
+    *RoughWorlds.*/1 *RoughWorlds.*/2 *RoughWorlds.*/3
+    Schema.AgreesWithTheReader* ReportProgram.ShowsTheThesis* RealPrometheus.ServesTheThesis*
+    *ReferenceFigures.* Figures.TheLinkBetweenTheFollowersChangesNothing Program.FitFindsDelaysAndProxyCost
+    SweepProgram.SensitivityFinds* SweepPlans.LeaderOrProxy* */Labs.*
+    Documentation.EveryCommandRuns Documentation.WhatIsShownAsFilesWorks
+    Fault.GracefulStopCutsOff* Fault.GracefulStopThatDrains* Crash.NothingAcknowledgedIsLostWhenAllMembersDieAtOnce
+    Install.SameWork* Install.ACrash* Install.TheFitted* Install.Todays* Slurm.* Installed.*)

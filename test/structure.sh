@@ -1,0 +1,33 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: GPL-2.0-only
+# Checks of the source tree and of what it links.
+#
+#   test/structure.sh licences         every source file names its licence
+#   test/structure.sh cycles           folders include each other in one direction only
+#   test/structure.sh no-ns3 PROGRAM   this test program has tests, and links no ns-3
+set -euo pipefail
+cd "$(dirname "$0")/.."
+fail() { echo "$*" >&2; exit 1; }
+
+case ${1:-} in
+    licences)
+        files=$(find model helper analysis scenarios test -type f | grep -E '\.(cc|h|cmake|sh|js|ts|css|py)$|/CMakeLists\.txt$')
+        missing=$(xargs -d '\n' grep -L SPDX-License-Identifier <<<"$files" || true)
+        [[ -z $missing ]] || fail "These files have no SPDX-License-Identifier:"$'\n'"$missing"
+        ;;
+    cycles)
+        # tsort fails on a cycle. Forwarding headers do not count.
+        grep -rL '^// This header has moved' --include='*.cc' --include='*.h' model helper analysis |
+            xargs grep -H '^#include "' | sed -E 's|^(.*)/[^/]*:#include "(.*)/[^/]*"|\1 \2|' | sort -u | tsort | grep -x model/raft
+        ;;
+    no-ns3)
+        tests=$("$2" --gtest_list_tests)
+        [[ -n $tests ]] || fail "$2 has no tests"
+        libraries=$(ldd "$2")
+        [[ $libraries != *libns3* ]] || fail "$2 links ns-3:"$'\n'"$libraries"
+        ;;
+    *)
+        echo "expected licences, cycles or no-ns3, found \"${1:-}\"" >&2
+        exit 2
+        ;;
+esac
