@@ -4,34 +4,53 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
+preset=${ETCDLAB_PRESET:-release}
+built=build/$preset
+
 scenarios/setup.sh
 
 log=$(mktemp)
 trap 'rm -f "$log"' EXIT
-build() {
-    { cmake --preset release && cmake --build --preset release --target "$1"; } >"$log" 2>&1 || { cat "$log" >&2; exit 1; }
+
+# Turns Ninja's status lines into one line that a terminal updates, or elsewhere into a line for each step.
+progress() {
+    local line start='' end='\n'
+    [[ ! -t 1 ]] || { start='\r'; end=''; }
+    while IFS= read -r line; do
+        [[ $line =~ ^step\ ([0-9]+)\ of\ ([0-9]+) && ${BASH_REMATCH[1]} != 0 ]] || continue
+        printf '%b  step %d of %d, after %d min %02d s %b' "$start" "${BASH_REMATCH[@]:1}" $((SECONDS / 60)) $((SECONDS % 60)) "$end"
+    done
+    [[ ! -t 1 ]] || echo
 }
 
-echo "Building what the table needs (the first time takes some minutes)"
+build() {
+    cmake --preset "$preset" >"$log" 2>&1 &&
+        NINJA_STATUS='step %f of %t: ' cmake --build --preset "$preset" --target "$1" 2>&1 | tee "$log" | progress && return
+    cat "$log" >&2
+    exit 1
+}
+
+echo "Building what the main comparison needs (about 2 minutes on two cores)"
 build first-table
 echo "Simulating four runs of 330 requests each"
 echo
-build/release/first-table
+"$built/first-table"
 
 echo
-echo "Building everything else (three times as long)"
+echo "Building the etcdlab command (about 6 more minutes)"
 build etcdlab
-build/release/etcdlab reproduce >/dev/null
-build/release/etcdlab report results/baseline-thesis results/optimised-thesis results/baseline results/optimised \
+echo
+"$built/etcdlab" reproduce
+"$built/etcdlab" report results/baseline-thesis results/optimised-thesis results/baseline results/optimised \
     --out results/report.html >/dev/null
-cat <<'TEXT'
+cat <<TEXT
 
 Report: results/report.html, for any browser.
 Results: results/{baseline-thesis,optimised-thesis,baseline,optimised}, each with summary.json,
 requests.csv and scenario.json, the effective scenario.
 
 Next:
-  PATH=$PWD/build/release:$PATH                      so that the shell finds etcdlab
+  PATH=\$PWD/$built:\$PATH                      so that the shell finds etcdlab
   etcdlab explain baseline                           where the milliseconds come from
   etcdlab run baseline --set links.api-e1.rtt=20ms   what if e1 were 20 ms away?
   etcdlab --help                                     everything else
