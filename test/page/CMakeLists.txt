@@ -7,7 +7,16 @@ if(ETCDLAB_SANITIZE)
 endif()
 
 set(run ETCDLAB=${program} ${CMAKE_CURRENT_SOURCE_DIR}/run.sh)
-etcdlab_script_test(ExplorePage browser env ${run} chromium OnProgram)
+# One test for each file, so that they run in parallel.
+file(GLOB files CONFIGURE_DEPENDS *.py)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${files})
+foreach(file ${files})
+    file(STRINGS ${file} classes REGEX "^class .+OnProgram[(]")
+    if(classes)
+        get_filename_component(module ${file} NAME_WE)
+        etcdlab_script_test(ExplorePage.${module} browser env ${run} chromium ${module}.*OnProgram.*)
+    endif()
+endforeach()
 etcdlab_script_test(ReportPage browser env ${run} chromium Reports)
 
 # These need scenarios/build-page.sh to have run.

@@ -27,11 +27,15 @@ if [[ $BROWSER == firefox ]]; then
 fi
 
 axe=../../build/axe
-if ! cmp --silent package-lock.json "$axe/package-lock.json" || [[ ! -d $axe/node_modules ]]; then
-    mkdir -p "$axe"
-    cp package*.json "$axe"
-    flock "$axe" npm ci --prefix "$axe" --no-audit --no-fund --loglevel=error >&2
-fi
+mkdir -p "$axe"
+(
+    flock 9 # tests start in parallel
+    if ! cmp --silent package-lock.json "$axe/installed"; then
+        cp package*.json "$axe"
+        npm ci --prefix "$axe" --no-audit --no-fund --loglevel=error >&2
+        cp package-lock.json "$axe/installed"
+    fi
+) 9>"$axe/lock"
 
 # Debian's Python has its python3-selenium.
 log=$(mktemp)
