@@ -29,7 +29,7 @@ sudo=()
 root=$PWD/build/$release
 "${sudo[@]}" rm -rf --one-file-system "$root"
 scenarios/in-debian.sh "$release" true
-cpack --preset archive -B build/archive >/dev/null
+cpack --preset archive -B "$PWD/build/archive" >/dev/null
 "${sudo[@]}" mv build/archive/etcdlab-*.tar.gz "$root"
 "${sudo[@]}" mkdir "$root/etcdlab"
 tar --create --anchored --exclude=./{build,results,.git,.cache} . | "${sudo[@]}" tar --extract --directory "$root/etcdlab"
