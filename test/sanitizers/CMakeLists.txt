@@ -16,10 +16,14 @@ target_precompile_headers(etcdlab-sanitized PRIVATE ${PROJECT_SOURCE_DIR}/model/
 etcdlab_join_by_folder(etcdlab-sanitized model/etcd)
 
 add_custom_target(sanitized-tests)
-string(JOIN ":" except ${ETCDLAB_SLOW_TESTS} Install.* SweepTest.RunsThatEatMemory*) # the last needs a memory limit
+# Sanitized simulations take seven times as long, so those of other trees and the longest ones are left to the part asan+ubsan.
+set(pure_objects $<TARGET_OBJECTS:etcdlab-test-pure>)
+set(simulated_objects "$<FILTER:$<TARGET_OBJECTS:etcdlab-test-simulated>,EXCLUDE,[.]dir/([.]/)?(Unity/unity_test_)?(analysis|kubernetes)>")
+string(JOIN ":" except ${ETCDLAB_SLOW_TESTS} ${ETCDLAB_TOO_SLOW_TO_SANITIZE} Recovery.* HealthChecks.MustConnect* Limits.AMemberThatIs*
+       SweepTest.RunsThatEatMemory*) # the last needs a memory limit
 foreach(tier pure simulated)
     set(name etcdlab-test-${tier}-sanitized)
-    add_executable(${name} EXCLUDE_FROM_ALL ${other_objects} $<TARGET_OBJECTS:etcdlab-test-${tier}>)
+    add_executable(${name} EXCLUDE_FROM_ALL ${other_objects} ${${tier}_objects})
     target_link_libraries(${name} PRIVATE etcdlab-sanitized GTest::gtest_main)
     add_dependencies(sanitized-tests ${name})
     # In shards, because a sanitized process takes longer to start than most tests take to run.
