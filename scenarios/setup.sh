@@ -50,6 +50,7 @@ add() {
             --kubernetes) need iproute2 ;;
             --fuzz) need "${build[@]}" clang libclang-rt-dev ;;
             --ns3-module) need clang bzip2 python3 ;;                        # unpack ns-3's source, and drive its build
+            --help) exec sed -n '3,/^set /s/^# \{0,1\}//p' "$0" ;;
             *)
                 echo "scenarios/setup.sh: unknown option \"$option\". The usual ones are:" >&2
                 sed -n 's/^#   /  /p' "$0" >&2

@@ -9,6 +9,7 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 exempt=9272b0d # released as 0.4.0
 linted=d25b1a1 # released as 0.5.0
+[[ $* != --help ]] || exec sed -n '3,/^set /s/^# \{0,1\}//p' test/lint.sh
 [[ $* =~ ^(--all|--fix)?$ ]] || { echo "expected nothing, --all or --fix; found: $*" >&2; exit 2; }
 for commit in $exempt $linted; do
     if ! git rev-parse --quiet --verify "$commit^{commit}" >/dev/null 2>&1; then
@@ -34,6 +35,24 @@ git ls-files --others --exclude-standard >>"$work/files"
 failed=0
 check() { "$@" || failed=1; }
 
+mapfile -t shell < <(xargs -r -d '\n' grep -IlE '^#!.*\b(ba)?sh$|^# shellcheck shell=' <"$work/files" | grep -E '\.sh$|/[^.]+$')
+((${#shell[@]} == 0)) || check shellcheck --external-sources "${shell[@]}"
+
+mapfile -t python < <(grep '\.py$' "$work/files")
+((${#python[@]} == 0)) || check flake8 --max-line-length 120 "${python[@]}"
+mapfile -t typed < <(grep '\.py$' "$work/files" | grep -v '^test/')
+((${#typed[@]} == 0)) || check mypy --strict --cache-dir "$work" "${typed[@]}"
+
+mapfile -t web < <(grep -E '\.(js|mjs|ts|css)$' "$work/files")
+if ((${#web[@]} > 0)); then
+    cp test/lint/package*.json "$work"
+    npm ci --prefix "$work" --no-audit --no-fund --loglevel=error
+    [[ $* != --fix ]] || "$work/node_modules/.bin/biome" format --write "${web[@]}"
+    check "$work/node_modules/.bin/biome" check --error-on-warnings "${web[@]}"
+    check "$work/node_modules/.bin/tsc" --project .
+fi
+
+# Last, because it takes longest.
 mapfile -t cpp < <(grep -E '\.(cc|h)$' "$work/files")
 if ((${#cpp[@]} > 0)); then
     # Each version of clang-format breaks lines in its own way.
@@ -50,26 +69,10 @@ if ((${#cpp[@]} > 0)); then
         echo "#include \"$file\"" >>"$work/${group//\//-}.cc"
     done < <(grep -L '^// This header has moved' "${cpp[@]}")
     files=$(IFS='|'; echo "${cpp[*]//./\\.}")
+    echo "Running clang-tidy on ${#cpp[@]} files, which takes about half a minute for each folder"
     check xargs --no-run-if-empty -P "$(nproc)" -I {} clang-tidy --quiet "${analyzer[@]}" --header-filter="/($files)$" {} -- \
-        -std=c++20 -I. -DETCDLAB_{VERSION,SOURCE_DIR,PROGRAM}='"text"' -DNS3_{LOG,ASSERT}_ENABLE \
+        -std=c++20 -fno-caret-diagnostics -I. -DETCDLAB_{VERSION,SOURCE_DIR,PROGRAM}='"text"' -DNS3_{LOG,ASSERT}_ENABLE \
         < <(find "$work" -maxdepth 1 -name '*.cc')
-fi
-
-mapfile -t shell < <(xargs -r -d '\n' grep -IlE '^#!.*\b(ba)?sh$|^# shellcheck shell=' <"$work/files" | grep -E '\.sh$|/[^.]+$')
-((${#shell[@]} == 0)) || check shellcheck --external-sources "${shell[@]}"
-
-mapfile -t python < <(grep '\.py$' "$work/files")
-((${#python[@]} == 0)) || check flake8 --max-line-length 120 "${python[@]}"
-mapfile -t typed < <(grep '\.py$' "$work/files" | grep -v '^test/')
-((${#typed[@]} == 0)) || check mypy --strict --cache-dir "$work" "${typed[@]}"
-
-mapfile -t web < <(grep -E '\.(js|mjs|ts|css)$' "$work/files")
-if ((${#web[@]} > 0)); then
-    cp test/lint/package*.json "$work"
-    npm ci --prefix "$work" --no-audit --no-fund --loglevel=error
-    [[ $* != --fix ]] || "$work/node_modules/.bin/biome" format --write "${web[@]}"
-    check "$work/node_modules/.bin/biome" check --error-on-warnings "${web[@]}"
-    check "$work/node_modules/.bin/tsc" --project .
 fi
 echo "Linted: ${#cpp[@]} C++, ${#shell[@]} shell, ${#python[@]} Python, ${#web[@]} for the web"
 exit "$failed"

@@ -9,10 +9,11 @@
 #   --resume                     leave out the tests that have passed with the same sources
 #   --allowed-skips FILE         a skipped test fails unless FILE lists it with a reason
 #   ETCDLAB_PRESET=NAME          build with this CMake preset [release]
-#   ETCDLAB_LINT=no              leave out the linters
+#   ETCDLAB_LINT=no              skip the linters
 #
 # The parts (test/README.md says which change needs which):
 set -euo pipefail
+caller=$PWD
 cd "$(dirname "$0")/.."
 # shellcheck source=test/runner/runner.sh
 source test/runner/runner.sh
@@ -26,7 +27,13 @@ build() {
 run() { ctest_label "build/$preset" "$1"; }
 # Whatever is built with the tests needs these.
 setup() { scenarios/setup.sh --quick-tests "$@"; }
-lint() { [[ ${ETCDLAB_LINT:-yes} == no ]] || check Lint test/lint.sh "$@"; }
+lint() {
+    if [[ ${ETCDLAB_LINT:-yes} == no ]]; then
+        record skipped Lint
+    else
+        check Lint test/lint.sh "$@"
+    fi
+}
 
 # The parts, in the order of a release. --help prints the comments.
 part_quickstart() { # the README's first command prints the README's table
@@ -37,7 +44,7 @@ part_default() { # the unit, simulation and command-line tests
     build default-tests
     run 'quick|simulated|system'
 }
-part_quick() { # only "lint", and the tests that simulate nothing
+part_quick() { # a short check: the linters, and only those tests of "default" that simulate nothing
     setup
     lint
     build etcdlab-test-pure
@@ -140,8 +147,9 @@ while (($# > 0)); do
             ;;
         --resume) resume=yes ;;
         --allowed-skips)
-            [[ -f ${2:-} ]] || refuse "--allowed-skips: expected a file, found \"${2:-}\""
-            allowed_skips=$2
+            allowed_skips=${2:-}
+            [[ $allowed_skips == /* || $caller == "$PWD" ]] || allowed_skips=$caller/$allowed_skips
+            [[ -f $allowed_skips ]] || refuse "--allowed-skips: expected a file, found \"${2:-}\""
             shift
             ;;
         release) release=yes ;;
@@ -152,7 +160,10 @@ while (($# > 0)); do
     esac
     shift
 done
-if [[ $release == yes && ${#parts[@]} == 0 ]]; then
+grep -qsF "\"name\": \"$preset\"" CMakePresets.json CMakeUserPresets.json ||
+    refuse "ETCDLAB_PRESET: expected a preset of CMakePresets.json, found \"$preset\""
+if [[ $release == yes ]]; then
+    ((${#parts[@]} == 0)) || refuse "release means all parts. To run only some, leave it out: test/run.sh ${parts[*]}"
     mapfile -t parts < <(printf '%s\n' "${known[@]}" | grep -vxE 'quick|lint') # other parts contain these
 fi
 run_parts "${parts[@]:-default}"

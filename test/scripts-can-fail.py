@@ -8,11 +8,16 @@ import json
 import re
 import subprocess
 import sys
+import tempfile
+from pathlib import Path
 
 ctest, build, label = sys.argv[1:]
 PROGRAM = re.compile(re.escape(build) + r"/([\w-]+/)*etcdlab[\w-]*$")
 
-listing = subprocess.check_output([ctest, "--test-dir", build, "--show-only=json-v1", "--label-regex", f"^{label}$"])
+# From another directory, because CTest would overwrite the log of the run that this test is part of.
+with tempfile.TemporaryDirectory() as elsewhere:
+    Path(elsewhere, "CTestTestfile.cmake").write_text(f"subdirs([[{build}]])", encoding="utf-8")
+    listing = subprocess.check_output([ctest, "--show-only=json-v1", "--label-regex", f"^{label}$"], cwd=elsewhere)
 # GoogleTest programs are not scripts: their commands start with the program itself.
 scripts = [test for test in json.loads(listing)["tests"] if any(map(PROGRAM.search, test.get("command", [])[1:]))]
 problems = [] if scripts else [f"no script has the label {label}"]

@@ -64,7 +64,15 @@ class Runner(unittest.TestCase):
         self.given(One="exit 77", Two="exit 77", Three="exit 77", Four="true")
         self.ends("run_parts tests", 0, "1 passed, 0 failed, 3 skipped")
         (self.root / "allowed").write_text("One needs a GPU\nTwo\n# Three is a comment\n")
-        self.ends("allowed_skips=allowed; run_parts tests", 1, "1 passed, 2 failed, 1 skipped")
+        output = self.ends("ETCDLAB_PRESET=ci; allowed_skips=allowed; run_parts tests", 1,
+                           "1 passed, 2 failed, 1 skipped")
+        self.assertIn("ETCDLAB_PRESET=ci test/run.sh --resume --allowed-skips 'allowed' tests\n", output)
+
+    def test_a_disabled_test_is_skipped(self):
+        self.given(One="true", Two="false")
+        with open(self.root / "build/CTestTestfile.cmake", "a") as tests:
+            tests.write("set_tests_properties(Two PROPERTIES DISABLED ON)\n")
+        self.assertIn("skipped in tests: Two\n", self.ends("run_parts tests", 0, "1 passed, 0 failed, 1 skipped"))
 
     def test_resuming_repeats_only_what_has_not_passed(self):
         self.given(One="true", Two="test -e fixed", Three="exit 77")

@@ -47,7 +47,7 @@ ctest_label() {
     while read -r line; do
         [[ $line =~ ^Test\ +#([0-9]+):\ (.*)$ ]] || continue
         listed=$((listed + 1))
-        [[ -n ${passed[${BASH_REMATCH[2]}]:-} ]] || pending[${BASH_REMATCH[1]}]=${BASH_REMATCH[2]}
+        [[ -n ${passed[${BASH_REMATCH[2]}]:-} ]] || pending[${BASH_REMATCH[1]}]=${BASH_REMATCH[2]% (Disabled)}
     done < <(ctest --test-dir "$1" --show-only --label-regex "^($2)\$")
     ((listed > 0)) || { echo "$1 has no tests with the label $2" >&2; return 1; }
     total=${#pending[@]}
@@ -59,10 +59,11 @@ ctest_label() {
             number=${BASH_REMATCH[1]}
             case $line in
                 *'   Passed '*) status=passed ;;
-                *'***Skipped '*) status=skipped ;;
+                *'***Skipped '* | *'***Not Run (Disabled) '*) status=skipped ;;
                 *) status=failed ;;
             esac
             [[ $status == passed ]] || echo "$line"
+            [[ $status != skipped ]] || echo "  To see why: ctest --test-dir $1 --verbose -I $number,$number"
             record "$status" "${pending[$number]}"
             unset "pending[$number]"
             ended=$((ended + 1))
@@ -85,10 +86,11 @@ counts() {
 # run_parts PART...: goes on after a failure, ends with one line of counts, and returns 1 if anything failed
 run_parts() {
     local part journal journals=() rows=() checksum kept code started
-    local resumption="test/run.sh --resume $* continues without what has passed"
+    local resumption="To continue without what has passed: ${ETCDLAB_PRESET:+ETCDLAB_PRESET=$ETCDLAB_PRESET }"
+    resumption+="test/run.sh --resume ${allowed_skips:+--allowed-skips ${allowed_skips@Q} }$*"
     checksum="$(sources_checksum) ${ETCDLAB_PRESET:-}"
     mkdir -p build/journal
-    trap 'echo; echo "Interrupted. $resumption."; exit 130' INT TERM
+    trap 'echo; echo "Interrupted. $resumption"; exit 130' INT TERM
     for part in "$@"; do
         echo "== $part"
         journal=build/journal/$part
@@ -122,7 +124,7 @@ run_parts() {
     code=0
     if grep -q '^failed ' "${journals[@]}"; then
         code=1
-        echo "$resumption."
+        echo "$resumption"
     fi
     counts "${journals[@]}"
     return "$code"
