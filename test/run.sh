@@ -54,7 +54,7 @@ part_lint() { # formatters, linters and type checkers, on the files that have ch
     lint
 }
 part_integration() { # with real etcd, HAProxy, Prometheus, Wireshark and Valgrind; the Debian package; the manual's extensions
-    setup --emulation --package --integration
+    setup --emulation --package --integration --mutants
     build integration-tests
     run integration
 }

@@ -41,3 +41,7 @@ endforeach()
 # A violated invariant ends `etcdlab run` with exit code 3 and leaves evidence, not results.
 etcdlab_script_test(Mutation.EvidenceIsKept mutants
                     ${CMAKE_CURRENT_SOURCE_DIR}/evidence.sh $<TARGET_FILE:etcdlab-mutant-acknowledge-before-sync>)
+
+# CI builds no mutant, but notices when the code has moved away from a patch.
+etcdlab_script_test(Mutation.PatchesApply integration sh -c [[cat "$@" | patch --dry-run --force --strip=1 --fuzz=0]] - ${patches})
+set_tests_properties(Mutation.PatchesApply PROPERTIES WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
