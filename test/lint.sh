@@ -11,13 +11,13 @@ exempt=9272b0d # released as 0.4.0
 linted=d25b1a1 # released as 0.5.0
 [[ $* != --help ]] || exec sed -n '3,/^set /s/^# \{0,1\}//p' test/lint.sh
 [[ $* =~ ^(--all|--fix)?$ ]] || { echo "expected nothing, --all or --fix; found: $*" >&2; exit 2; }
+[[ ! -e .git ]] || scenarios/setup.sh --linters # git is one of them
 for commit in $exempt $linted; do
     if ! git rev-parse --quiet --verify "$commit^{commit}" >/dev/null 2>&1; then
         echo "Nothing is linted: it takes git, and the history back to $commit, to know which files are new" >&2
         exit 77
     fi
 done
-scenarios/setup.sh --linters
 work=$PWD/build/lint
 mkdir -p "$work"
 rm -f "$work"/*.cc
