@@ -11,7 +11,7 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR})
 # etcdlab_test_program(NAME SOURCES PART...): a GoogleTest program that links those parts of the product
 function(etcdlab_test_program name sources)
     add_executable(${name} ${sources})
-    target_link_libraries(${name} PRIVATE ${ARGN} GTest::gtest_main ${ETCDLAB_ALLOCATOR})
+    target_link_libraries(${name} PRIVATE ${ARGN} GTest::gtest_main)
     target_compile_definitions(${name} PRIVATE ETCDLAB_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
     target_compile_options(${name} PRIVATE -O0)
     etcdlab_join_by_folder(${name} test/analysis test/etcd test/kubernetes test)
@@ -49,13 +49,13 @@ set(folders ${ETCDLAB_SIMULATED_FOLDERS} ${ETCDLAB_ANALYSIS_FOLDERS})
 list(TRANSFORM folders REPLACE "^model/" "")
 list(TRANSFORM folders APPEND /*.cc)
 file(GLOB sources CONFIGURE_DEPENDS ${folders})
-etcdlab_test_program(etcdlab-test-simulated "${sources}" ${ETCDLAB_ALL_PARTS})
+etcdlab_test_program(etcdlab-test-simulated "${sources}" ${ETCDLAB_ALL_PARTS} ${ETCDLAB_ALLOCATOR})
 target_precompile_headers(etcdlab-test-simulated PRIVATE ${PROJECT_SOURCE_DIR}/model/ns3-headers.h
                           ${ETCDLAB_STANDARD_HEADERS} <gtest/gtest.h>)
 
 # Those in system/ test whole runs, and the command line.
 file(GLOB sources CONFIGURE_DEPENDS system/*-test.cc)
-etcdlab_test_program(etcdlab-test-system "${sources}" ${ETCDLAB_ALL_PARTS})
+etcdlab_test_program(etcdlab-test-system "${sources}" ${ETCDLAB_ALL_PARTS} ${ETCDLAB_ALLOCATOR})
 target_precompile_headers(etcdlab-test-system REUSE_FROM etcdlab-test-simulated)
 target_compile_definitions(etcdlab-test-system PRIVATE
                            ETCDLAB_PROGRAM="${program}"
@@ -85,7 +85,7 @@ etcdlab_script_test(FoldersHaveNoCircles quick ${tests}/structure.sh cycles)
 etcdlab_script_test(PureTestsLinkNoNs3 quick ${tests}/structure.sh no-ns3 $<TARGET_FILE:etcdlab-test-pure>)
 etcdlab_script_test(LinksOfManualsLeadSomewhere quick ${tests}/links.py)
 
-# The swarm, in shards that run in parallel: 200 scenarios are enough to catch each mutant (test/mutation).
+# The swarm, in shards that run in parallel: the 200 scenarios that test/mutation uses.
 etcdlab_script_test(Swarm.SaysTheSameWhateverTheNumberOfJobs system ${tests}/swarm.sh ${program} 1 3 1 3)
 set(shards 0 1 2 3 4 5 6 7)
 set(size 25)
