@@ -32,7 +32,7 @@ if [[ ! -d $root ]]; then
         { cat "$root.log" >&2; refuse "debootstrap failed (see above)"; }
     mv "$root.new" "$root"
 fi
-cp -L /etc/resolv.conf "$root/etc/"
+cp -L /etc/resolv.conf /etc/hosts "$root/etc/"
 mkdir -p "$root$PWD"
 # What is mounted there goes with the command.
 # shellcheck disable=SC2016 # the inner shell expands
