@@ -175,8 +175,14 @@ TEST_F(Program, PagesOfReferenceAreWhatTheProgramPrints)
     EXPECT_NE(reference.find("\n| `member.disk"), std::string::npos)
         << "objects in objects are gone into";
     EXPECT_NE(reference.find("| `faults[].type` |"), std::string::npos) << "and objects in lists";
-    EXPECT_NE(Contents(ETCDLAB_SOURCE_DIR "/analysis/command/commands.md")
-                  .find("```text\n" + Run("--help-all").out + "```\n"),
+    // Debian 12's CLI11 shows a default as "INT=3", and Debian 13's as "INT [3]", which also moves the columns.
+    const auto withoutLayout = [](std::string text) {
+        std::erase_if(text,
+                      [](char c) { return std::string(" \n=[]").find(c) != std::string::npos; });
+        return text;
+    };
+    EXPECT_NE(withoutLayout(Contents(ETCDLAB_SOURCE_DIR "/analysis/command/commands.md"))
+                  .find(withoutLayout("```text\n" + Run("--help-all").out + "```\n")),
               std::string::npos)
         << "test/renew.sh quick writes it anew";
 }
