@@ -72,13 +72,27 @@ InvariantChecker::SightingOf(Index index, Term term)
 void
 InvariantChecker::OnStart(NodeId node, const HardState& state, const Log& log)
 {
+    Member& member = At(node);
+    // A member votes before it appends an entry of that term, so the vote reaches the disk first.
+    const bool hasEntryOfTerm =
+        log.LastIndex() >= log.FirstIndex() && log.LastTerm() == member.term;
+    if (hasEntryOfTerm && state.term == member.term && state.vote != member.vote &&
+        member.vote != NO_NODE)
+    {
+        Fail("Persistent vote",
+             "5.2",
+             "node {} restarts without its vote for node {} in term {}",
+             node,
+             member.vote,
+             member.term);
+    }
     // A restart may lose what was not synced: nobody has been told about it.
-    At(node) = {.id = node,
-                .term = state.term,
-                .vote = state.vote,
-                .leads = false,
-                .committed = state.commit,
-                .applied = log.GetApplied()};
+    member = {.id = node,
+              .term = state.term,
+              .vote = state.vote,
+              .leads = false,
+              .committed = state.commit,
+              .applied = log.GetApplied()};
     if (const Index before = log.FirstIndex() - 1; before > 0)
     {
         Place& place = PlaceAt(before);

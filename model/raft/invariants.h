@@ -28,6 +28,8 @@ namespace etcdlab::raft
  * - State Machine Safety (5.4.3): no two members commit or apply different entries at the same
  *   index, and each applies them in order, none before it is committed.
  * - One vote per term (5.2). Terms and commit indexes never fall, except when a crash loses them.
+ * - Persistent vote (5.2, Figure 2): a member that restarts with an entry of its current term still
+ *   has the vote that it cast in that term.
  * - Snapshots (7): a snapshot at index i has the entry that was applied at i, and the members after
  *   it. No entry is compacted away before it is applied. No snapshot replaces a log that has
  *   committed more than the snapshot covers.

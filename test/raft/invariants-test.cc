@@ -314,6 +314,21 @@ TEST(Invariants, ARestartForgets)
               "");
 }
 
+TEST(Invariants, AVoteIsAsDurableAsTheEntriesAfterIt)
+{
+    const auto restart = [](NodeId vote, const std::vector<Term>& terms) {
+        return Verdict([&](InvariantChecker& c) {
+            c.OnTermOrVote(1, 2, 3);
+            c.OnStart(1, {2, vote, 0}, LogOf(terms));
+        });
+    };
+    EXPECT_EQ(restart(3, {1, 2}), "");
+    EXPECT_EQ(restart(NO_NODE, {1}), ""); // the crash may have come before the vote's fsync
+    EXPECT_EQ(restart(NO_NODE, {1, 2}),
+              "Persistent vote violated (Raft paper, section 5.2): node 1 restarts without its vote "
+              "for node 3 in term 2");
+}
+
 // The checker really is connected to the members, and a broken member is found out: one that has
 // lost, behind Raft's back, what it had acknowledged.
 TEST(Invariants, ADiskThatLosesDataIsFoundOut)
