@@ -28,6 +28,7 @@ options >options.txt
 mkdir cpp sweep
 find "$source"/{model,helper,analysis} -name README.md -exec awk -v to=cpp -f "$here/../shown-files.awk" {} +
 cp "$source"/scenarios/*.cc cpp
+"$here/api.py" "$source" >api.cc
 (cd "$source" && cp --parents scenarios/{.,plans,profiles}/*.{json,csv} "$work")
 find scenarios -name '*.schema.json' -delete
 
