@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/command/submit-sweep.h"
 
+#include "analysis/output/quoting.h"
 #include "analysis/results/summary.h"
 #include "analysis/results/text.h"
 #include "analysis/sweep/run-row.h"
@@ -73,7 +74,8 @@ SubmitSweep(const SweepCommandOptions& options, const Sweep& sweep)
     array.jobs = options.jobs;
     array.retryFailed = options.retryFailed;
     const auto script = std::filesystem::path("results") / (array.name + ".slurm.sh");
-    array.logs = "results/" + array.name + ".%a-of-" + std::to_string(array.count) + ".log";
+    array.logs = "results/" + SbatchPatternText(array.name) + ".%a-of-" +
+                 std::to_string(array.count) + ".log";
     for (std::uint64_t number = 0; number < array.count; ++number)
     {
         if (HasRunsLeft(options, sweep, {number, array.count}))

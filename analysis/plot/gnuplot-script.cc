@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/output/quoting.h"
 #include "analysis/plot/sweep-plot.h"
 #include "analysis/results/text.h"
 
@@ -18,18 +19,6 @@ constexpr std::array<const char*, 7> COLOURS = {
 /// With seven colours, 35 lines differ in colour or dash, and neighbours in both.
 constexpr std::size_t DASHES = 5;
 constexpr std::size_t MARKS = 7;
-
-/// A text for gnuplot, where only "'" needs care.
-std::string
-Quote(const std::string& text)
-{
-    std::string quoted = "'";
-    for (const char c : text)
-    {
-        quoted += c == '\'' ? "''" : std::string(1, c);
-    }
-    return quoted + "'";
-}
 
 /// "links_api_e1_rtt_ms" as "links api e1 rtt (ms)".
 std::string
@@ -136,22 +125,24 @@ GnuplotScript(const SweepPlot& figure, const std::string& name)
     const auto number = [](double value) { return TrimmedNumber(value, 3); };
     const auto share = [&](double millimetres, double of) { return number(millimetres / of); };
     std::string text =
-        "# Draws " + name + ".csv. Change what you like, then: gnuplot " + ShellWord(name + ".gp") +
-        "\n" + "set terminal pdfcairo size " + number(choice.width / 10) + "cm," +
-        number(layout.height / 10) + "cm font 'DejaVu Sans,6' linewidth 0.7 noenhanced\n" +
-        "set output " + Quote(name + ".pdf") + "\n" +
+        "# You can edit this script. To draw the figure again, run gnuplot on it in this folder.\n"
+        "set terminal pdfcairo size " +
+        number(choice.width / 10) + "cm," + number(layout.height / 10) +
+        "cm font 'DejaVu Sans,6' linewidth 0.7 noenhanced\n" + "set output " +
+        GnuplotFile(name + ".pdf") + "\n" +
         "set datafile separator comma\nset datafile missing NaN\n"
         "set tics nomirror\nset border 3\nset grid ytics linecolor '#dddddd'\n" +
         (choice.logX ? "set logscale x\n" : "") + (choice.logY ? "set logscale y\n" : "") +
         "set offsets graph 0.03, graph 0.03, graph 0.05, graph 0\n";
     const auto x = choice.xLabel.empty() ? LabelOf(choice.x) : choice.xLabel;
-    text += "set xlabel " + Quote(x) + "\n";
+    text += "set xlabel " + GnuplotString(x) + "\n";
     if (!figure.words.empty())
     {
         std::string tics;
         for (std::size_t i = 0; i < figure.words.size(); ++i)
         {
-            tics += (i == 0 ? "" : ", ") + Quote(figure.words[i]) + " " + std::to_string(i + 1);
+            tics += (i == 0 ? "" : ", ") + GnuplotTicLabel(figure.words[i]) + " " +
+                    std::to_string(i + 1);
         }
         text += "set xtics (" + tics + ")\n";
     }
@@ -168,10 +159,10 @@ GnuplotScript(const SweepPlot& figure, const std::string& name)
             (figure.lines.size() == 1 ? "unset key\n" : "");
     for (const auto& panel : figure.panels)
     {
-        text += panel.empty() ? "" : "set title " + Quote(panel) + " offset 0,-0.7\n";
+        text += panel.empty() ? "" : "set title " + GnuplotString(panel) + " offset 0,-0.7\n";
         const auto& metric = std::ranges::find(figure.rows, panel, &PlotRow::panel)->metric;
-        text +=
-            "set ylabel " + Quote(choice.yLabel.empty() ? LabelOf(metric) : choice.yLabel) + "\n";
+        text += "set ylabel " +
+                GnuplotString(choice.yLabel.empty() ? LabelOf(metric) : choice.yLabel) + "\n";
         text += choice.ownScales || figure.panels.size() == 1 ? "" : CommonRanges(figure, metric);
         text += "plot";
         for (std::size_t i = 0; i < figure.lines.size(); ++i)
@@ -179,12 +170,12 @@ GnuplotScript(const SweepPlot& figure, const std::string& name)
             const auto value = [&](const char* column) {
                 return "(of(" + SeriesOf(panel, figure.lines[i]) + ", " + column + "))";
             };
-            text += std::string(i == 0 ? " " : ", \\\n     ") + Quote(name + ".csv") +
+            text += std::string(i == 0 ? " " : ", \\\n     ") + GnuplotFile(name + ".csv") +
                     " skip 1 using " + value("10") + ":" + value("4") + ":" + value("5") + ":" +
                     value("6") + (figure.joined ? " with yerrorlines" : " with yerrorbars") +
                     " lc rgb '" + COLOURS[i % COLOURS.size()] + "' dt " +
                     std::to_string(i % DASHES + 1) + " pt " + std::to_string(i % MARKS + 4) +
-                    " ps 0.4 title " + Quote(figure.lines[i]);
+                    " ps 0.4 title " + GnuplotString(figure.lines[i]);
         }
         text += "\nunset key\n";
     }

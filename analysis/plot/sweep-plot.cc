@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/plot/sweep-plot.h"
 
+#include "analysis/output/quoting.h"
 #include "analysis/results/text.h"
 #include "analysis/sweep/run-row.h"
 #include "analysis/sweep/sweep-view.h"
 #include "helper/scenario/document.h"
 #include "model/base/contains.h"
 #include "model/base/errors.h"
-#include "model/base/file.h"
 
 #include <algorithm>
 #include <cmath>
@@ -316,20 +316,13 @@ std::string
 PlotCsv(const SweepPlot& figure)
 {
     constexpr int DECIMALS = 6;
-    // gnuplot ends a field at the first comma after an inner quote. The script has the true names.
-    const auto field = [](std::string name) {
-        if (name.find(',', name.find('"')) != std::string::npos)
-        {
-            std::replace(name.begin(), name.end(), '"', '\'');
-        }
-        return CsvField(name);
-    };
     std::string text = "panel,line,x,mean,low,high,runs,requests,series,place\n";
     for (const auto& row : figure.rows)
     {
         const auto word =
             std::find(figure.words.begin(), figure.words.end(), row.x) - figure.words.begin();
-        text += field(row.panel) + "," + field(row.line) + "," + field(row.x) + "," +
+        text += GnuplotField(row.panel) + "," + GnuplotField(row.line) + "," +
+                (figure.words.empty() ? row.x : GnuplotField(row.x)) + "," +
                 TrimmedNumber(row.mean, DECIMALS) + "," + TrimmedNumber(row.low, DECIMALS) + "," +
                 TrimmedNumber(row.high, DECIMALS) + "," + std::to_string(row.runs) + "," +
                 std::to_string(row.requests) + "," + SeriesOf(row.panel, row.line) + "," +

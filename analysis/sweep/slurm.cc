@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/sweep/slurm.h"
 
+#include "analysis/output/quoting.h"
 #include "analysis/results/text.h"
 
 namespace etcdlab
@@ -17,9 +18,9 @@ SlurmScript(const SlurmArray& array)
     // If Slurm ends or requeues a task, its results are kept, and it continues from there.
     return "#!/bin/sh\n"
            "#SBATCH --job-name=" +
-           ShellWord(array.name) + "\n#SBATCH --array=" + shards +
+           SbatchValue(array.name) + "\n#SBATCH --array=" + shards +
            "\n#SBATCH --cpus-per-task=" + std::to_string(array.jobs) +
-           "\n#SBATCH --output=" + ShellWord(array.logs) +
+           "\n#SBATCH --output=" + SbatchValue(array.logs) +
            "\n#SBATCH --open-mode=append\n#SBATCH --requeue\nexec " + ShellWord(array.program) +
            " sweep " + ShellWord(array.plan) + " --shard \"$SLURM_ARRAY_TASK_ID/" +
            std::to_string(array.count) + "\" --jobs " + std::to_string(array.jobs) +

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // A sweep on a real Slurm: one machine that is controller and node at once.
+#include "analysis/results/text.h"
+#include "test/hostile-text.h"
 #include "test/system/files.h"
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <chrono>
 #include <csignal>
 #include <fcntl.h>
@@ -192,6 +195,34 @@ TEST_F(Slurm, AnArrayDoesASweepAndAKilledTasksPointsAreFoundAndRunAgain)
         << Text("err");
     EXPECT_EQ(Text("out"), "40 rows added to merged.db\n");
     EXPECT_EQ(Rows("merged.db"), Rows("whole.db"));
+}
+
+TEST_F(Slurm, JobsKeepTheirNames)
+{
+    for (unsigned seed = 0; seed < 14; ++seed)
+    {
+        const auto name = "p" + (seed == 0 ? "\ntouch RAN #" : etcdlab::HostileText(seed));
+        if (name.find("\r\n") != std::string::npos)
+        {
+            continue; // sbatch refuses a script with DOS line breaks
+        }
+        std::ofstream(m_directory / (name + ".json")) << R"({"scenario": "lan",
+            "settings": {"workload.count": 1}, "metrics": {"ok": "/requests/ok"}})";
+        ASSERT_EQ(Run("'" ETCDLAB_PROGRAM "' sweep --engine slurm --shards 1 -j1 " +
+                      etcdlab::ShellWord(name + ".json")),
+                  0)
+            << Text("err");
+        ASSERT_TRUE(Comes([&] { return QueueIsEmpty(); }));
+        auto shown = name;
+        std::ranges::replace_if(
+            shown, [](unsigned char c) { return std::iscntrl(c) != 0; }, '_');
+        Run("squeue -h --states=all --format=%j");
+        EXPECT_NE(Text("out").find(shown + "\n"), std::string::npos) << Text("out");
+        std::ranges::replace(shown, '\\', '_');
+        EXPECT_TRUE(fs::exists(m_directory / "results" / (shown + ".1-of-1.log"))) << name;
+        EXPECT_TRUE(fs::exists(m_directory / "results" / (name + ".1-of-1.db"))) << name;
+    }
+    EXPECT_FALSE(fs::exists(m_directory / "RAN"));
 }
 
 } // namespace

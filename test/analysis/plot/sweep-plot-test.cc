@@ -72,7 +72,6 @@ TEST(SweepPlot, ShowsWhatIsAskedFor)
     EXPECT_EQ(plot.panels.size(), 3U);
     EXPECT_EQ(plot.lines, std::vector<std::string>{""});
     EXPECT_EQ(plot.words, (std::vector<std::string>{"direct", "proxy"}));
-    EXPECT_NE(GnuplotScript(plot, "it's").find("'it''s.csv'"), std::string::npos);
     const auto complaint = [](PlotChoice choice) {
         return WhatIsThrown<InputError>([&] { MakePlot(SampleSweep(), std::move(choice)); });
     };

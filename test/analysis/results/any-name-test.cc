@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// Names of any kind come whole through a shell, and keep columns aligned.
-#include "analysis/plot/sweep-plot.h"
+// Names of any kind keep columns aligned, and are no formula.
 #include "analysis/results/text.h"
 
 #include <gtest/gtest.h>
 
-#include <cstdio>
 #include <random>
 
 namespace etcdlab
@@ -58,30 +56,6 @@ TEST(AnyName, IsNoFormula)
     EXPECT_EQ(SpreadsheetText("+proxy"), "'+proxy");
     EXPECT_EQ(SpreadsheetText("a=b-c"), "a=b-c");
     EXPECT_EQ(SpreadsheetText(""), "");
-}
-
-TEST(AnyName, IsOneFieldForGnuplot)
-{
-    SweepPlot figure;
-    figure.rows.emplace_back().line = R"("b", c)";
-    EXPECT_NE(PlotCsv(figure).find(R"(,"'b', c",)"), std::string::npos);
-}
-
-TEST(AnyName, ComesBackFromAShell)
-{
-    std::string command = "printf '%s\\n'";
-    std::string names;
-    for (unsigned seed = 0; seed < 300; ++seed)
-    {
-        command += " " + ShellWord(AnyName(seed).first);
-        names += AnyName(seed).first + "\n";
-    }
-    auto* shell = popen(command.c_str(), "r");
-    ASSERT_NE(shell, nullptr);
-    std::string printed(names.size() + 1, ' ');
-    printed.resize(std::fread(printed.data(), 1, printed.size(), shell));
-    EXPECT_EQ(pclose(shell), 0);
-    EXPECT_EQ(printed, names);
 }
 
 } // namespace

@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/output/quoting.h"
+
+#include "analysis/results/text.h"
+#include "model/base/file.h"
+
+#include <boost/algorithm/string/replace.hpp>
+
+#include <algorithm>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+bool
+IsControlCharacter(char c)
+{
+    return static_cast<unsigned char>(c) < ' ' || c == '\x7f';
+}
+
+/// Gnuplot reads three octal digits, or four if the first is 0 (gnuplot, util.c: parse_esc).
+std::string
+OctalEscape(char c)
+{
+    const auto digit = [c](int shift) { return static_cast<char>('0' + ((c >> shift) & 7)); };
+    return std::string(digit(6) == '0' ? "\\0" : "\\") + digit(6) + digit(3) + digit(0);
+}
+
+} // namespace
+
+std::string
+GnuplotString(const std::string& text)
+{
+    // Nothing is special between single quotes, but they cannot hold a line break, and gnuplot
+    // misreads some sequences of doubled quotes.
+    if (std::ranges::none_of(text, [](char c) { return IsControlCharacter(c) || c == '\''; }))
+    {
+        return "'" + text + "'";
+    }
+    std::string literal = "\"";
+    for (const char c : boost::replace_all_copy(text, std::string(1, '\0'), " "))
+    {
+        const bool special = IsControlCharacter(c) || c == '"' || c == '\\' || c == '`' || c == '@';
+        literal += special ? OctalEscape(c) : std::string(1, c);
+    }
+    return literal + "\"";
+}
+
+std::string
+GnuplotTicLabel(const std::string& text)
+{
+    return GnuplotString(boost::replace_all_copy(text, "%", "%%"));
+}
+
+std::string
+GnuplotFile(const std::string& name)
+{
+    return GnuplotString("./" + name);
+}
+
+std::string
+GnuplotField(std::string text)
+{
+    std::ranges::replace_if(text, IsControlCharacter, ' ');
+    std::ranges::replace(text, '"', '\''); // gnuplot does not know CSV's doubled quotes
+    const auto field = CsvField(SpreadsheetText(text));
+    // Without quotes it would skip leading spaces, and take the rest for a comment if it starts with #.
+    return field.starts_with('#') || field.starts_with(' ') ? '"' + field + '"' : field;
+}
+
+std::string
+SbatchValue(const std::string& text)
+{
+    if (ShellWord(text) == text)
+    {
+        return text;
+    }
+    // Unlike a shell, sbatch also reads a backslash between single quotes as an escape.
+    std::string value = "'";
+    for (const char c : text)
+    {
+        value += c == '\'' || c == '\\' ? "\\" : "";
+        value += IsControlCharacter(c) ? '_' : c;
+    }
+    return value + "'";
+}
+
+std::string
+SbatchPatternText(const std::string& text)
+{
+    return boost::replace_all_copy(boost::replace_all_copy(text, "%", "%%"), "\\", "_");
+}
+
+} // namespace etcdlab
