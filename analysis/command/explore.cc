@@ -6,6 +6,7 @@
 #include "analysis/explore/explorer.h"
 #include "analysis/explore/page-scenario.h"
 #include "analysis/explore/page-server.h"
+#include "analysis/process/subprocess.h"
 #include "helper/scenario/document.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/scenario/shipped.h"
@@ -17,6 +18,7 @@
 #include <memory>
 #include <optional>
 #include <regex>
+#include <tuple>
 #include <unistd.h>
 
 namespace etcdlab
@@ -113,8 +115,9 @@ Explore(const ExploreOptions& options)
     if (!options.quiet &&
         (std::getenv("DISPLAY") != nullptr || std::getenv("WAYLAND_DISPLAY") != nullptr))
     {
-        const auto opened = std::system(("xdg-open '" + address + "' >/dev/null 2>&1 &").c_str());
-        static_cast<void>(opened); // the address is there to click on
+        // In the background, because xdg-open may last as long as the browser. If it fails, the
+        // address has been printed.
+        std::ignore = RunProgram({"/bin/sh", "-c", "xdg-open \"$0\" >/dev/null 2>&1 &", address});
     }
     server.Serve([&explorer](const PageRequest& request, const TellPage& tell) {
         return request.path.starts_with("engine.") ? EnginePart(request.path)

@@ -2,6 +2,7 @@
 #include "analysis/command/submit-sweep.h"
 
 #include "analysis/output/quoting.h"
+#include "analysis/process/subprocess.h"
 #include "analysis/results/summary.h"
 #include "analysis/results/text.h"
 #include "analysis/sweep/run-row.h"
@@ -9,9 +10,7 @@
 #include "analysis/sweep/slurm.h"
 #include "model/base/errors.h"
 
-#include <cstdio>
 #include <iostream>
-#include <sys/wait.h>
 
 namespace etcdlab
 {
@@ -44,15 +43,7 @@ OwnProgram()
 std::string
 Submit(const std::filesystem::path& script)
 {
-    const auto command = "sbatch --parsable " + ShellWord(script.string()) + " 2>&1";
-    FILE* pipe = ::popen(command.c_str(), "r");
-    std::string said;
-    char buffer[256];
-    while (pipe != nullptr && std::fgets(buffer, sizeof buffer, pipe) != nullptr)
-    {
-        said += buffer;
-    }
-    const int status = pipe != nullptr ? ::pclose(pipe) : -1;
+    auto [status, said] = RunProgram({"sbatch", "--parsable", script.string()});
     said.erase(said.find_last_not_of(" \n") + 1);
     if (status != 0)
     {

@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/emulate/real-cluster.h"
-#include "analysis/results/text.h"
+#include "analysis/process/subprocess.h"
 #include "model/base/errors.h"
 
-#include <array>
-#include <cstdio>
 #include <regex>
 
 namespace etcdlab
@@ -13,21 +11,19 @@ namespace etcdlab
 namespace
 {
 
-/// What a program prints; empty if there is none.
+/// What a program prints for --version; empty if it is missing or fails.
 std::string
-OutputOf(const std::string& program)
+VersionOutput(const std::string& program)
 {
-    std::string text;
-    if (FILE* output = popen((ShellWord(program) + " --version 2>/dev/null").c_str(), "r"))
+    try
     {
-        std::array<char, 256> buffer{};
-        while (std::fgets(buffer.data(), buffer.size(), output) != nullptr)
-        {
-            text += buffer.data();
-        }
-        pclose(output);
+        const auto result = RunProgram({program, "--version"}, {.log = "/dev/null"});
+        return result.status == 0 ? result.output : "";
     }
-    return text;
+    catch (const ProgramNotStarted&)
+    {
+        return "";
+    }
 }
 
 std::string
@@ -51,7 +47,7 @@ void
 FindKubernetes(const std::string& apiServer, RealPrograms& programs)
 {
     static const std::regex version(R"(Kubernetes v(\d+\.\d+\.\d+\S*))");
-    const auto text = OutputOf(apiServer);
+    const auto text = VersionOutput(apiServer);
     std::smatch found;
     if (!std::regex_search(text, found, version))
     {
@@ -65,7 +61,7 @@ FindKubernetes(const std::string& apiServer, RealPrograms& programs)
     const auto directory = std::filesystem::path(apiServer).parent_path();
     const std::string manager = directory / "kube-controller-manager";
     const std::string scheduler = directory / "kube-scheduler";
-    if (!OutputOf(manager).empty() && !OutputOf(scheduler).empty())
+    if (!VersionOutput(manager).empty() && !VersionOutput(scheduler).empty())
     {
         programs.components = {manager, scheduler};
     }
@@ -88,7 +84,7 @@ FindPrograms(const std::string& etcd, const std::string& apiServer)
         }
     }
     static const std::regex version("etcd Version: (\\d+\\.\\d+)(\\.\\d+\\S*)");
-    const auto text = OutputOf(programs.etcd);
+    const auto text = VersionOutput(programs.etcd);
     std::smatch found;
     if (!std::regex_search(text, found, version))
     {

@@ -4,18 +4,14 @@
 #include "model/base/errors.h"
 
 #include <arpa/inet.h>
-#include <array>
 #include <cerrno>
-#include <csignal>
 #include <cstring>
 #include <fcntl.h>
 #include <fstream>
 #include <linux/if_tun.h>
 #include <net/if.h>
 #include <sched.h>
-#include <spawn.h>
 #include <sys/ioctl.h>
-#include <sys/wait.h>
 #include <unistd.h>
 #include <utility>
 
@@ -127,68 +123,6 @@ SetCongestionControl(const std::string& name,
 
 } // namespace
 
-OwnedDescriptor::OwnedDescriptor(OwnedDescriptor&& other) noexcept
-    : m_number(std::exchange(other.m_number, -1))
-{
-}
-
-OwnedDescriptor&
-OwnedDescriptor::operator=(OwnedDescriptor&& other) noexcept
-{
-    std::swap(m_number, other.m_number);
-    return *this;
-}
-
-OwnedDescriptor::~OwnedDescriptor()
-{
-    if (m_number >= 0)
-    {
-        close(m_number);
-    }
-}
-
-HostProcess::HostProcess(HostProcess&& other) noexcept
-{
-    *this = std::move(other);
-}
-
-HostProcess&
-HostProcess::operator=(HostProcess&& other) noexcept
-{
-    std::swap(id, other.id);
-    std::swap(input, other.input);
-    std::swap(output, other.output);
-    return *this;
-}
-
-HostProcess::~HostProcess()
-{
-    Signal(SIGKILL);
-}
-
-void
-HostProcess::Signal(int signal)
-{
-    if (id > 0)
-    {
-        kill(id, signal);
-        if (signal == SIGKILL)
-        {
-            waitpid(std::exchange(id, 0), nullptr, 0);
-        }
-    }
-}
-
-bool
-HostProcess::Runs()
-{
-    if (id > 0 && waitpid(id, nullptr, WNOHANG) != 0)
-    {
-        id = 0;
-    }
-    return id > 0;
-}
-
 Host::Host(std::string name, const std::string& address, const std::string& congestion)
     : m_name(std::move(name)),
       m_address(address)
@@ -214,62 +148,19 @@ Host::Visit::~Visit()
     setns(m_home.Number(), CLONE_NEWNET);
 }
 
-HostProcess
+Subprocess
 Host::Start(const std::vector<std::string>& command, const std::filesystem::path& log) const
 {
-    std::array<int, 2> input{};
-    std::array<int, 2> output{};
-    Check(pipe2(input.data(), O_CLOEXEC), "a pipe");
-    Check(pipe2(output.data(), O_CLOEXEC), "a pipe");
-    const OwnedDescriptor read(input[0]);
-    const OwnedDescriptor write(output[1]);
-    HostProcess process;
-    process.input = OwnedDescriptor(input[1]);
-    process.output = OwnedDescriptor(output[0]);
-
-    std::vector<char*> arguments;
-    for (const auto& word : command)
-    {
-        arguments.push_back(const_cast<char*>(word.c_str()));
-    }
-    arguments.push_back(nullptr);
-    posix_spawn_file_actions_t files;
-    posix_spawn_file_actions_init(&files);
-    posix_spawn_file_actions_adddup2(&files, read.Number(), STDIN_FILENO);
-    posix_spawn_file_actions_adddup2(&files, write.Number(), STDOUT_FILENO);
-    if (log.empty())
-    {
-        posix_spawn_file_actions_adddup2(&files, write.Number(), STDERR_FILENO);
-    }
-    else
-    {
-        posix_spawn_file_actions_addopen(
-            &files, STDERR_FILENO, log.c_str(), O_WRONLY | O_CREAT | O_APPEND, 0644);
-    }
     const Visit there(*this);
-    const int error =
-        posix_spawnp(&process.id, arguments[0], &files, nullptr, arguments.data(), environ);
-    posix_spawn_file_actions_destroy(&files);
-    if (error != 0)
+    try
     {
-        throw RunError(command[0] + " cannot be started: " + std::strerror(error) +
-                       "; `scenarios/setup.sh --emulation` installs it");
+        return Subprocess(command, {.log = log});
     }
-    return process;
-}
-
-std::string
-Host::Output(const std::vector<std::string>& command) const
-{
-    auto process = Start(command, "");
-    std::string text;
-    std::array<char, 4096> buffer{};
-    for (ssize_t size = 0;
-         (size = read(process.output.Number(), buffer.data(), buffer.size())) > 0;)
+    catch (const ProgramNotStarted& error)
     {
-        text.append(buffer.data(), static_cast<std::size_t>(size));
+        throw RunError(error.what() +
+                       std::string("; `scenarios/setup.sh --emulation` installs it"));
     }
-    return text;
 }
 
 } // namespace etcdlab

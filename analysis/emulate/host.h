@@ -2,52 +2,14 @@
 // A network stack of its own, in which real programs run.
 #pragma once
 
+#include "analysis/process/subprocess.h"
+
 #include <filesystem>
 #include <string>
-#include <sys/types.h>
 #include <vector>
 
 namespace etcdlab
 {
-
-/// A file descriptor that is closed with this object.
-class OwnedDescriptor
-{
-  public:
-    explicit OwnedDescriptor(int number = -1)
-        : m_number(number)
-    {
-    }
-
-    OwnedDescriptor(OwnedDescriptor&& other) noexcept;
-    OwnedDescriptor& operator=(OwnedDescriptor&& other) noexcept;
-    ~OwnedDescriptor();
-
-    int Number() const
-    {
-        return m_number;
-    }
-
-  private:
-    int m_number;
-};
-
-/// A program that was started on a host. It is killed with this object.
-struct HostProcess
-{
-    HostProcess() = default;
-    HostProcess(HostProcess&& other) noexcept;
-    HostProcess& operator=(HostProcess&& other) noexcept;
-    ~HostProcess();
-
-    /// Send a signal. After SIGKILL its end has been waited for. Nothing happens if it does not run.
-    void Signal(int signal);
-    bool Runs();
-
-    pid_t id = 0;           //!< 0: it does not run
-    OwnedDescriptor input;  //!< what it reads
-    OwnedDescriptor output; //!< what it prints
-};
 
 /**
  * A network namespace with its loopback and one device, on which all of 10.0.0.0/8 is reached. What is
@@ -80,11 +42,8 @@ class Host
     /// Start a program.
     /// @param log the file to which its standard error is appended; empty: it is part of the output
     /// @throws RunError if there is no such program
-    HostProcess Start(const std::vector<std::string>& command,
-                      const std::filesystem::path& log) const;
-
-    /// Run a program to its end. @return what it printed, errors included
-    std::string Output(const std::vector<std::string>& command) const;
+    Subprocess Start(const std::vector<std::string>& command,
+                     const std::filesystem::path& log) const;
 
     /// Lets the calling thread open its sockets on this host.
     class Visit

@@ -52,7 +52,7 @@ RealClients::RealClients(const Scenario& scenario,
                               "=" + certificate);
         }
         auto process = hosts.at(node)->Start(command, m_log);
-        FILE* output = fdopen(dup(process.output.Number()), "r");
+        FILE* output = fdopen(dup(process.Output()), "r");
         m_clients.push_back({std::move(process), output});
     }
 }
@@ -115,7 +115,7 @@ RealClients::Begin()
 {
     for (const auto& client : m_clients)
     {
-        if (write(client.process.input.Number(), "begin\n", 6) != 6)
+        if (write(client.process.Input(), "begin\n", 6) != 6)
         {
             Complain();
         }

@@ -49,7 +49,7 @@ class RealClients
   private:
     struct Client
     {
-        HostProcess process;
+        Subprocess process;
         FILE* output;
     };
 

@@ -84,27 +84,28 @@ RealCluster::MakeCertificate() const
     {
         names += (names.empty() ? "subjectAltName=IP:" : ",IP:") + host->Address();
     }
-    m_hosts.begin()->second->Output({"openssl",
-                                     "req",
-                                     "-x509",
-                                     "-nodes",
-                                     "-newkey",
-                                     "ec",
-                                     "-pkeyopt",
-                                     "ec_paramgen_curve:prime256v1",
-                                     "-days",
-                                     "2",
-                                     "-subj",
-                                     "/CN=etcdlab",
-                                     "-addext",
-                                     names,
-                                     "-keyout",
-                                     (m_directory / "key.pem").string(),
-                                     "-out",
-                                     Certificate()});
-    if (!std::filesystem::exists(Certificate()))
+    const std::vector<std::string> command = {"openssl",
+                                              "req",
+                                              "-x509",
+                                              "-nodes",
+                                              "-newkey",
+                                              "ec",
+                                              "-pkeyopt",
+                                              "ec_paramgen_curve:prime256v1",
+                                              "-days",
+                                              "2",
+                                              "-subj",
+                                              "/CN=etcdlab",
+                                              "-addext",
+                                              names,
+                                              "-keyout",
+                                              (m_directory / "key.pem").string(),
+                                              "-out",
+                                              Certificate()};
+    const auto made = m_hosts.begin()->second->Start(command, "").Finish();
+    if (made.status != 0)
     {
-        throw RunError("openssl made no certificate: is it installed?");
+        throw RunError("openssl made no certificate: " + made.output);
     }
 }
 
@@ -263,10 +264,10 @@ RealCluster::Leader() const
     ReadLogs();
     std::string leader;
     std::uint64_t term = 0;
-    for (const auto& [name, member] : m_members)
+    for (auto& [name, member] : m_members)
     {
         const auto& news = member.log.News();
-        if (member.process.id > 0 && !news.empty() && news.back().leader == member.log.Id() &&
+        if (member.process.Runs() && !news.empty() && news.back().leader == member.log.Id() &&
             news.back().term >= term)
         {
             leader = name;
@@ -286,7 +287,7 @@ RealCluster::Ask(const std::string& member, const std::vector<std::string>& comm
         words.push_back("--cacert=" + certificate);
     }
     words.insert(words.end(), command.begin(), command.end());
-    return HostOf(member).Output(words);
+    return HostOf(member).Start(words, "").Finish().output;
 }
 
 ScrapedPage

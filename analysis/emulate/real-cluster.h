@@ -100,7 +100,7 @@ class RealCluster
   private:
     struct Member
     {
-        HostProcess process;
+        Subprocess process;
         MemberLog log;
         std::ifstream lines;
         std::string rest; //!< of a line that is not complete

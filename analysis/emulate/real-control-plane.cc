@@ -48,8 +48,11 @@ RealControlPlane::FileCalled(const std::string& name) const
 void
 RealControlPlane::WriteFiles() const
 {
-    m_hosts.begin()->second->Output(
-        {"openssl", "genrsa", "-out", FileCalled("accounts.pem"), "2048"});
+    const auto key = RunProgram({"openssl", "genrsa", "-out", FileCalled("accounts.pem"), "2048"});
+    if (key.status != 0)
+    {
+        throw RunError("openssl made no key: " + key.output);
+    }
     WriteFileAtomically(FileCalled("tokens.csv"), API_TOKEN + ",admin,admin,system:masters\n");
     WriteFileAtomically(FileCalled("kubeconfig.yaml"),
                         "clusters: [{name: c, cluster: {server: 'https://127.0.0.1:" + API_PORT +

@@ -47,7 +47,7 @@ class RealControlPlane
     const std::map<std::string, std::unique_ptr<Host>>& m_hosts;
     const RealPrograms& m_programs;
     std::filesystem::path m_directory;
-    std::map<std::string, HostProcess> m_processes; //!< by "kube-apiserver on NODE" and the like
+    std::map<std::string, Subprocess> m_processes; //!< by "kube-apiserver on NODE" and the like
 };
 
 } // namespace etcdlab

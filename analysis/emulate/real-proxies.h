@@ -27,7 +27,7 @@ class RealProxies
 
     void StartOn(const std::string& node);
 
-    HostProcess& On(const std::string& node)
+    Subprocess& On(const std::string& node)
     {
         return m_processes.at(node);
     }
@@ -39,7 +39,7 @@ class RealProxies
     const Scenario& m_scenario;
     const std::map<std::string, std::unique_ptr<Host>>& m_hosts;
     std::filesystem::path m_directory;
-    std::map<std::string, HostProcess> m_processes; //!< by node
+    std::map<std::string, Subprocess> m_processes; //!< by node
 };
 
 } // namespace etcdlab

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/plot/draw-plot.h"
 
+#include "analysis/process/subprocess.h"
 #include "analysis/sweep/run-row.h"
 #include "model/base/errors.h"
 #include "model/base/file.h"
-
-#include <cstdlib>
 
 namespace etcdlab
 {
@@ -15,33 +14,29 @@ namespace fs = std::filesystem;
 namespace
 {
 
-bool
-HasProgram(const std::string& name)
-{
-    return std::system(("command -v " + name + " >/dev/null").c_str()) == 0;
-}
-
 /// Run a program in a directory. @param package the one of Debian that has it
+/// @return its warnings
 /// @throws RunError if it is not installed, or fails
-void
+std::string
 RunTool(const fs::path& directory,
-        const std::string& tool,
         const std::string& package,
-        const std::string& arguments)
+        const std::vector<std::string>& command)
 {
-    if (!HasProgram(tool))
+    try
     {
-        throw RunError(
-            tool + " is missing: " +
-            (HasProgram("apt-get")
-                 ? "apt install " + package
-                 : "install your system's package of it, which Debian calls " + package) +
-            "; the data and the script are there");
+        auto [status, output] = RunProgram(command, {.directory = directory});
+        if (status != 0)
+        {
+            output.erase(output.find_last_not_of(" \n") + 1);
+            throw RunError(command[0] + " failed with exit code " + std::to_string(status) + ":\n" +
+                           output);
+        }
+        return output;
     }
-    if (std::system(
-            ("cd " + ShellWord(directory.string()) + " && " + tool + " " + arguments).c_str()) != 0)
+    catch (const ProgramNotStarted&)
     {
-        throw RunError(tool + " failed, see above");
+        throw RunError(command[0] + " is missing (on Debian: apt install " + package +
+                       "). The data and the script have been written");
     }
 }
 
@@ -88,13 +83,12 @@ DrawPlot(const SweepPlot& figure, const fs::path& stem)
     fs::create_directories(directory);
     WriteFileAtomically(stem.string() + ".csv", PlotCsv(figure));
     const auto remark = WriteScript(stem.string(), GnuplotScript(figure, name));
-    RunTool(directory, "gnuplot", "gnuplot-nox", ShellWord("./" + name + ".gp"));
-    RunTool(directory,
-            "pdftocairo",
-            "poppler-utils",
-            "-svg " + ShellWord("./" + name + ".pdf") + " " + ShellWord("./" + name + ".svg"));
+    const auto file = "./" + name; // so that it is not taken for an option
+    auto warnings = RunTool(directory, "gnuplot-nox", {"gnuplot", file + ".gp"});
+    warnings +=
+        RunTool(directory, "poppler-utils", {"pdftocairo", "-svg", file + ".pdf", file + ".svg"});
     return "Figure: " + stem.string() + ".pdf and .svg\nIts data: " + stem.string() +
-           ".csv. What draws it, to be changed: " + stem.string() + ".gp\n" + remark;
+           ".csv. What draws it, to be changed: " + stem.string() + ".gp\n" + remark + warnings;
 }
 
 } // namespace etcdlab

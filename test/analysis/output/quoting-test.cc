@@ -2,6 +2,7 @@
 // Quoted text reaches the real shell and the real gnuplot as it was, and never runs.
 #include "analysis/output/quoting.h"
 #include "analysis/plot/draw-plot.h"
+#include "analysis/process/subprocess.h"
 #include "analysis/results/text.h"
 #include "analysis/sweep/slurm.h"
 #include "model/base/file.h"
@@ -30,10 +31,10 @@ class Quoting : public testing::Test
     std::string Interpret(const std::string& program, const std::string& script) const
     {
         WriteFileAtomically(m_directory / "script", script);
-        const auto command =
-            "cd " + ShellWord(m_directory) + " && " + program + " script >out 2>&1";
-        EXPECT_EQ(std::system(command.c_str()), 0) << Contents(m_directory / "out");
-        return Contents(m_directory / "out");
+        const auto result = RunProgram({"env", "SLURM_ARRAY_TASK_ID=1", program, "script"},
+                                       {.directory = m_directory});
+        EXPECT_EQ(result.status, 0) << result.output;
+        return result.output;
     }
 
     TemporaryDirectory m_temporary;
@@ -120,8 +121,7 @@ TEST_F(Quoting, AJobScriptOnlyStartsTheSweep)
         const auto text = HostileText(seed);
         const SlurmArray array{
             .name = text, .program = "/bin/echo", .plan = text, .logs = text, .shards = {1}};
-        EXPECT_EQ(Interpret("SLURM_ARRAY_TASK_ID=1 sh", SlurmScript(array)),
-                  "sweep " + text + " --shard 1/1 --jobs 1\n");
+        EXPECT_EQ(Interpret("sh", SlurmScript(array)), "sweep " + text + " --shard 1/1 --jobs 1\n");
     }
 }
 
