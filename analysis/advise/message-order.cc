@@ -121,6 +121,10 @@ MessageOrderWarning(const Scenario& scenario, const Simulation& simulate)
         },
         [&](std::size_t i, const TaskResult& result) {
             const auto run = ReadTriedRun(result);
+            if (run.violated)
+            {
+                run.ThrowFailure("a trial run of " + scenario.name);
+            }
             means[i] = run.failure.empty() ? run.figures.get<double>() : 0;
             return run.failure.empty(); // what cannot run has other warnings
         });

@@ -135,12 +135,12 @@ Import(const ImportOptions& options)
         std::cout << options.out << ": " << imported.answer << ".\n";
         PrintList("Taken from them:", imported.taken);
         PrintList("Assumed:", imported.assumed);
-        if (const auto warning = MessageOrderWarning(scenario, RunUnwatched); !warning.empty())
-        {
-            std::cout << "\nWarning: " << warning << "\n";
-        }
     };
     PrintThenWrite(print, [&] { SaveImported(imported, options.out, measured); });
+    if (const auto warning = MessageOrderWarning(scenario, RunUnwatched); !warning.empty())
+    {
+        std::cout << "\nWarning: " << warning << "\n";
+    }
     std::cout << "\nNext: etcdlab run " << ShellWord(options.out) << "\n";
     if (!imported.measured.is_null())
     {

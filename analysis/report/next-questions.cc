@@ -9,6 +9,7 @@
 #include "analysis/results/load-begin.h"
 #include "analysis/sweep/run-row.h"
 #include "helper/scenario/read-scenario.h"
+#include "model/base/errors.h"
 
 #include <algorithm>
 
@@ -342,6 +343,11 @@ NextQuestions(const ReportedRun& run, const Simulation& whatIf)
             {
                 questions.push_back(std::move(*question));
             }
+        }
+        catch (const Violation& violation)
+        {
+            throw Violation("a what-if run of " + run.source + ": " + violation.what(),
+                            violation.Evidence());
         }
         catch (const std::invalid_argument&)
         {

@@ -14,6 +14,8 @@ namespace etcdlab
 /**
  * Up to three, the most pressing first. Some answers take a simulation. Those questions are left out
  * if the run cannot be repeated, has a Kubernetes cluster, or more than 20 000 requests.
+ *
+ * @throws Violation if such a simulation violates an invariant
  */
 std::vector<NextQuestion> NextQuestions(const ReportedRun& run, const Simulation& whatIf);
 

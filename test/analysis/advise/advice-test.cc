@@ -4,8 +4,10 @@
 #include "analysis/advise/advice-plan.h"
 #include "analysis/advise/advice.h"
 #include "analysis/advise/early-answer.h"
+#include "analysis/advise/message-order.h"
 #include "analysis/advise/next-steps.h"
 #include "helper/scenario/read-scenario.h"
+#include "model/base/errors.h"
 
 #include <gtest/gtest.h>
 
@@ -218,6 +220,16 @@ TEST(AdvicePlan, HasTheChoicesOfASweepAndNothingElse)
                   std::string::npos)
             << error.what();
     }
+}
+
+TEST(Advice, DoesNotHideAViolationInATrialOfMessageOrder)
+{
+    const auto wide = ReadScenarioText(
+        R"({"default_link": {"rtt": "50ms"}, "member": {"version": "3.7"}})", "wide");
+    const auto violates = [](const Scenario&) -> RunResult { throw Violation("two leaders"); };
+    const auto fails = [](const Scenario&) -> RunResult { throw RunError("no leader"); };
+    EXPECT_THROW(MessageOrderWarning(wide, violates), Violation);
+    EXPECT_EQ(MessageOrderWarning(wide, fails), "");
 }
 
 } // namespace

@@ -126,6 +126,12 @@ TEST(NextQuestions, AreAnsweredByTheRunOfTheirCommand)
     EXPECT_TRUE(NextQuestions(run, whatIf).empty());
 }
 
+TEST(RunsReport, DoesNotHideAViolationInAWhatIfRun)
+{
+    const auto violates = [](const Scenario&) -> RunResult { throw Violation("two leaders"); };
+    EXPECT_THROW(RunsReport({RunWithScenario(MadeRun())}, violates), Violation);
+}
+
 } // namespace
 
 } // namespace etcdlab
