@@ -118,6 +118,10 @@ class Emulation
         conducted.get();
         if (m_faults)
         {
+            for (const auto& failure : m_faultSite->Finish())
+            {
+                std::cerr << "etcdlab: warning: " << failure << "\n";
+            }
             m_record.faults = m_faults->GetLog();
             m_record.struck = LoggedFaults(m_scenario, m_faults.get());
         }
@@ -238,9 +242,9 @@ class Emulation
                 .signal = [this, node](int signal) { m_proxies.On(node).Signal(signal); },
                 .runs = [this, node] { return m_proxies.On(node).Runs(); }};
         }
-        m_faults = std::make_unique<FaultInjector>(
-            std::make_unique<ProcessFaults>(m_wan, m_cluster, std::move(processes)),
-            m_scenario.Faultable());
+        auto site = std::make_unique<ProcessFaults>(m_wan, m_cluster, std::move(processes));
+        m_faultSite = site.get();
+        m_faults = std::make_unique<FaultInjector>(std::move(site), m_scenario.Faultable());
         for (const auto& fault : m_scenario.faults)
         {
             m_faults->Add(fault);
@@ -272,6 +276,7 @@ class Emulation
     std::atomic<std::size_t> m_asked = 0; //!< the releases' requests so far
     ProgressLine m_progress{m_scenario.name};
     std::unique_ptr<FaultInjector> m_faults; //!< nullptr if there are none
+    ProcessFaults* m_faultSite = nullptr;    //!< Owned by m_faults.
     EmulationRecord m_record;
 };
 

@@ -19,16 +19,21 @@ using namespace std::chrono_literals;
 /// kubeadm's pause between two attempts (cmd/kubeadm/app/util/etcd/etcd.go).
 constexpr auto ASK_AGAIN = 500ms;
 
-/// "ok", or the error that etcdctl printed, without what stands around it.
+/// "ok" if etcdctl succeeded, otherwise its error without what surrounds it.
 std::string
-ResultOf(const std::string& output)
+ResultOf(const ProgramResult& etcdctl)
 {
-    const auto error = output.rfind("Error: ");
-    if (error == std::string::npos)
+    if (etcdctl.status == 0)
     {
         return "ok";
     }
-    const auto text = output.substr(error + std::string("Error: ").size());
+    const std::string label = "Error: ";
+    const auto error = etcdctl.output.rfind(label);
+    if (error == std::string::npos)
+    {
+        return "etcdctl failed with exit code " + std::to_string(etcdctl.status);
+    }
+    const auto text = etcdctl.output.substr(error + label.size());
     return text.substr(0, text.find('\n'));
 }
 
@@ -59,6 +64,28 @@ ProcessFaults::InBackground(std::function<std::string()> work, Answer done)
         ns3::Simulator::ScheduleWithContext(
             ns3::Simulator::NO_CONTEXT, ns3::Time(), [done, result] { done(result); });
     }));
+}
+
+void
+ProcessFaults::AskInBackground(const std::string& member, const std::vector<std::string>& command)
+{
+    InBackground([this, member, command] { return ResultOf(m_cluster.Ask(member, command)); },
+                 [this, what = "etcdctl " + command.front() + " on " + member](const auto& result) {
+                     if (result != "ok")
+                     {
+                         m_failures.push_back(what + " failed: " + result);
+                     }
+                 });
+}
+
+std::vector<std::string>
+ProcessFaults::Finish()
+{
+    for (auto& work : std::exchange(m_background, {}))
+    {
+        work.get();
+    }
+    return m_failures;
 }
 
 std::string
@@ -102,10 +129,10 @@ ProcessFaults::Change(const MemberRequest& request, Duration patience)
                 command.insert(command.end(), {"remove", m_cluster.IdOf(request.name)});
                 break;
             }
-            const auto output = m_cluster.Ask(leader, command);
-            result = ResultOf(output);
+            const auto etcdctl = m_cluster.Ask(leader, command);
+            result = ResultOf(etcdctl);
             static const std::regex cluster("ETCD_INITIAL_CLUSTER=\"(.*)\"");
-            if (std::smatch found; std::regex_search(output, found, cluster))
+            if (std::smatch found; std::regex_search(etcdctl.output, found, cluster))
             {
                 m_cluster.StartMember(request.name, found[1]);
             }
@@ -188,18 +215,14 @@ ProcessFaults::MoveLeader(const std::string& to)
     {
         return false;
     }
-    InBackground(
-        [this, leader, to] {
-            return m_cluster.Ask(leader, {"move-leader", m_cluster.IdOf(to)});
-        },
-        [](const auto&) {});
+    AskInBackground(leader, {"move-leader", m_cluster.IdOf(to)});
     return true;
 }
 
 void
 ProcessFaults::Defragment(const std::string& member, std::optional<Duration> /*takes*/)
 {
-    InBackground([this, member] { return m_cluster.Ask(member, {"defrag"}); }, [](const auto&) {});
+    AskInBackground(member, {"defrag"});
 }
 
 void
@@ -216,7 +239,7 @@ ProcessFaults::Compact(Answer done)
                 m_cluster.Ask(leader, {"get", "/", "--limit=1", "--write-out=fields"});
             static const std::regex revision("\"Revision\" : (\\d+)");
             std::smatch found;
-            return std::regex_search(status, found, revision)
+            return std::regex_search(status.output, found, revision)
                        ? ResultOf(m_cluster.Ask(leader, {"compact", found[1]}))
                        : ResultOf(status);
         },

@@ -34,6 +34,11 @@ class ProcessFaults : public FaultSite
     ProcessFaults(Wan& wan, RealCluster& cluster, std::map<std::string, FaultyProcess> processes);
     ~ProcessFaults() override;
 
+    /// Wait for the calls of etcdctl that are still running. Call this after the simulation.
+    /// @return a sentence for each failed call that the fault log has no result for
+    /// @throws RunError if etcdctl or a new member could not be started
+    std::vector<std::string> Finish();
+
     std::string Leader() const override;
     bool Exists(const std::string& process) const override;
     void ChangeMembers(const MemberRequest& request, Duration patience, Answer done) override;
@@ -61,6 +66,7 @@ class ProcessFaults : public FaultSite
     Undo HoldDown(const std::string& process);
     /// Run something that takes time in a thread of its own. @param done called by ns-3's thread
     void InBackground(std::function<std::string()> work, Answer done);
+    void AskInBackground(const std::string& member, const std::vector<std::string>& command);
     std::string Change(const MemberRequest& request, Duration patience);
 
     LinkFaults m_links;
@@ -69,6 +75,7 @@ class ProcessFaults : public FaultSite
     std::map<std::string, std::set<int>> m_down;   //!< the faults that keep each process down
     std::map<std::string, std::set<int>> m_paused; //!< the same of those that pause it
     int m_next = 0;
+    std::vector<std::string> m_failures; //!< Of AskInBackground.
     std::vector<std::future<void>> m_background;
 };
 

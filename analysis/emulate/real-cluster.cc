@@ -277,7 +277,7 @@ RealCluster::Leader() const
     return leader;
 }
 
-std::string
+ProgramResult
 RealCluster::Ask(const std::string& member, const std::vector<std::string>& command) const
 {
     std::vector<std::string> words = {
@@ -287,7 +287,15 @@ RealCluster::Ask(const std::string& member, const std::vector<std::string>& comm
         words.push_back("--cacert=" + certificate);
     }
     words.insert(words.end(), command.begin(), command.end());
-    return HostOf(member).Start(words, "").Finish().output;
+    auto result = HostOf(member).Start(words, "").Finish();
+    constexpr int NOT_EXECUTABLE = 126; // the exit codes of env (POSIX)
+    constexpr int NOT_FOUND = 127;
+    if (result.status == NOT_EXECUTABLE || result.status == NOT_FOUND)
+    {
+        throw RunError(m_programs.etcdctl +
+                       " cannot be started; `scenarios/setup.sh --emulation` installs it");
+    }
+    return result;
 }
 
 ScrapedPage

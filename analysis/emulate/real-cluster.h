@@ -68,8 +68,9 @@ class RealCluster
     /// Who leads in the highest term; empty: nobody.
     std::string Leader() const;
 
-    /// Run etcdctl on a member's host, with it as the endpoint. @return what it printed
-    std::string Ask(const std::string& member, const std::vector<std::string>& command) const;
+    /// Run etcdctl on a member's host, with it as the endpoint.
+    /// @throws RunError if etcdctl cannot be started
+    ProgramResult Ask(const std::string& member, const std::vector<std::string>& command) const;
 
     /// The member's /metrics.
     ScrapedPage Metrics(const std::string& name) const;

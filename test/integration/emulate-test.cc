@@ -49,11 +49,14 @@ Error(const Summary& summary, const Means& demanded)
 class Emulation : public ProgramFixture
 {
   protected:
-    /// Whether this machine allows network namespaces and TUN devices. The program under test is not asked.
-    bool IsPossible() const
+    /// Skips if this machine allows no network namespaces or TUN devices. The program under test is not asked.
+    void SetUp() override
     {
         const std::string unshare = geteuid() == 0 ? "unshare" : "unshare --map-root-user";
-        return Shell(unshare + " --net test -w /dev/net/tun 2>/dev/null") == 0;
+        if (Shell(unshare + " --net test -w /dev/net/tun 2>/dev/null") != 0)
+        {
+            GTEST_SKIP() << "no network namespaces here";
+        }
     }
 
     std::string Disk() const
@@ -100,10 +103,6 @@ class Emulation : public ProgramFixture
 // By hand (model/README.md): through e2 50 + 160 ms, e3 110 + 160 + 160, e1 250 + 300 + 160.
 TEST_F(Emulation, RealEtcdTakesWhatTheThesisLinksDemand)
 {
-    if (!IsPossible())
-    {
-        GTEST_SKIP() << "no network namespaces here";
-    }
     const Means byMember = {{"e1", 710}, {"e2", 210}, {"e3", 430}, {"all", 450}};
     const Means byLeader = {{"all", 210}};
     const auto baseline = Measure("baseline", byMember, " --compare");
@@ -118,10 +117,6 @@ TEST_F(Emulation, RealEtcdTakesWhatTheThesisLinksDemand)
 
 TEST_F(Emulation, ARealApiServerAsksEtcdWhatTheSimulatedOneDoes)
 {
-    if (!IsPossible())
-    {
-        GTEST_SKIP() << "no network namespaces here";
-    }
     const auto installed =
         Shell("'" ETCDLAB_SOURCE_DIR "/test/integration/kubernetes-programs.sh' >programs 2>why");
     if (installed == 77) // the script's exit code where there is no micromamba
@@ -155,10 +150,6 @@ TEST_F(Emulation, ARealApiServerAsksEtcdWhatTheSimulatedOneDoes)
 
 TEST_F(Emulation, RepeatsARunInWhichTheMachineStoodStill)
 {
-    if (!IsPossible())
-    {
-        GTEST_SKIP() << "no network namespaces here";
-    }
     // The load has begun when the probe's file is there. The command's child leads a group of all its processes.
     Write(
         "stall.sh",
@@ -177,10 +168,6 @@ TEST_F(Emulation, RepeatsARunInWhichTheMachineStoodStill)
 
 TEST_F(Emulation, TakesAReleaseCandidateAndAnyTimeZone)
 {
-    if (!IsPossible())
-    {
-        GTEST_SKIP() << "no network namespaces here";
-    }
     const auto etcd = Write("it's etcd", R"(#!/bin/sh
         [ "$1" != --version ] || exec echo "etcd Version: 3.4.23-rc.1"
         TZ=Asia/Kolkata exec etcd "$@")");
@@ -200,12 +187,28 @@ TEST_F(Emulation, TakesAReleaseCandidateAndAnyTimeZone)
     EXPECT_LT(elections.back().time, facts.simulatedTime);
 }
 
+TEST_F(Emulation, DoesNotTakeAFailedEtcdctlForSuccess)
+{
+    Write("s.json", R"({"default_link": {"rtt": "1ms"}, "workload": {"count": 10, "rate": "10/s"},
+        "faults": [{"type": "disarm-alarm", "at": "100ms"}, {"type": "defrag", "target": "e1", "at": "200ms"}]})");
+    ASSERT_EQ(Shell("ln -s \"$(command -v etcd)\" etcd"), 0);
+    const auto emulate = "emulate s.json --etcd ./etcd --tries 1 --out out --disk " + Disk();
+
+    fs::permissions(Write("etcdctl", "#!/bin/sh\nexit 5\n"), fs::perms::owner_all);
+    const auto failed = Run(emulate);
+    ASSERT_EQ(failed.code, 0) << failed.err;
+    EXPECT_EQ(ReadSummary(m_directory / "out").facts.faults.at(0).record.result,
+              "etcdctl failed with exit code 5");
+    EXPECT_NE(failed.err.find("etcdctl defrag on e1 failed"), std::string::npos) << failed.err;
+
+    fs::permissions(m_directory / "etcdctl", fs::perms::owner_read);
+    const auto missing = Run(emulate);
+    EXPECT_EQ(missing.code, 1);
+    EXPECT_NE(missing.err.find("etcdctl cannot be started"), std::string::npos) << missing.err;
+}
+
 TEST_F(Emulation, LeavesNothingBehindHoweverItIsKilled)
 {
-    if (!IsPossible())
-    {
-        GTEST_SKIP() << "no network namespaces here";
-    }
     std::mt19937 random(1);
     for (int i = 0; i < 10; ++i)
     {
