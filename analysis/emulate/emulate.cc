@@ -8,6 +8,7 @@
 #include "analysis/emulate/real-proxies.h"
 #include "analysis/emulate/real-releases.h"
 #include "analysis/emulate/stall-watch.h"
+#include "analysis/import/http-get.h"
 #include "analysis/results/text.h"
 #include "analysis/run/link-traffic.h"
 #include "analysis/run/logged-faults.h"
@@ -165,10 +166,24 @@ class Emulation
         {
             if (m_cluster.Runs(name))
             {
-                m_record.pages[name] = m_cluster.Metrics(name);
+                Scrape(name);
             }
         }
         m_record.leader = m_cluster.Leader();
+    }
+
+    /// A member that is still paused does not respond. The run counts without its metrics.
+    void Scrape(const std::string& member)
+    {
+        try
+        {
+            m_record.pages[member] = m_cluster.Metrics(member);
+        }
+        catch (const HttpError& error)
+        {
+            std::cerr << "etcdlab: warning: the metrics of " << member
+                      << " are missing: " << error.what() << "\n";
+        }
     }
 
     /// The measured load begins. @return what watches the machine meanwhile

@@ -303,7 +303,13 @@ RealCluster::Metrics(const std::string& name) const
 {
     const Host::Visit there(HostOf(name));
     const auto port = std::to_string(m_scenario.Member(name).metricsPort);
-    return ReadScrapedPage(HttpGet(HostOf(name).Address(), port, "/metrics"), name);
+    constexpr auto TIMEOUT = 10s; // Prometheus' default scrape_timeout
+    const auto response = HttpGet(HostOf(name).Address(), port, "/metrics", TIMEOUT);
+    if (!response.IsOk())
+    {
+        throw HttpError("HTTP status " + std::to_string(response.status));
+    }
+    return ReadScrapedPage(response.body, name);
 }
 
 std::string

@@ -72,7 +72,7 @@ class RealCluster
     /// @throws RunError if etcdctl cannot be started
     ProgramResult Ask(const std::string& member, const std::vector<std::string>& command) const;
 
-    /// The member's /metrics.
+    /// The member's /metrics. @throws HttpError
     ScrapedPage Metrics(const std::string& name) const;
 
     std::string PeerUrl(const std::string& name) const;

@@ -123,11 +123,15 @@ RealControlPlane::IsReady(const std::string& node) const
     try
     {
         const Host::Visit there(*m_hosts.at(node));
-        return HttpGet("127.0.0.1", std::to_string(API_GATEWAY_PORT), "/readyz") == "ok";
+        return HttpGet("127.0.0.1",
+                       std::to_string(API_GATEWAY_PORT),
+                       "/readyz",
+                       std::chrono::seconds(10))
+            .IsOk();
     }
-    catch (const std::runtime_error&)
+    catch (const HttpError&)
     {
-        return false; // nobody listens yet
+        return false; // it does not listen yet
     }
 }
 

@@ -5,7 +5,6 @@
 #include "helper/scenario/document.h"
 #include "model/base/errors.h"
 
-#include <boost/system/system_error.hpp>
 #include <nlohmann/json.hpp>
 
 #include <cctype>
@@ -68,16 +67,18 @@ Encoded(const std::string& text)
     return encoded;
 }
 
-std::string
+HttpResponse
 Get(const Address& address, const std::string& target, const std::string& url)
 {
+    // Prometheus gives a query up after 2 minutes (--query.timeout), and then reports that itself.
+    constexpr std::chrono::seconds TIMEOUT{130};
     try
     {
-        return HttpGet(address.host, address.port, address.path + target);
+        return HttpGet(address.host, address.port, address.path + target, TIMEOUT);
     }
-    catch (const boost::system::system_error& error)
+    catch (const HttpError& error)
     {
-        throw RunError(url + ": " + error.code().message());
+        throw RunError(url + ": " + error.what());
     }
 }
 
@@ -88,15 +89,17 @@ AskPrometheus(const std::string& url, const std::string& match, double time)
 {
     const std::string query =
         R"({__name__=~"etcd_.*|grpc_server_.*")" + (match.empty() ? "" : "," + match) + "}";
-    const auto body = Get(ParseAddress(url),
-                          "/api/v1/query?time=" + std::to_string(time) + "&query=" + Encoded(query),
-                          url);
-    const auto json = Json::parse(body, nullptr, false);
-    if (!json.is_object() || json.value("status", "") != "success")
+    const auto response =
+        Get(ParseAddress(url),
+            "/api/v1/query?time=" + std::to_string(time) + "&query=" + Encoded(query),
+            url);
+    const auto json = Json::parse(response.body, nullptr, false);
+    if (!response.IsOk() || !json.is_object() || json.value("status", "") != "success")
     {
-        throw InputError(
-            url + ": expected the answer of a Prometheus server, found " +
-            (json.is_object() && json.contains("error") ? Found(json["error"]) : "something else"));
+        throw InputError(url + ": expected the answer of a Prometheus server, found " +
+                         (json.is_object() && json.contains("error") ? Found(json["error"])
+                          : response.IsOk()                          ? "something else"
+                                            : "HTTP status " + std::to_string(response.status)));
     }
     std::map<std::string, ScrapedPage> pages;
     for (const auto& series : json.at("data").at("result"))
