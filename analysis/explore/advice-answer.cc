@@ -5,6 +5,7 @@
 #include "analysis/advise/formula-choices.h"
 #include "analysis/advise/whole-advice.h"
 #include "analysis/explore/page-scenario.h"
+#include "analysis/explore/question.h"
 #include "analysis/run/run-scenario.h"
 #include "helper/scenario/document.h"
 
@@ -18,30 +19,30 @@ AdviceInput
 AskedAdvice(const nlohmann::json& question)
 {
     AdviceInput input{.label = "table",
-                      .content = question.value("table", ""),
-                      .apiServers = question.value("api_servers", std::vector<std::string>{}),
-                      .settings = question.value("settings", std::vector<std::string>{})};
+                      .content = FieldOf(question, "table", ""),
+                      .apiServers = FieldOf(question, "api_servers", std::vector<std::string>{}),
+                      .settings = FieldOf(question, "settings", std::vector<std::string>{})};
     if (!IsRttTable(input.content))
     {
         throw InputError("table: expected round-trip times between sites, found JSON");
     }
     RefuseFilesIn(input.settings);
-    const auto members = question.value("members", nlohmann::json(input.placement.members));
+    const auto members = FieldOf(question, "members", nlohmann::json(input.placement.members));
     if (!members.is_number_integer() || members.get<double>() < 1 ||
         members.get<double>() > MOST_MEMBERS)
     {
         throw InputError("members: expected 1 to " + std::to_string(MOST_MEMBERS) + ", found " +
                          Found(members));
     }
-    const auto price = question.value("price_per_gb", nlohmann::json(0));
+    const auto price = FieldOf(question, "price_per_gb", nlohmann::json(0));
     if (!price.is_number() || price.get<double>() < 0)
     {
         throw InputError("price_per_gb: expected dollars, 0 or more, found " + Found(price));
     }
     input.placement.members = members.get<std::size_t>();
     input.placement.pricePerGb = price.get<double>();
-    input.question.with = question.value("with", "");
-    input.question.also = question.value("also", std::vector<std::string>{});
+    input.question.with = FieldOf(question, "with", "");
+    input.question.also = FieldOf(question, "also", std::vector<std::string>{});
     return input;
 }
 
@@ -89,7 +90,7 @@ AdviseAnswer(const nlohmann::json& question, PageWatch& watch)
     const auto clusters = FinalistsOf(AlternativesOfTable(matrix, input), input).clusters;
     auto choices = ChoicesByFormula(clusters, input.question);
     const auto advice = [&] { return WholeAdviceJson(choices, clusters, input, matrix); };
-    if (!question.value("simulate", false))
+    if (!FieldOf(question, "simulate", false))
     {
         return advice();
     }

@@ -5,6 +5,7 @@
 #include "analysis/closed-form/explain.h"
 #include "analysis/closed-form/message-sizes.h"
 #include "analysis/explore/page-scenario.h"
+#include "analysis/explore/question.h"
 #include "helper/scenario/layers.h"
 #include "helper/scenario/leaf-reader.h"
 #include "model/base/contains.h"
@@ -97,9 +98,9 @@ ClusterSettingsJson(const Scenario& scenario)
 ClusterCondition
 AskedCondition(const Scenario& scenario, const nlohmann::json& asked)
 {
-    ClusterCondition condition{asked.value("voters", scenario.topology.members),
-                               asked.value("away", std::vector<std::string>{})};
-    for (const auto& [member, ms] : asked.value("slow", std::map<std::string, double>{}))
+    ClusterCondition condition{FieldOf(asked, "voters", scenario.topology.members),
+                               FieldOf(asked, "away", std::vector<std::string>{})};
+    for (const auto& [member, ms] : FieldOf(asked, "slow", std::map<std::string, double>{}))
     {
         condition.slow[member] = Duration(std::llround(std::clamp(ms * 1e6, 0.0, LONGEST_FAULT)));
     }
@@ -149,10 +150,10 @@ ClusterAnswer(const nlohmann::json& question, PageWatch&)
 {
     const auto scenario = ScenarioOf(question);
     auto answer = ClusterForPage(scenario);
-    for (const auto& asked : question.value("conditions", nlohmann::json::array()))
+    for (const auto& asked : FieldOf(question, "conditions", nlohmann::json::array()))
     {
         answer["costs"].push_back(
-            CostsJson(scenario, asked.value("leader", ""), AskedCondition(scenario, asked)));
+            CostsJson(scenario, FieldOf(asked, "leader", ""), AskedCondition(scenario, asked)));
     }
     return answer;
 }
@@ -162,9 +163,9 @@ ChangeAnswer(const nlohmann::json& question, PageWatch&)
 {
     auto scenario = ScenarioOf(question); // first, because it refuses a text that names files
     return {{"scenario",
-             ChangedScenario(LoadLayers(question.value("scenario", "{}"), "scenario"),
+             ChangedScenario(LoadLayers(FieldOf(question, "scenario", "{}"), "scenario"),
                              std::move(scenario),
-                             question.value("changes", nlohmann::json()),
+                             FieldOf(question, "changes", nlohmann::json()),
                              NamingFiles::REFUSED)}};
 }
 

@@ -6,6 +6,7 @@
 #include "analysis/explore/cluster-answers.h"
 #include "analysis/explore/json-writer.h"
 #include "analysis/explore/page-scenario.h"
+#include "analysis/explore/question.h"
 #include "analysis/explore/simulated-answers.h"
 #include "analysis/lab/labs.h"
 #include "analysis/lab/topics.h"
@@ -68,9 +69,9 @@ AnswerQuestion(const std::string& path, const nlohmann::json& question, PageWatc
         PageWatch watch(std::move(tell));
         return {200, answerer->second(question, watch)};
     }
-    catch (const nlohmann::json::exception&)
+    catch (const MalformedQuestion& error)
     {
-        return {400, {{"error", "expected a question as a JSON object"}}};
+        return {400, {{"error", error.what()}}};
     }
     catch (const std::bad_alloc&)
     {
@@ -80,9 +81,17 @@ AnswerQuestion(const std::string& path, const nlohmann::json& question, PageWatc
     {
         return {422, {{"error", TooLarge().what()}}};
     }
-    catch (const std::exception& error)
+    catch (const std::invalid_argument& error) // such as a scenario without a closed form
     {
         return {422, {{"error", error.what()}}};
+    }
+    catch (const std::runtime_error& error)
+    {
+        return {422, {{"error", error.what()}}};
+    }
+    catch (const std::exception& error)
+    {
+        return {500, {{"error", std::string("internal error in etcdlab: ") + error.what()}}};
     }
 }
 

@@ -28,8 +28,8 @@ namespace etcdlab
  * | lab | `lab`: its name | `Task` (page/lessons/lab.ts), and `scenario` |
  * | check | `lab`, `answers`, `student` if any | `lines`: what, points, of, says, asks |
  *
- * What is wrong comes as `error`, with the status 422. A scenario cannot name files, only what is
- * shipped.
+ * What is wrong comes as `error`, with the status 400 for a malformed question, 422 for one that has
+ * no answer, and 500 for a bug in etcdlab. A scenario cannot name files, only what is built in.
  *
  * With `"live": true` in the question, the answer is lines of JSON (application/x-ndjson):
  * `{"partial": {…}}` up to four times a second, then `{"status": 200, "answer": {…}}`. A partial answer has `ended`

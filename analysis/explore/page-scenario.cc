@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/explore/page-scenario.h"
 
+#include "analysis/explore/question.h"
 #include "analysis/report/html-page.h"
 #include "helper/scenario/document.h"
 #include "helper/scenario/layers.h"
@@ -48,7 +49,7 @@ FirstScenario(std::vector<std::string> settings)
 Scenario
 ScenarioOf(const nlohmann::json& question)
 {
-    const auto text = question.value("scenario", "{}");
+    const auto text = FieldOf(question, "scenario", "{}");
     const auto document = ParseDocument(text, "scenario");
     // Names of what is shipped have no "/" and no ".". A file of such a name would be taken first.
     const auto isFile = [](const std::string& name) {

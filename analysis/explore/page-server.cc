@@ -14,6 +14,7 @@
 #include <csignal>
 #include <exception>
 #include <fcntl.h>
+#include <iostream>
 #include <netinet/tcp.h>
 #include <poll.h>
 #include <regex>
@@ -172,6 +173,25 @@ class Lines
     bool m_begun = false;
 };
 
+/// The answer, or status 500 if making it fails. That failure also goes to standard error.
+PageAnswer
+AnswerOrFailure(const PageServer::Answerer& answer, const PageRequest& request, Lines& lines)
+{
+    try
+    {
+        return answer(request, [&lines](const auto& line) { lines.Send(line); });
+    }
+    catch (const boost::system::system_error&)
+    {
+        throw; // the connection has failed
+    }
+    catch (const std::exception& error)
+    {
+        std::cerr << "etcdlab: cannot answer a request: " << error.what() << "\n";
+        return {500, "text/plain", error.what() + std::string("\n")};
+    }
+}
+
 void
 Answer(tcp::socket& socket, const std::string& token, const PageServer::Answerer& answer)
 {
@@ -204,8 +224,8 @@ Answer(tcp::socket& socket, const std::string& token, const PageServer::Answerer
     EndWithConnection(socket.native_handle());
     const auto path = Words(request.target()).substr(token.size() + 2);
     Lines lines(socket);
-    const auto answered = answer({request.method() == http::verb::post, path, request.body()},
-                                 [&lines](const auto& line) { lines.Send(line); });
+    const auto answered = AnswerOrFailure(
+        answer, {request.method() == http::verb::post, path, request.body()}, lines);
     if (lines.HaveBegun())
     {
         lines.Send(answered.body);
@@ -295,9 +315,9 @@ PageServer::Serve(const Answerer& answer)
                 m_socket->acceptor.close();
                 Answer(socket, m_token, answer);
             }
-            catch (const std::exception&)
+            catch (const boost::system::system_error&)
             {
-                // The other side is gone.
+                // The client has closed the connection.
             }
             socket.shutdown(tcp::socket::shutdown_both, error);
             ::_exit(0);

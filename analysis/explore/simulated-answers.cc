@@ -3,6 +3,7 @@
 
 #include "analysis/explore/history-json.h"
 #include "analysis/explore/page-scenario.h"
+#include "analysis/explore/question.h"
 #include "analysis/lab/labs.h"
 #include "analysis/ladder/film.h"
 #include "analysis/report/run-text.h"
@@ -46,7 +47,7 @@ FiguresSoFar(const RunSoFar& run, const RunResult& result)
 Duration
 WindowFrom(const nlohmann::json& question)
 {
-    const auto from = question.value("from", nlohmann::json(0));
+    const auto from = FieldOf(question, "from", nlohmann::json(0));
     if (!from.is_number())
     {
         throw InputError("from: expected a number of milliseconds, found " + Found(from));
@@ -135,7 +136,7 @@ FilmAnswer(const nlohmann::json& question, PageWatch& watch)
     const auto run = RunLogged(scenario, watch.Look());
     const auto& requests = run.result.requests;
     const auto nodes = scenario.Nodes();
-    const auto of = question.value("of", "first");
+    const auto of = FieldOf(question, "of", "first");
     const auto ladder =
         of == "leader-loss"
             ? LeaderLossLadder(requests, run.result.facts, nodes, run.messages, run.syncs)
@@ -150,7 +151,7 @@ OrderedJson
 LabAnswer(const nlohmann::json& question, PageWatch& watch)
 {
     const auto labs = ReadLabs({});
-    const auto name = question.value("lab", "");
+    const auto name = FieldOf(question, "lab", "");
     const auto& lab = FindLab(labs, name);
     StudentsLab own(lab, "", RunsFor(watch));
     auto task = PageTask(lab, own.Values());
@@ -162,12 +163,12 @@ OrderedJson
 CheckAnswer(const nlohmann::json& question, PageWatch& watch)
 {
     const auto labs = ReadLabs({});
-    const auto name = question.value("lab", "");
+    const auto name = FieldOf(question, "lab", "");
     const auto& lab = FindLab(labs, name);
     auto lines = OrderedJson::array();
     for (const auto& line :
-         StudentsLab(lab, question.value("student", ""), RunsFor(watch))
-             .Check([&] { return question.value("answers", nlohmann::json::object()).dump(); },
+         StudentsLab(lab, FieldOf(question, "student", ""), RunsFor(watch))
+             .Check([&] { return FieldOf(question, "answers", nlohmann::json::object()).dump(); },
                     [&] { return ScenarioOf(question); }))
     {
         lines.push_back({{"what", line.what},

@@ -81,6 +81,21 @@ TEST(Explorer, AnOrdinaryQuestionHasOneObjectForAnAnswer)
     EXPECT_EQ(explorer.Answer({true, "simulat", "{}"}).status, 404U);
 }
 
+TEST(Explorer, BlamesTheClientOnlyForItsOwnMistakes)
+{
+    const Explorer explorer(ReadScenarioText(SMALL, "scenario"));
+    const auto malformed = explorer.Answer({true, "simulate", R"({"scenario": 5})"});
+    EXPECT_EQ(malformed.status, 400U);
+    EXPECT_NE(malformed.body.find("scenario"), std::string::npos) << malformed.body;
+
+    const Json question = {{"scenario", R"({"extends": "baseline", "workload": {"count": 20000}})"},
+                           {"live", true}};
+    const auto buggy = [](const std::string&) { std::ignore = Json::object().at("key"); };
+    EXPECT_EQ(
+        Json::parse(explorer.Answer({true, "simulate", question.dump()}, buggy).body).at("status"),
+        500);
+}
+
 /// A scenario whose run leaves every kind of file that a cluster without Kubernetes can leave.
 constexpr const char* MONITORED =
     R"({"extends": "monitoring", "transport": "message", "workload": {"count": 20}})";

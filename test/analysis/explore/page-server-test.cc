@@ -59,6 +59,10 @@ class PageServerTest : public testing::Test
             ::pause();
             ::sleep(PATIENCE_S);
         }
+        if (request.path == "fail")
+        {
+            throw std::logic_error("a bug");
+        }
         if (request.path == "lines")
         {
             tell("1\n");
@@ -130,6 +134,13 @@ TEST_F(PageServerTest, WhoComesInACrowdWaitsForHisTurn)
             << "it was closed, so others waited for it";
         ::close(fd);
     }
+}
+
+TEST_F(PageServerTest, ReportsItsOwnFailure)
+{
+    const auto response = Rest(Connect(Get("fail")));
+    EXPECT_TRUE(response.starts_with("HTTP/1.1 500 ")) << response;
+    EXPECT_TRUE(response.ends_with("\r\n\r\na bug\n")) << response;
 }
 
 TEST_F(PageServerTest, LinesComeOneByOne)
