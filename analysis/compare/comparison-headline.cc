@@ -176,7 +176,7 @@ TellDifference(ComparisonAnswer& answer,
                        AmountBy(stick, *own) + " instead of " + AmountBy(stick, *other) +
                            (many ? " on average." : ".")};
     const auto& best = sides[answer.best].scenario;
-    if (SideMark(sides, answer.best, better ? against : told) == "with the proxy" &&
+    if (OnlyAddsProxy(sides, answer.best, better ? against : told) &&
         best->proxy->targetPolicy.name == "leader")
     {
         answer.headline.Add(

@@ -91,6 +91,14 @@ DifferentSettings(const std::vector<Side>& sides)
     return rows;
 }
 
+bool
+OnlyAddsProxy(const std::vector<Side>& sides, std::size_t side, std::size_t other)
+{
+    const auto rows = DifferentSettings({sides[side], sides[other]});
+    return sides.size() == 2 && rows.size() == 1 && sides[side].scenario->proxy &&
+           !sides[other].scenario->proxy;
+}
+
 std::string
 SideMark(const std::vector<Side>& sides, std::size_t side, std::size_t other)
 {

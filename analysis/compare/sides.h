@@ -25,6 +25,9 @@ std::string SideName(const std::vector<Side>& sides, std::size_t side);
 /// "none" or "set". Empty if a scenario is unknown.
 std::vector<std::vector<std::string>> DifferentSettings(const std::vector<Side>& sides);
 
+/// Whether there are two sides, and `side` differs from `other` only in having a proxy.
+bool OnlyAddsProxy(const std::vector<Side>& sides, std::size_t side, std::size_t other);
+
 /// What sets one side apart from another: "with the proxy", "with member.disk hdd", or else its name: "with optimised".
 std::string SideMark(const std::vector<Side>& sides, std::size_t side, std::size_t other);
 

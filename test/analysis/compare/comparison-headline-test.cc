@@ -47,6 +47,17 @@ TEST(ComparisonHeadline, NamesTheOneSettingThatDiffers)
               "With b, writes take 2 times as long.");
 }
 
+TEST(ComparisonHeadline, ExplainsTheProxyByTheSettingsAndNotByAName)
+{
+    const auto why = [](const Side& second) {
+        return AnswerComparison({SideTaking("a", {450}), second}).headline.why;
+    };
+    const std::string plain = "210 ms instead of 450 ms on average.";
+    EXPECT_EQ(why(SideTaking("the proxy", {210})), plain);
+    EXPECT_EQ(why({{}, SideTaking("the proxy", {210}).seeds}), plain);
+    EXPECT_TRUE(why(SideTaking("b", {210}, {"proxy={}"})).starts_with(plain + " The proxy "));
+}
+
 TEST(ComparisonHeadline, SetsTheBestOfManyAgainstTheWorst)
 {
     EXPECT_EQ(
