@@ -53,7 +53,9 @@ SettingIn(const Json& given, const std::string& path)
         if (given.contains(delay))
         {
             const auto there = ValueOf(given.at(delay));
-            return MakeQuantity(there.kind, 2 * there.number);
+            const auto back = given.at(pointer.parent_pointer()).value("return_delay", Json());
+            return MakeQuantity(there.kind,
+                                there.number + (back.is_null() ? there : ValueOf(back)).number);
         }
     }
     throw std::invalid_argument("the scenario has no " + path);
