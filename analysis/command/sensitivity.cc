@@ -67,6 +67,10 @@ Sensitivity(const SweepCommandOptions& options)
     }
     for (std::size_t i = 0; i < finished.sweep.plan.metrics.size(); ++i)
     {
+        if (finished.sweep.plan.metrics[i].counts) // the plan did not ask for this column
+        {
+            continue;
+        }
         std::cout << Describe(EstimateSobolIndices(MeansByPoint(finished, i), dimensions),
                               names,
                               finished.sweep.plan.metrics[i].name)

@@ -93,9 +93,10 @@ TEST_F(SweepFigures, SensitivityLeavesOutWhatSomePointsLack)
         "settings": {"transport": "message", "workload.count": 20},
         "axes": [{"saltelli": {"workload.linearizable_range": [0, 1],
                                "default_link.rtt": {"from": "1ms", "to": "9ms"}}, "samples": 15}],
-        "metrics": {"reads": "/latency_ms/linearizable_range/all/mean"}})");
+        "metrics": {"reads": "/latency_ms/linearizable_range/all/p95"}})");
     const auto outcome = Run("sensitivity plan.json");
     EXPECT_EQ(outcome.code, 0) << outcome.err;
+    EXPECT_EQ(outcome.out.find("reads_requests"), std::string::npos) << outcome.out;
     EXPECT_EQ(outcome.out.find("nan"), std::string::npos) << outcome.out;
     EXPECT_NE(outcome.out.find(" that lack a value\n"), std::string::npos) << outcome.out;
 }
