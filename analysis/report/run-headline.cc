@@ -53,8 +53,10 @@ class RunTeller
         }
         if (m_run.ok > 0)
         {
-            headline.Add(
-                m_run.failed > 0 ? "" : "All " + SpokenCount(m_run.ok, m_noun) + " were answered.");
+            headline.Add(m_run.failed > 0 ? ""
+                         : m_run.ok == 1
+                             ? "The one " + m_noun + " was answered."
+                             : "All " + SpokenCount(m_run.ok, m_noun) + " were answered.");
             headline.Add(calm ? Ways() : Capitalized(Speed()) + ".");
             headline.Add(Stale());
             headline.Add(m_outcomes.acknowledged > 0 && m_outcomes.lost == 0

@@ -2,6 +2,7 @@
 #include "analysis/trust/observe.h"
 
 #include "analysis/process/progress-line.h"
+#include "analysis/results/headline.h"
 #include "analysis/results/summary.h"
 #include "analysis/trust/trust-page.h"
 #include "helper/scenario/read-scenario.h"
@@ -92,10 +93,7 @@ Observatory::LeaderLosses(const Observation& observation)
         for (std::uint64_t seed = 1; seed <= m_trials; ++seed)
         {
             losses.push_back(m_simulate.killLeader(scenario, seed));
-            if (line.Wanted())
-            {
-                line.Show(seed, m_trials);
-            }
+            line.Show(std::to_string(seed) + " of " + SpokenCount(m_trials, "trial"));
         }
     }
     return losses;

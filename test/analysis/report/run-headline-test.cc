@@ -25,6 +25,12 @@ TEST(RunHeadline, OfACalmRunIsWhatAWriteTook)
               "leader) a write took 10 ms, through e3 30 ms.\n");
 }
 
+TEST(RunHeadline, OfASingleRequestIsInTheSingular)
+{
+    const auto why = HeadlineOfMade(MadeRun([](int) { return 4; }, 1)).why;
+    EXPECT_TRUE(why.starts_with("The one write was answered. ")) << why;
+}
+
 TEST(RunHeadline, TellsReadsFromWrites)
 {
     MadeRun run([](int i) { return i == 0 ? 9 : 2; }, 2);
