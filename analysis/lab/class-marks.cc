@@ -30,7 +30,8 @@ MostOf(const std::vector<HandedIn>& all, Property property)
     for (const auto& work : all)
     {
         const auto own = property(work);
-        most = ++counts[own] > counts[most] ? own : most;
+        ++counts[own];
+        most = counts[own] > counts[most] ? own : most;
     }
     return most;
 }
