@@ -5,9 +5,9 @@
 #include "analysis/results/text.h"
 #include "helper/scenario/document.h"
 #include "model/base/contains.h"
+#include "model/base/from-chars.h"
 
 #include <algorithm>
-#include <charconv>
 #include <cmath>
 #include <map>
 #include <stdexcept>
@@ -157,7 +157,7 @@ RttCells::Read(const std::string& cell, Duration unit)
     }
     std::replace(number.begin(), number.end(), ',', '.');
     double value = 0;
-    std::from_chars(
+    FromChars(
         number.data() + (number.front() == '+' ? 1 : 0), number.data() + number.size(), value);
     if (m_doubts.empty() && !sure && (thousands || (comma && !m_commas)))
     {

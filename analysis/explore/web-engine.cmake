@@ -68,7 +68,7 @@ string(JOIN "|" unused page-server page-token built-page report-film film-cut # 
 list(FILTER studies EXCLUDE REGEX "/(${unused})\\.cc$")
 
 list(FILTER ETCDLAB_PURE EXCLUDE REGEX "/(worker-pool|subprocess)\\.cc$") # a browser has no processes
-set(precompiled analysis/explore/web-from-chars.h model/ns3-headers.h ${ETCDLAB_STANDARD_HEADERS})
+set(precompiled model/ns3-headers.h ${ETCDLAB_STANDARD_HEADERS})
 add_library(etcdlab-pure OBJECT ${ETCDLAB_PURE})
 target_include_directories(etcdlab-pure PUBLIC ${PROJECT_SOURCE_DIR} ${utf8proc})
 target_compile_definitions(etcdlab-pure PUBLIC ${ETCDLAB_DEFINITIONS})

@@ -2,10 +2,10 @@
 #include "analysis/import/scraped-page.h"
 
 #include "helper/scenario/document.h"
+#include "model/base/from-chars.h"
 #include "model/base/utf8.h"
 
 #include <algorithm>
-#include <charconv>
 #include <cmath>
 #include <limits>
 
@@ -54,8 +54,7 @@ class SampleReader
         std::string number(m_rest.substr(0, m_rest.find(' ')));
         number.erase(0, number.starts_with('+') ? 1 : 0);
         const auto* const end = number.data() + number.size();
-        const bool read =
-            !number.empty() && std::from_chars(number.data(), end, sample.value).ptr == end;
+        const bool read = !number.empty() && FromChars(number.data(), end, sample.value).ptr == end;
         // "Inf" and "NaN" are of figures that say nothing yet.
         sample.value = std::isfinite(sample.value) ? sample.value : 0;
         return read;
@@ -160,7 +159,7 @@ ScrapedPage::Histogram(const std::string& name, const Labels& labels) const
             {
                 const auto& text = bound->second;
                 double value = std::numeric_limits<double>::infinity(); // "+Inf"
-                std::from_chars(text.data(), text.data() + text.size(), value);
+                FromChars(text.data(), text.data() + text.size(), value);
                 cumulated[value] += sample.value;
             }
         }

@@ -2,9 +2,9 @@
 #include "analysis/lab/lab.h"
 #include "analysis/sweep/plan-range.h"
 #include "helper/scenario/plan-reader.h"
+#include "model/base/from-chars.h"
 
 #include <algorithm>
-#include <charconv>
 #include <cmath>
 
 namespace etcdlab
@@ -140,8 +140,7 @@ ReadWithin(const PlanReader& reader, LabMark& mark)
     if (text.ends_with('%'))
     {
         text.pop_back();
-        const auto [end, error] =
-            std::from_chars(text.data(), text.data() + text.size(), mark.within);
+        const auto [end, error] = FromChars(text.data(), text.data() + text.size(), mark.within);
         mark.within =
             error == std::errc() && end == text.data() + text.size() ? mark.within / 100 : -1;
     }

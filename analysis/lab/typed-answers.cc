@@ -5,10 +5,10 @@
 #include "analysis/results/text.h"
 #include "helper/scenario/document.h"
 #include "model/base/contains.h"
+#include "model/base/from-chars.h"
 #include "model/base/nearest.h"
 
 #include <algorithm>
-#include <charconv>
 #include <cmath>
 
 namespace etcdlab
@@ -51,7 +51,7 @@ NumberInAnswer(const std::string& key, const std::string& typed)
     }
     std::replace(text.begin(), text.end(), ',', '.');
     double number = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+    const auto [end, error] = FromChars(text.data(), text.data() + text.size(), number);
     if (error != std::errc() || end != text.data() + text.size() || !std::isfinite(number))
     {
         return {typed,

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/results/statistics.h"
 
+#include "model/base/from-chars.h"
+
 #include <algorithm>
-#include <charconv>
 #include <cmath>
 #include <numeric>
 #include <stdexcept>
@@ -40,7 +41,7 @@ QuantileShare(std::string_view name)
     double percent = 0;
     const auto* const end = name.data() + name.size();
     if (!name.starts_with('p') || name.size() < 2 || name[1] < '0' || name[1] > '9' ||
-        std::from_chars(name.data() + 1, end, percent, std::chars_format::fixed).ptr != end ||
+        FromChars(name.data() + 1, end, percent, std::chars_format::fixed).ptr != end ||
         percent > 100)
     {
         return {};

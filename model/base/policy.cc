@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "model/base/policy.h"
 
+#include "model/base/from-chars.h"
 #include "model/base/nearest.h"
 
 #include <algorithm>
 #include <cctype>
-#include <charconv>
 
 namespace etcdlab
 {
@@ -57,7 +57,7 @@ struct Text
     static void ReadNumber(std::string_view text, Number& value)
     {
         const auto* last = text.data() + text.size();
-        const auto [end, error] = std::from_chars(text.data(), last, value);
+        const auto [end, error] = FromChars(text.data(), last, value);
         if (error != std::errc() || end != last)
         {
             throw std::invalid_argument("expected a number, found \"" + std::string(text) + "\"");

@@ -2,9 +2,9 @@
 #include "model/base/table-numbers.h"
 
 #include "model/base/errors.h"
+#include "model/base/from-chars.h"
 
 #include <algorithm>
-#include <charconv>
 #include <cmath>
 
 namespace etcdlab
@@ -19,7 +19,7 @@ DecimalOfCell(std::string cell)
     std::replace(cell.begin(), cell.end(), ',', '.');
     double value = 0;
     const char* end = cell.data() + cell.size();
-    const auto read = std::from_chars(cell.data(), end, value);
+    const auto read = FromChars(cell.data(), end, value);
     return read.ec == std::errc() && read.ptr == end && std::isfinite(value) ? std::optional(value)
                                                                              : std::nullopt;
 }

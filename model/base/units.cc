@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "model/base/units.h"
 
+#include "model/base/from-chars.h"
 #include "model/base/nearest.h"
 
 #include <array>
@@ -270,7 +271,7 @@ ParseDecimal(std::string_view text, std::string_view number, int exponent)
 {
     const auto digits = std::string(number) + "e" + std::to_string(exponent);
     double value = 0;
-    const auto result = std::from_chars(digits.data(), digits.data() + digits.size(), value);
+    const auto result = FromChars(digits.data(), digits.data() + digits.size(), value);
     // Out of range means too large or too close to zero.
     if (result.ec != std::errc{} || !std::isfinite(value))
     {

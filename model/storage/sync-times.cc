@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "model/storage/sync-times.h"
 
+#include "model/base/from-chars.h"
+
 #include <algorithm>
-#include <charconv>
 #include <cmath>
 #include <stdexcept>
 
@@ -24,8 +25,7 @@ SyncTimes::SyncTimes(std::string_view text)
         const auto blank = item.find(' ');
         double percent = 0;
         if (!item.starts_with('p') || blank == std::string_view::npos ||
-            std::from_chars(item.data() + 1, item.data() + blank, percent).ptr !=
-                item.data() + blank ||
+            FromChars(item.data() + 1, item.data() + blank, percent).ptr != item.data() + blank ||
             !(percent > 0 && percent < 100))
         {
             refuse();
