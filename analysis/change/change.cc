@@ -26,7 +26,7 @@ ChangeRuleCalled(const std::string& name)
         {"pause", StrikeMember, {"member", "at", "for"}},
         {"cut-off", StrikeMember, {"member", "at", "for"}},
         {"slow-disk", StrikeMember, {"member", "at", "for"}},
-        {"move-leader", StrikeMember, {"member", "at", "for"}},
+        {"move-leader", StrikeMember, {"member", "at"}},
         {"site-loss", LoseSite, {"site", "at", "for"}},
         {"end-fault", EndFault, {"fault", "at"}},
         {"move-fault", MoveFault, {"fault", "at"}},

@@ -82,7 +82,7 @@ AppendStrike(ScenarioDraft& draft,
     const auto type = fault["type"].get<std::string>();
     fault["at"] = Format(at);
     auto end = type == "move-leader" ? at : Duration::max();
-    if (change.Has("for") && type != "move-leader")
+    if (change.Has("for"))
     {
         fault["for"] = Format(change.Time("for"));
         end = at + change.Time("for");

@@ -66,6 +66,7 @@ TEST(ScenarioChange, AStrikeReplacesWhatWouldHappenToTheMemberMeanwhile)
     EXPECT_EQ(faults("crash member=e1 at=6s"), 2U);
     EXPECT_EQ(faults("crash member=e2 at=1s"), 2U);
     EXPECT_EQ(faults("move-leader member=e1 at=1s"), 2U);
+    EXPECT_THROW(faults("move-leader member=e1 at=1s for=2s"), InputError);
 }
 
 TEST(ScenarioChange, FaultsEndAndMove)
