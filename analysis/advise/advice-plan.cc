@@ -14,9 +14,9 @@ ReadAdvicePlan(std::string_view text, const std::string& label)
     const PlanReader root(document, "");
     if (root.Has("topology") || root.Has("links") || root.Has("extends"))
     {
-        throw InputError(label +
-                         ": expected a plan of choices, found a scenario: etcdlab run simulates "
-                         "it, and etcdlab advise --timers finds its timers");
+        throw InputError(label,
+                         "expected a plan of choices, found a scenario: etcdlab run simulates it, "
+                         "and etcdlab advise --timers finds its timers");
     }
     root.Known({"$schema", "description", "scenario", "settings", "axes", "derived", "where"});
     SweepPlan plan;

@@ -53,7 +53,7 @@ TableToAdviseOn(const AdviseOptions& options)
     {
         if (!options.question.with.empty())
         {
-            throw InputError("--with: expected a table of round-trip times, found JSON");
+            throw InputError("--with", Mismatch("a table of round-trip times", "JSON"));
         }
         return std::nullopt;
     }
@@ -178,7 +178,7 @@ Advise(AdviseOptions& options, const Simulation& simulate)
 {
     if (const auto& names = OperationNames(); !Contains(names, options.question.operation))
     {
-        throw InputError("--operation: " + UnknownName(options.question.operation, names));
+        throw InputError("--operation", UnknownName(options.question.operation, names));
     }
     const auto matrix = TableToAdviseOn(options);
     const auto alternatives =

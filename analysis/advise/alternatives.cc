@@ -20,7 +20,7 @@ SiteOfOption(const RttMatrix& matrix, const std::string& option, const std::stri
     const auto site = matrix.SiteCalled(name);
     if (site == matrix.sites.size())
     {
-        throw InputError(option + ": " + UnknownName(name, matrix.sites));
+        throw InputError(option, UnknownName(name, matrix.sites));
     }
     return site;
 }
@@ -117,7 +117,7 @@ AlternativesOfTable(const RttMatrix& matrix, AdviceInput& input)
     }
     catch (const std::invalid_argument& error)
     {
-        throw InputError(input.label + ": " + error.what());
+        throw InputError(input.label, error.what());
     }
 }
 

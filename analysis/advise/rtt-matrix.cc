@@ -72,8 +72,9 @@ LeaveOutUnknown(RttMatrix& matrix, const std::string& label)
         }
         if (sites.size() == 2)
         {
-            throw InputError(label + ": expected a round-trip time between " + sites[0] + " and " +
-                             sites[1] + ", found none");
+            throw InputError(
+                label,
+                Mismatch("a round-trip time between " + sites[0] + " and " + sites[1], "none"));
         }
         left = sites[i] + (left.empty() ? "" : ", ") + left;
         const auto at = static_cast<std::ptrdiff_t>(i);
@@ -127,7 +128,7 @@ ReadRttMatrix(std::string_view text, const std::string& label)
     const auto samples = ReadRttSamples(text, label);
     if (samples.sites.empty())
     {
-        throw InputError(label + ": expected round-trip times between sites, found none");
+        throw InputError(label, Mismatch("round-trip times between sites", "none"));
     }
     const auto given = DirectionsOf(samples);
     RttMatrix matrix{samples.sites, MeansOfDirections(samples.sites.size(), given), samples.doubts};

@@ -323,10 +323,9 @@ TimeColumnOf(const RttPart& part, const std::string& label)
     if (columns.size() == 2 || columns.size() > 4) // ping prints min, avg, max, and maybe mdev
     {
         throw InputError(
-            label + ":" + std::to_string(part.rows[0].line) +
-            ": expected one time for each pair, or a first line that calls one of them "
-            "avg, found " +
-            std::to_string(columns.size()) + " times");
+            label + ":" + std::to_string(part.rows[0].line),
+            Mismatch("one time for each pair, or a first line that calls one of them avg",
+                     std::to_string(columns.size()) + " times"));
     }
     return columns.empty() ? 2 : *std::next(columns.begin(), columns.size() > 1 ? 1 : 0);
 }

@@ -39,10 +39,10 @@ class RttSampleReader
         if (m_parts.empty() || (header.cells.empty() && m_parts.front().names.size() == 1))
         {
             throw InputError(
-                m_label +
-                ": expected a first line with the sites' names, as \",fra,ams,lhr\", found " +
-                (rows.empty() ? "an empty file"
-                              : "none: commas, semicolons, tabs or bars separate cells"));
+                m_label,
+                Mismatch("a first line with the sites' names, as \",fra,ams,lhr\"",
+                         rows.empty() ? "an empty file"
+                                      : "none: commas, semicolons, tabs or bars separate cells"));
         }
     }
 
@@ -61,8 +61,8 @@ class RttSampleReader
   private:
     [[noreturn]] void Fail(std::size_t line, std::size_t column, const std::string& message) const
     {
-        throw InputError(m_label + ":" + std::to_string(line) + ": column " +
-                         std::to_string(column + 1) + ": " + message);
+        throw InputError(m_label + ":" + std::to_string(line),
+                         "column " + std::to_string(column + 1) + ": " + message);
     }
 
     Duration ReadCell(const TableRow& row, std::size_t column, Duration unit)

@@ -37,7 +37,7 @@ TypedTime(const nlohmann::json& value)
     }
     catch (const std::invalid_argument&)
     {
-        throw InputError("expected a time such as 20 ms or 1.5 s, found " + Found(value));
+        throw InputError(Mismatch("a time such as 20 ms or 1.5 s", Found(value)));
     }
     if (static_cast<double>(time.count()) > LONGEST_FAULT)
     {
@@ -142,7 +142,7 @@ AskedChange::RoundTripTo(const std::string& node) const
     const auto& all = Field("round_trips");
     if (!all.is_object())
     {
-        throw InputError("expected round trips by the names of nodes, found " + Found(all));
+        throw InputError(Mismatch("round trips by the names of nodes", Found(all)));
     }
     return all.contains(node) ? std::optional(TypedTime(all.at(node))) : std::nullopt;
 }

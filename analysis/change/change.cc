@@ -60,7 +60,7 @@ ChangedScenario(const Document& layers,
 {
     if (!changes.is_array())
     {
-        throw InputError("expected a list of changes, found " + Found(changes));
+        throw InputError(Mismatch("a list of changes", Found(changes)));
     }
     ScenarioDraft draft(layers, std::move(scenario), files);
     for (const auto& fields : changes)
@@ -72,7 +72,7 @@ ChangedScenario(const Document& layers,
         {
             if (key != "do" && !Contains(rule.keys, key))
             {
-                throw InputError(rule.name + ": " + Unknown("key", key, rule.keys));
+                throw InputError(rule.name, UnknownKey(key, rule.keys));
             }
         }
         rule.make(draft, change);

@@ -29,22 +29,19 @@ ProfileFromAnywhere(const Document& layers)
     return std::filesystem::absolute(file).string();
 }
 
-/// "scenario:1: /member/disk: unknown…" becomes "member.disk: unknown…". A path ends at a list.
-std::string
-ReasonWithoutPlace(std::string message)
+/// The draft is read as one line of a file of this name.
+const std::string DRAFT_LABEL = "scenario";
+
+/// An error in the draft, placed at the setting's path ("member.disk"). A path ends at a list.
+InputError
+AtSetting(const InputError& error)
 {
-    const std::string place = "scenario:1: ";
-    if (message.starts_with(place))
+    if (error.Where() != DRAFT_LABEL + ":1") // in a file that the draft names
     {
-        message.erase(0, place.size());
-    }
-    const auto end = message.find(": ");
-    if (!message.starts_with('/') || end == std::string::npos)
-    {
-        return message;
+        return error;
     }
     std::string path;
-    for (const auto& key : Keys(message.substr(0, end)))
+    for (const auto& key : Keys(error.Pointer()))
     {
         if (!path.empty() && key.find_first_not_of("0123456789") == std::string::npos)
         {
@@ -52,8 +49,8 @@ ReasonWithoutPlace(std::string message)
         }
         path += (path.empty() ? "" : ".") + key;
     }
-    return (path == "faults" ? "a fault could not strike after this change" : path) +
-           message.substr(end);
+    return {path == "faults" ? "a fault could not strike after this change" : path,
+            error.Problem()};
 }
 
 } // namespace
@@ -104,11 +101,11 @@ ScenarioDraft::Read()
     try
     {
         m_scenario = ReadScenarioText(
-            written.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace), "scenario");
+            written.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace), DRAFT_LABEL);
     }
     catch (const InputError& error)
     {
-        throw InputError(ReasonWithoutPlace(error.what()));
+        throw AtSetting(error);
     }
     m_edited = false;
     return m_scenario;

@@ -7,6 +7,7 @@
 #include "model/base/contains.h"
 
 #include <algorithm>
+#include <optional>
 
 namespace etcdlab
 {
@@ -54,29 +55,24 @@ WriteOneSetting(ScenarioDraft& draft, const std::string& path, const std::string
     }
     catch (const InputError& error)
     {
-        // The message begins with the setting, cut if it is long, and perhaps a JSON pointer.
-        constexpr std::size_t LONGEST_SETTING = 60;
-        std::string reason = error.what();
-        const auto setting = std::min(path.size() + 1 + value.size(), LONGEST_SETTING);
-        reason.erase(0, reason.find(": ", std::string("--set ").size() + setting) + 2);
-        reason.erase(0, reason.starts_with('/') ? reason.find(": ") + 2 : 0);
-        throw InputError(Quoted(path) + " cannot be set to " + Quoted(value) + ": " + reason);
+        throw InputError(Quoted(path) + " cannot be set to " + Quoted(value) + ": " +
+                         error.Problem().reason);
     }
     draft.Edit() = std::move(document.value);
 }
 
-/// Why the draft is invalid; empty if it is valid.
-std::string
-ProblemOfDraft(ScenarioDraft& draft)
+/// Why the draft is invalid, if it is.
+std::optional<InputError>
+ErrorOfDraft(ScenarioDraft& draft)
 {
     try
     {
         draft.Read();
-        return "";
+        return std::nullopt;
     }
     catch (const InputError& error)
     {
-        return error.what();
+        return error;
     }
 }
 
@@ -154,7 +150,7 @@ UnwriteVersionsDefaults(ScenarioDraft& draft)
 void
 UnwriteRepeatedSettings(ScenarioDraft& draft)
 {
-    if (WrittenAt(draft.Written(), "/member_overrides").empty() || !ProblemOfDraft(draft).empty())
+    if (WrittenAt(draft.Written(), "/member_overrides").empty() || ErrorOfDraft(draft))
     {
         return;
     }
@@ -220,22 +216,25 @@ ChangeSetting(ScenarioDraft& draft, const AskedChange& change)
     const auto keys = SettingKeys(path);
     if (keys.empty() || Contains(keys, ""))
     {
-        throw InputError("expected a setting's path such as member.disk, found " + Quoted(path));
+        throw InputError(Mismatch("a setting's path such as member.disk", Quoted(path)));
     }
     const auto value = WithObviousUnit(keys, change.Text("value"));
     MakeRoomForSetting(draft, keys, value);
     WriteOneSetting(draft, path, value);
     // Only the reader knows that the version 3.5 is a text, and which keys there are. Other problems
     // may be gone after the next change.
-    const auto problem = ProblemOfDraft(draft);
-    if (problem.find(keys.back() + ": expected a text in quotes") != std::string::npos &&
-        value.find_first_of("[{") == std::string::npos)
+    if (const auto error = ErrorOfDraft(draft))
     {
-        WriteOneSetting(draft, path, Quoted(value));
-    }
-    else if (problem.find("unknown key") != std::string::npos)
-    {
-        throw InputError(problem);
+        const auto kind = error->Problem().kind;
+        if (kind == InputProblem::Kind::UNKNOWN_KEY)
+        {
+            throw InputError(*error);
+        }
+        if (kind == InputProblem::Kind::NOT_A_STRING && error->Where().ends_with(keys.back()) &&
+            value.find_first_of("[{") == std::string::npos)
+        {
+            WriteOneSetting(draft, path, Quoted(value));
+        }
     }
     UnwriteNulls(draft.Edit());
 }

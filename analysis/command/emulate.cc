@@ -63,7 +63,7 @@ Run(const EmulateOptions& options)
     const auto scenario = ReadForPrograms(options.file, options.settings, programs);
     if (const auto reason = WhyNotEmulated(scenario, !programs.apiServer.empty()); !reason.empty())
     {
-        throw InputError(options.file + ": " + reason);
+        throw InputError(options.file, reason);
     }
     PrintWarnings({scenario});
     const auto directory = options.directory.empty()

@@ -35,13 +35,13 @@ ExplainScenario(const ExplainOptions& options)
     form.leader = options.leader.empty() ? scenario.leader : options.leader;
     if (form.leader.empty())
     {
-        throw InputError(options.file +
-                         ": the members elect their leader, and latencies depend on who "
-                         "leads: say it with --leader MEMBER or --set leader=MEMBER");
+        throw InputError(options.file,
+                         "the members elect their leader, and latencies depend on who leads: say "
+                         "it with --leader MEMBER or --set leader=MEMBER");
     }
     if (std::find(members.begin(), members.end(), form.leader) == members.end())
     {
-        throw InputError("--leader: " + Unknown("member", form.leader, members));
+        throw InputError("--leader", Unknown("member", form.leader, members));
     }
     if (options.json)
     {

@@ -89,8 +89,8 @@ SavePage(const ExploreOptions& options)
     const auto& file = *options.save;
     if (!std::regex_search(file, std::regex("\\.html?$", std::regex::icase)))
     {
-        throw InputError("--save " + Quoted(file) +
-                         ": expected a file for the page, as cluster.html, which browsers open");
+        throw InputError("--save " + Quoted(file),
+                         "expected a file for the page, as cluster.html, which browsers open");
     }
     const auto start = StartOf(options);
     TryPlace(file);

@@ -70,10 +70,9 @@ ExportPrometheus(const PrometheusOptions& options)
     const auto path = std::filesystem::path(options.result) / "metrics.om";
     if (!std::filesystem::exists(path))
     {
-        throw InputError(
-            options.result +
-            ": no metrics.om: expected the results of a scenario with a Prometheus, as run with "
-            "--set prometheus.node=api");
+        throw InputError(options.result,
+                         "no metrics.om: expected the results of a scenario with a Prometheus, as "
+                         "run with --set prometheus.node=api");
     }
     std::cout << WithLaterTimestamps(
         WithLogs(ReadFile(path), options.result), ParseUtcSeconds(options.start), path);
@@ -86,8 +85,7 @@ StoredText(const std::string& file, const std::string& key)
     if (text.empty())
     {
         throw InputError(
-            file +
-            ": expected a sweep of etcdlab 0.5.0 or later, which holds its plan and scenario");
+            file, "expected a sweep of etcdlab 0.5.0 or later, which holds its plan and scenario");
     }
     return text + (text.ends_with('\n') ? "" : "\n");
 }
@@ -104,15 +102,17 @@ ExportHaproxy(const HaproxyOptions& options)
     const auto scenario = ReadScenarioFile(options.scenario, options.settings);
     if (!scenario.proxy)
     {
-        throw InputError(options.scenario +
-                         ": expected a scenario with a proxy, as \"optimised\", found none");
+        throw InputError(options.scenario,
+                         Mismatch("a scenario with a proxy, as \"optimised\"", "none"));
     }
     for (const auto& member : scenario.topology.members)
     {
         if (std::any_of(member.begin(), member.end(), [](unsigned char c) { return c >= 0x80; }))
         {
-            throw InputError(options.scenario + ": HAProxy reaches members by their names: " +
-                             "expected a host's name in ASCII, found \"" + member + "\"");
+            throw InputError(options.scenario,
+                             "HAProxy reaches members by their names: "
+                             "expected a host's name in ASCII, found \"" +
+                                 member + "\"");
         }
     }
     std::cout << HaproxyConfig(scenario,

@@ -49,9 +49,9 @@ AskServer(const ImportOptions& options, ClusterEvidence& evidence)
         const auto earlier = before.find(instance);
         if (earlier == before.end())
         {
-            throw InputError(options.prometheus + ": knows nothing of " + instance + " " +
-                             TrimmedNumber(seconds, 0) +
-                             " s earlier: expected other --at or --seconds");
+            throw InputError(options.prometheus,
+                             "knows nothing of " + instance + " " + TrimmedNumber(seconds, 0) +
+                                 " s earlier: expected other --at or --seconds");
         }
         evidence.members.push_back({NodeName(instance.substr(0, instance.rfind(':'))),
                                     page,
@@ -118,7 +118,7 @@ Import(const ImportOptions& options)
         const auto equals = ping.find('=');
         if (equals == std::string::npos)
         {
-            throw InputError("--ping " + ping + ": expected LINK=FILE, as in api-e1=ping.txt");
+            throw InputError("--ping " + ping, "expected LINK=FILE, as in api-e1=ping.txt");
         }
         const auto file = ping.substr(equals + 1);
         evidence.links[ping.substr(0, equals)] = ReadPing(ReadInputFile(file), file);

@@ -34,7 +34,7 @@ Plot(PlotOptions& options)
         const auto equals = each.find('=');
         if (equals == std::string::npos)
         {
-            throw InputError("--only " + each + ": expected COLUMN=VALUE, as in leader=e2");
+            throw InputError("--only " + each, "expected COLUMN=VALUE, as in leader=e2");
         }
         options.choice.only.emplace_back(each.substr(0, equals), each.substr(equals + 1));
     }

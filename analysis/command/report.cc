@@ -130,7 +130,7 @@ ReportOf(const ReportOptions& options)
     }
     if (!options.ladder.empty())
     {
-        throw InputError("--ladder: expected results of runs, found a " + kind);
+        throw InputError("--ladder", Mismatch("results of runs", "a " + kind));
     }
     return IsSweep(*other) ? SweepReport(ReadReportedSweep(*other), *other)
                            : MeasuredReport(SimulateMeasured(*other, TrustTrialsInWorlds()));

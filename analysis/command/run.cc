@@ -103,8 +103,9 @@ Run(const RunOptions& options)
     const auto scenario = ReadScenarioFile(options.file, options.settings);
     if (!options.capture.empty() && !scenario.transport.starts_with("tcp"))
     {
-        throw InputError("--pcap: the transport \"" + scenario.transport +
-                         "\" sends no packets: expected \"tcp\"");
+        throw InputError("--pcap",
+                         "the transport \"" + scenario.transport +
+                             "\" sends no packets: expected \"tcp\"");
     }
     PrintWarnings({scenario});
     const auto directory = options.directory.empty() ? ResultDirectory(scenario)

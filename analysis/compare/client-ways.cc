@@ -235,8 +235,7 @@ CheckClientWays(const Scenario& scenario, const std::string& label)
     }
     if (!scenario.faults.empty() || scenario.randomFaults)
     {
-        throw InputError(label +
-                         ": expected a scenario without faults: the comparison makes its own");
+        throw InputError(label, "expected a scenario without faults: the comparison makes its own");
     }
 }
 

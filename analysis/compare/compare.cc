@@ -84,8 +84,9 @@ CheckDirectories(const std::vector<Input>& inputs)
         }
         const Input& run = first.scenario ? first : input;
         const Input& result = first.scenario ? input : first;
-        throw InputError(result.path + ": the results of " + run.path +
-                         " would go there; give another directory (--out), or a name");
+        throw InputError(result.path,
+                         "the results of " + run.path +
+                             " would go there; give another directory (--out), or a name");
     }
 }
 
@@ -294,8 +295,8 @@ CheckReplications(const std::vector<Input>& inputs, std::uint64_t replications)
         if (!input.scenario)
         {
             throw InputError(
-                input.path +
-                ": --replications takes scenarios, which are run; this is the result of one run");
+                input.path,
+                "--replications takes scenarios, which are run; this is the result of one run");
         }
         if (input.scenario->seed != inputs.front().scenario->seed)
         {
@@ -357,7 +358,7 @@ CompareClients(const CompareOptions& options, const Simulation& simulate)
     {
         if (IsResult(path))
         {
-            throw InputError(path + ": --clients takes scenarios, which are run; this is a result");
+            throw InputError(path, "--clients takes scenarios, which are run; this is a result");
         }
         auto scenario = ReadScenarioFile(path, options.settings);
         CheckClientWays(scenario, path);
@@ -365,8 +366,9 @@ CompareClients(const CompareOptions& options, const Simulation& simulate)
                 return other.name == scenario.name;
             }))
         {
-            throw InputError(path + ": another scenario is called \"" + scenario.name +
-                             "\", too; name one of them (\"name\")");
+            throw InputError(path,
+                             "another scenario is called \"" + scenario.name +
+                                 "\", too; name one of them (\"name\")");
         }
         scenarios.push_back(std::move(scenario));
     }

@@ -51,10 +51,11 @@ FindKubernetes(const std::string& apiServer, RealPrograms& programs)
     std::smatch found;
     if (!std::regex_search(text, found, version))
     {
-        throw InputError("--kube-apiserver: expected the program kube-apiserver, found " +
-                         (text.empty() ? "no program \"" + apiServer +
-                                             "\"; conda-forge's kubernetes-server has it"
-                                       : "\"" + text.substr(0, text.find('\n')) + "\""));
+        throw InputError("--kube-apiserver",
+                         "expected the program kube-apiserver, found " +
+                             (text.empty() ? "no program \"" + apiServer +
+                                                 "\"; conda-forge's kubernetes-server has it"
+                                           : "\"" + text.substr(0, text.find('\n')) + "\""));
     }
     programs.apiServer = apiServer;
     programs.kubernetes = found[1];
@@ -88,16 +89,17 @@ FindPrograms(const std::string& etcd, const std::string& apiServer)
     std::smatch found;
     if (!std::regex_search(text, found, version))
     {
-        throw InputError("--etcd: expected an etcd of 3.4 to 3.7, found " +
-                         (text.empty() ? "no program \"" + programs.etcd +
-                                             "\"; `scenarios/setup.sh --emulation` installs one"
-                                       : "\"" + text.substr(0, text.find('\n')) + "\""));
+        throw InputError("--etcd",
+                         "expected an etcd of 3.4 to 3.7, found " +
+                             (text.empty() ? "no program \"" + programs.etcd +
+                                                 "\"; `scenarios/setup.sh --emulation` installs one"
+                                           : "\"" + text.substr(0, text.find('\n')) + "\""));
     }
     programs.version = found[1].str() + found[2].str();
     const auto names = VersionNames(ETCD_VERSIONS);
     if (std::find(names.begin(), names.end(), found[1].str()) == names.end())
     {
-        throw InputError("--etcd: expected an etcd of 3.4 to 3.7, found " + programs.version);
+        throw InputError("--etcd", Mismatch("an etcd of 3.4 to 3.7", programs.version));
     }
     if (!apiServer.empty())
     {

@@ -136,7 +136,7 @@ MeasureShippedAgain(const std::string& which)
     }
     if (which != "all" && !Contains(names, which))
     {
-        throw InputError("--measure: " + UnknownName(which, names));
+        throw InputError("--measure", UnknownName(which, names));
     }
     const auto programs = FindPrograms("");
     const auto place = GoOnIsolated("/var/tmp");

@@ -96,10 +96,12 @@ AskPrometheus(const std::string& url, const std::string& match, double time)
     const auto json = Json::parse(response.body, nullptr, false);
     if (!response.IsOk() || !json.is_object() || json.value("status", "") != "success")
     {
-        throw InputError(url + ": expected the answer of a Prometheus server, found " +
-                         (json.is_object() && json.contains("error") ? Found(json["error"])
-                          : response.IsOk()                          ? "something else"
-                                            : "HTTP status " + std::to_string(response.status)));
+        throw InputError(
+            url,
+            Mismatch("the answer of a Prometheus server",
+                     (json.is_object() && json.contains("error") ? Found(json["error"])
+                      : response.IsOk()                          ? "something else"
+                                        : "HTTP status " + std::to_string(response.status))));
     }
     std::map<std::string, ScrapedPage> pages;
     for (const auto& series : json.at("data").at("result"))
@@ -125,8 +127,7 @@ AskPrometheus(const std::string& url, const std::string& match, double time)
                   [](const auto& page) { return !page.second.Has("etcd_server_has_leader"); });
     if (pages.empty())
     {
-        throw InputError(url +
-                         ": expected etcd members among its targets at that time, found none");
+        throw InputError(url, Mismatch("etcd members among its targets at that time", "none"));
     }
     return pages;
 }

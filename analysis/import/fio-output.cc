@@ -106,8 +106,11 @@ SyncTimesOfFio(std::string_view text, const std::string& origin)
     quantiles = quantiles.empty() ? FromText(all) : std::move(quantiles);
     if (quantiles.empty())
     {
-        throw InputError(origin + ": expected fio's output with \"sync percentiles\", as with "
-                                  "--ioengine=sync --fdatasync=1, found none");
+        throw InputError(
+            origin,
+            Mismatch(
+                "fio's output with \"sync percentiles\", as with --ioengine=sync --fdatasync=1",
+                "none"));
     }
     return SyncTimesText(quantiles);
 }

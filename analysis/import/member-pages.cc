@@ -68,9 +68,9 @@ ReadFiles(const std::vector<std::string>& files)
     {
         if (pages.size() > 2)
         {
-            throw InputError(pages[2].path.string() +
-                             ": expected one or two pages of each member, found " +
-                             std::to_string(pages.size()));
+            throw InputError(
+                pages[2].path.string(),
+                Mismatch("one or two pages of each member", std::to_string(pages.size())));
         }
         std::stable_sort(pages.begin(), pages.end(), IsOlder);
     }
@@ -143,7 +143,7 @@ ReadMemberPages(const std::vector<std::string>& files, double seconds)
         if (!covered && !byFile)
         {
             throw InputError(
-                pages.back().path.string() + ": " +
+                pages.back().path.string(),
                 (earlier != nullptr
                      ? "the pages do not tell how much time is between them: expected --seconds"
                      : "the page does not tell how long the member had run: expected --seconds, or "

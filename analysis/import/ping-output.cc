@@ -90,15 +90,14 @@ ReadPing(std::string_view text, const std::string& origin)
     const auto times = ReadTimes(all, result);
     if (!times)
     {
-        throw InputError(origin +
-                         ": expected ping's output, which ends in \"rtt min/avg/max/mdev = …\", "
-                         "found none");
+        throw InputError(
+            origin, Mismatch("ping's output, which ends in \"rtt min/avg/max/mdev = …\"", "none"));
     }
     result.loss = ReadLoss(all.substr(0, *times));
     if (result.loss > 1)
     {
-        throw InputError(origin + ": expected a share of lost packets up to 100%, found " +
-                         Format(Share{*result.loss}));
+        throw InputError(
+            origin, Mismatch("a share of lost packets up to 100%", Format(Share{*result.loss})));
     }
     return result;
 }

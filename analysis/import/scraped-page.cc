@@ -210,8 +210,9 @@ ReadScrapedPage(std::string_view text, const std::string& origin)
 {
     if (text.size() > LARGEST_PAGE)
     {
-        throw InputError(origin + ": expected a page of /metrics, which has some 200 kB, found " +
-                         std::to_string(text.size() / 1'000'000) + " MB");
+        throw InputError(origin,
+                         Mismatch("a page of /metrics, which has some 200 kB",
+                                  std::to_string(text.size() / 1'000'000) + " MB"));
     }
     ScrapedPage page;
     std::size_t number = 0;
@@ -232,25 +233,27 @@ ReadScrapedPage(std::string_view text, const std::string& origin)
         }
         if (const auto at = FirstNotUtf8(line))
         {
-            throw InputError(origin + ":" + std::to_string(number) + ": " + NotUtf8(line[*at]));
+            throw InputError(origin + ":" + std::to_string(number), NotUtf8(line[*at]));
         }
         std::string name;
         ScrapedSample sample;
         if (!SampleReader(line).Read(name, sample))
         {
             constexpr std::size_t SHOWN = 60;
-            throw InputError(
-                origin + ":" + std::to_string(number) +
-                ": expected a line of /metrics, as \"etcd_server_is_leader 1\", found " +
-                Quoted(std::string(line.substr(0, SHOWN))) + (cut ? ": the page is cut off" : ""));
+            throw InputError(origin + ":" + std::to_string(number),
+                             "expected a line of /metrics, as \"etcd_server_is_leader 1\", found " +
+                                 Quoted(std::string(line.substr(0, SHOWN))) +
+                                 (cut ? ": the page is cut off" : ""));
         }
         page.Add(name, std::move(sample));
     }
     if (!page.Has("etcd_server_has_leader"))
     {
         throw InputError(
-            origin + ": expected the /metrics of an etcd member, found " +
-            (page.Has("process_start_time_seconds") ? "another program's" : "none of its figures"));
+            origin,
+            Mismatch("the /metrics of an etcd member",
+                     (page.Has("process_start_time_seconds") ? "another program's"
+                                                             : "none of its figures")));
     }
     return page;
 }

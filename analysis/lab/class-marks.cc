@@ -60,12 +60,12 @@ RefuseWrongWord(const LabOptions& options, const Lab& lab, const std::vector<Han
     };
     if (options.word.empty() && !MostOf(all, fits))
     {
-        throw InputError("--all " + options.all +
-                         ": expected --word, with which this exam was given out");
+        throw InputError("--all " + options.all,
+                         "expected --word, with which this exam was given out");
     }
     if (std::none_of(all.begin(), all.end(), fits))
     {
-        throw InputError("--word: nothing in " + options.all + " was given out with this word");
+        throw InputError("--word", "nothing in " + options.all + " was given out with this word");
     }
 }
 
@@ -158,8 +158,7 @@ CheckClass(const LabOptions& options, const Lab& today)
                                                                 : std::vector<HandedIn>();
     if (all.empty())
     {
-        throw InputError("--all " + options.all +
-                         ": expected a directory with one of each student");
+        throw InputError("--all " + options.all, "expected a directory with one of each student");
     }
     const auto release = MostOf(all, [](const HandedIn& work) { return work.Release(); });
     const auto lab = LabOfRelease(options.labs, today, release);

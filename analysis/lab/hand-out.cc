@@ -105,8 +105,8 @@ StartLab(const LabOptions& options)
     const auto directory = options.WorkDirectory(lab);
     if (HasWork(directory))
     {
-        throw InputError(directory.string() +
-                         ": expected a new or an empty directory, found one with work in it");
+        throw InputError(directory.string(),
+                         Mismatch("a new or an empty directory", "one with work in it"));
     }
     HandOut(options, lab);
     std::cout << lab.title << "\nThe task is in "

@@ -59,7 +59,7 @@ SavedPart(const fs::path& file, const Lab& lab, const std::string& key)
     const PlanReader saved(document, "");
     if (saved.Text("lab") != lab.name)
     {
-        saved.Fail("lab", "expected " + Quoted(lab.name) + ", found " + Found(saved.Get("lab")));
+        saved.Fail("lab", Mismatch(Quoted(lab.name), Found(saved.Get("lab"))));
     }
     return key == "scenario" ? nlohmann::json(saved.Text(key)) : saved.Get(key);
 }

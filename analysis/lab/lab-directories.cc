@@ -74,16 +74,16 @@ CheckOne(const LabOptions& options, const Lab& today)
     const auto path = options.WorkDirectory(today);
     if (!fs::exists(path))
     {
-        throw InputError(path.string() +
-                         ": expected the directory with what is handed in, found none; " +
-                         options.Command("start", today) + " makes one");
+        throw InputError(path.string(),
+                         "expected the directory with what is handed in, found none; " +
+                             options.Command("start", today) + " makes one");
     }
     const HandedIn work(path);
     const auto lab = LabOfRelease(options.labs, today, work.Release());
     const auto owner = work.GivenTo();
     if (!options.word.empty() && SealOf(lab, owner.student, options.word) != owner.seal)
     {
-        throw InputError("--word: " + path.string() + " was not given out with this word");
+        throw InputError("--word", path.string() + " was not given out with this word");
     }
     std::cout << lab.title << "\n";
     if (options.word.empty() && (owner.exam || !owner.seal.empty()))

@@ -92,8 +92,7 @@ ReadLabs(const fs::path& directory)
     const auto labs = LabsDirectory(directory);
     if (!fs::is_directory(labs))
     {
-        throw InputError(labs.string() +
-                         ": expected the directory with the labs (--labs), found none");
+        throw InputError(labs.string(), Mismatch("the directory with the labs (--labs)", "none"));
     }
     std::vector<fs::path> files;
     for (const auto& entry : fs::directory_iterator(labs))

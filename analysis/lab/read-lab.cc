@@ -26,7 +26,7 @@ Texts(const PlanReader& reader, const std::string& key)
     const auto& list = reader.Get(key);
     if (!list.is_array())
     {
-        reader.Fail(key, "expected a list of texts, found " + Found(list));
+        reader.Fail(key, Mismatch("a list of texts", Found(list)));
     }
     for (const auto& text : list)
     {
@@ -52,7 +52,7 @@ Paragraphs(const PlanReader& reader, const std::string& key)
     const auto list = reader.Has(key) ? reader.Get(key) : Json::array();
     if (!list.is_array())
     {
-        reader.Fail(key, "expected a list of texts, found " + Found(list));
+        reader.Fail(key, Mismatch("a list of texts", Found(list)));
     }
     std::vector<LabText> paragraphs;
     for (std::size_t i = 0; i < list.size(); ++i)
@@ -80,9 +80,8 @@ ReadPlace(const PlanReader& reader, const std::string& key)
     }
     catch (const Json::exception&)
     {
-        reader.Fail(key,
-                    "expected a JSON pointer, such as \"/latency_ms/put/all/mean\", found " +
-                        Quoted(place));
+        reader.Fail(
+            key, Mismatch("a JSON pointer, such as \"/latency_ms/put/all/mean\"", Quoted(place)));
     }
     return place;
 }
@@ -151,8 +150,7 @@ ReadWithin(const PlanReader& reader, LabMark& mark)
     if (!(mark.within >= 0 && std::isfinite(mark.within)))
     {
         reader.Fail("within",
-                    "expected a number from 0 on, or a share such as \"1%\", found " +
-                        Found(within));
+                    Mismatch("a number from 0 on, or a share such as \"1%\"", Found(within)));
     }
 }
 
@@ -192,7 +190,7 @@ ReadAnswer(const PlanReader& reader, const Lab& lab, LabMark& mark)
     if (reader.Has("mistakes") && !reader.Get("mistakes").is_array())
     {
         reader.Fail("mistakes",
-                    "expected a list of objects [{...}], found " + Found(reader.Get("mistakes")));
+                    Mismatch("a list of objects [{...}]", Found(reader.Get("mistakes"))));
     }
     for (std::size_t i = 0; reader.Has("mistakes") && i < reader.Get("mistakes").size(); ++i)
     {
@@ -306,8 +304,7 @@ ReadLab(std::string_view text, const std::filesystem::path& path)
     }
     if (!root.Get("marks").is_array() || root.Get("marks").empty())
     {
-        root.Fail("marks",
-                  "expected a list of marks, at least one, found " + Found(root.Get("marks")));
+        root.Fail("marks", Mismatch("a list of marks, at least one", Found(root.Get("marks"))));
     }
     for (std::size_t i = 0; i < root.Get("marks").size(); ++i)
     {

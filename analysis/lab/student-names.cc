@@ -100,7 +100,7 @@ ReadStudentNames(const std::filesystem::path& file)
     }
     if (names.empty())
     {
-        throw InputError(file.string() + ": expected a name in each line, found none");
+        throw InputError(file.string(), Mismatch("a name in each line", "none"));
     }
     return names;
 }

@@ -87,8 +87,7 @@ ReadAnswers(const Lab& lab, std::string_view text, const std::string& label)
     const auto document = ParseDocument(text, label);
     if (!document.value.is_object())
     {
-        document.Fail("",
-                      "expected an object {...} with the answers, found " + Found(document.value));
+        document.Fail("", Mismatch("an object {...} with the answers", Found(document.value)));
     }
     const auto questions = lab.QuestionKeys();
     std::vector<std::string> named;
@@ -108,7 +107,7 @@ ReadAnswers(const Lab& lab, std::string_view text, const std::string& label)
         const auto meant = Nearest(key, questions);
         if (meant && !Contains(named, *meant))
         {
-            document.Fail(Below("", key), Unknown("key", key, questions));
+            document.Fail(Below("", key), UnknownKey(key, questions));
         }
     }
     return answers;

@@ -98,7 +98,7 @@ LeaderLossLadder(const std::vector<RequestRecord>& requests,
     }
     if (write == nullptr)
     {
-        throw InputError("expected a write after the loss of the leader, found none");
+        throw InputError(Mismatch("a write after the loss of the leader", "none"));
     }
     auto whole = *write;
     whole.start = std::min(whole.start, reigns[0].time.end);

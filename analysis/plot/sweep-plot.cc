@@ -118,8 +118,8 @@ AxesOf(const ReportedSweep& sweep, const PlotChoice& choice)
     }
     else if (free.empty())
     {
-        throw InputError("expected points that differ in a parameter, found " +
-                         std::to_string(sweep.points.size()) + " that do not");
+        throw InputError(Mismatch("points that differ in a parameter",
+                                  std::to_string(sweep.points.size()) + " that do not"));
     }
     else
     {

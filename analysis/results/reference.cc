@@ -27,7 +27,7 @@ class Object
     {
         if (!json.is_object())
         {
-            document.Fail(m_pointer, "expected an object {...}, found " + Found(json));
+            document.Fail(m_pointer, Mismatch("an object {...}", Found(json)));
         }
     }
 
@@ -117,14 +117,14 @@ class Object
         {
             if (std::find(m_known.begin(), m_known.end(), key) == m_known.end())
             {
-                m_document.Fail(Below(m_pointer, key), Unknown("key", key, m_known));
+                m_document.Fail(Below(m_pointer, key), UnknownKey(key, m_known));
             }
         }
     }
 
-    [[noreturn]] void Fail(const std::string& key, const std::string& message) const
+    [[noreturn]] void Fail(const std::string& key, const InputProblem& problem) const
     {
-        m_document.Fail(Below(m_pointer, key), message);
+        m_document.Fail(Below(m_pointer, key), problem);
     }
 
   private:
@@ -135,7 +135,7 @@ class Object
     {
         if (!holds)
         {
-            Fail(key, "expected " + what + ", found " + Found(found));
+            Fail(key, Mismatch(what, Found(found)));
         }
     }
 

@@ -98,11 +98,9 @@ ReadResultRows(std::string_view text,
         });
         decimals.CheckDoubts("");
     }
-    catch (const InputError& error) // ":LINE: REASON"; all damaged results have one exit code
+    catch (const InputError& error) // at ":LINE"; all damaged results have one exit code
     {
-        const std::string what = error.what();
-        const auto reason = what.find(": ");
-        throw FileError(origin.string() + what.substr(0, reason), what.substr(reason + 2));
+        throw FileError(origin.string() + error.Where(), error.Problem().reason);
     }
 }
 

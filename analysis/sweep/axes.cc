@@ -24,7 +24,7 @@ KeysOf(const PlanReader& reader)
     }
     if (keys.empty())
     {
-        reader.Fail("", "expected at least one parameter, found an empty object");
+        reader.Fail("", Mismatch("at least one parameter", "an empty object"));
     }
     return keys;
 }
@@ -73,9 +73,9 @@ Zip(const PlanReader& reader)
         if (values.size() != table.rows.size())
         {
             reader.Fail(key,
-                        "expected as many values as " + Quoted(table.parameters.front()) +
-                            " has, " + std::to_string(table.rows.size()) + ", found " +
-                            std::to_string(values.size()));
+                        Mismatch("as many values as " + Quoted(table.parameters.front()) +
+                                     " has, " + std::to_string(table.rows.size()),
+                                 std::to_string(values.size())));
         }
         for (std::size_t i = 0; i < values.size(); ++i)
         {
@@ -91,7 +91,7 @@ List(const PlanReader& axis)
     const auto& items = axis.Get("list");
     if (!items.is_array() || items.empty())
     {
-        axis.Fail("list", "expected a list of at least one object, found " + Found(items));
+        axis.Fail("list", Mismatch("a list of at least one object", Found(items)));
     }
     std::vector<PathSettings> rows;
     AxisTable table;
@@ -130,9 +130,9 @@ Variants(const PlanReader& reader)
     const auto& name = table.parameters.front();
     if (table.parameters.size() != 1 || !name.starts_with('$'))
     {
-        reader.Fail("",
-                    "expected one variable, as in {\"$route\": {\"direct\": {...}, ...}}, found " +
-                        Quoted(name));
+        reader.Fail(
+            "",
+            Mismatch("one variable, as in {\"$route\": {\"direct\": {...}, ...}}", Quoted(name)));
     }
     const auto variants = reader.Object(name);
     for (const auto& label : KeysOf(variants))
@@ -183,9 +183,8 @@ ReadSettings(const PlanReader& settings)
     {
         if (key.empty() || key.starts_with('$'))
         {
-            settings.Fail(key,
-                          "expected the path of a scenario's setting, as \"member.disk\", found " +
-                              Quoted(key));
+            settings.Fail(
+                key, Mismatch("the path of a scenario's setting, as \"member.disk\"", Quoted(key)));
         }
         read.emplace_back(key, ValueOf(value));
     }

@@ -118,8 +118,9 @@ CommonPlan::Consider(const fs::path& file)
 void
 CommonPlan::Refuse(const fs::path& file, const std::string& what) const
 {
-    throw InputError(file.string() + ": expected the sweep of " + m_first.string() +
-                     ", found one of another " + what + ": nothing has been merged");
+    throw InputError(file.string(),
+                     "expected the sweep of " + m_first.string() + ", found one of another " +
+                         what + ": nothing has been merged");
 }
 
 } // namespace etcdlab

@@ -135,10 +135,11 @@ class Merger
         }
         if (!Agree(row, there))
         {
-            throw InputError(part.string() + ": its row of point " + row.at("point").dump() +
-                             ", replication " + row.at("replication").dump() + " (" + NameOf(now) +
-                             ") is not that of " + m_path.string() + " (" + NameOf(earlier) +
-                             "): nothing has been merged");
+            throw InputError(part.string(),
+                             "its row of point " + row.at("point").dump() + ", replication " +
+                                 row.at("replication").dump() + " (" + NameOf(now) +
+                                 ") is not that of " + m_path.string() + " (" + NameOf(earlier) +
+                                 "): nothing has been merged");
         }
         bool more = false;
         for (auto& [column, cell] : there)

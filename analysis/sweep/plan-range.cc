@@ -19,8 +19,7 @@ End(const PlanReader& range, const std::string& key)
     const auto value = ValueOf(range.Get(key));
     if (!value.IsQuantity())
     {
-        range.Fail(key,
-                   "expected a number or a quantity with its unit, found " + Found(range.Get(key)));
+        range.Fail(key, Mismatch("a number or a quantity with its unit", Found(range.Get(key))));
     }
     return value;
 }
@@ -41,8 +40,7 @@ ReadEnds(const PlanReader& reader, const std::string& key)
     }
     if (!(range.low.number < range.high.number))
     {
-        reader.Fail("to",
-                    "expected more than from, " + range.low.text + ", found " + range.high.text);
+        reader.Fail("to", Mismatch("more than from, " + range.low.text, range.high.text));
     }
     if (reader.Has("scale"))
     {
@@ -54,8 +52,7 @@ ReadEnds(const PlanReader& reader, const std::string& key)
         range.logarithmic = scale == "log";
         if (range.logarithmic && range.low.number <= 0)
         {
-            reader.Fail("from",
-                        "expected more than 0 on a logarithmic scale, found " + range.low.text);
+            reader.Fail("from", Mismatch("more than 0 on a logarithmic scale", range.low.text));
         }
     }
     return range;
@@ -67,7 +64,7 @@ ListedValues(const PlanReader& reader, const std::string& key)
     const auto& list = reader.Get(key);
     if (list.empty())
     {
-        reader.Fail(key, "expected at least one value, found an empty list");
+        reader.Fail(key, Mismatch("at least one value", "an empty list"));
     }
     std::vector<PlanValue> values;
     for (const auto& value : list)
@@ -108,8 +105,7 @@ ReadValues(const PlanReader& reader, const std::string& key)
     if (!json.is_object())
     {
         reader.Fail(key,
-                    "expected a list of values, or {\"from\", \"to\", \"count\"}, found " +
-                        Found(json));
+                    Mismatch("a list of values, or {\"from\", \"to\", \"count\"}", Found(json)));
     }
     const auto object = reader.Object(key);
     object.Known({"from", "to", "count", "scale"});
@@ -137,7 +133,7 @@ ReadRange(const PlanReader& reader, const std::string& key)
     }
     if (!json.is_object())
     {
-        reader.Fail(key, "expected {\"from\", \"to\"}, or a list of values, found " + Found(json));
+        reader.Fail(key, Mismatch("{\"from\", \"to\"}, or a list of values", Found(json)));
     }
     const auto object = reader.Object(key);
     object.Known({"from", "to", "scale", "whole"});

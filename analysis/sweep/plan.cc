@@ -54,8 +54,7 @@ ReadMetrics(const PlanReader& reader, const std::vector<std::string>& names)
     {
         if (name != ColumnName(name, PlanValue::Kind::NUMBER))
         {
-            reader.Fail(name,
-                        "expected a name of letters, digits and \"_\", found " + Quoted(name));
+            reader.Fail(name, Mismatch("a name of letters, digits and \"_\"", Quoted(name)));
         }
         if (Contains(RunColumns(), name))
         {
@@ -72,7 +71,7 @@ ReadMetrics(const PlanReader& reader, const std::vector<std::string>& names)
     }
     if (metrics.empty())
     {
-        reader.Fail("", "expected at least one metric, found none");
+        reader.Fail("", Mismatch("at least one metric", "none"));
     }
     return metrics;
 }
@@ -86,14 +85,14 @@ ReadKept(const PlanReader& root)
     const auto& list = root.Get("keep");
     if (!list.is_array())
     {
-        root.Fail("keep", "expected a list, as [\"requests\"], found " + Found(list));
+        root.Fail("keep", Mismatch("a list, as [\"requests\"]", Found(list)));
     }
     std::vector<std::string> kept;
     for (const auto& each : list)
     {
         if (!each.is_string())
         {
-            root.Fail("keep", "expected a result file's name, found " + Found(each));
+            root.Fail("keep", Mismatch("a result file's name", Found(each)));
         }
         const auto name = each.get<std::string>();
         if (std::find(FILES.begin(), FILES.end(), name) == FILES.end())
@@ -130,7 +129,7 @@ ReadUntil(const PlanReader& reader, const SweepPlan& plan)
     }
     if (!(rule.halfWidth.value_or(rule.share) > 0))
     {
-        reader.Fail("within", "expected more than 0, found " + Found(reader.Get("within")));
+        reader.Fail("within", Mismatch("more than 0", Found(reader.Get("within"))));
     }
     if (reader.Has("confidence"))
     {
@@ -138,8 +137,7 @@ ReadUntil(const PlanReader& reader, const SweepPlan& plan)
         if (!(rule.confidence > 0 && rule.confidence < 1))
         {
             reader.Fail("confidence",
-                        "expected a number between 0 and 1, found " +
-                            Found(reader.Get("confidence")));
+                        Mismatch("a number between 0 and 1", Found(reader.Get("confidence"))));
         }
     }
     if (reader.Has("at_least"))
@@ -160,8 +158,7 @@ ReadLimits(const PlanReader& reader, SweepPlan& plan)
         if (limit < std::chrono::seconds(1) || limit > std::chrono::hours(24 * 30) ||
             limit % std::chrono::seconds(1) != limit.zero())
         {
-            reader.Fail("time",
-                        "expected whole seconds, from 1s on, found " + Found(reader.Get("time")));
+            reader.Fail("time", Mismatch("whole seconds, from 1s on", Found(reader.Get("time"))));
         }
         plan.timeLimit = static_cast<std::uint64_t>(
             std::chrono::duration_cast<std::chrono::seconds>(limit).count());
@@ -171,7 +168,7 @@ ReadLimits(const PlanReader& reader, SweepPlan& plan)
         plan.memoryLimit = reader.Quantity("memory", ParseByteSize).bytes;
         if (plan.memoryLimit == 0)
         {
-            reader.Fail("memory", "expected more than 0, found " + Found(reader.Get("memory")));
+            reader.Fail("memory", Mismatch("more than 0", Found(reader.Get("memory"))));
         }
     }
 }
@@ -187,9 +184,8 @@ CheckSeeds(const PlanReader& root, const SweepPlan& plan)
             if (setting.starts_with("seed=") || setting.starts_with("/seed="))
             {
                 root.Fail("",
-                          "expected the first replication's seed in the plan's own \"seed\", found "
-                          "the setting " +
-                              Quoted(setting));
+                          Mismatch("the first replication's seed in the plan's own \"seed\"",
+                                   "the setting " + Quoted(setting)));
             }
         }
     }

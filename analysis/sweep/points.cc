@@ -40,7 +40,7 @@ class PointMaker
         Combine(rows);
         if (m_plan.points.empty())
         {
-            m_root.Fail("where", "expected it to be true of some point, found it false of all");
+            m_root.Fail("where", Mismatch("it to be true of some point", "it false of all"));
         }
         NameColumns(m_root, m_plan);
         CheckVariables();
@@ -62,14 +62,13 @@ class PointMaker
         const auto& axes = m_root.Get("axes");
         if (!axes.is_array())
         {
-            m_root.Fail("axes", "expected a list of axes, found " + Found(axes));
+            m_root.Fail("axes", Mismatch("a list of axes", Found(axes)));
         }
         constexpr std::size_t MOST_AXES = 100;
         if (axes.size() > MOST_AXES)
         {
             m_root.Fail("axes",
-                        "expected at most " + std::to_string(MOST_AXES) + " axes, found " +
-                            Found(axes));
+                        Mismatch("at most " + std::to_string(MOST_AXES) + " axes", Found(axes)));
         }
         std::uint64_t points = 1;
         for (std::size_t i = 0; i < axes.size(); ++i)
@@ -83,8 +82,7 @@ class PointMaker
             if (points > MOST_POINTS)
             {
                 m_root.Fail("axes",
-                            "expected at most " + std::to_string(MOST_POINTS) +
-                                " points, found more");
+                            Mismatch("at most " + std::to_string(MOST_POINTS) + " points", "more"));
             }
             if (m_tables.back().saltelliSamples > 0)
             {

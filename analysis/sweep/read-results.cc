@@ -84,7 +84,7 @@ OpenSweep(const fs::path& path)
     std::error_code ignored;
     if (!fs::is_regular_file(path, ignored))
     {
-        throw InputError(path.string() + ": expected the results of a sweep, found no such file");
+        throw InputError(path.string(), Mismatch("the results of a sweep", "no such file"));
     }
     Database database(path, Database::Mode::READ);
     try
@@ -94,8 +94,8 @@ OpenSweep(const fs::path& path)
     }
     catch (const DatabaseError& error)
     {
-        throw InputError(path.string() +
-                         ": expected the results of a sweep, found none: " + error.what());
+        throw InputError(path.string(),
+                         Mismatch("the results of a sweep", std::string("none: ") + error.what()));
     }
     return database;
 }
@@ -249,9 +249,9 @@ ReadReportedSweep(const fs::path& path)
     }
     catch (const Json::exception& error)
     {
-        throw InputError(
-            path.string() +
-            ": expected the results of a sweep, found what no sweep writes: " + error.what());
+        throw InputError(path.string(),
+                         Mismatch("the results of a sweep",
+                                  std::string("what no sweep writes: ") + error.what()));
     }
 }
 

@@ -204,10 +204,21 @@ struct Before
 };
 
 [[noreturn]] void
+RefuseConflict(const std::filesystem::path& path,
+               const std::string& found,
+               const std::string& expected)
+{
+    throw InputError(
+        path.string(),
+        {found + ": expected " + expected, InputProblem::Kind::CONFLICT, expected, found});
+}
+
+[[noreturn]] void
 RefuseToMix(const std::filesystem::path& path, const std::string& complaint)
 {
-    throw InputError(path.string() + ": its results " + complaint +
-                     ", and are not mixed with this sweep's: expected another --out");
+    RefuseConflict(path,
+                   "its results " + complaint + ", and are not mixed with this sweep's",
+                   "another --out");
 }
 
 std::string
@@ -377,9 +388,9 @@ Regrow(const Database& database,
             }
             if (!left.empty())
             {
-                throw InputError(
-                    path.string() + ": it has a run that this plan lacks, " + left +
-                    ": expected a plan that only grows, another --out, or --set-aside");
+                RefuseConflict(path,
+                               "it has a run that this plan lacks, " + left,
+                               "a plan that only grows, another --out, or --set-aside");
             }
             BringBack(database, mover);
         }

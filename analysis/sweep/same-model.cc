@@ -78,8 +78,9 @@ SweepIn(const Database& database, const std::filesystem::path& file)
     const auto text = SweepFact(database, "plan");
     if (text.empty())
     {
-        throw InputError(file.string() + ": expected its plan after it: files of etcdlab " +
-                         BuildOf(database) + " do not hold theirs");
+        throw InputError(file.string(),
+                         "expected its plan after it: files of etcdlab " + BuildOf(database) +
+                             " do not hold theirs");
     }
     Sweep sweep{ReadSweepPlan(text, file.string()), SweepFact(database, "base")};
     sweep.plan.scenario = SweepFact(database, "scenario_file");
@@ -117,10 +118,12 @@ ConfirmModel(const std::filesystem::path& file,
     if (!difference.empty())
     {
         const auto build = BuildOf(OpenSweep(file));
-        throw InputError(file.string() + ": etcdlab " + build + " made it, and this is " +
-                         ThisBuild() + ", whose model may be another: " + difference +
-                         ". The file stays as it is. Go on with that build, or run the whole plan "
-                         "with this one into another --out");
+        throw InputError(
+            file.string(),
+            "etcdlab " + build + " made it, and this is " + ThisBuild() +
+                ", whose model may be another: " + difference +
+                ". The file stays as it is. Go on with that build, or run the whole plan "
+                "with this one into another --out");
     }
     return rows.size();
 }
@@ -143,9 +146,9 @@ VerifySweep(const std::filesystem::path& file,
     }
     catch (const InputError& error)
     {
-        const auto why = std::string(error.what()).substr(file.string().size() + 2);
-        throw RunError(isNot +
-                       why.substr(0, why.rfind(": expected"))); // without what a sweep would do
+        const auto& problem = error.Problem(); // what a sweep expects instead is of no use here
+        throw RunError(isNot + (problem.kind == InputProblem::Kind::CONFLICT ? problem.found
+                                                                             : problem.reason));
     }
     const auto all = ReadRunRows(copy, sweep.plan);
     if (HasRunsLeft(sweep.plan, all, {}, false))

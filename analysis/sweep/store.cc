@@ -83,9 +83,9 @@ SweepStore::SweepStore(const fs::path& path,
     const bool goesOn = HasRuns(m_database, path);
     if (goesOn && m_lock && !options.anyBuild && BuildOf(m_database) != ThisBuild())
     {
-        throw InputError(path.string() + ": its results were made by etcdlab " +
-                         BuildOf(m_database) +
-                         ", and are not mixed with this sweep's: expected another --out");
+        throw InputError(path.string(),
+                         "its results were made by etcdlab " + BuildOf(m_database) +
+                             ", and are not mixed with this sweep's: expected another --out");
     }
     {
         Transaction transaction(m_database);

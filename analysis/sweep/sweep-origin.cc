@@ -32,12 +32,11 @@ HasRuns(const Database& database, const std::filesystem::path& path)
     }
     catch (const DatabaseError&)
     {
-        throw InputError(path.string() + ": expected the results of a sweep, found no database");
+        throw InputError(path.string(), Mismatch("the results of a sweep", "no database"));
     }
     if (!database.HasTable("sweep") || !database.HasTable("runs"))
     {
-        throw InputError(path.string() +
-                         ": expected the results of a sweep, found another database");
+        throw InputError(path.string(), Mismatch("the results of a sweep", "another database"));
     }
     return database.Prepare("SELECT 1 FROM runs").Step() ||
            (database.HasTable("aside") && database.Prepare("SELECT 1 FROM aside").Step());

@@ -190,8 +190,9 @@ ChooseRequest(const std::vector<RequestRecord>& requests,
         });
     if (found == requests.end())
     {
-        throw InputError(option + ": there is no number " + which + ", the run has " +
-                         std::to_string(requests.size()) + " requests");
+        throw InputError(option,
+                         "there is no number " + which + ", the run has " +
+                             std::to_string(requests.size()) + " requests");
     }
     return *found;
 }

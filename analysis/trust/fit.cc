@@ -32,15 +32,14 @@ ReadStep(const PlanReader& reader)
     step.high = end("to");
     if (!(step.low < step.high))
     {
-        reader.Fail("to", "expected more than from, found " + FitSetting(step, step.high));
+        reader.Fail("to", Mismatch("more than from", FitSetting(step, step.high)));
     }
     step.metric = reader.Text("metric");
     if (step.metric.front() != '/')
     {
-        reader.Fail(
-            "metric",
-            "expected a JSON pointer into summary.json, as \"/latency_ms/put/all/mean\", found " +
-                Quoted(step.metric));
+        reader.Fail("metric",
+                    Mismatch("a JSON pointer into summary.json, as \"/latency_ms/put/all/mean\"",
+                             Quoted(step.metric)));
     }
     step.target = reader.Number("target");
     if (reader.Has("tolerance"))
@@ -66,7 +65,7 @@ ReadFitPlan(std::string_view text, const std::string& label)
     const auto& steps = root.Get("steps");
     if (!steps.is_array() || steps.empty())
     {
-        root.Fail("steps", "expected a list of at least one step, found " + Found(steps));
+        root.Fail("steps", Mismatch("a list of at least one step", Found(steps)));
     }
     for (std::size_t i = 0; i < steps.size(); ++i)
     {

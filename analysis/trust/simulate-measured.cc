@@ -40,13 +40,13 @@ SimulateMeasured(const std::filesystem::path& path, const TrustTrials& simulate)
     {
         if (cluster.Ranked().empty())
         {
-            throw InputError(path.string() + ": expected a measured figure, found none");
+            throw InputError(path.string(), Mismatch("a measured figure", "none"));
         }
     }
     catch (const std::out_of_range& error)
     {
-        throw InputError(path.string() + ": expected a figure of summary.json, but " +
-                         error.what());
+        throw InputError(path.string(),
+                         std::string("expected a figure of summary.json, but ") + error.what());
     }
     return cluster;
 }

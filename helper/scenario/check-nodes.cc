@@ -102,7 +102,7 @@ CheckNodes(const TopologyConfig& topology, const Document& document)
     }
     if (topology.type == "external" && topology.apiServers.empty())
     {
-        document.Fail("/topology/api_servers", "expected at least one API server, found none");
+        document.Fail("/topology/api_servers", Mismatch("at least one API server", "none"));
     }
 }
 

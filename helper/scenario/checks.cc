@@ -105,9 +105,8 @@ class Checker
             std::any_of(name.begin(), name.end(), isBad))
         {
             Fail("/name",
-                 "expected a name without slashes and control characters, not \".\" or \"..\", "
-                 "found " +
-                     Quoted(name)); // a directory of this name gets the results
+                 Mismatch("a name without slashes and control characters, not \".\" or \"..\"",
+                          Quoted(name))); // a directory of this name gets the results
         }
     }
 
@@ -121,9 +120,9 @@ class Checker
             if (!IsSiteName(site))
             {
                 Fail(at,
-                     "expected a site's name of up to 63 characters that begins and ends with a "
-                     "letter or digit, found " +
-                         Quoted(site));
+                     Mismatch("a site's name of up to 63 characters that begins and ends with a "
+                              "letter or digit",
+                              Quoted(site)));
             }
             if (Contains(nodes, site))
             {
@@ -314,7 +313,7 @@ class Checker
         constexpr const char* AT = "/proxy/listen_address";
         if (proxy.listenAddress.empty())
         {
-            Fail(AT, "expected at least one node, found none");
+            Fail(AT, Mismatch("at least one node", "none"));
         }
         CheckOnce(AT, proxy.listenAddress, "node ");
         for (const auto& node : m_scenario.ProxyNodes())
@@ -462,8 +461,8 @@ class Checker
         if (s.until && !found.empty())
         {
             Fail("/until",
-                 "expected a workload that goes on as it begins, found " + found +
-                     " (--set until=null takes it back)");
+                 Mismatch("a workload that goes on as it begins",
+                          found + " (--set until=null takes it back)"));
         }
     }
 
@@ -553,9 +552,9 @@ class Checker
         return m_scenario.topology.members;
     }
 
-    [[noreturn]] void Fail(std::string_view pointer, const std::string& message) const
+    [[noreturn]] void Fail(std::string_view pointer, const InputProblem& problem) const
     {
-        m_document.Fail(pointer, message);
+        m_document.Fail(pointer, problem);
     }
 
     const Scenario& m_scenario;

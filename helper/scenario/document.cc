@@ -16,7 +16,7 @@ using nlohmann::json;
 const Place&
 Document::PlaceOf(std::string_view pointer) const
 {
-    static const Place unknown{"scenario", {}};
+    static const Place unknown{"scenario", {}, "scenario"};
     for (;;)
     {
         const auto found = places.find(std::string(pointer));
@@ -50,8 +50,7 @@ Document::At(std::string_view pointer) const
 std::string
 Document::FileOf(std::string_view pointer) const
 {
-    const auto& where = PlaceOf(pointer).where;
-    return where.starts_with("--set ") ? "" : where.substr(0, where.rfind(':'));
+    return PlaceOf(pointer).file;
 }
 
 std::filesystem::path
@@ -70,10 +69,9 @@ Document::FileAt(std::string_view pointer, const std::string& kind) const
 }
 
 void
-Document::Fail(std::string_view pointer, const std::string& message) const
+Document::Fail(std::string_view pointer, const InputProblem& problem) const
 {
-    const auto shown = pointer.empty() ? "" : std::string(pointer) + ": ";
-    throw InputError(PlaceOf(pointer).where + ": " + shown + message);
+    throw InputError(PlaceOf(pointer).where, std::string(pointer), problem);
 }
 
 std::string
@@ -166,6 +164,12 @@ Unknown(const std::string& kind, std::string_view name, const std::vector<std::s
     return message;
 }
 
+InputProblem
+UnknownKey(const std::string& key, const std::vector<std::string>& known)
+{
+    return {Unknown("key", key, known), InputProblem::Kind::UNKNOWN_KEY, "", key};
+}
+
 std::string
 ReadInputFile(const std::filesystem::path& path)
 {
@@ -179,8 +183,9 @@ ReadInputFile(const std::filesystem::path& path)
         const auto megabytes = fs::file_size(path, unknown) / 1'000'000;
         if (!unknown && megabytes > LARGEST_MB)
         {
-            throw InputError(path.string() + ": expected at most " + std::to_string(LARGEST_MB) +
-                             " MB, found " + std::to_string(megabytes) + " MB");
+            throw InputError(path.string(),
+                             Mismatch("at most " + std::to_string(LARGEST_MB) + " MB",
+                                      std::to_string(megabytes) + " MB"));
         }
         try
         {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "helper/scenario/read-scenario.h"
+#include "model/base/errors.h"
 
 #include <nlohmann/json.hpp>
 
@@ -19,6 +20,8 @@ struct Place
 {
     std::string where;              //!< "scenarios/mine.json:7" or "--set leader=e2"
     std::optional<std::string> raw; //!< of a setting: the text behind the "="
+    std::string file = {};          //!< Empty for a setting.
+    std::size_t line = 0;           //!< From 1; 0 for a setting.
 };
 
 /// A JSON value with the places of all values in it, by JSON pointer (RFC 6901; "" is the root).
@@ -40,8 +43,8 @@ struct Document
     /// @param kind the kind of shipped file: "scenario", "plan" or "profile"
     std::filesystem::path FileAt(std::string_view pointer, const std::string& kind) const;
 
-    /// @throws InputError "where: pointer: message"
-    [[noreturn]] void Fail(std::string_view pointer, const std::string& message) const;
+    /// @throws InputError with the value's place
+    [[noreturn]] void Fail(std::string_view pointer, const InputProblem& problem) const;
 };
 
 /// Append a key or an index to a pointer.
@@ -64,6 +67,9 @@ std::string Found(const nlohmann::json& value);
 std::string Unknown(const std::string& kind,
                     std::string_view name,
                     const std::vector<std::string>& known);
+
+/// The same for a key of an object.
+InputProblem UnknownKey(const std::string& key, const std::vector<std::string>& known);
 
 /**
  * Parse JSON with comments.

@@ -26,8 +26,7 @@ JsonReader::Profile(const char* name,
     const auto givenAt = Below(m_pointer, parametersName);
     if (given && !given->is_object())
     {
-        m_leaf.document.Fail(givenAt,
-                             "expected an object {\"name\": value}, found " + Found(*given));
+        m_leaf.document.Fail(givenAt, Mismatch("an object {\"name\": value}", Found(*given)));
     }
     static const json none = json::object();
     for (const auto& [key, value] : (given ? *given : none).items())
@@ -35,8 +34,7 @@ JsonReader::Profile(const char* name,
         if (value.is_structured())
         {
             m_leaf.document.Fail(Below(givenAt, key),
-                                 "expected a text, a number, true, false or null, found " +
-                                     Found(value));
+                                 Mismatch("a text, a number, true, false or null", Found(value)));
         }
         parameters[key] = value.is_string() ? value.get<std::string>() : value.dump();
     }
@@ -61,8 +59,8 @@ JsonReader::Profile(const char* name,
         std::error_code ignored;
         if (!fs::is_regular_file(path, ignored))
         {
-            m_leaf.document.Fail(
-                at, "expected a profile's file, found none at " + Quoted(path.string()));
+            m_leaf.document.Fail(at,
+                                 Mismatch("a profile's file", "none at " + Quoted(path.string())));
         }
         profile = ReadProfileFile(path, parameters);
     }
@@ -82,9 +80,8 @@ JsonReader::Map(const char* name,
     const auto at = Below(m_pointer, name);
     if (!j->is_object())
     {
-        m_leaf.document.Fail(at,
-                             "expected an object {\"name\": [" + std::string(knob.kind) +
-                                 "s]}, found " + Found(*j));
+        m_leaf.document.Fail(
+            at, Mismatch("an object {\"name\": [" + std::string(knob.kind) + "s]}", Found(*j)));
     }
     for (const auto& [key, list] : j->items())
     {
@@ -117,7 +114,7 @@ JsonReader::Links(const char* name, std::map<NodePair, LinkConfig>& links, const
     const auto at = Below(m_pointer, name);
     if (!j->is_object())
     {
-        m_leaf.document.Fail(at, "expected an object {\"a-b\": {...}}, found " + Found(*j));
+        m_leaf.document.Fail(at, Mismatch("an object {\"a-b\": {...}}", Found(*j)));
     }
     LinkConfig common;
     bool hasDelay = false;
@@ -166,7 +163,7 @@ JsonReader::Overrides(const char* name,
     const auto at = Below(m_pointer, name);
     if (!j->is_object())
     {
-        m_leaf.document.Fail(at, "expected an object {\"member\": {...}}, found " + Found(*j));
+        m_leaf.document.Fail(at, Mismatch("an object {\"member\": {...}}", Found(*j)));
     }
     const auto members = m_scenario.AllMembers();
     for (const auto& [member, settings] : j->items())
@@ -191,7 +188,7 @@ JsonReader::Finish() const
     {
         if (std::find(m_known.begin(), m_known.end(), key) == m_known.end())
         {
-            m_leaf.document.Fail(Below(m_pointer, key), Unknown("key", key, m_known));
+            m_leaf.document.Fail(Below(m_pointer, key), UnknownKey(key, m_known));
         }
     }
     try
@@ -301,7 +298,7 @@ JsonReader::Policies(const char* name, std::vector<PolicyConfig>& list, const Kn
     const auto at = Below(m_pointer, name);
     if (!j->is_array())
     {
-        m_leaf.document.Fail(at, "expected a list of names [\"…\"], found " + Found(*j));
+        m_leaf.document.Fail(at, Mismatch("a list of names [\"…\"]", Found(*j)));
     }
     list.clear();
     for (std::size_t i = 0; i < j->size(); ++i)

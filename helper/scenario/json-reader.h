@@ -28,7 +28,7 @@ class JsonReader
     {
         if (!object.is_object())
         {
-            m_leaf.document.Fail(m_pointer, "expected an object {...}, found " + Found(object));
+            m_leaf.document.Fail(m_pointer, Mismatch("an object {...}", Found(object)));
         }
         if (m_pointer.empty())
         {
@@ -86,7 +86,7 @@ class JsonReader
         const auto at = Below(m_pointer, name);
         if (!j->is_array())
         {
-            m_leaf.document.Fail(at, "expected a list of objects [{...}], found " + Found(*j));
+            m_leaf.document.Fail(at, Mismatch("a list of objects [{...}]", Found(*j)));
         }
         list.clear();
         for (std::size_t i = 0; i < j->size(); ++i)

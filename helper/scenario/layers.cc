@@ -283,8 +283,7 @@ class Loader
     {
         if (!document.value.is_object())
         {
-            document.Fail(
-                "", "expected a scenario, i.e. an object {...}, found " + Found(document.value));
+            document.Fail("", Mismatch("a scenario, i.e. an object {...}", Found(document.value)));
         }
         ComposeNames(document);
         Document merged;
@@ -308,7 +307,7 @@ class Loader
         const auto& extends = document.value["extends"];
         if (!extends.is_string() || extends.get<std::string>().empty())
         {
-            document.Fail("/extends", "expected a file's path in quotes, found " + Found(extends));
+            document.Fail("/extends", Mismatch("a file's path in quotes", Found(extends)));
         }
         const auto path = document.FileAt("/extends", "scenario");
         const auto identity = Identity(path);
@@ -387,7 +386,7 @@ ApplySetting(Document& document, const std::string& path, const std::string& val
     {
         if (key.empty())
         {
-            throw InputError(label + ": expected path=value, as in member.disk=hdd");
+            throw InputError(label, "expected path=value, as in member.disk=hdd");
         }
         if (target && target->is_array())
         {
@@ -401,7 +400,7 @@ ApplySetting(Document& document, const std::string& path, const std::string& val
     }
     if (keys.empty() || keys.front() == "extends")
     {
-        throw InputError(label + ": " +
+        throw InputError(label,
                          (keys.empty() ? "expected path=value, as in member.disk=hdd"
                                        : "extends can stand only in files"));
     }
@@ -422,7 +421,7 @@ ApplySetting(Document& document, const std::string& setting)
     const auto equals = setting.find('=');
     if (equals == std::string::npos)
     {
-        throw InputError(SettingLabel(setting) + ": expected path=value, as in member.disk=hdd");
+        throw InputError(SettingLabel(setting), "expected path=value, as in member.disk=hdd");
     }
     ApplySetting(document, setting.substr(0, equals), setting.substr(equals + 1));
 }
@@ -432,8 +431,8 @@ LoadLayers(const std::filesystem::path& path)
 {
     if (path.extension() == ".csv")
     {
-        throw InputError(path.string() +
-                         ": expected a scenario (JSON), found a table: etcdlab advise and etcdlab "
+        throw InputError(path.string(),
+                         "expected a scenario (JSON), found a table: etcdlab advise and etcdlab "
                          "import read tables");
     }
     return Loader().Load(FileCalled(path.string(), "scenario"));

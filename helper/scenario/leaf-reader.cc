@@ -113,11 +113,11 @@ CheckBounds(const Document& document,
 {
     if (value < knob.min)
     {
-        document.Fail(at, "expected at least " + min + ", found " + Found(j));
+        document.Fail(at, Mismatch("at least " + min, Found(j)));
     }
     if (value > knob.max)
     {
-        document.Fail(at, "expected at most " + max + ", found " + Found(j));
+        document.Fail(at, Mismatch("at most " + max, Found(j)));
     }
 }
 
@@ -153,9 +153,7 @@ ReadQuantity(const Document& document,
     }
     if (!j.is_string())
     {
-        document.Fail(at,
-                      "expected " + std::string(syntax.what) + " such as " + example + ", found " +
-                          Found(j));
+        document.Fail(at, Mismatch(std::string(syntax.what) + " such as " + example, Found(j)));
     }
     value = ParseText(document, at, j, value, parse);
     CheckBounds(document,
@@ -265,12 +263,11 @@ LeafReader::Read(const json& j, const std::string& at, std::string& value, const
     }
     else if (j.is_array() && !knob.kind.empty())
     {
-        document.Fail(at,
-                      "expected the name of one " + std::string(knob.kind) + ", found " + Found(j));
+        document.Fail(at, Mismatch("the name of one " + std::string(knob.kind), Found(j)));
     }
     else
     {
-        document.Fail(at, "expected a text in quotes, found " + Found(j));
+        document.Fail(at, Mismatch("a text in quotes", Found(j), InputProblem::Kind::NOT_A_STRING));
     }
     const auto names = AllowedNames(knob);
     if (!names.empty() && !Contains(names, value) && !IsRelease(value, knob))
@@ -284,7 +281,7 @@ LeafReader::Read(const json& j, const std::string& at, bool& value, const Knob&)
 {
     if (!j.is_boolean())
     {
-        document.Fail(at, "expected true or false, found " + Found(j));
+        document.Fail(at, Mismatch("true or false", Found(j)));
     }
     value = j.get<bool>();
 }
@@ -293,7 +290,7 @@ void
 LeafReader::Read(const json& j, const std::string& at, std::uint64_t& value, const Knob& knob) const
 {
     const auto tooLarge = [&] {
-        document.Fail(at, "expected at most " + LargestCount(knob) + ", found " + Found(j));
+        document.Fail(at, Mismatch("at most " + LargestCount(knob), Found(j)));
     };
     if (!knob.unit.empty())
     {
@@ -305,8 +302,7 @@ LeafReader::Read(const json& j, const std::string& at, std::uint64_t& value, con
         if (!j.is_string())
         {
             document.Fail(at,
-                          "expected a whole number with its unit such as " + example + ", found " +
-                              Found(j));
+                          Mismatch("a whole number with its unit such as " + example, Found(j)));
         }
         value = ParseText(document, at, j, value, [&](const std::string& text) {
             if (IsBeyondCounts(text, knob.unit))
@@ -331,8 +327,7 @@ LeafReader::Read(const json& j, const std::string& at, std::uint64_t& value, con
     }
     else
     {
-        document.Fail(at,
-                      "expected a whole number from " + Plain(knob.min) + " on, found " + Found(j));
+        document.Fail(at, Mismatch("a whole number from " + Plain(knob.min) + " on", Found(j)));
     }
     CheckBounds(document,
                 at,
@@ -355,8 +350,7 @@ LeafReader::Read(const json& j, const std::string& at, double& value, const Knob
         }
         if (!j.is_string())
         {
-            document.Fail(
-                at, "expected a number with its unit such as " + example + ", found " + Found(j));
+            document.Fail(at, Mismatch("a number with its unit such as " + example, Found(j)));
         }
         value = ParseText(document, at, j, value, [&knob](const std::string& text) {
             return ParseNumber(text, knob.unit);
@@ -368,7 +362,7 @@ LeafReader::Read(const json& j, const std::string& at, double& value, const Knob
     }
     else
     {
-        document.Fail(at, "expected a number, found " + Found(j));
+        document.Fail(at, Mismatch("a number", Found(j)));
     }
     CheckBounds(document,
                 at,
@@ -386,7 +380,7 @@ LeafReader::Read(const json& j, const std::string& at, Duration& value, const Kn
     const Duration step(static_cast<Duration::rep>(knob.step));
     if (step > Duration::zero() && value % step != Duration::zero())
     {
-        document.Fail(at, "expected a multiple of " + Format(step) + ", found " + Found(j));
+        document.Fail(at, Mismatch("a multiple of " + Format(step), Found(j)));
     }
 }
 
@@ -443,16 +437,17 @@ LeafReader::Read(const json& j,
     }
     if (!j.is_array())
     {
-        document.Fail(at,
-                      "expected a list of names" +
-                          std::string(knob.numbered ? " or their number" : "") + ", found " +
-                          Found(j));
+        document.Fail(
+            at,
+            Mismatch("a list of names" + std::string(knob.numbered ? " or their number" : ""),
+                     Found(j)));
     }
     if (static_cast<double>(j.size()) < knob.min || static_cast<double>(j.size()) > knob.max)
     {
         document.Fail(at,
-                      "expected " + Plain(knob.min) + " to " + Plain(knob.max) + " " +
-                          std::string(knob.kind) + "s, found " + Found(j));
+                      Mismatch(Plain(knob.min) + " to " + Plain(knob.max) + " " +
+                                   std::string(knob.kind) + "s",
+                               Found(j)));
     }
     value.clear();
     for (std::size_t i = 0; i < j.size(); ++i)
@@ -466,8 +461,7 @@ LeafReader::Read(const json& j, const std::string& at, NodeGroups& value, const 
 {
     if (!j.is_array())
     {
-        document.Fail(
-            at, "expected lists of nodes, as in [[\"a\"], [\"b\", \"c\"]], found " + Found(j));
+        document.Fail(at, Mismatch("lists of nodes, as in [[\"a\"], [\"b\", \"c\"]]", Found(j)));
     }
     value.clear();
     for (std::size_t i = 0; i < j.size(); ++i)
@@ -506,9 +500,9 @@ StartFrom(const std::vector<PartProfile<Config>>& profiles,
     }
     else
     {
-        reader.document.Fail(at,
-                             "expected a " + std::string(kind) +
-                                 " profile's name or an object {...}, found " + Found(j));
+        reader.document.Fail(
+            at,
+            Mismatch("a " + std::string(kind) + " profile's name or an object {...}", Found(j)));
     }
     if (const auto* profile = FindProfile(profiles, name))
     {
@@ -588,7 +582,7 @@ LeafReader::ReadPair(const std::string& name, const std::string& at, const Scena
                       name.find('-') == std::string::npos
                           ? "a link is named by its two nodes, as in \"a-b\", found " + Quoted(name)
                           : Unknown(sites.empty() ? "node" : "node or site", unknown, nodes) +
-                                (document.PlaceOf("/topology").where.starts_with("--set")
+                                (document.FileOf("/topology").empty()
                                      ? "; other nodes need other links: --set links=null --set "
                                        "default_link.rtt=50ms joins all"
                                      : ""));

@@ -136,10 +136,11 @@ class Builder : public nlohmann::json_sax<json>
         const auto pointer = Below(m_open.back().pointer, name);
         if (m_open.back().value->contains(name))
         {
-            const auto& first = m_document.places.at(pointer).where;
-            throw InputError(
-                Where() + ": " + pointer + ": given twice" +
-                (m_setting ? "" : ", before in line " + first.substr(first.rfind(':') + 1)));
+            const auto first = m_document.places.at(pointer).line;
+            throw InputError(Where(),
+                             pointer,
+                             "given twice" +
+                                 (m_setting ? "" : ", before in line " + std::to_string(first)));
         }
         return true;
     }
@@ -159,7 +160,7 @@ class Builder : public nlohmann::json_sax<json>
     bool parse_error(std::size_t position, const std::string&, const json::exception& e) override
     {
         const std::size_t at = std::min(position == 0 ? 0 : position - 1, m_text.size() - 1);
-        throw InputError(WhereAt(at) + ": " + Explain(at, e.what()));
+        throw InputError(WhereAt(at), Explain(at, e.what()));
     }
 
   private:
@@ -188,13 +189,21 @@ class Builder : public nlohmann::json_sax<json>
         return WhereAt(m_read == 0 ? 0 : m_read - 1);
     }
 
+    etcdlab::Place PlaceOfToken() const
+    {
+        return {Where(),
+                {},
+                m_setting ? "" : m_label,
+                m_setting ? 0 : LineAt(m_read == 0 ? 0 : m_read - 1)};
+    }
+
     json* Place(json value)
     {
         if (m_open.empty())
         {
             m_pointer.clear();
             m_document.value = std::move(value);
-            m_document.places[""] = {Where(), {}};
+            m_document.places[""] = PlaceOfToken();
             return &m_document.value;
         }
         auto& [container, pointer, line] = m_open.back();
@@ -210,7 +219,7 @@ class Builder : public nlohmann::json_sax<json>
             container->push_back(std::move(value));
             added = &container->back();
         }
-        m_document.places[m_pointer] = {Where(), {}};
+        m_document.places[m_pointer] = PlaceOfToken();
         return added;
     }
 
@@ -225,8 +234,8 @@ class Builder : public nlohmann::json_sax<json>
         constexpr std::size_t DEEPEST = 20; // a scenario has 4
         if (m_open.size() == DEEPEST)
         {
-            throw InputError(Where() + ": nested more than " + std::to_string(DEEPEST) +
-                             " levels deep");
+            throw InputError(Where(),
+                             "nested more than " + std::to_string(DEEPEST) + " levels deep");
         }
         json* placed = Place(std::move(container));
         m_open.push_back({placed, m_pointer, LineAt(m_read == 0 ? 0 : m_read - 1)});
@@ -348,7 +357,7 @@ class Builder : public nlohmann::json_sax<json>
     {
         if (const auto at = FirstNotUtf8(m_text))
         {
-            throw InputError(WhereAt(*at) + ": " + NotUtf8(m_text[*at]));
+            throw InputError(WhereAt(*at), NotUtf8(m_text[*at]));
         }
     }
 
@@ -370,8 +379,8 @@ ParseDocument(std::string_view text, const std::string& label, bool setting)
 {
     if (text.empty())
     {
-        throw InputError(label + (setting ? "" : ":1") +
-                         ": the file is empty: expected an object {...}");
+        throw InputError(label + (setting ? "" : ":1"),
+                         "the file is empty: expected an object {...}");
     }
     return Builder(text, label, setting).Build();
 }

@@ -19,7 +19,7 @@ PlanReader::PlanReader(const Document& document, std::string pointer)
     }
     if (!Here().is_object())
     {
-        Fail("", "expected an object {...}, found " + Found(Here()));
+        Fail("", Mismatch("an object {...}", Found(Here())));
     }
 }
 
@@ -30,7 +30,7 @@ PlanReader::Known(const std::vector<std::string>& keys) const
     {
         if (std::find(keys.begin(), keys.end(), key) == keys.end())
         {
-            Fail(key, Unknown("key", key, keys));
+            Fail(key, UnknownKey(key, keys));
         }
     }
 }
@@ -57,7 +57,7 @@ PlanReader::Text(const std::string& key) const
     const auto& value = Get(key);
     if (!value.is_string() || value.get<std::string>().empty())
     {
-        Fail(key, "expected a text, found " + Found(value));
+        Fail(key, Mismatch("a text", Found(value)));
     }
     return value;
 }
@@ -75,7 +75,7 @@ PlanReader::Number(const std::string& key) const
     const auto& value = Get(key);
     if (!value.is_number())
     {
-        Fail(key, "expected a number, found " + Found(value));
+        Fail(key, Mismatch("a number", Found(value)));
     }
     return value;
 }
@@ -86,7 +86,7 @@ PlanReader::Truth(const std::string& key) const
     const auto& value = Get(key);
     if (!value.is_boolean())
     {
-        Fail(key, "expected true or false, found " + Found(value));
+        Fail(key, Mismatch("true or false", Found(value)));
     }
     return value;
 }
@@ -98,9 +98,10 @@ PlanReader::Count(const std::string& key, std::uint64_t least, std::uint64_t mos
     if (!value.is_number_unsigned() || value.get<std::uint64_t>() < least ||
         value.get<std::uint64_t>() > most)
     {
-        Fail(key,
-             "expected a whole number from " + std::to_string(least) + " to " +
-                 std::to_string(most) + ", found " + Found(value));
+        Fail(
+            key,
+            Mismatch("a whole number from " + std::to_string(least) + " to " + std::to_string(most),
+                     Found(value)));
     }
     return value;
 }
@@ -119,9 +120,9 @@ PlanReader::Element(const std::string& key, std::size_t index) const
 }
 
 void
-PlanReader::Fail(const std::string& key, const std::string& message) const
+PlanReader::Fail(const std::string& key, const InputProblem& problem) const
 {
-    m_document.Fail(key.empty() ? m_pointer : Below(m_pointer, key), message);
+    m_document.Fail(key.empty() ? m_pointer : Below(m_pointer, key), problem);
 }
 
 const Json&

@@ -50,7 +50,7 @@ class PlanReader
     }
 
     /// @param key the key with the problem; "": the object itself
-    [[noreturn]] void Fail(const std::string& key, const std::string& message) const;
+    [[noreturn]] void Fail(const std::string& key, const InputProblem& problem) const;
 
     const nlohmann::json& Here() const;
 

@@ -90,9 +90,9 @@ class ProfileChecker
     }
 
   private:
-    [[noreturn]] void Fail(const std::string& at, const std::string& message) const
+    [[noreturn]] void Fail(const std::string& at, const InputProblem& problem) const
     {
-        m_document.Fail(at, message);
+        m_document.Fail(at, problem);
     }
 
     /// Collect the counter variables of repeated steps.
@@ -159,7 +159,7 @@ class ProfileChecker
                 port > 65535)
             {
                 Fail(at + "/host_ports/" + std::to_string(i),
-                     "expected a port from \"1\" to \"65535\", found " + Quoted(text));
+                     Mismatch("a port from \"1\" to \"65535\"", Quoted(text)));
             }
         }
     }
@@ -168,7 +168,7 @@ class ProfileChecker
     {
         if (list.empty())
         {
-            Fail(at, "expected at least one object, found an empty list");
+            Fail(at, Mismatch("at least one object", "an empty list"));
         }
         std::map<std::tuple<std::string, std::string, std::string>, std::size_t> first;
         for (std::size_t i = 0; i < list.size(); ++i)

@@ -27,7 +27,7 @@ class ProfileReader
     {
         if (!object.is_object())
         {
-            Fail(m_pointer, "expected an object {...}, found " + Found(object));
+            Fail(m_pointer, Mismatch("an object {...}", Found(object)));
         }
         if (m_pointer.empty())
         {
@@ -73,7 +73,7 @@ class ProfileReader
         const auto at = Below(m_pointer, name);
         if (!j->is_object())
         {
-            Fail(at, "expected an object {\"name\": ...}, found " + Found(*j));
+            Fail(at, Mismatch("an object {\"name\": ...}", Found(*j)));
         }
         for (const auto& [key, value] : j->items())
         {
@@ -87,7 +87,7 @@ class ProfileReader
         {
             if (std::find(m_known.begin(), m_known.end(), key) == m_known.end())
             {
-                Fail(Below(m_pointer, key), Unknown("key", key, m_known));
+                Fail(Below(m_pointer, key), UnknownKey(key, m_known));
             }
         }
     }
@@ -110,7 +110,7 @@ class ProfileReader
     {
         if (!j.is_array())
         {
-            Fail(at, "expected a list of objects [{...}], found " + Found(j));
+            Fail(at, Mismatch("a list of objects [{...}]", Found(j)));
         }
         for (std::size_t i = 0; i < j.size(); ++i)
         {
@@ -130,9 +130,9 @@ class ProfileReader
         }
     }
 
-    [[noreturn]] void Fail(const std::string& at, const std::string& message) const
+    [[noreturn]] void Fail(const std::string& at, const InputProblem& problem) const
     {
-        m_leaf.document.Fail(at, message);
+        m_leaf.document.Fail(at, problem);
     }
 
     const LeafReader& m_leaf;
@@ -160,16 +160,14 @@ ParametersOf(const Document& document, const std::string& label, const ProfilePa
     {
         if (!found->is_object())
         {
-            document.Fail("/parameters",
-                          "expected an object {\"name\": value}, found " + Found(*found));
+            document.Fail("/parameters", Mismatch("an object {\"name\": value}", Found(*found)));
         }
         for (const auto& [name, value] : found->items())
         {
             if (value.is_structured())
             {
                 document.Fail(Below("/parameters", name),
-                              "expected a text, a number, true, false or null, found " +
-                                  Found(value));
+                              Mismatch("a text, a number, true, false or null", Found(value)));
             }
             names.push_back(name);
             values[name] = value;
@@ -179,7 +177,7 @@ ParametersOf(const Document& document, const std::string& label, const ProfilePa
     {
         if (!values.contains(name))
         {
-            throw InputError(label + ": " + Unknown("parameter", name, names));
+            throw InputError(label, Unknown("parameter", name, names));
         }
         values[name] = FromText(text);
     }

@@ -83,9 +83,11 @@ TableDecimals::CheckDoubts(const std::string& label) const
     const auto check = [&label](const Mark& mark, bool isSafe) {
         if (!isSafe && !mark.doubtful.empty())
         {
-            throw InputError(label + ":" + std::to_string(mark.line) + ": \"" + mark.doubtful +
-                             "\" may have decimals or thousands: expected decimal points in all "
-                             "numbers, and no separator of thousands");
+            throw InputError(
+                label + ":" + std::to_string(mark.line),
+                "\"" + mark.doubtful +
+                    "\" may have decimals or thousands: expected decimal points in all "
+                    "numbers, and no separator of thousands");
         }
     };
     check(m_comma, m_comma.beginsDecimals && !m_point.beginsDecimals);

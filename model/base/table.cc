@@ -84,14 +84,14 @@ TextOfTable(std::string_view text, const std::string& label, std::string& conver
     }
     if (text.starts_with("PK\3\4")) // a zip archive, as .xlsx and .ods are
     {
-        throw InputError(label + ": expected text, found a spreadsheet: save the table as CSV");
+        throw InputError(label, "expected text, found a spreadsheet: save the table as CSV");
     }
     if (const auto at = FirstNotUtf8(text))
     {
         const auto line =
             1 + std::count(text.begin(), text.begin() + static_cast<std::ptrdiff_t>(*at), '\n');
-        throw InputError(label + ":" + std::to_string(line) + ": " + NotUtf8(text[*at]) +
-                         ": save the table as UTF-8");
+        throw InputError(label + ":" + std::to_string(line),
+                         NotUtf8(text[*at]) + ": save the table as UTF-8");
     }
     return text;
 }
@@ -204,7 +204,7 @@ ReadTableColumns(std::string_view text,
                                                  : WrongWidth(row, least, header.row.cells.size());
         if (!wrong.empty())
         {
-            throw InputError(label + ":" + std::to_string(row.line) + ": " + wrong);
+            throw InputError(label + ":" + std::to_string(row.line), wrong);
         }
         chosen.line = row.line;
         for (std::size_t i = 0; i < places.size(); ++i)
@@ -234,9 +234,9 @@ TableColumns::TableColumns(const std::vector<TableRow>& rows,
         if (!Find(name))
         {
             const auto nearest = Nearest(name, m_names);
-            throw InputError(label + ":" + std::to_string(found.line) + ": expected a column \"" +
-                             name + "\"" +
-                             (nearest ? ", found \"" + *nearest + "\"" : ", found none"));
+            throw InputError(label + ":" + std::to_string(found.line),
+                             "expected a column \"" + name + "\"" +
+                                 (nearest ? ", found \"" + *nearest + "\"" : ", found none"));
         }
     }
 }

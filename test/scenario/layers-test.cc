@@ -356,6 +356,34 @@ TEST_F(Layers, ARateReplacesTheConcurrencyBelowIt)
     EXPECT_NE(ErrorOf("a.json", {"workload.rate=50/s", "workload.concurrency=8"}), "");
 }
 
+TEST(InputError, HasItsPartsAsFields)
+{
+    const auto errorOf = [](const std::string& text,
+                            const std::vector<std::string>& settings = {}) {
+        try
+        {
+            ReadScenarioText(text, "mine.json", settings);
+        }
+        catch (const InputError& error)
+        {
+            return error;
+        }
+        return InputError("none");
+    };
+    const auto number =
+        errorOf("{\"default_link\": {\"rtt\": \"1ms\"},\n\"member\": {\"version\": 3.5}}");
+    EXPECT_EQ(number.Where(), "mine.json:2");
+    EXPECT_EQ(number.Pointer(), "/member/version");
+    EXPECT_EQ(number.Problem().kind, InputProblem::Kind::NOT_A_STRING);
+    EXPECT_EQ(number.Problem().expected, "a text in quotes");
+    EXPECT_EQ(number.Problem().found, "the number 3.5");
+    const auto key = errorOf(R"({"extends": "lan"})", {"member.dsk=hdd"});
+    EXPECT_EQ(key.Where(), "--set member.dsk=hdd");
+    EXPECT_EQ(key.Pointer(), "/member/dsk");
+    EXPECT_EQ(key.Problem().kind, InputProblem::Kind::UNKNOWN_KEY);
+    EXPECT_EQ(key.Problem().found, "dsk");
+}
+
 } // namespace
 
 } // namespace etcdlab
