@@ -61,7 +61,7 @@ bool
 CanLoseMajority(const Choice& choice)
 {
     return std::any_of(choice.losses.begin(), choice.losses.end(), [](const auto& loss) {
-        return loss.TakesMajority();
+        return loss.takesQuorum;
     });
 }
 
@@ -72,7 +72,7 @@ BeginningAnew(const Choice& best)
     std::string text;
     for (const auto& loss : best.losses)
     {
-        text += loss.TakesMajority() ? WayOutOf(best, loss) + "\n" : "";
+        text += loss.takesQuorum ? WayOutOf(best, loss) + "\n" : "";
     }
     return text.empty() ? "" : text + "Try it: etcdlab run two-sites\n";
 }

@@ -107,12 +107,6 @@ LeaderFigures::Mean() const
     return MeanOf(means);
 }
 
-bool
-LossFigures::TakesMajority() const
-{
-    return takes.find("members") != std::string::npos;
-}
-
 double
 LossFigures::Pause() const
 {

@@ -41,8 +41,8 @@ struct LossFigures
     std::vector<double> pauses = {};
     std::vector<double> means = {}; //!< latency of the writes after that, ms
     std::vector<LeaderFigures> leaders = {}; //!< those that may lead then, by formula
+    bool takesQuorum = false;                //!< Whether too few members are left.
 
-    bool TakesMajority() const;
     double Pause() const; //!< the mean of `pauses`
     double LongestPause() const;
     double Mean() const; //!< ms

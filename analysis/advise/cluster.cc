@@ -68,14 +68,21 @@ SitesOf(const Scenario& scenario)
     return {sites.begin(), sites.end()};
 }
 
+bool
+TakesQuorum(const Scenario& scenario, const std::string& site)
+{
+    const auto& members = scenario.topology.members;
+    return CountOutside(scenario, members, site) < members.size() / 2 + 1;
+}
+
 std::string
 TakenWith(const Scenario& scenario, const std::string& site)
 {
     const auto& members = scenario.topology.members;
-    const auto left = CountOutside(scenario, members, site);
     std::string taken;
-    if (left < members.size() / 2 + 1)
+    if (TakesQuorum(scenario, site))
     {
+        const auto left = CountOutside(scenario, members, site);
         taken = std::to_string(members.size() - left) + " of " + std::to_string(members.size()) +
                 " members";
     }

@@ -34,12 +34,11 @@ void MakeMembersSites(Scenario& scenario);
 /// The sites that have a member or an API server, by name.
 std::vector<std::string> SitesOf(const Scenario& scenario);
 
-/**
- * What is gone with a site, so that writes stop: "2 of 3 members", "all API servers", or both.
- * Empty: writes go on.
- *
- * Of N members, N/2 + 1 must be left (Raft paper, section 5.1).
- */
+/// Whether fewer than N/2 + 1 of N members are left without a site (Raft paper, section 5.1).
+bool TakesQuorum(const Scenario& scenario, const std::string& site);
+
+/// What is gone with a site, so that writes stop: "2 of 3 members", "all API servers", or both.
+/// Empty: writes go on.
 std::string TakenWith(const Scenario& scenario, const std::string& site);
 
 /// A member that may lead, and how many members its site has.

@@ -145,7 +145,9 @@ ChoiceWithoutFigures(const Alternative& alternative)
     }
     for (const auto& site : SitesOf(scenario))
     {
-        choice.losses.push_back({alternative.Called(site), TakenWith(scenario, site)});
+        choice.losses.push_back({.site = alternative.Called(site),
+                                 .takes = TakenWith(scenario, site),
+                                 .takesQuorum = TakesQuorum(scenario, site)});
     }
     return choice;
 }

@@ -95,7 +95,7 @@ ThingsToType(const Choice& choice, const AdviceQuestion& question)
     }
     for (const auto& loss : choice.losses)
     {
-        if (loss.TakesMajority())
+        if (loss.takesQuorum)
         {
             things.push_back(WayOutTopic(choice, loss, blocks));
         }

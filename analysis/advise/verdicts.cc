@@ -115,7 +115,7 @@ std::string
 WayOutOf(const Choice& choice, const LossFigures& loss)
 {
     const auto begin = "If " + loss.site + " never comes back, an operator ";
-    if (!loss.TakesMajority())
+    if (!loss.takesQuorum)
     {
         return begin + "starts an API server elsewhere. No write is lost.";
     }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/compare/comparison-headline.h"
 
-#include "analysis/compare/subject.h"
 #include "analysis/results/text.h"
 
 #include <algorithm>
@@ -32,7 +31,7 @@ YardsticksOf(const std::vector<Side>& sides)
         return run.kubernetes->wall ? std::optional(Milliseconds(*run.kubernetes->wall))
                                     : std::nullopt;
     };
-    const auto outage = [writes = subject.noun == "write"](const Summary& run) {
+    const auto outage = [writes = subject.kind == Subject::WRITES](const Summary& run) {
         const auto& outcomes = run.facts.outcomes;
         return outcomes ? Milliseconds((writes ? outcomes->writes : outcomes->all).Total()) : 0;
     };
@@ -48,11 +47,14 @@ YardsticksOf(const std::vector<Side>& sides)
         sticks.push_back({YardKind::RELEASES, ReleasesNoun(*all.front().kubernetes), wall});
         return sticks;
     }
-    sticks.push_back({YardKind::OUTAGE, subject.noun, outage});
-    sticks.push_back({YardKind::FAILED, "request", failed});
-    sticks.push_back({YardKind::LATENCY, subject.noun, [subject](const Summary& run) {
+    sticks.push_back({YardKind::OUTAGE, subject.Noun(), outage, subject});
+    sticks.push_back({YardKind::FAILED, "request", failed, {Subject::REQUESTS}});
+    sticks.push_back({YardKind::LATENCY,
+                      subject.Noun(),
+                      [subject](const Summary& run) {
                           return run.ok > 0 ? subject.WholeMean(run) : std::nullopt;
-                      }});
+                      },
+                      subject});
     return sticks;
 }
 
@@ -170,7 +172,8 @@ TellDifference(ComparisonAnswer& answer,
     }
     const bool many = stick.kind == YardKind::LATENCY;
     const auto* verb = better ? (many ? "s are " : " is ") : (many ? "s take " : " takes ");
-    answer.factor = PlusMinus(*ratio) + (better ? " times as fast" : " times as long");
+    answer.shortFactor = PlusMinus(*ratio) + " times";
+    answer.factor = answer.shortFactor + (better ? " as fast" : " as long");
     answer.headline = {begin + stick.noun + verb + answer.factor +
                            (sides.size() > 2 ? " as with " + SideName(sides, against) : "") + ".",
                        AmountBy(stick, *own) + " instead of " + AmountBy(stick, *other) +

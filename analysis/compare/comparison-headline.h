@@ -4,6 +4,7 @@
 
 #include "analysis/compare/paired-figures.h"
 #include "analysis/compare/sides.h"
+#include "analysis/compare/subject.h"
 #include "analysis/results/headline.h"
 
 #include <nlohmann/json.hpp>
@@ -29,14 +30,16 @@ struct Yardstick
     Kind kind = Kind::LATENCY;
     std::string noun; //!< "write", "the install"
     RunFigure figure;
+    Subject subject = {Subject::WRITES}; //!< The requests that a chart of it shows.
 };
 
 struct ComparisonAnswer
 {
     Headline headline;
     Yardstick yardstick;
-    std::size_t best = 0;    //!< a side
-    std::string factor = {}; //!< "2.14 times as fast"; empty if the sentence has none
+    std::size_t best = 0;         //!< a side
+    std::string factor = {};      //!< "2.14 times as fast"; empty if the sentence has none
+    std::string shortFactor = {}; //!< "2.14 times"
 };
 
 /**

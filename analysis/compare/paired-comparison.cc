@@ -22,7 +22,7 @@ using Rows = std::vector<std::vector<std::string>>;
 /// A row of the comparison.
 struct ComparedFigureRow
 {
-    std::string about; //!< an operation, or "each run"
+    std::string about; //!< an operation, or EACH_RUN
     std::string name;
     RunFigure figure;
 };
@@ -146,7 +146,7 @@ FigureRows(const std::vector<Summary>& all)
     }
     for (const auto& event : EventFiguresOf(all))
     {
-        rows.push_back({"each run", event.name, event.of});
+        rows.push_back({EACH_RUN, event.name, event.of});
     }
     return rows;
 }

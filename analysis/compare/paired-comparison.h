@@ -12,6 +12,9 @@
 namespace etcdlab
 {
 
+/// The value of the JSON key `about` for what belongs to a whole run, not to an operation.
+inline constexpr const char* EACH_RUN = "each run";
+
 /// A seed that is not compared, because some scenario's run with it has no result.
 struct MissingSeed
 {

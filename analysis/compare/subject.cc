@@ -24,6 +24,12 @@ JointMean(const std::vector<LatencyStatistics>& parts)
 
 } // namespace
 
+std::string
+Subject::Noun() const
+{
+    return kind == WRITES ? "write" : kind == READS ? "read" : "request";
+}
+
 bool
 Subject::Has(const std::string& operation) const
 {
@@ -31,7 +37,7 @@ Subject::Has(const std::string& operation) const
     request.operation = operation;
     const bool reads = operation.ends_with("izable_range") || operation.starts_with("Range-") ||
                        operation == "get" || operation == "list";
-    return noun == "write" ? IsWrite(request) : noun != "read" || reads;
+    return kind == WRITES ? IsWrite(request) : kind == REQUESTS || reads;
 }
 
 std::optional<double>
@@ -65,7 +71,7 @@ Subject::WholeMean(const Summary& run) const
 Subject
 MainSubject(const std::vector<Summary>& runs)
 {
-    for (const auto& subject : {Subject{"write"}, Subject{"read"}})
+    for (const auto& subject : {Subject{Subject::WRITES}, Subject{Subject::READS}})
     {
         if (std::all_of(runs.begin(), runs.end(), [&subject](const auto& run) {
                 return subject.WholeMean(run).has_value();
@@ -74,23 +80,23 @@ MainSubject(const std::vector<Summary>& runs)
             return subject;
         }
     }
-    return {"request"};
+    return {Subject::REQUESTS};
 }
 
-std::string
-NounFor(const std::vector<RequestRecord>& requests)
+Subject
+SubjectOf(const std::vector<RequestRecord>& requests)
 {
-    for (const auto& subject : {Subject{"write"}, Subject{"read"}})
+    for (const auto& subject : {Subject{Subject::WRITES}, Subject{Subject::READS}})
     {
         if (!requests.empty() &&
             std::all_of(requests.begin(), requests.end(), [&subject](const auto& request) {
                 return subject.Has(request.operation);
             }))
         {
-            return subject.noun;
+            return subject;
         }
     }
-    return "request";
+    return {Subject::REQUESTS};
 }
 
 } // namespace etcdlab

@@ -13,7 +13,17 @@ namespace etcdlab
 
 struct Subject
 {
-    std::string noun; //!< "write", "read" or "request"
+    enum Kind
+    {
+        WRITES,
+        READS,
+        REQUESTS
+    };
+
+    Kind kind = REQUESTS;
+
+    /// "write", "read" or "request"
+    std::string Noun() const;
 
     bool Has(const std::string& operation) const;
 
@@ -27,7 +37,7 @@ struct Subject
 /// Writes if every run has some, else reads if every run has some, else requests.
 Subject MainSubject(const std::vector<Summary>& runs);
 
-/// The word that fits all these requests.
-std::string NounFor(const std::vector<RequestRecord>& requests);
+/// The narrowest subject that has all these requests.
+Subject SubjectOf(const std::vector<RequestRecord>& requests);
 
 } // namespace etcdlab

@@ -11,6 +11,10 @@ ReportPart
 BarJson(const Bar& bar)
 {
     ReportPart json = {{"name", bar.name}, {"value", bar.value}};
+    if (!bar.shortName.empty())
+    {
+        json["short_name"] = bar.shortName;
+    }
     if (bar.halfWidth)
     {
         json["half_width"] = *bar.halfWidth;
@@ -31,6 +35,7 @@ BarsPart(const Bars& bars)
     if (!bars.factor.empty())
     {
         part["factor"] = bars.factor;
+        part["short_factor"] = bars.shortFactor;
     }
     bool any = false;
     for (const auto& group : bars.groups)

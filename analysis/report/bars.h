@@ -18,6 +18,7 @@ struct Bar
     double value = 0;
     std::optional<double> halfWidth = {}; //!< of its interval
     std::vector<Hop> hops = {};           //!< what they leave of the value is waiting
+    std::string shortName = {};           //!< For narrow screens; empty: the name.
 };
 
 struct BarGroup
@@ -33,7 +34,8 @@ struct Bars
     std::string unit;
     std::string text; //!< says what the chart shows
     std::vector<BarGroup> groups = {};
-    std::string factor = {}; //!< "2.14 times as fast": stands between the means of two groups
+    std::string factor = {};      //!< "2.14 times as fast": stands between the means of two groups
+    std::string shortFactor = {}; //!< The same for narrow screens.
 };
 
 /// Null without any bar.

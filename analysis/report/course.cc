@@ -183,13 +183,13 @@ CourseLanesOf(const ReportedRun& run, const std::string& noun)
 } // namespace
 
 ReportPart
-CoursePart(const ReportedRun& run, const std::string& name, const std::string& noun)
+CoursePart(const ReportedRun& run, const std::string& name, const Subject& subject)
 {
     if (run.requests.empty())
     {
         return {};
     }
-    const Subject subject{noun};
+    const auto noun = subject.Noun();
     std::vector<Window> answered;
     std::vector<Window> failed;
     for (const auto& request : run.requests)

@@ -2,6 +2,7 @@
 // The chart of a run: requests, outages, leaders and faults on one axis.
 #pragma once
 
+#include "analysis/compare/subject.h"
 #include "analysis/report/reported-run.h"
 
 #include <string>
@@ -11,8 +12,8 @@ namespace etcdlab
 {
 
 /// A `Course` of page/report.ts. Of more than 4000 requests it has an even choice, and the slowest ones. Null without requests.
-/// @param noun "write" and "read" leave out the other requests, unless they failed
-ReportPart CoursePart(const ReportedRun& run, const std::string& name, const std::string& noun);
+/// @param subject other requests are left out, unless they failed
+ReportPart CoursePart(const ReportedRun& run, const std::string& name, const Subject& subject);
 
 /// A time in which a member was back, but only others were asked.
 struct IdleReturn

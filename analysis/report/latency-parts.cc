@@ -147,7 +147,8 @@ WaysOf(const ReportedRun& run, const std::string& name, const Subject& subject)
                 {"through " + member.name,
                  *mean,
                  {},
-                 form ? MeanForm(*form, operation, member.name).hops : std::vector<Hop>{}});
+                 form ? MeanForm(*form, operation, member.name).hops : std::vector<Hop>{},
+                 member.name});
         }
     }
     return group;
@@ -165,7 +166,7 @@ LatencyDistribution(const ReportedRun& run, const Subject& subject)
         }
     }
     Chart chart;
-    chart.title = "The share of " + subject.noun + "s that took no longer";
+    chart.title = "The share of " + subject.Noun() + "s that took no longer";
     chart.kind = Chart::Kind::STEPS;
     chart.x = "ms";
     chart.y = "share";
@@ -182,7 +183,7 @@ LatencyDetail(const ReportedRun& run)
     const auto& summary = run.summary;
     const auto subject = MainSubject({summary});
     ReportDetail detail{
-        "How long " + NounFor(run.requests) + "s took",
+        "How long " + SubjectOf(run.requests).Noun() + "s took",
         "",
         {LatencyTable(run),
          TextPart(ThreeDigits(summary.throughputPerSecond) + " answers a second." +
@@ -194,12 +195,12 @@ LatencyDetail(const ReportedRun& run)
                       "half of them at most " + SpokenMs(all.p50) + ", 99 of 100 at most " +
                       SpokenMs(all.p99);
     }
-    for (const auto& each : {Subject{"write"}, Subject{"read"}})
+    for (const auto& each : {Subject{Subject::WRITES}, Subject{Subject::READS}})
     {
         if (FormOf(run))
         {
             detail.parts.push_back(
-                ScreenOnly(BarsPart({"ms", "", {WaysOf(run, "A " + each.noun, each)}})));
+                ScreenOnly(BarsPart({"ms", "", {WaysOf(run, "A " + each.Noun(), each)}})));
         }
         detail.parts.push_back(ScreenOnly(ChartPart(LatencyDistribution(run, each))));
     }

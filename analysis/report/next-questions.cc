@@ -85,7 +85,7 @@ class RunAsker
             return {};
         }
         Headline told{(failed ? "Where did a failed " : "Where did the slowest ") +
-                          NounFor({*slowest}) + " spend " + SpokenTime(took) + "?",
+                          SubjectOf({*slowest}).Noun() + " spend " + SpokenTime(took) + "?",
                       "It was sent " +
                           (slowest->member.empty() ? "" : "to " + slowest->member + " ") + "at " +
                           SpokenTime(slowest->start) + "."};
@@ -142,7 +142,7 @@ class RunAsker
         {
             return {};
         }
-        return {{"Why did " + returns[0].member + " get no " + m_subject.noun + "s for " +
+        return {{"Why did " + returns[0].member + " get no " + m_subject.Noun() + "s for " +
                      SpokenTime(returns[0].time.Length()) + "?",
                  "It was back. But a gRPC client, as the API server is, tries a lost connection "
                  "ever more rarely."}};
@@ -169,7 +169,7 @@ class RunAsker
         {
             return {};
         }
-        const auto* operation = m_subject.noun == "read" ? "linearizable_range" : "put";
+        const auto* operation = m_subject.kind == Subject::READS ? "linearizable_range" : "put";
         std::vector<std::pair<double, std::string>> means;
         for (const auto& member : m_scenario.topology.members)
         {
@@ -187,7 +187,7 @@ class RunAsker
                                 ? means.back().second
                                 : means.front().second;
         return {{"What if another member leads?",
-                 "By formula, a " + m_subject.noun + " takes " + SpokenMs(means.front().first) +
+                 "By formula, a " + m_subject.Noun() + " takes " + SpokenMs(means.front().first) +
                      " if " + means.front().second + " leads, and " + SpokenMs(means.back().first) +
                      " if " + means.back().second + " does. etcd elects any of them.",
                  "etcdlab explain " + m_run.source + " --leader " + ShellWord(other)}};
@@ -214,7 +214,7 @@ class RunAsker
             {proxy ? "Does it need a proxy?" : "Would a proxy help?",
              std::string(yes ? "Yes. " : "Not for speed. ") +
                  (proxy ? "If the API server knows the leader, a " : "If it asks the leader, a ") +
-                 m_subject.noun + " takes " + SpokenMs(*mean) +
+                 m_subject.Noun() + " takes " + SpokenMs(*mean) +
                  (SpokenMs(*mean) == SpokenMs(*own) ? ", too."
                                                     : " instead of " + SpokenMs(*own) + "."),
              tried->command}};

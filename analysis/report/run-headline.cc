@@ -24,7 +24,7 @@ class RunTeller
           m_outages(OutagesOf(run)),
           m_faults(FaultsThatStruck(run)),
           m_subject(MainSubject({run})),
-          m_noun(NounFor(requests))
+          m_all(SubjectOf(requests))
     {
     }
 
@@ -43,7 +43,7 @@ class RunTeller
         const bool calm = effects.empty() && m_faults.empty();
         const auto first = !effects.empty() ? effects.front()
                            : calm           ? Speed()
-                                            : m_noun + "s went on";
+                                            : m_all.Noun() + "s went on";
         const auto cause = FaultsClause(m_run, first == Stopped() ? CausesOfOutages() : m_faults);
         Headline headline{(cause.empty() ? Capitalized(first) : cause + ", and " + first) + "."};
         headline.Add(Rescue());
@@ -55,8 +55,8 @@ class RunTeller
         {
             headline.Add(m_run.failed > 0 ? ""
                          : m_run.ok == 1
-                             ? "The one " + m_noun + " was answered."
-                             : "All " + SpokenCount(m_run.ok, m_noun) + " were answered.");
+                             ? "The one " + m_all.Noun() + " was answered."
+                             : "All " + SpokenCount(m_run.ok, m_all.Noun()) + " were answered.");
             headline.Add(calm ? Ways() : Capitalized(Speed()) + ".");
             headline.Add(Stale());
             headline.Add(m_outcomes.acknowledged > 0 && m_outcomes.lost == 0
@@ -135,7 +135,7 @@ class RunTeller
         return m_run.ok > 0 ? ""
                : m_run.failed == 0
                    ? "no request was made"
-                   : "none of " + SpokenCount(m_run.failed, m_noun) + " was answered";
+                   : "none of " + SpokenCount(m_run.failed, m_all.Noun()) + " was answered";
     }
 
     std::string Locks(const std::string& component, const std::string& noun) const
@@ -193,7 +193,7 @@ class RunTeller
         {
             return "";
         }
-        const Subject stopped{m_outcomes.writes.windows.empty() ? m_noun : "write"};
+        const auto stopped = m_outcomes.writes.windows.empty() ? m_all : Subject{Subject::WRITES};
         const bool resumed =
             m_requests.empty() ||
             std::any_of(m_requests.begin(), m_requests.end(), [&](const auto& request) {
@@ -201,7 +201,7 @@ class RunTeller
                        stopped.Has(request.operation);
             });
         const auto total = SpokenTime(m_outages.Total());
-        return stopped.noun + "s stopped " +
+        return stopped.Noun() + "s stopped " +
                (!resumed ? "for the rest of the run"
                 : windows.size() == 1
                     ? "for " + total
@@ -219,7 +219,7 @@ class RunTeller
         const bool alike =
             waits.count > 1 && waits.min > 0 && SpokenMs(waits.min) == SpokenMs(waits.max);
         return std::to_string(m_run.failed) + " of " +
-               SpokenCount(m_run.ok + m_run.failed, m_noun) + " failed" +
+               SpokenCount(m_run.ok + m_run.failed, m_all.Noun()) + " failed" +
                (alike ? ", after " + SpokenMs(waits.max) + " each" : "");
     }
 
@@ -240,7 +240,7 @@ class RunTeller
         const auto last = third(2);
         return first.count >= ENOUGH && second.p50 > 1.5 * first.p50 &&
                        last.p50 > 1.3 * second.p50 && last.min > first.p50
-                   ? "the cluster did not keep up: " + m_noun + "s took ever longer, up to " +
+                   ? "the cluster did not keep up: " + m_all.Noun() + "s took ever longer, up to " +
                          SpokenMs(last.max)
                    : "";
     }
@@ -274,8 +274,8 @@ class RunTeller
         const bool shifts = m_outages.windows.empty() &&
                             (then.mean > 1.2 * before.mean || before.mean > 1.2 * then.mean);
         return !some    ? ""
-               : peaks  ? m_subject.noun + "s took up to " + SpokenMs(then.max)
-               : shifts ? m_subject.noun + "s then took " + SpokenMs(then.mean) + " instead of " +
+               : peaks  ? m_subject.Noun() + "s took up to " + SpokenMs(then.max)
+               : shifts ? m_subject.Noun() + "s then took " + SpokenMs(then.mean) + " instead of " +
                               SpokenMs(before.mean)
                         : "";
     }
@@ -289,9 +289,10 @@ class RunTeller
 
     std::string Speed() const
     {
-        const auto subject = m_subject.Mean(m_run) ? m_subject : Subject{"request"};
-        const auto reads = subject.noun == "write" ? Subject{"read"}.Mean(m_run) : std::nullopt;
-        return (m_run.failed > 0 ? "an answered " : "a ") + subject.noun + " took " +
+        const auto subject = m_subject.Mean(m_run) ? m_subject : Subject{Subject::REQUESTS};
+        const auto reads =
+            subject.kind == Subject::WRITES ? Subject{Subject::READS}.Mean(m_run) : std::nullopt;
+        return (m_run.failed > 0 ? "an answered " : "a ") + subject.Noun() + " took " +
                SpokenMs(subject.Mean(m_run).value_or(0)) + " on average" +
                (reads ? ", a read " + SpokenMs(*reads) : "");
     }
@@ -312,7 +313,7 @@ class RunTeller
         std::sort(means.begin(), means.end());
         return means.empty() || means.back().first < 1.2 * means.front().first
                    ? "That is " + ThreeDigits(m_run.throughputPerSecond) + " a second."
-                   : "Through " + means.front().second + " a " + m_subject.noun + " took " +
+                   : "Through " + means.front().second + " a " + m_subject.Noun() + " took " +
                          SpokenMs(means.front().first) + ", through " + means.back().second + " " +
                          SpokenMs(means.back().first) + ".";
     }
@@ -331,8 +332,8 @@ class RunTeller
     Outcomes m_outcomes;
     Unavailability m_outages;
     std::vector<LoggedFault> m_faults;
-    Subject m_subject;  //!< whose speed is told
-    std::string m_noun; //!< fits all requests
+    Subject m_subject; //!< whose speed is told
+    Subject m_all;     //!< Of all requests.
 };
 
 } // namespace

@@ -51,7 +51,7 @@ SingleReport(const ReportedRun& run)
     report.about = name + ", one run";
     report.headline = RunHeadline(run.summary, run.requests);
     report.chart = run.requests.empty() ? BarsPart({"ms", "", {WaysOf(run, name, subject)}})
-                                        : CoursePart(run, name, subject.noun);
+                                        : CoursePart(run, name, subject);
     report.details = RunDetails(run);
     report.details.insert(report.details.begin(), run.replays.begin(), run.replays.end());
     return report;
@@ -89,10 +89,14 @@ ComparisonChart(const std::vector<ReportedRun>& runs,
 {
     constexpr std::size_t MOST_COURSES = 4;
     const bool latency = answer.yardstick.kind == Yardstick::Kind::LATENCY;
-    const Subject subject{
-        answer.yardstick.kind == Yardstick::Kind::RELEASES ? "write" : answer.yardstick.noun};
-    Bars ways{"ms", "", {}, latency && runs.size() == 2 ? answer.factor : ""};
-    ReportPart courses = {{"kind", "course"}, {"noun", subject.noun}};
+    const auto subject = answer.yardstick.subject;
+    Bars ways{"ms", ""};
+    if (latency && runs.size() == 2)
+    {
+        ways.factor = answer.factor;
+        ways.shortFactor = answer.shortFactor;
+    }
+    ReportPart courses = {{"kind", "course"}, {"noun", subject.Noun()}};
     for (std::size_t i = 0; i < runs.size(); ++i)
     {
         ways.groups.push_back(WaysOf(runs[i], SideName(sides, i), subject));
@@ -102,8 +106,7 @@ ComparisonChart(const std::vector<ReportedRun>& runs,
         }
         if (!latency && !runs[i].requests.empty() && (i < MOST_COURSES || i == answer.best))
         {
-            courses["runs"].push_back(
-                CoursePart(runs[i], SideName(sides, i), subject.noun)["runs"][0]);
+            courses["runs"].push_back(CoursePart(runs[i], SideName(sides, i), subject)["runs"][0]);
         }
     }
     return courses.contains("runs") ? courses : BarsPart(ways);
@@ -138,7 +141,7 @@ SideBySide(const std::vector<Side>& sides)
         const std::string about = figure["about"];
         const std::string name = figure["figure"];
         rows.push_back(ReportPart::array(
-            {about == "each run" ? name : (about + ", ").append(name).append(", ms")}));
+            {about == EACH_RUN ? name : (about + ", ").append(name).append(", ms")}));
         for (const auto* list : {"values", "first_minus_this"})
         {
             for (auto& value : figure[list])

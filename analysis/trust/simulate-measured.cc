@@ -2,12 +2,26 @@
 #include "analysis/trust/simulate-measured.h"
 
 #include "analysis/trust/observe.h"
+#include "helper/scenario/read-scenario.h"
 #include "model/base/errors.h"
 
 #include <stdexcept>
 
 namespace etcdlab
 {
+
+namespace
+{
+
+/// Whether this is the throughput of a scenario that sets its own rate, as those of `import` do.
+bool
+IsOfferedRate(const ReferenceFigure& figure)
+{
+    return figure.metric == "throughput_per_s" &&
+           ReadScenarioFile(figure.run.scenario, figure.run.settings).workload.rate > 0;
+}
+
+} // namespace
 
 MeasuredCluster
 SimulateMeasured(const std::filesystem::path& path, const TrustTrials& simulate)
@@ -30,9 +44,9 @@ SimulateMeasured(const std::filesystem::path& path, const TrustTrials& simulate)
         {
             observe(figure.run);
             observe(figure.less);
-            if (figure.shows == "requests a second" && figure.fitted.empty())
+            if (figure.fitted.empty() && IsOfferedRate(figure))
             {
-                figure.fitted = "workload.rate"; // `import` takes the scenario's rate from it
+                figure.fitted = "workload.rate";
             }
         }
     }

@@ -75,9 +75,9 @@ Nearest(std::string_view name, const std::vector<std::string>& known)
 }
 
 std::string
-UnknownName(std::string_view name, const std::vector<std::string>& known)
+UnknownName(std::string_view name, const std::vector<std::string>& known, std::string_view kind)
 {
-    std::string message = "unknown name \"" + std::string(name) + "\"";
+    std::string message = "unknown " + std::string(kind) + " \"" + std::string(name) + "\"";
     if (const auto nearest = Nearest(name, known))
     {
         message += ": did you mean \"" + *nearest + "\"?";

@@ -16,6 +16,8 @@ namespace etcdlab
 std::optional<std::string> Nearest(std::string_view name, const std::vector<std::string>& known);
 
 /// `unknown name "leeder": did you mean "leader"? Known: leader, pinned, round-robin`
-std::string UnknownName(std::string_view name, const std::vector<std::string>& known);
+std::string UnknownName(std::string_view name,
+                        const std::vector<std::string>& known,
+                        std::string_view kind = "name");
 
 } // namespace etcdlab

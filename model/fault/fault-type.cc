@@ -130,8 +130,7 @@ CheckTarget(const FaultConfig& config, const FaultScope& scope, bool proxies)
     {
         return std::nullopt;
     }
-    auto message = UnknownName(target, known); // "unknown name …"
-    return FaultProblem{"target", message.replace(message.find("name"), 4, "target")};
+    return FaultProblem{"target", UnknownName(target, known, "target")};
 }
 
 std::vector<std::string>
@@ -218,8 +217,7 @@ CheckLink(const FaultConfig& config, const FaultScope& scope)
             known.push_back(b + "->" + a);
         }
     }
-    auto message = UnknownName(config.Link(), known);
-    return FaultProblem{"link", message.replace(message.find("name"), 4, "link")};
+    return FaultProblem{"link", UnknownName(config.Link(), known, "link")};
 }
 
 std::string

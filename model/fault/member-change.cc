@@ -51,8 +51,7 @@ CheckAmong(const std::string& target,
     {
         return FaultProblem{"target", none};
     }
-    auto message = UnknownName(target, names); // "unknown name …"
-    return FaultProblem{"target", message.replace(message.find("name"), 4, "target")};
+    return FaultProblem{"target", UnknownName(target, names, "target")};
 }
 
 std::optional<FaultProblem>
@@ -66,8 +65,7 @@ CheckMembers(const std::string& key,
         const auto at = key + "/" + std::to_string(i);
         if (!Contains(known, members[i]))
         {
-            auto message = UnknownName(members[i], known); // "unknown name …"
-            return FaultProblem{at, message.replace(message.find("name"), 4, "member")};
+            return FaultProblem{at, UnknownName(members[i], known, "member")};
         }
         if (std::count(members.begin(), members.end(), members[i]) > 1)
         {

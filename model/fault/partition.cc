@@ -76,12 +76,9 @@ class PartitionFault : public FaultType
                 const auto place = at + "/" + std::to_string(j);
                 if (!Contains(known, name))
                 {
-                    auto message = UnknownName(name, known);
                     return FaultProblem{
                         place,
-                        message.replace(message.find("name"),
-                                        4,
-                                        scope.sites.empty() ? "node" : "node or site")};
+                        UnknownName(name, known, scope.sites.empty() ? "node" : "node or site")};
                 }
                 const auto nodes = NodesOf(name, scope);
                 if (nodes.empty())

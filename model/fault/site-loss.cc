@@ -27,8 +27,7 @@ class SiteLossFault : public FaultType
             {
                 known.push_back(name);
             }
-            auto message = UnknownName(config.Target(), known); // "unknown name …"
-            return FaultProblem{"target", message.replace(message.find("name"), 4, "site")};
+            return FaultProblem{"target", UnknownName(config.Target(), known, "site")};
         }
         if (site->second.empty())
         {

@@ -29,7 +29,7 @@ const totalOf = ({ value, half_width }: Omit<Bar, "name">, unit: string) =>
 
 const layoutOf = ({ groups, unit }: Bars, width: number): Layout => {
   const bars = groups.flatMap((group) => group.bars);
-  const nameOf = ({ name }: Bar) => (width < NARROW ? name.replace(/^through /, "") : name);
+  const nameOf = ({ name, short_name }: Bar) => (width < NARROW && short_name) || name;
   const [names, totals] = [nameOf, (bar: Bar) => totalOf(bar, unit)].map((words) =>
     Math.max(...bars.map((bar) => widthOf(words(bar)))),
   );
@@ -101,9 +101,9 @@ const meanWords = (means: number[], unit: string, { x, width }: Layout, y: numbe
 };
 
 /** An arrow from the first mean to the second. */
-const factorOf = (factor: string, [from, to]: number[], width: number, y: number) => {
+const factorOf = ({ factor = "", short_factor = factor }: Bars, [from, to]: number[], width: number, y: number) => {
   const [side, room] = [Math.sign(to - from), Math.abs(to - from)];
-  const says = widthOf(factor) + 8 > room && width < NARROW ? factor.replace(/ as \w+$/, "") : factor;
+  const says = widthOf(factor) + 8 > room && width < NARROW ? short_factor : factor;
   return [
     svg("path", {
       class: "stroke",
@@ -113,7 +113,8 @@ const factorOf = (factor: string, [from, to]: number[], width: number, y: number
   ];
 };
 
-const pictureOf = ({ groups, unit, factor }: Bars, layout: Layout) => {
+const pictureOf = (chart: Bars, layout: Layout) => {
+  const { groups, unit, factor } = chart;
   const { x, width, thick, namesAbove, nameOf } = layout;
   const plain = groups.some(({ bars }) => bars.some(({ hops }) => hops?.length)) ? "unparted" : "write";
   const means = groups.flatMap(({ mean }) => mean ?? []);
@@ -152,7 +153,7 @@ const pictureOf = ({ groups, unit, factor }: Bars, layout: Layout) => {
   const [left, right] = extent(means.map(x));
   const free = right - left > 75 ? rows.find(({ value, y }) => y > tops[1] && x(value) <= left + 2) : undefined;
   level += factor && !free ? 34 : 12;
-  if (factor) words.push(...factorOf(factor, means.map(x), width, free ? free.y + 4 : level - 10));
+  if (factor) words.push(...factorOf(chart, means.map(x), width, free ? free.y + 4 : level - 10));
   return {
     parts: [
       ...parts,

@@ -52,12 +52,14 @@ export interface Bars {
   unit: string; // may be empty
   text: string; // what it shows; may be empty
   factor?: string; // "2.14 times as fast": stands between the means of two groups
+  short_factor?: string; // the same for narrow screens
   groups: {
     name: string;
     says: string;
     mean?: number;
     bars: {
       name: string;
+      short_name?: string; // for narrow screens
       value: number;
       half_width?: number; // of its interval
       hops?: { name: string; ms: number }[]; // named as in the closed form; what they leave of the value is waiting

@@ -38,7 +38,7 @@ MakeChoice(const std::string& name, std::vector<double> means, const std::string
     choice.name = name;
     choice.simulated = true;
     choice.leaders = {{"a", std::move(means)}};
-    choice.losses = {{"a", taken, {1.5}, {9}}, {"b", "", {0.4, 0.6}, {8}}};
+    choice.losses = {{"a", taken, {1.5}, {9}, {}, !taken.empty()}, {"b", "", {0.4, 0.6}, {8}}};
     choice.sites = {{"a", "a", {"e1", "e2"}}, {"b", "b", {"e3"}}};
     choice.timers = DEFAULT_TIMERS;
     return choice;

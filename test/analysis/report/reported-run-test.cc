@@ -35,14 +35,15 @@ RunOfRequests(std::size_t count)
 
 TEST(ReportedRun, DistributionRisesByOneInNAtEachLatency)
 {
-    const auto chart = LatencyDistribution(RunOfRequests(4), {"write"});
+    const auto chart = LatencyDistribution(RunOfRequests(4), {Subject::WRITES});
     ASSERT_EQ(chart.series.size(), 1U);
     EXPECT_EQ(chart.series[0].points, (Points{{1, 0}, {1, 0.25}, {2, 0.5}, {3, 0.75}, {4, 1}}));
 }
 
 TEST(ReportedRun, DistributionOfManyKeepsBothEndsAndItsMiddle)
 {
-    const auto points = LatencyDistribution(RunOfRequests(100'000), {"write"}).series.at(0).points;
+    const auto points =
+        LatencyDistribution(RunOfRequests(100'000), {Subject::WRITES}).series.at(0).points;
     EXPECT_EQ(points.size(), 301U);
     EXPECT_EQ(points.front(), (std::pair{1.0, 0.0}));
     EXPECT_EQ(points[150], (std::pair{50'000.0, 0.5}));

@@ -6,9 +6,20 @@ import { capital, list, ms } from "../story/words";
 import type { Choice } from "./advice";
 import { type Decisions, type Placed, placed, watchSites } from "./decisions";
 import { byCost, choicesOf, sitesAt } from "./placement";
-import { counted, spread } from "./sentences";
+import { counted, fatalOf, spread } from "./sentences";
 
-const row = (choice: Choice, most: number, checked: boolean, leader: string | undefined, click: () => unknown) => {
+/** Whether its reason names the sites that it cannot lose. This follows ReasonOfRank in verdicts.cc. */
+const isFragile = (choice: Choice, best: Choice) =>
+  fatalOf(choice).length > 0 && (choice.as_good || fatalOf(choice).join() !== fatalOf(best).join());
+
+const row = (
+  choice: Choice,
+  best: Choice,
+  most: number,
+  checked: boolean,
+  leader: string | undefined,
+  click: () => unknown,
+) => {
   const leaders = byCost(choice.leaders);
   const [low, high] = [leaders[0], leaders[leaders.length - 1]].map(([, cost]) => (100 * cost) / most);
   const dots = leaders.map(([site, cost]) =>
@@ -33,7 +44,7 @@ const row = (choice: Choice, most: number, checked: boolean, leader: string | un
       {},
       html("b", {}, counted(choice).join(", ")),
       " ",
-      html("small", { class: choice.reason.includes("must not die") && "bad" }, choice.reason),
+      html("small", { class: isFragile(choice, best) && "bad" }, choice.reason),
     ),
     html(
       "span",
@@ -100,7 +111,9 @@ export const showChoices = (decisions: Decisions): void => {
       const most = 1.04 * Math.max(...choices.flatMap(({ leaders }) => byCost(leaders).map(([, cost]) => cost)));
       renew(
         find("list"),
-        choices.map((choice) => row(choice, most, choice === now.choice, leader(), () => decisions.pick(choice.name))),
+        choices.map((choice) =>
+          row(choice, now.advice.choices[0], most, choice === now.choice, leader(), () => decisions.pick(choice.name)),
+        ),
       );
       write(find("remarks"), remarks(now));
       conditions(decisions);

@@ -21,7 +21,8 @@ export const counted = ({ sites }: Choice): string[] =>
     .filter(({ members }) => members.length > 0)
     .map(({ name, members }) => (members.length > 1 ? `${members.length}\u00a0×\u00a0${name}` : name));
 
-const fatalOf = ({ losses }: Choice): string[] => Object.keys(losses).filter((site) => !losses[site].writes_go_on);
+export const fatalOf = ({ losses }: Choice): string[] =>
+  Object.keys(losses).filter((site) => !losses[site].writes_go_on);
 
 const costOf = (choice: Choice): string => {
   const leaders = byCost(choice.leaders);
