@@ -22,7 +22,7 @@ set(ETCDLAB_SIMULATED_FOLDERS
     model/kubernetes model/kubernetes/api-server model/kubernetes/cluster model/kubernetes/release
     model/simulator model/client model/proxy model/monitoring helper analysis/run)
 set(ETCDLAB_STUDIES_FOLDERS
-    helper/schema analysis/output analysis/compare analysis/sweep analysis/ladder analysis/trust analysis/advise
+    helper/schema analysis/output analysis/batch analysis/compare analysis/sweep analysis/ladder analysis/trust analysis/advise
     analysis/lab analysis/swarm analysis/report analysis/plot analysis/import analysis/change)
 set(ETCDLAB_ANALYSIS_FOLDERS analysis/trial analysis/emulate analysis/explore)
 

@@ -83,7 +83,7 @@ AdviseTimers(const std::string& name,
              const TimersOptions& options,
              bool json,
              std::size_t jobs,
-             const TimerTrials& simulate)
+             const Simulator& simulator)
 {
     const auto members = scenario.topology.members.size();
     if (members < 3)
@@ -115,7 +115,7 @@ AdviseTimers(const std::string& name,
         loaded.workload = {};
         loaded.workload.rate = ASSUMED_WRITES / static_cast<double>(scenario.ClientNodes().size());
     }
-    const auto choices = SimulateTimers(loaded, options.trials, jobs, simulate);
+    const auto choices = SimulateTimers(loaded, options.trials, jobs, simulator);
     const auto print = [&] {
         if (json)
         {

@@ -24,6 +24,6 @@ void AdviseTimers(const std::string& name,
                   const TimersOptions& options,
                   bool json,
                   std::size_t jobs,
-                  const TimerTrials& simulate);
+                  const Simulator& simulator);
 
 } // namespace etcdlab

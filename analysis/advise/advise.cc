@@ -89,7 +89,7 @@ MoreOfTheBest
 GoOnWithTheBest(const Choice& best,
                 Scenario scenario,
                 const AdviseOptions& options,
-                const Simulation& simulate)
+                const Simulator& simulator)
 {
     if (!best.failure.empty())
     {
@@ -99,8 +99,8 @@ GoOnWithTheBest(const Choice& best,
     ProgressLine line("simulating");
     line.Show("clients");
     const auto troubles = options.question.all ? std::optional(options.proxyRestart) : std::nullopt;
-    return {SimulateClients(scenario, troubles, options.jobs, simulate),
-            MessageOrderWarning(scenario, simulate)};
+    return {SimulateClients(scenario, troubles, options.jobs, simulator),
+            MessageOrderWarning(scenario, simulator)};
 }
 
 nlohmann::ordered_json
@@ -174,7 +174,7 @@ ThrowFailuresOfChoices(const std::vector<Choice>& choices)
 } // namespace
 
 void
-Advise(AdviseOptions& options, const Simulation& simulate)
+Advise(AdviseOptions& options, const Simulator& simulator)
 {
     if (const auto& names = OperationNames(); !Contains(names, options.question.operation))
     {
@@ -191,11 +191,11 @@ Advise(AdviseOptions& options, const Simulation& simulate)
         told = TellEarly(AnswerByFormula(choices, finalists.clusters), options);
     };
     const auto goOn = [&] {
-        SimulateChoices(choices, finalists.clusters, options.question, options.jobs, simulate);
+        SimulateChoices(choices, finalists.clusters, options.question, options.jobs, simulator);
         Rank(choices);
         const auto& best = choices.front();
         const auto scenario = alternatives.read(finalists.indices[best.alternative]).scenario;
-        const auto more = GoOnWithTheBest(best, scenario, options, simulate);
+        const auto more = GoOnWithTheBest(best, scenario, options, simulator);
         if (options.json)
         {
             PrintJson(
@@ -217,7 +217,7 @@ Advise(AdviseOptions& options, const Simulation& simulate)
 }
 
 void
-AdviseOnTimers(AdviseOptions& options, const Simulation& simulate, const TimerTrials& trials)
+AdviseOnTimers(AdviseOptions& options, const Simulator& simulator)
 {
     if (!options.timers.picture.empty())
     {
@@ -225,8 +225,8 @@ AdviseOnTimers(AdviseOptions& options, const Simulation& simulate, const TimerTr
     }
     const auto cluster = ClusterForTimers(options);
     AdviseTimers(
-        cluster.name, cluster.scenario, options.timers, options.json, options.jobs, trials);
-    if (const auto warning = MessageOrderWarning(cluster.scenario, simulate); !warning.empty())
+        cluster.name, cluster.scenario, options.timers, options.json, options.jobs, simulator);
+    if (const auto warning = MessageOrderWarning(cluster.scenario, simulator); !warning.empty())
     {
         std::cerr << options.label << ": warning: " << warning << "\n";
     }

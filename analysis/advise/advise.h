@@ -4,10 +4,10 @@
 
 #include "analysis/advise/advise-timers.h"
 #include "analysis/advise/alternatives.h"
+#include "analysis/batch/batch.h"
 #include "analysis/compare/simulate-clients.h"
 
 #include <algorithm>
-#include <thread>
 
 namespace etcdlab
 {
@@ -18,13 +18,13 @@ struct AdviseOptions : AdviceInput
     std::string output; //!< a file for the best choice's scenario; empty: none
     TimersOptions timers;
     bool json = false;
-    std::size_t jobs = std::max(1U, std::thread::hardware_concurrency());
+    std::size_t jobs = DefaultJobs();
 };
 
 /// Which cluster to build. @throws InputError; Violation or RunError if a choice was not judged
-void Advise(AdviseOptions& options, const Simulation& simulate);
+void Advise(AdviseOptions& options, const Simulator& simulator);
 
 /// Which timers to set, for a scenario or a table's best placement. @throws InputError, RunError
-void AdviseOnTimers(AdviseOptions& options, const Simulation& simulate, const TimerTrials& trials);
+void AdviseOnTimers(AdviseOptions& options, const Simulator& simulator);
 
 } // namespace etcdlab

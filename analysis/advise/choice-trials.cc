@@ -119,45 +119,20 @@ nlohmann::ordered_json
 FiguresOfLoss(const Scenario& scenario,
               const ChoiceTrial& trial,
               const std::string& operation,
-              const Simulation& simulate)
+              const Simulator& simulator)
 {
     if (scenario.Endpoints() == "local")
     {
         const auto times = ShortTimes(scenario);
-        const auto result = simulate(WithLoss(scenario, trial, operation, times));
+        const auto result = simulator.run(WithLoss(scenario, trial, operation, times));
         if (WasOver(scenario, trial, result, times))
         {
             return AfterLoss(scenario, trial, result, times);
         }
     }
     const auto times = AmpleTimes(scenario);
-    return AfterLoss(scenario, trial, simulate(WithLoss(scenario, trial, operation, times)), times);
-}
-
-/// Simulate, with the transport "message".
-/// @return {"mean_ms"}, after a loss also {"pause_s"}, as in LossFigures
-nlohmann::ordered_json
-FiguresOfTrial(Scenario scenario,
-               const ChoiceTrial& trial,
-               const std::string& operation,
-               const Simulation& simulate)
-{
-    scenario.transport = "message";
-    scenario.seed += trial.replication;
-    scenario.leader = trial.leader;
-    if (!trial.lostSite.empty())
-    {
-        return FiguresOfLoss(scenario, trial, operation, simulate);
-    }
-    const auto summary = MakeSummary(simulate(EndingEarly(scenario)));
-    const auto found = summary.latency.find(operation);
-    if (found == summary.latency.end())
-    {
-        throw RunError("no " + operation +
-                       " succeeded (does the workload make any? --set workload." + operation +
-                       "=1)");
-    }
-    return {{"mean_ms", found->second.at(ALL_MEMBERS).mean}};
+    return AfterLoss(
+        scenario, trial, simulator.run(WithLoss(scenario, trial, operation, times)), times);
 }
 
 std::vector<ChoiceTrial>
@@ -208,25 +183,40 @@ BeginTrials(Choice& choice,
                                              : BeginLossTrials(choice, scenario);
 }
 
-std::string
-RunChoiceTrial(const Scenario& scenario,
+nlohmann::ordered_json
+FiguresOfTrial(Scenario scenario,
                const ChoiceTrial& trial,
                const std::string& operation,
-               const Simulation& simulate)
+               const Simulator& simulator)
 {
-    return TryRun([&] { return FiguresOfTrial(scenario, trial, operation, simulate); });
+    scenario.transport = "message";
+    scenario.seed += trial.replication;
+    scenario.leader = trial.leader;
+    if (!trial.lostSite.empty())
+    {
+        return FiguresOfLoss(scenario, trial, operation, simulator);
+    }
+    const auto summary = MakeSummary(simulator.run(EndingEarly(scenario)));
+    const auto found = summary.latency.find(operation);
+    if (found == summary.latency.end())
+    {
+        throw RunError("no " + operation +
+                       " succeeded (does the workload make any? --set workload." + operation +
+                       "=1)");
+    }
+    return {{"mean_ms", found->second.at(ALL_MEMBERS).mean}};
 }
 
 void
-TakeTrial(Choice& choice, const ChoiceTrial& trial, const TriedRun& run)
+TakeTrial(Choice& choice, const ChoiceTrial& trial, const TaskOutcome& run)
 {
     const auto& site = trial.lostSite;
-    if (!run.failure.empty())
+    if (!run.IsOk())
     {
-        choice.violated = choice.violated || run.violated;
+        choice.violated = choice.violated || run.status == RunStatus::VIOLATED;
         if (choice.failure.empty())
         {
-            choice.failure = (site.empty() ? "" : "without " + site + ": ") + run.failure;
+            choice.failure = (site.empty() ? "" : "without " + site + ": ") + run.Failure();
         }
     }
     else if (site.empty())
@@ -235,12 +225,12 @@ TakeTrial(Choice& choice, const ChoiceTrial& trial, const TriedRun& run)
         auto& means = choice.leaders[trial.index].means;
         std::fill(means.begin() + static_cast<std::ptrdiff_t>(trial.replication),
                   means.end(),
-                  run.figures["mean_ms"].get<double>());
+                  run.value["mean_ms"].get<double>());
     }
     else
     {
-        choice.losses[trial.index].pauses[trial.replication] = run.figures["pause_s"];
-        choice.losses[trial.index].means[trial.replication] = run.figures["mean_ms"];
+        choice.losses[trial.index].pauses[trial.replication] = run.value["pause_s"];
+        choice.losses[trial.index].means[trial.replication] = run.value["mean_ms"];
     }
 }
 

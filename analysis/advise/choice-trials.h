@@ -4,8 +4,8 @@
 
 #include "analysis/advise/cluster.h"
 #include "analysis/advise/next-steps.h"
-#include "analysis/process/tried-run.h"
-#include "analysis/results/simulation.h"
+#include "analysis/batch/simulator.h"
+#include "analysis/batch/task.h"
 
 namespace etcdlab
 {
@@ -25,13 +25,14 @@ std::vector<ChoiceTrial> BeginTrials(Choice& choice,
                                      const Scenario& scenario,
                                      const AdviceQuestion& question);
 
-/// Simulate. @return as TryRun
-std::string RunChoiceTrial(const Scenario& scenario,
-                           const ChoiceTrial& trial,
-                           const std::string& operation,
-                           const Simulation& simulate);
+/// Simulate, with the transport "message".
+/// @return {"mean_ms"}, after a loss also {"pause_s"}, as in LossFigures
+nlohmann::ordered_json FiguresOfTrial(Scenario scenario,
+                                      const ChoiceTrial& trial,
+                                      const std::string& operation,
+                                      const Simulator& simulator);
 
 /// Give a choice the figures of a simulation, or its failure. Call it in the order of BeginTrials.
-void TakeTrial(Choice& choice, const ChoiceTrial& trial, const TriedRun& run);
+void TakeTrial(Choice& choice, const ChoiceTrial& trial, const TaskOutcome& run);
 
 } // namespace etcdlab

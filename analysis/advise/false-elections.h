@@ -2,6 +2,7 @@
 // How often a leader that lives is replaced, because its followers hear nothing of it.
 #pragma once
 
+#include "analysis/batch/simulator.h"
 #include "model/base/units.h"
 
 #include <chrono>
@@ -10,22 +11,6 @@
 
 namespace etcdlab
 {
-
-/// A time in which a follower heard nothing of its leader.
-struct LeaderSilence
-{
-    Duration length{0};
-    /// How often it happens for each time that it was seen. Less than 1 if what causes it was more
-    /// frequent than in reality, so that rare silences could be seen at all.
-    double weight = 1;
-};
-
-/// The silences of some time.
-struct SilenceWatch
-{
-    Duration observed{0};                //!< simulated time
-    std::vector<LeaderSilence> silences; //!< those that may matter
-};
 
 /// Shorter silences lead to no election, as an election timeout has at least five heartbeat intervals
 /// (embed/config.go: Validate).

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/advise/message-order.h"
 
-#include "analysis/process/tried-run.h"
+#include "analysis/batch/batch.h"
 #include "analysis/results/summary.h"
 #include "analysis/results/text.h"
 #include "helper/scenario/round-trips.h"
@@ -92,7 +92,7 @@ InOrder(Scenario scenario)
 } // namespace
 
 std::string
-MessageOrderWarning(const Scenario& scenario, const Simulation& simulate)
+MessageOrderWarning(const Scenario& scenario, const Simulator& simulator)
 {
     const auto& members = scenario.topology.members;
     const auto reverses = std::find_if(members.begin(), members.end(), [&](const auto& name) {
@@ -110,23 +110,19 @@ MessageOrderWarning(const Scenario& scenario, const Simulation& simulate)
     const auto busy = WithManyWrites(scenario);
     const std::array runs = {own, InOrder(own), busy, InOrder(busy)};
     std::array<double, 4> means{};
-    RunInProcesses(
+    RunBatch(
         runs.size(),
-        2,
-        {.seconds = 60, .silent = true},
+        {.jobs = 2, .seconds = 60}, // only a warning depends on it
         [&](std::size_t i) {
-            return TryRun([&]() -> nlohmann::ordered_json {
-                return MakeSummary(simulate(runs[i])).latency.at("put").at(ALL_MEMBERS).mean;
-            });
+            return MakeSummary(simulator.run(runs[i])).latency.at("put").at(ALL_MEMBERS).mean;
         },
-        [&](std::size_t i, const TaskResult& result) {
-            const auto run = ReadTriedRun(result);
-            if (run.violated)
+        [&](std::size_t i, const TaskOutcome& run) {
+            if (run.status == RunStatus::VIOLATED)
             {
                 run.ThrowFailure("a trial run of " + scenario.name);
             }
-            means[i] = run.failure.empty() ? run.figures.get<double>() : 0;
-            return run.failure.empty(); // what cannot run has other warnings
+            means[i] = run.IsOk() ? run.value.get<double>() : 0;
+            return run.IsOk(); // what cannot run has other warnings
         });
     for (const std::size_t i : {0, 2})
     {

@@ -2,7 +2,7 @@
 // What it costs a cluster that some releases of etcd send Raft's messages in reverse order.
 #pragma once
 
-#include "analysis/results/simulation.h"
+#include "analysis/batch/simulator.h"
 
 #include <string>
 
@@ -17,6 +17,6 @@ namespace etcdlab
  * @return empty if there is nothing to warn of. Without such members, or on a LAN, nothing is
  *         simulated
  */
-std::string MessageOrderWarning(const Scenario& scenario, const Simulation& simulate);
+std::string MessageOrderWarning(const Scenario& scenario, const Simulator& simulator);
 
 } // namespace etcdlab

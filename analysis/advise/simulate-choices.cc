@@ -2,7 +2,7 @@
 #include "analysis/advise/simulate-choices.h"
 
 #include "analysis/advise/choice-trials.h"
-#include "analysis/process/progress-line.h"
+#include "analysis/batch/batch.h"
 
 namespace etcdlab
 {
@@ -12,9 +12,8 @@ SimulateChoices(std::vector<Choice>& choices,
                 const std::vector<Alternative>& alternatives,
                 const AdviceQuestion& question,
                 std::size_t jobs,
-                const Simulation& simulate)
+                const Simulator& simulator)
 {
-    ProgressLine line("simulating");
     for (auto steps = NextSteps(choices, question); !steps.empty();
          steps = NextSteps(choices, question))
     {
@@ -27,21 +26,16 @@ SimulateChoices(std::vector<Choice>& choices,
                 tasks.emplace_back(i, trial);
             }
         }
-        constexpr unsigned SECONDS_EACH = 600;
-        RunInProcesses(
+        RunBatch(
             tasks.size(),
-            jobs,
-            {.seconds = SECONDS_EACH, .silent = true},
+            {.jobs = jobs, .title = "simulating"},
             [&](std::size_t i) {
                 const auto& [choice, trial] = tasks[i];
-                return RunChoiceTrial(
-                    alternatives[choice].scenario, trial, question.operation, simulate);
+                return FiguresOfTrial(
+                    alternatives[choice].scenario, trial, question.operation, simulator);
             },
-            [&](std::size_t i, const TaskResult& result) {
-                const auto& [choice, trial] = tasks[i];
-                TakeTrial(choices[choice], trial, ReadTriedRun(result));
-                line.Show((trial.lostSite.empty() ? "leaders, " : "losses, ") +
-                          std::to_string(i + 1) + " of " + std::to_string(tasks.size()) + " runs");
+            [&](std::size_t i, const TaskOutcome& run) {
+                TakeTrial(choices[tasks[i].first], tasks[i].second, run);
                 return true;
             });
     }

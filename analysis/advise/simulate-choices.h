@@ -4,7 +4,7 @@
 
 #include "analysis/advise/advice.h"
 #include "analysis/advise/cluster.h"
-#include "analysis/results/simulation.h"
+#include "analysis/batch/simulator.h"
 
 #include <cstddef>
 #include <vector>
@@ -24,6 +24,6 @@ void SimulateChoices(std::vector<Choice>& choices,
                      const std::vector<Alternative>& alternatives,
                      const AdviceQuestion& question,
                      std::size_t jobs,
-                     const Simulation& simulate);
+                     const Simulator& simulator);
 
 } // namespace etcdlab

@@ -2,8 +2,7 @@
 #include "analysis/advise/simulate-timers.h"
 
 #include "analysis/advise/cluster.h"
-#include "analysis/process/tried-run.h"
-#include "analysis/process/worker-pool.h"
+#include "analysis/batch/batch.h"
 #include "model/base/errors.h"
 
 #include <algorithm>
@@ -96,8 +95,8 @@ Choices(const Scenario& scenario)
 class TimerTasks
 {
   public:
-    TimerTasks(Scenario scenario, std::size_t trials, const TimerTrials& simulate)
-        : m_simulate(simulate),
+    TimerTasks(Scenario scenario, std::size_t trials, const Simulator& simulator)
+        : m_simulator(simulator),
           m_scenario(std::move(scenario)),
           m_trials(trials),
           m_leaders(m_scenario.topology.members),
@@ -122,14 +121,14 @@ class TimerTasks
             scenario.leader = m_leaders[task % m_leaders.size()];
             SetTimers(
                 scenario, m_heartbeats[task / m_leaders.size()], scenario.member.electionTimeout);
-            return ToJson(m_simulate.watchLinks(scenario, WATCHED));
+            return ToJson(m_simulator.watchLinks(scenario, WATCHED));
         }
         task -= m_links;
         if (task < m_leaders.size())
         {
             scenario.leader = m_leaders[task];
             SetTimers(scenario, m_heartbeats.front(), scenario.member.electionTimeout);
-            return ToJson({m_simulate.watchLeader(scenario)});
+            return ToJson({m_simulator.watchLeader(scenario)});
         }
         task -= m_leaders.size();
         return SecondsWithoutLeader(m_choices[task / m_trials], task % m_trials);
@@ -189,7 +188,7 @@ class TimerTasks
         SetTimers(scenario, choice.heartbeat, choice.election);
         try
         {
-            return ToSeconds(m_simulate.killLeader(scenario, trial + 1));
+            return ToSeconds(m_simulator.killLeader(scenario, trial + 1).toLeader);
         }
         catch (const RunError&)
         {
@@ -197,7 +196,7 @@ class TimerTasks
         }
     }
 
-    const TimerTrials& m_simulate;
+    const Simulator& m_simulator;
     Scenario m_scenario;
     std::size_t m_trials;
     std::vector<std::string> m_leaders; //!< all members, in turn
@@ -233,23 +232,21 @@ AnyLinkKeepsPackets(const Scenario& scenario)
 }
 
 std::vector<TimerChoice>
-SimulateTimers(Scenario scenario, std::size_t trials, std::size_t jobs, const TimerTrials& simulate)
+SimulateTimers(Scenario scenario, std::size_t trials, std::size_t jobs, const Simulator& simulator)
 {
     scenario.proxy.reset();
     scenario.kubernetes.reset();
     scenario.prometheus.reset();
     scenario.faults.clear();
     scenario.randomFaults.reset();
-    TimerTasks tasks(std::move(scenario), trials, simulate);
-    RunInProcesses(
+    TimerTasks tasks(std::move(scenario), trials, simulator);
+    RunBatch(
         tasks.Count(),
-        jobs,
-        {.seconds = 600, .silent = true},
-        [&](std::size_t task) { return TryRun([&] { return tasks.Do(task); }); },
-        [&](std::size_t task, const TaskResult& result) {
-            const auto run = ReadTriedRun(result);
+        {.jobs = jobs},
+        [&](std::size_t task) { return tasks.Do(task); },
+        [&](std::size_t task, const TaskOutcome& run) {
             run.ThrowFailure("timers");
-            tasks.Take(task, run.figures);
+            tasks.Take(task, run.value);
             return true;
         });
     return tasks.Result();

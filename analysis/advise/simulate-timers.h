@@ -4,6 +4,7 @@
 
 #include "analysis/advise/false-elections.h"
 #include "analysis/advise/timers.h"
+#include "analysis/batch/simulator.h"
 #include "helper/scenario/scenario.h"
 
 #include <cstddef>
@@ -11,15 +12,6 @@
 
 namespace etcdlab
 {
-
-/// The simulations that look into members. trial/in-worlds.h has them.
-struct TimerTrials
-{
-    std::function<std::vector<SilenceWatch>(const Scenario&, Duration)> watchLinks;
-    std::function<SilenceWatch(const Scenario&)> watchLeader;
-    /// How long after its death the next leader is elected. @throws RunError if none is
-    std::function<Duration(const Scenario&, std::uint64_t seed)> killLeader;
-};
 
 /// Timers of all members.
 void SetTimers(Scenario& scenario, Duration heartbeat, Duration election);
@@ -38,6 +30,6 @@ bool AnyLinkKeepsPackets(const Scenario& scenario);
 std::vector<TimerChoice> SimulateTimers(Scenario scenario,
                                         std::size_t trials,
                                         std::size_t jobs,
-                                        const TimerTrials& simulate);
+                                        const Simulator& simulator);
 
 } // namespace etcdlab

@@ -4,7 +4,7 @@
 
 #include "analysis/command/commands.h"
 #include "analysis/run/run-scenario.h"
-#include "analysis/trial/in-worlds.h"
+#include "analysis/trial/ns3-simulator.h"
 #include "helper/scenario/document.h"
 #include "helper/scenario/shipped.h"
 #include "model/base/errors.h"
@@ -128,8 +128,8 @@ AddAdviseCommand(CLI::App& app)
         options->label = InputFile(*options).string();
         options->content = ReadInputFile(options->label);
         PrepareRuns();
-        options->timers.asked ? AdviseOnTimers(*options, RunUnwatched, TimerTrialsInWorlds())
-                              : Advise(*options, RunUnwatched);
+        options->timers.asked ? AdviseOnTimers(*options, Ns3Simulator())
+                              : Advise(*options, Ns3Simulator());
     });
 }
 

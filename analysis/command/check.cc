@@ -2,7 +2,7 @@
 // etcdlab check: checks scenarios without running them.
 #include "analysis/advise/message-order.h"
 #include "analysis/command/commands.h"
-#include "analysis/run/run-scenario.h"
+#include "analysis/trial/ns3-simulator.h"
 #include "helper/scenario/read-scenario.h"
 
 #include <nlohmann/json.hpp>
@@ -28,7 +28,7 @@ std::vector<std::string>
 WarningsOf(const Scenario& scenario)
 {
     auto warnings = ScenarioWarnings(scenario);
-    if (const auto order = MessageOrderWarning(scenario, RunUnwatched); !order.empty())
+    if (const auto order = MessageOrderWarning(scenario, Ns3Simulator()); !order.empty())
     {
         warnings.push_back(order);
     }

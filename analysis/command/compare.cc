@@ -3,7 +3,7 @@
 #include "analysis/compare/compare.h"
 
 #include "analysis/command/commands.h"
-#include "analysis/trial/in-worlds.h"
+#include "analysis/trial/ns3-simulator.h"
 #include "analysis/trust/simulate-measured.h"
 
 #include <iostream>
@@ -28,18 +28,15 @@ CompareAsAsked(const CompareOptions& options)
     PrepareRuns();
     if (options.clients)
     {
-        CompareClients(options, RunUnwatched);
+        CompareClients(options, Ns3Simulator());
     }
     else if (IsMeasured(options))
     {
-        std::cout << MeasuredClusterText(
-            SimulateMeasured(options.inputs.front(), TrustTrialsInWorlds()));
+        std::cout << MeasuredClusterText(SimulateMeasured(options.inputs.front(), Ns3Simulator()));
     }
     else
     {
-        CompareRuns(options, [](const Scenario& scenario, bool samples) {
-            return RunScenario(scenario, {.samples = samples});
-        });
+        CompareRuns(options, Ns3Simulator());
     }
 }
 

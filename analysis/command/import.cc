@@ -7,7 +7,7 @@
 #include "analysis/import/tool-output.h"
 #include "analysis/results/print-first.h"
 #include "analysis/results/text.h"
-#include "analysis/run/run-scenario.h"
+#include "analysis/trial/ns3-simulator.h"
 #include "helper/scenario/document.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/file.h"
@@ -137,7 +137,7 @@ Import(const ImportOptions& options)
         PrintList("Assumed:", imported.assumed);
     };
     PrintThenWrite(print, [&] { SaveImported(imported, options.out, measured); });
-    if (const auto warning = MessageOrderWarning(scenario, RunUnwatched); !warning.empty())
+    if (const auto warning = MessageOrderWarning(scenario, Ns3Simulator()); !warning.empty())
     {
         std::cout << "\nWarning: " << warning << "\n";
     }

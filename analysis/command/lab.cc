@@ -4,6 +4,7 @@
 #include "analysis/explore/built-page.h"
 #include "analysis/lab/lab-directories.h"
 #include "analysis/run/run-scenario.h"
+#include "analysis/trial/ns3-simulator.h"
 
 #include <memory>
 
@@ -14,7 +15,7 @@ void
 AddLabCommand(CLI::App& app)
 {
     auto options = std::make_shared<LabOptions>();
-    options->simulate = RunUnwatched;
+    options->simulator = Ns3Simulator();
     auto* command = app.add_subcommand("lab", "Exercises that mark themselves");
     command->require_subcommand(1);
     command->add_option("--labs", options->labs, "directory of the labs [the shipped ones]");

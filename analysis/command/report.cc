@@ -8,7 +8,7 @@
 #include "analysis/report/sweep-report.h"
 #include "analysis/results/print-first.h"
 #include "analysis/sweep/store.h"
-#include "analysis/trial/in-worlds.h"
+#include "analysis/trial/ns3-simulator.h"
 #include "analysis/trial/run-logged.h"
 #include "analysis/trust/simulate-measured.h"
 
@@ -98,7 +98,7 @@ ReportOfRuns(const ReportOptions& options)
             run.replays.push_back(FilmOrWord(run, options.ladder));
         }
     }
-    return RunsReport(runs, RunUnwatched);
+    return RunsReport(runs, Ns3Simulator());
 }
 
 /// Whether a file is a sweep's database instead of a run's results.
@@ -133,7 +133,7 @@ ReportOf(const ReportOptions& options)
         throw InputError("--ladder", Mismatch("results of runs", "a " + kind));
     }
     return IsSweep(*other) ? SweepReport(ReadReportedSweep(*other), *other)
-                           : MeasuredReport(SimulateMeasured(*other, TrustTrialsInWorlds()));
+                           : MeasuredReport(SimulateMeasured(*other, Ns3Simulator()));
 }
 
 void

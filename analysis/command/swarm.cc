@@ -4,7 +4,7 @@
 
 #include "analysis/command/commands.h"
 #include "analysis/run/run-scenario.h"
-#include "analysis/trial/run-random-world.h"
+#include "analysis/trial/ns3-simulator.h"
 
 #include <memory>
 
@@ -53,7 +53,7 @@ AddSwarmCommand(CLI::App& app)
         "  etcdlab swarm --seeds 17        repeat one world");
     command->callback([options] {
         PrepareRuns();
-        Swarm(*options, RunRandomWorld);
+        Swarm(*options, Ns3Simulator());
     });
 }
 

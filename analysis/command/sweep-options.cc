@@ -1,18 +1,19 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/command/sweep-options.h"
 
+#include "analysis/batch/batch.h"
 #include "analysis/run/run-scenario.h"
 #include "analysis/sweep/same-model.h"
 #include "analysis/sweep/shard.h"
+#include "analysis/sweep/simulate-run.h"
 #include "analysis/sweep/sweep-origin.h"
 #include "analysis/sweep/table.h"
-#include "analysis/trial/simulate-run.h"
+#include "analysis/trial/ns3-simulator.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/file.h"
 
 #include <cstdlib>
 #include <iostream>
-#include <thread>
 
 namespace etcdlab
 {
@@ -59,7 +60,8 @@ TimeOtherTransport(Sweep sweep, RunKey run, SweepEstimate& estimate)
     sweep.lastRead.reset();
     constexpr std::uint64_t LONGEST = 20; // seconds; nobody has asked for this run
     sweep.plan.timeLimit = std::min(sweep.plan.timeLimit, LONGEST);
-    if (const auto row = RunOnce(sweep, run, SimulateRun); row.status == RunStatus::OK)
+    if (const auto row = RunOnce(sweep, run, SimulationOfRuns(Ns3Simulator()));
+        row.status == RunStatus::OK)
     {
         estimate.otherTransport = other;
         estimate.otherSecondsEach = row.wall;
@@ -93,7 +95,7 @@ CheckModel(const std::filesystem::path& file,
 void
 AddSweepOptions(CLI::App& command, SweepCommandOptions& options)
 {
-    options.jobs = std::max(1U, std::thread::hardware_concurrency());
+    options.jobs = DefaultJobs();
     command.add_option("plan", options.plan, "plan file (JSON), or a shipped one's name")
         ->required();
     command.add_option(
@@ -131,7 +133,7 @@ ExecuteSweep(const SweepCommandOptions& options, Sweep sweep)
 {
     FinishedSweep finished{std::move(sweep), {}, FileOf(options, ShardOf(options)).string(), {}};
     SweepOptions how;
-    how.simulate = SimulateRun;
+    how.simulate = SimulationOfRuns(Ns3Simulator());
     how.jobs = options.jobs;
     how.shard = ShardOf(options);
     how.retryFailed = options.retryFailed;
@@ -186,7 +188,7 @@ PrintDryRun(const SweepCommandOptions& options, const Sweep& sweep)
     // Time a point in the middle, because the first and the last are often extreme.
     PrepareRuns();
     const RunKey timed{sweep.plan.points.size() / 2, 0};
-    const auto row = RunOnce(sweep, timed, SimulateRun);
+    const auto row = RunOnce(sweep, timed, SimulationOfRuns(Ns3Simulator()));
     if (row.status != RunStatus::OK)
     {
         throw RunError("the run that was timed is no good: " + NameOf(row.status) + ": " +

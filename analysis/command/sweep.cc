@@ -1,19 +1,20 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab sweep, merge, verify: does the runs of a plan, merges files of results, and repeats them.
+#include "analysis/batch/batch.h"
 #include "analysis/command/commands.h"
 #include "analysis/command/submit-sweep.h"
 #include "analysis/command/sweep-options.h"
 #include "analysis/run/run-scenario.h"
 #include "analysis/sweep/merge.h"
 #include "analysis/sweep/same-model.h"
+#include "analysis/sweep/simulate-run.h"
 #include "analysis/sweep/sweep-headline.h"
 #include "analysis/sweep/table.h"
-#include "analysis/trial/simulate-run.h"
+#include "analysis/trial/ns3-simulator.h"
 #include "model/base/file.h"
 
 #include <iostream>
 #include <memory>
-#include <thread>
 
 namespace etcdlab
 {
@@ -59,7 +60,7 @@ SweepOptions
 OnAllCores()
 {
     PrepareRuns();
-    return {.jobs = std::max(1U, std::thread::hardware_concurrency()), .simulate = SimulateRun};
+    return {.jobs = DefaultJobs(), .simulate = SimulationOfRuns(Ns3Simulator())};
 }
 
 struct VerifyOptions

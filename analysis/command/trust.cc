@@ -2,7 +2,7 @@
 // etcdlab trust: compares all measured figures with simulated ones.
 #include "analysis/command/commands.h"
 #include "analysis/emulate/measure-again.h"
-#include "analysis/trial/in-worlds.h"
+#include "analysis/trial/ns3-simulator.h"
 #include "analysis/trust/observe.h"
 #include "model/base/file.h"
 
@@ -49,7 +49,7 @@ AddTrustCommand(CLI::App& app)
     command->callback([options] {
         TryPlace(options->output);
         const auto page = options->measure.empty()
-                              ? ObservedTrustPage({options->trials, TrustTrialsInWorlds()})
+                              ? ObservedTrustPage({options->trials, Ns3Simulator()})
                               : MeasureShippedAgain(options->measure);
         if (options->output.empty())
         {

@@ -1,16 +1,14 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/compare/compare.h"
 
+#include "analysis/batch/batch.h"
 #include "analysis/compare/comparison-headline.h"
 #include "analysis/compare/comparison.h"
 #include "analysis/compare/paired-comparison.h"
-#include "analysis/process/interruption.h"
-#include "analysis/process/tried-run.h"
 #include "analysis/results/print-first.h"
 #include "analysis/results/replications.h"
 #include "analysis/results/save-run.h"
 #include "analysis/results/summary.h"
-#include "analysis/sweep/progress.h"
 #include "helper/scenario/read-scenario.h"
 
 #include <iostream>
@@ -131,7 +129,7 @@ PrintComparison(const std::vector<Input>& inputs,
 
 /// Run each scenario once, and compare them with the results that exist.
 void
-CompareSingleRuns(const std::vector<Input>& inputs, bool json, const SampledSimulation& simulate)
+CompareSingleRuns(const std::vector<Input>& inputs, bool json, const Simulator& simulator)
 {
     std::vector<std::vector<Summary>> runs;
     std::vector<std::pair<const Input*, RunResult>> made;
@@ -139,7 +137,7 @@ CompareSingleRuns(const std::vector<Input>& inputs, bool json, const SampledSimu
     {
         if (input.scenario)
         {
-            made.emplace_back(&input, simulate(*input.scenario, true));
+            made.emplace_back(&input, simulator.runWithSamples(*input.scenario));
         }
         runs.push_back({input.scenario ? MakeSummary(made.back().second) : input.result});
     }
@@ -154,12 +152,12 @@ CompareSingleRuns(const std::vector<Input>& inputs, bool json, const SampledSimu
 
 /// Run a scenario and save its result, for a further seed inside the first's.
 nlohmann::ordered_json
-RunReplication(const Input& input, std::uint64_t replication, const SampledSimulation& simulate)
+RunReplication(const Input& input, std::uint64_t replication, const Simulator& simulator)
 {
     auto scenario = *input.scenario;
     scenario.seed += replication;
     const bool first = replication == 0;
-    const auto result = simulate(scenario, first);
+    const auto result = (first ? simulator.runWithSamples : simulator.run)(scenario);
     nlohmann::ordered_json told = {{"summary", SummaryJson(MakeSummary(result))}};
     try
     {
@@ -185,20 +183,19 @@ class PairedSeeds
     }
 
     /// @param task counts the scenarios of the first seed, then those of the next
-    void Take(std::size_t task, const TaskResult& result)
+    void Take(std::size_t task, const TaskOutcome& run)
     {
         auto& seed = m_seeds[task / m_inputs.size()];
         const auto number = task % m_inputs.size();
         const auto& scenario = m_inputs[number].scenario->name;
-        const auto run = ReadTriedRun(result);
-        if (run.failure.empty())
+        if (run.IsOk())
         {
-            seed.runs[number] = ParseSummary(run.figures.at("summary").dump(), scenario);
-            m_unsaved = run.figures.value("unsaved", m_unsaved);
+            seed.runs[number] = ParseSummary(run.value.at("summary").dump(), scenario);
+            m_unsaved = run.value.value("unsaved", m_unsaved);
             return;
         }
-        m_violated = m_violated || run.violated;
-        seed.why += (seed.why.empty() ? "" : "; ") + scenario + ": " + run.failure;
+        m_violated = m_violated || run.status == RunStatus::VIOLATED;
+        seed.why += (seed.why.empty() ? "" : "; ") + scenario + ": " + run.Failure();
     }
 
     /// Print the comparison after all runs. @throws Violation, RunError if seeds are missing
@@ -256,33 +253,19 @@ class PairedSeeds
 void
 RunReplications(const std::vector<Input>& inputs,
                 const CompareOptions& options,
-                const SampledSimulation& simulate)
+                const Simulator& simulator)
 {
-    constexpr unsigned SECONDS_EACH = 3600;
-    const auto runs = inputs.size() * options.replications;
     PairedSeeds replications(inputs, options.replications);
-    {
-        const Interruption interruption;
-        SweepProgress progress("compare", 0);
-        RunInProcesses(
-            runs,
-            options.jobs,
-            {.seconds = SECONDS_EACH, .silent = true},
-            [&](std::size_t task) {
-                return TryRun([&] {
-                    return RunReplication(
-                        inputs[task % inputs.size()], task / inputs.size(), simulate);
-                });
-            },
-            [&](std::size_t task, const TaskResult& result) {
-                replications.Take(task, result);
-                return true;
-            },
-            [&](std::size_t ended) {
-                progress.Show(ended, runs, 0);
-                return !Interruption::WasAsked();
-            });
-    }
+    RunBatch(
+        inputs.size() * options.replications,
+        {.jobs = options.jobs, .title = "compare", .logsProgress = true, .interruptible = true},
+        [&](std::size_t task) {
+            return RunReplication(inputs[task % inputs.size()], task / inputs.size(), simulator);
+        },
+        [&](std::size_t task, const TaskOutcome& run) {
+            replications.Take(task, run);
+            return true;
+        });
     replications.Print(options.json);
 }
 
@@ -317,7 +300,7 @@ CheckReplications(const std::vector<Input>& inputs, std::uint64_t replications)
 } // namespace
 
 void
-CompareRuns(const CompareOptions& options, const SampledSimulation& simulate)
+CompareRuns(const CompareOptions& options, const Simulator& simulator)
 {
     if (options.inputs.size() < 2 && options.replications < 2)
     {
@@ -344,14 +327,14 @@ CompareRuns(const CompareOptions& options, const SampledSimulation& simulate)
     PrintWarnings(scenarios);
     if (options.replications > 1)
     {
-        RunReplications(inputs, options, simulate);
+        RunReplications(inputs, options, simulator);
         return;
     }
-    CompareSingleRuns(inputs, options.json, simulate);
+    CompareSingleRuns(inputs, options.json, simulator);
 }
 
 void
-CompareClients(const CompareOptions& options, const Simulation& simulate)
+CompareClients(const CompareOptions& options, const Simulator& simulator)
 {
     std::vector<Scenario> scenarios;
     for (const auto& path : options.inputs)
@@ -378,7 +361,7 @@ CompareClients(const CompareOptions& options, const Simulation& simulate)
     for (const auto& scenario : scenarios)
     {
         const auto figures =
-            SimulateClients(scenario, options.proxyRestart, options.jobs, simulate);
+            SimulateClients(scenario, options.proxyRestart, options.jobs, simulator);
         all[scenario.name] = ClientWaysJson(figures);
         text += (text.empty() ? "" : "\n") + ClientWaysText(scenario.name, figures);
     }

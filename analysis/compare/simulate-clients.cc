@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/compare/simulate-clients.h"
 
-#include "analysis/process/tried-run.h"
+#include "analysis/batch/batch.h"
 #include "analysis/results/summary.h"
 
 #include <algorithm>
@@ -144,7 +144,7 @@ std::vector<ClientFigures>
 SimulateClients(const Scenario& scenario,
                 std::optional<Duration> proxyRestart,
                 std::size_t jobs,
-                const Simulation& simulate)
+                const Simulator& simulator)
 {
     std::vector<ClientFigures> figures;
     std::vector<ClientTask> tasks;
@@ -160,19 +160,14 @@ SimulateClients(const Scenario& scenario,
         }
         figures.push_back({.way = way.name});
     }
-    constexpr unsigned SECONDS_EACH = 600;
-    RunInProcesses(
+    RunBatch(
         tasks.size(),
-        jobs,
-        {.seconds = SECONDS_EACH, .silent = true},
-        [&](std::size_t i) {
-            return TryRun([&] { return FiguresOfClients(simulate(tasks[i].scenario)); });
-        },
-        [&](std::size_t i, const TaskResult& result) {
+        {.jobs = jobs},
+        [&](std::size_t i) { return FiguresOfClients(simulator.run(tasks[i].scenario)); },
+        [&](std::size_t i, const TaskOutcome& run) {
             auto& way = figures[tasks[i].way];
-            const auto run = ReadTriedRun(result);
             run.ThrowFailure(scenario.name + ", " + way.way);
-            tasks[i].take(way, run.figures);
+            tasks[i].take(way, run.value);
             return true;
         });
     return figures;

@@ -2,8 +2,8 @@
 // The simulations behind the comparison of clients.
 #pragma once
 
+#include "analysis/batch/simulator.h"
 #include "analysis/compare/client-ways.h"
-#include "analysis/results/simulation.h"
 
 #include <cstddef>
 #include <optional>
@@ -29,6 +29,6 @@ inline constexpr Duration PROXY_RESTART{100'000'000};
 std::vector<ClientFigures> SimulateClients(const Scenario& scenario,
                                            std::optional<Duration> proxyRestart,
                                            std::size_t jobs,
-                                           const Simulation& simulate);
+                                           const Simulator& simulator);
 
 } // namespace etcdlab

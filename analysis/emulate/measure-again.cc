@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/emulate/measure-again.h"
 
+#include "analysis/batch/run-cache.h"
 #include "analysis/emulate/isolated-process.h"
 #include "analysis/emulate/read-for-programs.h"
 #include "analysis/results/summary.h"
@@ -39,36 +40,33 @@ class Measurements
 
     const nlohmann::json& Real(const Observation& what)
     {
-        return Once(m_real, what, [&] { return Emulate(Read(what), m_options); });
+        return m_real.Get(Read(what), [this](const Scenario& scenario) {
+            return SummaryOf(Emulate(scenario, m_options));
+        });
     }
 
     const nlohmann::json& Simulated(const Observation& what)
     {
-        return Once(
-            m_simulated, what, [&] { return RunScenario(OnThisMachine(Read(what), m_costs)); });
+        return m_simulated.Get(OnThisMachine(Read(what), m_costs), [](const Scenario& scenario) {
+            return SummaryOf(RunScenario(scenario));
+        });
     }
 
   private:
-    using Seen = std::map<Observation, nlohmann::json>;
-
     Scenario Read(const Observation& what) const
     {
         return ReadForPrograms(what.scenario, what.settings, m_options.programs);
     }
 
-    static const nlohmann::json& Once(Seen& seen, const Observation& what, const auto& make)
+    static nlohmann::json SummaryOf(const RunResult& result)
     {
-        if (!seen.contains(what))
-        {
-            seen[what] = nlohmann::json(SummaryJson(MakeSummary(make())));
-        }
-        return seen[what];
+        return SummaryJson(MakeSummary(result));
     }
 
     const EmulationOptions& m_options;
     const MachineCosts& m_costs;
-    Seen m_real;
-    Seen m_simulated;
+    RunCache<nlohmann::json> m_real;
+    RunCache<nlohmann::json> m_simulated;
 };
 
 std::string

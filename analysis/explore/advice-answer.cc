@@ -66,16 +66,17 @@ SimulatedChoice(Choice choice,
             throw;
         }
     };
-    const auto simulate = [&](const Scenario& each) { return RunScenario(each, {.look = look}); };
+    const Simulator simulator{
+        .run = [&](const Scenario& each) { return RunScenario(each, {.look = look}); }};
     for (const auto& trial : BeginTrials(choice, part, scenario, question))
     {
-        TaskResult result;
-        result.output = RunChoiceTrial(scenario, trial, question.operation, simulate);
+        const auto run = RunInline(
+            [&] { return FiguresOfTrial(scenario, trial, question.operation, simulator); });
         if (stopped)
         {
             std::rethrow_exception(stopped);
         }
-        TakeTrial(choice, trial, ReadTriedRun(result));
+        TakeTrial(choice, trial, run);
     }
     return choice;
 }

@@ -55,12 +55,12 @@ WindowFrom(const nlohmann::json& question)
     return Duration(std::llround(std::clamp(from.get<double>() * 1e6, 0.0, LONGEST_FAULT)));
 }
 
-Simulation
+Simulator
 RunsFor(PageWatch& watch)
 {
-    return [&watch](const Scenario& scenario) {
+    return {.run = [&watch](const Scenario& scenario) {
         return RunScenario(scenario, {.look = watch.Look()});
-    };
+    }};
 }
 
 } // namespace

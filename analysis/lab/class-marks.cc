@@ -1,18 +1,17 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/lab/class-marks.h"
 
+#include "analysis/batch/batch.h"
 #include "analysis/lab/class-table.h"
 #include "analysis/lab/editions.h"
 #include "analysis/lab/handed-in.h"
 #include "analysis/lab/typed-answers.h"
-#include "analysis/process/worker-pool.h"
 #include "analysis/results/name-key.h"
 #include "model/base/errors.h"
 #include "model/base/file.h"
 
 #include <algorithm>
 #include <iostream>
-#include <thread>
 
 namespace etcdlab
 {
@@ -112,7 +111,7 @@ RowOf(const LabOptions& options, const Lab& lab, const HandedIn& work, bool byNa
 {
     ClassRow row{work.Name()};
     const auto student = NameOfDraw(options, lab, work, byName, row);
-    StudentsLab own(lab, DrawnFrom(student, options.word), options.simulate);
+    StudentsLab own(lab, DrawnFrom(student, options.word), options.simulator);
     for (const auto& line : work.MarkedBy(own, lab))
     {
         row.points.push_back(line.verdict.points);
@@ -140,7 +139,7 @@ RowOf(const LabOptions& options, const Lab& lab, const HandedIn& work, bool byNa
     }
     if (!options.word.empty() && !NumbersFit(lab, row, own))
     {
-        StudentsLab wordless(lab, student, options.simulate);
+        StudentsLab wordless(lab, student, options.simulator);
         if (NumbersFit(lab, row, wordless))
         {
             row.notes.emplace_back("has the answers to the task that is drawn without the word");
@@ -167,20 +166,18 @@ CheckClass(const LabOptions& options, const Lab& today)
         MostOf(all, [](const HandedIn& work) { return !OwnerOrNobody(work).student.empty(); });
     TryPlace(options.csv);
     std::vector<ClassRow> rows;
-    RunInProcesses(
+    RunBatch(
         all.size(),
-        std::max(1U, std::thread::hardware_concurrency()),
-        {},
+        {.jobs = DefaultJobs(), .seconds = 300}, // a student's scenario must not hold up the class
         [&](std::size_t number) {
-            const auto bytes = nlohmann::json::to_cbor(RowOf(options, lab, all[number], byName));
-            return std::string(bytes.begin(), bytes.end()); // a directory's name may be no UTF-8
+            return nlohmann::ordered_json(nlohmann::json(RowOf(options, lab, all[number], byName)));
         },
-        [&](std::size_t number, const TaskResult& result) {
-            rows.push_back(result.end == TaskResult::End::DONE
-                               ? nlohmann::json::from_cbor(result.output).get<ClassRow>()
-                               : ClassRow{.student = all[number].Name(),
-                                          .points = std::vector<unsigned>(lab.marks.size()),
-                                          .notes = {"could not be marked: " + result.failure}});
+        [&](std::size_t number, const TaskOutcome& run) {
+            rows.push_back(run.IsOk() ? nlohmann::json(run.value).get<ClassRow>()
+                                      : ClassRow{.student = "",
+                                                 .points = std::vector<unsigned>(lab.marks.size()),
+                                                 .notes = {"could not be marked: " + run.reason}});
+            rows.back().student = all[number].Name(); // JSON cannot carry a name that is no UTF-8
             return true;
         });
     const ClassTable table(lab, rows);

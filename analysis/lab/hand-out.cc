@@ -30,7 +30,7 @@ HandOut(const LabOptions& options, const Lab& lab)
     const auto program = ShellWord(program_invocation_name);
     const auto run = program + " run " + ShellWord(directory / "scenario.json") + " --out " +
                      ShellWord(directory / "results");
-    StudentsLab own(lab, DrawnFrom(options.student, options.word), options.simulate);
+    StudentsLab own(lab, DrawnFrom(options.student, options.word), options.simulator);
     auto files =
         own.Files({.program = program, .run = run, .check = options.Command("check", lab)});
     const auto owner =

@@ -27,7 +27,7 @@ SayWhatIsHandedIn(const LabOptions& options, const Lab& lab, const HandedIn& wor
     if (!lab.questions.empty())
     {
         auto answers = ReadAnswers(lab, work.Answers(lab), "answers.json");
-        StudentsLab plain(lab, "", options.simulate);
+        StudentsLab plain(lab, "", options.simulator);
         std::string flaws;
         for (const auto& mark : lab.marks)
         {
@@ -92,7 +92,7 @@ CheckOne(const LabOptions& options, const Lab& today)
         return;
     }
     const auto student = options.student.empty() ? owner.student : options.student;
-    StudentsLab own(lab, DrawnFrom(student, options.word), options.simulate);
+    StudentsLab own(lab, DrawnFrom(student, options.word), options.simulator);
     unsigned earned = 0;
     unsigned of = 0;
     bool asked = false;

@@ -2,8 +2,8 @@
 // What `etcdlab lab` does: hands labs out (hand-out.cc), and marks one student's work or a class'.
 #pragma once
 
+#include "analysis/batch/simulator.h"
 #include "analysis/lab/lab.h"
-#include "analysis/results/simulation.h"
 
 #include <functional>
 #include <string>
@@ -23,7 +23,7 @@ struct LabOptions
     bool why = false; //!< tell reasons at once
     std::string all;  //!< a directory with one of each student
     std::string csv;
-    Simulation simulate;
+    Simulator simulator;
     /// Makes the page with a student's scenario and task; empty: none is wanted.
     std::function<std::string(const Scenario&, const nlohmann::ordered_json& task)> page;
 

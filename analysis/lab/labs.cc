@@ -158,16 +158,10 @@ LabSummary(RunResult result)
 }
 
 /// Summaries of runs that were made for values. Equal scenarios share one.
-struct StudentsLab::Measured
-{
-    std::map<std::string, Json> summaries; //!< by effective scenario
-};
-
-StudentsLab::StudentsLab(const Lab& lab, const std::string& student, Simulation simulate)
+StudentsLab::StudentsLab(const Lab& lab, const std::string& student, Simulator simulator)
     : m_lab(lab),
-      m_simulate(std::move(simulate)),
-      m_settings(lab.settings),
-      m_measured(std::make_unique<Measured>())
+      m_simulator(std::move(simulator)),
+      m_settings(lab.settings)
 {
     for (const auto& [name, values] : lab.vary)
     {
@@ -190,20 +184,20 @@ StudentsLab::StudentsLab(const Lab& lab, const std::string& student, Simulation 
     m_given = Json::parse(EffectiveScenario(Given()));
 }
 
-StudentsLab::~StudentsLab() = default;
-
 Scenario
 StudentsLab::Given() const
 {
     return ReadScenarioFile(m_lab.scenario, m_settings);
 }
 
-Json
-StudentsLab::Summarize(const Scenario& scenario) const
+const Json&
+StudentsLab::SummaryOf(const Scenario& scenario)
 {
-    auto result = m_simulate(scenario);
-    return m_lab.countsFailures ? LabSummary(std::move(result))
-                                : Json(SummaryJson(MakeSummary(result)));
+    return m_summaries.Get(scenario, [this](const Scenario& each) {
+        auto result = m_simulator.run(each);
+        return m_lab.countsFailures ? LabSummary(std::move(result))
+                                    : Json(SummaryJson(MakeSummary(result)));
+    });
 }
 
 Scenario
@@ -227,13 +221,7 @@ StudentsLab::Measure(const LabMeasurement& measurement)
 {
     const auto scenario = IsMeanLatency(measurement.at) ? Shortened(m_lab, ScenarioOf(measurement))
                                                         : ScenarioOf(measurement);
-    const auto [summary, added] =
-        m_measured->summaries.try_emplace(EffectiveScenario(scenario), nullptr);
-    if (added)
-    {
-        summary->second = Summarize(scenario);
-    }
-    auto value = ValueAt(summary->second, measurement.at);
+    auto value = ValueAt(SummaryOf(scenario), measurement.at);
     if (value.is_null())
     {
         throw InputError(m_lab.name + "/lab.json: a run of " + scenario.name +
@@ -334,7 +322,7 @@ StudentsLab::RunHandedIn(const Scenario& scenario, LabWork& work)
         {
             auto run = Shortened(m_lab, scenario);
             run.seed += i;
-            work.summaries.push_back(Summarize(run));
+            work.summaries.push_back(SummaryOf(run));
         }
     }
     catch (const RunError& error)

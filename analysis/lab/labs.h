@@ -2,11 +2,11 @@
 // Gives out labs and marks them. Each student has numbers of his own.
 #pragma once
 
+#include "analysis/batch/run-cache.h"
+#include "analysis/batch/simulator.h"
 #include "analysis/lab/lab-task.h"
-#include "analysis/results/simulation.h"
 
 #include <functional>
-#include <memory>
 #include <string>
 #include <vector>
 
@@ -30,8 +30,7 @@ class StudentsLab
   public:
     /// @param lab must outlive this object
     /// @param student any text; empty: the lab's own numbers
-    StudentsLab(const Lab& lab, const std::string& student, Simulation simulate);
-    ~StudentsLab();
+    StudentsLab(const Lab& lab, const std::string& student, Simulator simulator);
 
     /// The scenario to start from. @throws InputError
     Scenario Given() const;
@@ -68,19 +67,17 @@ class StudentsLab
                             const std::function<Scenario()>& scenario);
 
   private:
-    struct Measured;
-
-    nlohmann::json Summarize(const Scenario& scenario) const;
+    const nlohmann::json& SummaryOf(const Scenario& scenario);
     nlohmann::json Measure(const LabMeasurement& measurement);
     nlohmann::json Calculate(const std::string& formula);
     void RunHandedIn(const Scenario& scenario, LabWork& work);
 
     const Lab& m_lab;
-    Simulation m_simulate;
+    Simulator m_simulator;
     std::vector<std::string> m_settings;
     std::map<std::string, PlanValue> m_variables;
     nlohmann::json m_given;
-    std::unique_ptr<Measured> m_measured;
+    RunCache<nlohmann::json> m_summaries;
 };
 
 /**

@@ -25,10 +25,10 @@ class RunAsker
   public:
     using Question = std::optional<NextQuestion>;
 
-    RunAsker(const ReportedRun& run, const Simulation& whatIf)
+    RunAsker(const ReportedRun& run, const Simulator& simulator)
         : m_run(run),
           m_scenario(*run.scenario),
-          m_whatIf(whatIf),
+          m_simulator(simulator),
           m_outcomes(run.summary.facts.outcomes.value_or(Outcomes{})),
           m_subject(MainSubject({run.summary}))
     {
@@ -300,7 +300,7 @@ class RunAsker
         {
             return {};
         }
-        const auto result = m_whatIf(
+        const auto result = m_simulator.run(
             ReadScenarioText(EffectiveScenario(m_scenario), "what-if", {std::string(settings)...}));
         const auto summary = MakeSummary(result);
         return {{summary,
@@ -311,7 +311,7 @@ class RunAsker
 
     const ReportedRun& m_run;
     const Scenario& m_scenario;
-    const Simulation& m_whatIf;
+    const Simulator& m_simulator;
     Outcomes m_outcomes;
     Subject m_subject;
 };
@@ -319,7 +319,7 @@ class RunAsker
 } // namespace
 
 std::vector<NextQuestion>
-NextQuestions(const ReportedRun& run, const Simulation& whatIf)
+NextQuestions(const ReportedRun& run, const Simulator& simulator)
 {
     std::vector<NextQuestion> questions;
     for (const auto ask : {&RunAsker::LongestPhase,
@@ -339,7 +339,7 @@ NextQuestions(const ReportedRun& run, const Simulation& whatIf)
         }
         try
         {
-            if (auto question = (RunAsker(run, whatIf).*ask)())
+            if (auto question = (RunAsker(run, simulator).*ask)())
             {
                 questions.push_back(std::move(*question));
             }

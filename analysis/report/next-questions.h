@@ -2,8 +2,8 @@
 // The questions that a result raises, with their answers.
 #pragma once
 
+#include "analysis/batch/simulator.h"
 #include "analysis/report/reported-run.h"
-#include "analysis/results/simulation.h"
 
 #include <functional>
 #include <vector>
@@ -17,6 +17,6 @@ namespace etcdlab
  *
  * @throws Violation if such a simulation violates an invariant
  */
-std::vector<NextQuestion> NextQuestions(const ReportedRun& run, const Simulation& whatIf);
+std::vector<NextQuestion> NextQuestions(const ReportedRun& run, const Simulator& simulator);
 
 } // namespace etcdlab

@@ -234,7 +234,7 @@ ComparisonReport(const std::vector<ReportedRun>& runs,
 } // namespace
 
 Report
-RunsReport(const std::vector<ReportedRun>& runs, const Simulation& whatIf)
+RunsReport(const std::vector<ReportedRun>& runs, const Simulator& simulator)
 {
     if (runs.empty())
     {
@@ -245,7 +245,7 @@ RunsReport(const std::vector<ReportedRun>& runs, const Simulation& whatIf)
     auto report = sides.size() == 1 && sides[0].seeds.size() == 1
                       ? SingleReport(runs[0])
                       : ComparisonReport(runs, sides, answer);
-    report.next = NextQuestions(runs[answer.best], whatIf);
+    report.next = NextQuestions(runs[answer.best], simulator);
     report.nextOf = runs.size() > 1 ? SideName(sides, answer.best) : "";
     report.foot = FootOf(sides);
     return report;

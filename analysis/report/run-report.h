@@ -11,6 +11,6 @@ namespace etcdlab
 
 /// The same results give the same report. @param runs as JoinReplications leaves them
 /// @throws std::invalid_argument if there is none
-Report RunsReport(const std::vector<ReportedRun>& runs, const Simulation& whatIf);
+Report RunsReport(const std::vector<ReportedRun>& runs, const Simulator& simulator);
 
 } // namespace etcdlab

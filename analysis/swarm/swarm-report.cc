@@ -3,8 +3,6 @@
 
 #include "analysis/results/text.h"
 
-#include <nlohmann/json.hpp>
-
 #include <algorithm>
 #include <charconv>
 #include <stdexcept>
@@ -14,8 +12,6 @@ namespace etcdlab
 
 namespace
 {
-
-using OrderedJson = nlohmann::ordered_json;
 
 std::string
 Indented(const std::string& text)
@@ -48,65 +44,7 @@ ParseSeed(std::string_view text, std::string_view all)
     return seed;
 }
 
-/// Checks the type: OrderedJson::get converts any number to an integer, even if it does not fit.
-std::uint64_t
-Count(const OrderedJson& json)
-{
-    if (!json.is_number_unsigned())
-    {
-        throw std::runtime_error("expected a world's result, found no count in " + json.dump());
-    }
-    return json;
-}
-
 } // namespace
-
-std::string
-WriteSwarmResult(const SwarmResult& result)
-{
-    OrderedJson violations = OrderedJson::array();
-    for (const auto& finding : result.violations)
-    {
-        violations.push_back({{"rule", finding.rule}, {"what", finding.what}});
-    }
-    const OrderedJson json{{"seed", result.seed},
-                           {"violations", violations},
-                           {"undecided", result.undecided},
-                           {"broken", result.broken},
-                           {"faults", result.faults},
-                           {"simulated_s", result.simulatedSeconds},
-                           {"coverage", result.coverage}};
-    return json.dump(-1, ' ', false, OrderedJson::error_handler_t::replace);
-}
-
-SwarmResult
-ReadSwarmResult(std::string_view text)
-{
-    try
-    {
-        const auto json = OrderedJson::parse(text);
-        SwarmResult result;
-        result.seed = Count(json.at("seed"));
-        for (const auto& finding : json.at("violations"))
-        {
-            result.violations.push_back({finding.at("rule"), finding.at("what")});
-        }
-        result.undecided = json.at("undecided").get<std::vector<std::string>>();
-        result.broken = json.at("broken");
-        result.faults = json.at("faults");
-        result.simulatedSeconds = json.at("simulated_s");
-        for (const auto& [what, times] :
-             json.at("coverage").get<std::map<std::string, OrderedJson>>())
-        {
-            result.coverage[what] = Count(times);
-        }
-        return result;
-    }
-    catch (const OrderedJson::exception& error)
-    {
-        throw std::runtime_error(std::string("expected a world's result, found ") + error.what());
-    }
-}
 
 const std::vector<std::string>&
 CoverageNames()

@@ -2,6 +2,7 @@
 // Collects and reports the results of the swarm's worlds.
 #pragma once
 
+#include "analysis/batch/simulator.h"
 #include "analysis/check/judgement.h"
 
 #include <cstdint>
@@ -12,30 +13,6 @@
 
 namespace etcdlab
 {
-
-struct SwarmResult
-{
-    std::uint64_t seed = 0;
-    std::vector<check::Finding> violations;
-    std::vector<std::string> undecided; //!< keys without a verdict
-    std::string broken;                 //!< why the run did not finish; empty if it did
-    std::string faults;                 //!< a table of the world's faults; empty if it has passed
-    double simulatedSeconds = 0;
-    std::map<std::string, std::uint64_t>
-        coverage; //!< how often each event happened: CoverageNames, and "fault: TYPE"
-
-    bool Passed() const
-    {
-        return violations.empty() && undecided.empty() && broken.empty();
-    }
-
-    bool operator==(const SwarmResult&) const = default;
-};
-
-/// Convert a result to text, to send it to another process.
-std::string WriteSwarmResult(const SwarmResult& result);
-/// @throws std::runtime_error if the text does not come from WriteSwarmResult
-SwarmResult ReadSwarmResult(std::string_view text);
 
 /// The names of counted events without faults, in the order of the report.
 const std::vector<std::string>& CoverageNames();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/swarm/swarm.h"
 
-#include "analysis/process/worker-pool.h"
+#include "analysis/batch/batch.h"
 #include "analysis/swarm/random-world.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/file.h"
@@ -13,19 +13,28 @@
 namespace etcdlab
 {
 
+namespace check
+{
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Finding, rule, what)
+}
+
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(
+    SwarmResult, seed, violations, undecided, broken, faults, simulatedSeconds, coverage)
+
 namespace
 {
 
 SwarmResult
-ResultOf(std::uint64_t seed, const TaskResult& task)
+ResultOf(std::uint64_t seed, const TaskOutcome& task)
 {
-    SwarmResult result;
-    if (task.failure.empty())
+    if (task.IsOk())
     {
-        return ReadSwarmResult(task.output);
+        return nlohmann::json(task.value).get<SwarmResult>();
     }
+    SwarmResult result;
     result.seed = seed;
-    result.broken = "the process that simulated it " + task.failure;
+    result.broken = "the process that simulated it " + task.reason +
+                    (task.lastError.empty() ? "" : ": " + task.lastError);
     return result;
 }
 
@@ -54,7 +63,7 @@ Save(const std::filesystem::path& directory, std::uint64_t seed)
 } // namespace
 
 void
-Swarm(const SwarmOptions& options, const std::function<SwarmResult(std::uint64_t)>& judge)
+Swarm(const SwarmOptions& options, const Simulator& simulator)
 {
     const auto [firstSeed, lastSeed] = ParseSeeds(options.seeds);
     const auto seed = [first = firstSeed](std::size_t task) { return first + task; };
@@ -66,12 +75,14 @@ Swarm(const SwarmOptions& options, const std::function<SwarmResult(std::uint64_t
                  MissingDirectories::MADE);
     }
     SwarmTotals totals;
-    RunInProcesses(
+    RunBatch(
         lastSeed - firstSeed + 1,
-        options.jobs,
-        {.seconds = options.limit},
-        [&](std::size_t task) { return WriteSwarmResult(judge(seed(task))); },
-        [&](std::size_t task, const TaskResult& done) {
+        {.jobs = options.jobs, .seconds = options.limit},
+        [&](std::size_t task) {
+            return nlohmann::ordered_json(
+                nlohmann::json(simulator.checkRandomScenario(seed(task))));
+        },
+        [&](std::size_t task, const TaskOutcome& done) {
             const auto result = ResultOf(seed(task), done);
             totals.Add(result);
             std::cout << Describe(result) << std::flush;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/sweep/possible-figures.h"
 
+#include "analysis/batch/progress.h"
 #include "analysis/results/result-key.h"
 #include "analysis/results/summary.h"
-#include "analysis/sweep/progress.h"
 #include "helper/scenario/document.h"
 #include "model/base/contains.h"
 #include "model/etcd/wire/replay-log.h"
@@ -181,7 +181,7 @@ PossibleFigures::Has(const std::string& kind, const std::string& name)
     {
         return true;
     }
-    SweepProgress progress("looking for " + name, m_looked, "points");
+    BatchProgress progress("looking for " + name, m_looked, "points");
     while (!Contains(m_names[kind], name) && m_looked < m_count)
     {
         const auto scenario = m_scenario(m_looked++);

@@ -2,6 +2,7 @@
 // A run's row in the results of a sweep.
 #pragma once
 
+#include "analysis/batch/task.h"
 #include "analysis/results/text.h"
 #include "analysis/sweep/schedule.h"
 
@@ -12,33 +13,6 @@
 
 namespace etcdlab
 {
-
-/// How a run ended. Only OK runs have results.
-enum class RunStatus
-{
-    OK,
-    FAILED,   //!< it could not finish
-    VIOLATED, //!< it broke a promise of Raft, or of etcd to its clients
-    CRASHED,  //!< its process crashed
-    TIMEOUT,  //!< it took longer than the plan allows
-    MEMORY    //!< it needed more memory than the plan allows
-};
-
-/// The names in files.
-NLOHMANN_JSON_SERIALIZE_ENUM(RunStatus,
-                             {{RunStatus::FAILED,
-                               "failed"}, // also what is read from an unknown name
-                              {RunStatus::OK, "ok"},
-                              {RunStatus::VIOLATED, "violated"},
-                              {RunStatus::CRASHED, "crashed"},
-                              {RunStatus::TIMEOUT, "timeout"},
-                              {RunStatus::MEMORY, "memory"}})
-
-inline std::string
-NameOf(RunStatus status)
-{
-    return nlohmann::json(status);
-}
 
 /// Whether a run's new result takes the place of an earlier one. It does not if it says less.
 bool Replaces(RunStatus now, RunStatus earlier);

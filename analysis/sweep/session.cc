@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/batch/batch.h"
+#include "analysis/batch/progress.h"
 #include "analysis/process/interruption.h"
-#include "analysis/process/worker-pool.h"
-#include "analysis/sweep/progress.h"
 #include "analysis/sweep/sweep.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/units.h"
@@ -17,79 +17,63 @@ namespace
 
 using Json = nlohmann::json;
 
-/// Convert a row to text, to send it from the simulating process to the parent: a line of JSON,
-/// then the kept files as they are.
-std::string
+/// What a worker sends of a row. The rest is known before the run.
+nlohmann::ordered_json
 Packed(const RunRow& row)
 {
-    Json json = {{"status", row.status},
-                 {"message", row.message},
-                 {"metrics", row.metrics},
-                 {"kept", Json::object()},
-                 {"scenario", row.scenario}};
+    auto lacks = nlohmann::ordered_json::array();
     for (const auto& [metric, cell] : row.empty)
     {
-        json["lacks"][std::to_string(metric)] = cell.message;
+        lacks.push_back({metric, cell.message});
     }
-    std::string files;
-    for (const auto& [name, content] : row.kept)
-    {
-        json["kept"][name] = content.size();
-        files += content;
-    }
-    return json.dump(-1, ' ', false, Json::error_handler_t::replace) + "\n" + files;
+    return {{"status", row.status},
+            {"message", row.message},
+            {"metrics", nlohmann::ordered_json(Json(row.metrics))},
+            {"lacks", lacks},
+            {"kept", row.kept},
+            {"scenario", row.scenario}};
 }
 
 RunRow
-RowOf(const Sweep& sweep, RunKey run, const TaskResult& result)
+RowOf(const Sweep& sweep, RunKey run, const TaskOutcome& outcome)
 {
     auto row = sweep.OutlineOf(run);
-    row.wall = result.seconds;
-    if (result.end == TaskResult::End::DONE)
+    row.wall = outcome.seconds;
+    if (outcome.IsOk())
     {
-        auto at = result.output.find('\n') + 1;
-        const auto json = Json::parse(std::string_view(result.output).substr(0, at));
-        row.status = json.at("status");
-        row.message = json.at("message");
-        row.metrics = json.at("metrics").get<std::vector<Json>>();
-        row.scenario = json.at("scenario");
-        for (const auto& [name, size] : json.at("kept").items())
+        const auto& packed = outcome.value;
+        row.status = packed.at("status");
+        row.message = packed.at("message");
+        row.metrics = Json(packed.at("metrics")).get<std::vector<Json>>();
+        row.kept = packed.at("kept").get<std::map<std::string, std::string>>();
+        row.scenario = packed.at("scenario");
+        for (const auto& lack : packed.at("lacks"))
         {
-            row.kept[name] = result.output.substr(at, size);
-            at += size.get<std::size_t>();
-        }
-        const auto lacks = json.value("lacks", Json::object());
-        for (const auto& [metric, message] : lacks.items())
-        {
-            row.empty[std::stoul(metric)] = {RunStatus::OK, message};
+            row.empty[lack.at(0)] = {RunStatus::OK, lack.at(1)};
         }
         return row;
     }
+    row.status = outcome.status;
     row.scenario = HashOf(EffectiveScenario(sweep.ScenarioOf(run)));
-    row.message = result.failure;
-    switch (result.end)
+    switch (outcome.status)
     {
-    case TaskResult::End::TIMED_OUT:
-        row.status = RunStatus::TIMEOUT;
+    case RunStatus::TIMEOUT:
         row.message = "took longer than " + std::to_string(sweep.plan.timeLimit) + " s";
         break;
-    case TaskResult::End::OUT_OF_MEMORY:
-        row.status = RunStatus::MEMORY;
+    case RunStatus::MEMORY:
         row.message = "needed more memory than " + Format(ByteSize{sweep.plan.memoryLimit});
         break;
     default:
-        row.status = RunStatus::CRASHED;
-        row.message += result.complaint.empty() ? "" : ": " + result.complaint;
+        row.message = outcome.reason + (outcome.lastError.empty() ? "" : ": " + outcome.lastError);
     }
     return row;
 }
 
-ProcessRules
-RulesOf(const SweepPlan& plan)
+BatchOptions
+BatchOf(const SweepPlan& plan, std::size_t jobs)
 {
-    return {.seconds = static_cast<unsigned>(plan.timeLimit),
-            .memory = plan.memoryLimit,
-            .silent = true};
+    return {
+        .jobs = jobs, .seconds = static_cast<unsigned>(plan.timeLimit), .memory = plan.memoryLimit};
 }
 
 /// A session: the runs that are left, and the processes that do them.
@@ -100,8 +84,7 @@ class Session
         : m_sweep(sweep),
           m_options(options),
           m_store(store),
-          m_schedule(sweep.plan, options.shard),
-          m_pool(RulesOf(sweep.plan), [this](auto task) { return Simulate(m_running.at(task)); })
+          m_schedule(sweep.plan, options.shard)
     {
         for (const auto& row : store.Rows())
         {
@@ -117,30 +100,24 @@ class Session
     {
         CheckWhatIsLeft();
         const Interruption interruption;
-        SweepProgress progress(m_options.title, m_counts.earlier);
-        for (;;)
-        {
-            while (m_pool.Size() < m_options.jobs && StartShare())
-            {
-            }
-            if (m_pool.Size() == 0)
-            {
-                break;
-            }
-            constexpr int MILLISECONDS = 500; // between checks of the time and of Ctrl-C
-            for (const auto& [task, result] : m_pool.Wait(MILLISECONDS))
-            {
-                Count(m_store.Put(RowOf(m_sweep, m_running.at(task), result)));
-                m_running.erase(task);
-            }
-            if (Interruption::WasAsked())
-            {
-                throw Interrupted("interrupted: " + std::to_string(m_schedule.Ended()) + " of " +
-                                  std::to_string(m_schedule.Known()) +
-                                  " runs are kept; the same command goes on");
-            }
-            progress.Show(m_schedule.Ended(), m_schedule.Known(), m_counts.failed);
-        }
+        BatchProgress progress(m_options.title, m_counts.earlier);
+        const TaskQueue queue{
+            .next = [this] { return StartNext(); },
+            .waiting =
+                [this] { return m_schedule.Known() - m_schedule.Ended() - m_running.size(); },
+            .take =
+                [this](std::size_t task, const TaskOutcome& outcome) {
+                    Count(m_store.Put(RowOf(m_sweep, m_running.at(task), outcome)));
+                    m_running.erase(task);
+                },
+            .poll =
+                [&] {
+                    StopIfInterrupted();
+                    progress.Show(m_schedule.Ended(), m_schedule.Known(), m_counts.failed);
+                }};
+        RunQueue(queue, BatchOf(m_sweep.plan, m_options.jobs), [this](std::size_t task) {
+            return Packed(m_options.simulate(m_sweep, m_running.at(task)));
+        });
         m_counts.ended = m_schedule.Ended();
         return m_counts;
     }
@@ -159,32 +136,26 @@ class Session
         }
     }
 
-    std::string Simulate(RunKey run) const
+    /// Number the schedule's next run as a task.
+    std::optional<std::size_t> StartNext()
     {
-        return Packed(m_options.simulate(m_sweep, run));
+        const auto run = m_schedule.Next();
+        if (!run)
+        {
+            return std::nullopt;
+        }
+        m_running[m_started] = *run;
+        return m_started++;
     }
 
-    /// Start a process with some of the next runs. @return false if there are none
-    bool StartShare()
+    void StopIfInterrupted() const
     {
-        const auto left = m_schedule.Known() - m_schedule.Ended() - m_running.size();
-        std::deque<std::size_t> tasks;
-        for (auto share = m_pool.Share(left, m_options.jobs); share > 0; --share)
+        if (Interruption::WasAsked())
         {
-            const auto run = m_schedule.Next();
-            if (!run)
-            {
-                break;
-            }
-            m_running[m_started] = *run;
-            tasks.push_back(m_started++);
+            throw Interrupted("interrupted: " + std::to_string(m_schedule.Ended()) + " of " +
+                              std::to_string(m_schedule.Known()) +
+                              " runs are kept; the same command goes on");
         }
-        const bool any = !tasks.empty();
-        if (any)
-        {
-            m_pool.Start(std::move(tasks));
-        }
-        return any;
     }
 
     void Count(const RunRow& row)
@@ -201,7 +172,6 @@ class Session
     const SweepOptions& m_options;
     SweepStore& m_store;
     SweepSchedule m_schedule;
-    ProcessPool m_pool;
     std::map<std::size_t, RunKey> m_running;
     std::size_t m_started = 0;
     SweepCounts m_counts;
@@ -221,15 +191,15 @@ RunAgain(const Sweep& sweep,
          const SweepOptions& options,
          const std::function<bool(std::size_t, const RunRow&)>& take)
 {
-    SweepProgress progress("repeating", 0);
-    RunInProcesses(
+    auto batch = BatchOf(sweep.plan, options.jobs);
+    batch.title = "repeating";
+    batch.logsProgress = true;
+    RunBatch(
         runs.size(),
-        options.jobs,
-        RulesOf(sweep.plan),
+        batch,
         [&](std::size_t number) { return Packed(options.simulate(sweep, runs[number])); },
-        [&](std::size_t number, const TaskResult& result) {
-            progress.Show(number + 1, runs.size(), 0);
-            return take(number, RowOf(sweep, runs[number], result));
+        [&](std::size_t number, const TaskOutcome& outcome) {
+            return take(number, RowOf(sweep, runs[number], outcome));
         });
 }
 

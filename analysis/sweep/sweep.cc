@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/sweep/sweep.h"
 
+#include "analysis/batch/progress.h"
 #include "analysis/sweep/possible-figures.h"
-#include "analysis/sweep/progress.h"
 #include "helper/scenario/layers.h"
 #include "helper/scenario/plan-reader.h"
 #include "helper/scenario/read-scenario.h"
@@ -36,7 +36,7 @@ Sweep::ScenarioOf(RunKey run) const
 void
 Sweep::CheckPoints(Shard shard) const
 {
-    SweepProgress progress("checking", 0, "points");
+    BatchProgress progress("checking", 0, "points");
     for (std::size_t point = 0; point < plan.points.size(); ++point)
     {
         if (shard.Has(point))

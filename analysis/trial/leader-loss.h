@@ -2,7 +2,7 @@
 // Measures how long a cluster needs to recover from the sudden death of its leader.
 #pragma once
 
-#include "analysis/trust/trust-trials.h"
+#include "analysis/batch/simulator.h"
 
 #include <cstdint>
 

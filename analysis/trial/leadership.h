@@ -2,7 +2,7 @@
 // Measures whether a cluster without load keeps its leader.
 #pragma once
 
-#include "analysis/trust/trust-trials.h"
+#include "analysis/batch/simulator.h"
 
 #include <cstdint>
 

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/trust/observe.h"
 
-#include "analysis/process/progress-line.h"
-#include "analysis/results/headline.h"
+#include "analysis/batch/progress.h"
 #include "analysis/results/summary.h"
 #include "analysis/trust/trust-page.h"
 #include "helper/scenario/read-scenario.h"
@@ -33,9 +32,9 @@ InSeconds(std::vector<Duration> samples)
 
 } // namespace
 
-Observatory::Observatory(std::uint64_t trials, TrustTrials simulate)
+Observatory::Observatory(std::uint64_t trials, Simulator simulator)
     : m_trials(trials),
-      m_simulate(std::move(simulate))
+      m_simulator(std::move(simulator))
 {
 }
 
@@ -51,58 +50,49 @@ Observatory::Read(const Observation& observation) const
 const nlohmann::json&
 Observatory::Observe(const Observation& observation)
 {
-    auto found = m_seen.find(observation);
-    if (found == m_seen.end())
-    {
-        found = m_seen.emplace(observation, Make(observation)).first;
-    }
-    return found->second;
-}
-
-nlohmann::json
-Observatory::Make(const Observation& observation)
-{
     if (observation.kind == "run")
     {
-        return SummaryJson(MakeSummary(m_simulate.run(Read(observation))));
+        return m_summaries.Get(Read(observation), [this](const Scenario& scenario) {
+            return nlohmann::json(SummaryJson(MakeSummary(m_simulator.run(scenario))));
+        });
     }
     if (observation.kind == "leader-loss")
     {
-        std::vector<Duration> leader;
-        std::vector<Duration> write;
-        for (const auto& loss : LeaderLosses(observation))
-        {
-            leader.push_back(loss.toLeader);
-            write.push_back(loss.toWrite);
-        }
-        return {{"to_leader_s", InSeconds(std::move(leader))},
-                {"to_write_s", InSeconds(std::move(write))}};
+        return m_failovers.Get(Read(observation), [this](const Scenario& scenario) {
+            std::vector<Duration> leader;
+            std::vector<Duration> write;
+            for (const auto& loss : LeaderLosses(scenario))
+            {
+                leader.push_back(loss.toLeader);
+                write.push_back(loss.toWrite);
+            }
+            return nlohmann::json{{"to_leader_s", InSeconds(std::move(leader))},
+                                  {"to_write_s", InSeconds(std::move(write))}};
+        });
     }
     throw std::invalid_argument("nothing can be observed by the name of \"" + observation.kind +
                                 "\": known are leader-loss, run");
 }
 
 const std::vector<LeaderLoss>&
-Observatory::LeaderLosses(const Observation& observation)
+Observatory::LeaderLosses(const Scenario& scenario)
 {
-    auto& losses = m_losses[observation];
-    if (losses.empty())
-    {
-        const auto scenario = Read(observation);
-        ProgressLine line("killing leaders");
+    return m_losses.Get(scenario, [this](const Scenario& each) {
+        std::vector<LeaderLoss> losses;
+        BatchProgress progress("killing leaders", 0, "trials", false);
         for (std::uint64_t seed = 1; seed <= m_trials; ++seed)
         {
-            losses.push_back(m_simulate.killLeader(scenario, seed));
-            line.Show(std::to_string(seed) + " of " + SpokenCount(m_trials, "trial"));
+            losses.push_back(m_simulator.killLeader(each, seed));
+            progress.Show(seed, m_trials, 0);
         }
-    }
-    return losses;
+        return losses;
+    });
 }
 
 const std::vector<LeaderLoss>&
 Observatory::LeaderLosses(const std::string& version)
 {
-    return LeaderLosses(Observation{"leader-loss", "lan", {"member.version=" + version}});
+    return LeaderLosses(Read({"leader-loss", "lan", {"member.version=" + version}}));
 }
 
 std::vector<Leadership>
@@ -111,12 +101,12 @@ Observatory::Leaderships(const std::string& version, Duration rtt) const
     std::vector<Leadership> all;
     for (std::uint64_t seed = 1; seed <= ELECTION_SEEDS; ++seed)
     {
-        all.push_back(m_simulate.watchLeadership(Read({"run",
-                                                       "election-rtt",
-                                                       {"member.version=" + version,
-                                                        "default_link.rtt=" + Format(rtt),
-                                                        "seed=" + std::to_string(seed)}}),
-                                                 ELECTION_TIME));
+        all.push_back(m_simulator.watchLeadership(Read({"run",
+                                                        "election-rtt",
+                                                        {"member.version=" + version,
+                                                         "default_link.rtt=" + Format(rtt),
+                                                         "seed=" + std::to_string(seed)}}),
+                                                  ELECTION_TIME));
     }
     return all;
 }

@@ -2,11 +2,11 @@
 // Simulates the observations that reference figures are compared with.
 #pragma once
 
+#include "analysis/batch/run-cache.h"
+#include "analysis/batch/simulator.h"
 #include "analysis/results/reference.h"
-#include "analysis/trust/trust-trials.h"
 
 #include <cstdint>
-#include <map>
 #include <string>
 #include <vector>
 
@@ -18,7 +18,7 @@ class Observatory
 {
   public:
     /// @param trials how often a leader is killed
-    Observatory(std::uint64_t trials, TrustTrials simulate);
+    Observatory(std::uint64_t trials, Simulator simulator);
 
     /**
      * Returns, depending on the kind of observation:
@@ -38,13 +38,13 @@ class Observatory
 
   private:
     Scenario Read(const Observation& observation) const;
-    nlohmann::json Make(const Observation& observation);
-    const std::vector<LeaderLoss>& LeaderLosses(const Observation& observation);
+    const std::vector<LeaderLoss>& LeaderLosses(const Scenario& scenario);
 
     std::uint64_t m_trials;
-    TrustTrials m_simulate;
-    std::map<Observation, nlohmann::json> m_seen;
-    std::map<Observation, std::vector<LeaderLoss>> m_losses;
+    Simulator m_simulator;
+    RunCache<nlohmann::json> m_summaries;
+    RunCache<std::vector<LeaderLoss>> m_losses;
+    RunCache<nlohmann::json> m_failovers; //!< The statistics of m_losses.
 };
 
 /// The page "How far to trust it", of the shipped reference files.

@@ -24,10 +24,10 @@ IsOfferedRate(const ReferenceFigure& figure)
 } // namespace
 
 MeasuredCluster
-SimulateMeasured(const std::filesystem::path& path, const TrustTrials& simulate)
+SimulateMeasured(const std::filesystem::path& path, const Simulator& simulator)
 {
     MeasuredCluster cluster{ReadReference(path)};
-    Observatory observatory(1, simulate);
+    Observatory observatory(1, simulator);
     const auto observe = [&](Observation& run) {
         if (run.scenario.ends_with(".json")) // others are shipped
         {

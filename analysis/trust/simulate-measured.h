@@ -2,8 +2,8 @@
 // Simulates what was measured on a cluster.
 #pragma once
 
+#include "analysis/batch/simulator.h"
 #include "analysis/compare/measured-cluster.h"
-#include "analysis/trust/trust-trials.h"
 
 #include <filesystem>
 
@@ -12,6 +12,6 @@ namespace etcdlab
 
 /// @param path CLUSTER.measured.json, as `import` writes it
 /// @throws InputError, RunError
-MeasuredCluster SimulateMeasured(const std::filesystem::path& path, const TrustTrials& simulate);
+MeasuredCluster SimulateMeasured(const std::filesystem::path& path, const Simulator& simulator);
 
 } // namespace etcdlab

@@ -2,8 +2,8 @@
 // Writes the page "How far to trust it" (analysis/trust/how-far-to-trust-it.md).
 #pragma once
 
+#include "analysis/batch/simulator.h"
 #include "analysis/results/reference.h"
-#include "analysis/trust/trust-trials.h"
 
 #include <functional>
 #include <string>

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// Whatever stands in a summary.json, or in what a world of the swarm hands over, reading it gives a summary or the
-// error that the reader promises; and what was read can be written and read again.
+// Whatever stands in a summary.json, reading it gives a summary or the error that the reader promises; and what was read
+// can be written and read again.
 #include "analysis/results/summary.h"
-#include "analysis/swarm/swarm-report.h"
 
 #include <cstdint>
 #include <cstdlib>
@@ -21,13 +20,6 @@ LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
         }
     }
     catch (const FileError&)
-    {
-    }
-    try
-    {
-        Describe(ReadSwarmResult(text));
-    }
-    catch (const std::runtime_error&)
     {
     }
     return 0;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // A class: it gets its labs from a list of names, and the table has each student right.
 #include "analysis/lab/handed-in.h"
-#include "analysis/run/run-scenario.h"
+#include "analysis/trial/ns3-simulator.h"
 #include "model/base/table.h"
 #include "test/system/program-fixture.h"
 
@@ -18,7 +18,7 @@ class LabClass : public ProgramFixture
     {
         const auto labs = ReadLabs("");
         const auto& lab = FindLab(labs, "2");
-        StudentsLab own(lab, DrawnFrom(student, word), RunUnwatched);
+        StudentsLab own(lab, DrawnFrom(student, word), Ns3Simulator());
         nlohmann::json answers;
         for (const auto& mark : lab.marks)
         {

@@ -97,7 +97,7 @@ TEST_P(Labs, FitEachStudent)
     for (int i = 0; i < 20; ++i)
     {
         const auto student = "s" + std::to_string(i);
-        StudentsLab own(lab, student, [](const auto& scenario) { return RunScenario(scenario); });
+        StudentsLab own(lab, student, {.run = RunUnwatched});
         const auto name = std::string("of-") + student;
         fs::create_directories(m_directory / name);
         for (const auto& [file, text] : own.Files({}))

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The shipped plans say what the documents say they say.
-#include "analysis/trial/simulate-run.h"
+#include "analysis/sweep/simulate-run.h"
+#include "analysis/trial/ns3-simulator.h"
 #include "test/system/files.h"
 
 #include <gtest/gtest.h>
@@ -45,7 +46,8 @@ TEST(SweepPlans, LeaderOrProxyIsAsCalculatedByHand)
     const TemporaryDirectory directory;
     const auto sweep = ReadSweep(PLANS / "leader-or-proxy.json");
     SweepStore store(directory.Path() / "a.db", sweep.plan, sweep.scenario);
-    const auto counts = RunSweep(sweep, {.jobs = 2, .simulate = SimulateRun}, store);
+    const auto counts =
+        RunSweep(sweep, {.jobs = 2, .simulate = SimulationOfRuns(Ns3Simulator())}, store);
     EXPECT_EQ(counts.ended, 54U);
     EXPECT_EQ(counts.failed, 0U);
     std::map<std::string, double> measured;
@@ -79,7 +81,9 @@ TEST(SweepPlans, ClientsAreAsCalculatedByHand)
     const TemporaryDirectory directory;
     const auto sweep = ReadSweep(PLANS / "clients.json");
     SweepStore store(directory.Path() / "a.db", sweep.plan, sweep.scenario);
-    ASSERT_EQ(RunSweep(sweep, {.jobs = 2, .simulate = SimulateRun}, store).ended, 12U);
+    ASSERT_EQ(
+        RunSweep(sweep, {.jobs = 2, .simulate = SimulationOfRuns(Ns3Simulator())}, store).ended,
+        12U);
     for (const auto& row : store.Rows())
     {
         const auto& values = sweep.plan.points[row.key.point].values;
@@ -108,7 +112,7 @@ TEST(SweepPlans, WhatMattersIsASaltelliDesign)
 {
     const auto sweep = ReadSweep(PLANS / "what-matters.json");
     EXPECT_EQ(sweep.plan.points.size(), 63U * 7);
-    EXPECT_EQ(RunOnce(sweep, {100, 0}, SimulateRun).status, RunStatus::OK);
+    EXPECT_EQ(RunOnce(sweep, {100, 0}, SimulationOfRuns(Ns3Simulator())).status, RunStatus::OK);
 }
 
 } // namespace

@@ -2,7 +2,7 @@
 // Every measured figure against its simulation, and the page that tells of them: analysis/trust/how-far-to-trust-it.md holds
 // the tables that `etcdlab trust` prints. After a change of figures: test/renew.sh.
 #include "analysis/run/run-scenario.h"
-#include "analysis/trial/in-worlds.h"
+#include "analysis/trial/ns3-simulator.h"
 #include "analysis/trust/observe.h"
 #include "analysis/trust/trust-page.h"
 #include "helper/scenario/read-scenario.h"
@@ -99,7 +99,7 @@ class ReferenceFigures : public testing::TestWithParam<NamedGroup>
 
 TEST_P(ReferenceFigures, AreMetWithinTheirTolerances)
 {
-    Observatory observatory(TRIALS, TrustTrialsInWorlds());
+    Observatory observatory(TRIALS, Ns3Simulator());
     ExpectMet(GetParam().group, observatory);
 }
 
@@ -135,7 +135,7 @@ class LeaderLossTrials : public testing::TestWithParam<std::string>
 // Of 1000 trials a share of p comes out within 4 sqrt(p (1 - p) / 1000).
 TEST_P(LeaderLossTrials, AreDistributedAsTheTimersSay)
 {
-    Observatory observatory(TRIALS, TrustTrialsInWorlds());
+    Observatory observatory(TRIALS, Ns3Simulator());
     const auto& version = GetParam();
     const auto& trials = observatory.LeaderLosses(version);
     ASSERT_EQ(trials.size(), TRIALS);
@@ -195,7 +195,7 @@ class ElectionRtt : public testing::TestWithParam<std::string>
 
 TEST_P(ElectionRtt, IsToldByThePage)
 {
-    const Observatory observatory(TRIALS, TrustTrialsInWorlds());
+    const Observatory observatory(TRIALS, Ns3Simulator());
     std::vector<std::pair<Duration, std::vector<Leadership>>> byRtt;
     for (const auto rtt : TrustRoundTrips())
     {
@@ -249,7 +249,7 @@ class ElectionThreshold : public testing::TestWithParam<RttCase>
 TEST_P(ElectionThreshold, IsWhereTheDerivationPutsIt)
 {
     const auto& [version, rtt, fate] = GetParam();
-    const Observatory observatory(TRIALS, TrustTrialsInWorlds());
+    const Observatory observatory(TRIALS, Ns3Simulator());
     for (const auto& seen : observatory.Leaderships(version, rtt))
     {
         switch (fate)

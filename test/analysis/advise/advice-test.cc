@@ -228,8 +228,8 @@ TEST(Advice, DoesNotHideAViolationInATrialOfMessageOrder)
         R"({"default_link": {"rtt": "50ms"}, "member": {"version": "3.7"}})", "wide");
     const auto violates = [](const Scenario&) -> RunResult { throw Violation("two leaders"); };
     const auto fails = [](const Scenario&) -> RunResult { throw RunError("no leader"); };
-    EXPECT_THROW(MessageOrderWarning(wide, violates), Violation);
-    EXPECT_EQ(MessageOrderWarning(wide, fails), "");
+    EXPECT_THROW(MessageOrderWarning(wide, {violates}), Violation);
+    EXPECT_EQ(MessageOrderWarning(wide, {fails}), "");
 }
 
 } // namespace

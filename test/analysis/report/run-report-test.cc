@@ -37,7 +37,7 @@ TEST(RunsReport, KeepsNamesAsText)
 {
     const std::string name = "</script><b>";
     const auto page = ReportHtml(
-        RunsReport({MadeRun().Strike({"crash", name, 5s, {}}).Reported(name)}, NoWhatIf));
+        RunsReport({MadeRun().Strike({"crash", name, 5s, {}}).Reported(name)}, {NoWhatIf}));
     EXPECT_EQ(page.find(name), std::string::npos);
     EXPECT_NE(page.find("<h1>&lt;/script&gt;&lt;b&gt; died, and writes went on.</h1>"),
               std::string::npos);
@@ -45,7 +45,7 @@ TEST(RunsReport, KeepsNamesAsText)
 
 TEST(RunsReport, OfNothingIsRefused)
 {
-    EXPECT_THROW(RunsReport({}, NoWhatIf), std::invalid_argument);
+    EXPECT_THROW(RunsReport({}, {NoWhatIf}), std::invalid_argument);
 }
 
 TEST(RunsReport, PairsRunsOfTheSameSeeds)
@@ -55,7 +55,7 @@ TEST(RunsReport, PairsRunsOfTheSameSeeds)
                         MadeRun().Reported("fast", 1),
                         slow.Reported("slow", 2),
                         MadeRun().Reported("fast", 2)};
-    auto report = RunsReport(JoinReplications(runs), NoWhatIf);
+    auto report = RunsReport(JoinReplications(runs), {NoWhatIf});
     EXPECT_EQ(report.about, "slow and fast, compared");
     EXPECT_EQ(report.chart["factor"], "2 times as fast");
     EXPECT_EQ(report.details[0].parts[0]["rows"][1],
@@ -119,18 +119,18 @@ TEST(NextQuestions, AreAnsweredByTheRunOfTheirCommand)
     const Simulation whatIf = [](const Scenario& changed) {
         return changed.proxy ? RunResult(MadeRun([](int) { return 40; })) : NoWhatIf(changed);
     };
-    const auto next = NextQuestions(run, whatIf);
+    const auto next = NextQuestions(run, {whatIf});
     ASSERT_EQ(next.size(), 1U);
     EXPECT_EQ(next[0].answer, "Yes. If it asks the leader, a write takes 40 ms instead of 80 ms.");
     EXPECT_EQ(next[0].command, "etcdlab run mine --set 'proxy={}' --out what-if");
     run.summary.facts.version = "0.1.0"; // two models are not compared
-    EXPECT_TRUE(NextQuestions(run, whatIf).empty());
+    EXPECT_TRUE(NextQuestions(run, {whatIf}).empty());
 }
 
 TEST(RunsReport, DoesNotHideAViolationInAWhatIfRun)
 {
     const auto violates = [](const Scenario&) -> RunResult { throw Violation("two leaders"); };
-    EXPECT_THROW(RunsReport({RunWithScenario(MadeRun())}, violates), Violation);
+    EXPECT_THROW(RunsReport({RunWithScenario(MadeRun())}, {violates}), Violation);
 }
 
 } // namespace

@@ -75,16 +75,6 @@ Bad()
     return result;
 }
 
-TEST(SwarmReport, GoesFromOneProcessToAnother)
-{
-    EXPECT_EQ(ReadSwarmResult(WriteSwarmResult(Bad())), Bad());
-    EXPECT_THROW(ReadSwarmResult("{\"seed\": 1}"), std::runtime_error);
-    EXPECT_THROW(ReadSwarmResult(""), std::runtime_error);
-    auto beyond = WriteSwarmResult(Bad());
-    beyond.replace(beyond.find("17"), 2, "1e99");
-    EXPECT_THROW(ReadSwarmResult(beyond), std::runtime_error);
-}
-
 TEST(SwarmReport, SaysWhatWasFoundInWhichFaultsAndHowToRepeatIt)
 {
     EXPECT_EQ(Describe(Bad()),

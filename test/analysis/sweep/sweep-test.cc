@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Sweeps: every run once, whatever happens to it, and the same rows however they came about.
+#include "analysis/batch/progress.h"
 #include "analysis/sweep/merge.h"
-#include "analysis/sweep/progress.h"
 #include "helper/scenario/read-scenario.h"
 #include "test/analysis/sweep/sweep-fixture.h"
 
@@ -395,7 +395,7 @@ TEST_F(SweepTest, CsvHasTheTable)
         "0,0,1,\"a,b\",1.5,failed,\"said \"\"no\"\"\",etcdlab run,0.25," ETCDLAB_VERSION ",h\n");
 }
 
-TEST(SweepProgress, SaysRateAndTimeLeftOfThisSession)
+TEST(BatchProgress, SaysRateAndTimeLeftOfThisSession)
 {
     EXPECT_EQ(ProgressText(512, 4000, 500, 3, 2),
               "12 %, 512 of 4000 runs, 6/s, 9:41 left, 3 failed");

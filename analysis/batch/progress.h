@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// Shows the progress of a sweep.
+// Shows the progress of many runs.
 #pragma once
+
+#include "analysis/process/progress-line.h"
 
 #include <chrono>
 #include <cstdint>
@@ -10,15 +12,16 @@ namespace etcdlab
 {
 
 /// Writes to standard error: a bar that is redrawn on a terminal, else a line every few seconds.
-class SweepProgress
+class BatchProgress
 {
   public:
     /// @param before how many runs ended in earlier sessions; they do not count for this one's rate
     /// @param things what is counted
-    SweepProgress(std::string title, std::uint64_t before, std::string things = "runs");
-    ~SweepProgress();
-    SweepProgress(const SweepProgress&) = delete;
-    SweepProgress& operator=(const SweepProgress&) = delete;
+    /// @param logs whether to print lines where there is no terminal
+    BatchProgress(std::string title,
+                  std::uint64_t before,
+                  std::string things = "runs",
+                  bool logs = true);
 
     void Show(std::uint64_t ended, std::uint64_t known, std::uint64_t failed);
 
@@ -28,8 +31,8 @@ class SweepProgress
     std::string m_title;
     std::string m_things;
     std::uint64_t m_before;
-    bool m_terminal;
-    bool m_shown = false;
+    bool m_logs;
+    ProgressLine m_line;
     Clock::time_point m_start;
     Clock::time_point m_last;
 };

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/trial/simulate-run.h"
+#include "analysis/sweep/simulate-run.h"
 
 #include "analysis/results/summary.h"
-#include "analysis/run/run-scenario.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/contains.h"
+#include "model/base/errors.h"
 
 #include <algorithm>
 
@@ -25,18 +25,16 @@ NeedsSamples(const SweepPlan& plan)
            });
 }
 
-} // namespace
-
 RunRow
-SimulateRun(const Sweep& sweep, RunKey run)
+SimulateRun(const Sweep& sweep, RunKey run, const Simulator& simulator)
 {
     auto row = sweep.OutlineOf(run);
     try
     {
         const auto scenario = sweep.ScenarioOf(run);
         row.scenario = HashOf(EffectiveScenario(scenario));
-        const bool samples = NeedsSamples(sweep.plan);
-        const auto result = RunScenario(scenario, {.samples = samples});
+        const auto result =
+            (NeedsSamples(sweep.plan) ? simulator.runWithSamples : simulator.run)(scenario);
         auto quantiles = QuantilesOf(sweep.plan.metrics);
         if (sweep.plan.keepsFigures)
         {
@@ -78,6 +76,15 @@ SimulateRun(const Sweep& sweep, RunKey run)
         row.message = error.what();
     }
     return row;
+}
+
+} // namespace
+
+SweepSimulation
+SimulationOfRuns(const Simulator& simulator)
+{
+    return
+        [simulator](const Sweep& sweep, RunKey run) { return SimulateRun(sweep, run, simulator); };
 }
 
 } // namespace etcdlab

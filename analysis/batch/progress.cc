@@ -1,51 +1,43 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/sweep/progress.h"
+#include "analysis/batch/progress.h"
 
 #include "analysis/results/text.h"
 
 #include <algorithm>
 #include <cstdio>
-#include <unistd.h>
 
 namespace etcdlab
 {
 
-SweepProgress::SweepProgress(std::string title, std::uint64_t before, std::string things)
+BatchProgress::BatchProgress(std::string title, std::uint64_t before, std::string things, bool logs)
     : m_title(std::move(title)),
       m_things(std::move(things)),
       m_before(before),
-      m_terminal(isatty(STDERR_FILENO) != 0),
+      m_logs(logs),
+      m_line(m_title),
       m_start(Clock::now()),
       m_last(m_start)
 {
 }
 
-SweepProgress::~SweepProgress()
-{
-    if (m_shown && m_terminal)
-    {
-        std::fputs("\r\033[K", stderr);
-    }
-}
-
 void
-SweepProgress::Show(std::uint64_t ended, std::uint64_t known, std::uint64_t failed)
+BatchProgress::Show(std::uint64_t ended, std::uint64_t known, std::uint64_t failed)
 {
     const auto now = Clock::now();
-    if (now - m_last <
-        (m_terminal ? std::chrono::milliseconds(200) : std::chrono::milliseconds(5000)))
+    if ((!m_line.Wanted() && !m_logs) ||
+        now - m_last <
+            (m_line.Wanted() ? std::chrono::milliseconds(200) : std::chrono::milliseconds(5000)))
     {
         return;
     }
     m_last = now;
-    m_shown = true;
     const auto text = ProgressText(ended,
                                    known,
                                    m_before,
                                    failed,
                                    std::chrono::duration<double>(now - m_start).count(),
                                    m_things);
-    if (!m_terminal)
+    if (!m_line.Wanted())
     {
         std::fprintf(stderr, "%s: %s\n", m_title.c_str(), text.c_str());
         return;
@@ -53,8 +45,7 @@ SweepProgress::Show(std::uint64_t ended, std::uint64_t known, std::uint64_t fail
     constexpr std::size_t WIDTH = 24;
     std::string bar(WIDTH, '.');
     std::fill_n(bar.begin(), known == 0 ? WIDTH : WIDTH * ended / known, '#');
-    std::fprintf(stderr, "\r\033[K%s [%s] %s", m_title.c_str(), bar.c_str(), text.c_str());
-    std::fflush(stderr);
+    m_line.Show("[" + bar + "] " + text);
 }
 
 std::string
