@@ -2,6 +2,7 @@
 // etcdlab plot: draws a sweep's results for print.
 #include "analysis/command/commands.h"
 #include "analysis/plot/draw-plot.h"
+#include "analysis/plot/sweep-plot.h"
 #include "analysis/sweep/store.h"
 #include "model/base/errors.h"
 #include "model/base/file.h"

@@ -60,7 +60,7 @@ add_library(utf8proc OBJECT ${utf8proc}/utf8proc.c)
 # Of what people do with results, the page needs this. Where it begins to need more, the linker names that.
 set(studies ${ETCDLAB_STUDIES} ${ETCDLAB_ANALYSIS})
 list(FILTER studies INCLUDE REGEX "analysis/(advise|change|compare|explore|lab|ladder)/|/(html-page|run-text|run-headline|fault-words|run-logged|request-fates|report-assets)\\.cc$|\
-sweep/(expression|formula|plan-range|plan-value|run-row)\\.cc$")
+sweep/(expression|formula|plan-range|plan-value)\\.cc$")
 string(JOIN "|" unused page-server page-token built-page report-film film-cut # they serve, or read files
        advice-plan disk-silences false-elections timers advise-timers          # the page does not ask that
        lab-directories lab-mistakes hand-out handed-in student-names editions  # for the directories of labs

@@ -2,8 +2,8 @@
 #include "analysis/lab/handed-in.h"
 
 #include "analysis/lab/editions.h"
+#include "analysis/output/checksum.h"
 #include "analysis/results/name-key.h"
-#include "analysis/sweep/run-row.h"
 #include "helper/scenario/plan-reader.h"
 #include "model/base/versions.h"
 

@@ -3,10 +3,10 @@
 
 #include "analysis/lab/typed-answers.h"
 #include "analysis/ladder/topology-drawing.h"
+#include "analysis/output/checksum.h"
 #include "analysis/results/ending-early.h"
 #include "analysis/results/summary.h"
 #include "analysis/sweep/expression.h"
-#include "analysis/sweep/run-row.h"
 #include "helper/scenario/document.h"
 #include "helper/scenario/layers.h"
 #include "helper/scenario/read-scenario.h"

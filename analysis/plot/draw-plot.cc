@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/plot/draw-plot.h"
 
+#include "analysis/output/checksum.h"
 #include "analysis/process/subprocess.h"
-#include "analysis/sweep/run-row.h"
 #include "model/base/errors.h"
 #include "model/base/file.h"
 

@@ -1,14 +1,64 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// Makes a figure's files.
+// Figures for print: their data, the script for gnuplot, and the files that it draws.
 #pragma once
 
-#include "analysis/plot/sweep-plot.h"
-
+#include <cstdint>
 #include <filesystem>
 #include <string>
+#include <utility>
+#include <vector>
 
 namespace etcdlab
 {
+
+/// What a figure shows. Parameters and metrics have the names of their columns.
+struct PlotChoice
+{
+    std::string x = {};                    //!< empty: the number with the most values
+    std::vector<std::string> metrics = {}; //!< each has a panel; empty: the first number
+    std::vector<std::string> panels = {};  //!< parameters: a panel for each choice; empty: chosen
+    std::vector<std::pair<std::string, std::string>> only = {}; //!< points with these values alone
+    std::string xLabel = {};                                    //!< empty: from the column's name
+    std::string yLabel = {};
+    bool logX = false;
+    bool logY = false;
+    bool ownScales = false; //!< else the panels of a metric have one scale
+    double width = 85;      //!< mm; 0: a journal's column, or its page for many panels
+    double height = 0;      //!< mm; 0: chosen
+};
+
+/// A point of a line, with the 95 % interval of its mean over the runs.
+struct PlotRow
+{
+    std::string panel;
+    std::string line;
+    std::string x;
+    double mean = 0;
+    double low = 0; //!< both are the mean if there is one run
+    double high = 0;
+    std::size_t runs = 0;
+    std::uint64_t requests = 0; //!< behind each run's quantile, at least; 0: it is none
+    std::string metric = {};
+};
+
+struct SweepPlot
+{
+    PlotChoice choice;
+    std::vector<PlotRow> rows; //!< by panel, line and x, each in the order of its values
+    std::vector<std::string> panels;
+    std::vector<std::string> lines;
+    std::vector<std::string> words; //!< the values of x, if they are no numbers
+    bool joined = true;             //!< whether lines join the points: not those that were drawn
+};
+
+/// The number by which a script finds the rows of a line in a panel. It stays when a sweep grows.
+std::string SeriesOf(const std::string& panel, const std::string& line);
+
+/// The rows as CSV: panel, line, x, mean, low, high, runs, requests, series, place along the axis.
+std::string PlotCsv(const SweepPlot& figure);
+
+/// A script for gnuplot that draws NAME.csv into NAME.pdf. @param name without a directory
+std::string GnuplotScript(const SweepPlot& figure, const std::string& name);
 
 /**
  * Draw a figure as STEM.pdf and STEM.svg, and keep its data and gnuplot's script beside them. A script

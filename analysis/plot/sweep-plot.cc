@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/plot/sweep-plot.h"
 
-#include "analysis/output/quoting.h"
 #include "analysis/results/text.h"
-#include "analysis/sweep/run-row.h"
 #include "analysis/sweep/sweep-view.h"
 #include "helper/scenario/document.h"
 #include "model/base/contains.h"
@@ -304,31 +302,6 @@ MakePlot(const ReportedSweep& all, PlotChoice choice)
                    place(figure.panels, b.panel), place(figure.lines, b.line), place(xs, b.x));
     });
     return figure;
-}
-
-std::string
-SeriesOf(const std::string& panel, const std::string& line)
-{
-    return std::to_string(std::stoul(HashOf(panel + "\n" + line).substr(0, 8), nullptr, 16));
-}
-
-std::string
-PlotCsv(const SweepPlot& figure)
-{
-    constexpr int DECIMALS = 6;
-    std::string text = "panel,line,x,mean,low,high,runs,requests,series,place\n";
-    for (const auto& row : figure.rows)
-    {
-        const auto word =
-            std::find(figure.words.begin(), figure.words.end(), row.x) - figure.words.begin();
-        text += GnuplotField(row.panel) + "," + GnuplotField(row.line) + "," +
-                (figure.words.empty() ? row.x : GnuplotField(row.x)) + "," +
-                TrimmedNumber(row.mean, DECIMALS) + "," + TrimmedNumber(row.low, DECIMALS) + "," +
-                TrimmedNumber(row.high, DECIMALS) + "," + std::to_string(row.runs) + "," +
-                std::to_string(row.requests) + "," + SeriesOf(row.panel, row.line) + "," +
-                (figure.words.empty() ? row.x : std::to_string(word + 1)) + "\n";
-    }
-    return text;
 }
 
 } // namespace etcdlab

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/sweep/regrow.h"
 
+#include "analysis/output/checksum.h"
 #include "analysis/sweep/columns.h"
 #include "analysis/sweep/run-row.h"
 #include "analysis/sweep/stored-design.h"

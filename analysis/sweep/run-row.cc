@@ -3,9 +3,6 @@
 
 #include "helper/scenario/document.h"
 
-#include <boost/uuid/name_generator_sha1.hpp>
-#include <boost/uuid/uuid_io.hpp>
-
 #include <algorithm>
 
 namespace etcdlab
@@ -106,13 +103,6 @@ TakeMetrics(const std::vector<SweepMetric>& metrics, const RunFigures& figures, 
             row.empty[i] = {RunStatus::OK, error.what()};
         }
     }
-}
-
-std::string
-HashOf(const std::string& text)
-{
-    static const boost::uuids::name_generator_sha1 generator(boost::uuids::ns::oid());
-    return to_string(generator(text));
 }
 
 } // namespace etcdlab

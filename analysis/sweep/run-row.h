@@ -60,7 +60,4 @@ std::vector<std::string> QuantilesOf(const std::vector<SweepMetric>& metrics);
 /// reason why the run has none.
 void TakeMetrics(const std::vector<SweepMetric>& metrics, const RunFigures& figures, RunRow& row);
 
-/// A hash of a text, as a version 5 UUID.
-std::string HashOf(const std::string& text);
-
 } // namespace etcdlab

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/batch/batch.h"
 #include "analysis/batch/progress.h"
+#include "analysis/output/checksum.h"
 #include "analysis/process/interruption.h"
 #include "analysis/sweep/sweep.h"
 #include "helper/scenario/read-scenario.h"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/sweep/simulate-run.h"
 
+#include "analysis/output/checksum.h"
 #include "analysis/results/summary.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/contains.h"

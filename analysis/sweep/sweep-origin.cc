@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/sweep/sweep-origin.h"
 
+#include "analysis/output/checksum.h"
 #include "analysis/results/build-commit.h"
 #include "analysis/sweep/run-row.h"
 #include "analysis/sweep/sweep-tables.h"

@@ -8,9 +8,11 @@ import { placesOf } from "./map/places";
 import type { Change, Cluster } from "./run/cluster";
 import type { Told } from "./run/history";
 import { courseOf } from "./run/run";
-import type { Complete } from "./starts";
 import { complain, state, update, watch, watchRun } from "./state";
 import { storyOf } from "./story/story";
+
+/** Adds the scenario to a situation that names none. */
+export type Complete = (situation: Situation) => Promise<Situation>;
 
 type Progress = Partial<Told> & { ended: number; total: number };
 

@@ -9,11 +9,10 @@ import type { Course } from "./lessons/panel";
 import { STORIES } from "./lessons/stories";
 import type { Situation } from "./link/situation";
 import type { Change } from "./run/cluster";
+import type { Complete } from "./session";
 import type { Adviser } from "./sites/adviser";
 import { chosen, runChanges } from "./sites/placement";
 import type { Example } from "./sites/tables";
-
-export type Complete = (situation: Situation) => Promise<Situation>;
 
 const called = <T extends { name: string }>(kind: string, name: string, all: T[]): T => {
   const known = all.find((each) => each.name === name);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // All that the page shows, in one place. Parts draw it; session.ts and player.ts change most of it.
-import type { Places, Situation } from "./link/situation";
+import type { Situation } from "./link/situation";
+import type { Places } from "./map/places";
 import type { Cluster } from "./run/cluster";
 import type { Operation, Run } from "./run/run";
 import type { Advice } from "./sites/advice";

@@ -2,6 +2,7 @@
 // For tests of sweeps: a plan, runs that take no time, and files of results.
 #pragma once
 
+#include "analysis/output/checksum.h"
 #include "analysis/sweep/sweep.h"
 #include "test/system/files.h"
 

@@ -1,15 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // What a link holds, and the link: "#1" and zlib's bytes of the JSON. They have a checksum, so that a damaged link is
 // noticed.
+import type { Places } from "../map/places";
 import type { AdviceQuestion } from "../sites/advice";
 import { fromBase64, through, toBase64 } from "./bytes";
-
-export interface Spot {
-  x: number;
-  y: number;
-}
-
-export type Places = Record<string, Spot>;
 
 /** Bars that were pinned to compare. */
 export interface Pinned {

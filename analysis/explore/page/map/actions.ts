@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // What one can do with a node at a moment. The engine decides what that means for the scenario.
-import type { Places } from "../link/situation";
 import type { Change, Cluster, ClusterNode, Strike } from "../run/cluster";
 import { leaderOf, momentOf } from "../run/members";
 import type { Run } from "../run/run";
 import { clientsOf } from "../story/words";
-import { tripsOfNew } from "./places";
+import { tripsOfNew, type Places } from "./places";
 
 export type Action = [says: string, means: string, ...changes: Change[]];
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // A cluster on a map, at any moment of a run. The page and the films of reports draw with it.
 import { set } from "../dom";
-import type { Places, Spot } from "../link/situation";
+import type { Places, Spot } from "./places";
 import { momentOf } from "../run/members";
 import type { Run } from "../run/run";
 import { type DrawnLink, placeLinks } from "./links";

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Links on the map, each with its round trip: a figure, or a field.
 import { clamp, html, set, svg } from "../dom";
-import type { Spot } from "../link/situation";
 import type { Link } from "../run/cluster";
-import { between, distance } from "./places";
+import { between, distance, type Spot } from "./places";
 import type { Sheet } from "./sheet";
 
 export interface DrawnLink {

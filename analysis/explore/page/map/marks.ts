@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Messages on their way. A colour and a shape for each kind; filled marks bring or ask, hollow ones answer.
 import { clamp, set, svg, write } from "../dom";
-import type { Spot } from "../link/situation";
 import type { Kind, Message } from "../run/history";
 import { INSTANT, momentOf } from "../run/members";
 import type { Run } from "../run/run";
 import { ms } from "../story/words";
-import { distance } from "./places";
+import { distance, type Spot } from "./places";
 import type { Sheet } from "./sheet";
 
 const circle = (r: number) => `M-${r} 0a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0-${2 * r} 0`;

@@ -1,9 +1,15 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Where nodes stand: the longer a round trip, the farther apart. And the other way round, for nodes that are moved or
 // added.
-import type { Places, Spot } from "../link/situation";
 import type { Change, Cluster } from "../run/cluster";
 import { sum } from "../run/run";
+
+export interface Spot {
+  x: number;
+  y: number;
+}
+
+export type Places = Record<string, Spot>;
 
 /** Places are laid out in this frame. It is the same for all, so that nothing moves when one node does. */
 export const FRAME: Spot = { x: 100, y: 45 };

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // From places to the map's pixels, and back.
 import { clamp, isNarrow, zoom } from "../dom";
-import type { Spot } from "../link/situation";
-import { FRAME, rounded } from "./places";
+import { FRAME, rounded, type Spot } from "./places";
 
 export interface Sheet {
   width: number;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Round trips do not tell where north is. Names often do, and a map of known places that is upside down confuses.
-import type { Spot } from "../link/situation";
-import { FRAME } from "../map/places";
+import { FRAME, type Spot } from "../map/places";
 import { sum } from "../run/run";
 import { pairsOf } from "./layout";
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Where sites stand on the map: as their round trips have it, but so that nothing hides anything.
-import type { Spot } from "../link/situation";
-import { between, distance } from "../map/places";
+import { between, distance, type Spot } from "../map/places";
 import { sum } from "../run/run";
 
 /** Its middle, and half of its size. */

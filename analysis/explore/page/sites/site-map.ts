@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The map of sites: those of the placement as outlines, the others small, and the ways of a write in their colours.
 import { find, html, isNarrow, refill, set, svg, write, zoom } from "../dom";
-import type { Spot } from "../link/situation";
 import type { Menu } from "../map/menu";
-import { arranged, between, FRAME } from "../map/places";
+import { arranged, between, FRAME, type Spot } from "../map/places";
 import { momentOf } from "../run/members";
 import { state } from "../state";
 import type { Advice } from "./advice";
