@@ -22,9 +22,10 @@ set(ETCDLAB_SIMULATED_FOLDERS
     model/kubernetes model/kubernetes/api-server model/kubernetes/cluster model/kubernetes/release
     model/simulator model/client model/proxy model/monitoring helper analysis/run)
 set(ETCDLAB_STUDIES_FOLDERS
-    helper/schema analysis/output analysis/batch analysis/compare analysis/sweep analysis/ladder analysis/trust analysis/advise
-    analysis/lab analysis/swarm analysis/report analysis/plot analysis/import analysis/change)
-set(ETCDLAB_ANALYSIS_FOLDERS analysis/trial analysis/emulate analysis/explore)
+    helper/schema analysis/output analysis/output/ladder analysis/real/import analysis/report
+    analysis/study/batch analysis/study/advise analysis/study/change analysis/study/compare analysis/study/lab
+    analysis/study/swarm analysis/study/sweep analysis/study/trust)
+set(ETCDLAB_ANALYSIS_FOLDERS analysis/study/simulator analysis/real/emulate analysis/app/server)
 
 include(${CMAKE_CURRENT_LIST_DIR}/helper/unity-build.cmake)
 
@@ -58,7 +59,7 @@ set_source_files_properties(${commit} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON S
 list(APPEND ETCDLAB_PURE ${commit})
 
 if(PROJECT_IS_TOP_LEVEL)
-    include(analysis/pages.cmake)
+    include(analysis/app/web/embed.cmake)
 else()
     set(CMAKE_UNITY_BUILD ON) # as the presets have it
     set(CMAKE_COMPILE_WARNING_AS_ERROR OFF) # a warning in etcdlab must not break the project that fetches it
@@ -69,7 +70,7 @@ set(ETCDLAB_DEFINITIONS ETCDLAB_VERSION="${PROJECT_VERSION}"
     BOOST_MATH_PROMOTE_DOUBLE_POLICY=false)
 
 if(EMSCRIPTEN)
-    include(analysis/explore/web-engine.cmake)
+    include(analysis/app/server/web-engine.cmake)
     return()
 endif()
 
@@ -109,7 +110,7 @@ if(ETCDLAB_SANITIZE)
 endif()
 
 # What needs no ns-3 is compiled, and its tests are linked, without it.
-include(analysis/command/first-table.cmake)
+include(analysis/app/cli/first-table.cmake)
 add_library(etcdlab-pure-first OBJECT ${ETCDLAB_PURE_FIRST})
 target_link_libraries(etcdlab-pure-first PUBLIC etcdlab-flags Boost::headers nlohmann_json::nlohmann_json ${UTF8PROC_LIBRARY})
 target_precompile_headers(etcdlab-pure-first PRIVATE ${ETCDLAB_STANDARD_HEADERS})
@@ -141,7 +142,8 @@ list(TRANSFORM ETCDLAB_LIBRARY_PARTS REPLACE ".+" "$<TARGET_OBJECTS:\\0>" OUTPUT
 add_library(etcdlab-library STATIC ${objects})
 set_target_properties(etcdlab-library PROPERTIES OUTPUT_NAME etcdlab)
 include(helper/library-target.cmake)
-etcdlab_library_target(etcdlab-library ${PROJECT_SOURCE_DIR} "${ETCDLAB_DEFINITIONS}")
+include(helper/released-headers.cmake)
+etcdlab_library_target(etcdlab-library "${PROJECT_SOURCE_DIR};${ETCDLAB_FORWARDING_HEADERS}" "${ETCDLAB_DEFINITIONS}")
 if(NOT PROJECT_IS_TOP_LEVEL)
     return()
 endif()
@@ -168,7 +170,7 @@ target_link_libraries(etcdlab-analysis PUBLIC etcdlab-studies etcdlab-simulated)
 target_compile_options(etcdlab-analysis PRIVATE ${ETCDLAB_COMMAND_FLAGS})
 target_precompile_headers(etcdlab-analysis PRIVATE model/ns3-headers.h ${ETCDLAB_STANDARD_HEADERS})
 
-file(GLOB commands CONFIGURE_DEPENDS analysis/command/*.cc)
+file(GLOB commands CONFIGURE_DEPENDS analysis/app/cli/*.cc)
 list(FILTER commands EXCLUDE REGEX "/first-table\\.cc$")
 add_executable(etcdlab ${commands})
 target_link_libraries(etcdlab PRIVATE ${ETCDLAB_ALL_PARTS} CLI11::CLI11 ${ETCDLAB_ALLOCATOR})
@@ -186,7 +188,7 @@ block()
 endblock()
 
 # Quickstart's first program, and one as an ns-3 user would write it.
-add_executable(first-table analysis/command/first-table.cc)
+add_executable(first-table analysis/app/cli/first-table.cc)
 target_link_libraries(first-table PRIVATE etcdlab-simulated-first etcdlab-pure-first)
 target_precompile_headers(first-table REUSE_FROM etcdlab-simulated-first)
 add_executable(seed-topology scenarios/seed-topology.cc)
@@ -199,7 +201,7 @@ find_program(GRPC_PLUGIN grpc_cpp_plugin)
 find_package(Protobuf QUIET)
 find_package(absl QUIET)
 if(GRPC_LIBRARY AND GRPC_PLUGIN AND Protobuf_FOUND AND absl_FOUND)
-    set(client analysis/emulate/client)
+    set(client analysis/real/emulate/client)
     add_custom_command(
         OUTPUT ${client}/etcd.pb.cc ${client}/etcd.pb.h ${client}/etcd.grpc.pb.cc ${client}/etcd.grpc.pb.h
         COMMAND ${CMAKE_COMMAND} -E make_directory ${client}
@@ -207,7 +209,7 @@ if(GRPC_LIBRARY AND GRPC_PLUGIN AND Protobuf_FOUND AND absl_FOUND)
                 --plugin=protoc-gen-grpc=${GRPC_PLUGIN} ${PROJECT_SOURCE_DIR}/${client}/etcd.proto
         DEPENDS ${client}/etcd.proto)
     file(GLOB client_sources CONFIGURE_DEPENDS ${client}/*.cc)
-    add_executable(etcdlab-client ${client_sources} analysis/emulate/real-requests.cc
+    add_executable(etcdlab-client ${client_sources} analysis/real/emulate/real-requests.cc
                    ${client}/etcd.pb.cc ${client}/etcd.grpc.pb.cc)
     set_target_properties(etcdlab-client PROPERTIES UNITY_BUILD OFF)
     target_include_directories(etcdlab-client SYSTEM PRIVATE ${PROJECT_BINARY_DIR})

@@ -15,8 +15,8 @@ endif()
 install(DIRECTORY scenarios/ DESTINATION share/etcdlab
         FILES_MATCHING PATTERN *.json PATTERN *.csv PATTERN sweep-job.yaml PATTERN etcdlab.html)
 install(PROGRAMS scenarios/prometheus.sh scenarios/setup.sh DESTINATION share/etcdlab)
-install(FILES analysis/command/completion.bash DESTINATION share/bash-completion/completions RENAME etcdlab)
-install(DIRECTORY analysis/python/etcdlab DESTINATION lib/python3/dist-packages FILES_MATCHING PATTERN *.py PATTERN py.typed
+install(FILES analysis/app/cli/completion.bash DESTINATION share/bash-completion/completions RENAME etcdlab)
+install(DIRECTORY analysis/app/python/etcdlab DESTINATION lib/python3/dist-packages FILES_MATCHING PATTERN *.py PATTERN py.typed
         PATTERN __pycache__ EXCLUDE)
 
 # For `find_package(etcdlab)`. The packages leave it out: it fits only the ns-3 that it was built with.
@@ -26,7 +26,11 @@ write_basic_package_version_file(package/etcdlab-config-version.cmake COMPATIBIL
 install(FILES ${PROJECT_BINARY_DIR}/package/etcdlab-config.cmake ${PROJECT_BINARY_DIR}/package/etcdlab-config-version.cmake
               helper/find-ns3.cmake helper/library-target.cmake DESTINATION lib/cmake/etcdlab COMPONENT library)
 install(TARGETS etcdlab-library DESTINATION lib COMPONENT library)
-install(DIRECTORY model helper analysis DESTINATION include/etcdlab COMPONENT library FILES_MATCHING PATTERN *.h)
+foreach(header ${ETCDLAB_INSTALLED_HEADERS})
+    get_filename_component(folder ${header} DIRECTORY)
+    install(FILES ${header} DESTINATION include/etcdlab/${folder} COMPONENT library)
+endforeach()
+install(DIRECTORY ${ETCDLAB_FORWARDING_HEADERS}/ DESTINATION include/etcdlab COMPONENT library)
 set(CPACK_INSTALL_CMAKE_PROJECTS "${PROJECT_BINARY_DIR};${PROJECT_NAME};Unspecified;/")
 
 set(CPACK_GENERATOR DEB)

@@ -82,6 +82,7 @@ etcdlab_script_test(Install simulated etcdlab-test-simulated --gtest_filter=Inst
 
 etcdlab_script_test(EverySourceFileSaysItsLicence quick ${tests}/structure.sh licences)
 etcdlab_script_test(FoldersHaveNoCircles quick ${tests}/structure.sh cycles)
+etcdlab_script_test(AnalysisFollowsItsLayers quick ${tests}/structure.sh layers)
 etcdlab_script_test(PureTestsLinkNoNs3 quick ${tests}/structure.sh no-ns3 $<TARGET_FILE:etcdlab-test-pure>)
 etcdlab_script_test(LinksOfManualsLeadSomewhere quick ${tests}/links.py)
 

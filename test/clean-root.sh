@@ -28,10 +28,10 @@ sudo=()
 
 root=$PWD/build/$release
 "${sudo[@]}" rm -rf --one-file-system "$root"
-scenarios/in-debian.sh "$release" true
+helper/in-debian.sh "$release" true
 cpack --preset archive -B "$PWD/build/archive" >/dev/null
 "${sudo[@]}" mv build/archive/etcdlab-*.tar.gz "$root"
 "${sudo[@]}" mkdir "$root/etcdlab"
 tar --create --anchored --exclude=./{build,results,.git,.cache} . | "${sudo[@]}" tar --extract --directory "$root/etcdlab"
-scenarios/in-debian.sh "$release" /etcdlab/test/clean-root.sh --inside
+helper/in-debian.sh "$release" /etcdlab/test/clean-root.sh --inside
 "${sudo[@]}" rm -rf "$root/etcdlab" # the rest serves scenarios/build-page.sh

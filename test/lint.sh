@@ -63,9 +63,10 @@ if ((${#cpp[@]} > 0)); then
         echo "The format of C++ is not checked: that needs clang-format 14, which Debian 12 has" >&2
     fi
     # Most of the time goes into the headers that files share, so those below one folder (model/etcd, test/analysis) are read as
-    # one. A forwarding header has no code.
+    # one, and in analysis/ those of each folder. A forwarding header has no code.
     while read -r file; do
-        group=$(dirname "$file" | cut -d / -f 1,2)
+        group=$(dirname "$file")
+        [[ $group == analysis/* ]] || group=$(cut -d / -f 1,2 <<<"$group")
         echo "#include \"$file\"" >>"$work/${group//\//-}.cc"
     done < <(grep -L '^// This header has moved' "${cpp[@]}")
     files=$(IFS='|'; echo "${cpp[*]//./\\.}")

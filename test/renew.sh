@@ -18,13 +18,13 @@ renew() {
     printf %s "${text%.}" >"$1"
 }
 commands() {
-    sed '/^```text$/q' analysis/command/commands.md && "$etcdlab" --help-all && echo '```'
+    sed '/^```text$/q' analysis/app/cli/commands.md && "$etcdlab" --help-all && echo '```'
 }
 
 renew scenarios/etcdlab.schema.json "$etcdlab" schema
 renew scenarios/profiles/profile.schema.json "$etcdlab" schema --profiles
 renew scenarios/reference.md "$etcdlab" schema --reference
 renew analysis/results/figures.md "$etcdlab" schema --results
-renew analysis/command/commands.md commands
+renew analysis/app/cli/commands.md commands
 test/same-bytes.sh "$etcdlab" --renew
-[[ $* == quick ]] || "$etcdlab" trust --output analysis/trust/how-far-to-trust-it.md
+[[ $* == quick ]] || "$etcdlab" trust --output analysis/study/trust/how-far-to-trust-it.md

@@ -3,7 +3,8 @@
 # Checks of the source tree and of what it links.
 #
 #   test/structure.sh licences         every source file names its licence
-#   test/structure.sh cycles           folders include each other in one direction only
+#   test/structure.sh cycles           folders include each other in one direction only, also in TypeScript
+#   test/structure.sh layers           the includes of analysis/ follow the diagram of its README
 #   test/structure.sh no-ns3 PROGRAM   this test program has tests, and links no ns-3
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -19,6 +20,20 @@ case ${1:-} in
         # tsort fails on a cycle. Forwarding headers do not count.
         grep -rL '^// This header has moved' --include='*.cc' --include='*.h' model helper analysis |
             xargs grep -H '^#include "' | sed -E 's|^(.*)/[^/]*:#include "(.*)/[^/]*"|\1 \2|' | sort -u | tsort | grep -x model/raft
+        grep -rHoE '(from|@import) "[^"]+"' analysis/app/web --include='*.ts' --include='*.css' | while IFS=: read -r file import; do
+            import=${import#*\"}
+            echo "${file%/*} $(realpath -m --relative-to=. "${file%/*}/${import%\"}/..")"
+        done | sort -u | tsort | grep -x analysis/app/web/shared
+        ;;
+    layers)
+        # The diagram of analysis/README.md has a line for each layer. A folder may include only those of lower lines.
+        layers=$(sed -n '/^+--/,/^$/p' analysis/README.md | sed -n 's/^| \([a-z /-]*\)|.*/\1/p' | grep -n .)
+        grep -rH '^#include "analysis/' analysis | sed -E 's|^analysis/(.*)/[^/]*:#include "analysis/(.*)/[^/]*".*|\1 \2|' | sort -u |
+            awk -v layers="$layers" '
+                BEGIN { for (i = split(layers, lines, "\n"); i > 0; --i)
+                            for (j = split(lines[i], words, "[: ]+"); j > 1; --j) level[words[j]] = words[1] + 0 }
+                $1 != $2 && !($1 in level && $2 in level && level[$1] < level[$2]) { print $1, "includes", $2; wrong = 1 }
+                END { exit wrong || NR == 0 }' >&2
         ;;
     no-ns3)
         tests=$("$2" --gtest_list_tests)
@@ -27,7 +42,7 @@ case ${1:-} in
         [[ $libraries != *libns3* ]] || fail "$2 links ns-3:"$'\n'"$libraries"
         ;;
     *)
-        echo "expected licences, cycles or no-ns3, found \"${1:-}\"" >&2
+        echo "expected licences, cycles, layers or no-ns3, found \"${1:-}\"" >&2
         exit 2
         ;;
 esac

@@ -2,8 +2,8 @@
 // The chart of a run: requests, outages, leaders and faults on one axis.
 #pragma once
 
-#include "analysis/compare/subject.h"
 #include "analysis/report/reported-run.h"
+#include "analysis/study/compare/subject.h"
 
 #include <string>
 #include <vector>
@@ -11,7 +11,7 @@
 namespace etcdlab
 {
 
-/// A `Course` of page/report.ts. Of more than 4000 requests it has an even choice, and the slowest ones. Null without requests.
+/// A `Course` of app/web/report/report.ts. Of more than 4000 requests it has an even choice, and the slowest ones. Null without requests.
 /// @param subject other requests are left out, unless they failed
 ReportPart CoursePart(const ReportedRun& run, const std::string& name, const Subject& subject);
 

@@ -2,7 +2,7 @@
 #include "analysis/report/latency-parts.h"
 
 #include "analysis/closed-form/scenario-form.h"
-#include "analysis/compare/comparison.h"
+#include "analysis/study/compare/comparison.h"
 
 #include <algorithm>
 #include <stdexcept>

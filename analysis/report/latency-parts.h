@@ -2,10 +2,10 @@
 // How long a run's requests took: their ways, a table, and their distribution.
 #pragma once
 
-#include "analysis/compare/subject.h"
 #include "analysis/report/bars.h"
 #include "analysis/report/chart.h"
 #include "analysis/report/reported-run.h"
+#include "analysis/study/compare/subject.h"
 
 namespace etcdlab
 {

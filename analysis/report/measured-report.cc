@@ -2,7 +2,7 @@
 #include "analysis/report/measured-report.h"
 
 #include "analysis/report/bars.h"
-#include "analysis/sweep/run-row.h"
+#include "analysis/study/sweep/run-row.h"
 
 #include <algorithm>
 #include <cmath>

@@ -2,8 +2,8 @@
 // The report of a cluster's own figures beside the model's.
 #pragma once
 
-#include "analysis/compare/measured-cluster.h"
 #include "analysis/report/report.h"
+#include "analysis/study/compare/measured-cluster.h"
 
 namespace etcdlab
 {

@@ -7,7 +7,7 @@
 #include "analysis/report/latency-parts.h"
 #include "analysis/report/run-headline.h"
 #include "analysis/results/load-begin.h"
-#include "analysis/sweep/run-row.h"
+#include "analysis/study/sweep/run-row.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/errors.h"
 

@@ -2,8 +2,8 @@
 // The questions that a result raises, with their answers.
 #pragma once
 
-#include "analysis/batch/simulator.h"
 #include "analysis/report/reported-run.h"
+#include "analysis/study/batch/simulator.h"
 
 #include <functional>
 #include <vector>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/report/report.h"
 
-#include "analysis/report/html-page.h"
-#include "analysis/report/report-assets.h"
+#include "analysis/output/html-page.h"
+#include "analysis/output/report-assets.h"
 #include "analysis/results/html.h"
 
 namespace etcdlab

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// What a report says. page/ draws it.
+// What a report says. app/web/report draws it.
 #pragma once
 
 #include "analysis/results/headline.h"
@@ -12,7 +12,7 @@
 namespace etcdlab
 {
 
-/// A `Part` of page/report.ts. Null is a part with nothing to show, and is left out.
+/// A `Part` of app/web/report/report.ts. Null is a part with nothing to show, and is left out.
 using ReportPart = nlohmann::ordered_json;
 
 struct NextQuestion

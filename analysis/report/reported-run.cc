@@ -5,7 +5,7 @@
 #include "analysis/results/load-begin.h"
 #include "analysis/results/replications.h"
 #include "analysis/results/result-tables.h"
-#include "analysis/sweep/run-row.h"
+#include "analysis/study/sweep/run-row.h"
 #include "helper/scenario/older-defaults.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/scenario/shipped.h"

@@ -2,9 +2,9 @@
 // What a report knows of a run.
 #pragma once
 
-#include "analysis/compare/sides.h"
 #include "analysis/report/report.h"
 #include "analysis/results/reference.h"
+#include "analysis/study/compare/sides.h"
 
 #include <filesystem>
 #include <optional>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/report/run-details.h"
 
-#include "analysis/ladder/topology-drawing.h"
+#include "analysis/output/ladder/topology-drawing.h"
 #include "analysis/report/latency-parts.h"
 #include "analysis/report/time-charts.h"
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/report/run-headline.h"
 
-#include "analysis/compare/comparison-headline.h"
-#include "analysis/compare/subject.h"
 #include "analysis/report/fault-words.h"
+#include "analysis/study/compare/comparison-headline.h"
+#include "analysis/study/compare/subject.h"
 
 #include <algorithm>
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/report/run-report.h"
 
-#include "analysis/compare/comparison-headline.h"
-#include "analysis/compare/paired-comparison.h"
 #include "analysis/report/course.h"
 #include "analysis/report/latency-parts.h"
 #include "analysis/report/run-details.h"
 #include "analysis/report/run-headline.h"
+#include "analysis/study/compare/comparison-headline.h"
+#include "analysis/study/compare/paired-comparison.h"
 
 #include <stdexcept>
 

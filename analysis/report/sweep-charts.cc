@@ -3,7 +3,7 @@
 
 #include "analysis/report/bars.h"
 #include "analysis/report/chart.h"
-#include "analysis/sweep/metric-words.h"
+#include "analysis/study/sweep/metric-words.h"
 
 #include <algorithm>
 #include <cmath>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "analysis/report/report.h"
-#include "analysis/sweep/sweep-view.h"
+#include "analysis/study/sweep/sweep-view.h"
 
 namespace etcdlab
 {

@@ -3,9 +3,9 @@
 
 #include "analysis/report/point-tables.h"
 #include "analysis/report/sweep-charts.h"
-#include "analysis/sweep/metric-words.h"
-#include "analysis/sweep/run-row.h"
-#include "analysis/sweep/sweep-headline.h"
+#include "analysis/study/sweep/metric-words.h"
+#include "analysis/study/sweep/run-row.h"
+#include "analysis/study/sweep/sweep-headline.h"
 
 #include <algorithm>
 

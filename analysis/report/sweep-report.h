@@ -3,7 +3,7 @@
 #pragma once
 
 #include "analysis/report/report.h"
-#include "analysis/sweep/reported-sweep.h"
+#include "analysis/study/sweep/reported-sweep.h"
 
 #include <string>
 

@@ -189,7 +189,7 @@ Describe(SummaryVisitor& v, Summary& s)
             OnlyIf(!f.freeOfCharge.empty()));
     v.Field({"first_leader", "", "who led at the first measured request, if that was another"},
             f.firstLeader);
-    v.Field({"emulation", "", "only of [real members](../emulate/README.md)"}, f.emulation);
+    v.Field({"emulation", "", "only of [real members](../real/emulate/README.md)"}, f.emulation);
     DescribeWaits(v, s);
     v.Named("members", {"<member>", "", "at the end of the run"}, f.members, &MemberResult::name);
     DescribeDirections(v, "peer_links", {"<member>", "", "from the first to the second"}, f.peers);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "test/benchmark/sweep-cost.h"
 
-#include "analysis/sweep/sweep.h"
+#include "analysis/study/sweep/sweep.h"
 
 #include <chrono>
 #include <fstream>

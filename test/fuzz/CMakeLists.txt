@@ -21,20 +21,20 @@ find_library(UTF8PROC_LIBRARY utf8proc REQUIRED)
 # with sanitizers takes longer than the fuzzing: the linker says when a file is missing here.
 file(GLOB sources CONFIGURE_DEPENDS ${root}/model/base/*.cc ${root}/model/fault/*.cc ${root}/model/transport/balancer/*.cc
      ${root}/model/proxy/target-policy/*.cc ${root}/model/workload/*.cc ${root}/helper/scenario/*.cc ${root}/helper/topology/*.cc
-     ${root}/analysis/import/*.cc ${root}/analysis/advise/rtt-*.cc)
+     ${root}/analysis/real/import/*.cc ${root}/analysis/study/advise/rtt-*.cc)
 foreach(file
         model/etcd/wire/replay-log model/etcd/wire/wire-size
         model/kubernetes/profile/profile model/kubernetes/api/request-log model/kubernetes/api/resource-type
         model/monitoring/exposition/metric-page model/monitoring/exposition/scrape
         model/storage/disk-profile model/storage/sync-times model/storage/wal model/etcd/store/retention
-        analysis/closed-form/closed-form analysis/trust/fit analysis/closed-form/message-sizes analysis/results/summary-visitor
+        analysis/closed-form/closed-form analysis/study/trust/fit analysis/closed-form/message-sizes analysis/results/summary-visitor
         analysis/results/make-summary analysis/results/outcomes analysis/results/outcomes-json analysis/results/stale-reads
         analysis/results/traffic analysis/results/reference analysis/results/run-figures analysis/results/result-tables analysis/results/result-files analysis/results/statistics analysis/results/summary
-        analysis/swarm/swarm-report analysis/results/targets analysis/results/text analysis/results/kubernetes-summary
-        analysis/sweep/design analysis/sweep/expression analysis/sweep/formula analysis/sweep/plan-range helper/scenario/plan-reader analysis/sweep/plan-value
-        analysis/advise/placements analysis/advise/choose-sites analysis/results/name-key analysis/results/interruptions
-        analysis/sweep/axes analysis/sweep/plan analysis/sweep/points analysis/sweep/idle-parameters
-        analysis/sweep/columns analysis/advise/site-names)
+        analysis/study/swarm/swarm-report analysis/results/targets analysis/results/text analysis/results/kubernetes-summary
+        analysis/study/sweep/design analysis/study/sweep/expression analysis/study/sweep/formula analysis/study/sweep/plan-range helper/scenario/plan-reader analysis/study/sweep/plan-value
+        analysis/study/advise/placements analysis/study/advise/choose-sites analysis/results/name-key analysis/results/interruptions
+        analysis/study/sweep/axes analysis/study/sweep/plan analysis/study/sweep/points analysis/study/sweep/idle-parameters
+        analysis/study/sweep/columns analysis/study/advise/site-names)
     list(APPEND sources ${root}/${file}.cc)
 endforeach()
 add_library(etcdlab-readers OBJECT ${sources})

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Whatever stands in a plan for fitting, reading it gives a plan or a InputError; and the ends of each step are
 // settings of a finite value.
-#include "analysis/trust/fit.h"
+#include "analysis/study/trust/fit.h"
 #include "helper/scenario/read-scenario.h"
 
 #include <cmath>

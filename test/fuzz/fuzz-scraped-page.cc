@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Members' metrics pages: a page or InputError; and whatever was read makes a scenario that can be read.
-#include "analysis/import/imported-cluster.h"
+#include "analysis/real/import/imported-cluster.h"
 #include "helper/scenario/read-scenario.h"
 
 #include <cstdint>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Whatever stands in a plan, reading it gives a plan or a InputError, never anything else.
-#include "analysis/sweep/plan.h"
+#include "analysis/study/sweep/plan.h"
 #include "helper/scenario/read-scenario.h"
 
 #include <algorithm>

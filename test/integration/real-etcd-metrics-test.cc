@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The members' /metrics against those of a real cluster on this machine (Debian's etcd-server; test/run.sh installs
 // it): names, types, help texts, label names and buckets, of its version. What the model leaves out stands in a table.
-#include "analysis/import/scraped-page.h"
+#include "analysis/real/import/scraped-page.h"
 #include "model/etcd/member/member-metrics.h"
 #include "model/etcd/metrics/families.h"
 #include "test/etcd/cluster-fixture.h"

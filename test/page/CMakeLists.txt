@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-only
 # The web app and the reports: their modules in Node.js, and as a whole in a browser.
-etcdlab_script_test(PageModules quick ${CMAKE_CURRENT_SOURCE_DIR}/modules.sh ${tests}/analysis/explore)
-etcdlab_script_test(PageStories system env ETCDLAB=${program} ${CMAKE_CURRENT_SOURCE_DIR}/modules.sh ${tests}/analysis/explore/story)
+etcdlab_script_test(PageModules quick ${CMAKE_CURRENT_SOURCE_DIR}/modules.sh ${tests}/analysis/app/web)
+etcdlab_script_test(PageStories system env ETCDLAB=${program} ${CMAKE_CURRENT_SOURCE_DIR}/modules.sh ${tests}/analysis/app/web/story)
 if(ETCDLAB_SANITIZE)
     return()
 endif()

@@ -10,7 +10,7 @@ cd "$work"
 compile() { "${CXX:-c++}" -std=c++20 -I"$source" -DNS3_{LOG,ASSERT}_ENABLE "$@" -lsqlite3 -lutf8proc; }
 
 find cpp/{model,helper,analysis} -name '*.cc' -printf '#include "%p"\n' >shown.cc
-grep -rl '^// This header has moved' "$source"/{model,analysis} | sed 's/.*/#include "&"/' >>shown.cc
+grep -rl '^// This header has moved' "$source/model" | sed 's/.*/#include "&"/' >>shown.cc
 IFS=: read -ra commands <<<"$2"
 compile shown.cc "${commands[@]}" "${@:3}" -o etcdlab
 run() { ./etcdlab run "$@" --out run >/dev/null; }

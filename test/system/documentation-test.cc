@@ -95,23 +95,23 @@ TEST_F(Documentation, EveryCommandRuns)
                            "model/README.md",
                            "scenarios/README.md",
                            "analysis/README.md",
-                           "analysis/advise/README.md",
-                           "analysis/change/README.md",
+                           "analysis/study/advise/README.md",
+                           "analysis/study/change/README.md",
                            "analysis/check/README.md",
                            "analysis/closed-form/README.md",
-                           "analysis/command/README.md",
-                           "analysis/compare/README.md",
-                           "analysis/compare/proxy-client-or-leader.md",
-                           "analysis/lab/README.md",
-                           "analysis/ladder/README.md",
+                           "analysis/app/cli/README.md",
+                           "analysis/study/compare/README.md",
+                           "analysis/study/compare/proxy-client-or-leader.md",
+                           "analysis/study/lab/README.md",
+                           "analysis/output/ladder/README.md",
                            "analysis/process/README.md",
                            "analysis/report/README.md",
                            "analysis/results/README.md",
                            "analysis/run/README.md",
-                           "analysis/swarm/README.md",
-                           "analysis/sweep/README.md",
-                           "analysis/trial/README.md",
-                           "analysis/trust/README.md"}),
+                           "analysis/study/swarm/README.md",
+                           "analysis/study/sweep/README.md",
+                           "analysis/study/simulator/README.md",
+                           "analysis/study/trust/README.md"}),
               10);
 }
 
@@ -153,7 +153,7 @@ TEST_F(Documentation, EveryScenarioShownIsOne)
 
 TEST_F(Documentation, TheLabShownMarksItself)
 {
-    const auto page = SOURCE / "analysis/lab/README.md";
+    const auto page = SOURCE / "analysis/study/lab/README.md";
     fs::create_directories(m_directory / "my-labs/01-half-way");
     std::ofstream(m_directory / "my-labs/01-half-way/lab.json") << Blocks(page, "json").at(0);
     std::istringstream commands(Blocks(page, "text").at(0));
@@ -193,7 +193,7 @@ TEST_F(Documentation, TheReadmesTableIsTheOnePrinted)
 TEST_F(Documentation, WhatAStalledLeaderCostsIsAsPrinted)
 {
     ASSERT_EQ(Shell("etcdlab compare baseline three-zones three-regions --clients >out"), 0);
-    const auto page = SOURCE / "analysis/compare/proxy-client-or-leader.md";
+    const auto page = SOURCE / "analysis/study/compare/proxy-client-or-leader.md";
     const auto printed = Contents(m_directory / "out");
     EXPECT_NE(printed.find(Blocks(page, "text").at(0)), std::string::npos) << printed;
     // The table's figures, by scenario and way.
@@ -242,7 +242,7 @@ Cells(const std::string& line)
 TEST_F(Documentation, TheReadmesTrustTableIsTakenFromThePage)
 {
     std::set<std::vector<std::string>> page;
-    std::istringstream pageLines(Contents(SOURCE / "analysis/trust/how-far-to-trust-it.md"));
+    std::istringstream pageLines(Contents(SOURCE / "analysis/study/trust/how-far-to-trust-it.md"));
     for (std::string line; std::getline(pageLines, line);)
     {
         page.insert(Cells(line));

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Every shipped lab: its solution earns all points, and wrong answers are told what is wrong with them.
-#include "analysis/lab/labs.h"
 #include "analysis/run/run-scenario.h"
+#include "analysis/study/lab/labs.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/table.h"
 #include "test/system/program-fixture.h"

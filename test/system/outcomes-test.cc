@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Runs with faults: they judge themselves, and say what became of requests.
-#include "analysis/compare/comparison.h"
-#include "analysis/compare/paired-comparison.h"
 #include "analysis/report/run-text.h"
 #include "analysis/results/run-figures.h"
-#include "analysis/swarm/random-world.h"
-#include "analysis/trial/run-random-world.h"
+#include "analysis/study/compare/comparison.h"
+#include "analysis/study/compare/paired-comparison.h"
+#include "analysis/study/simulator/run-random-world.h"
+#include "analysis/study/swarm/random-world.h"
 #include "test/system/runs.h"
 
 #include <gtest/gtest.h>

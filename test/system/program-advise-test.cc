@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab advise as people use it.
-#include "analysis/explore/advice-answer.h"
+#include "analysis/app/server/advice-answer.h"
 #include "test/system/program-fixture.h"
 
 #include <gtest/gtest.h>
@@ -78,7 +78,7 @@ INSTANTIATE_TEST_SUITE_P(Tables,
                              return name;
                          });
 
-// Of 51 regions, three have 51 · 50 · 49 / 6 placements. The best by the formula of analysis/advise/choose-sites.h, calculated
+// Of 51 regions, three have 51 · 50 · 49 / 6 placements. The best by the formula of analysis/study/advise/choose-sites.h, calculated
 // for each of them, takes 9.72 ms, and the second 9.78 ms.
 TEST_F(Program, AdviseChoosesAmongAllRegionsOfACloud)
 {

@@ -181,7 +181,7 @@ TEST_F(Program, PagesOfReferenceAreWhatTheProgramPrints)
                       [](char c) { return std::string(" \n=[]").find(c) != std::string::npos; });
         return text;
     };
-    EXPECT_NE(withoutLayout(Contents(ETCDLAB_SOURCE_DIR "/analysis/command/commands.md"))
+    EXPECT_NE(withoutLayout(Contents(ETCDLAB_SOURCE_DIR "/analysis/app/cli/commands.md"))
                   .find(withoutLayout("```text\n" + Run("--help-all").out + "```\n")),
               std::string::npos)
         << "test/renew.sh quick writes it anew";

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The swarm's worlds without faults, but on worse links: the runs end, and no promise is broken.
-#include "analysis/swarm/random-world.h"
+#include "analysis/study/swarm/random-world.h"
 #include "test/system/runs.h"
 
 #include <gtest/gtest.h>

@@ -2,7 +2,7 @@
 // The metrics of sweeps: those that no run can have, and those that some runs lack.
 #include "analysis/results/summary.h"
 #include "analysis/run/run-scenario.h"
-#include "analysis/sweep/possible-figures.h"
+#include "analysis/study/sweep/possible-figures.h"
 #include "helper/scenario/document.h"
 #include "test/system/program-fixture.h"
 

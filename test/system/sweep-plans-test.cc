@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The shipped plans say what the documents say they say.
-#include "analysis/sweep/simulate-run.h"
-#include "analysis/trial/ns3-simulator.h"
+#include "analysis/study/simulator/ns3-simulator.h"
+#include "analysis/study/sweep/simulate-run.h"
 #include "test/system/files.h"
 
 #include <gtest/gtest.h>
@@ -59,7 +59,7 @@ TEST(SweepPlans, LeaderOrProxyIsAsCalculatedByHand)
             << sweep.plan.DescribePoint(row.key.point);
         measured[values[0]->text + " " + values[1]->text + " " + values[2]->text] = mean;
     }
-    // What analysis/sweep/README.md says of them.
+    // What analysis/study/sweep/README.md says of them.
     for (const char* place : {"0.1", "0.2", "0.3", "0.4", "0.6", "0.7", "0.8", "0.9"})
     {
         const auto at = [&](const std::string& rest) { return measured.at(place + (" " + rest)); };

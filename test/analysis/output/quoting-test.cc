@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Quoted text reaches the real shell and the real gnuplot as it was, and never runs.
+#include "analysis/output/draw-plot.h"
 #include "analysis/output/quoting.h"
-#include "analysis/plot/draw-plot.h"
 #include "analysis/process/subprocess.h"
 #include "analysis/results/text.h"
-#include "analysis/sweep/slurm.h"
+#include "analysis/study/sweep/slurm.h"
 #include "model/base/file.h"
 #include "test/hostile-text.h"
 #include "test/system/files.h"

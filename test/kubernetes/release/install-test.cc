@@ -260,7 +260,7 @@ WallSeconds(const std::string& scenario, const std::vector<std::string>& setting
     return ToSeconds(summary.kubernetes->wall.value());
 }
 
-// What `etcdlab fit scenarios/plans/fit-experiment-thesis.json` and fit-experiment.json find, and analysis/trust/README.md shows.
+// What `etcdlab fit scenarios/plans/fit-experiment-thesis.json` and fit-experiment.json find, and analysis/study/trust/README.md shows.
 TEST(Install, TheFittedPairsGiveTheThesisTimes)
 {
     struct Fitted
@@ -285,7 +285,7 @@ TEST(Install, TheFittedPairsGiveTheThesisTimes)
 
 TEST(Install, TodaysVersionsTakeWhatThePageSays)
 {
-    const auto page = Contents(ETCDLAB_SOURCE_DIR "/analysis/compare/proxy-client-or-leader.md");
+    const auto page = Contents(ETCDLAB_SOURCE_DIR "/analysis/study/compare/proxy-client-or-leader.md");
     const auto row = [](const std::vector<std::string>& versions) {
         return FixedNumber(WallSeconds("helm-baseline-thesis", versions), 0) + " s | " +
                FixedNumber(WallSeconds("helm-optimised-thesis", versions), 0) + " s |";

@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// etcdlab check: checks scenarios without running them.
+#include "analysis/app/cli/commands.h"
+#include "analysis/study/advise/message-order.h"
+#include "analysis/study/simulator/ns3-simulator.h"
+#include "helper/scenario/read-scenario.h"
+
+#include <nlohmann/json.hpp>
+
+#include <iostream>
+#include <memory>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+struct CheckOptions
+{
+    std::vector<std::string> files;
+    std::vector<std::string> settings;
+    bool effective = false;
+    bool json = false;
+};
+
+std::vector<std::string>
+WarningsOf(const Scenario& scenario)
+{
+    auto warnings = ScenarioWarnings(scenario);
+    if (const auto order = MessageOrderWarning(scenario, Ns3Simulator()); !order.empty())
+    {
+        warnings.push_back(order);
+    }
+    return warnings;
+}
+
+nlohmann::ordered_json
+CheckedJson(const std::string& file, const Scenario& scenario, bool effective)
+{
+    nlohmann::ordered_json json = {{"file", file},
+                                   {"scenario", scenario.name},
+                                   {"members", scenario.topology.members},
+                                   {"api_servers", scenario.ClientNodes()},
+                                   {"links", scenario.AllLinks().size()},
+                                   {"leader", scenario.leader},
+                                   {"warnings", WarningsOf(scenario)}};
+    if (effective)
+    {
+        json["effective"] = nlohmann::ordered_json::parse(EffectiveScenario(scenario));
+    }
+    return json;
+}
+
+void
+Check(const CheckOptions& options)
+{
+    if (options.json)
+    {
+        auto json = nlohmann::ordered_json::array();
+        for (const auto& file : options.files)
+        {
+            json.push_back(
+                CheckedJson(file, ReadScenarioFile(file, options.settings), options.effective));
+        }
+        PrintJson(json);
+        return;
+    }
+    for (const auto& file : options.files)
+    {
+        const auto scenario = ReadScenarioFile(file, options.settings);
+        for (const auto& warning : WarningsOf(scenario))
+        {
+            std::cerr << file << ": warning: " << warning << "\n";
+        }
+        if (options.effective)
+        {
+            std::cout << EffectiveScenario(scenario);
+            continue;
+        }
+        std::cout << file << ": ok: " << scenario.topology.members.size() << " members, "
+                  << scenario.ClientNodes().size() << " API servers, " << scenario.AllLinks().size()
+                  << " links, "
+                  << (scenario.leader.empty() ? "leader elected" : "leader " + scenario.leader)
+                  << "\n";
+    }
+}
+
+} // namespace
+
+void
+AddCheckCommand(CLI::App& app)
+{
+    auto options = std::make_shared<CheckOptions>();
+    auto* command = app.add_subcommand("check", "Check scenarios without running them");
+    command
+        ->add_option("scenarios", options->files, "scenario files (JSON), or names of shipped ones")
+        ->required();
+    AddSetOption(*command, options->settings);
+    command->add_flag(
+        "--effective", options->effective, "print the scenario with every default spelled out");
+    AddJsonOption(*command, options->json);
+    command->footer("Exit code 2 and one message if something is wrong.\n\n"
+                    "  etcdlab check mine.json");
+    command->callback([options] { Check(*options); });
+}
+
+} // namespace etcdlab

@@ -1,0 +1,191 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// etcdlab export: prints results in other tools' formats.
+#include "analysis/app/cli/commands.h"
+#include "analysis/real/emulate/haproxy.h"
+#include "analysis/results/openmetrics-clock.h"
+#include "analysis/results/result-tables.h"
+#include "analysis/results/summary.h"
+#include "analysis/results/text.h"
+#include "analysis/study/sweep/store.h"
+#include "analysis/study/sweep/sweep-tables.h"
+#include "helper/scenario/read-scenario.h"
+#include "model/monitoring/exposition/host-port.h"
+
+#include <iostream>
+#include <map>
+#include <memory>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+struct PrometheusOptions
+{
+    std::string result;
+    std::string start = "2026-01-01T00:00:00Z";
+};
+
+/// Add the exact length of each log, which etcd's own metrics do not have. A long run has few
+/// samples: each is repeated at the scrape interval, because Prometheus looks no further back.
+std::string
+WithLogs(std::string openMetrics, const std::filesystem::path& result)
+{
+    const auto path = result / "members.csv";
+    const auto scenario = ReadScenarioFile((result / "scenario.json").string(), {});
+    std::map<std::string, std::string> lines;
+    std::map<std::string, MemberSample> latest;
+    const auto interval = scenario.prometheus.value_or(PrometheusConfig()).scrapeInterval;
+    for (const auto& sample : ParseMembers(ReadFile(path), path))
+    {
+        const auto port = scenario.Member(sample.member).metricsPort;
+        const ScrapeTarget target{"etcd", HostPort(sample.member, port)};
+        const auto add = [&](const MemberSample& shown) {
+            lines[shown.member] += "etcdlab_wal_bytes{" + target.Labels() + "} " +
+                                   std::to_string(shown.walBytes) + " " +
+                                   FixedNumber(ToSeconds(shown.time), 3) + "\n";
+        };
+        auto& last = latest.try_emplace(sample.member, sample).first->second;
+        while (sample.time - last.time > interval + std::chrono::milliseconds(1))
+        {
+            last.time += interval;
+            add(last);
+        }
+        last = sample;
+        add(sample);
+    }
+    std::string family = "# TYPE etcdlab_wal_bytes gauge\n"
+                         "# HELP etcdlab_wal_bytes Bytes written to the log, each counted once.\n";
+    for (const auto& [member, series] : lines)
+    {
+        family += series;
+    }
+    return openMetrics.insert(openMetrics.rfind("# EOF"), family);
+}
+
+void
+ExportPrometheus(const PrometheusOptions& options)
+{
+    const auto path = std::filesystem::path(options.result) / "metrics.om";
+    if (!std::filesystem::exists(path))
+    {
+        throw InputError(options.result,
+                         "no metrics.om: expected the results of a scenario with a Prometheus, as "
+                         "run with --set prometheus.node=api");
+    }
+    std::cout << WithLaterTimestamps(
+        WithLogs(ReadFile(path), options.result), ParseUtcSeconds(options.start), path);
+}
+
+std::string
+StoredText(const std::string& file, const std::string& key)
+{
+    const auto text = SweepFact(OpenSweep(file), key);
+    if (text.empty())
+    {
+        throw InputError(
+            file, "expected a sweep of etcdlab 0.5.0 or later, which holds its plan and scenario");
+    }
+    return text + (text.ends_with('\n') ? "" : "\n");
+}
+
+struct HaproxyOptions
+{
+    std::string scenario;
+    std::vector<std::string> settings;
+};
+
+void
+ExportHaproxy(const HaproxyOptions& options)
+{
+    const auto scenario = ReadScenarioFile(options.scenario, options.settings);
+    if (!scenario.proxy)
+    {
+        throw InputError(options.scenario,
+                         Mismatch("a scenario with a proxy, as \"optimised\"", "none"));
+    }
+    for (const auto& member : scenario.topology.members)
+    {
+        if (std::any_of(member.begin(), member.end(), [](unsigned char c) { return c >= 0x80; }))
+        {
+            throw InputError(options.scenario,
+                             "HAProxy reaches members by their names: "
+                             "expected a host's name in ASCII, found \"" +
+                                 member + "\"");
+        }
+    }
+    std::cout << HaproxyConfig(scenario,
+                               scenario.proxy->OnApiServers() ? "127.0.0.1" : "*",
+                               [](const auto& member) { return member; });
+}
+
+/// A check for CLI11. @return the problem with the text; empty: none
+std::string
+CheckMoment(const std::string& text)
+{
+    try
+    {
+        ParseUtcSeconds(text);
+        return "";
+    }
+    catch (const std::invalid_argument& error)
+    {
+        return error.what();
+    }
+}
+
+} // namespace
+
+void
+AddExportCommand(CLI::App& app)
+{
+    auto* command =
+        app.add_subcommand("export", "Print results, or a proxy, in another tool's format");
+    command->require_subcommand(1);
+
+    auto file = std::make_shared<std::string>();
+    auto* csv = command->add_subcommand("csv", "A sweep's runs as CSV, a line each");
+    csv->add_option("file", *file, "results of a sweep")->required();
+    csv->callback([file] { std::cout << SweepCsv(OpenSweep(*file)); });
+
+    const auto addText = [&](const char* name, const char* what, const char* key) {
+        auto* text = command->add_subcommand(name, what);
+        text->add_option("file", *file, "results of a sweep")->required();
+        text->callback([file, key] { std::cout << StoredText(*file, key); });
+    };
+    addText("plan", "The plan of a sweep, as it was written", "plan");
+    addText("scenario", "The scenario that a sweep's points change", "base");
+
+    auto options = std::make_shared<PrometheusOptions>();
+    auto* prometheus = command->add_subcommand(
+        "prometheus", "What a run's Prometheus recorded, as OpenMetrics with timestamps");
+    prometheus
+        ->add_option(
+            "result", options->result, "directory of a run whose scenario has a Prometheus")
+        ->required();
+    prometheus
+        ->add_option(
+            "--start", options->start, "when the simulation began, in UTC [2026-01-01T00:00:00Z]")
+        ->check(CheckMoment);
+    prometheus->footer("promtool tsdb create-blocks-from openmetrics makes blocks of it that a "
+                       "Prometheus serves;\n"
+                       "prometheus.sh, in scenarios/ or share/etcdlab/, does all of that.\n\n"
+                       "  etcdlab run monitoring\n"
+                       "  etcdlab export prometheus results/monitoring >monitoring.om");
+    prometheus->callback([options] { ExportPrometheus(*options); });
+
+    auto proxy = std::make_shared<HaproxyOptions>();
+    auto* haproxy = command->add_subcommand(
+        "haproxy", "A scenario's proxy as a configuration of HAProxy, which follows the leader");
+    haproxy
+        ->add_option("scenario", proxy->scenario, "scenario file (JSON), or a shipped one's name")
+        ->required();
+    AddSetOption(*haproxy, proxy->settings);
+    haproxy->footer("Members are reached by their names in the scenario.\n\n"
+                    "  etcdlab export haproxy optimised >haproxy.cfg\n"
+                    "  haproxy -db -f haproxy.cfg");
+    haproxy->callback([proxy] { ExportHaproxy(*proxy); });
+}
+
+} // namespace etcdlab

@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// etcdlab list: lists everything that can be run, and the names for use in scenarios.
+#include "analysis/app/cli/commands.h"
+#include "analysis/metric/metric.h"
+#include "helper/scenario/plan-reader.h"
+#include "helper/scenario/shipped.h"
+#include "helper/topology/topology.h"
+#include "model/base/cpu-profile.h"
+#include "model/distribution/distribution.h"
+#include "model/fault/fault-type.h"
+#include "model/proxy/target-policy/target-policy.h"
+#include "model/storage/disk-profile.h"
+#include "model/transport/balancer/balancer.h"
+#include "model/transport/transport.h"
+#include "model/workload/workload.h"
+
+#include <nlohmann/json.hpp>
+
+#include <algorithm>
+#include <functional>
+#include <iomanip>
+#include <iostream>
+#include <memory>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+/// Names with descriptions.
+using Entries = std::vector<std::pair<std::string, std::string>>;
+
+struct Section
+{
+    std::string name;
+    std::string title;                //!< with the place where names are used
+    std::function<Entries()> entries; //!< may read files
+};
+
+/// The description in a shipped file.
+std::string
+DescriptionOf(const std::filesystem::path& path)
+{
+    const auto text = ReadInputFile(path);
+    return path.extension() == ".csv"
+               ? text.substr(2, text.find('\n') - 2) // after "# "
+               : ParseDocument(text, path.string()).value.value("description", "");
+}
+
+Section
+ShippedSection(const std::string& kind, std::string title)
+{
+    return {kind + "s", std::move(title), [kind] {
+                Entries entries;
+                for (const auto& [name, path] : ShippedFiles(kind))
+                {
+                    entries.emplace_back(name, DescriptionOf(path));
+                }
+                return entries;
+            }};
+}
+
+template <class AnyRegistry>
+Section
+SectionOf(std::string name, std::string title)
+{
+    return {std::move(name), std::move(title), [] {
+                Entries entries;
+                for (const auto& [entry, what] : AnyRegistry::All())
+                {
+                    entries.emplace_back(entry, what.summary);
+                }
+                return entries;
+            }};
+}
+
+template <class Profiles>
+Entries
+EntriesOf(const Profiles& profiles)
+{
+    Entries entries;
+    for (const auto& profile : profiles)
+    {
+        entries.emplace_back(profile.name, profile.summary);
+    }
+    return entries;
+}
+
+std::vector<Section>
+Sections()
+{
+    return {ShippedSection("scenario", "shipped scenarios (etcdlab run NAME)"),
+            ShippedSection("plan", "shipped plans (etcdlab sweep, advise, fit, sensitivity NAME)"),
+            ShippedSection("profile", "shipped workload profiles (kubernetes.profile)"),
+            SectionOf<TopologyRegistry>("topologies", "topologies (topology.type)"),
+            SectionOf<TransportRegistry>("transports", "transports (transport)"),
+            SectionOf<BalancerRegistry>("balancers", "client balancers (client.balancer)"),
+            SectionOf<TargetPolicyRegistry>("target-policies",
+                                            "proxy target policies (proxy.target_policy)"),
+            SectionOf<WorkloadRegistry>("workloads", "workloads (workload.type)"),
+            SectionOf<DistributionRegistry>(
+                "distributions",
+                "distributions (workload.value_distribution, a link's jitter_distribution)"),
+            {"disks", "disk profiles (member.disk)", [] { return EntriesOf(DiskProfiles()); }},
+            {"cpus", "processor profiles (member.cpu)", [] { return EntriesOf(CpuProfiles()); }},
+            SectionOf<FaultRegistry>("faults", "faults (faults, random_faults.types)"),
+            SectionOf<MetricRegistry>("metrics", "further figures of a run (metrics)")};
+}
+
+struct ListOptions
+{
+    std::string kind; //!< empty: all
+    bool json = false;
+};
+
+void
+ListAsJson(const std::vector<Section>& sections)
+{
+    nlohmann::ordered_json json;
+    for (const auto& section : sections)
+    {
+        auto& list = json[section.name] = nlohmann::ordered_json::array();
+        for (const auto& [name, summary] : section.entries())
+        {
+            list.push_back({{"name", name}, {"summary", summary}});
+        }
+    }
+    PrintJson(json);
+}
+
+void
+List(const ListOptions& options)
+{
+    auto sections = Sections();
+    std::erase_if(sections, [&options](const Section& section) {
+        return !options.kind.empty() && options.kind != section.name;
+    });
+    if (options.json)
+    {
+        ListAsJson(sections);
+        return;
+    }
+    for (const auto& section : sections)
+    {
+        const auto entries = section.entries();
+        std::size_t width = 14;
+        for (const auto& [name, summary] : entries)
+        {
+            width = std::max(width, name.size());
+        }
+        std::cout << section.title << "\n";
+        for (const auto& [name, summary] : entries)
+        {
+            std::cout << "  " << std::left << std::setw(static_cast<int>(width) + 2) << name
+                      << summary << "\n";
+        }
+    }
+}
+
+} // namespace
+
+void
+AddListCommand(CLI::App& app)
+{
+    auto options = std::make_shared<ListOptions>();
+    auto* command = app.add_subcommand("list",
+                                       "List shipped scenarios, plans and profiles, and what "
+                                       "scenarios can name, with one line each");
+    std::vector<std::string> names;
+    for (const auto& section : Sections())
+    {
+        names.push_back(section.name);
+    }
+    command->add_option("kind", options->kind, "only these")->check(CLI::IsMember(names));
+    AddJsonOption(*command, options->json);
+    command->footer("  etcdlab list scenarios\n"
+                    "  etcdlab list disks");
+    command->callback([options] { List(*options); });
+}
+
+} // namespace etcdlab

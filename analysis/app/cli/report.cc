@@ -1,0 +1,175 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// etcdlab report: writes results as an HTML page.
+#include "analysis/app/cli/commands.h"
+#include "analysis/app/server/report-film.h"
+#include "analysis/report/bars.h"
+#include "analysis/report/measured-report.h"
+#include "analysis/report/run-report.h"
+#include "analysis/report/sweep-report.h"
+#include "analysis/results/print-first.h"
+#include "analysis/study/simulator/ns3-simulator.h"
+#include "analysis/study/simulator/run-logged.h"
+#include "analysis/study/sweep/store.h"
+#include "analysis/study/trust/simulate-measured.h"
+
+#include <algorithm>
+#include <fstream>
+#include <iostream>
+#include <memory>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+namespace fs = std::filesystem;
+
+struct ReportOptions
+{
+    std::vector<std::string> results;
+    std::string file = "report.html";
+    std::string ladder;
+};
+
+/// Results do not contain messages, so the run is repeated.
+ReportDetail
+LadderDetail(const ReportedRun& run, const std::string& which)
+{
+    const auto refusal = run.summary.facts.scenario + ": --ladder makes the run again: ";
+    if (!run.WhyNotRepeatable().empty())
+    {
+        throw InputError(refusal + run.WhyNotRepeatable());
+    }
+    const auto logged = RunLogged(*run.scenario);
+    if (MakeSummary(logged.result).latency != run.summary.latency)
+    {
+        throw InputError(refusal +
+                         "its scenario.json gives another result than its summary.json says");
+    }
+    const auto& requests = logged.result.requests;
+    const auto request = ChooseRequest(requests, which, "--ladder");
+    const auto ladder =
+        MakeLadder(request, requests, run.scenario->Nodes(), logged.messages, logged.syncs);
+    const Bar hops{"all hops", Milliseconds(request.end - request.start), {}, ladder.hops};
+    return {"A request, message by message",
+            RequestName(request),
+            {DrawingPart(LadderSvg(ladder)), BarsPart({"ms", "", {{"", "", {hops}}}})}};
+}
+
+/// The film, or a word on why there is none.
+ReportDetail
+FilmOrWord(const ReportedRun& run, const std::string& which)
+{
+    auto why = run.WhyNotRepeatable();
+    if (why.empty())
+    {
+        const auto chosen = which.empty() || run.requests.empty()
+                                ? std::nullopt
+                                : std::optional(ChooseRequest(run.requests, which, "--ladder"));
+        if (auto film = FilmDetail(*run.scenario, run.summary, run.requests, chosen))
+        {
+            return *film;
+        }
+        why = "their scenario.json gives another run than the results say";
+    }
+    return {"No film",
+            why,
+            {ScreenOnly(
+                TextPart("Results do not hold messages. A film needs the same run once more."))}};
+}
+
+Report
+ReportOfRuns(const ReportOptions& options)
+{
+    constexpr std::size_t MOST_FILMS = 4;
+    std::vector<ReportedRun> runs;
+    std::transform(
+        options.results.begin(), options.results.end(), std::back_inserter(runs), ReadReportedRun);
+    runs = JoinReplications(runs);
+    for (auto& run : runs)
+    {
+        if (!options.ladder.empty())
+        {
+            run.replays.push_back(LadderDetail(run, options.ladder));
+        }
+        if (!options.ladder.empty() || runs.size() <= MOST_FILMS)
+        {
+            run.replays.push_back(FilmOrWord(run, options.ladder));
+        }
+    }
+    return RunsReport(runs, Ns3Simulator());
+}
+
+/// Whether a file is a sweep's database instead of a run's results.
+bool
+IsSweep(const fs::path& result)
+{
+    constexpr std::string_view SQLITE = "SQLite format 3"; // followed by a zero byte
+    std::string begin(SQLITE.size(), ' ');
+    return fs::is_regular_file(result) && std::ifstream(result).read(begin.data(), SQLITE.size()) &&
+           begin == SQLITE;
+}
+
+Report
+ReportOf(const ReportOptions& options)
+{
+    const auto& files = options.results;
+    const auto other = std::find_if(files.begin(), files.end(), [](const auto& file) {
+        return IsSweep(file) || file.ends_with(".measured.json");
+    });
+    if (other == files.end())
+    {
+        return ReportOfRuns(options);
+    }
+    const std::string kind = IsSweep(*other) ? "sweep" : "measured cluster";
+    if (files.size() > 1)
+    {
+        throw InputError("a report is of one " + kind + ", or of runs: found " +
+                         std::to_string(files.size()) + " results, with a " + kind + " among them");
+    }
+    if (!options.ladder.empty())
+    {
+        throw InputError("--ladder", Mismatch("results of runs", "a " + kind));
+    }
+    return IsSweep(*other) ? SweepReport(ReadReportedSweep(*other), *other)
+                           : MeasuredReport(SimulateMeasured(*other, Ns3Simulator()));
+}
+
+void
+WriteReport(const ReportOptions& options)
+{
+    TryPlace(options.file);
+    const auto report = ReportOf(options);
+    PrintThenWrite([&] { std::cout << report.headline.sentence << "\n"; },
+                   [&] { WriteFileAtomically(options.file, ReportHtml(report)); });
+    std::cout << "Report: " << options.file << "\n";
+}
+
+} // namespace
+
+void
+AddReportCommand(CLI::App& app)
+{
+    auto options = std::make_shared<ReportOptions>();
+    auto* command = app.add_subcommand("report", "Results as one page of HTML, no network needed");
+    command
+        ->add_option("results",
+                     options->results,
+                     "result directories, or their summary.json; or the file of a sweep; or "
+                     "CLUSTER.measured.json")
+        ->required()
+        ->check(CLI::ExistingPath)
+        ->expected(1, 100);
+    command->add_option("-o,--out", options->file, "the page [report.html]");
+    command
+        ->add_option("--ladder",
+                     options->ladder,
+                     "of each run a request message by message: first, slowest, or a number [none]")
+        ->check(CheckRequest);
+    command->footer("  etcdlab report results/baseline results/optimised --out report.html\n"
+                    "  etcdlab report results/leader-or-proxy.db");
+    command->callback([options] { WriteReport(*options); });
+}
+
+} // namespace etcdlab

@@ -1,0 +1,227 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/app/cli/sweep-options.h"
+
+#include "analysis/run/run-scenario.h"
+#include "analysis/study/batch/batch.h"
+#include "analysis/study/simulator/ns3-simulator.h"
+#include "analysis/study/sweep/same-model.h"
+#include "analysis/study/sweep/shard.h"
+#include "analysis/study/sweep/simulate-run.h"
+#include "analysis/study/sweep/sweep-origin.h"
+#include "analysis/study/sweep/table.h"
+#include "helper/scenario/read-scenario.h"
+#include "model/base/file.h"
+
+#include <cstdlib>
+#include <iostream>
+
+namespace etcdlab
+{
+
+Shard
+ShardOf(const SweepCommandOptions& options)
+{
+    return options.shard.empty()
+               ? Shard{}
+               : ParseShard(options.shard, [](const char* name) { return std::getenv(name); });
+}
+
+std::filesystem::path
+FileOf(const SweepCommandOptions& options, Shard shard)
+{
+    if (!options.out.empty())
+    {
+        return options.out;
+    }
+    auto name = std::filesystem::path(options.plan).stem().string();
+    if (shard.count > 1)
+    {
+        name += "." + std::to_string(shard.number + 1) + "-of-" + std::to_string(shard.count);
+    }
+    return std::filesystem::path("results") / (name + ".db");
+}
+
+namespace
+{
+
+/// The number of runs that are left, as far as the schedule knows.
+std::uint64_t
+Left(const SweepSchedule& schedule)
+{
+    return schedule.Known() - schedule.Ended();
+}
+
+/// Time a run once more: without packets, or with them.
+void
+TimeOtherTransport(Sweep sweep, RunKey run, SweepEstimate& estimate)
+{
+    const std::string other = sweep.ScenarioOf(run).transport == "message" ? "tcp" : "message";
+    sweep.plan.points[run.point].settings.push_back("transport=" + other);
+    sweep.lastRead.reset();
+    constexpr std::uint64_t LONGEST = 20; // seconds; nobody has asked for this run
+    sweep.plan.timeLimit = std::min(sweep.plan.timeLimit, LONGEST);
+    if (const auto row = RunOnce(sweep, run, SimulationOfRuns(Ns3Simulator()));
+        row.status == RunStatus::OK)
+    {
+        estimate.otherTransport = other;
+        estimate.otherSecondsEach = row.wall;
+    }
+}
+
+/// Before runs are added to another build's file, some of its runs are repeated.
+void
+CheckModel(const std::filesystem::path& file,
+           const Sweep& sweep,
+           const SweepOptions& how,
+           const RegrowOptions& regrow)
+{
+    if (const Database database(file, Database::Mode::READ);
+        !HasRuns(database, file) || BuildOf(database) == ThisBuild())
+    {
+        return;
+    }
+    const auto rows =
+        SweepStore(file, sweep.plan, sweep.scenario, {.regrow = regrow, .onCopy = true}).Rows();
+    if (HasRunsLeft(sweep.plan, rows, how.shard, how.retryFailed))
+    {
+        const auto repeated = ConfirmModel(file, sweep, rows, how);
+        std::cerr << "etcdlab: " << file.string() << " is of etcdlab " << BuildOf(OpenSweep(file))
+                  << ". " << repeated << " of its runs were repeated, and came out the same.\n";
+    }
+}
+
+} // namespace
+
+void
+AddSweepOptions(CLI::App& command, SweepCommandOptions& options)
+{
+    options.jobs = DefaultJobs();
+    command.add_option("plan", options.plan, "plan file (JSON), or a shipped one's name")
+        ->required();
+    command.add_option(
+        "-o,--out", options.out, "file for the results, an SQLite database [results/PLAN.db]");
+    command.add_option("-j,--jobs", options.jobs, "runs at a time [one for each core]")
+        ->check(CLI::Range(1, 1024));
+    command
+        .add_option("--shard",
+                    options.shard,
+                    "only this part of the points, as 3/16; auto or auto/16 take its number from "
+                    "Slurm, Kubernetes, MPI or "
+                    "GNU parallel")
+        ->check([](const std::string& text) -> std::string {
+            try
+            {
+                ParseShard(text, [](const char* name) { return std::getenv(name); });
+                return "";
+            }
+            catch (const std::invalid_argument& error)
+            {
+                return error.what();
+            }
+        });
+    command.add_flag("--retry-failed", options.retryFailed, "do again what is not ok");
+    command.add_flag("--set-aside",
+                     options.setAside,
+                     "go on although the plan has lost points: their runs wait in the file");
+    command.add_flag("--dry-run",
+                     options.dryRun,
+                     "time one run over tcp and over message, and say what all would take");
+}
+
+FinishedSweep
+ExecuteSweep(const SweepCommandOptions& options, Sweep sweep)
+{
+    FinishedSweep finished{std::move(sweep), {}, FileOf(options, ShardOf(options)).string(), {}};
+    SweepOptions how;
+    how.simulate = SimulationOfRuns(Ns3Simulator());
+    how.jobs = options.jobs;
+    how.shard = ShardOf(options);
+    how.retryFailed = options.retryFailed;
+    how.title = std::filesystem::path(options.plan).stem().string();
+    if (std::error_code ignored; !std::filesystem::exists(finished.file, ignored))
+    {
+        TryPlace(finished.file, MissingDirectories::MADE);
+        finished.sweep.CheckPoints(how.shard); // a refused plan leaves no file
+        how.checked = true;
+    }
+    PrepareRuns();
+    const RegrowOptions regrow{.setAside = options.setAside};
+    if (std::filesystem::is_regular_file(finished.file))
+    {
+        CheckModel(finished.file, finished.sweep, how, regrow);
+    }
+    SweepStore store(finished.file,
+                     finished.sweep.plan,
+                     finished.sweep.scenario,
+                     {.regrow = regrow, .anyBuild = true});
+    finished.counts = RunSweep(finished.sweep, how, store);
+    finished.rows = store.Rows();
+    return finished;
+}
+
+void
+PrintDryRun(const SweepCommandOptions& options, const Sweep& sweep)
+{
+    auto latest = sweep.plan; // without the stopping rule: the most runs
+    latest.until.reset();
+    SweepSchedule least(sweep.plan, ShardOf(options));
+    SweepSchedule most(latest, ShardOf(options));
+    const auto file = FileOf(options, ShardOf(options));
+    if (std::filesystem::exists(file))
+    {
+        const StoreOptions look{.regrow = {.setAside = options.setAside}, .onCopy = true};
+        for (const auto& row : SweepStore(file, sweep.plan, sweep.scenario, look).Rows())
+        {
+            if (IsComplete(row, options.retryFailed))
+            {
+                RecordRow(sweep.plan, row, least);
+                most.Record(row.key, {});
+            }
+        }
+    }
+    sweep.CheckPoints();
+    SweepEstimate estimate;
+    for (std::size_t point = 0; point < sweep.plan.points.size(); ++point)
+    {
+        estimate.points += ShardOf(options).Has(point) ? 1 : 0;
+    }
+    // Time a point in the middle, because the first and the last are often extreme.
+    PrepareRuns();
+    const RunKey timed{sweep.plan.points.size() / 2, 0};
+    const auto row = RunOnce(sweep, timed, SimulationOfRuns(Ns3Simulator()));
+    if (row.status != RunStatus::OK)
+    {
+        throw RunError("the run that was timed is no good: " + NameOf(row.status) + ": " +
+                       row.message + "\nto repeat it: " + row.command);
+    }
+    estimate.fewest = Left(least);
+    estimate.most = std::max(Left(most), estimate.fewest);
+    estimate.secondsEach = row.wall;
+    estimate.jobs = options.jobs;
+    estimate.bytesEach =
+        120 + row.command.size() + 12 * (sweep.plan.parameters.size() + sweep.plan.metrics.size());
+    for (const auto& [name, content] : row.kept)
+    {
+        estimate.bytesEach += content.size();
+    }
+    TimeOtherTransport(sweep, timed, estimate);
+    std::cout << Describe(estimate);
+}
+
+void
+ComplainOfFailures(const FinishedSweep& finished)
+{
+    const auto& counts = finished.counts;
+    const auto all = " of " + std::to_string(counts.ended) + " runs ";
+    if (counts.violated > 0)
+    {
+        throw Violation(std::to_string(counts.violated) + all + "broke a promise");
+    }
+    if (counts.failed > 0)
+    {
+        throw RunError(std::to_string(counts.failed) + all +
+                       "are not ok: --retry-failed does them again");
+    }
+}
+
+} // namespace etcdlab

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// etcdlab trust: compares all measured figures with simulated ones.
+#include "analysis/app/cli/commands.h"
+#include "analysis/real/emulate/measure-again.h"
+#include "analysis/study/simulator/ns3-simulator.h"
+#include "analysis/study/trust/observe.h"
+#include "model/base/file.h"
+
+#include <iostream>
+#include <memory>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+struct TrustOptions
+{
+    std::string output;
+    std::uint64_t trials = 1000;
+    std::string measure; //!< names of reference files, with commas; "all"; empty: simulate only
+};
+
+} // namespace
+
+void
+AddTrustCommand(CLI::App& app)
+{
+    auto options = std::make_shared<TrustOptions>();
+    auto* command =
+        app.add_subcommand("trust", "Compare every measured figure with what is simulated");
+    command->add_option("--source")->group(""); // of 0.1.0: accepted, ignored and hidden
+    command->add_option("--output", options->output, "write the page into a file");
+    command->add_option("--trials", options->trials, "how often a leader is killed [1000]")
+        ->check(CLI::Range(std::uint64_t{1}, std::uint64_t{1'000'000}));
+    command
+        ->add_option("--measure",
+                     options->measure,
+                     "measure a reference file's figures again with this machine's etcd; \"all\": "
+                     "those of every file")
+        ->type_name("NAME");
+    command->footer("Prints a page (Markdown): every figure that was measured on real systems "
+                    "beside the simulated one,\n"
+                    "what the death of a leader costs, and at which round-trip time default timers "
+                    "fail. Takes some\n"
+                    "minutes. In a clone, to renew the page that is there:\n\n"
+                    "  etcdlab trust --output analysis/study/trust/how-far-to-trust-it.md");
+    command->callback([options] {
+        TryPlace(options->output);
+        const auto page = options->measure.empty()
+                              ? ObservedTrustPage({options->trials, Ns3Simulator()})
+                              : MeasureShippedAgain(options->measure);
+        if (options->output.empty())
+        {
+            std::cout << page;
+            return;
+        }
+        try
+        {
+            WriteFileAtomically(options->output, page);
+        }
+        catch (const FileError&)
+        {
+            std::cout << page; // it took minutes
+            throw;
+        }
+    });
+}
+
+} // namespace etcdlab

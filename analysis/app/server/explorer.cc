@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/app/server/explorer.h"
+
+#include "analysis/app/server/advice-answer.h"
+#include "analysis/app/server/cluster-answers.h"
+#include "analysis/app/server/json-writer.h"
+#include "analysis/app/server/page-scenario.h"
+#include "analysis/app/server/question.h"
+#include "analysis/app/server/simulated-answers.h"
+#include "analysis/closed-form/explain.h"
+#include "analysis/output/html-page.h"
+#include "analysis/output/ladder/film.h"
+#include "analysis/output/report-assets.h"
+#include "analysis/study/lab/labs.h"
+#include "analysis/study/lab/topics.h"
+#include "helper/scenario/document.h"
+#include "helper/scenario/read-scenario.h"
+#include "helper/scenario/shipped.h"
+#include "helper/scenario/short-scenario.h"
+#include "model/base/file.h"
+
+#include <map>
+#include <new>
+#include <stdexcept>
+#include <utility>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+using OrderedJson = nlohmann::ordered_json;
+
+OrderedJson
+ExplainAnswer(const nlohmann::json& question, PageWatch&)
+{
+    const auto scenario = ScenarioOf(question);
+    ScenarioFormOptions form;
+    form.leader = scenario.leader.empty() ? scenario.topology.members.front() : scenario.leader;
+    return {{"map", MapJson(scenario, scenario.leader)},
+            {"forms", ExplainJson(scenario, form)},
+            {"settings", OrderedJson::parse(EffectiveScenario(scenario))},
+            {"warnings", ScenarioWarnings(scenario)}};
+}
+
+/// @param tell see PageWatch @return the status and the answer; or what is wrong, as `error`
+std::pair<unsigned, OrderedJson>
+AnswerQuestion(const std::string& path, const nlohmann::json& question, PageWatch::Tell tell)
+{
+    using Answerer = OrderedJson (*)(const nlohmann::json&, PageWatch&);
+    static const std::map<std::string, Answerer> answerers = {{"explain", ExplainAnswer},
+                                                              {"cluster", ClusterAnswer},
+                                                              {"change", ChangeAnswer},
+                                                              {"simulate", SimulateAnswer},
+                                                              {"history", HistoryAnswer},
+                                                              {"results", ResultsAnswer},
+                                                              {"film", FilmAnswer},
+                                                              {"advise", AdviseAnswer},
+                                                              {"lab", LabAnswer},
+                                                              {"check", CheckAnswer}};
+    const auto answerer = answerers.find(path);
+    if (answerer == answerers.end())
+    {
+        return {404, {{"error", "there is no question " + Quoted(path)}}};
+    }
+    try
+    {
+        PageWatch watch(std::move(tell));
+        return {200, answerer->second(question, watch)};
+    }
+    catch (const MalformedQuestion& error)
+    {
+        return {400, {{"error", error.what()}}};
+    }
+    catch (const std::bad_alloc&)
+    {
+        return {422, {{"error", TooLarge().what()}}};
+    }
+    catch (const std::length_error&) // the same, where addresses have 32 bits
+    {
+        return {422, {{"error", TooLarge().what()}}};
+    }
+    catch (const std::invalid_argument& error) // such as a scenario without a closed form
+    {
+        return {422, {{"error", error.what()}}};
+    }
+    catch (const std::runtime_error& error)
+    {
+        return {422, {{"error", error.what()}}};
+    }
+    catch (const std::exception& error)
+    {
+        return {500, {{"error", std::string("internal error in etcdlab: ") + error.what()}}};
+    }
+}
+
+} // namespace
+
+Explorer::Explorer(const Scenario& start, bool program, bool engine, const StartSites& sites)
+    : m_start(StartElement(start, program, engine, sites))
+{
+}
+
+std::string
+Explorer::Page() const
+{
+    auto labs = OrderedJson::array();
+    for (const auto& lab : ReadLabs({}))
+    {
+        labs.push_back({{"name", lab.name}, {"title", lab.title}, {"minutes", lab.minutes}});
+    }
+    OrderedJson given = {
+        {"first", ShortScenario(FirstScenario({}))}, {"labs", labs}, {"topics", ReadTopics()}};
+    for (const std::string name : {"regions", "three-regions"})
+    {
+        given["tables"][name] = ReadFile(ShippedDirectory() / "plans" / (name + ".csv"));
+    }
+    return PageFrame("etcdlab: a cluster to break",
+                     ExploreStyle(),
+                     std::string(ExploreMarkup()) + m_start +
+                         "<script type=\"application/json\" id=\"given\">" + JsonInPage(given) +
+                         "</script>\n",
+                     {ExploreScript()});
+}
+
+PageAnswer
+Explorer::Answer(const PageRequest& request, const TellPage& tell) const
+{
+    if (!request.asks)
+    {
+        return request.path.empty() ? PageAnswer{200, "text/html; charset=utf-8", Page()}
+                                    : PageAnswer{404, "text/plain", "there is no such page\n"};
+    }
+    const auto question = nlohmann::json::parse(request.body, nullptr, false);
+    const bool live =
+        question.is_object() && question.value("live", nlohmann::json()) == nlohmann::json(true);
+    PageWatch::Tell tellPart;
+    if (live && tell)
+    {
+        tellPart = [&tell](const OrderedJson& known) {
+            tell(AnswerText({{"partial", known}}) + "\n");
+        };
+    }
+    const auto [status, answer] = AnswerQuestion(request.path, question, std::move(tellPart));
+    return live ? PageAnswer{200,
+                             "application/x-ndjson",
+                             AnswerText({{"status", status}, {"answer", answer}}) + "\n"}
+                : PageAnswer{status, "application/json", AnswerText(answer)};
+}
+
+} // namespace etcdlab

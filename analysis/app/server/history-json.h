@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// A run's history as the page reads it. web/shared/run/history.ts describes the fields.
+#pragma once
+
+#include "analysis/app/server/json-writer.h"
+#include "analysis/study/simulator/run-logged.h"
+
+namespace etcdlab
+{
+
+/// A `History`, as JsonWriter::Written gives it.
+nlohmann::ordered_json HistoryJson(const LoggedRun& run);
+
+/// Whether the page takes a request for a write. Leases and compactions become entries, too.
+bool ToldAsWrite(const RequestRecord& request);
+
+/// Write the list of its `messages` (history-messages.cc).
+void WriteHistoryMessages(JsonWriter& out, const LoggedRun& run);
+
+} // namespace etcdlab

@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/app/server/page-scenario.h"
+
+#include "analysis/app/server/question.h"
+#include "analysis/output/html-page.h"
+#include "helper/scenario/document.h"
+#include "helper/scenario/layers.h"
+#include "helper/scenario/read-scenario.h"
+#include "helper/scenario/short-scenario.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <stdexcept>
+#include <string_view>
+#include <utility>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+using OrderedJson = nlohmann::ordered_json;
+
+constexpr std::string_view START_OPENS = "<script type=\"application/json\" id=\"start\">";
+constexpr std::string_view START_CLOSES = "</script>";
+
+} // namespace
+
+Scenario
+FirstScenario(std::vector<std::string> settings)
+{
+    // A rate excludes the settings of a closed loop.
+    const bool closedLoop = std::any_of(settings.begin(), settings.end(), [](const auto& setting) {
+        return setting.starts_with("workload") &&
+               (setting.find("concurrency") != std::string::npos ||
+                setting.find("think_time") != std::string::npos);
+    });
+    settings.insert(settings.begin(),
+                    {"description=One API server and three etcd members, far apart",
+                     "transport=message",
+                     "member.version=3.6",
+                     closedLoop ? "workload.rate=0/s" : "workload.rate=1/s",
+                     "workload.count=21",
+                     "workload.warmup=0"});
+    return ReadScenarioFile("baseline", settings);
+}
+
+Scenario
+ScenarioOf(const nlohmann::json& question)
+{
+    const auto text = FieldOf(question, "scenario", "{}");
+    const auto document = ParseDocument(text, "scenario");
+    // Names of what is shipped have no "/" and no ".". A file of such a name would be taken first.
+    const auto isFile = [](const std::string& name) {
+        std::error_code unknown;
+        return name.find_first_of("/.") != std::string::npos ||
+               std::filesystem::is_regular_file(name, unknown);
+    };
+    for (const char* pointer : {"/extends", "/workload/log", "/kubernetes/profile"})
+    {
+        const nlohmann::json::json_pointer at(pointer);
+        if (document.value.is_object() && document.value.contains(at) &&
+            document.value.at(at).is_string() && isFile(document.value.at(at).get<std::string>()))
+        {
+            document.Fail(pointer,
+                          "expected the name of something shipped, found " +
+                              Found(document.value.at(at)) + ": this page reads no files");
+        }
+    }
+    return ReadScenarioText(text, "scenario");
+}
+
+void
+RefuseFilesIn(const std::vector<std::string>& settings)
+{
+    auto document = ParseDocument("{}", "settings");
+    for (const auto& setting : settings)
+    {
+        // Links name no files, and only those that are there can be removed.
+        if (!setting.starts_with("links") && !setting.starts_with("/links"))
+        {
+            ApplySetting(document, setting);
+        }
+    }
+    for (const char* pointer : {"/workload/log", "/kubernetes/profile"})
+    {
+        if (document.value.contains(nlohmann::json::json_pointer(pointer)))
+        {
+            document.Fail(pointer, "names a file, and this page reads no files");
+        }
+    }
+}
+
+std::string
+StartElement(const Scenario& start,
+             bool program,
+             bool engine,
+             const StartSites& sites,
+             const OrderedJson& task)
+{
+    OrderedJson json = {{"scenario", ShortScenario(start)}};
+    if (!sites.table.empty())
+    {
+        json["sites"] = {{"table", sites.table}, {"settings", sites.settings}};
+    }
+    if (!task.is_null())
+    {
+        json["task"] = task;
+    }
+    if (program)
+    {
+        json["program"] = true;
+    }
+    if (engine)
+    {
+        json["engine"] = true;
+    }
+    return std::string(START_OPENS) + JsonInPage(json) + std::string(START_CLOSES) + "\n";
+}
+
+std::string
+WithStart(std::string page, const std::string& element)
+{
+    const auto begin = page.find(START_OPENS);
+    const auto end = page.find(START_CLOSES, begin);
+    if (begin == std::string::npos || end == std::string::npos)
+    {
+        throw std::invalid_argument("the page has no start");
+    }
+    const auto length = end + START_CLOSES.size() + 1 - begin; // with its "\n"
+    return page.replace(begin, length, element);
+}
+
+} // namespace etcdlab

@@ -1,0 +1,238 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/app/server/report-film.h"
+
+#include "analysis/app/server/cluster-answers.h"
+#include "analysis/app/server/film-cut.h"
+#include "analysis/app/server/history-json.h"
+#include "analysis/results/load-begin.h"
+#include "model/simulator/clock.h"
+
+#include <algorithm>
+#include <tuple>
+#include <utility>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+/// An ordinary request is the median of so many. They are the first, so the simulation is short.
+constexpr std::size_t FILM_CANDIDATES = 15;
+/// The simulation goes on so long after the film, so that its last messages arrive.
+constexpr Duration AFTER_FILM = std::chrono::seconds(1);
+/// Enough for an election under some thousand requests a second.
+constexpr std::size_t FILM_LOG_MESSAGES = 100'000;
+
+struct FilmSubject
+{
+    Window time;
+    Duration before;                      //!< the film begins so much earlier
+    std::optional<RequestRecord> request; //!< ends the film
+    std::optional<Election> election = {};
+};
+
+FilmSubject
+RequestSubject(const RequestRecord& request)
+{
+    const Window time{request.start, request.end};
+    return {time, std::max(time.Length() / 20, Duration(std::chrono::microseconds(10))), request};
+}
+
+RequestRecord
+OrdinaryToFilm(const std::vector<RequestRecord>& requests)
+{
+    const auto merit = [](const RequestRecord& each) {
+        return std::tuple(!each.warmup, each.outcome == "ok", IsWrite(each));
+    };
+    auto best = merit(requests.front());
+    for (const auto& each : requests)
+    {
+        best = std::max(best, merit(each));
+    }
+    std::vector<RequestRecord> first;
+    std::copy_if(requests.begin(), requests.end(), std::back_inserter(first), [&](auto& each) {
+        return first.size() < FILM_CANDIDATES && merit(each) == best;
+    });
+    std::stable_sort(first.begin(), first.end(), [](const auto& a, const auto& b) {
+        return a.end - a.start < b.end - b.start;
+    });
+    return first[(first.size() - 1) / 2];
+}
+
+std::optional<RequestRecord>
+FirstWriteAnsweredIn(const std::vector<RequestRecord>& requests, Window time)
+{
+    std::optional<RequestRecord> first;
+    for (const auto& each : requests)
+    {
+        if (IsWrite(each) && each.outcome == "ok" && each.end > time.start && each.end <= time.end)
+        {
+            first = each;
+            time.end = each.end;
+        }
+    }
+    return first;
+}
+
+FilmSubject
+ElectionOrOrdinary(const MemberConfig& member,
+                   const Outcomes& outcomes,
+                   const std::vector<RequestRecord>& requests)
+{
+    const auto& elections = outcomes.elections;
+    for (std::size_t i = 1; i < outcomes.reigns.size(); ++i)
+    {
+        const auto lost = outcomes.reigns[i - 1].time.end;
+        const auto led = outcomes.reigns[i].time.start;
+        const auto won = std::find_if(elections.rbegin(), elections.rend(), [&](const auto& each) {
+            return each.time >= lost && each.time <= led;
+        });
+        if (won != elections.rend() && won->time > requests.front().start)
+        {
+            const auto write = FirstWriteAnsweredIn(requests, {led, led + member.RequestTimeout()});
+            const auto margin = 3 * member.heartbeatInterval;
+            return {{lost, write ? write->end : led + margin}, margin, write, *won};
+        }
+    }
+    return RequestSubject(OrdinaryToFilm(requests));
+}
+
+LoggedRun
+RunLoggedUntil(const Scenario& scenario, const std::optional<LogLimit>& limit, Duration stop)
+{
+    struct Stopped : std::exception
+    {
+    };
+
+    RunLog log;
+    log.limit = limit;
+    RunResult result;
+    bool planned = false;
+    // When a run is looked at depends on the machine. The film must not, so it has its own event.
+    const auto look = [&](const RunSoFar& run) {
+        if (!std::exchange(planned, true))
+        {
+            RunAt(std::max(stop, run.time), [&result, soFar = run.result] {
+                result = soFar();
+                throw Stopped();
+            });
+        }
+    };
+    try
+    {
+        return ReadRunLog(log, RunScenario(scenario, {.log = &log, .look = look}));
+    }
+    catch (const Stopped&)
+    {
+        return ReadRunLog(log, std::move(result));
+    }
+}
+
+/// Identifies a request in both runs. Its number does not: a run that was stopped lacks some.
+auto
+FilmKeyOf(const RequestRecord& request)
+{
+    return std::tuple(
+        request.start, request.end, request.client, request.operation, request.outcome);
+}
+
+auto
+FilmKeysBefore(const std::vector<RequestRecord>& requests, Duration stop)
+{
+    std::vector<decltype(FilmKeyOf({}))> keys;
+    for (const auto& each : requests)
+    {
+        if (each.end < stop)
+        {
+            keys.push_back(FilmKeyOf(each));
+        }
+    }
+    std::sort(keys.begin(), keys.end());
+    return keys;
+}
+
+/// @param request the subject's, as the log has it
+ReportDetail
+FilmHeading(const FilmSubject& subject, const RequestRecord& request)
+{
+    if (const auto& won = subject.election)
+    {
+        return {"The election, as a film",
+                won->leader + " wins after " + SpokenTime(won->time - subject.time.start),
+                {}};
+    }
+    return {ToldAsWrite(request) ? "A write, as a film" : "A read, as a film",
+            (request.outcome == "ok" ? request.member + " answers" : "it fails") + " after " +
+                SpokenTime(subject.time.Length()),
+            {}};
+}
+
+std::optional<ReportDetail>
+FilmOfSubject(const Scenario& scenario,
+              const std::vector<RequestRecord>& requests,
+              const FilmSubject& subject)
+{
+    const Window time{std::max(subject.time.start - subject.before, Duration{0}), subject.time.end};
+    const auto stop = time.end + AFTER_FILM;
+    std::optional<LogLimit> limit; // its window can't begin in the warm-up
+    if (const auto load = FirstMeasured(requests);
+        load != requests.end() && load->start <= subject.time.start)
+    {
+        // Kubernetes' first requests are under way when its load begins.
+        const auto begun = scenario.kubernetes ? load->end : load->start;
+        limit = {std::max(time.start - begun, Duration{0}), FILM_LOG_MESSAGES};
+    }
+    auto run = RunLoggedUntil(scenario, limit, stop);
+    if (FilmKeysBefore(run.result.requests, stop) != FilmKeysBefore(requests, stop))
+    {
+        return std::nullopt;
+    }
+    const auto found = std::find_if(run.requests.begin(), run.requests.end(), [&](auto& each) {
+        return subject.request && FilmKeyOf(each.record) == FilmKeyOf(*subject.request);
+    });
+    const auto request = found == run.requests.end() ? RequestFate{} : *found;
+    ReportPart film = {{"kind", "film"},
+                       {"of", subject.election ? "election" : "request"},
+                       {"request", request.record.number},
+                       {"zero", Milliseconds(subject.time.start)},
+                       {"cluster", ClusterForPage(scenario)}};
+    film.update(CutFilm(std::move(run), time, request, !subject.election));
+    auto detail = FilmHeading(subject, request.record);
+    detail.parts.push_back(ScreenOnly(std::move(film)));
+    return detail;
+}
+
+} // namespace
+
+std::optional<ReportDetail>
+FilmDetail(const Scenario& scenario,
+           const Summary& saved,
+           const std::vector<RequestRecord>& requests,
+           const std::optional<RequestRecord>& chosen)
+{
+    try
+    {
+        if (requests.empty())
+        {
+            const auto whole = RunScenario(scenario);
+            if (MakeSummary(whole).latency != saved.latency)
+            {
+                return std::nullopt;
+            }
+            return whole.requests.empty() ? ReportDetail{}
+                                          : FilmDetail(scenario, saved, whole.requests, chosen);
+        }
+        const auto outcomes = saved.facts.outcomes.value_or(Outcomes{});
+        return FilmOfSubject(scenario,
+                             requests,
+                             chosen ? RequestSubject(*chosen)
+                                    : ElectionOrOrdinary(scenario.member, outcomes, requests));
+    }
+    catch (const RunError&)
+    {
+        return std::nullopt; // the saved run did not fail
+    }
+}
+
+} // namespace etcdlab

@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// The engine of a page that brings its own: what engine-worker.ts calls. Only emscripten compiles it (web-engine.cmake).
+#ifdef __EMSCRIPTEN__
+#include "analysis/app/server/explorer.h"
+#include "analysis/app/server/page-scenario.h"
+
+#include <emscripten.h>
+#include <filesystem>
+
+// clang-format off
+EM_JS(void, Tell, (const char* line), { Module["tell"](UTF8ToString(line)); });
+// clang-format on
+
+/// Answers as Explorer::Answer does. Each line goes to the function `tell` that the engine was made
+/// with, the last one, too. Without path and question the answer is the page.
+extern "C" void
+Answer(const char* path, const char* question)
+{
+    static const etcdlab::Explorer explorer = [] {
+        std::filesystem::create_symlink("/etcdlab", "/proc/self/exe"); // for ShippedDirectory
+        return etcdlab::Explorer(etcdlab::FirstScenario({}));
+    }();
+    const auto answer = explorer.Answer({*question != 0, path, question},
+                                        [](const std::string& line) { Tell(line.c_str()); });
+    Tell(answer.body.c_str());
+}
+#endif

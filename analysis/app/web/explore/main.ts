@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// Puts the page together.
+import { find } from "../shared/dom";
+import { startEngines } from "./engine/engines";
+import type { Task } from "./lessons/lab";
+import { type Course, showLessons } from "./lessons/panel";
+import type { Situation } from "./link/situation";
+import { ClusterMap } from "./map/map";
+import { Menu } from "./map/menu";
+import { showAnswer } from "./parts/answer";
+import { showControls } from "./parts/controls";
+import { showHeader } from "./parts/header";
+import { showLogs } from "./parts/logs";
+import { showSettings } from "./parts/settings";
+import { showTimeLine } from "./parts/time-line";
+import { Player } from "./core/player";
+import { Session } from "./core/session";
+import { Adviser } from "./sites/adviser";
+import { examplesOf } from "./sites/tables";
+import { showSites } from "./sites/view";
+import { completer } from "./starts";
+import { state, update } from "./core/state";
+
+const start: Situation & { program?: boolean; engine?: boolean; task?: Task } = JSON.parse(
+  find("start").textContent ?? "",
+);
+const given: Course & { first: string; tables: Record<string, string> } = JSON.parse(find("given").textContent ?? "");
+
+const ask = startEngines(start.program, start.engine);
+const adviser = new Adviser(ask);
+const examples = examplesOf(given.tables);
+const course = { ...given, task: start.task };
+const session = new Session(ask, completer(ask, adviser, start, given.first, examples, course));
+const player = new Player(session);
+const menu = new Menu(find("menu"));
+
+showHeader(session);
+showAnswer(session);
+showLogs();
+showControls(player);
+showSites(session, player, adviser, menu, examples);
+showTimeLine(session, player);
+new ClusterMap(session, player, menu);
+showLessons(session, player, ask, course);
+showSettings(session);
+const sizes = new ResizeObserver(() => requestAnimationFrame(() => update({ size: state.size + 1 })));
+for (const map of document.querySelectorAll(".map")) sizes.observe(map);
+player.goOn();
+
+Object.assign(window, { etcdlab: { ask, state, session, player } }); // for the browser's console, and for tests

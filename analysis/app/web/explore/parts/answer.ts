@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// What a request costs at the moment on screen: the headline, its bars, and what is pinned beside them.
+import { find, html, press, refill, write, zoom } from "../../shared/dom";
+import type { Pinned } from "../link/situation";
+import { ailmentOf } from "../../shared/map/node";
+import { latest, momentOf, votersOf } from "../../shared/run/members";
+import { meanOf, type Operation, waysAt } from "../../shared/run/run";
+import type { Session } from "../core/session";
+import { type Shown, state, update, watchCluster } from "../core/state";
+import { headlineAt } from "../../shared/story/headline";
+import { clientsOf, ms } from "../../shared/story/words";
+import { type Bar, barFor } from "./bars";
+
+const operationOf = ({
+  operation,
+  run: {
+    cluster: { load },
+  },
+}: Shown): Operation => (load === "reads" ? "read" : load === "writes" ? "write" : (operation ?? "write"));
+
+/** Whose requests a member's bar shows. */
+const clientFor = ({ client, run: { cluster } }: Shown, member: string) =>
+  cluster.endpoints === "local"
+    ? member
+    : (clientsOf(cluster).find((name) => name === client) ?? clientsOf(cluster)[0]);
+
+const difference = (pinned: Pinned, operation: Operation, mean?: number) => {
+  if (pinned.mean === undefined) return `Pinned: no ${pinned.operation}s.`;
+  const other =
+    mean !== undefined && ms(mean) !== ms(pinned.mean)
+      ? ` Now ${ms(Math.abs(mean - pinned.mean))} ${mean < pinned.mean ? "less" : "more"}.`
+      : "";
+  return `Pinned: ${pinned.operation === operation ? "" : `a ${pinned.operation}, `}${ms(pinned.mean)}.${other}`;
+};
+
+const drawChoices = (shown: Shown) => {
+  const { cluster } = shown.run;
+  const choice = (says: string, chosen: boolean, click: () => void) =>
+    html("button", { "data-key": says, "aria-pressed": String(chosen), click }, says);
+  const operations: Operation[] = cluster.load === "both" || !cluster.load ? ["write", "read"] : [];
+  const clients = cluster.endpoints !== "local" && clientsOf(cluster).length > 1 ? clientsOf(cluster) : [];
+  refill(find("choices"), [
+    ...operations.map((operation) =>
+      choice(`${operation}s`, operation === operationOf(shown), () => update({ operation })),
+    ),
+    ...clients.map((client) => choice(`from ${client}`, client === clientFor(shown, ""), () => update({ client }))),
+  ]);
+};
+
+const drawCosts = (shown: Shown, width: number): Map<string, Bar> => {
+  const {
+    run,
+    now,
+    draft,
+    situation: { pinned },
+  } = shown;
+  const operation = operationOf(shown);
+  const ways = waysAt(run, now, operation, draft);
+  const [answer, why] = headlineAt(run, now, operation, ways);
+  write(find("headline"), answer);
+  write(find("why"), why);
+  write(find("pinned"), pinned ? difference(pinned, operation, meanOf(ways)) : "");
+  write(find("pin"), pinned ? "Unpin" : "Pin to compare");
+  const longest =
+    Math.max(0, ...ways.map((way) => way.ms), ...(pinned?.ways.map(([, , time]) => time) ?? [])) ||
+    4 * run.cluster.election_ms;
+  const scale = { longest, width };
+  const bars = new Map(
+    votersOf(momentOf(run.lives, now)).map((member) => {
+      const own = (client: string, via: string) => via === member && client === clientFor(shown, member);
+      return [
+        member,
+        barFor(
+          member,
+          ways.find((way) => own(way.client, way.member)),
+          pinned?.ways.find(([client, via]) => own(client, via))?.[2],
+          scale,
+        ),
+      ];
+    }),
+  );
+  find("ways").replaceChildren(...[...bars.values()].map(({ element }) => element));
+  find("work").hidden = !find("ways").querySelector(".work");
+  write(find("majority"), operation === "write" ? " has it" : " agrees");
+  return bars;
+};
+
+export const showAnswer = (session: Session): void => {
+  let bars = new Map<string, Bar>();
+  watchCluster(({ operation, client }) => [operation, client], drawChoices);
+  let width = 0;
+  watchCluster(
+    () => [],
+    () => {
+      width = find("ways").clientWidth / zoom() - 150;
+    },
+  );
+  // Each second, too: a balancer may turn to another member at any time.
+  watchCluster(
+    ({ run, now, draft, operation, client, situation, steps }) => [
+      latest(run.phases, now),
+      latest(steps, now),
+      Math.floor(now / 1000),
+      draft,
+      operation,
+      client,
+      situation.pinned,
+    ],
+    (shown) => {
+      bars = drawCosts(shown, width);
+    },
+  );
+  watchCluster(
+    ({ now }) => [now, bars],
+    (shown) => {
+      const { run, now } = shown;
+      const [moment, writes] = [momentOf(run.lives, now), operationOf(shown) === "write"];
+      const open = run.history.requests.filter(
+        (request) => request.start <= now && now < request.end && request.write === writes,
+      );
+      for (const [name, bar] of bars) {
+        const own = open.filter(({ via, client }) => via === name && client === clientFor(shown, name));
+        // A request that went astray in an earlier phase does not hide what the way costs now.
+        const phase = latest(run.phases, now);
+        const request = own.find(
+          ({ start, end }) =>
+            phase.condition === undefined || start >= phase.t || end < phase.t + run.cluster.election_ms,
+        );
+        const member = moment.get(name);
+        bar.draw(
+          request && member?.up ? now - request.start : undefined,
+          member ? ailmentOf(moment, member).split(",")[0] : "",
+        );
+      }
+    },
+  );
+  press("pin", () => {
+    if (!state.run) return;
+    const operation = operationOf(state as Shown);
+    const ways = waysAt(state.run, state.now, operation);
+    const pinned: Pinned = {
+      operation,
+      mean: meanOf(ways),
+      ways: ways.map((way) => [way.client, way.member, Number(way.ms.toPrecision(4))]),
+    };
+    session.note({ pinned: state.situation.pinned ? undefined : pinned });
+  });
+};

@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// What few people need, in a drawer: settings, the run's results, and the scenario as text.
+import { find, html, press, refill, set, write } from "../../shared/dom";
+import { fileLink, onPicked } from "../../shared/files";
+import { copyText } from "../../shared/copy-text";
+import type { Setting } from "../../shared/run/cluster";
+import type { Session } from "../core/session";
+import { complain, state, watch, watchRun } from "../core/state";
+import { toast } from "../../shared/look/frame";
+
+const LABELS = {
+  "member.version": "etcd's version",
+  "member.disk": "Disks",
+  "member.cpu": "Processors",
+  "member.heartbeat_interval": "Heartbeat interval",
+  "member.election_timeout": "Election timeout",
+  leader: "First leader",
+  "client.balancer": "Balancer",
+  "workload.rate": "Requests a second",
+  "workload.count": "Requests in all",
+  transport: "Transport",
+  seed: "Seed",
+};
+
+const fieldFor = (session: Session, path: string, { choices }: Setting) => {
+  const field = choices
+    ? html("select", {}, ...choices.map((value) => html("option", { value }, value || "whoever is elected")))
+    : html("input");
+  const change = () => {
+    set(field, { "data-typing": false });
+    session.change([{ do: "set", path, value: field.value }]);
+  };
+  set(field, {
+    "data-key": path,
+    input: () => set(field, { "data-typing": true }),
+    blur: () => set(field, { "data-typing": false }),
+    change,
+  });
+  return field;
+};
+
+const showFields = (session: Session) => {
+  const settings = () => state.run?.cluster.settings ?? {};
+  let shape = ""; // fields stay while this does: somebody may be typing in one
+  watchRun(
+    () => [],
+    () => {
+      shape = JSON.stringify(Object.entries(settings()).map(([path, setting]) => [path, setting?.choices]));
+    },
+  );
+  watch(
+    () => [shape],
+    () =>
+      refill(
+        find("fields"),
+        Object.entries(LABELS).flatMap(([path, label]) => {
+          const setting = settings()[path];
+          return setting ? html("label", {}, label, fieldFor(session, path, setting)) : [];
+        }),
+      ),
+  );
+  watchRun(
+    ({ busy }) => [busy],
+    ({ busy, progress }) => {
+      for (const field of find("fields").querySelectorAll<HTMLInputElement>("[data-key]:not([data-typing])")) {
+        const value = settings()[field.dataset.key ?? ""]?.value ?? "";
+        if ((!busy || progress) && field.value !== value) field.value = value;
+      }
+    },
+  );
+};
+
+const showFiles = (files: Record<string, string>) => {
+  for (const link of find("files").querySelectorAll("a")) URL.revokeObjectURL(link.href);
+  find("files").replaceChildren(...Object.entries(files).map(([name, text]) => fileLink(name, text)));
+};
+
+const showText = (session: Session) => {
+  const text = find<HTMLTextAreaElement>("scenario");
+  const take = (scenario: string) =>
+    session.open({ ...state.situation, scenario, places: undefined, story: undefined });
+  watch(
+    () => [state.situation.scenario],
+    () => {
+      text.value = state.situation.scenario ?? "";
+      showFiles({});
+    },
+  );
+  set(text, { change: () => take(text.value) }); // before another button takes effect
+  press("apply", () => take(text.value));
+  press("save", () => fileLink("scenario.json", `${text.value.trimEnd()}\n`).click());
+  onPicked("open", "file", take);
+};
+
+export const showSettings = (session: Session): void => {
+  const toggle = (open: boolean) => {
+    find("settings").hidden = !open;
+    set(find("more"), { "aria-expanded": String(open) });
+    find(open ? "close" : "more").focus();
+  };
+  press("more", () => toggle(Boolean(find("settings").hidden)));
+  press("close", () => toggle(false));
+  find("settings").addEventListener("keydown", ({ key }) => key === "Escape" && toggle(false));
+  showFields(session);
+  showText(session);
+  watchRun(
+    () => [],
+    ({ run }) => {
+      write(find("warnings"), run.cluster.warnings.map((warning) => `Mind: ${warning}.`).join("\n"));
+      write(find("figures"), run.text ?? run.trouble ?? "");
+    },
+  );
+  press("restart", () => session.open({ lab: state.situation.lab }));
+  press("results", () =>
+    session.ask<{ files: Record<string, string> }>("results").then(({ files }) => showFiles(files), complain),
+  );
+  press("embed", () =>
+    session
+      .link()
+      .then((src) =>
+        copyText(
+          html("iframe", { src, title: "etcdlab", width: "100%", height: 700, allow: "clipboard-write" }).outerHTML,
+        ),
+      )
+      .then(() => toast("Copied. Paste it into your page's HTML."), complain),
+  );
+};

@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// A table of one's own: pasted anywhere, dropped, or opened. The engine reads it while one types.
+import { find, html, press, set, write } from "../../shared/dom";
+import { onPicked, textOf } from "../../shared/files";
+import { state } from "../core/state";
+import { ms } from "../../shared/story/words";
+import type { Advice, AdviceQuestion } from "../../shared/run/advice";
+import type { Adviser } from "./adviser";
+import type { Decisions } from "./decisions";
+import { pairsOf } from "./layout";
+import type { Example } from "./tables";
+
+const gist = ({ table: { sites, rtt_ms, warnings } }: Advice) => {
+  const [longest] = pairsOf([...sites.keys()])
+    .map(([a, b]) => [rtt_ms[a][b] ?? 0, a, b])
+    .sort((one, other) => other[0] - one[0]);
+  const way = longest
+    ? `${sites.length} sites. The longest way is ${ms(longest[0])}, between ${sites[longest[1]]} and ${sites[longest[2]]}.`
+    : "One site.";
+  return [way, ...warnings.map((warning) => `Mind: ${warning}`)].join("\n");
+};
+
+export const showOwnTable = (adviser: Adviser, decisions: Decisions, examples: Example[]): void => {
+  const [dialog, text, price] = [
+    find<HTMLDialogElement>("paste"),
+    find<HTMLTextAreaElement>("csv"),
+    find<HTMLInputElement>("price"),
+  ];
+  let base: Partial<AdviceQuestion> = {};
+  let reading: Promise<AdviceQuestion | undefined> = Promise.resolve(undefined);
+  const judge = async () => {
+    const dollars = Number(price.value.replace(",", ".").replace("$", ""));
+    if (!(dollars >= 0)) throw new Error(`Expected a price such as 0.02, found "${price.value}".`);
+    const plain = {
+      table: text.value,
+      members: base.members,
+      settings: base.settings,
+      price_per_gb: dollars || undefined,
+    };
+    const advice = await adviser.quickly(plain);
+    write(find("read"), gist(advice));
+    // API servers stay where they are while the table has their sites.
+    return base.api_servers?.every((site) => advice.table.sites.includes(site))
+      ? { ...plain, api_servers: base.api_servers }
+      : plain;
+  };
+  const read = () => {
+    reading = reading.then(judge).catch((error) => write(find("read"), error.message) ?? undefined);
+    reading.then((question) => {
+      set(find("read"), { class: !question && "bad" });
+      set(find("use"), { "aria-disabled": String(!question) });
+    });
+  };
+  const open = (question: Partial<AdviceQuestion> = {}) => {
+    base = question;
+    text.value = question.table ?? "";
+    price.value = String(question.price_per_gb ?? "");
+    if (!dialog.open) dialog.showModal();
+    text.select();
+    read();
+  };
+  for (const field of [text, price]) field.addEventListener("input", read);
+  find("examples").append(
+    ...examples.map(({ name, title, question }) =>
+      html("button", { class: "framed", "data-key": name, click: () => open(question) }, title),
+    ),
+  );
+  for (const id of ["own-table", "doubts"]) press(id, () => open(state.situation.sites));
+  press("leave", () => dialog.close());
+  press("use", async () => {
+    const sites = await reading;
+    if (!sites) return;
+    dialog.close();
+    decisions.open({ sites, choice: undefined, leads: undefined });
+  });
+  onPicked("open-table", "table-file", (table) => open({ table }));
+  document.addEventListener("paste", (event) => {
+    const table = event.clipboardData?.getData("text");
+    if (!table || document.activeElement?.matches("input:not([type=range]), textarea")) return;
+    event.preventDefault();
+    open({ table });
+  });
+  addEventListener("dragover", (event) => event.preventDefault());
+  addEventListener("drop", async (event) => {
+    const file = event.dataTransfer?.files[0];
+    if (!file) return;
+    event.preventDefault();
+    open({ table: await textOf(file) });
+  });
+};

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// The scenario of a situation that names none: that of its lab, lesson, topic, lecture, story or placement, or the
+// page's start.
+import type { Ask } from "./engine/engines";
+import { partOf } from "./lessons/lecture";
+import { LECTURES } from "./lessons/lectures";
+import { LESSONS } from "./lessons/lessons";
+import type { Course } from "./lessons/panel";
+import { STORIES } from "./lessons/stories";
+import type { Situation } from "./link/situation";
+import type { Change } from "../shared/run/cluster";
+import type { Complete } from "./core/session";
+import type { Adviser } from "./sites/adviser";
+import { chosen, runChanges } from "./sites/placement";
+import type { Example } from "./sites/tables";
+
+const called = <T extends { name: string }>(kind: string, name: string, all: T[]): T => {
+  const known = all.find((each) => each.name === name);
+  if (!known) throw new Error(`There is no ${kind} "${name}". There are: ${all.map((each) => each.name).join(", ")}.`);
+  return known;
+};
+
+/** @param first the scenario of lessons and stories */
+export const completer = (
+  ask: Ask,
+  adviser: Adviser,
+  start: Situation,
+  first: string,
+  examples: Example[],
+  { topics, task }: Course,
+): Complete => {
+  const answer = async (what: string, question: object) => (await ask<{ scenario: string }>(what, question)).scenario;
+  const changed = (scenario: string, changes: Change[]) => answer("change", { scenario, changes });
+  const scenarioOf = async ({ lab, lesson, story, sites, view, choice, leads, lost }: Situation) => {
+    if (lab) return lab === task?.name ? start.scenario : answer("lab", { lab });
+    if (lesson) return called("lesson", lesson, LESSONS) && first;
+    if (story) {
+      const { title, changes } = called("story", story, STORIES);
+      return changed(first, [{ do: "set", path: "description", value: title }, ...changes]);
+    }
+    if (!sites) return start.scenario;
+    const placement = chosen(await adviser.quickly(sites), choice);
+    const fewer: Change[] =
+      view === "sites"
+        ? []
+        : [
+            { do: "set", path: "workload.rate", value: "1/s" },
+            { do: "set", path: "workload.count", value: "18" },
+          ];
+    return changed(JSON.stringify(placement.scenario), [...runChanges(placement, leads, lost), ...fewer]);
+  };
+  const shownBy = ({ topic, lecture, part, lesson, story, table, sites }: Situation): Situation => {
+    if (sites) return {}; // the reader has gone on from there
+    if (topic) return called("topic", topic, topics).shows;
+    if (lecture) return partOf(called("lecture", lecture, LECTURES), part).shows;
+    return task && !(lesson || story || table) ? { lab: task.name } : {};
+  };
+  return async (asked) => {
+    if (asked.scenario !== undefined) return { ...asked, table: undefined };
+    const { table, ...given } = { ...shownBy(asked), ...asked };
+    const sites = table
+      ? called("table", table, examples).question
+      : !(given.lab || given.lesson || given.story || given.sites) && start.sites;
+    const situation: Situation = sites ? { view: "sites", ...given, sites } : given;
+    return { ...situation, scenario: await scenarioOf(situation) };
+  };
+};

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/output/html-page.h"
+
+#include "analysis/results/html.h"
+
+namespace etcdlab
+{
+
+std::string
+PageFrame(const std::string& title,
+          std::string_view style,
+          const std::string& body,
+          const std::vector<std::string_view>& scripts)
+{
+    std::string html = "<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">\n"
+                       "<meta name=\"viewport\" content=\"width=device-width\">\n<title>" +
+                       EscapedHtml(title) + "</title>\n<style>\n";
+    html += style;
+    html += "</style></head><body>\n" + body;
+    for (const auto script : scripts)
+    {
+        html += (&script == &scripts.front() ? "<script>" : "\n<script>");
+        html += script;
+        html += "</script>";
+    }
+    return html + "</body></html>\n";
+}
+
+std::string
+JsonInPage(const nlohmann::ordered_json& data)
+{
+    std::string text;
+    for (const char c : data.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace))
+    {
+        text += c == '<' ? "\\u003c" : std::string(1, c);
+    }
+    return text;
+}
+
+} // namespace etcdlab

@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/process/subprocess.h"
+#include "analysis/real/emulate/real-cluster.h"
+#include "model/base/errors.h"
+
+#include <regex>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+/// What a program prints for --version; empty if it is missing or fails.
+std::string
+VersionOutput(const std::string& program)
+{
+    try
+    {
+        const auto result = RunProgram({program, "--version"}, {.log = "/dev/null"});
+        return result.status == 0 ? result.output : "";
+    }
+    catch (const ProgramNotStarted&)
+    {
+        return "";
+    }
+}
+
+std::string
+FindClient()
+{
+    const auto own = std::filesystem::read_symlink("/proc/self/exe").parent_path();
+    for (const auto& program : {own / "etcdlab-client",                                // the build
+                                own.parent_path() / "libexec/etcdlab/etcdlab-client"}) // installed
+    {
+        if (std::filesystem::exists(program))
+        {
+            return program.string();
+        }
+    }
+    throw RunError(
+        "this etcdlab was built without gRPC, which its client of real etcd needs: in a "
+        "clone on Debian 12 or newer, run `scenarios/setup.sh --emulation` and build it");
+}
+
+void
+FindKubernetes(const std::string& apiServer, RealPrograms& programs)
+{
+    static const std::regex version(R"(Kubernetes v(\d+\.\d+\.\d+\S*))");
+    const auto text = VersionOutput(apiServer);
+    std::smatch found;
+    if (!std::regex_search(text, found, version))
+    {
+        throw InputError("--kube-apiserver",
+                         "expected the program kube-apiserver, found " +
+                             (text.empty() ? "no program \"" + apiServer +
+                                                 "\"; conda-forge's kubernetes-server has it"
+                                           : "\"" + text.substr(0, text.find('\n')) + "\""));
+    }
+    programs.apiServer = apiServer;
+    programs.kubernetes = found[1];
+    const auto directory = std::filesystem::path(apiServer).parent_path();
+    const std::string manager = directory / "kube-controller-manager";
+    const std::string scheduler = directory / "kube-scheduler";
+    if (!VersionOutput(manager).empty() && !VersionOutput(scheduler).empty())
+    {
+        programs.components = {manager, scheduler};
+    }
+}
+
+} // namespace
+
+RealPrograms
+FindPrograms(const std::string& etcd, const std::string& apiServer)
+{
+    RealPrograms programs;
+    programs.client = FindClient(); // first: without it, no etcd helps
+    if (!etcd.empty())
+    {
+        programs.etcd = etcd;
+        if (const auto beside = std::filesystem::path(etcd).parent_path() / "etcdctl";
+            std::filesystem::exists(beside))
+        {
+            programs.etcdctl = beside.string();
+        }
+    }
+    static const std::regex version("etcd Version: (\\d+\\.\\d+)(\\.\\d+\\S*)");
+    const auto text = VersionOutput(programs.etcd);
+    std::smatch found;
+    if (!std::regex_search(text, found, version))
+    {
+        throw InputError("--etcd",
+                         "expected an etcd of 3.4 to 3.7, found " +
+                             (text.empty() ? "no program \"" + programs.etcd +
+                                                 "\"; `scenarios/setup.sh --emulation` installs one"
+                                           : "\"" + text.substr(0, text.find('\n')) + "\""));
+    }
+    programs.version = found[1].str() + found[2].str();
+    const auto names = VersionNames(ETCD_VERSIONS);
+    if (std::find(names.begin(), names.end(), found[1].str()) == names.end())
+    {
+        throw InputError("--etcd", Mismatch("an etcd of 3.4 to 3.7", programs.version));
+    }
+    if (!apiServer.empty())
+    {
+        FindKubernetes(apiServer, programs);
+    }
+    return programs;
+}
+
+} // namespace etcdlab

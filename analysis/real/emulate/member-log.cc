@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/real/emulate/member-log.h"
+
+#include <nlohmann/json.hpp>
+
+#include <cmath>
+#include <cstdlib>
+#include <ctime>
+#include <iomanip>
+#include <map>
+#include <regex>
+#include <sstream>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+/// "2026-12-22T14:56:16.295Z", or in local time "2026-12-22T15:56:16.295+0100"; three to six decimals.
+std::chrono::system_clock::time_point
+ParseTime(const std::string& text)
+{
+    std::tm parts{};
+    std::istringstream words(text);
+    double fraction = 0;
+    std::string zone;
+    words >> std::get_time(&parts, "%Y-%m-%dT%H:%M:%S") >> fraction >> zone;
+    std::erase(zone, ':');
+    const int offset = std::atoi(zone.c_str()); // +0530 is 530, Z is 0
+    return std::chrono::system_clock::from_time_t(timegm(&parts)) -
+           std::chrono::hours(offset / 100) - std::chrono::minutes(offset % 100) +
+           std::chrono::duration_cast<std::chrono::system_clock::duration>(
+               std::chrono::duration<double>(fraction));
+}
+
+/// "285.014µs", "1m2.5s"
+Duration
+GoDuration(const std::string& text)
+{
+    static const std::regex part(R"(([\d.]+)([^\d.]+))");
+    static const std::map<std::string, double> units = {
+        {"ns", 1}, {"µs", 1e3}, {"ms", 1e6}, {"s", 1e9}, {"m", 60e9}, {"h", 3600e9}};
+    double sum = 0;
+    for (std::sregex_iterator each(text.begin(), text.end(), part), end; each != end; ++each)
+    {
+        sum += std::stod(each->str(1)) * units.at(each->str(2));
+    }
+    return Duration(std::llround(sum));
+}
+
+/// v3rpc/interceptor.go: logGenericRequestStats
+AnsweredCall
+CallIn(const nlohmann::json& line)
+{
+    const auto remote = line.value("remote", "");
+    const auto method = line.value("response type", "");
+    return {.start = ParseTime(line.value("start time", "")),
+            .took = GoDuration(line.value("time spent", "0s")),
+            .from = remote.substr(0, remote.rfind(':')),
+            .method = method.substr(method.rfind('/') + 1),
+            .content = line.value("request content", ""),
+            .requestBytes = line.value("request size", -1),
+            .responseBytes = line.value("response size", -1),
+            .keys = line.value("response count", -1)};
+}
+
+} // namespace
+
+void
+MemberLog::Restart()
+{
+    m_serves = false;
+    if (!m_news.empty() && !m_news.back().leader.empty())
+    {
+        m_news.push_back({std::chrono::system_clock::now(), "", m_news.back().term});
+    }
+}
+
+void
+MemberLog::Add(const std::string& line)
+{
+    const auto json = nlohmann::json::parse(line, nullptr, false);
+    if (!json.is_object() || !json.contains("msg") || !json.contains("ts"))
+    {
+        return;
+    }
+    const auto message = json.at("msg").get<std::string>();
+    if (message.starts_with("serving client traffic"))
+    {
+        m_serves = true;
+    }
+    if (message == "request stats")
+    {
+        m_calls.push_back(CallIn(json));
+    }
+    const auto level = json.value("level", "");
+    if (level == "fatal" || level == "panic" || level == "error")
+    {
+        m_error = message + (json.contains("error") ? ": " + json.at("error").dump() : "");
+    }
+    // raft/node.go:run
+    static const std::regex news(
+        "raft\\.node: (\\w+) (elected leader|changed leader from \\w+ to|lost "
+        "leader) (\\w+) at term (\\d+)");
+    if (std::smatch parts;
+        message.starts_with("raft.node") && std::regex_search(message, parts, news))
+    {
+        m_id = parts[1];
+        m_news.push_back({ParseTime(json.at("ts").get<std::string>()),
+                          parts[2] == "lost leader" ? "" : parts[3].str(),
+                          std::stoull(parts[4])});
+    }
+}
+
+} // namespace etcdlab

@@ -1,0 +1,228 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/real/emulate/side-by-side.h"
+
+#include "analysis/results/text.h"
+#include "analysis/run/run-outcomes.h"
+
+#include <algorithm>
+#include <cmath>
+#include <functional>
+#include <optional>
+#include <set>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+using Read = std::function<std::optional<double>(const Summary&)>;
+
+/// A figure of both, if all of them have it.
+std::optional<FigurePair>
+Pair(const std::string& what,
+     const std::string& unit,
+     const Summary& emulated,
+     const std::vector<Summary>& simulated,
+     const Read& read)
+{
+    const auto real = read(emulated);
+    std::vector<double> values;
+    for (const auto& run : simulated)
+    {
+        if (const auto value = read(run))
+        {
+            values.push_back(*value);
+        }
+    }
+    if (!real || values.size() < simulated.size())
+    {
+        return std::nullopt;
+    }
+    const auto [least, greatest] = std::minmax_element(values.begin(), values.end());
+    double sum = 0;
+    for (const double value : values)
+    {
+        sum += value;
+    }
+    return FigurePair{
+        what, unit, *real, sum / static_cast<double>(values.size()), *least, *greatest};
+}
+
+Read
+Latency(const std::string& operation, const std::string& member, double LatencyStatistics::*figure)
+{
+    return [=](const Summary& run) -> std::optional<double> {
+        const auto all = run.latency.find(operation);
+        if (all == run.latency.end() || !all->second.contains(member))
+        {
+            return std::nullopt;
+        }
+        return all->second.at(member).*figure;
+    };
+}
+
+std::optional<double>
+LongestInterruption(const Summary& run)
+{
+    const auto longest = run.facts.outcomes->all.Longest();
+    return longest == Duration(0) ? std::nullopt : std::optional(ToSeconds(longest));
+}
+
+/// Half a millisecond is what a thread of a busy machine may wait for a core.
+bool
+IsTiny(const FigurePair& figure)
+{
+    constexpr double WAIT = 0.5;
+    return figure.unit == "ms" && std::abs(figure.simulated - figure.emulated) < WAIT;
+}
+
+std::string
+Percent(double share)
+{
+    return (share > 0 ? "+" : "") + FixedNumber(100 * share, 1) + " %";
+}
+
+Read
+PhaseTime(std::size_t number)
+{
+    return [number](const Summary& run) -> std::optional<double> {
+        const auto& phases = run.kubernetes->releases.front().phases;
+        return number < phases.size()
+                   ? std::optional(Milliseconds(phases[number].end - phases[number].start))
+                   : std::nullopt;
+    };
+}
+
+Read
+CountOf(const std::string& operation)
+{
+    return [operation](const Summary& run) {
+        const auto all = run.latency.find(operation);
+        return std::optional(
+            all == run.latency.end() ? 0 : static_cast<double>(all->second.at(ALL_MEMBERS).count));
+    };
+}
+
+} // namespace
+
+Summary
+ComparedSummary(RunResult run)
+{
+    if (run.kubernetes && !run.kubernetes->releases.empty())
+    {
+        run.requests.clear();
+        for (const auto& request : run.kubernetes->etcd)
+        {
+            if (request.origin == "client")
+            {
+                run.requests.push_back(RecordOf(request, ""));
+            }
+        }
+        NumberRequests(run.requests);
+    }
+    return MakeSummary(run);
+}
+
+std::vector<FigurePair>
+PairFigures(const Summary& emulated, const std::vector<Summary>& simulated)
+{
+    std::vector<FigurePair> figures;
+    const auto add = [&](const std::string& what, const std::string& unit, const Read& read) {
+        if (const auto pair = Pair(what, unit, emulated, simulated, read))
+        {
+            figures.push_back(*pair);
+        }
+    };
+    const auto& kubernetes = emulated.kubernetes;
+    if (kubernetes && !kubernetes->releases.empty())
+    {
+        const auto& phases = kubernetes->releases.front().phases;
+        for (std::size_t i = 0; i < phases.size(); ++i)
+        {
+            add("phase " + phases[i].name, "ms", PhaseTime(i));
+        }
+    }
+    std::set<std::string> operations; // also those that only one side asks for
+    for (const auto* run : {&emulated, &simulated.front()})
+    {
+        for (const auto& [operation, members] : run->latency)
+        {
+            if (kubernetes && operations.insert(operation).second)
+            {
+                add(operation + ", requests", "", CountOf(operation));
+            }
+        }
+    }
+    for (const auto& [operation, members] : emulated.latency)
+    {
+        add(operation + ", mean", "ms", Latency(operation, ALL_MEMBERS, &LatencyStatistics::mean));
+        if (!kubernetes) // its phases have few requests
+        {
+            add(operation + ", median",
+                "ms",
+                Latency(operation, ALL_MEMBERS, &LatencyStatistics::p50));
+            add(operation + ", p90",
+                "ms",
+                Latency(operation, ALL_MEMBERS, &LatencyStatistics::p90));
+        }
+        for (const auto& [member, latency] : members)
+        {
+            if (member != ALL_MEMBERS && members.size() > 2)
+            {
+                add(operation + " through " + member + ", mean",
+                    "ms",
+                    Latency(operation, member, &LatencyStatistics::mean));
+            }
+        }
+    }
+    if (!kubernetes)
+    {
+        add("answers", "/s", [](const Summary& run) {
+            return std::optional(run.throughputPerSecond);
+        });
+    }
+    add("longest interruption", "s", LongestInterruption);
+    return figures;
+}
+
+std::string
+SideBySideText(const Summary& emulated, const std::vector<FigurePair>& figures)
+{
+    const auto& name = emulated.facts.scenario;
+    const FigurePair* worst = nullptr;
+    for (const auto& figure : figures)
+    {
+        const bool explained = figure.InRange() || IsTiny(figure);
+        if (!explained && (worst == nullptr || std::abs(figure.Error()) > std::abs(worst->Error())))
+        {
+            worst = &figure;
+        }
+    }
+    const std::string real = emulated.kubernetes ? "real Kubernetes" : "real etcd";
+    auto text = name + (worst == nullptr ? ": the simulation agrees with " + real + ".\n\n"
+                                         : ": the simulation is off by " + Percent(worst->Error()) +
+                                               " at most: " + worst->what + ".\n\n");
+    std::vector<std::vector<std::string>> rows = {
+        {"", real, "simulated", "its range", "", "error"}};
+    for (const auto& figure : figures)
+    {
+        rows.push_back({figure.what,
+                        FixedNumber(figure.emulated, 2),
+                        FixedNumber(figure.simulated, 2),
+                        FixedNumber(figure.least, 2) + " to " + FixedNumber(figure.greatest, 2),
+                        figure.unit,
+                        Percent(figure.Error())});
+    }
+    text += AlignedColumns(rows, 1);
+    constexpr double MUCH = 0.03;
+    if (worst != nullptr && std::abs(worst->Error()) > MUCH)
+    {
+        text += "\nTo see why: `etcdlab ladder " + ShellWord(name) +
+                " --request slowest` shows the simulated messages; `--pcap`\n"
+                "of `run` and of `emulate` keeps the packets of both.\n";
+    }
+    return text;
+}
+
+} // namespace etcdlab

@@ -1,0 +1,337 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/real/import/imported-cluster.h"
+
+#include "analysis/real/import/cluster-members.h"
+#include "analysis/real/import/disk-syncs.h"
+#include "analysis/real/import/measured-figures.h"
+#include "analysis/real/import/peer-links.h"
+#include "analysis/real/import/ping-link.h"
+#include "analysis/real/import/three-digits.h"
+#include "analysis/results/text.h"
+#include "model/etcd/versions.h"
+#include "model/fault/fault-type.h"
+
+#include <algorithm>
+#include <cmath>
+#include <set>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+using OrderedJson = nlohmann::ordered_json;
+
+/// The number, and "1 member" or "3 members".
+std::string
+Counted(double number, const std::string& what)
+{
+    return TrimmedNumber(number, number < 100 ? 1 : 0) + " " + what + (number == 1 ? "" : "s");
+}
+
+/// "41.7 s", or "166.3 hours".
+std::string
+Span(double seconds)
+{
+    constexpr double HOUR = 3600;
+    return seconds < 2 * HOUR ? TrimmedNumber(seconds, 1) + " s"
+                              : TrimmedNumber(seconds / HOUR, 1) + " hours";
+}
+
+/// The members that links with ping are between; three if they have etcdlab's own names.
+std::vector<std::string>
+PlannedMembers(const std::map<std::string, PingResult>& links)
+{
+    std::set<std::string> names = {"e1", "e2", "e3"};
+    std::set<std::string> pinged;
+    for (const auto& [link, ping] : links)
+    {
+        const auto dash = link.find('-');
+        if (dash != link.npos &&
+            link.find('-', dash + 1) == link.npos) // else the ends are not sure
+        {
+            pinged.insert({link.substr(0, dash), link.substr(dash + 1)});
+        }
+    }
+    pinged.erase("api");
+    if (!std::includes(names.begin(), names.end(), pinged.begin(), pinged.end()))
+    {
+        names = pinged;
+    }
+    return {names.begin(), names.end()};
+}
+
+class Importer
+{
+  public:
+    Importer(const ClusterEvidence& evidence, const std::string& name)
+        : m_evidence(evidence),
+          m_name(name),
+          m_members(FindMembers(evidence.members))
+    {
+    }
+
+    ImportedCluster Import()
+    {
+        m_scenario["description"] = "imported";
+        AddMembers();
+        AddLinks();
+        AddDisks();
+        if (!m_evidence.members.empty())
+        {
+            AddLoad();
+            m_result.assumed.push_back(
+                "processors of an ordinary server, 4 cores each: the pages tell how busy a member "
+                "was, not what a request costs");
+            m_result.measured = MeasuredFigures(m_evidence.members, m_rate, m_name);
+        }
+        m_result.scenario = std::move(m_scenario);
+        return std::move(m_result);
+    }
+
+  private:
+    /// How often a second, of all members together.
+    double Rate(const std::string& metric, const ScrapedPage::Labels& labels = {}) const
+    {
+        double rate = 0;
+        for (const auto& member : m_evidence.members)
+        {
+            rate += member.during.Sum(metric, labels) / member.seconds;
+        }
+        return rate;
+    }
+
+    void AddMembers()
+    {
+        const auto& pages = m_evidence.members;
+        if (pages.empty())
+        {
+            const auto names = PlannedMembers(m_evidence.links);
+            m_scenario["topology"] = {{"members", names}};
+            m_result.answer = "a planned cluster";
+            m_result.assumed.push_back("members " + Joined(names) + " and an API server \"api\"");
+            return;
+        }
+        const auto release = pages.front().now.Label("etcd_server_version", "server_version");
+        const auto version = NearestEtcdVersion(release).value_or("3.4");
+        auto names = OrderedJson::array();
+        for (const auto& page : pages)
+        {
+            names.push_back(page.name);
+            if (page.now.Sum("etcd_server_is_learner") > 0)
+            {
+                m_result.assumed.push_back("member " + page.name +
+                                           " votes, though it is a learner");
+            }
+        }
+        for (const auto& name : m_members.missing)
+        {
+            names.push_back(name);
+            m_result.assumed.push_back("member " + name + " is like " + pages.front().name +
+                                       ": its page is missing");
+        }
+        for (const auto& id : m_members.silent)
+        {
+            m_result.assumed.push_back(
+                "member " + id + " is gone: nobody has a connection to it, and no page is of it");
+        }
+        m_scenario["topology"] = {{"members", names}};
+        if (!m_members.leader.empty())
+        {
+            m_scenario["leader"] = m_members.leader;
+        }
+        m_scenario["member"]["version"] = version;
+        m_result.taken.push_back("members, who leads, and version " + release);
+        if (!release.starts_with(version))
+        {
+            m_result.assumed.push_back("etcd " + version + " for " + release);
+        }
+        m_result.answer = Counted(static_cast<double>(names.size()), "member") + " of etcd " +
+                          FindEtcdVersion(version).name +
+                          (m_members.leader.empty() ? "" : ", " + m_members.leader + " leads");
+        if (const double quota = pages.front().now.Sum("etcd_server_quota_backend_bytes");
+            quota > 0)
+        {
+            m_scenario["member"]["quota_backend_bytes"] =
+                Format(ByteSize{static_cast<std::uint64_t>(quota)});
+        }
+    }
+
+    void AddLinks()
+    {
+        m_scenario["default_link"] = {{"rtt", "0.2ms"}};
+        const auto members = std::ssize(m_scenario["topology"]["members"]);
+        const auto& links = m_evidence.links;
+        const auto ofServer = std::count_if(links.begin(), links.end(), [](const auto& link) {
+            return link.first.starts_with("api-") || link.first.ends_with("-api");
+        });
+        if (ofServer < members)
+        {
+            m_result.assumed.push_back(std::string("0.2 ms between the API server and ") +
+                                       (ofServer == 0 ? "each member" : "the other members") +
+                                       ": `ping` it");
+        }
+        const bool planned = m_evidence.members.empty();
+        if (planned && std::ssize(links) - ofServer < members * (members - 1) / 2)
+        {
+            m_result.assumed.push_back(std::string("0.2 ms between ") +
+                                       (std::ssize(links) == ofServer ? "" : "the other ") +
+                                       "members: `ping` them");
+        }
+        const auto measured = MeasuredPeerLinks(m_evidence.members, m_members);
+        for (const auto& [link, seconds] : measured.seconds)
+        {
+            m_scenario["links"][link] = {{"rtt", RoundedTime(seconds)}};
+        }
+        if (!measured.seconds.empty())
+        {
+            m_result.taken.push_back("round trips between members: what their probers measured");
+        }
+        else if (m_members.names.size() > 1)
+        {
+            m_result.assumed.push_back(
+                "0.2 ms between members: their probers have measured nothing yet");
+        }
+        m_result.assumed.insert(
+            m_result.assumed.end(), measured.assumed.begin(), measured.assumed.end());
+        for (const auto& [link, ping] : m_evidence.links)
+        {
+            m_scenario["links"][link] = LinkOfPing(ping);
+            m_result.taken.push_back("link " + link + ": ping");
+            if (!ping.loss)
+            {
+                m_result.assumed.push_back("no packet of link " + link +
+                                           " is lost: ping's line on that is missing");
+            }
+        }
+    }
+
+    void AddDisks()
+    {
+        if (!m_evidence.syncTimes.empty())
+        {
+            m_scenario["member"]["disk"] = {{"sync_times", m_evidence.syncTimes}};
+            m_result.taken.push_back("disks: fio");
+            return;
+        }
+        auto& overrides = m_scenario["member_overrides"];
+        for (const auto& member : m_evidence.members)
+        {
+            const auto syncs = member.during.Histogram("etcd_disk_wal_fsync_duration_seconds");
+            if (const auto text = syncs.count > 0 ? SyncTimesOf(syncs) : ""; !text.empty())
+            {
+                overrides[member.name] = {{"disk", {{"sync_times", text}}}};
+            }
+        }
+        if (overrides.is_null())
+        {
+            m_scenario.erase("member_overrides");
+            return;
+        }
+        for (const auto& name : m_members.missing)
+        {
+            overrides[name] = overrides.front();
+        }
+        m_result.taken.push_back("disks: how long the members' syncs took");
+        m_result.assumed.push_back("500 MB/s for the disks' bandwidth, and a disk for each member");
+    }
+
+    void AddLoad()
+    {
+        const auto handled = [this](const char* method) {
+            return Rate("grpc_server_handled_total",
+                        {{"grpc_code", "OK"},
+                         {"grpc_service", "etcdserverpb.KV"},
+                         {"grpc_method", method}});
+        };
+        const std::vector<std::pair<std::string, double>> mix = {
+            {"put", handled("Put")},
+            {"txn", handled("Txn")},
+            {"delete_range", handled("DeleteRange")},
+            {"linearizable_range", handled("Range") + handled("RangeStream")}};
+        for (const auto& [operation, rate] : mix)
+        {
+            m_rate += rate;
+        }
+        auto& load = m_scenario["workload"];
+        if (m_rate == 0)
+        {
+            m_result.answer += "; nobody asks it";
+            m_result.assumed.push_back("etcdlab's own load: the pages have no requests");
+            return;
+        }
+        for (const auto& [operation, rate] : mix)
+        {
+            if (rate > 0 || operation == "put") // whose default is not zero
+            {
+                load[operation] = std::round(rate / m_rate * 1000) / 1000;
+            }
+        }
+        load["rate"] = TrimmedNumber(m_rate, m_rate < 10 ? 3 : m_rate < 100 ? 1 : 0) + "/s";
+        constexpr double SPAN = 60;
+        load["count"] = static_cast<std::uint64_t>(std::clamp(m_rate * SPAN, 100.0, 20'000.0));
+        const auto& first = m_evidence.members.front();
+        const double puts = first.during.Sum("etcd_mvcc_put_total");
+        const double bytes = first.during.Sum("etcd_debugging_mvcc_total_put_size_in_bytes");
+        constexpr double KEY = 40;
+        if (puts > 0 && bytes > 0)
+        {
+            load["value_size"] =
+                Format(ByteSize{static_cast<std::uint64_t>(std::max(bytes / puts - KEY, 1.0))});
+        }
+        m_result.answer += ", " + Counted(m_rate, "request") + " a second";
+        m_result.taken.push_back("load: the requests of " + Span(first.seconds) +
+                                 ", their mix and sizes");
+        for (const auto& member : m_evidence.members)
+        {
+            if (member.isByFileDate)
+            {
+                m_result.assumed.push_back(
+                    member.name + " had run for " + Span(member.seconds) +
+                    ", until the date of its page's file: if that is a copy, give --seconds");
+            }
+        }
+        m_result.assumed.push_back(
+            "all reads are linearizable, and evenly spread requests: the pages tell neither");
+        if (!m_members.missing.empty())
+        {
+            m_result.assumed.push_back("no requests at the members whose pages are missing");
+            return;
+        }
+        PinClient();
+    }
+
+    /// Nearly all requests may go to one member.
+    void PinClient()
+    {
+        const ScrapedPage::Labels requests = {{"grpc_service", "etcdserverpb.KV"}};
+        const std::string metric = "grpc_server_handled_total";
+        for (const auto& member : m_evidence.members)
+        {
+            constexpr double MOST = 0.9;
+            if (member.during.Sum(metric, requests) / member.seconds >
+                MOST * Rate(metric, requests))
+            {
+                m_scenario["client"] = {{"balancer", "pinned"}, {"pinned_endpoint", member.name}};
+            }
+        }
+    }
+
+    const ClusterEvidence& m_evidence;
+    std::string m_name;
+    ImportedCluster m_result;
+    OrderedJson m_scenario = OrderedJson::object();
+    ClusterMembers m_members;
+    double m_rate = 0; //!< requests a second
+};
+
+} // namespace
+
+ImportedCluster
+ImportCluster(const ClusterEvidence& evidence, const std::string& name)
+{
+    return Importer(evidence, name).Import();
+}
+
+} // namespace etcdlab

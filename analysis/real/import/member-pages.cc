@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/real/import/member-pages.h"
+
+#include "analysis/real/import/page-clock.h"
+#include "helper/scenario/composed-names.h"
+#include "helper/scenario/document.h"
+#include "model/base/utf8.h"
+
+#include <algorithm>
+#include <cctype>
+#include <filesystem>
+#include <set>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+namespace fs = std::filesystem;
+
+struct PageFile
+{
+    fs::path path;
+    ScrapedPage page;
+};
+
+/// The pages of one member, the older one first.
+using PageFiles = std::vector<PageFile>;
+
+std::string
+Id(const ScrapedPage& page)
+{
+    return page.Label("etcd_server_id", "server_id");
+}
+
+/// By what only grows. Some pages lack some of it.
+bool
+IsOlder(const PageFile& a, const PageFile& b)
+{
+    for (const char* growing : {"process_start_time_seconds",
+                                "etcd_server_proposals_applied_total",
+                                "grpc_server_started_total",
+                                "go_memstats_last_gc_time_seconds"})
+    {
+        if (a.page.Sum(growing) != b.page.Sum(growing))
+        {
+            return a.page.Sum(growing) < b.page.Sum(growing);
+        }
+    }
+    return false;
+}
+
+/// By member, in the order in which they are given.
+std::vector<PageFiles>
+ReadFiles(const std::vector<std::string>& files)
+{
+    std::vector<PageFiles> members;
+    for (const auto& file : files)
+    {
+        PageFile read{file, ReadScrapedPage(ReadInputFile(file), file)};
+        const auto same = std::find_if(members.begin(), members.end(), [&read](const auto& pages) {
+            return Id(pages.front().page) == Id(read.page);
+        });
+        (same == members.end() ? members.emplace_back() : *same).push_back(std::move(read));
+    }
+    for (auto& pages : members)
+    {
+        if (pages.size() > 2)
+        {
+            throw InputError(
+                pages[2].path.string(),
+                Mismatch("one or two pages of each member", std::to_string(pages.size())));
+        }
+        std::stable_sort(pages.begin(), pages.end(), IsOlder);
+    }
+    return members;
+}
+
+/// The first way to name members by which they all have different names.
+std::vector<std::string>
+NamesOf(const std::vector<PageFiles>& members)
+{
+    const auto named = [&members](auto name) {
+        std::vector<std::string> names(members.size());
+        std::transform(members.begin(), members.end(), names.begin(), [&name](const auto& pages) {
+            return NodeName(name(pages.front()));
+        });
+        return names;
+    };
+    const auto file = [](const PageFile& page) { return page.path.stem().string(); };
+    const auto folder = [](const PageFile& page) {
+        return fs::absolute(page.path).lexically_normal().parent_path().filename().string();
+    };
+    for (const auto& names : {named(file), named(folder), named([&](const auto& page) {
+                                  return folder(page) + "-" + file(page);
+                              })})
+    {
+        if (std::set<std::string>(names.begin(), names.end()).size() == members.size())
+        {
+            return names;
+        }
+    }
+    return named([](const auto& page) { return Id(page.page); });
+}
+
+} // namespace
+
+std::string
+NodeName(std::string text)
+{
+    const bool isText = !FirstNotUtf8(text);
+    text = Composed(text);
+    for (auto& c : text)
+    {
+        const auto byte = static_cast<unsigned char>(c);
+        c = std::isalnum(byte) != 0 || c == '.' || (byte >= 0x80 && isText) ? c : '-';
+    }
+    const auto isEnd = [](char c) { return c != '-' && c != '.'; };
+    text.erase(text.begin(), std::find_if(text.begin(), text.end(), isEnd));
+    text.erase(std::find_if(text.rbegin(), text.rend(), isEnd).base(), text.end());
+    // "api" is the scenario's API server, the others mean something in faults.
+    const std::set<std::string> taken = {"", "api", "all", "leader", "localhost", "proxy"};
+    return taken.contains(text) ? "member" + (text.empty() ? "" : "-" + text) : text;
+}
+
+std::vector<ClusterEvidence::Member>
+ReadMemberPages(const std::vector<std::string>& files, double seconds)
+{
+    const auto members = ReadFiles(files);
+    const auto names = NamesOf(members);
+    std::vector<ClusterEvidence::Member> read;
+    for (std::size_t i = 0; i < members.size(); ++i)
+    {
+        const auto& pages = members[i];
+        const auto* const earlier = pages.size() == 2 ? &pages.front().page : nullptr;
+        const auto& now = pages.back().page;
+        const auto during = earlier != nullptr ? now.Since(*earlier) : now;
+        const auto covered =
+            seconds > 0 ? std::optional(seconds) : CoveredSeconds(now, during, earlier);
+        const auto byFile =
+            covered || earlier != nullptr ? std::nullopt : SecondsUntilSaved(now, pages[0].path);
+        if (!covered && !byFile)
+        {
+            throw InputError(
+                pages.back().path.string(),
+                (earlier != nullptr
+                     ? "the pages do not tell how much time is between them: expected --seconds"
+                     : "the page does not tell how long the member had run: expected --seconds, or "
+                       "a second page of each member and --seconds between them"));
+        }
+        read.push_back({names[i], now, during, covered ? *covered : *byFile, !covered});
+    }
+    return read;
+}
+
+} // namespace etcdlab

@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/study/advise/advice-json.h"
+
+#include "analysis/study/advise/advice-remarks.h"
+#include "analysis/study/advise/things-to-type.h"
+#include "analysis/study/advise/verdicts.h"
+
+namespace etcdlab
+{
+
+namespace
+{
+
+nlohmann::ordered_json
+LeaderFiguresJson(const std::vector<LeaderFigures>& leaders)
+{
+    double voters = 0;
+    for (const auto& leader : leaders)
+    {
+        voters += leader.weight;
+    }
+    auto json = nlohmann::ordered_json::object();
+    for (const auto& leader : leaders)
+    {
+        json[leader.leader] = {{"mean_ms", leader.Mean()},
+                               {"share_of_elections", leader.weight / voters},
+                               {"from", leader.from}};
+    }
+    return json;
+}
+
+nlohmann::ordered_json
+LossFiguresJson(const Choice& choice, const LossFigures& loss)
+{
+    nlohmann::ordered_json json = {{"writes_go_on", loss.takes.empty()}};
+    if (!loss.takes.empty())
+    {
+        json["takes"] = loss.takes;
+        json["way_out"] = WayOutOf(choice, loss);
+        return json;
+    }
+    if (!loss.pauses.empty())
+    {
+        json["pause_s"] = loss.Pause();
+        json["longest_pause_s"] = loss.LongestPause();
+        json["mean_ms"] = loss.Mean();
+    }
+    json["leaders"] = LeaderFiguresJson(loss.leaders);
+    return json;
+}
+
+void
+AddListsOfChoice(nlohmann::ordered_json& json, const Choice& choice, const AdviceQuestion& question)
+{
+    for (const char* key : {"sites", "limits", "to_type"})
+    {
+        json[key] = nlohmann::ordered_json::array();
+    }
+    for (const auto& site : choice.sites)
+    {
+        json["sites"].push_back({{"name", site.name},
+                                 {"in_scenario", site.inScenario},
+                                 {"members", site.members},
+                                 {"api_servers", site.apiServers}});
+        if (question.unit != "site")
+        {
+            json["sites"].back().erase("in_scenario");
+        }
+    }
+    for (const auto& [trip, says] : LimitsPassedBy(choice))
+    {
+        json["limits"].push_back(
+            {{"between", nlohmann::ordered_json::array({trip.first, trip.second})},
+             {"says", says}});
+    }
+    for (const auto& [topic, title, says, lines] : ThingsToType(choice, question))
+    {
+        json["to_type"].push_back(
+            {{"topic", topic}, {"title", title}, {"says", says}, {"lines", lines}});
+    }
+}
+
+nlohmann::ordered_json
+RankedChoiceJson(const Choice& choice, const Choice& best, const AdviceQuestion& question)
+{
+    if (!choice.failure.empty())
+    {
+        return {{"name", choice.name}, {"failure", choice.failure}};
+    }
+    nlohmann::ordered_json json = {{"name", choice.name},
+                                   {"simulated", choice.simulated},
+                                   {"mean_ms", choice.Mean()},
+                                   {"as_good", IsAsGood(choice, best)},
+                                   {"reason", ReasonOfRank(choice, best)},
+                                   {"endpoints", choice.endpoints},
+                                   {"leaders", LeaderFiguresJson(choice.leaders)},
+                                   {"losses", nlohmann::ordered_json::object()},
+                                   {"heartbeat_interval_ms", Milliseconds(choice.timers.heartbeat)},
+                                   {"election_timeout_ms", Milliseconds(choice.timers.election)},
+                                   {"free_of_charge", choice.freeOfCharge}};
+    for (const auto& loss : choice.losses)
+    {
+        json["losses"][loss.site] = LossFiguresJson(choice, loss);
+    }
+    if (choice.dollarsPerMillion)
+    {
+        json["dollars_per_million"] = *choice.dollarsPerMillion;
+    }
+    AddListsOfChoice(json, choice, question);
+    return json;
+}
+
+} // namespace
+
+nlohmann::ordered_json
+AdviceJson(const std::vector<Choice>& choices, const AdviceQuestion& question)
+{
+    auto list = nlohmann::ordered_json::array();
+    for (const auto& choice : choices)
+    {
+        list.push_back(RankedChoiceJson(choice, choices.front(), question));
+    }
+    const bool answered = !choices.empty() && choices.front().failure.empty();
+    return {{"answer", answered ? AdviceAnswer(choices.front(), question) : ""},
+            {"choices", std::move(list)}};
+}
+
+nlohmann::ordered_json
+RttMatrixJson(const RttMatrix& matrix)
+{
+    auto rows = nlohmann::ordered_json::array();
+    for (const auto& times : matrix.rtt)
+    {
+        auto& row = rows.emplace_back();
+        for (const auto rtt : times)
+        {
+            row.push_back(rtt == UNKNOWN_RTT ? nlohmann::ordered_json()
+                                             : nlohmann::ordered_json(Milliseconds(rtt)));
+        }
+    }
+    return {{"sites", matrix.sites}, {"rtt_ms", std::move(rows)}, {"warnings", matrix.doubts}};
+}
+
+} // namespace etcdlab

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// An advice as data. README.md lists the keys.
+#pragma once
+
+#include "analysis/study/advise/advice.h"
+#include "analysis/study/advise/rtt-matrix.h"
+
+#include <nlohmann/json.hpp>
+
+namespace etcdlab
+{
+
+/// {"answer", "choices"}, without the choices' scenarios. @param choices ranked
+nlohmann::ordered_json AdviceJson(const std::vector<Choice>& choices,
+                                  const AdviceQuestion& question);
+
+/// {"sites", "rtt_ms", "warnings"}
+nlohmann::ordered_json RttMatrixJson(const RttMatrix& matrix);
+
+} // namespace etcdlab

@@ -1,0 +1,235 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/study/advise/advise.h"
+
+#include "analysis/process/progress-line.h"
+#include "analysis/results/print-first.h"
+#include "analysis/study/advise/advice-plan.h"
+#include "analysis/study/advise/advice-remarks.h"
+#include "analysis/study/advise/advice.h"
+#include "analysis/study/advise/early-answer.h"
+#include "analysis/study/advise/formula-choices.h"
+#include "analysis/study/advise/message-order.h"
+#include "analysis/study/advise/simulate-choices.h"
+#include "analysis/study/advise/whole-advice.h"
+#include "helper/scenario/read-scenario.h"
+#include "model/base/contains.h"
+#include "model/base/file.h"
+#include "model/base/nearest.h"
+#include "model/workload/request-record.h"
+
+#include <iostream>
+#include <unistd.h>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+Alternatives
+AlternativesOfPlan(const AdviseOptions& options)
+{
+    const auto plan = ReadAdvicePlan(options.content, options.label);
+    return {plan.points.size(), [plan, own = options.settings](std::size_t i) -> Alternative {
+                auto settings = plan.points[i].settings;
+                settings.insert(settings.end(), own.begin(), own.end());
+                try
+                {
+                    return {plan.DescribePoint(i), ReadScenarioFile(plan.scenario, settings)};
+                }
+                catch (const InputError& error)
+                {
+                    throw InputError("choice " + std::to_string(i) + " (" + plan.DescribePoint(i) +
+                                     "): " + error.what());
+                }
+            }};
+}
+
+/// The input's table, if it is one. Prints its doubts.
+std::optional<RttMatrix>
+TableToAdviseOn(const AdviseOptions& options)
+{
+    if (!IsRttTable(options.content))
+    {
+        if (!options.question.with.empty())
+        {
+            throw InputError("--with", Mismatch("a table of round-trip times", "JSON"));
+        }
+        return std::nullopt;
+    }
+    auto matrix = ReadRttMatrix(options.content, options.label);
+    for (const auto& doubt : matrix.doubts)
+    {
+        std::cerr << options.label << ": warning: " << doubt << "\n";
+    }
+    return matrix;
+}
+
+/// The cluster whose timers are asked for: a scenario, or what the closed form likes best of a table.
+Alternative
+ClusterForTimers(AdviseOptions& options)
+{
+    if (const auto matrix = TableToAdviseOn(options))
+    {
+        return BestByFormula(AlternativesOfTable(*matrix, options), options.question.operation);
+    }
+    auto scenario = ReadScenarioText(options.content, options.label, options.settings);
+    return {scenario.name, std::move(scenario)};
+}
+
+/// What is found out about the best choice only, with its best leader.
+struct MoreOfTheBest
+{
+    std::vector<ClientFigures> clients = {};
+    std::string warning = {};
+};
+
+/// Compare the best choice's clients.
+MoreOfTheBest
+GoOnWithTheBest(const Choice& best,
+                Scenario scenario,
+                const AdviseOptions& options,
+                const Simulator& simulator)
+{
+    if (!best.failure.empty())
+    {
+        return {};
+    }
+    scenario.leader = best.FastestLeader().member;
+    ProgressLine line("simulating");
+    line.Show("clients");
+    const auto troubles = options.question.all ? std::optional(options.proxyRestart) : std::nullopt;
+    return {SimulateClients(scenario, troubles, options.jobs, simulator),
+            MessageOrderWarning(scenario, simulator)};
+}
+
+nlohmann::ordered_json
+WithMore(nlohmann::ordered_json advice, const MoreOfTheBest& more)
+{
+    advice["clients"] = ClientWaysJson(more.clients);
+    if (!more.warning.empty())
+    {
+        advice["warnings"] = std::vector<std::string>{more.warning};
+    }
+    return advice;
+}
+
+std::string
+MoreText(const Choice& best, const MoreOfTheBest& more)
+{
+    const auto typed = AdviceToType(best);
+    return (more.clients.empty() ? "" : "\n" + ClientWaysText(best.name, more.clients)) +
+           (typed.empty() ? "" : "\n" + typed) +
+           (more.warning.empty() ? "" : "\nWarning: " + more.warning + "\n");
+}
+
+/// Tell the answer by formula. A firm one is the first line of the text, another one is only for those
+/// who watch. @return the choice of the first line, if that is printed
+std::optional<Choice>
+TellEarly(const std::optional<EarlyAnswer>& early, const AdviseOptions& options)
+{
+    if (!early)
+    {
+        return std::nullopt;
+    }
+    const auto answer = AdviceAnswer(early->best, options.question) + "\n";
+    if (early->firm && !options.json)
+    {
+        std::cout << answer << std::flush;
+        return early->best;
+    }
+    if (::isatty(STDERR_FILENO) != 0)
+    {
+        std::cerr << "By formula: " << answer;
+    }
+    return std::nullopt;
+}
+
+void
+SaveTheBest(const Choice& best, Scenario scenario, const std::filesystem::path& file)
+{
+    if (best.failure.empty() && !file.empty())
+    {
+        scenario.name = file.stem().string();
+        WriteFileAtomically(file, EffectiveScenario(scenario));
+    }
+}
+
+void
+ThrowFailuresOfChoices(const std::vector<Choice>& choices)
+{
+    if (std::any_of(
+            choices.begin(), choices.end(), [](const Choice& choice) { return choice.violated; }))
+    {
+        throw Violation("a choice broke a promise");
+    }
+    if (std::any_of(choices.begin(), choices.end(), [](const Choice& choice) {
+            return !choice.failure.empty();
+        }))
+    {
+        throw RunError("not every choice could be judged");
+    }
+}
+
+} // namespace
+
+void
+Advise(AdviseOptions& options, const Simulator& simulator)
+{
+    if (const auto& names = OperationNames(); !Contains(names, options.question.operation))
+    {
+        throw InputError("--operation", UnknownName(options.question.operation, names));
+    }
+    const auto matrix = TableToAdviseOn(options);
+    const auto alternatives =
+        matrix ? AlternativesOfTable(*matrix, options) : AlternativesOfPlan(options);
+    TryPlace(options.output);
+    const auto finalists = FinalistsOf(alternatives, options);
+    auto choices = ChoicesByFormula(finalists.clusters, options.question);
+    std::optional<Choice> told;
+    const auto begin = [&] {
+        told = TellEarly(AnswerByFormula(choices, finalists.clusters), options);
+    };
+    const auto goOn = [&] {
+        SimulateChoices(choices, finalists.clusters, options.question, options.jobs, simulator);
+        Rank(choices);
+        const auto& best = choices.front();
+        const auto scenario = alternatives.read(finalists.indices[best.alternative]).scenario;
+        const auto more = GoOnWithTheBest(best, scenario, options, simulator);
+        if (options.json)
+        {
+            PrintJson(
+                WithMore(WholeAdviceJson(choices, finalists.clusters, options, matrix), more));
+        }
+        else
+        {
+            const auto all =
+                matrix ? CountPlacements(*matrix, options.placement) : alternatives.count;
+            const auto text = AdviceText(choices, options.question, all);
+            std::cout << (told ? AfterEarlyAnswer(text, *told, best) : text)
+                      << MoreText(best, more);
+        }
+        std::cout.flush();
+        SaveTheBest(best, scenario, options.output);
+    };
+    PrintThenWrite(begin, goOn); // `head -1` does not cost the file
+    ThrowFailuresOfChoices(choices);
+}
+
+void
+AdviseOnTimers(AdviseOptions& options, const Simulator& simulator)
+{
+    if (!options.timers.picture.empty())
+    {
+        TryPlace(options.timers.picture + ".pdf", MissingDirectories::MADE);
+    }
+    const auto cluster = ClusterForTimers(options);
+    AdviseTimers(
+        cluster.name, cluster.scenario, options.timers, options.json, options.jobs, simulator);
+    if (const auto warning = MessageOrderWarning(cluster.scenario, simulator); !warning.empty())
+    {
+        std::cerr << options.label << ": warning: " << warning << "\n";
+    }
+}
+
+} // namespace etcdlab

@@ -1,0 +1,192 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/study/advise/rtt-cells.h"
+
+#include "analysis/results/name-key.h"
+#include "analysis/results/text.h"
+#include "helper/scenario/document.h"
+#include "model/base/contains.h"
+#include "model/base/from-chars.h"
+
+#include <algorithm>
+#include <cmath>
+#include <map>
+#include <stdexcept>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+using namespace std::chrono_literals;
+
+const std::map<std::string, Duration, std::less<>> RTT_UNITS = {{"ns", 1ns},
+                                                                {"us", 1us},
+                                                                {"\u03bcs", 1us},
+                                                                {"ms", 1ms},
+                                                                {"msec", 1ms},
+                                                                {"milliseconds", 1ms},
+                                                                {"s", 1s},
+                                                                {"sec", 1s},
+                                                                {"seconds", 1s}};
+
+struct TimeText
+{
+    std::string number; //!< "7.1", "1,234.5", "-3", "1e+02"
+    std::string unit;   //!< may be empty
+};
+
+/// Whether a cell is as "7" or "7.1". Most are, and need no folding of Unicode, which is slow.
+bool
+IsPlainDecimal(const std::string& cell)
+{
+    return !cell.empty() && cell.front() != '.' && cell.find('.') == cell.rfind('.') &&
+           cell.find_first_not_of("0123456789.") == cell.npos;
+}
+
+/// Nothing if the cell is no time.
+std::optional<TimeText>
+SplitTime(const std::string& cell)
+{
+    if (IsPlainDecimal(cell))
+    {
+        return TimeText{cell, ""};
+    }
+    auto text = NameKey(cell); // one form for blanks, digits and units
+    std::erase(text, ' ');
+    if (std::count(text.begin(), text.end(), '/') >= 2) // min/avg/max
+    {
+        text.erase(0, text.find('/') + 1);
+        text.erase(text.find('/'));
+    }
+    text.erase(0, text.starts_with('<') ? 1 : 0);
+    const std::size_t sign = text.starts_with('-') || text.starts_with('+') ? 1 : 0;
+    auto end = std::min(text.find_first_not_of("0123456789.,", sign), text.size());
+    if (end == sign || text[sign] < '0' || std::count(text.begin(), text.end(), '.') > 1 ||
+        std::count(text.begin(), text.end(), ',') > 1)
+    {
+        return std::nullopt;
+    }
+    if (text.substr(end).starts_with('e'))
+    {
+        end = std::min(text.find_first_not_of("+-0123456789", end + 1), text.size());
+    }
+    const auto unit = text.substr(end);
+    return unit.empty() || RTT_UNITS.contains(unit)
+               ? std::optional(TimeText{text.substr(0, end), unit})
+               : std::nullopt;
+}
+
+/// Whether a number's last comma or point can only begin decimals. That of "1,234" may not.
+bool
+HasSureDecimals(const std::string& number)
+{
+    const auto mark = number.find_last_of(".,");
+    const bool thousands = number.size() - mark == 4 && mark <= 3 && number.front() != '0';
+    return mark != number.npos && (!thousands || number.find_first_of(".,") != mark);
+}
+
+} // namespace
+
+bool
+IsMissing(const std::string& cell)
+{
+    static const std::vector<std::string> missing = {
+        "", "na", "n/a", "#n/a", "nan", "null", "none", "timeout", "unreachable"};
+    const auto isDash = [](std::string text) {
+        for (const std::string dash : {"\u2013", "\u2014", "\u2212"})
+        {
+            text = text == dash ? "-" : text;
+        }
+        return text.find_first_not_of('-') == text.npos;
+    };
+    constexpr std::size_t LONGEST = 11;
+    return cell.size() <= LONGEST && !IsPlainDecimal(cell) &&
+           (Contains(missing, NameKey(cell)) || isDash(cell));
+}
+
+bool
+IsTime(const std::string& cell)
+{
+    return SplitTime(cell).has_value();
+}
+
+std::optional<Duration>
+UnitIn(const std::string& name)
+{
+    auto text = NameKey(name);
+    text.erase(text.find_last_not_of(")]") + 1);
+    const auto unit = RTT_UNITS.find(text.substr(text.find_last_of("_([") + 1));
+    return unit == RTT_UNITS.end() ? std::nullopt : std::optional(unit->second);
+}
+
+RttCells::RttCells(const std::vector<TableRow>& rows)
+{
+    for (const auto& row : rows)
+    {
+        for (const auto& cell : row.cells)
+        {
+            const auto text = SplitTime(cell);
+            if (text && HasSureDecimals(text->number))
+            {
+                const bool comma = text->number[text->number.find_last_of(".,")] == ',';
+                (comma ? m_commas : m_points) = true;
+            }
+        }
+    }
+}
+
+Duration
+RttCells::Read(const std::string& cell, Duration unit)
+{
+    const auto text = SplitTime(cell);
+    if (!text)
+    {
+        throw std::invalid_argument(
+            "expected milliseconds, as 7.1, or a duration, as 7.1ms, found " + Quoted(cell));
+    }
+    auto number = text->number;
+    const auto mark = number.find_last_of(".,");
+    const bool comma = mark != number.npos && number[mark] == ',';
+    const bool sure = mark == number.npos || HasSureDecimals(number);
+    const bool thousands = !sure && (comma ? m_points && !m_commas : m_commas && !m_points);
+    std::erase(number, thousands || !comma ? ',' : '.');
+    if (thousands)
+    {
+        std::erase(number, '.');
+    }
+    std::replace(number.begin(), number.end(), ',', '.');
+    double value = 0;
+    FromChars(
+        number.data() + (number.front() == '+' ? 1 : 0), number.data() + number.size(), value);
+    if (m_doubts.empty() && !sure && (thousands || (comma && !m_commas)))
+    {
+        m_doubts.push_back(cell + " is taken for " + TrimmedNumber(value, 3) +
+                           ": write it without a separator of thousands, and with a decimal point");
+    }
+    m_units = m_units || !text->unit.empty() || unit != 1ms;
+    const auto nanoseconds =
+        value * static_cast<double>((text->unit.empty() ? unit : RTT_UNITS.at(text->unit)).count());
+    if (!(nanoseconds >= 0 && nanoseconds <= static_cast<double>(LONGEST_RTT.count())))
+    {
+        throw std::invalid_argument((text->unit.empty()
+                                         ? "expected milliseconds from 0 to 5000, found "
+                                         : "expected at most 5s, found ") +
+                                    cell);
+    }
+    return Duration(std::llround(nanoseconds));
+}
+
+bool
+RttCells::HadUnits() const
+{
+    return m_units;
+}
+
+const std::vector<std::string>&
+RttCells::Doubts() const
+{
+    return m_doubts;
+}
+
+} // namespace etcdlab

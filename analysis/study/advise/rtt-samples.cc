@@ -1,0 +1,266 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/study/advise/rtt-samples.h"
+
+#include "analysis/results/name-key.h"
+#include "analysis/study/advise/rtt-cells.h"
+#include "analysis/study/advise/rtt-markup.h"
+#include "analysis/study/advise/rtt-parts.h"
+#include "helper/scenario/document.h"
+#include "model/base/errors.h"
+#include "model/base/nearest.h"
+#include "model/base/utf8.h"
+
+#include <algorithm>
+#include <stdexcept>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+/// A host of a site.
+struct Host
+{
+    std::size_t site = 0;
+    std::size_t number = 0;
+    bool operator==(const Host&) const = default;
+};
+
+class RttSampleReader
+{
+  public:
+    RttSampleReader(const std::vector<TableRow>& rows, std::string label)
+        : m_label(std::move(label)),
+          m_cells(rows),
+          m_parts(RttPartsOf(rows))
+    {
+        const auto& header = m_parts.empty() ? TableRow() : m_parts.front().header;
+        if (m_parts.empty() || (header.cells.empty() && m_parts.front().names.size() == 1))
+        {
+            throw InputError(
+                m_label,
+                Mismatch("a first line with the sites' names, as \",fra,ams,lhr\"",
+                         rows.empty() ? "an empty file"
+                                      : "none: commas, semicolons, tabs or bars separate cells"));
+        }
+    }
+
+    RttSamples Read()
+    {
+        for (const auto& part : m_parts)
+        {
+            part.names.size() == 2 ? ReadPairs(part) : ReadTimes(part);
+        }
+        m_samples.hadUnits = m_cells.HadUnits();
+        const auto& doubts = m_cells.Doubts();
+        m_samples.doubts.insert(m_samples.doubts.end(), doubts.begin(), doubts.end());
+        return std::move(m_samples);
+    }
+
+  private:
+    [[noreturn]] void Fail(std::size_t line, std::size_t column, const std::string& message) const
+    {
+        throw InputError(m_label + ":" + std::to_string(line),
+                         "column " + std::to_string(column + 1) + ": " + message);
+    }
+
+    Duration ReadCell(const TableRow& row, std::size_t column, Duration unit)
+    {
+        try
+        {
+            return m_cells.Read(row.cells[column], unit);
+        }
+        catch (const std::invalid_argument& error)
+        {
+            Fail(row.line, column, error.what());
+        }
+    }
+
+    /// The index of a site, which is new if there is none of that name.
+    std::size_t Site(const TableRow& row, std::size_t column)
+    {
+        const auto& name = row.At(column);
+        if (name.empty())
+        {
+            Fail(row.line, column, "expected a site's name, found nothing");
+        }
+        const auto [site, isNew] = m_sites.emplace(NameKey(name), m_samples.sites.size());
+        if (isNew)
+        {
+            constexpr std::size_t MOST_SITES = 1000; // a million round trips
+            if (m_sites.size() > MOST_SITES)
+            {
+                Fail(row.line,
+                     column,
+                     "expected at most " + std::to_string(MOST_SITES) +
+                         " sites, found more: leave out those that cannot have a member");
+            }
+            m_samples.sites.push_back(name);
+        }
+        return site->second;
+    }
+
+    void ReadPairs(const RttPart& part)
+    {
+        const auto column = TimeColumnOf(part, m_label);
+        const auto unit = UnitIn(part.header.At(column)).value_or(std::chrono::milliseconds(1));
+        for (const auto& row : part.rows)
+        {
+            const auto from = Site(row, part.names[0]);
+            const auto to = Site(row, part.names[1]);
+            m_samples.withColumn.insert({from, to});
+            if (!IsMissing(row.At(column)))
+            {
+                m_samples.times[{from, to}].push_back(ReadCell(row, column, unit));
+            }
+        }
+    }
+
+    void ReadTimes(const RttPart& part)
+    {
+        const auto columns = ReadColumns(part);
+        CheckNames(part, columns);
+        std::map<std::size_t, std::size_t> lines; // by site: how many it has had so far
+        for (const auto& row : part.rows)
+        {
+            const auto& name = row.At(part.names[0]);
+            if (row.cells.size() < part.header.cells.size() && !m_sites.contains(NameKey(name)))
+            {
+                m_samples.doubts.push_back(
+                    "line " + std::to_string(row.line) +
+                    " is taken for text, as it is shorter than the table's first: " + Quoted(name));
+                continue;
+            }
+            const auto site = Site(row, part.names[0]);
+            ReadLine(row, {site, lines[site]++}, columns, part.header.cells.size());
+        }
+    }
+
+    /// @param width how many cells the header has
+    void ReadLine(const TableRow& row,
+                  const Host& from,
+                  const std::map<std::size_t, Host>& columns,
+                  std::size_t width)
+    {
+        const bool isOnlyHost =
+            1 == std::count_if(columns.begin(), columns.end(), [&](const auto& each) {
+                return each.second.site == from.site;
+            });
+        for (std::size_t i = 0; i < row.cells.size(); ++i)
+        {
+            const auto to = columns.find(i);
+            if (IsMissing(row.cells[i]) || (to == columns.end() && i < width))
+            {
+                continue;
+            }
+            if (to == columns.end())
+            {
+                Fail(row.line,
+                     i,
+                     "expected a line of " + std::to_string(width) + " cells, found " +
+                         std::to_string(row.cells.size()));
+            }
+            const auto rtt = ReadCell(row, i, std::chrono::milliseconds(1));
+            if (from != to->second || isOnlyHost) // a host's way to itself is not that to others
+            {
+                m_samples.times[{from.site, to->second.site}].push_back(rtt);
+            }
+        }
+    }
+
+    /// A site may have a line and no column. But a name that is nearly that of a column without a line
+    /// is a typing mistake, and so is a number that names no column.
+    void CheckNames(const RttPart& part, const std::map<std::size_t, Host>& columns)
+    {
+        std::vector<std::string> alone; // columns without a line
+        for (const auto& [column, host] : columns)
+        {
+            const auto key = NameKey(part.header.cells[column]);
+            if (std::none_of(part.rows.begin(), part.rows.end(), [&](const auto& row) {
+                    return NameKey(row.At(part.names[0])) == key;
+                }))
+            {
+                alone.push_back(part.header.cells[column]);
+            }
+        }
+        if (alone.size() == 1 && columns.size() == 1 && part.rows.size() > 1)
+        {
+            Fail(part.rows[0].line,
+                 columns.begin()->first,
+                 "expected times between sites, found one for each");
+        }
+        for (const auto& row : part.rows)
+        {
+            const auto& name = row.At(part.names[0]);
+            const auto known = m_sites.find(NameKey(name));
+            if (known != m_sites.end() || name.empty())
+            {
+                continue;
+            }
+            if (IsTime(name))
+            {
+                Fail(row.line, part.names[0], "expected a site's name, found " + name);
+            }
+            if (part.rows.size() < part.header.cells.size() && Nearest(name, alone))
+            {
+                Fail(row.line, part.names[0], UnknownName(name, m_samples.sites));
+            }
+            if (alone.size() == 1 && part.rows.size() == columns.size() && columns.size() > 2)
+            {
+                m_samples.doubts.push_back("the line " + Quoted(name) + " and the column " +
+                                           Quoted(alone[0]) + " are taken for two sites");
+            }
+        }
+    }
+
+    /// The hosts that the header names, by column.
+    std::map<std::size_t, Host> ReadColumns(const RttPart& part)
+    {
+        std::map<std::size_t, Host> columns;
+        std::map<std::size_t, std::size_t> hosts;
+        for (std::size_t i = 0; i < part.header.cells.size(); ++i)
+        {
+            const auto& rows = part.rows;
+            const auto lacks = std::count_if(
+                rows.begin(), rows.end(), [i](const auto& row) { return IsMissing(row.At(i)); });
+            const auto times = std::count_if(
+                rows.begin(), rows.end(), [i](const auto& row) { return IsTime(row.At(i)); });
+            const bool isText = rows.size() > 1 && lacks + times == 0; // notes, or a cloud's name
+            const auto& name = part.header.cells[i];
+            const bool isEmpty = name.empty() && times == 0;
+            const bool isNumber = i < part.names[0] && (name.empty() || name == "#"); // of the line
+            if (i != part.names[0] && !isText && !isEmpty && !isNumber && !IsSummary(name))
+            {
+                const auto site = Site(part.header, i);
+                columns[i] = {site, hosts[site]++};
+                m_samples.withColumn.insert(site);
+            }
+        }
+        return columns;
+    }
+
+    std::string m_label;
+    RttCells m_cells;
+    std::vector<RttPart> m_parts;
+    RttSamples m_samples;
+    std::map<std::string, std::size_t> m_sites; //!< by key
+};
+
+} // namespace
+
+RttSamples
+ReadRttSamples(std::string_view text, const std::string& label)
+{
+    auto rows = ReadTable(WithoutColours(AsUtf8(std::string(text))), label);
+    for (auto& row : rows)
+    {
+        for (auto& cell : row.cells)
+        {
+            cell = WithoutMarkup(std::move(cell));
+        }
+    }
+    return RttSampleReader(rows, label).Read();
+}
+
+} // namespace etcdlab

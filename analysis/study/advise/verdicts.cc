@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/study/advise/verdicts.h"
+
+#include "analysis/results/text.h"
+
+namespace etcdlab
+{
+
+namespace
+{
+
+/// Red Hat asks for this between etcd members of OpenShift, network and disk together (its customer
+/// portal, article 3220991; issues.redhat.com, OCPSTRAT-1706).
+constexpr Duration OPENSHIFT_LIMIT = std::chrono::milliseconds(100);
+
+std::string
+TripInWords(Duration rtt)
+{
+    return TrimmedNumber(Milliseconds(rtt), 1) + " ms";
+}
+
+/// The sites whose loss stops writes: "dc1 and dc2".
+std::string
+VitalSites(const Choice& choice)
+{
+    std::string names;
+    for (const auto& loss : choice.losses)
+    {
+        names += loss.takes.empty() ? "" : (names.empty() ? "" : " and ") + loss.site;
+    }
+    return names;
+}
+
+std::string
+WhySlower(const Choice& choice, const Choice& best)
+{
+    const auto& sites = choice.sites;
+    const bool sameSites =
+        std::equal(sites.begin(),
+                   sites.end(),
+                   best.sites.begin(),
+                   best.sites.end(),
+                   [](const auto& a, const auto& b) { return a.name == b.name; });
+    const auto& slowest = choice.SlowestLeader();
+    if (sameSites && slowest.weight > 1)
+    {
+        return FixedNumber(slowest.weight, 0) + " members in " + slowest.leader + " may lead";
+    }
+    if (sameSites || sites.empty())
+    {
+        return FixedNumber(choice.Mean() - best.Mean(), 1) + " ms slower";
+    }
+    const auto far = std::max_element(sites.begin(), sites.end(), [](const auto& a, const auto& b) {
+        return a.toNext < b.toNext;
+    });
+    return far->name + " is " + TripInWords(far->toNext) + " from the next";
+}
+
+} // namespace
+
+bool
+IsAsGood(const Choice& choice, const Choice& best)
+{
+    return choice.failure.empty() && choice.Fatal() <= best.Fatal() &&
+           choice.Mean() <= (1 + AS_GOOD_WITHIN) * best.Mean();
+}
+
+std::string
+ReasonOfRank(const Choice& choice, const Choice& best)
+{
+    const bool asGood = IsAsGood(choice, best);
+    if (const auto vital = VitalSites(choice);
+        !vital.empty() && (asGood || vital != VitalSites(best)))
+    {
+        return vital + " must not die";
+    }
+    return choice.name == best.name ? "best" : asGood ? "as good" : WhySlower(choice, best);
+}
+
+std::vector<PassedLimit>
+LimitsPassedBy(const Choice& choice)
+{
+    std::vector<PassedLimit> limits;
+    for (const auto& trip : choice.trips)
+    {
+        if (trip.rtt >= OPENSHIFT_LIMIT)
+        {
+            const auto shorter = std::find_if(limits.begin(), limits.end(), [&](const auto& each) {
+                return each.trip.rtt < trip.rtt;
+            });
+            limits.insert(shorter,
+                          {trip,
+                           "Red Hat asks for less than " + TripInWords(OPENSHIFT_LIMIT) +
+                               " between members of OpenShift, network and disk together (article "
+                               "3220991)."});
+        }
+    }
+    return limits;
+}
+
+bool
+AreDefaults(const TimerFacts& timers)
+{
+    return timers.heartbeat == GuideHeartbeat({}) && timers.election == 10 * timers.heartbeat;
+}
+
+std::string
+LongestWayText(const TimerFacts& timers)
+{
+    return timers.between.empty() ? "a single member"
+                                  : TripInWords(timers.longestRtt) + " between " + timers.between;
+}
+
+std::string
+WayOutOf(const Choice& choice, const LossFigures& loss)
+{
+    const auto begin = "If " + loss.site + " never comes back, an operator ";
+    if (!loss.takesQuorum)
+    {
+        return begin + "starts an API server elsewhere. No write is lost.";
+    }
+    const bool left = std::any_of(choice.sites.begin(), choice.sites.end(), [&](const auto& site) {
+        return site.name != loss.site && !site.members.empty();
+    });
+    return left ? begin + "begins anew with a member that is left. Writes that only " + loss.site +
+                      " had are lost."
+                : begin + "restores a backup. All writes since then are lost.";
+}
+
+} // namespace etcdlab

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/study/batch/progress.h"
+
+#include "analysis/results/text.h"
+
+#include <algorithm>
+#include <cstdio>
+
+namespace etcdlab
+{
+
+BatchProgress::BatchProgress(std::string title, std::uint64_t before, std::string things, bool logs)
+    : m_title(std::move(title)),
+      m_things(std::move(things)),
+      m_before(before),
+      m_logs(logs),
+      m_line(m_title),
+      m_start(Clock::now()),
+      m_last(m_start)
+{
+}
+
+void
+BatchProgress::Show(std::uint64_t ended, std::uint64_t known, std::uint64_t failed)
+{
+    const auto now = Clock::now();
+    if ((!m_line.Wanted() && !m_logs) ||
+        now - m_last <
+            (m_line.Wanted() ? std::chrono::milliseconds(200) : std::chrono::milliseconds(5000)))
+    {
+        return;
+    }
+    m_last = now;
+    const auto text = ProgressText(ended,
+                                   known,
+                                   m_before,
+                                   failed,
+                                   std::chrono::duration<double>(now - m_start).count(),
+                                   m_things);
+    if (!m_line.Wanted())
+    {
+        std::fprintf(stderr, "%s: %s\n", m_title.c_str(), text.c_str());
+        return;
+    }
+    constexpr std::size_t WIDTH = 24;
+    std::string bar(WIDTH, '.');
+    std::fill_n(bar.begin(), known == 0 ? WIDTH : WIDTH * ended / known, '#');
+    m_line.Show("[" + bar + "] " + text);
+}
+
+std::string
+ProgressText(std::uint64_t ended,
+             std::uint64_t known,
+             std::uint64_t before,
+             std::uint64_t failed,
+             double elapsed,
+             const std::string& things)
+{
+    const auto percent = known == 0 ? 100 : 100 * ended / known;
+    std::string text = std::to_string(percent) + " %, " + std::to_string(ended) + " of " +
+                       std::to_string(known) + " " + things;
+    if (ended > before && elapsed > 0)
+    {
+        const double rate = static_cast<double>(ended - before) / elapsed;
+        const auto left = static_cast<std::uint64_t>(
+            static_cast<double>(known - std::min(ended, known)) / rate + 0.5);
+        const auto two = [](std::uint64_t number) {
+            return (number < 10 ? "0" : "") + std::to_string(number);
+        };
+        text += ", " + TrimmedNumber(rate, 1) + "/s, " +
+                (left >= 3600 ? std::to_string(left / 3600) + ":" : "") +
+                (left >= 3600 ? two(left / 60 % 60) : std::to_string(left / 60)) + ":" +
+                two(left % 60) + " left";
+    }
+    return failed == 0 ? text : text + ", " + std::to_string(failed) + " failed";
+}
+
+} // namespace etcdlab

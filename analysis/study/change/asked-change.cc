@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/study/change/asked-change.h"
+
+#include "helper/scenario/document.h"
+#include "model/base/contains.h"
+
+#include <algorithm>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+std::string
+TypedText(const nlohmann::json& value)
+{
+    return value.is_string() ? value.get<std::string>()
+                             : value.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+}
+
+Duration
+TypedTime(const nlohmann::json& value)
+{
+    auto text = TypedQuantity(TypedText(value), "ms");
+    // A time that a program has calculated may have decimals below a nanosecond.
+    if (const auto dot = text.find('.'); dot != std::string::npos && text.ends_with("ms"))
+    {
+        const auto end = text.find_first_not_of("0123456789", dot + 1);
+        const auto kept = std::min(end, dot + 7);
+        text.erase(kept, end - kept);
+    }
+    Duration time{0};
+    try
+    {
+        time = ParseDuration(text);
+    }
+    catch (const std::invalid_argument&)
+    {
+        throw InputError(Mismatch("a time such as 20 ms or 1.5 s", Found(value)));
+    }
+    if (static_cast<double>(time.count()) > LONGEST_FAULT)
+    {
+        throw InputError(Found(value) + " is too long a time");
+    }
+    return time;
+}
+
+std::string
+TypedName(const nlohmann::json& value,
+          const std::string& kind,
+          const std::vector<std::string>& known)
+{
+    auto name = TypedText(value);
+    if (!Contains(known, name))
+    {
+        throw InputError(Unknown(kind, name, known));
+    }
+    return name;
+}
+
+} // namespace
+
+std::string
+TypedQuantity(std::string text, const std::string& unit)
+{
+    std::erase(text, ' ');
+    std::replace(text.begin(), text.end(), ',', '.');
+    if (text.starts_with('.'))
+    {
+        text.insert(0, "0");
+    }
+    const bool bare = !text.empty() && text.find_first_not_of("0123456789.") == std::string::npos;
+    return bare ? text + unit : text;
+}
+
+AskedChange::AskedChange(const nlohmann::json& fields)
+    : m_fields(fields)
+{
+    if (!Has("do"))
+    {
+        throw InputError(R"(expected a change such as {"do": "add-member"}, found )" +
+                         Found(fields));
+    }
+}
+
+bool
+AskedChange::Has(const std::string& key) const
+{
+    return m_fields.contains(key) && !m_fields.at(key).is_null();
+}
+
+const nlohmann::json&
+AskedChange::Field(const std::string& key) const
+{
+    if (!Has(key))
+    {
+        throw InputError(TypedText(m_fields.at("do")) + " needs " + Quoted(key));
+    }
+    return m_fields.at(key);
+}
+
+std::string
+AskedChange::Text(const std::string& key) const
+{
+    return TypedText(Field(key));
+}
+
+std::string
+AskedChange::OneOf(const std::string& key,
+                   const std::string& kind,
+                   const std::vector<std::string>& known) const
+{
+    return TypedName(Field(key), kind, known);
+}
+
+Duration
+AskedChange::Time(const std::string& key) const
+{
+    return TypedTime(Field(key));
+}
+
+NodePair
+AskedChange::Ends(const std::vector<std::string>& nodes) const
+{
+    const auto& ends = Field("ends");
+    if (!ends.is_array() || ends.size() != 2 || TypedText(ends[0]) == TypedText(ends[1]))
+    {
+        throw InputError("a round trip needs two different nodes as its ends");
+    }
+    const auto first = TypedName(ends[0], "node", nodes);
+    return MakeNodePair(first, TypedName(ends[1], "node", nodes));
+}
+
+std::optional<Duration>
+AskedChange::RoundTripTo(const std::string& node) const
+{
+    if (!Has("round_trips"))
+    {
+        return std::nullopt;
+    }
+    const auto& all = Field("round_trips");
+    if (!all.is_object())
+    {
+        throw InputError(Mismatch("round trips by the names of nodes", Found(all)));
+    }
+    return all.contains(node) ? std::optional(TypedTime(all.at(node))) : std::nullopt;
+}
+
+} // namespace etcdlab

@@ -1,0 +1,200 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// Adds faults, and changes their times.
+#include "analysis/study/change/rules.h"
+#include "analysis/study/change/run-length.h"
+#include "model/base/contains.h"
+
+#include <functional>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+/// The fault for a strike, without its times.
+nlohmann::json
+FaultOfStrike(const Scenario& scenario, const std::string& strike, const std::string& member)
+{
+    if (strike == "slow-disk")
+    {
+        return {{"type", strike}, {"target", member}, {"latency", "200ms"}};
+    }
+    if (strike != "cut-off")
+    {
+        return {{"type", strike}, {"target", member}};
+    }
+    auto others = scenario.AllMembers();
+    std::erase(others, member);
+    if (others.empty())
+    {
+        throw InputError(member + " is the only member: there is nobody to cut it off from");
+    }
+    return {{"type", "partition"}, {"groups", NodeGroups{{member}, others}}};
+}
+
+/// Whether a fault strikes this member alone, and no other fault builds on it.
+bool
+StrikesOnly(const FaultConfig& fault, const std::string& member)
+{
+    if (const auto groups = fault.Find<NodeGroups>("groups"))
+    {
+        return groups->size() <= 2 && groups->front() == std::vector{member};
+    }
+    return fault.Target() == member && Contains({"crash",
+                                                 "pause",
+                                                 "graceful-stop",
+                                                 "upgrade",
+                                                 "restart",
+                                                 "slow-disk",
+                                                 "stuck-disk",
+                                                 "full-disk",
+                                                 "defrag",
+                                                 "move-leader"},
+                                                fault.type.name);
+}
+
+std::size_t
+AskedFault(const Scenario& scenario, const AskedChange& change)
+{
+    const auto asked = change.Text("fault");
+    const auto count = scenario.faults.size();
+    for (std::size_t i = 0; i < count; ++i)
+    {
+        if (asked == std::to_string(i))
+        {
+            return i;
+        }
+    }
+    throw InputError("there is no fault " + Quoted(asked) + ": the scenario has " +
+                     (count == 0 ? "none" : std::to_string(count) + ", counted from 0"));
+}
+
+/// Append a fault at the times that a change asks for. It replaces rivals that begin while it lasts.
+void
+AppendStrike(ScenarioDraft& draft,
+             const AskedChange& change,
+             nlohmann::json fault,
+             const std::function<bool(const FaultConfig&)>& isRival)
+{
+    const auto scenario = draft.Read();
+    const auto at = change.Time("at");
+    const auto type = fault["type"].get<std::string>();
+    fault["at"] = Format(at);
+    auto end = type == "move-leader" ? at : Duration::max();
+    if (change.Has("for"))
+    {
+        fault["for"] = Format(change.Time("for"));
+        end = at + change.Time("for");
+    }
+    auto& faults = draft.Edit()["faults"];
+    for (auto i = scenario.faults.size(); i-- > 0;)
+    {
+        const auto& other = scenario.faults[i];
+        const auto start = StartOfFault(scenario, other).at;
+        const bool collides = start == at ? other.type.name == type : start > at && start < end;
+        if (collides && isRival(other))
+        {
+            faults.erase(i);
+        }
+    }
+    faults.push_back(fault);
+    LetRunOutlast(draft.Edit(), scenario, end == Duration::max() ? at : end);
+}
+
+} // namespace
+
+void
+StrikeMember(ScenarioDraft& draft, const AskedChange& change)
+{
+    const auto scenario = draft.Read();
+    const auto member = change.OneOf("member", "member", scenario.AllMembers());
+    AppendStrike(draft,
+                 change,
+                 FaultOfStrike(scenario, change.Text("do"), member),
+                 [&](const FaultConfig& other) { return StrikesOnly(other, member); });
+}
+
+void
+LoseSite(ScenarioDraft& draft, const AskedChange& change)
+{
+    const auto scenario = draft.Read();
+    std::vector<std::string> sites;
+    for (const auto& [name, nodes] : scenario.topology.sites)
+    {
+        sites.push_back(name);
+    }
+    if (sites.empty())
+    {
+        throw InputError("this scenario has no sites: topology.sites says where nodes stand");
+    }
+    const auto site = change.OneOf("site", "site", sites);
+    AppendStrike(
+        draft, change, {{"type", "site-loss"}, {"target", site}}, [&](const FaultConfig& other) {
+            return other.type.name == "site-loss" && other.Target() == site;
+        });
+}
+
+void
+EndFault(ScenarioDraft& draft, const AskedChange& change)
+{
+    const auto scenario = draft.Read();
+    const auto index = AskedFault(scenario, change);
+    const auto& fault = scenario.faults[index];
+    if (!EntryOf("fault", fault.type.name).Find("for"))
+    {
+        throw InputError(fault.type.name + " happens at one moment: it has no end");
+    }
+    auto& faults = draft.Edit()["faults"];
+    if (!change.Has("at"))
+    {
+        faults[index].erase("for");
+        return;
+    }
+    const auto end = change.Time("at");
+    const auto start = StartOfFault(scenario, fault);
+    if (!start.exact)
+    {
+        throw InputError("this fault counts from a warm-up of unknown length: move it first");
+    }
+    if (end < start.at)
+    {
+        throw InputError("a fault cannot end before it begins, at " + Format(start.at));
+    }
+    if (end == start.at)
+    {
+        faults.erase(index);
+        return;
+    }
+    faults[index]["for"] = Format(end - start.at);
+    LetRunOutlast(draft.Edit(), scenario, end);
+}
+
+void
+MoveFault(ScenarioDraft& draft, const AskedChange& change)
+{
+    const auto scenario = draft.Read();
+    const auto index = AskedFault(scenario, change);
+    const auto& fault = scenario.faults[index];
+    const auto at = change.Time("at");
+    auto& written = draft.Edit()["faults"][index];
+    written["at"] = Format(at);
+    written.erase("since");
+    auto end = at;
+    if (const auto lasts = fault.Lasts())
+    {
+        const auto start = StartOfFault(scenario, fault);
+        end = (start.exact && start.at + *lasts > at ? start.at : at) + *lasts;
+        written["for"] = Format(end - at);
+    }
+    LetRunOutlast(draft.Edit(), scenario, end);
+}
+
+void
+DropFault(ScenarioDraft& draft, const AskedChange& change)
+{
+    const auto index = AskedFault(draft.Read(), change);
+    draft.Edit()["faults"].erase(index);
+}
+
+} // namespace etcdlab

@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/study/change/links.h"
+
+#include "analysis/study/change/rules.h"
+#include "helper/scenario/leaf-reader.h"
+
+#include <cmath>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+/// The link between two nodes as one of their own.
+struct OwnLink
+{
+    std::string name; //!< has the ends in the order that `return_delay` needs
+    nlohmann::json settings = nlohmann::json::object();
+    std::optional<Duration> rtt = {}; //!< before delay factors; nothing if no link joins them
+};
+
+std::optional<Duration>
+WrittenRoundTrip(const nlohmann::json& link, std::optional<Duration> byDefault = {})
+{
+    const auto time = [&link](const char* key) {
+        return ParseDuration(link.at(key).get<std::string>());
+    };
+    if (link.contains("rtt"))
+    {
+        return time("rtt");
+    }
+    if (!link.contains("delay") && !byDefault)
+    {
+        return std::nullopt;
+    }
+    const auto there = link.contains("delay") ? time("delay") : byDefault.value_or(Duration{0}) / 2;
+    return there + (link.contains("return_delay") ? time("return_delay") : there);
+}
+
+OwnLink
+OwnLinkOf(const nlohmann::json& written, const TopologyConfig& topology, const NodePair& ends)
+{
+    const auto& links = WrittenAt(written, "/links");
+    const auto byDefault = WrittenRoundTrip(WrittenAt(written, "/default_link"));
+    for (const bool ofSites : {false, true})
+    {
+        for (const auto& [a, b] : {ends, NodePair{ends.second, ends.first}})
+        {
+            const auto key = ofSites ? topology.SiteOf(a) + "-" + topology.SiteOf(b) : a + "-" + b;
+            if (links.contains(key))
+            {
+                return {a + "-" + b, links.at(key), WrittenRoundTrip(links.at(key), byDefault)};
+            }
+        }
+    }
+    return {.name = ends.first + "-" + ends.second, .rtt = byDefault};
+}
+
+} // namespace
+
+void
+WriteRoundTrip(nlohmann::json& written,
+               const TopologyConfig& topology,
+               const NodePair& ends,
+               Duration rtt)
+{
+    auto link = OwnLinkOf(written, topology, ends);
+    const auto& common = WrittenAt(written, "/default_link/delay_factor");
+    const double factor =
+        written.value("delay_factor", 1.0) *
+        link.settings.value("delay_factor", common.is_null() ? 1.0 : common.get<double>());
+    const double wanted = std::min(rtt.count() / factor, LONGEST_FAULT);
+    const Duration own(std::llround(std::round(wanted / RTT_STEP) * RTT_STEP));
+    if (link.rtt == own)
+    {
+        return;
+    }
+    const auto before = link.rtt.value_or(Duration{0});
+    if (link.settings.contains("return_delay") && before > Duration{0})
+    {
+        const auto was = ParseDuration(link.settings["return_delay"].get<std::string>());
+        const Duration back(std::llround(ToSeconds(was) / ToSeconds(before) * own.count()));
+        link.settings["delay"] = Format(own - back);
+        link.settings["return_delay"] = Format(back);
+    }
+    else
+    {
+        link.settings.erase("delay");
+        link.settings.erase("return_delay");
+        link.settings["rtt"] = Format(own);
+    }
+    written["links"][link.name] = link.settings;
+}
+
+bool
+AreLinked(const nlohmann::json& written, const TopologyConfig& topology, const NodePair& ends)
+{
+    return OwnLinkOf(written, topology, ends).rtt.has_value();
+}
+
+Routes
+RoutesWithout(const Scenario& scenario, const std::string& without)
+{
+    std::map<NodePair, Duration> delays;
+    for (const auto& [ends, link] : scenario.AllLinks())
+    {
+        if (ends.first != without && ends.second != without)
+        {
+            delays[ends] = link.MeanDelay();
+        }
+    }
+    auto nodes = scenario.Nodes();
+    std::erase(nodes, without);
+    return {nodes, delays};
+}
+
+void
+ChangeRoundTrip(ScenarioDraft& draft, const AskedChange& change)
+{
+    const auto scenario = draft.Read();
+    const auto ends = change.Ends(scenario.Nodes());
+    WriteRoundTrip(draft.Edit(), scenario.topology, ends, change.Time("rtt"));
+}
+
+} // namespace etcdlab

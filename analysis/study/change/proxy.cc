@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// Puts a proxy between API servers and members, moves it, or takes it away.
+#include "analysis/study/change/links.h"
+#include "analysis/study/change/rules.h"
+#include "model/base/contains.h"
+
+namespace etcdlab
+{
+
+namespace
+{
+
+/// The nodes that are there only for a proxy.
+std::vector<std::string>
+ProxiesOwnNodes(Scenario scenario)
+{
+    auto nodes = scenario.ProxyNodes();
+    scenario.proxy.reset();
+    std::erase_if(nodes,
+                  [others = scenario.Nodes()](const auto& node) { return Contains(others, node); });
+    return nodes;
+}
+
+/// Make the written proxy follow the leader, and the API servers use it.
+void
+FollowLeaderByProxy(nlohmann::json& written, const Scenario& before, bool beside)
+{
+    constexpr std::uint64_t OTHER_PORT = 23790; // that of `etcd grpc-proxy`
+    const auto config = before.proxy.value_or(ProxyConfig{});
+    auto& proxy = written["proxy"];
+    proxy["target_policy"] = "leader";
+    for (const auto& [key, value] : config.targetPolicy.settings.All())
+    {
+        if (config.targetPolicy.name != "leader")
+        {
+            proxy.erase(key);
+        }
+    }
+    if (config.targets.size() < before.topology.members.size())
+    {
+        proxy.erase("targets");
+    }
+    const auto port = before.Member(before.topology.members.front()).clientPort;
+    if (port != config.targetPort)
+    {
+        proxy["target_port"] = port;
+    }
+    if (beside && port == config.listenPort &&
+        TopologyRegistry::Make(before.topology.type)->MembersAreLocal())
+    {
+        proxy["listen_port"] = OTHER_PORT;
+    }
+    if (before.client.endpoints != "proxy")
+    {
+        Unwrite(written, "/client", "endpoints");
+    }
+    for (const auto& [key, member] : MembersNamedBy("balancer", before.client.balancer))
+    {
+        Unwrite(written, "/client", key);
+    }
+}
+
+/// Put the proxy at a new place. It keeps its settings, and the faults that strike every proxy.
+void
+MoveProxy(ScenarioDraft& draft, const AskedChange& change, bool beside)
+{
+    const auto before = draft.Written();
+    RemoveProxies(draft);
+    const auto without = draft.Read();
+    auto& written = draft.Edit();
+    auto& proxy = written["proxy"] = before.value("proxy", nlohmann::json::object());
+    proxy.erase("listen_address");
+    if (!beside)
+    {
+        proxy["listen_address"] = AddProxyNode(written, without, change);
+    }
+    for (const auto& fault : WrittenAt(before, "/faults"))
+    {
+        if (fault.value("target", "") == PROXY_TARGET)
+        {
+            written["faults"].push_back(fault);
+        }
+    }
+}
+
+} // namespace
+
+void
+RemoveProxies(ScenarioDraft& draft)
+{
+    for (const auto& node : ProxiesOwnNodes(draft.Read()))
+    {
+        RemoveNode(draft, AskedChange({{"do", "remove"}, {"node", node}}));
+    }
+    auto& written = draft.Edit();
+    written.erase("proxy");
+    if (WrittenAt(written, "/client/endpoints") == "proxy")
+    {
+        Unwrite(written, "/client", "endpoints");
+    }
+    auto& faults = written["faults"];
+    for (auto i = faults.size(); i-- > 0;)
+    {
+        if (IsProxyTarget(faults[i].value("target", "")))
+        {
+            faults.erase(i);
+        }
+    }
+}
+
+void
+PlaceProxy(ScenarioDraft& draft, const AskedChange& change)
+{
+    const auto where = change.OneOf("where", "place", {"nowhere", "beside", "apart"});
+    if (where == "nowhere")
+    {
+        RemoveProxies(draft);
+        return;
+    }
+    const auto before = draft.Read();
+    const bool beside = where == "beside";
+    const auto own = ProxiesOwnNodes(before);
+    if (!before.proxy || (beside ? !before.proxy->OnApiServers() : own.empty()))
+    {
+        MoveProxy(draft, change, beside);
+    }
+    else if (!beside)
+    {
+        for (const auto& peer : before.Nodes())
+        {
+            if (const auto rtt = change.RoundTripTo(peer); rtt && !Contains(own, peer))
+            {
+                WriteRoundTrip(draft.Edit(), before.topology, MakeNodePair(own[0], peer), *rtt);
+            }
+        }
+    }
+    FollowLeaderByProxy(draft.Edit(), before, beside);
+}
+
+} // namespace etcdlab

@@ -1,0 +1,259 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/study/compare/paired-comparison.h"
+
+#include "analysis/results/text.h"
+#include "analysis/study/compare/comparison.h"
+#include "analysis/study/compare/event-table.h"
+#include "analysis/study/compare/paired-figures.h"
+
+#include <algorithm>
+#include <optional>
+#include <stdexcept>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+using Replications = std::vector<Summary>;
+using Rows = std::vector<std::vector<std::string>>;
+
+/// A row of the comparison.
+struct ComparedFigureRow
+{
+    std::string about; //!< an operation, or EACH_RUN
+    std::string name;
+    RunFigure figure;
+};
+
+/// A figure of an operation's answered requests.
+RunFigure
+LatencyOf(const std::string& operation, double LatencyStatistics::*value)
+{
+    return [operation, value](const Summary& run) -> std::optional<double> {
+        const auto byMember = run.latency.find(operation);
+        return byMember == run.latency.end()
+                   ? std::nullopt
+                   : std::optional(byMember->second.at(ALL_MEMBERS).*value);
+    };
+}
+
+/// The mean of an operation, with the requests that timed out.
+RunFigure
+WholeMeanOf(const std::string& operation)
+{
+    return [operation](const Summary& run) { return MeanWithTimeouts(run, operation); };
+}
+
+/// "seeds 1 to 10", or which part of them is compared.
+std::string
+SeedText(const Replications& runs, const std::vector<MissingSeed>& missing)
+{
+    auto first = runs.front().facts.seed;
+    auto last = runs.back().facts.seed;
+    if (!missing.empty())
+    {
+        first = std::min(first, missing.front().seed);
+        last = std::max(last, missing.back().seed);
+    }
+    const auto text = "seeds " + std::to_string(first) + " to " + std::to_string(last);
+    return missing.empty() ? text
+                           : "PARTIAL: " + std::to_string(runs.size()) + " of the " +
+                                 std::to_string(runs.size() + missing.size()) + " " + text;
+}
+
+/// Lines about missing seeds. Neighbours with the same reason share a line.
+std::string
+MissingLines(const std::vector<MissingSeed>& missing)
+{
+    std::string lines;
+    for (std::size_t i = 0, end = 0; i < missing.size(); i = end)
+    {
+        const auto [first, why] = missing[i];
+        for (end = i + 1;
+             end < missing.size() && missing[end] == MissingSeed{first + (end - i), why};)
+        {
+            ++end;
+        }
+        lines += (end == i + 1 ? "missing: seed " : "missing: seeds ") + std::to_string(first) +
+                 (end == i + 1 ? "" : " to " + std::to_string(missing[end - 1].seed)) + ": " + why +
+                 "\n";
+    }
+    return lines;
+}
+
+std::string
+RunLines(const std::vector<Replications>& runs, const std::vector<MissingSeed>& missing)
+{
+    Rows rows;
+    for (std::size_t i = 0; i < runs.size(); ++i)
+    {
+        std::uint64_t ok = 0;
+        std::uint64_t failed = 0;
+        for (const Summary& run : runs[i])
+        {
+            ok += run.ok;
+            failed += run.failed;
+        }
+        rows.push_back({RunLabel(i) + " " + runs[i][0].facts.scenario,
+                        SettingText(runs[i][0].facts) + ": " + std::to_string(ok) + " ok, " +
+                            std::to_string(failed) + " failed" +
+                            (failed > 0 ? ": latencies are of those that were answered" : "")});
+    }
+    return AlignedColumns(rows, 2) + SeedText(runs[0], missing) + "; +- is half of a " +
+           TrimmedNumber(COMPARISON_CONFIDENCE * 100, 1) + " % interval (Student's t)\n" +
+           MissingLines(missing);
+}
+
+/// Whether requests of an operation timed out in any run.
+bool
+TimedOut(const std::vector<Summary>& runs, const std::string& operation)
+{
+    return std::any_of(runs.begin(), runs.end(), [&operation](const Summary& run) {
+        return TimeoutsOf(run, operation) != nullptr;
+    });
+}
+
+std::vector<Summary>
+AllOf(const std::vector<Replications>& runs)
+{
+    std::vector<Summary> all;
+    for (const auto& replications : runs)
+    {
+        all.insert(all.end(), replications.begin(), replications.end());
+    }
+    return all;
+}
+
+std::vector<ComparedFigureRow>
+FigureRows(const std::vector<Summary>& all)
+{
+    std::vector<ComparedFigureRow> rows;
+    for (const auto& operation : OperationsOf(all))
+    {
+        const auto add = [&](const char* name, double LatencyStatistics::*value) {
+            rows.push_back({operation, name, LatencyOf(operation, value)});
+        };
+        add("mean", &LatencyStatistics::mean);
+        if (TimedOut(all, operation))
+        {
+            rows.push_back({operation, "mean, with timeouts", WholeMeanOf(operation)});
+        }
+        add("p50", &LatencyStatistics::p50);
+        add("p90", &LatencyStatistics::p90);
+        add("p99", &LatencyStatistics::p99);
+    }
+    for (const auto& event : EventFiguresOf(all))
+    {
+        rows.push_back({EACH_RUN, event.name, event.of});
+    }
+    return rows;
+}
+
+std::string
+IntervalCell(const std::optional<MeanInterval>& interval)
+{
+    return interval ? IntervalText(*interval) : "-";
+}
+
+nlohmann::ordered_json
+IntervalJson(const std::optional<MeanInterval>& interval)
+{
+    return interval ? nlohmann::ordered_json{{"mean", interval->mean},
+                                             {"half_width", interval->halfWidth}}
+                    : nlohmann::ordered_json();
+}
+
+} // namespace
+
+std::vector<std::vector<std::string>>
+ReplicationsTable(const std::vector<Replications>& runs)
+{
+    Rows rows = {{"latency in ms", ""}};
+    for (std::size_t i = 0; i < runs.size(); ++i)
+    {
+        rows[0].push_back(RunLabel(i));
+        if (i > 0)
+        {
+            rows[0].push_back(RunLabel(0) + " - " + RunLabel(i));
+            rows[0].push_back(RunLabel(0) + "/" + RunLabel(i));
+        }
+    }
+    for (const auto& [about, name, figure] : FigureRows(AllOf(runs)))
+    {
+        auto& row = rows.emplace_back(std::vector{about, name});
+        for (std::size_t i = 0; i < runs.size(); ++i)
+        {
+            row.push_back(IntervalCell(MeanOf(runs[i], figure)));
+            if (i > 0)
+            {
+                row.push_back(IntervalCell(DifferenceOf(runs[0], runs[i], figure)));
+                row.push_back(IntervalCell(RatioOf(runs[0], runs[i], figure)));
+            }
+        }
+    }
+    return rows;
+}
+
+nlohmann::ordered_json
+ReplicationsJson(const std::vector<Replications>& runs, const std::vector<MissingSeed>& missing)
+{
+    nlohmann::ordered_json json = {{"scenarios", nlohmann::ordered_json::array()},
+                                   {"seeds", nlohmann::ordered_json::array()},
+                                   {"missing", nlohmann::ordered_json::array()},
+                                   {"figures", nlohmann::ordered_json::array()}};
+    for (const auto& replications : runs)
+    {
+        json["scenarios"].push_back(replications[0].facts.scenario);
+    }
+    for (const auto& run : runs[0])
+    {
+        json["seeds"].push_back(run.facts.seed);
+    }
+    for (const auto& [seed, why] : missing)
+    {
+        json["missing"].push_back({{"seed", seed}, {"why", why}});
+    }
+    for (const auto& [about, name, figure] : FigureRows(AllOf(runs)))
+    {
+        nlohmann::ordered_json row = {{"about", about}, {"figure", name}};
+        for (std::size_t i = 0; i < runs.size(); ++i)
+        {
+            row["values"].push_back(IntervalJson(MeanOf(runs[i], figure)));
+            if (i > 0)
+            {
+                row["first_minus_this"].push_back(
+                    IntervalJson(DifferenceOf(runs[0], runs[i], figure)));
+            }
+        }
+        json["figures"].push_back(std::move(row));
+    }
+    return json;
+}
+
+std::string
+CompareReplications(const std::vector<Replications>& runs, const std::vector<MissingSeed>& missing)
+{
+    if (runs.empty() || runs[0].size() < 2)
+    {
+        throw std::invalid_argument("intervals take a scenario and two seeds at least");
+    }
+    for (const auto& replications : runs)
+    {
+        if (replications.size() != runs[0].size())
+        {
+            throw std::invalid_argument("pairs take as many seeds of each scenario");
+        }
+    }
+    auto rows = ReplicationsTable(runs);
+    for (std::size_t i = rows.size() - 1; i > 1; --i)
+    {
+        rows[i][0] = rows[i][0] == rows[i - 1][0] ? "" : rows[i][0]; // each name once
+    }
+    const auto conclusions = ReplicationsConclusions(runs);
+    return RunLines(runs, missing) + "\n" + AlignedColumns(rows, 2) +
+           (conclusions.empty() ? "" : "\n" + conclusions);
+}
+
+} // namespace etcdlab

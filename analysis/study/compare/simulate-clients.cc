@@ -1,0 +1,176 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/study/compare/simulate-clients.h"
+
+#include "analysis/results/summary.h"
+#include "analysis/study/batch/batch.h"
+
+#include <algorithm>
+#include <functional>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+using namespace std::chrono_literals;
+
+/// Clients of a leader-aware balancer have looked for the leader by then.
+constexpr Duration SETTLED = 5s;
+constexpr double RATE = 10;         // requests per second
+constexpr double TROUBLED_RATE = 5; // likewise
+/// How long requests go on after a trouble is over.
+constexpr Duration RECOVERY = 10s;
+/// What takes longer is late.
+constexpr Duration LATE = 1s;
+
+/// A simulation, and where its figures go.
+struct ClientTask
+{
+    std::size_t way = 0;
+    Scenario scenario;
+    std::function<void(ClientFigures&, const nlohmann::ordered_json&)> take;
+};
+
+/// A member that does not lead; empty if there is none.
+std::string
+FollowerOf(const Scenario& scenario)
+{
+    const auto& members = scenario.topology.members;
+    const auto found = std::find_if(
+        members.begin(), members.end(), [&](const auto& each) { return each != scenario.leader; });
+    return found == members.end() ? "" : *found;
+}
+
+/// The scenario with a rate, and without the time in which clients have yet to find the leader.
+Scenario
+AtWork(Scenario scenario)
+{
+    scenario.transport = "message";
+    auto& load = scenario.workload;
+    load.rate = load.rate > 0 ? load.rate : RATE;
+    load.warmup = static_cast<std::uint64_t>(load.rate * ToSeconds(SETTLED));
+    return scenario;
+}
+
+/// The same with puts alone, and a fault that strikes with the first of them.
+Scenario
+InTrouble(const Scenario& scenario, PolicyConfig fault)
+{
+    auto troubled = scenario;
+    auto& load = troubled.workload;
+    load.type = "mix";
+    load.rate = TROUBLED_RATE;
+    load.count = static_cast<std::uint64_t>(load.rate * ToSeconds(TROUBLE_LASTS + RECOVERY));
+    troubled = AtWork(troubled);
+    troubled.faults = {{0s, std::move(fault)}};
+    return troubled;
+}
+
+/// The share of late or failed requests among those of the first minute after the warm-up.
+double
+ShareLate(const std::vector<RequestRecord>& requests)
+{
+    const auto first = std::find_if(
+        requests.begin(), requests.end(), [](const auto& each) { return !each.warmup; });
+    double all = 0;
+    double late = 0;
+    for (auto each = first; each != requests.end() && each->start < first->start + TROUBLE_LASTS;
+         ++each)
+    {
+        ++all;
+        late += each->outcome != "ok" || each->end - each->start > LATE ? 1 : 0;
+    }
+    return late / all;
+}
+
+/// @return {"summary", "late", "no_answer_s"}, the last one of puts
+nlohmann::ordered_json
+FiguresOfClients(const RunResult& result)
+{
+    Duration longest{0};
+    for (const auto& [client, silence] : result.facts.outcomes->silences)
+    {
+        longest = std::max(longest, silence.writes);
+    }
+    return {{"summary", SummaryJson(MakeSummary(result))},
+            {"late", ShareLate(result.requests)},
+            {"no_answer_s", ToSeconds(longest)}};
+}
+
+TroubledPuts
+PutsIn(const nlohmann::ordered_json& json)
+{
+    return {json["late"], json["no_answer_s"]};
+}
+
+/// Add the simulations of one way's troubles.
+void
+PlanTroubles(std::size_t way,
+             const Scenario& scenario,
+             Duration proxyRestart,
+             std::vector<ClientTask>& tasks)
+{
+    const auto pause = [&](const std::string& member) {
+        return InTrouble(scenario, {"pause", {{"target", member}, {"for", TROUBLE_LASTS}}});
+    };
+    tasks.push_back({way, pause(scenario.leader), [](ClientFigures& to, const auto& json) {
+                         to.leaderPaused = PutsIn(json);
+                     }});
+    if (const auto follower = FollowerOf(scenario); !follower.empty())
+    {
+        tasks.push_back({way, pause(follower), [](ClientFigures& to, const auto& json) {
+                             to.followerPaused = PutsIn(json);
+                         }});
+        tasks.push_back({way,
+                         InTrouble(scenario, {"move-leader", {{"target", follower}}}),
+                         [follower](ClientFigures& to, const auto& json) {
+                             const auto& puts = json["summary"]["latency_ms"]["put"];
+                             to.leaderMoved = {follower, puts[ALL_MEMBERS]["mean"]};
+                         }});
+    }
+    if (scenario.proxy)
+    {
+        const auto proxy = PROXY_PREFIX + scenario.ProxyNodes().front();
+        tasks.push_back({way,
+                         InTrouble(scenario, {"crash", {{"target", proxy}, {"for", proxyRestart}}}),
+                         [](ClientFigures& to, const auto& json) { to.proxyDies = PutsIn(json); }});
+    }
+}
+
+} // namespace
+
+std::vector<ClientFigures>
+SimulateClients(const Scenario& scenario,
+                std::optional<Duration> proxyRestart,
+                std::size_t jobs,
+                const Simulator& simulator)
+{
+    std::vector<ClientFigures> figures;
+    std::vector<ClientTask> tasks;
+    for (const auto& way : ClientWays(scenario))
+    {
+        tasks.push_back(
+            {figures.size(), AtWork(way.scenario), [](ClientFigures& to, const auto& json) {
+                 to.run = ParseSummary(json["summary"].dump(), to.way);
+             }});
+        if (proxyRestart)
+        {
+            PlanTroubles(figures.size(), way.scenario, *proxyRestart, tasks);
+        }
+        figures.push_back({.way = way.name});
+    }
+    RunBatch(
+        tasks.size(),
+        {.jobs = jobs},
+        [&](std::size_t i) { return FiguresOfClients(simulator.run(tasks[i].scenario)); },
+        [&](std::size_t i, const TaskOutcome& run) {
+            auto& way = figures[tasks[i].way];
+            run.ThrowFailure(scenario.name + ", " + way.way);
+            tasks[i].take(way, run.value);
+            return true;
+        });
+    return figures;
+}
+
+} // namespace etcdlab

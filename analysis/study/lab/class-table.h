@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// The marks of a class as a table, with notes on what was copied.
+#pragma once
+
+#include "analysis/study/lab/lab.h"
+
+namespace etcdlab
+{
+
+struct ClassRow
+{
+    std::string student;
+    std::map<std::string, nlohmann::json> answers = {};
+    std::vector<unsigned> points = {};     //!< by mark
+    std::vector<std::string> reasons = {}; //!< for those that are missing
+    std::vector<std::string> notes = {};
+};
+
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ClassRow, student, answers, points, reasons, notes)
+
+class ClassTable
+{
+  public:
+    /// Of two rows of a student, one without answers is left out. @param lab must outlive this
+    ClassTable(const Lab& lab, const std::vector<ClassRow>& rows);
+
+    std::string Text() const;
+
+    /// With the reasons.
+    std::string Csv() const;
+
+  private:
+    void Add(ClassRow row);
+    bool HasCopied(const ClassRow& row, const ClassRow& from) const;
+
+    const Lab& m_lab;
+    std::vector<ClassRow> m_rows;
+};
+
+} // namespace etcdlab

@@ -1,0 +1,236 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/study/lab/lab-task.h"
+
+#include "analysis/results/text.h"
+#include "analysis/study/lab/topics.h"
+
+#include <algorithm>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+using OrderedJson = nlohmann::ordered_json;
+
+/// "`a`, `b` and `c`", with each word between `quotes`.
+std::string
+Listed(const std::vector<std::string>& words, const char* quotes, const std::string& last)
+{
+    std::string text;
+    for (std::size_t i = 0; i < words.size(); ++i)
+    {
+        text += i == 0 ? "" : i + 1 < words.size() ? ", " : " " + last + " ";
+        text += quotes + words[i] + quotes;
+    }
+    return text;
+}
+
+/// Replace "etcdlab" in a text's commands by the program's real name.
+std::string
+WithProgram(std::string text, const std::string& program)
+{
+    const std::string name = "etcdlab";
+    for (auto at = text.find("`" + name + " "); at != std::string::npos;
+         at = text.find("`" + name + " ", at + 1))
+    {
+        text.replace(at + 1, name.size(), program);
+    }
+    return text;
+}
+
+std::string
+WithValues(std::string text, const LabValues& values)
+{
+    for (auto start = text.find("${"); start != std::string::npos; start = text.find("${", start))
+    {
+        const auto end = text.find('}', start);
+        const auto formula = text.substr(start + 2, end - start - 2);
+        const auto value = formula.starts_with('/') ? values(LabMeasurement{{}, {}, formula})
+                                                    : values(LabFormula{formula});
+        text.replace(start,
+                     end - start + 1,
+                     value.is_string() ? value.get<std::string>()
+                                       : TrimmedNumber(value.get<double>(), 3));
+    }
+    return text;
+}
+
+/// The paragraphs that stand in one place.
+std::vector<std::string>
+TextsIn(std::string LabText::*place, const std::vector<LabText>& texts, const LabValues& values)
+{
+    std::vector<std::string> there;
+    for (const auto& text : texts)
+    {
+        if (!(text.*place).empty())
+        {
+            there.push_back(WithValues(text.*place, values));
+        }
+    }
+    return there;
+}
+
+std::vector<std::string>
+ChoicesFor(const Lab& lab, const LabQuestion& question)
+{
+    const auto mark = std::find_if(lab.marks.begin(), lab.marks.end(), [&](const LabMark& each) {
+        return each.answer == question.key;
+    });
+    return mark == lab.marks.end() ? std::vector<std::string>() : Choices(*mark);
+}
+
+/// The goal, the minutes, and what comes before and after.
+std::string
+Outline(const Lab& lab)
+{
+    std::string text;
+    const auto line = [&text](bool given, const std::string& label, const std::string& words) {
+        text += given ? "- **" + label + ":** " + words + "\n" : "";
+    };
+    line(!lab.goal.empty(), "Goal", lab.goal);
+    line(lab.minutes > 0, "Time", std::to_string(lab.minutes) + " minutes");
+    line(!lab.topics.empty(), "Read first", "[before.md](before.md)");
+    line(!lab.follows.empty(), "Do first", "lab " + Listed(lab.follows, "", "and"));
+    line(!lab.afterwards.empty(), "Afterwards", lab.afterwards);
+    return text.empty() ? "" : text + "\n";
+}
+
+std::string
+Questions(const Lab& lab)
+{
+    std::string text = "In `answers.json`, in place of each `null`:\n\n";
+    for (const auto& question : lab.questions)
+    {
+        const auto choices = ChoicesFor(lab, question);
+        text += "- `" + question.key + "`: " + question.ask +
+                (choices.empty() ? "" : ": " + Listed(choices, "\"", "or")) + "\n";
+    }
+    return text + "\n";
+}
+
+/// An example of a change: the first value that may be changed, as it is given.
+OrderedJson
+ExampleOfChange(const Lab& lab, const OrderedJson& given)
+{
+    OrderedJson example = {{"extends", "given.json"}};
+    for (auto path : lab.mayChange)
+    {
+        std::replace(path.begin(), path.end(), '.', '/');
+        OrderedJson::json_pointer at("/" + path);
+        while (given.contains(at) && given.at(at).is_object() && !given.at(at).empty())
+        {
+            at /= given.at(at).begin().key();
+        }
+        if (given.contains(at) && !given.at(at).is_null())
+        {
+            example[at] = given.at(at);
+            break;
+        }
+    }
+    return example;
+}
+
+std::string
+ScenarioTask(const Lab& lab, const OrderedJson& given, const LabCommands& commands)
+{
+    std::string text = "`scenario.json` is the scenario to look at.";
+    if (lab.wantsScenario)
+    {
+        text = "`scenario.json`, in which you may change " + Listed(lab.mayChange, "`", "and") +
+               ". Changes stand beside `extends`, like this one, which changes nothing yet:\n\n" +
+               "```json\n" + ExampleOfChange(lab, given).dump(2) + "\n```\n";
+    }
+    return text + "\n`" + commands.run + "` runs it. `given.json` has every key with its value; `" +
+           commands.program + " schema --reference` says what each means.\n\n";
+}
+
+/// The hints one after the other, with empty lines between them so that only one is visible.
+std::string
+Hints(const std::vector<std::string>& hints)
+{
+    constexpr std::size_t LINES_BETWEEN = 20;
+    std::string text;
+    for (std::size_t i = 0; i < hints.size(); ++i)
+    {
+        text += std::string(i == 0 ? 0 : LINES_BETWEEN, '\n') + "## Hint " + std::to_string(i + 1) +
+                "\n" + hints[i] + "\n";
+    }
+    return text;
+}
+
+} // namespace
+
+std::map<std::string, std::string>
+LabFiles(const Lab& lab,
+         const OrderedJson& given,
+         const LabValues& values,
+         const LabCommands& commands)
+{
+    std::map<std::string, std::string> files;
+    files["given.json"] = given.dump(2) + "\n";
+    files["scenario.json"] = OrderedJson{{"extends", "given.json"}}.dump(2) + "\n";
+    auto& readme = files["README.md"];
+    readme = "# " + lab.title + "\n\n" + Outline(lab) +
+             "![The cluster, with its round trips in ms](picture.svg)\n\n";
+    for (const auto& paragraph : TextsIn(&LabText::commandLine, lab.text, values))
+    {
+        readme += paragraph + "\n\n";
+    }
+    readme += "## To hand in\n";
+    if (!lab.questions.empty())
+    {
+        readme += Questions(lab);
+        OrderedJson answers;
+        for (const auto& question : lab.questions)
+        {
+            answers[question.key] = nullptr;
+        }
+        files["answers.json"] = answers.dump(2) + "\n";
+    }
+    readme += ScenarioTask(lab, given, commands);
+    readme += "Then, from where you started the lab: `" + commands.check + "`.\n";
+    if (!lab.topics.empty())
+    {
+        files["before.md"] = TopicsText(lab.topics);
+    }
+    if (const auto hints = TextsIn(&LabText::commandLine, lab.hints, values); !hints.empty())
+    {
+        readme += "\nThere are hints in `hints.md`, each after some empty lines.\n";
+        files["hints.md"] = Hints(hints);
+    }
+    for (const char* name : {"README.md", "hints.md"})
+    {
+        if (const auto file = files.find(name); file != files.end())
+        {
+            file->second = WithProgram(WithValues(file->second, values), commands.program);
+        }
+    }
+    return files;
+}
+
+OrderedJson
+PageTask(const Lab& lab, const LabValues& values)
+{
+    auto questions = OrderedJson::array();
+    for (const auto& question : lab.questions)
+    {
+        questions.push_back({{"key", question.key},
+                             {"ask", WithValues(question.ask, values)},
+                             {"choices", ChoicesFor(lab, question)}});
+    }
+    return {{"name", lab.name},
+            {"title", lab.title},
+            {"goal", lab.goal},
+            {"minutes", lab.minutes},
+            {"topics", lab.topics},
+            {"follows", lab.follows},
+            {"afterwards", lab.afterwards},
+            {"text", TextsIn(&LabText::page, lab.text, values)},
+            {"hints", TextsIn(&LabText::page, lab.hints, values)},
+            {"questions", questions},
+            {"may_change", lab.mayChange}};
+}
+
+} // namespace etcdlab

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// A lab's task in words: as the files of a directory, and for the page.
+#pragma once
+
+#include "analysis/study/lab/lab.h"
+
+namespace etcdlab
+{
+
+/// The commands in a lab's texts. They work in the directory from which the lab was started.
+struct LabCommands
+{
+    std::string program; //!< "etcdlab"
+    std::string run;     //!< simulates scenario.json in the lab's directory
+    std::string check;   //!< marks the work in the lab's directory
+};
+
+/**
+ * Make the texts of a lab's directory: README.md with the task, before.md, hints.md, answers.json,
+ * and scenario.json, which extends given.json. `etcdlab …` in them is replaced by a command that
+ * works, `${…}` by what the formula or the place in summary.json comes to.
+ *
+ * @param given the effective scenario to start from
+ */
+std::map<std::string, std::string> LabFiles(const Lab& lab,
+                                            const nlohmann::ordered_json& given,
+                                            const LabValues& values,
+                                            const LabCommands& commands);
+
+/// The same for the page (explore/page/lessons/lab.ts), without the scenario. It tells no answer.
+nlohmann::ordered_json PageTask(const Lab& lab, const LabValues& values);
+
+} // namespace etcdlab

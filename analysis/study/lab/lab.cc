@@ -1,0 +1,263 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/study/lab/lab.h"
+
+#include "analysis/results/text.h"
+#include "analysis/study/lab/typed-answers.h"
+#include "helper/scenario/document.h"
+
+#include <algorithm>
+#include <cmath>
+#include <set>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+using Json = nlohmann::json;
+
+/// Numbers that differ by less are equal.
+constexpr double ROUNDING = 1e-9;
+
+std::string
+Number(double value)
+{
+    return TrimmedNumber(value, 3);
+}
+
+/// Whether an answer is close enough to a value.
+bool
+Matches(const LabMark& mark, const Json& answer, const Json& value)
+{
+    if (value.is_string())
+    {
+        return answer.is_string() && IsWord(answer, value);
+    }
+    if (!answer.is_number() || !value.is_number())
+    {
+        return false;
+    }
+    const double number = value;
+    const double tolerance =
+        std::max(ROUNDING, mark.withinIsShare ? mark.within * std::abs(number) : mark.within);
+    return std::abs(answer.get<double>() - number) <= tolerance;
+}
+
+LabVerdict
+Wrong(const LabMark& mark, const std::string& found, const std::string& because)
+{
+    return {0,
+            because.empty() ? found : found + ": " + because,
+            mark.helps.empty() ? "" : found + ": not yet. " + mark.helps};
+}
+
+LabVerdict
+MarkAnswer(const LabMark& mark, const Json& typed, const LabValues& values)
+{
+    if (typed.is_null())
+    {
+        return {0, "no answer yet"};
+    }
+    const auto right = values(mark.is);
+    const auto [answer, flaw] = AnswerAsWanted(mark, typed, right.is_string());
+    const auto found =
+        answer.is_string() ? answer.get<std::string>() : Number(answer.get<double>());
+    if (Matches(mark, answer, right))
+    {
+        return {mark.points, found};
+    }
+    for (const auto& mistake : mark.mistakes)
+    {
+        if (Matches(mark, answer, values(mistake.is)))
+        {
+            return Wrong(mark, found, mistake.because);
+        }
+    }
+    if (!flaw.empty())
+    {
+        return {0, flaw};
+    }
+    return Wrong(mark, found, mark.because.empty() ? "no" : mark.because);
+}
+
+/// The median of a figure over all runs; of two in the middle the lower one.
+std::optional<double>
+MedianAt(const std::vector<Json>& summaries, const std::string& at)
+{
+    std::vector<double> values;
+    for (const auto& summary : summaries)
+    {
+        const auto value = ValueAt(summary, at);
+        if (!value.is_number())
+        {
+            return {};
+        }
+        values.push_back(value);
+    }
+    std::sort(values.begin(), values.end());
+    return values[(values.size() - 1) / 2];
+}
+
+LabVerdict
+MarkMeasurement(const LabMark& mark, const LabWork& work, const LabValues& values)
+{
+    if (work.summaries.empty())
+    {
+        return {0, work.whyNoSummary};
+    }
+    const auto value = MedianAt(work.summaries, mark.measure);
+    if (!value)
+    {
+        return {0, "its summary.json has nothing at " + mark.measure};
+    }
+    const auto limit = [&values](const std::optional<LabValue>& bound) {
+        return bound ? std::optional(values(*bound).get<double>()) : std::nullopt;
+    };
+    const auto least = limit(mark.atLeast);
+    const auto most = limit(mark.atMost);
+    if ((!least || *value >= *least) && (!most || *value <= *most))
+    {
+        return {mark.points, Number(*value)};
+    }
+    constexpr double HOUR_MS = 3.6e6;
+    const auto found = *value >= HOUR_MS / 2 && mark.measure.starts_with("/latency_ms/")
+                           ? "requests failed, each of which counts as an hour"
+                           : Number(*value);
+    const auto wanted =
+        most && *value > *most ? "at most " + Number(*most) : "at least " + Number(*least);
+    return Wrong(mark, found + ", wanted " + wanted, mark.because);
+}
+
+bool
+MayChange(const Lab& lab, const std::string& pointer)
+{
+    auto path = pointer.substr(1);
+    std::replace(path.begin(), path.end(), '/', '.');
+    const auto covers = [&](std::string allowed) {
+        if (allowed.ends_with(".rtt")) // an effective scenario has delays
+        {
+            allowed.replace(allowed.rfind('.'), std::string::npos, ".delay");
+        }
+        return path == allowed || path.rfind(allowed + ".", 0) == 0;
+    };
+    return path == "name" || path == "description" || path == "defaults" ||
+           std::any_of(lab.mayChange.begin(), lab.mayChange.end(), covers);
+}
+
+void
+FindChanges(const Lab& lab,
+            const Json& given,
+            const Json& handed,
+            const std::string& pointer,
+            std::vector<std::string>& found)
+{
+    if (given == handed || (!pointer.empty() && MayChange(lab, pointer)))
+    {
+        return;
+    }
+    if (given.is_object() && handed.is_object())
+    {
+        auto all = given;
+        all.update(handed);
+        for (const auto& [key, unused] : all.items())
+        {
+            FindChanges(lab,
+                        given.value(key, Json()),
+                        handed.value(key, Json()),
+                        Below(pointer, key),
+                        found);
+        }
+        return;
+    }
+    const auto text = [](const Json& value) {
+        return value.is_structured() ? Found(value) : value.dump();
+    };
+    found.push_back(pointer + ": is given as " + text(given) + ", found " + text(handed));
+}
+
+} // namespace
+
+std::vector<std::string>
+Lab::QuestionKeys() const
+{
+    std::vector<std::string> keys;
+    for (const auto& question : questions)
+    {
+        keys.push_back(question.key);
+    }
+    return keys;
+}
+
+std::vector<std::string>
+Choices(const LabMark& mark)
+{
+    std::set<std::string> words;
+    const auto add = [&](const LabValue& value) {
+        if (const auto* word = std::get_if<std::string>(&value))
+        {
+            words.insert(*word);
+        }
+    };
+    add(mark.is);
+    for (const auto& mistake : mark.mistakes)
+    {
+        add(mistake.is);
+    }
+    return words.size() > 1 ? std::vector(words.begin(), words.end()) : std::vector<std::string>();
+}
+
+std::vector<std::string>
+ForbiddenChanges(const Lab& lab, const Json& given, const Json& handed)
+{
+    std::vector<std::string> found;
+    FindChanges(lab, given, handed, "", found);
+    return found;
+}
+
+Json
+ValueAt(const Json& summary, const std::string& at)
+{
+    const bool length = at.size() > 2 && at.substr(at.size() - 2) == "/#";
+    const Json::json_pointer pointer(length ? at.substr(0, at.size() - 2) : at);
+    if (!summary.contains(pointer))
+    {
+        return {};
+    }
+    const auto& value = summary.at(pointer);
+    if (length)
+    {
+        return value.is_structured() ? Json(value.size()) : Json();
+    }
+    return value.is_number() || value.is_string() ? value : Json();
+}
+
+std::string
+FlawOfAnswer(const LabMark& mark, const Json& answer, const LabValues& values)
+{
+    return AnswerAsWanted(mark, answer, values(mark.is).is_string()).flaw;
+}
+
+bool
+AreSameNumber(const LabMark& mark, const Json& one, const Json& other)
+{
+    const auto number = AnswerAsWanted(mark, other, false).value;
+    return number.is_number() && Matches(mark, AnswerAsWanted(mark, one, false).value, number);
+}
+
+LabVerdict
+Mark(const LabMark& mark, const LabWork& work, const LabValues& values)
+{
+    if (mark.answer.empty())
+    {
+        return MarkMeasurement(mark, work, values);
+    }
+    if (!work.whyNoAnswers.empty())
+    {
+        return {0, work.whyNoAnswers};
+    }
+    const auto answer = work.answers.find(mark.answer);
+    return MarkAnswer(mark, answer == work.answers.end() ? Json() : answer->second, values);
+}
+
+} // namespace etcdlab

@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/study/lab/typed-answers.h"
+
+#include "analysis/results/name-key.h"
+#include "analysis/results/text.h"
+#include "helper/scenario/document.h"
+#include "model/base/contains.h"
+#include "model/base/from-chars.h"
+#include "model/base/nearest.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+using Json = nlohmann::json;
+
+/// What counts of a word: "Commit notice." becomes "commitnotice", and "False" becomes "no".
+std::string
+Letters(const std::string& word)
+{
+    auto letters = NameKey(word);
+    letters.erase(letters.find_last_not_of(" .!") + 1);
+    std::erase_if(letters, [](char c) { return c == ' ' || c == '\t' || c == '_' || c == '-'; });
+    return letters == "true" ? "yes" : letters == "false" ? "no" : letters;
+}
+
+std::string
+WithoutNote(std::string text)
+{
+    for (const char* opening : {"(", "//", "#", ";", ": ", ", ", ". ", " - ", " – ", " because"})
+    {
+        text.erase(std::min(text.find(opening, 1), text.size()));
+    }
+    return text;
+}
+
+TypedAnswer
+NumberInAnswer(const std::string& key, const std::string& typed)
+{
+    auto text = WithoutNote(NameKey(typed));
+    std::erase(text, ' ');
+    const bool inMs = key.ends_with("_ms");
+    if (inMs && text.ends_with("ms"))
+    {
+        text.erase(text.size() - 2);
+    }
+    std::replace(text.begin(), text.end(), ',', '.');
+    double number = 0;
+    const auto [end, error] = FromChars(text.data(), text.data() + text.size(), number);
+    if (error != std::errc() || end != text.data() + text.size() || !std::isfinite(number))
+    {
+        return {typed,
+                typed + (inMs ? ": a number of milliseconds" : ": a number") +
+                    " is wanted, such as 1234.5"};
+    }
+    const auto point = text.find('.');
+    if (point != std::string::npos && point + 4 == text.size() && std::abs(number) >= 1 &&
+        std::abs(number) < 1000)
+    {
+        return {typed,
+                typed + ": may have a thousands separator; write " + text.substr(0, point) +
+                    text.substr(point + 1) + " or " + text + ", without quotes"};
+    }
+    return {number};
+}
+
+/// The question that a key of answers.json names, or else that key.
+std::string
+QuestionOf(const std::string& key, const std::vector<std::string>& questions)
+{
+    const auto same = std::find_if(questions.begin(), questions.end(), [&](const auto& question) {
+        return Letters(question) == Letters(key);
+    });
+    return Contains(questions, key) || same == questions.end() ? key : *same;
+}
+
+} // namespace
+
+std::map<std::string, Json>
+ReadAnswers(const Lab& lab, std::string_view text, const std::string& label)
+{
+    const auto document = ParseDocument(text, label);
+    if (!document.value.is_object())
+    {
+        document.Fail("", Mismatch("an object {...} with the answers", Found(document.value)));
+    }
+    const auto questions = lab.QuestionKeys();
+    std::vector<std::string> named;
+    std::map<std::string, Json> answers;
+    for (const auto& [key, value] : document.value.items())
+    {
+        named.push_back(QuestionOf(key, questions));
+        const auto typed = value.is_string() ? value.get<std::string>() : value.dump();
+        if (Contains(questions, named.back()) && !value.is_null() && !Letters(typed).empty())
+        {
+            answers[named.back()] =
+                value.is_number() ? value : Json(value.is_boolean() ? Letters(typed) : typed);
+        }
+    }
+    for (const auto& key : named)
+    {
+        const auto meant = Nearest(key, questions);
+        if (meant && !Contains(named, *meant))
+        {
+            document.Fail(Below("", key), UnknownKey(key, questions));
+        }
+    }
+    return answers;
+}
+
+bool
+IsWord(const std::string& typed, const std::string& word)
+{
+    return Letters(typed) == Letters(word) || Letters(WithoutNote(typed)) == Letters(word);
+}
+
+TypedAnswer
+AnswerAsWanted(const LabMark& mark, const Json& answer, bool wantsWord)
+{
+    if (answer.is_number())
+    {
+        const auto number = TrimmedNumber(answer.get<double>(), 3);
+        return {answer, wantsWord ? number + ": a word in quotes is wanted" : ""};
+    }
+    const auto text = answer.get<std::string>();
+    if (!wantsWord)
+    {
+        return NumberInAnswer(mark.answer, text);
+    }
+    const auto choices = Choices(mark);
+    const auto chosen = [&](const std::string& word) { return IsWord(text, word); };
+    const bool known = choices.empty() || std::any_of(choices.begin(), choices.end(), chosen);
+    return {answer, known ? "" : text + ": not one of the answers to choose from"};
+}
+
+} // namespace etcdlab

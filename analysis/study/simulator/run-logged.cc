@@ -1,0 +1,200 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/study/simulator/run-logged.h"
+
+#include "helper/message-names.h"
+#include "helper/scenario/read-scenario.h"
+#include "model/etcd/kv-messages.h"
+#include "model/etcd/peers/peer-stream-writer.h"
+
+#include <algorithm>
+#include <charconv>
+#include <map>
+#include <optional>
+#include <tuple>
+#include <utility>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+/// Combines the frames in a log into messages, and finds the request that each belongs to.
+class LogReader
+{
+  public:
+    LogReader(const RunLog& log, RequestFates& requests)
+        : m_log(log),
+          m_requests(requests)
+    {
+    }
+
+    /// @param entry the next one of the log @return nothing if the message has more frames
+    std::optional<LadderMessage> Read(const LoggedMessage& entry)
+    {
+        const auto name = NameMessage(entry.message.get());
+        LadderMessage message{m_log.nodes.at(entry.from),
+                              m_log.nodes.at(entry.to),
+                              name.name,
+                              entry.bytes,
+                              entry.sent,
+                              entry.received,
+                              name.background};
+        if (const auto batch = std::dynamic_pointer_cast<const RaftBatch>(entry.message))
+        {
+            message.raft = {batch, &batch->messages};
+        }
+        else if (const auto* snapshot = SnapshotIn(entry.message))
+        {
+            message.snapshot = {entry.message, snapshot};
+        }
+        else if (name.frame.stream != 0)
+        {
+            const auto key = std::tuple(entry.connection, name.frame.stream, entry.from);
+            const auto part = m_parts.try_emplace(key, Part{entry.sent}).first;
+            part->second.bytes += entry.bytes;
+            if (name.frame.more)
+            {
+                return std::nullopt;
+            }
+            message.sent = part->second.sent;
+            message.bytes = part->second.bytes;
+            m_parts.erase(part);
+            Attribute(message, {entry.connection, name.frame.stream}, name.frame.request);
+        }
+        return message;
+    }
+
+  private:
+    using Stream = std::pair<std::uint32_t, std::uint32_t>; //!< connection, HTTP/2 stream
+
+    /// The frames of an incomplete message so far.
+    struct Part
+    {
+        Duration sent;
+        std::uint32_t bytes = 0;
+    };
+
+    struct Call
+    {
+        bool background;
+        std::uint64_t request = 0; //!< its number; 0: no client's request
+    };
+
+    /// Assign a message to its call. A stream's first message is the request, the others answer.
+    void Attribute(LadderMessage& message, const Stream& stream, const Message* request)
+    {
+        const auto [call, first] = m_calls.try_emplace(stream, Call{message.background});
+        if (!first)
+        {
+            message.background = call->second.background;
+            message.call.request = call->second.request;
+            message.call.answer = true;
+            return;
+        }
+        const auto* fate = m_requests.Find(request, message.sent);
+        if (fate == nullptr)
+        {
+            return;
+        }
+        message.call.request = call->second.request = fate->record.number;
+        auto& next = m_taken[fate];
+        if (next < fate->taken.size() && m_log.nodes[fate->taken[next].to] == message.to)
+        {
+            message.call.id = fate->taken[next++].id;
+            const auto* kv = dynamic_cast<const KvCall*>(request);
+            message.call.linearizable = kv != nullptr && IsReadOnly(kv->request);
+        }
+    }
+
+    const RunLog& m_log;
+    RequestFates& m_requests;
+    std::map<const RequestFate*, std::size_t> m_taken; //!< how many of its `taken` were read
+    std::map<Stream, Call> m_calls;
+    std::map<std::tuple<std::uint32_t, std::uint32_t, std::uint32_t>, Part>
+        m_parts; //!< by stream and sender
+};
+
+} // namespace
+
+LoggedRun
+ReadRunLog(const RunLog& log, RunResult result)
+{
+    RequestFates requests(log, result.requests);
+    LoggedRun run{std::move(result), {}, log.syncs, log.work, {}, {}, log.course};
+    run.messages.reserve(log.messages.size());
+    LogReader reader(log, requests);
+    for (const auto& entry : log.messages)
+    {
+        if (auto message = reader.Read(entry))
+        {
+            run.messages.push_back(std::move(*message));
+        }
+    }
+    for (const auto& [entry, lost] : log.missing)
+    {
+        if (auto message = reader.Read(entry))
+        {
+            message->lost = lost;
+            run.missing.push_back(std::move(*message));
+        }
+    }
+    run.requests = requests.Take();
+    return run;
+}
+
+LoggedRun
+RunLogged(const Scenario& scenario, const std::function<void(const RunSoFar&)>& look)
+{
+    RunLog log;
+    auto result = RunScenario(scenario, {.log = &log, .look = look});
+    return ReadRunLog(log, std::move(result));
+}
+
+std::string
+CheckRequest(const std::string& text)
+{
+    std::uint64_t number = 0;
+    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+    const bool isNumber = error == std::errc() && end == text.data() + text.size() && number > 0;
+    return isNumber || text == "first" || text == "slowest"
+               ? ""
+               : "expected first, slowest, or a request's number, found \"" + text + "\"";
+}
+
+const RequestRecord&
+ChooseRequest(const std::vector<RequestRecord>& requests,
+              const std::string& which,
+              const std::string& option)
+{
+    const auto measured = [](const RequestRecord& request) { return !request.warmup; };
+    if (which == "first" || which == "slowest")
+    {
+        auto chosen = std::find_if(requests.begin(), requests.end(), measured);
+        if (chosen == requests.end())
+        {
+            throw RunError("no request was measured");
+        }
+        for (auto one = chosen; which == "slowest" && one != requests.end(); ++one)
+        {
+            if (measured(*one) && one->end - one->start > chosen->end - chosen->start)
+            {
+                chosen = one;
+            }
+        }
+        return *chosen;
+    }
+    const auto found =
+        std::find_if(requests.begin(), requests.end(), [&which](const auto& request) {
+            return std::to_string(request.number) == which;
+        });
+    if (found == requests.end())
+    {
+        throw InputError(option,
+                         "there is no number " + which + ", the run has " +
+                             std::to_string(requests.size()) + " requests");
+    }
+    return *found;
+}
+
+} // namespace etcdlab

@@ -1,0 +1,286 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/study/sweep/merge.h"
+
+#include "analysis/study/sweep/common-plan.h"
+#include "analysis/study/sweep/store.h"
+#include "analysis/study/sweep/sweep-origin.h"
+#include "analysis/study/sweep/sweep-tables.h"
+#include "helper/scenario/read-scenario.h"
+#include "model/base/file.h"
+
+#include <algorithm>
+#include <map>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+using Json = nlohmann::json;
+namespace fs = std::filesystem;
+
+using Cells = std::map<std::string, Json>;
+
+Cells
+ReadRow(const Statement& query)
+{
+    Cells row;
+    for (int i = 0; i < query.Columns(); ++i)
+    {
+        row[query.Name(i)] = query.Value(i);
+    }
+    return row;
+}
+
+std::map<std::string, std::string>
+OriginOf(const Database& database)
+{
+    std::map<std::string, std::string> origin;
+    auto query = database.Prepare("SELECT key, value FROM sweep");
+    while (query.Step())
+    {
+        origin[query.Value(0)] = query.Value(1);
+    }
+    return origin;
+}
+
+/// Whether a cell may differ between repetitions of a run.
+bool
+MayDiffer(const std::string& column)
+{
+    return column == "wall_s" || column == "command" || column == "message" ||
+           column == "version" || column == "scenario";
+}
+
+/// Whether two rows of a run say the same, as far as both say it: a metric that was added later may
+/// be missing in one.
+bool
+Agree(const Cells& a, const Cells& b)
+{
+    return std::all_of(a.begin(), a.end(), [&b](const auto& cell) {
+        const auto& other = b.at(cell.first);
+        return MayDiffer(cell.first) || cell.second == other || cell.second.is_null() ||
+               other.is_null();
+    });
+}
+
+/// Whether a run's result follows from its scenario, and is the same on every machine.
+bool
+IsCertain(RunStatus status)
+{
+    return status == RunStatus::OK || status == RunStatus::VIOLATED;
+}
+
+/// Adds the rows of files to one file.
+class Merger
+{
+  public:
+    Merger(const fs::path& path, const Database& out)
+        : m_path(path),
+          m_out(out),
+          m_find(out.Prepare("SELECT * FROM runs WHERE point = ? AND replication = ?")),
+          m_put(out.Prepare("INSERT OR REPLACE INTO runs VALUES (?" + Places(m_find.Columns() - 1) +
+                            ")"))
+    {
+    }
+
+    /// @param database of the same plan
+    std::uint64_t Add(const fs::path& part, const Database& database)
+    {
+        std::uint64_t added = 0;
+        auto rows = database.Prepare("SELECT * FROM runs");
+        while (rows.Step())
+        {
+            added += Add(part, ReadRow(rows)) ? 1 : 0;
+        }
+        Copy(database, "kept", "INSERT OR IGNORE INTO kept VALUES (?, ?, ?, ?)");
+        Copy(database, "aside", "INSERT OR IGNORE INTO aside VALUES (?, ?, ?)");
+        Copy(database,
+             "empty_cells",
+             "INSERT INTO empty_cells VALUES (?, ?, ?, ?, ?) ON CONFLICT DO UPDATE SET "
+             "status = excluded.status, message = excluded.message WHERE status <> 'ok'");
+        return added;
+    }
+
+  private:
+    static std::string Places(int further)
+    {
+        std::string places;
+        for (int i = 0; i < further; ++i)
+        {
+            places += ", ?";
+        }
+        return places;
+    }
+
+    /// Add what a row says to what the file has of its run. @return whether that was more
+    bool Add(const fs::path& part, const Cells& row)
+    {
+        Cells there;
+        m_find.Bind({row.at("point"), row.at("replication")});
+        while (m_find.Step())
+        {
+            there = ReadRow(m_find);
+        }
+        if (there.empty())
+        {
+            return Put(row);
+        }
+        const auto now = row.at("status").get<RunStatus>();
+        const auto earlier = there.at("status").get<RunStatus>();
+        if (!IsCertain(now) || !IsCertain(earlier))
+        {
+            return !Replaces(earlier, now) && Put(row);
+        }
+        if (!Agree(row, there))
+        {
+            throw InputError(part.string(),
+                             "its row of point " + row.at("point").dump() + ", replication " +
+                                 row.at("replication").dump() + " (" + NameOf(now) +
+                                 ") is not that of " + m_path.string() + " (" + NameOf(earlier) +
+                                 "): nothing has been merged");
+        }
+        bool more = false;
+        for (auto& [column, cell] : there)
+        {
+            if (cell.is_null() && !row.at(column).is_null())
+            {
+                cell = row.at(column);
+                more = true;
+            }
+        }
+        return more && Put(there);
+    }
+
+    bool Put(const Cells& row)
+    {
+        std::vector<Json> values;
+        for (int i = 0; i < m_find.Columns(); ++i)
+        {
+            values.push_back(row.at(m_find.Name(i)));
+        }
+        m_put.Bind(values).Step();
+        return true;
+    }
+
+    /// Copy a table that earlier versions may not have written.
+    void Copy(const Database& from, const std::string& table, const std::string& sql) const
+    {
+        if (!from.HasTable(table))
+        {
+            return;
+        }
+        auto put = m_out.Prepare(sql);
+        auto rows = from.Prepare("SELECT * FROM " + table);
+        while (rows.Step())
+        {
+            std::vector<Json> values;
+            for (int i = 0; i < rows.Columns(); ++i)
+            {
+                values.push_back(rows.Value(i));
+            }
+            put.Bind(values).Step();
+        }
+    }
+
+    const fs::path& m_path;
+    const Database& m_out;
+    Statement m_find;
+    Statement m_put;
+};
+
+/// Create the tables as in `part`, and copy the description of the sweep.
+void
+MakeLike(const Database& out, const fs::path& part)
+{
+    const auto source = OpenSweep(part);
+    auto schema = source.Prepare("SELECT sql FROM sqlite_master WHERE type = 'table'");
+    while (schema.Step())
+    {
+        out.Execute(schema.Value(0).get<std::string>());
+    }
+    auto put = out.Prepare("INSERT INTO sweep VALUES (?, ?)");
+    for (const auto& [key, value] : OriginOf(source))
+    {
+        put.Bind({key, value}).Step();
+    }
+}
+
+/// Delete the reasons for empty cells that another file had a value for.
+void
+ForgetFilledCells(const Database& database)
+{
+    const auto metrics = Json::parse(SweepFact(database, "metrics"));
+    for (const auto& [name, path] : metrics.items())
+    {
+        database
+            .Prepare("DELETE FROM empty_cells WHERE metric = ? AND (point, replication) IN "
+                     "(SELECT point, replication FROM runs WHERE " +
+                     SqlName(name) + " IS NOT NULL)")
+            .Bind({name})
+            .Step();
+    }
+}
+
+} // namespace
+
+std::uint64_t
+MergeSweeps(const fs::path& out, const std::vector<fs::path>& parts, const SweepOptions& options)
+{
+    for (const auto& part : parts)
+    {
+        OpenSweep(part);
+    }
+    TryPlace(out, MissingDirectories::MADE);
+    const bool fresh = !fs::exists(out);
+    if (!fresh)
+    {
+        OpenSweep(out);
+    }
+    else if (out.has_parent_path())
+    {
+        fs::create_directories(out.parent_path());
+    }
+    auto files = parts;
+    if (!fresh)
+    {
+        files.insert(files.begin(), out);
+    }
+    const CommonPlan common(files, options);
+    for (const auto& file : files)
+    {
+        common.Confirm(file);
+    }
+    try
+    {
+        const Database database(out, Database::Mode::WRITE);
+        Transaction transaction(database);
+        if (fresh)
+        {
+            MakeLike(database, parts.front());
+        }
+        common.Give(database, files.front());
+        MakeOtherTables(database);
+        std::uint64_t added = 0;
+        Merger merger(out, database);
+        for (const auto& part : parts)
+        {
+            const auto source = common.Open(part);
+            added += merger.Add(part, source);
+            NoteEarlierBuild(database, BuildOf(source));
+        }
+        ForgetFilledCells(database);
+        transaction.Commit();
+        GiveBackRoom(database);
+        return added;
+    }
+    catch (...)
+    {
+        std::error_code ignored;
+        fresh&& fs::remove(out, ignored);
+        throw;
+    }
+}
+
+} // namespace etcdlab

@@ -1,0 +1,290 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/study/sweep/plan.h"
+
+#include "analysis/study/sweep/columns.h"
+#include "analysis/study/sweep/points.h"
+#include "helper/scenario/plan-reader.h"
+#include "model/base/contains.h"
+#include "model/base/units.h"
+
+#include <algorithm>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+using Json = nlohmann::json;
+
+/// The end of the names of columns that count.
+const std::string COUNTS = "_requests";
+
+/// The keys of the object at a place of the plan, in the order of the text; of a list, its objects'.
+std::vector<std::string>
+WrittenKeys(const nlohmann::ordered_json& value)
+{
+    std::vector<std::string> keys;
+    for (const auto& [key, part] : value.items())
+    {
+        const auto own = value.is_array() ? WrittenKeys(part) : std::vector{key};
+        keys.insert(keys.end(), own.begin(), own.end());
+    }
+    return value.is_structured() ? keys : std::vector<std::string>();
+}
+
+std::vector<std::string>
+WrittenParameters(const nlohmann::ordered_json& plan)
+{
+    auto parts = nlohmann::ordered_json::array();
+    for (const auto& axis : plan.at("axes"))
+    {
+        std::copy(axis.begin(), axis.end(), std::back_inserter(parts));
+    }
+    parts.push_back(plan.value("derived", nlohmann::ordered_json()));
+    return WrittenKeys(parts);
+}
+
+std::vector<SweepMetric>
+ReadMetrics(const PlanReader& reader, const std::vector<std::string>& names)
+{
+    std::vector<SweepMetric> metrics;
+    auto taken = RunColumns();
+    for (const auto& name : names)
+    {
+        if (name != ColumnName(name, PlanValue::Kind::NUMBER))
+        {
+            reader.Fail(name, Mismatch("a name of letters, digits and \"_\"", Quoted(name)));
+        }
+        if (Contains(RunColumns(), name))
+        {
+            reader.Fail(name, Quoted(name) + " is a column that every table has");
+        }
+        const auto column = TakeColumn(name, taken);
+        const auto path =
+            reader.Quantity(name, [](const std::string& text) { return FigurePath(text); });
+        metrics.push_back({column, path});
+        if (!path.Quantile().empty() && !reader.Has(column + COUNTS))
+        {
+            metrics.push_back({TakeColumn(column + COUNTS, taken), path.Count(), true});
+        }
+    }
+    if (metrics.empty())
+    {
+        reader.Fail("", Mismatch("at least one metric", "none"));
+    }
+    return metrics;
+}
+
+/// The result files that `keep` names, as "requests.csv".
+std::vector<std::string>
+ReadKept(const PlanReader& root)
+{
+    static const std::vector<std::string> FILES = {
+        "summary", "requests", "members", "etcd-requests", "api-requests", "pods"};
+    const auto& list = root.Get("keep");
+    if (!list.is_array())
+    {
+        root.Fail("keep", Mismatch("a list, as [\"requests\"]", Found(list)));
+    }
+    std::vector<std::string> kept;
+    for (const auto& each : list)
+    {
+        if (!each.is_string())
+        {
+            root.Fail("keep", Mismatch("a result file's name", Found(each)));
+        }
+        const auto name = each.get<std::string>();
+        if (std::find(FILES.begin(), FILES.end(), name) == FILES.end())
+        {
+            root.Fail("keep", Unknown("result file", name, FILES));
+        }
+        kept.push_back(name + (name == "summary" ? ".json" : ".csv"));
+    }
+    return kept;
+}
+
+StoppingRule
+ReadUntil(const PlanReader& reader, const SweepPlan& plan)
+{
+    reader.Known({"metric", "within", "confidence", "at_least"});
+    StoppingRule rule;
+    rule.metric = reader.Text("metric");
+    std::vector<std::string> names;
+    for (const auto& metric : plan.metrics)
+    {
+        names.push_back(metric.name);
+    }
+    if (std::find(names.begin(), names.end(), rule.metric) == names.end())
+    {
+        reader.Fail("metric", Unknown("metric", rule.metric, names));
+    }
+    if (reader.Get("within").is_number())
+    {
+        rule.halfWidth = reader.Number("within");
+    }
+    else
+    {
+        rule.share = reader.Quantity("within", ParseShare).value;
+    }
+    if (!(rule.halfWidth.value_or(rule.share) > 0))
+    {
+        reader.Fail("within", Mismatch("more than 0", Found(reader.Get("within"))));
+    }
+    if (reader.Has("confidence"))
+    {
+        rule.confidence = reader.Number("confidence");
+        if (!(rule.confidence > 0 && rule.confidence < 1))
+        {
+            reader.Fail("confidence",
+                        Mismatch("a number between 0 and 1", Found(reader.Get("confidence"))));
+        }
+    }
+    if (reader.Has("at_least"))
+    {
+        rule.least = reader.Count("at_least", 2, plan.replications);
+    }
+    rule.least = std::min(rule.least, plan.replications);
+    return rule;
+}
+
+void
+ReadLimits(const PlanReader& reader, SweepPlan& plan)
+{
+    reader.Known({"time", "memory"});
+    if (reader.Has("time"))
+    {
+        const auto limit = reader.Quantity("time", ParseDuration);
+        if (limit < std::chrono::seconds(1) || limit > std::chrono::hours(24 * 30) ||
+            limit % std::chrono::seconds(1) != limit.zero())
+        {
+            reader.Fail("time", Mismatch("whole seconds, from 1s on", Found(reader.Get("time"))));
+        }
+        plan.timeLimit = static_cast<std::uint64_t>(
+            std::chrono::duration_cast<std::chrono::seconds>(limit).count());
+    }
+    if (reader.Has("memory"))
+    {
+        plan.memoryLimit = reader.Quantity("memory", ParseByteSize).bytes;
+        if (plan.memoryLimit == 0)
+        {
+            reader.Fail("memory", Mismatch("more than 0", Found(reader.Get("memory"))));
+        }
+    }
+}
+
+/// Refuse a seed among the settings of a point: each run has another one.
+void
+CheckSeeds(const PlanReader& root, const SweepPlan& plan)
+{
+    for (const auto& point : plan.points)
+    {
+        for (const auto& setting : point.settings)
+        {
+            if (setting.starts_with("seed=") || setting.starts_with("/seed="))
+            {
+                root.Fail("",
+                          Mismatch("the first replication's seed in the plan's own \"seed\"",
+                                   "the setting " + Quoted(setting)));
+            }
+        }
+    }
+}
+
+/// The part of a plan that decides on the runs' numbers. The rest may change between sessions.
+std::string
+DesignText(Json plan)
+{
+    for (const char* key : {"$schema",
+                            "description",
+                            "scenario",
+                            "replications",
+                            "until",
+                            "limits",
+                            "metrics",
+                            "keep"})
+    {
+        plan.erase(key);
+    }
+    return plan.dump();
+}
+
+} // namespace
+
+SweepPlan
+ReadSweepPlan(std::string_view text, const std::string& label)
+{
+    const auto document = ParseDocument(text, label);
+    const PlanReader root(document, "");
+    root.Known({"$schema",
+                "description",
+                "scenario",
+                "settings",
+                "axes",
+                "derived",
+                "where",
+                "metrics",
+                "keep",
+                "replications",
+                "until",
+                "common_random_numbers",
+                "seed",
+                "limits"});
+    SweepPlan plan;
+    plan.description = root.Has("description") ? root.Text("description") : "";
+    plan.scenario = root.ScenarioFile("scenario");
+    plan.text = text;
+    const auto written = nlohmann::ordered_json::parse(text, nullptr, true, true);
+    const auto metrics = (root.Get("metrics"), root.Object("metrics"));
+    plan.metrics = ReadMetrics(metrics, WrittenKeys(written.at("metrics")));
+    plan.keep = root.Has("keep") ? ReadKept(root) : std::vector<std::string>{};
+    plan.keepsFigures =
+        !root.Has("keep") || (!plan.keep.empty() && !Contains(plan.keep, "summary.json"));
+    plan.replications =
+        root.Has("replications") ? root.Count("replications", 1, MOST_REPLICATIONS) : 1;
+    if (root.Has("until"))
+    {
+        plan.until = ReadUntil(root.Object("until"), plan);
+    }
+    if (root.Has("limits"))
+    {
+        ReadLimits(root.Object("limits"), plan);
+    }
+    MakePoints(root, plan);
+    CheckSeeds(root, plan);
+    if (plan.saltelliSamples == 0) // its points follow the order of the names
+    {
+        OrderParameters(plan, &SweepParameter::name, WrittenParameters(written));
+    }
+    plan.design = DesignText(document.value);
+    return plan;
+}
+
+std::string
+CountedMetric(const std::string& column)
+{
+    return column.ends_with(COUNTS) ? column.substr(0, column.size() - COUNTS.size()) : "";
+}
+
+std::uint64_t
+SweepPlan::SeedOf(std::size_t point, std::uint64_t replication) const
+{
+    constexpr std::uint64_t STRIDE = 1'000'000; // more than the replications of a point
+    return seed + replication + (commonRandomNumbers ? 0 : STRIDE * point);
+}
+
+std::string
+SweepPlan::DescribePoint(std::size_t point) const
+{
+    std::string words;
+    for (std::size_t i = 0; i < parameters.size(); ++i)
+    {
+        if (const auto& value = points[point].values[i])
+        {
+            words += (words.empty() ? "" : ", ") + parameters[i].name + "=" + value->text;
+        }
+    }
+    return words.empty() ? "the scenario as it is" : words;
+}
+
+} // namespace etcdlab

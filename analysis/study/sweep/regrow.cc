@@ -1,0 +1,404 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/study/sweep/regrow.h"
+
+#include "analysis/output/checksum.h"
+#include "analysis/study/sweep/columns.h"
+#include "analysis/study/sweep/run-row.h"
+#include "analysis/study/sweep/stored-design.h"
+#include "analysis/study/sweep/sweep-origin.h"
+#include "analysis/study/sweep/sweep-tables.h"
+#include "helper/scenario/read-scenario.h"
+
+#include <algorithm>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+using Json = nlohmann::json;
+
+/// What a point simulates, however the plan says it. Empty if that is no scenario.
+std::string
+IdentityOf(const SweepPlan& plan, const std::string& scenario, std::size_t point)
+{
+    auto settings = plan.points.at(point).settings;
+    try
+    {
+        return HashOf(scenario.empty() ? Json(settings).dump()
+                                       : EffectiveScenario(ReadScenarioText(
+                                             scenario, plan.scenario.string(), settings)));
+    }
+    catch (const InputError&)
+    {
+        return "";
+    }
+}
+
+/**
+ * Reads the tables `old_…`. A run is an object that needs no plan: the cells that all tables have,
+ * and `figures`, `empty` and `kept`, by the metric's path or the file's name.
+ */
+class OldRuns
+{
+  public:
+    OldRuns(const Database& database, const std::vector<SweepMetric>& metrics)
+        : m_runs(database.Prepare("SELECT * FROM old_runs")),
+          m_kept(database.Prepare("SELECT file, content FROM old_kept" + OF_RUN)),
+          m_empty(database.Prepare("SELECT metric, status, message FROM old_empty_cells" + OF_RUN))
+    {
+        for (const auto& metric : metrics)
+        {
+            m_paths[metric.name] = metric.path.text;
+        }
+    }
+
+    /// Null at the end.
+    Json Next()
+    {
+        if (!m_runs.Step())
+        {
+            return {};
+        }
+        Json run = {
+            {"figures", Json::object()}, {"empty", Json::object()}, {"kept", Json::object()}};
+        for (int i = 0; i < m_runs.Columns(); ++i)
+        {
+            const auto metric = m_paths.find(m_runs.Name(i));
+            (metric == m_paths.end() ? run["cells"][m_runs.Name(i)]
+                                     : run["figures"][metric->second]) = m_runs.Value(i);
+        }
+        const std::vector<Json> key = {m_runs.Value(0), m_runs.Value(1)};
+        for (m_kept.Bind(key); m_kept.Step();)
+        {
+            run["kept"][m_kept.Value(0).get<std::string>()] = m_kept.Value(1);
+        }
+        for (m_empty.Bind(key); m_empty.Step();)
+        {
+            run["empty"][m_paths[m_empty.Value(0)]] =
+                Json::array({m_empty.Value(1), m_empty.Value(2)});
+        }
+        return run;
+    }
+
+  private:
+    static inline const std::string OF_RUN = " WHERE point = ? AND replication = ?";
+
+    std::map<std::string, std::string> m_paths; //!< by column
+    Statement m_runs;
+    Statement m_kept;
+    Statement m_empty;
+};
+
+/// Writes such runs into the tables of a plan.
+class NewRuns
+{
+  public:
+    NewRuns(const Database& database,
+            const SweepPlan& plan,
+            const std::vector<SweepMetric>& metrics)
+        : m_plan(plan),
+          m_metrics(metrics),
+          m_run(database.Prepare("INSERT OR IGNORE INTO runs VALUES (" +
+                                 Listed(StoredColumns(database), "?") + ")")),
+          m_kept(database.Prepare("INSERT OR IGNORE INTO kept VALUES (?, ?, ?, ?)")),
+          m_empty(database.Prepare("INSERT OR IGNORE INTO empty_cells VALUES (?, ?, ?, ?, ?)"))
+    {
+    }
+
+    /// @return whether the point has a replication with the run's seed
+    bool Put(std::size_t point, const Json& run)
+    {
+        const auto seed = run.at("cells").at("seed").get<std::uint64_t>();
+        const auto first = m_plan.SeedOf(point, 0);
+        if (seed < first || seed - first >= MOST_REPLICATIONS)
+        {
+            return false;
+        }
+        const auto replication = seed - first;
+        std::vector<Json> cells = {point, replication, seed};
+        for (const auto& value : m_plan.points.at(point).values)
+        {
+            cells.push_back(value ? CellOf(*value) : Json());
+        }
+        for (const auto& metric : m_metrics)
+        {
+            cells.push_back(run.at("figures").value(metric.path.text, Json()));
+            if (const auto why = run.at("empty").value(metric.path.text, Json()); !why.is_null())
+            {
+                m_empty.Bind({point, replication, metric.name, why[0], why[1]}).Step();
+            }
+        }
+        for (const auto& column : LAST_COLUMNS)
+        {
+            cells.push_back(run.at("cells").at(column));
+        }
+        m_run.Bind(cells).Step();
+        for (const auto& [file, content] : run.at("kept").items())
+        {
+            m_kept.Bind({point, replication, file, content}).Step();
+        }
+        return true;
+    }
+
+  private:
+    const SweepPlan& m_plan;
+    const std::vector<SweepMetric>& m_metrics;
+    Statement m_run;
+    Statement m_kept;
+    Statement m_empty;
+};
+
+/// Finds the places of runs, point by point.
+class Mover
+{
+  public:
+    Mover(const SweepPlan& plan, const std::string& scenario, NewRuns& to)
+        : m_to(to)
+    {
+        for (std::size_t point = 0; point < plan.points.size(); ++point)
+        {
+            m_points.emplace(IdentityOf(plan, scenario, point), point);
+        }
+        m_points.erase("");
+    }
+
+    /// @return whether it has a place
+    bool Move(const std::string& identity, const Json& run)
+    {
+        bool placed = false;
+        for (auto [each, end] = m_points.equal_range(identity); each != end; ++each)
+        {
+            placed = m_to.Put(each->second, run) || placed;
+        }
+        return placed;
+    }
+
+  private:
+    NewRuns& m_to;
+    std::multimap<std::string, std::size_t> m_points; //!< by identity
+};
+
+/// Whether a run's parameters are those that its plan gives to its point.
+bool
+IsOfItsPoint(const Json& run, const SweepPlan& plan)
+{
+    const auto& cells = run.at("cells");
+    const auto point = cells.at("point").get<std::size_t>();
+    for (std::size_t i = 0; point < plan.points.size() && i < plan.parameters.size(); ++i)
+    {
+        const auto cell = cells.find(plan.parameters[i].column);
+        if (cell != cells.end() && !IsCellOf(plan.points[point].values[i], *cell))
+        {
+            return false;
+        }
+    }
+    return point < plan.points.size();
+}
+
+/// The plan and the scenario that a file's runs were made for.
+struct Before
+{
+    SweepPlan plan;
+    std::string scenario;
+};
+
+[[noreturn]] void
+RefuseConflict(const std::filesystem::path& path,
+               const std::string& found,
+               const std::string& expected)
+{
+    throw InputError(
+        path.string(),
+        {found + ": expected " + expected, InputProblem::Kind::CONFLICT, expected, found});
+}
+
+[[noreturn]] void
+RefuseToMix(const std::filesystem::path& path, const std::string& complaint)
+{
+    RefuseConflict(path,
+                   "its results " + complaint + ", and are not mixed with this sweep's",
+                   "another --out");
+}
+
+std::string
+OtherScenario(const SweepPlan& plan)
+{
+    return "are of another scenario: " + plan.scenario.string() + " or what it extends has changed";
+}
+
+Before
+BeforeOf(const Database& database,
+         const std::filesystem::path& path,
+         const SweepPlan& plan,
+         const std::string& scenario)
+{
+    const bool same = scenario.empty() || SweepFact(database, "scenario") == HashOf(scenario);
+    const auto base = same ? scenario : SweepFact(database, "base");
+    if (!same && base.empty())
+    {
+        RefuseToMix(path, OtherScenario(plan));
+    }
+    auto stored = StoredPlan(database);
+    if (!stored)
+    {
+        RefuseToMix(path, "are of a plan that this version refuses");
+    }
+    stored->scenario = plan.scenario; // it may have been moved, with the files that it names
+    return {*stored, base};
+}
+
+void
+BringBack(const Database& database, Mover& mover)
+{
+    std::vector<Json> back;
+    for (auto aside = database.Prepare("SELECT rowid, scenario, run FROM aside"); aside.Step();)
+    {
+        if (mover.Move(aside.Value(1), Json::parse(aside.Value(2).get<std::string>())))
+        {
+            back.push_back(aside.Value(0));
+        }
+    }
+    auto remove = database.Prepare("DELETE FROM aside WHERE rowid = ?");
+    for (const auto& row : back)
+    {
+        remove.Bind({row}).Step();
+    }
+}
+
+/// @return the first run that has no place and was not set aside, in words; empty: there is none
+std::string
+MoveAll(const Database& database, OldRuns& old, const Before& before, Mover& mover, bool setAside)
+{
+    auto aside = database.Prepare("INSERT OR REPLACE INTO aside VALUES (?, ?, ?)");
+    std::map<std::size_t, std::string> identities;
+    for (auto run = old.Next(); !run.is_null(); run = old.Next())
+    {
+        const auto point = run["cells"]["point"].get<std::size_t>();
+        const bool known = IsOfItsPoint(run, before.plan);
+        if (known && !identities.contains(point))
+        {
+            identities[point] = IdentityOf(before.plan, before.scenario, point);
+        }
+        const auto identity = known ? identities[point] : "";
+        if (mover.Move(identity, run))
+        {
+            continue;
+        }
+        if (!setAside || identity.empty())
+        {
+            return (known ? before.plan.DescribePoint(point) : "point " + std::to_string(point)) +
+                   " with seed " + run["cells"]["seed"].dump();
+        }
+        aside
+            .Bind({identity,
+                   run["cells"]["seed"],
+                   run.dump(-1, ' ', false, Json::error_handler_t::replace)})
+            .Step();
+    }
+    return "";
+}
+
+/// Rename the tables to `old_…`, and make empty ones.
+void
+BeginAnew(const Database& database, const SweepPlan& columns)
+{
+    for (const char* table : {"runs", "kept", "empty_cells"})
+    {
+        database.Execute("ALTER TABLE " + std::string(table) + " RENAME TO old_" + table);
+    }
+    MakeRunsTable(database, RunsColumns(columns, MetricNames(columns)));
+    MakeOtherTables(database);
+}
+
+Json
+PathsOf(const std::vector<SweepMetric>& metrics)
+{
+    auto paths = Json::object();
+    for (const auto& metric : metrics)
+    {
+        paths[metric.name] = metric.path.text;
+    }
+    return paths;
+}
+
+} // namespace
+
+void
+GiveBackRoom(const Database& database)
+{
+    const char* const worthIt = "SELECT 1 FROM pragma_freelist_count WHERE freelist_count > 100";
+    if (const bool has = database.Prepare(worthIt).Step(); has)
+    {
+        database.Execute("VACUUM");
+    }
+}
+
+void
+AddOtherMetrics(SweepPlan& plan, const std::vector<SweepMetric>& others)
+{
+    auto taken = RunsColumns(plan, MetricNames(plan));
+    for (const auto& metric : others)
+    {
+        if (TakeColumn(metric.name, taken) == metric.name)
+        {
+            plan.metrics.push_back(metric);
+        }
+    }
+}
+
+void
+Regrow(const Database& database,
+       const std::filesystem::path& path,
+       const SweepPlan& plan,
+       const std::string& scenario,
+       const RegrowOptions& options)
+{
+    database.HasTable("empty_cells") ? MakeOtherTables(database) : ModerniseSweepTables(database);
+    const auto oldMetrics = StoredMetrics(database);
+    SweepPlan columns;
+    columns.parameters = plan.parameters;
+    columns.metrics = plan.metrics;
+    AddOtherMetrics(columns, oldMetrics);
+    const bool empty = !HasRuns(database, path);
+    const bool samePoints =
+        empty || (!options.trustNothing && SweepFact(database, "design") == plan.design &&
+                  (scenario.empty() || SweepFact(database, "scenario") == HashOf(scenario)));
+    if (!samePoints || PathsOf(columns.metrics) != PathsOf(oldMetrics) ||
+        RunsColumns(columns, MetricNames(columns)) != StoredColumns(database))
+    {
+        const auto before = samePoints ? Before() : BeforeOf(database, path, plan, scenario);
+        BeginAnew(database, columns);
+        OldRuns old(database, oldMetrics);
+        NewRuns grown(database, plan, columns.metrics);
+        if (samePoints)
+        {
+            for (auto run = old.Next(); !run.is_null(); run = old.Next())
+            {
+                grown.Put(run["cells"]["point"], run);
+            }
+        }
+        else
+        {
+            Mover mover(plan, scenario, grown);
+            const auto left = MoveAll(database, old, before, mover, options.setAside);
+            if (!left.empty() && before.scenario != scenario)
+            {
+                RefuseToMix(path, OtherScenario(plan));
+            }
+            if (!left.empty())
+            {
+                RefuseConflict(path,
+                               "it has a run that this plan lacks, " + left,
+                               "a plan that only grows, another --out, or --set-aside");
+            }
+            BringBack(database, mover);
+        }
+        database.Execute("DROP TABLE old_runs; DROP TABLE old_kept; DROP TABLE old_empty_cells");
+        SetSweepFact(database, "metrics", PathsOf(columns.metrics).dump());
+    }
+    NotePlan(database, plan, scenario);
+}
+
+} // namespace etcdlab

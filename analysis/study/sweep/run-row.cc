@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/study/sweep/run-row.h"
+
+#include "helper/scenario/document.h"
+
+#include <algorithm>
+
+namespace etcdlab
+{
+
+using Json = nlohmann::json;
+
+bool
+Replaces(RunStatus now, RunStatus earlier)
+{
+    // A run that ends by itself does so each time. The others were ended by their machine.
+    const auto worth = [](RunStatus status) {
+        return status == RunStatus::OK         ? 3
+               : status == RunStatus::VIOLATED ? 2
+               : status == RunStatus::FAILED   ? 1
+                                               : 0;
+    };
+    return worth(now) >= worth(earlier);
+}
+
+RunStatus
+EndOf(const RunRow& row)
+{
+    const auto failed = std::find_if(row.empty.begin(), row.empty.end(), [](const auto& cell) {
+        return cell.second.status != RunStatus::OK;
+    });
+    return row.status == RunStatus::OK && failed != row.empty.end() ? failed->second.status
+                                                                    : row.status;
+}
+
+bool
+IsComplete(const RunRow& row, bool retryFailed)
+{
+    if (retryFailed && EndOf(row) != RunStatus::OK)
+    {
+        return false;
+    }
+    for (std::size_t i = 0; row.status == RunStatus::OK && i < row.metrics.size(); ++i)
+    {
+        if (row.metrics[i].is_null() && !row.empty.contains(i))
+        {
+            return false; // the metric is newer than the row
+        }
+    }
+    return true;
+}
+
+bool
+RecordRow(const SweepPlan& plan, const RunRow& row, SweepSchedule& schedule)
+{
+    return schedule.Record(row.key, RuleMetric(plan, row), row.status == RunStatus::OK);
+}
+
+std::optional<double>
+RuleMetric(const SweepPlan& plan, const RunRow& row)
+{
+    for (std::size_t i = 0; plan.until && row.status == RunStatus::OK && i < plan.metrics.size();
+         ++i)
+    {
+        if (plan.metrics[i].name == plan.until->metric && row.metrics[i].is_number())
+        {
+            return row.metrics[i].get<double>();
+        }
+    }
+    return {};
+}
+
+std::vector<std::string>
+QuantilesOf(const std::vector<SweepMetric>& metrics)
+{
+    std::vector<std::string> names;
+    for (const auto& metric : metrics)
+    {
+        if (const auto name = metric.path.Quantile(); !name.empty())
+        {
+            names.push_back(name);
+        }
+    }
+    return names;
+}
+
+void
+TakeMetrics(const std::vector<SweepMetric>& metrics, const RunFigures& figures, RunRow& row)
+{
+    row.metrics.resize(metrics.size());
+    for (std::size_t i = 0; i < metrics.size(); ++i)
+    {
+        if (!row.metrics[i].is_null() || row.empty.contains(i))
+        {
+            continue;
+        }
+        try
+        {
+            row.metrics[i] = figures.Take(metrics[i].path);
+        }
+        catch (const std::runtime_error& error)
+        {
+            row.empty[i] = {RunStatus::OK, error.what()};
+        }
+    }
+}
+
+} // namespace etcdlab

@@ -1,0 +1,171 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/study/sweep/same-model.h"
+
+#include "analysis/study/sweep/sweep-origin.h"
+#include "analysis/study/sweep/sweep-tables.h"
+#include "model/base/errors.h"
+
+#include <algorithm>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+/// Enough to meet each value of a usual plan's slowest parameters, and over in a moment.
+constexpr std::size_t RUNS_TO_CONFIRM = 12;
+
+/// How a repeated run differs from a stored one, in what that one tells; empty: not at all.
+std::string
+DifferenceOf(const SweepPlan& plan, const RunRow& stored, const RunRow& again)
+{
+    const auto run =
+        plan.DescribePoint(stored.key.point) + " with seed " + std::to_string(stored.seed);
+    if (stored.status != again.status)
+    {
+        return run + " was " + NameOf(stored.status) + ", and is " + NameOf(again.status) + " now";
+    }
+    for (std::size_t i = 0; i < plan.metrics.size(); ++i)
+    {
+        const auto& now = again.metrics.at(i);
+        const auto cell =
+            now.is_boolean() ? nlohmann::json(now.get<bool>() ? 1 : 0) : now; // as in SQLite
+        const auto why = stored.empty.find(i);
+        const bool known = !stored.metrics[i].is_null() ||
+                           (why != stored.empty.end() && why->second.status == RunStatus::OK);
+        if (known && stored.metrics[i] != cell)
+        {
+            return run + " had " + plan.metrics[i].name + " " + stored.metrics[i].dump() +
+                   ", and has " + cell.dump() + " now";
+        }
+    }
+    return "";
+}
+
+/// @param most 0: all
+std::vector<RunRow>
+Spread(std::vector<RunRow> rows, std::size_t most)
+{
+    if (most == 0 || rows.size() <= most)
+    {
+        return rows;
+    }
+    std::vector<RunRow> some;
+    for (std::size_t i = 0; i < most; ++i)
+    {
+        some.push_back(rows[i * (rows.size() - 1) / std::max<std::size_t>(1, most - 1)]);
+    }
+    return some;
+}
+
+std::string
+FirstDifference(const Sweep& sweep, const std::vector<RunRow>& rows, const SweepOptions& options)
+{
+    std::vector<RunKey> runs;
+    std::ranges::transform(rows, std::back_inserter(runs), &RunRow::key);
+    std::string difference;
+    RunAgain(sweep, runs, options, [&](std::size_t number, const RunRow& again) {
+        difference = DifferenceOf(sweep.plan, rows[number], again);
+        return difference.empty();
+    });
+    return difference;
+}
+
+Sweep
+SweepIn(const Database& database, const std::filesystem::path& file)
+{
+    const auto text = SweepFact(database, "plan");
+    if (text.empty())
+    {
+        throw InputError(file.string(),
+                         "expected its plan after it: files of etcdlab " + BuildOf(database) +
+                             " do not hold theirs");
+    }
+    Sweep sweep{ReadSweepPlan(text, file.string()), SweepFact(database, "base")};
+    sweep.plan.scenario = SweepFact(database, "scenario_file");
+    return sweep;
+}
+
+} // namespace
+
+bool
+HasRunsLeft(const SweepPlan& plan, const std::vector<RunRow>& rows, Shard shard, bool retryFailed)
+{
+    SweepSchedule schedule(plan, shard);
+    for (const auto& row : rows)
+    {
+        if (IsComplete(row, retryFailed))
+        {
+            RecordRow(plan, row, schedule);
+        }
+    }
+    return !schedule.AllStarted();
+}
+
+std::size_t
+ConfirmModel(const std::filesystem::path& file,
+             const Sweep& sweep,
+             std::vector<RunRow> rows,
+             const SweepOptions& options)
+{
+    std::erase_if(rows, [](const RunRow& row) {
+        return std::ranges::all_of(row.metrics, [](const auto& value) { return value.is_null(); });
+    });
+    rows = Spread(std::move(rows), RUNS_TO_CONFIRM);
+    const auto difference = rows.empty() ? "it has no result of this plan to compare with"
+                                         : FirstDifference(sweep, rows, options);
+    if (!difference.empty())
+    {
+        const auto build = BuildOf(OpenSweep(file));
+        throw InputError(
+            file.string(),
+            "etcdlab " + build + " made it, and this is " + ThisBuild() +
+                ", whose model may be another: " + difference +
+                ". The file stays as it is. Go on with that build, or run the whole plan "
+                "with this one into another --out");
+    }
+    return rows.size();
+}
+
+std::string
+VerifySweep(const std::filesystem::path& file,
+            const std::string& plan,
+            std::size_t most,
+            const SweepOptions& options)
+{
+    const auto copy = OpenSweep(file).TemporaryCopy();
+    const auto sweep = plan.empty() ? SweepIn(copy, file) : ReadSweep(plan);
+    const auto named = plan.empty() ? "its own plan" : plan;
+    const auto isNot = file.string() + " does not come from " + named + ": ";
+    try
+    {
+        Transaction transaction(copy);
+        Regrow(copy, file, sweep.plan, sweep.scenario, {.trustNothing = true});
+        transaction.Commit();
+    }
+    catch (const InputError& error)
+    {
+        const auto& problem = error.Problem(); // what a sweep expects instead is of no use here
+        throw RunError(isNot + (problem.kind == InputProblem::Kind::CONFLICT ? problem.found
+                                                                             : problem.reason));
+    }
+    const auto all = ReadRunRows(copy, sweep.plan);
+    if (HasRunsLeft(sweep.plan, all, {}, false))
+    {
+        throw RunError(file.string() + " lacks runs or metrics of " + named);
+    }
+    const auto rows = Spread(all, most);
+    if (const auto difference = FirstDifference(sweep, rows, options); !difference.empty())
+    {
+        throw RunError(isNot + difference +
+                       (BuildOf(copy) == ThisBuild()
+                            ? ""
+                            : ". Or the model has changed: etcdlab " + BuildOf(copy) +
+                                  " made it, and this is " + ThisBuild()));
+    }
+    return file.string() + " comes from " + named + ": " + std::to_string(rows.size()) +
+           " of its " + std::to_string(all.size()) + " runs were repeated, and came out the same.";
+}
+
+} // namespace etcdlab

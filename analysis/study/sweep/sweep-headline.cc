@@ -1,0 +1,278 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/study/sweep/sweep-headline.h"
+
+#include "analysis/study/sweep/metric-words.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+/// The parameter that more than half of the variance goes with, if there is just one.
+std::optional<std::size_t>
+DecidingParameter(const SweepView& view)
+{
+    // Of 8 samples, a squared rank correlation above a half is chance in 6 %; of fewer, more often.
+    constexpr std::size_t FEWEST_SAMPLES = 9;
+    const auto order = ParametersByShare(view);
+    if (order.size() == 1)
+    {
+        return order[0];
+    }
+    const bool few = !view.sweep.sampled.empty() && view.sweep.points.size() < FEWEST_SAMPLES;
+    if (order.empty() || few || view.shares.at(order[0]) <= 0.5 || view.shares.at(order[1]) >= 0.5)
+    {
+        return {};
+    }
+    return order[0];
+}
+
+/// Whether every point with the metric has an interval, and they all share a value.
+bool
+AllIntervalsOverlap(const SweepView& view)
+{
+    double low = -HUGE_VAL;
+    double high = HUGE_VAL;
+    for (const auto& point : view.sweep.points)
+    {
+        const auto mean = view.At(&point);
+        if (mean.count == 1)
+        {
+            return false;
+        }
+        if (mean.count > 1)
+        {
+            low = std::max(low, mean.mean - mean.halfWidth);
+            high = std::min(high, mean.mean + mean.halfWidth);
+        }
+    }
+    return low <= high;
+}
+
+/// "A write takes 120 to 710 ms"
+std::string
+MetricRange(const SweepView& view)
+{
+    const MetricWords words(view);
+    return words.subject + " " + words.Span(view.At(view.least).mean, view.At(view.most).mean);
+}
+
+Headline
+OnePointHeadline(const SweepView& view)
+{
+    const auto mean = view.At(view.least);
+    if (mean.count == 1)
+    {
+        return {MetricRange(view) + ".", "That is one run."};
+    }
+    return {MetricRange(view) + ", give or take " + MetricWords(view).Amount(mean.halfWidth) + ".",
+            "That is the mean of " + SpokenCount(mean.count, "seed") + ", with its 95 % interval."};
+}
+
+/// Empty unless one variant is never beaten, and beats the worst one somewhere.
+std::optional<Headline>
+WinnerHeadline(const SweepView& view, const VariantContest& contest)
+{
+    const auto& best = contest.variants.front();
+    const auto& worst = contest.variants.back();
+    std::multimap<double, const ReportedPoint*> wins; // by factor
+    for (std::size_t i = 0; i < contest.cases; ++i)
+    {
+        if (IsClearlyLess(view, best.points[i], worst.points[i]))
+        {
+            wins.emplace(view.At(worst.points[i]).mean / view.At(best.points[i]).mean,
+                         best.points[i]);
+        }
+    }
+    if (best.unbeaten < contest.cases || wins.empty())
+    {
+        return {};
+    }
+    const auto least = ThreeDigits(wins.begin()->first);
+    const auto most = ThreeDigits(wins.rbegin()->first);
+    const auto ties = contest.cases - wins.size();
+    const auto from = ties > 0 ? "up to " : least == most ? "" : least + " to ";
+    // A name of several words speaks for itself; "e1" does not.
+    const auto winner = best.name.find(' ') != std::string::npos
+                            ? best.name
+                            : ChoiceText(view, *best.points[0], {contest.parameter});
+    Headline headline{"With " + winner + ", " + MetricWords(view).requests + " are " + from + most +
+                      " times as fast as with " + worst.name + "."};
+    if (!from.empty())
+    {
+        headline.Add(
+            "The factor is largest at " +
+            ChoiceText(view, *wins.rbegin()->second, OtherParameters(view, {contest.parameter})) +
+            ".");
+    }
+    headline.Add(ties == 0 ? ""
+                           : "The two tie in " + std::to_string(ties) + " of " +
+                                 SpokenCount(contest.cases, "case") + ".");
+    std::vector<std::string> equals;
+    for (const auto& variant : contest.variants)
+    {
+        if (&variant != &best && variant.unbeaten == contest.cases)
+        {
+            equals.push_back(variant.name);
+        }
+    }
+    headline.Add(equals.empty() ? "" : "They are as fast with " + SpokenList(equals) + ".");
+    headline.Add(MetricRange(view) + ".");
+    return headline;
+}
+
+/// "a and b", if more than half of the variance goes with these two, and far less with any other.
+std::string
+DecidingPair(const SweepView& view)
+{
+    constexpr std::size_t FEWEST_SAMPLES = 30; // chance gives each parameter a share of 1 / (n - 1)
+    const auto order = ParametersByShare(view);
+    const auto share = [&](std::size_t place) { return view.shares.at(order[place]); };
+    const bool few = !view.sweep.sampled.empty() && view.sweep.points.size() < FEWEST_SAMPLES;
+    if (few || order.size() < 3 || share(0) + share(1) <= 0.5 || share(1) < 2 * share(2))
+    {
+        return "";
+    }
+    return ParameterName(view.sweep, order[0]) + " and " + ParameterName(view.sweep, order[1]);
+}
+
+Headline
+RangeHeadline(const SweepView& view)
+{
+    const auto deciding = DecidingParameter(view);
+    Headline headline{MetricRange(view) + "."};
+    if (deciding)
+    {
+        headline.sentence = MetricRange(view) +
+                            (view.free.size() > 1 ? ", depending mostly on " : ", depending on ") +
+                            ParameterName(view.sweep, *deciding) + ".";
+    }
+    else if (const auto pair = DecidingPair(view); !pair.empty())
+    {
+        headline.sentence = MetricRange(view) + ", depending mostly on " + pair + ".";
+    }
+    else if (!view.free.empty())
+    {
+        headline.Add("The runs single out no parameter that decides.");
+    }
+    if (!view.sweep.sampled.empty())
+    {
+        headline.Add("That is the range of " +
+                     SpokenCount(view.sweep.points.size(), "sampled point") +
+                     "; others may lie outside.");
+    }
+    else if (const auto all = OtherParameters(view, {}); !all.empty())
+    {
+        headline.Add("The least is at " + ChoiceText(view, *view.least, all) + "; the most at " +
+                     ChoiceText(view, *view.most, all) + ".");
+    }
+    return headline;
+}
+
+/// @param points how many have the metric
+Headline
+MetricHeadline(const SweepView& view, std::size_t points)
+{
+    const MetricWords words(view);
+    if (points == 1)
+    {
+        return OnePointHeadline(view);
+    }
+    if (words.Amount(view.At(view.least).mean) == words.Amount(view.At(view.most).mean))
+    {
+        return {MetricRange(view) + " at each of " + SpokenCount(points, "point") + "."};
+    }
+    if (AllIntervalsOverlap(view))
+    {
+        return {MetricRange(view) + ", and no point differs beyond the intervals.",
+                "More replications may show a difference."};
+    }
+    const auto deciding = DecidingParameter(view);
+    for (const auto& contest : VariantContests(view))
+    {
+        const auto winner = WinnerHeadline(view, contest);
+        if (winner && !words.requests.empty() && (!deciding || *deciding == contest.parameter))
+        {
+            return *winner;
+        }
+    }
+    return RangeHeadline(view);
+}
+
+/// What is wrong with the sweep itself, the worst first.
+std::vector<std::string>
+SweepTroubles(const ReportedSweep& sweep)
+{
+    const auto tally = TallyOfSweep(sweep);
+    const auto ofAll = " of " + SpokenCount(tally.runs, "run");
+    std::vector<std::string> troubles;
+    if (tally.violated > 0)
+    {
+        troubles.push_back(std::to_string(tally.violated) + ofAll + " broke a promise.");
+    }
+    if (tally.failed > tally.violated)
+    {
+        troubles.push_back(std::to_string(tally.failed - tally.violated) + ofAll +
+                           " came to no result.");
+    }
+    if (sweep.points.size() < sweep.planned)
+    {
+        troubles.push_back("The sweep is unfinished: this file has " +
+                           std::to_string(sweep.points.size()) + " of " +
+                           SpokenCount(sweep.planned, "point") + ".");
+    }
+    return troubles;
+}
+
+} // namespace
+
+SweepTally
+TallyOfSweep(const ReportedSweep& sweep)
+{
+    SweepTally tally;
+    for (const auto& point : sweep.points)
+    {
+        tally.runs += point.ok + point.failed;
+        tally.failed += point.failed;
+    }
+    for (const auto& failure : sweep.failures)
+    {
+        tally.violated += failure[1] == "violated" ? std::stoul(failure[0]) : 0;
+    }
+    return tally;
+}
+
+Headline
+SweepHeadline(const ReportedSweep& sweep)
+{
+    auto sentences = SweepTroubles(sweep);
+    if (const auto view = LeadingView(sweep))
+    {
+        const auto has = [&](const auto& point) { return !point.metrics[view->metric].empty(); };
+        const auto points = static_cast<std::size_t>(std::ranges::count_if(sweep.points, has));
+        const auto found = MetricHeadline(*view, points);
+        sentences.push_back(found.sentence);
+        sentences.push_back(found.why);
+        if (points < sweep.points.size())
+        {
+            sentences.push_back("The figure is missing at " +
+                                SpokenCount(sweep.points.size() - points, "point") + ".");
+        }
+    }
+    else if (sentences.empty())
+    {
+        sentences.emplace_back(sweep.points.empty()
+                                   ? "No run has ended yet."
+                                   : "All runs ended well, but none has a number to show.");
+    }
+    Headline headline{sentences.front()};
+    std::for_each(
+        sentences.begin() + 1, sentences.end(), [&](const auto& more) { headline.Add(more); });
+    return headline;
+}
+
+} // namespace etcdlab

@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// Chooses what a figure for print shows of a sweep's results.
+#pragma once
+
+#include "analysis/output/draw-plot.h"
+#include "analysis/study/sweep/reported-sweep.h"
+
+namespace etcdlab
+{
+
+/// @throws InputError if the sweep has no such column, with the most similar one
+SweepPlot MakePlot(const ReportedSweep& sweep, PlotChoice choice);
+
+} // namespace etcdlab

@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/study/sweep/sweep-tables.h"
+
+#include "analysis/study/sweep/columns.h"
+#include "model/base/errors.h"
+
+namespace etcdlab
+{
+
+std::vector<std::string>
+RunsColumns(const SweepPlan& plan, const std::vector<std::string>& metrics)
+{
+    auto columns = FIRST_COLUMNS;
+    for (const auto& parameter : plan.parameters)
+    {
+        columns.push_back(parameter.column);
+    }
+    columns.insert(columns.end(), metrics.begin(), metrics.end());
+    columns.insert(columns.end(), LAST_COLUMNS.begin(), LAST_COLUMNS.end());
+    return columns;
+}
+
+std::vector<std::string>
+MetricNames(const SweepPlan& plan)
+{
+    std::vector<std::string> names;
+    for (const auto& metric : plan.metrics)
+    {
+        names.push_back(metric.name);
+    }
+    return names;
+}
+
+void
+MakeSweepTables(const Database& database, const std::vector<std::string>& runColumns)
+{
+    database.Execute("CREATE TABLE sweep (key TEXT PRIMARY KEY, value TEXT NOT NULL)");
+    MakeRunsTable(database, runColumns);
+    MakeOtherTables(database);
+}
+
+void
+MakeRunsTable(const Database& database, const std::vector<std::string>& columns)
+{
+    // The columns of parameters and metrics have no type, so SQLite stores each value unchanged.
+    std::string text;
+    for (const auto& name : columns)
+    {
+        text += SqlName(name) +
+                (name == "point" || name == "replication" ? " INTEGER NOT NULL, " : ", ");
+    }
+    database.Execute("CREATE TABLE runs (" + text +
+                     "PRIMARY KEY (point, replication)) WITHOUT ROWID");
+}
+
+void
+MakeOtherTables(const Database& database)
+{
+    database.Execute("CREATE TABLE IF NOT EXISTS kept (point INTEGER, replication INTEGER, "
+                     "file TEXT, content TEXT, PRIMARY KEY (point, replication, file))");
+    database.Execute("CREATE TABLE IF NOT EXISTS aside (scenario TEXT, seed INTEGER, run TEXT, "
+                     "PRIMARY KEY (scenario, seed))");
+    database.Execute("CREATE TABLE IF NOT EXISTS empty_cells (point INTEGER, replication INTEGER, "
+                     "metric TEXT, status TEXT, message TEXT, "
+                     "PRIMARY KEY (point, replication, metric)) WITHOUT ROWID");
+}
+
+void
+ModerniseSweepTables(const Database& database)
+{
+    MakeOtherTables(database);
+    database.Execute("UPDATE runs SET status = 'ok', message = '' WHERE status = 'failed' AND "
+                     "(message LIKE 'summary.json has no %' OR message LIKE '%.csv has no %' OR "
+                     "message LIKE 'the run has no %.csv: %' OR "
+                     "message LIKE 'expected a number or a text in summary.json at %' OR "
+                     "message LIKE 'expected numbers in %.csv, column %')");
+}
+
+std::string
+Listed(const std::vector<std::string>& names, const std::string& text)
+{
+    std::string list;
+    for (const auto& name : names)
+    {
+        list += list.empty() ? "" : ", ";
+        for (const char c : text)
+        {
+            list += c == '$' ? SqlName(name) : std::string(1, c);
+        }
+    }
+    return list;
+}
+
+std::string
+SweepFact(const Database& database, const std::string& key)
+{
+    auto query = database.Prepare("SELECT value FROM sweep WHERE key = ?");
+    query.Bind({key});
+    return query.Step() ? query.Value(0).get<std::string>() : "";
+}
+
+void
+SetSweepFact(const Database& database, const std::string& key, const std::string& value)
+{
+    if (SweepFact(database, key) != value)
+    {
+        database.Prepare("INSERT OR REPLACE INTO sweep VALUES (?, ?)").Bind({key, value}).Step();
+    }
+}
+
+std::vector<std::string>
+StoredColumns(const Database& database)
+{
+    const auto query = database.Prepare("SELECT * FROM runs");
+    std::vector<std::string> columns;
+    for (int i = 0; i < query.Columns(); ++i)
+    {
+        columns.push_back(query.Name(i));
+    }
+    return columns;
+}
+
+std::vector<SweepMetric>
+StoredMetrics(const Database& database)
+{
+    std::vector<SweepMetric> metrics;
+    try
+    {
+        const auto paths = nlohmann::json::parse(SweepFact(database, "metrics"));
+        for (const auto& column : StoredColumns(database))
+        {
+            if (paths.contains(column))
+            {
+                metrics.push_back({column, FigurePath(paths[column])});
+            }
+        }
+    }
+    catch (const nlohmann::json::exception& error)
+    {
+        throw InputError(std::string("expected the metrics of a sweep, found: ") + error.what());
+    }
+    return metrics;
+}
+
+} // namespace etcdlab

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// The tables of a sweep's file, and what becomes of those that earlier versions wrote.
+#pragma once
+
+#include "analysis/study/sweep/plan.h"
+#include "analysis/study/sweep/sqlite.h"
+
+#include <string>
+#include <vector>
+
+namespace etcdlab
+{
+
+/**
+ * A sweep's file has these tables:
+ *
+ * | table | what |
+ * |---|---|
+ * | sweep | by key what the rows depend on (sweep-origin.h), and the metrics' paths by name (JSON) |
+ * | runs | a row for each run that has ended |
+ * | kept | result files of runs, as the plan's `keep` asks for |
+ * | empty_cells | why an ok run has no value of a metric: `status` is ok if the run does not have the figure, else how the repetition ended that was to supply it |
+ * | aside | runs of points that the plan no longer has (regrow.h) |
+ *
+ * A cell of an ok run that is NULL and not in `empty_cells` belongs to a metric that is newer than
+ * the row: it is not known yet.
+ */
+void MakeSweepTables(const Database& database, const std::vector<std::string>& runColumns);
+
+/// Make the table `runs` alone. @param columns in their order
+void MakeRunsTable(const Database& database, const std::vector<std::string>& columns);
+
+/// Make the tables `kept`, `empty_cells` and `aside`, where an earlier version's file has none.
+void MakeOtherTables(const Database& database);
+
+/**
+ * Bring a file of an earlier version up to date. 0.1.0 wrote no `kept`, and no version up to 0.4.0
+ * wrote `empty_cells`: a run that lacked a metric was recorded as failed, and its other metrics were
+ * lost. Such a run becomes an ok one of which no metric is known yet. A file that is up to date stays
+ * as it is.
+ */
+void ModerniseSweepTables(const Database& database);
+
+/// The columns of the table `runs`, in their order.
+std::vector<std::string> RunsColumns(const SweepPlan& plan,
+                                     const std::vector<std::string>& metrics);
+
+std::vector<std::string> MetricNames(const SweepPlan& plan);
+
+/// "a", "b", …: for SQL. @param text put around each name, where $ stands for it
+std::string Listed(const std::vector<std::string>& names, const std::string& text = "$");
+
+/// The value of a key in the table `sweep`; empty if there is none.
+std::string SweepFact(const Database& database, const std::string& key);
+
+void SetSweepFact(const Database& database, const std::string& key, const std::string& value);
+
+/// The columns that the table `runs` has, in their order.
+std::vector<std::string> StoredColumns(const Database& database);
+
+/// The metrics that it has, likewise. @throws InputError if the file's list of them is damaged
+std::vector<SweepMetric> StoredMetrics(const Database& database);
+
+} // namespace etcdlab

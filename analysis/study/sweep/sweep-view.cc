@@ -1,0 +1,206 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/study/sweep/sweep-view.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+VariantContest
+ContestOf(const SweepView& view, std::size_t parameter)
+{
+    VariantContest contest{parameter};
+    for (const auto& [choice, points] : PointsBy(view, {parameter}))
+    {
+        contest.variants.push_back({ParameterValue(*points.front(), parameter)});
+    }
+    for (const auto& group : PointsBy(view, OtherParameters(view, {parameter})))
+    {
+        std::map<std::string, const ReportedPoint*> results;
+        for (const auto* point : group.second)
+        {
+            if (view.At(point).mean > 0)
+            {
+                results.emplace(ParameterValue(*point, parameter), point);
+            }
+        }
+        if (results.size() < contest.variants.size())
+        {
+            continue;
+        }
+        ++contest.cases;
+        for (auto& variant : contest.variants)
+        {
+            const auto* point = variant.points.emplace_back(results.at(variant.name));
+            const auto wins = [&](const auto& other) {
+                return IsClearlyLess(view, other.second, point);
+            };
+            variant.unbeaten += std::ranges::none_of(results, wins) ? 1 : 0;
+            variant.sum += view.At(point).mean;
+        }
+    }
+    std::ranges::stable_sort(contest.variants, {}, &VariantContest::Variant::sum);
+    return contest;
+}
+
+} // namespace
+
+SweepView
+ViewOfMetric(const ReportedSweep& sweep, std::size_t metric)
+{
+    SweepView view{sweep, metric, FreeParameters(sweep), {}};
+    for (const auto parameter : sweep.sampled) // no draw follows from another
+    {
+        if (std::ranges::count(view.free, parameter) == 0 &&
+            DistinctValues(sweep, parameter).size() > 1)
+        {
+            view.free.push_back(parameter);
+        }
+    }
+    std::stable_sort(view.free.begin(), view.free.end(), [&](auto a, auto b) {
+        return DistinctValues(sweep, a).size() > DistinctValues(sweep, b).size();
+    });
+    for (const auto parameter : view.free)
+    {
+        view.shares[parameter] = ShareOfVariance(sweep, parameter, metric);
+    }
+    const auto mean = [&](const ReportedPoint* point) { return MetricAt(*point, metric).mean; };
+    for (const auto& point : sweep.points)
+    {
+        if (MetricAt(point, metric).count > 0)
+        {
+            view.least = !view.least || mean(&point) < mean(view.least) ? &point : view.least;
+            view.most = !view.most || mean(&point) > mean(view.most) ? &point : view.most;
+        }
+    }
+    return view;
+}
+
+std::optional<SweepView>
+LeadingView(const ReportedSweep& sweep)
+{
+    std::optional<SweepView> first;
+    for (std::size_t metric = 0; metric < sweep.metrics.size(); ++metric)
+    {
+        auto view = ViewOfMetric(sweep, metric);
+        if (view.least != view.most)
+        {
+            return view;
+        }
+        if (view.least && !first)
+        {
+            first.emplace(view);
+        }
+    }
+    return first;
+}
+
+std::vector<std::size_t>
+NumericParameters(const SweepView& view)
+{
+    auto numbers = view.free;
+    std::erase_if(numbers, [&view](auto parameter) {
+        return std::any_of(
+            view.sweep.points.begin(), view.sweep.points.end(), [parameter](const auto& point) {
+                return !point.values[parameter].is_number();
+            });
+    });
+    return numbers;
+}
+
+std::vector<std::size_t>
+OtherParameters(const SweepView& view, const std::vector<std::size_t>& taken)
+{
+    auto others = view.free;
+    std::erase_if(others, [&](auto parameter) {
+        return std::find(taken.begin(), taken.end(), parameter) != taken.end();
+    });
+    std::sort(others.begin(), others.end());
+    return others;
+}
+
+std::vector<std::size_t>
+ParametersByShare(const SweepView& view)
+{
+    auto parameters = view.free;
+    std::ranges::stable_sort(parameters, {}, [&](auto each) { return -view.shares.at(each); });
+    return parameters;
+}
+
+std::string
+ParameterName(const ReportedSweep& sweep, std::size_t parameter)
+{
+    return (sweep.names.empty() ? sweep.parameters : sweep.names)[parameter];
+}
+
+std::string
+ParameterValue(const ReportedPoint& point, std::size_t parameter)
+{
+    return point.texts.empty() ? ValueText(point.values[parameter]) : point.texts[parameter];
+}
+
+std::string
+ChoiceText(const SweepView& view,
+           const ReportedPoint& point,
+           const std::vector<std::size_t>& parameters)
+{
+    std::string text;
+    for (const auto parameter : parameters)
+    {
+        text += (text.empty() ? "" : ", ") + ParameterName(view.sweep, parameter) + "=" +
+                ParameterValue(point, parameter);
+    }
+    return text;
+}
+
+std::vector<std::pair<std::string, std::vector<const ReportedPoint*>>>
+PointsBy(const SweepView& view, const std::vector<std::size_t>& parameters)
+{
+    std::vector<std::pair<std::string, std::vector<const ReportedPoint*>>> groups;
+    std::map<std::string, std::size_t> places;
+    for (const auto& point : view.sweep.points)
+    {
+        const auto choice = ChoiceText(view, point, parameters);
+        const auto [place, added] = places.emplace(choice, groups.size());
+        if (added)
+        {
+            groups.push_back({choice, {}});
+        }
+        groups[place->second].second.push_back(&point);
+    }
+    return groups;
+}
+
+std::vector<VariantContest>
+VariantContests(const SweepView& view)
+{
+    constexpr std::size_t MOST_VARIANTS = 25; // each meets each, and a sentence may name them all
+    const auto numbers = NumericParameters(view);
+    std::vector<VariantContest> contests;
+    for (const auto parameter : ParametersByShare(view))
+    {
+        if (std::ranges::count(numbers, parameter) == 0 &&
+            DistinctValues(view.sweep, parameter).size() <= MOST_VARIANTS)
+        {
+            contests.push_back(ContestOf(view, parameter));
+        }
+    }
+    std::erase_if(contests, [](const auto& contest) { return contest.cases == 0; });
+    return contests;
+}
+
+bool
+IsClearlyLess(const SweepView& view, const ReportedPoint* a, const ReportedPoint* b)
+{
+    constexpr double TIE = 0.01; // a factor with three digits shows no less
+    const auto half = [](const MeanInterval& mean) { return mean.count > 1 ? mean.halfWidth : 0; };
+    const auto low = view.At(a);
+    const auto high = view.At(b);
+    return high.mean - low.mean > std::max(TIE * std::abs(low.mean), half(low) + half(high));
+}
+
+} // namespace etcdlab

@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/study/sweep/sweep.h"
+
+#include "analysis/study/batch/progress.h"
+#include "analysis/study/sweep/possible-figures.h"
+#include "helper/scenario/layers.h"
+#include "helper/scenario/plan-reader.h"
+#include "helper/scenario/read-scenario.h"
+#include "helper/scenario/shipped.h"
+
+namespace etcdlab
+{
+
+Scenario
+Sweep::ScenarioOf(RunKey run) const
+{
+    try
+    {
+        if (!lastRead || lastRead->first != run.point)
+        {
+            lastRead = {run.point,
+                        ReadScenarioText(
+                            scenario, plan.scenario.string(), plan.points.at(run.point).settings)};
+        }
+        auto read = lastRead->second;
+        read.seed = plan.SeedOf(run.point, run.replication);
+        return read;
+    }
+    catch (const InputError& error)
+    {
+        throw InputError("point " + std::to_string(run.point) + " (" +
+                         plan.DescribePoint(run.point) + "): " + error.what());
+    }
+}
+
+void
+Sweep::CheckPoints(Shard shard) const
+{
+    BatchProgress progress("checking", 0, "points");
+    for (std::size_t point = 0; point < plan.points.size(); ++point)
+    {
+        if (shard.Has(point))
+        {
+            ScenarioOf({point, 0});
+            progress.Show(point + 1, plan.points.size(), 0);
+        }
+    }
+}
+
+std::string
+Sweep::CommandOf(RunKey run) const
+{
+    auto line = command.empty() ? "etcdlab run " + ShellWord(plan.scenario.string()) : command;
+    for (const auto& setting : plan.points.at(run.point).settings)
+    {
+        line += " --set " + ShellWord(setting);
+    }
+    return line + " --set seed=" + std::to_string(plan.SeedOf(run.point, run.replication));
+}
+
+RunRow
+Sweep::OutlineOf(RunKey run) const
+{
+    RunRow row;
+    row.key = run;
+    row.seed = plan.SeedOf(run.point, run.replication);
+    row.command = CommandOf(run);
+    row.metrics.resize(plan.metrics.size());
+    return row;
+}
+
+namespace
+{
+
+/// @param text the plan's, for the place of a metric that no run can have
+void
+CheckMetrics(const Sweep& sweep, const std::string& text, const std::string& label)
+{
+    PossibleFigures possible(sweep);
+    for (const auto& metric : sweep.plan.metrics)
+    {
+        const auto objection = metric.counts ? "" : possible.Objection(metric.path);
+        if (!objection.empty())
+        {
+            ParseDocument(text, label)
+                .Fail(Below("/metrics", metric.name),
+                      "no run has " + metric.path.text + ": " + objection);
+        }
+    }
+}
+
+/// A shipped scenario is named, and a short one of one's own is in the command. Else nothing.
+std::string
+PortableCommand(const std::filesystem::path& file, nlohmann::json scenario)
+{
+    if (std::error_code no;
+        std::filesystem::equivalent(file, ShippedDirectory() / file.filename(), no))
+    {
+        return "etcdlab run " + file.stem().string();
+    }
+    scenario.erase("$schema");
+    scenario.erase("description");
+    scenario.emplace("name", file.stem().string());
+    constexpr std::size_t LONGEST = 2000; // every row has it
+    const auto text = scenario.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+    return text.size() > LONGEST ? ""
+                                 : "printf %s " + ShellWord(text) + " | etcdlab run /dev/stdin";
+}
+
+} // namespace
+
+Sweep
+ReadSweep(const std::filesystem::path& path)
+{
+    Sweep sweep;
+    const auto file = FileCalled(path.string(), "plan");
+    const auto text = ReadInputFile(file);
+    sweep.plan = ReadSweepPlan(text, file.string());
+    ReadScenarioFile(sweep.plan.scenario, {}); // reports errors with their lines
+    // Later changes of the file only affect later sweeps.
+    auto scenario = LoadLayers(sweep.plan.scenario).value;
+    if (scenario.contains("links"))
+    {
+        auto& links = scenario["links"];
+        for (auto link = links.begin(); link != links.end();)
+        {
+            link = link->is_null() ? links.erase(link)
+                                   : std::next(link); // null removed a link of an extended scenario
+        }
+    }
+    sweep.scenario = scenario.dump();
+    sweep.command = PortableCommand(sweep.plan.scenario, scenario);
+    CheckMetrics(sweep, text, file.string());
+    return sweep;
+}
+
+} // namespace etcdlab

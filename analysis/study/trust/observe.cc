@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/study/trust/observe.h"
+
+#include "analysis/results/summary.h"
+#include "analysis/study/batch/progress.h"
+#include "analysis/study/trust/trust-page.h"
+#include "helper/scenario/read-scenario.h"
+#include "helper/scenario/shipped.h"
+
+#include <stdexcept>
+#include <utility>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+using namespace std::chrono_literals;
+
+constexpr std::uint64_t ELECTION_SEEDS = 3;
+constexpr Duration ELECTION_TIME = 300s;
+
+nlohmann::json
+InSeconds(std::vector<Duration> samples)
+{
+    const auto statistics = MakeStatistics(std::move(samples));
+    return {{"min", statistics.min / 1000},
+            {"p50", statistics.p50 / 1000},
+            {"max", statistics.max / 1000}};
+}
+
+} // namespace
+
+Observatory::Observatory(std::uint64_t trials, Simulator simulator)
+    : m_trials(trials),
+      m_simulator(std::move(simulator))
+{
+}
+
+Scenario
+Observatory::Read(const Observation& observation) const
+{
+    return ReadScenarioFile(observation.scenario.ends_with(".json")
+                                ? std::filesystem::path(observation.scenario)
+                                : ShippedDirectory() / (observation.scenario + ".json"),
+                            observation.settings);
+}
+
+const nlohmann::json&
+Observatory::Observe(const Observation& observation)
+{
+    if (observation.kind == "run")
+    {
+        return m_summaries.Get(Read(observation), [this](const Scenario& scenario) {
+            return nlohmann::json(SummaryJson(MakeSummary(m_simulator.run(scenario))));
+        });
+    }
+    if (observation.kind == "leader-loss")
+    {
+        return m_failovers.Get(Read(observation), [this](const Scenario& scenario) {
+            std::vector<Duration> leader;
+            std::vector<Duration> write;
+            for (const auto& loss : LeaderLosses(scenario))
+            {
+                leader.push_back(loss.toLeader);
+                write.push_back(loss.toWrite);
+            }
+            return nlohmann::json{{"to_leader_s", InSeconds(std::move(leader))},
+                                  {"to_write_s", InSeconds(std::move(write))}};
+        });
+    }
+    throw std::invalid_argument("nothing can be observed by the name of \"" + observation.kind +
+                                "\": known are leader-loss, run");
+}
+
+const std::vector<LeaderLoss>&
+Observatory::LeaderLosses(const Scenario& scenario)
+{
+    return m_losses.Get(scenario, [this](const Scenario& each) {
+        std::vector<LeaderLoss> losses;
+        BatchProgress progress("killing leaders", 0, "trials", false);
+        for (std::uint64_t seed = 1; seed <= m_trials; ++seed)
+        {
+            losses.push_back(m_simulator.killLeader(each, seed));
+            progress.Show(seed, m_trials, 0);
+        }
+        return losses;
+    });
+}
+
+const std::vector<LeaderLoss>&
+Observatory::LeaderLosses(const std::string& version)
+{
+    return LeaderLosses(Read({"leader-loss", "lan", {"member.version=" + version}}));
+}
+
+std::vector<Leadership>
+Observatory::Leaderships(const std::string& version, Duration rtt) const
+{
+    std::vector<Leadership> all;
+    for (std::uint64_t seed = 1; seed <= ELECTION_SEEDS; ++seed)
+    {
+        all.push_back(m_simulator.watchLeadership(Read({"run",
+                                                        "election-rtt",
+                                                        {"member.version=" + version,
+                                                         "default_link.rtt=" + Format(rtt),
+                                                         "seed=" + std::to_string(seed)}}),
+                                                  ELECTION_TIME));
+    }
+    return all;
+}
+
+std::string
+ObservedTrustPage(Observatory observatory)
+{
+    const auto observe = [&](const Observation& what) -> const nlohmann::json& {
+        return observatory.Observe(what);
+    };
+    const auto references = ReadReferences(ShippedDirectory() / "reference");
+    return TrustPage(
+        references,
+        {.reference = [&](const auto& group) { return ReferenceTable(group, observe); },
+         .leaderLoss =
+             [&](const auto& version) {
+                 return LeaderLossTable(observatory.LeaderLosses(version));
+             },
+         .leadership =
+             [&](const auto& version) {
+                 std::vector<std::pair<Duration, std::vector<Leadership>>> byRtt;
+                 for (const auto rtt : TrustRoundTrips())
+                 {
+                     byRtt.emplace_back(rtt, observatory.Leaderships(version, rtt));
+                 }
+                 return LeadershipTable(byRtt);
+             }});
+}
+
+} // namespace etcdlab

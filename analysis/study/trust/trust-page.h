@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// Writes the page "How far to trust it" (analysis/study/trust/how-far-to-trust-it.md).
+#pragma once
+
+#include "analysis/results/reference.h"
+#include "analysis/study/batch/simulator.h"
+
+#include <functional>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace etcdlab
+{
+
+/// The versions of etcd that the page compares.
+inline const std::vector<std::string> TRUST_VERSIONS = {"3.4", "3.5"};
+
+/// The round-trip times for which the page shows whether a leader lasts.
+const std::vector<Duration>& TrustRoundTrips();
+
+/**
+ * Rows with the distributions of both times in the trials, in seconds: for all trials, for those in
+ * which the first candidate won, and for the others.
+ */
+std::string LeaderLossTable(const std::vector<LeaderLoss>& trials);
+
+/// A row for each round-trip time. Each cell has the minimum and the maximum over the seeds.
+std::string LeadershipTable(const std::vector<std::pair<Duration, std::vector<Leadership>>>& byRtt);
+
+/// Functions that make the page's tables. These contain all simulated numbers.
+struct TrustTables
+{
+    std::function<std::string(const ReferenceGroup&)> reference;
+    std::function<std::string(const std::string& version)> leaderLoss;
+    std::function<std::string(const std::string& version)> leadership;
+};
+
+std::string TrustPage(const std::vector<Reference>& references, const TrustTables& tables);
+
+} // namespace etcdlab

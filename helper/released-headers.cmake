@@ -1,0 +1,48 @@
+# SPDX-License-Identifier: GPL-2.0-only
+# The headers that users' programs may include: those of the library, and those of analysis/ that a released manual names.
+
+# The latter have moved, so the build writes a forwarding header at each old path, below ETCDLAB_FORWARDING_HEADERS.
+set(moved
+    change/change.h            study/change/change.h
+    change/rules.h             study/change/rules.h
+    change/scenario-draft.h    study/change/scenario-draft.h
+    explore/explorer.h         app/server/explorer.h
+    explore/page-server.h      app/server/page-server.h
+    explore/page-watch.h       app/server/page-watch.h
+    explore/report-film.h      app/server/report-film.h
+    import/page-clock.h        real/import/page-clock.h
+    import/peer-round-trips.h  real/import/peer-round-trips.h
+    plot/sweep-plot.h          study/sweep/sweep-plot.h
+    pure/fit.h                 study/trust/fit.h
+    pure/lab.h                 study/lab/lab.h
+    pure/scenario-form.h       closed-form/scenario-form.h
+    pure/sweep-plan.h          study/sweep/plan.h
+    sweep/plan.h               study/sweep/plan.h
+    sweep/sweep-origin.h       study/sweep/sweep-origin.h
+    trial/in-worlds.h          study/simulator/ns3-simulator.h
+    trial/run-logged.h         study/simulator/run-logged.h
+    trial/run-random-world.h   study/simulator/run-random-world.h
+    trial/simulate-run.h       study/sweep/simulate-run.h
+    trust/fit.h                study/trust/fit.h)
+set(ETCDLAB_FORWARDING_HEADERS ${PROJECT_BINARY_DIR}/forwarding-headers)
+set(targets analysis/report/report.h) # this one has kept its path
+while(moved)
+    list(POP_FRONT moved old new)
+    set(text "// This header has moved. Its old name stays for programs of earlier releases.\n#pragma once\n")
+    string(APPEND text "#include \"analysis/${new}\"\n")
+    file(CONFIGURE OUTPUT ${ETCDLAB_FORWARDING_HEADERS}/analysis/${old} CONTENT "${text}")
+    list(APPEND targets analysis/${new})
+endwhile()
+
+# What is installed: the library's headers, and all that the forwarding headers lead to.
+file(GLOB_RECURSE ETCDLAB_INSTALLED_HEADERS CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR} model/*.h helper/*.h analysis/*.h)
+list(FILTER ETCDLAB_INSTALLED_HEADERS EXCLUDE REGEX "^analysis/(app|output|real|report|study)/")
+while(targets)
+    list(POP_FRONT targets header)
+    if(NOT header IN_LIST ETCDLAB_INSTALLED_HEADERS)
+        list(APPEND ETCDLAB_INSTALLED_HEADERS ${header})
+        file(STRINGS ${header} included REGEX "^#include \"")
+        list(TRANSFORM included REPLACE "^#include \"([^\"]*)\".*" "\\1")
+        list(APPEND targets ${included})
+    endif()
+endwhile()

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/real/emulate/side-by-side.h"
+
+#include <gtest/gtest.h>
+
+namespace etcdlab
+{
+namespace
+{
+
+Summary
+WithMean(double mean)
+{
+    Summary run;
+    run.facts.scenario = "s";
+    run.facts.outcomes.emplace();
+    run.latency["put"][ALL_MEMBERS] = {.count = 1, .mean = mean, .p50 = 100, .p90 = 100};
+    run.throughputPerSecond = 10;
+    return run;
+}
+
+TEST(SideBySide, AFigureHasTheMeanOfAllSeedsAndTheirRange)
+{
+    const auto figures = PairFigures(WithMean(100), {WithMean(90), WithMean(100), WithMean(110)});
+    ASSERT_EQ(figures.size(), 4U);
+    EXPECT_EQ(figures[0].what, "put, mean");
+    EXPECT_DOUBLE_EQ(figures[0].simulated, 100);
+    EXPECT_DOUBLE_EQ(figures[0].least, 90);
+    EXPECT_DOUBLE_EQ(figures[0].greatest, 110);
+}
+
+TEST(SideBySide, TheAnswerIsTheLargestErrorThatChanceDoesNotExplain)
+{
+    const auto within = WithMean(104);
+    const auto text = SideBySideText(within, PairFigures(within, {WithMean(90), WithMean(110)}));
+    EXPECT_EQ(text.substr(0, text.find('\n')), "s: the simulation agrees with real etcd.");
+    const auto outside = WithMean(125);
+    const auto other = SideBySideText(outside, PairFigures(outside, {WithMean(90), WithMean(110)}));
+    EXPECT_EQ(other.substr(0, other.find('\n')),
+              "s: the simulation is off by -20.0 % at most: put, mean.");
+}
+
+} // namespace
+} // namespace etcdlab

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/real/import/disk-syncs.h"
+
+#include <gtest/gtest.h>
+
+#include <limits>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+// Three in 100 000 take more than a second: too few for any mean, enough for elections.
+TEST(DiskSyncs, KeepTheRareLongOnes)
+{
+    ScrapedHistogram syncs;
+    syncs.buckets = {{0.001, 0},
+                     {0.004, 900'000},
+                     {0.008, 99'900},
+                     {1.024, 70},
+                     {2.048, 30},
+                     {std::numeric_limits<double>::infinity(), 0}};
+    EXPECT_EQ(SyncTimesOf(syncs), "p90 4ms, p99.99 8ms, p99.997 1.024s");
+}
+
+} // namespace
+
+} // namespace etcdlab

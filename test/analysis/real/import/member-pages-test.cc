@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// Members from files: who they are, and how much time their counters cover.
+#include "helper/scenario/document.h"
+#include "test/analysis/real/import/pages.h"
+#include "test/system/files.h"
+#include "test/thrown.h"
+
+#include <gtest/gtest.h>
+
+#include <fstream>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+using Names = std::vector<std::string>;
+
+const std::string ONE_OF_THREE =
+    ETCDLAB_SOURCE_DIR "/test/analysis/real/import/pages/one-of-three/10.0.0.1.txt";
+
+/// Pages with a few figures each, in a directory of their own.
+class MemberPages : public testing::Test
+{
+  protected:
+    std::string Write(const std::string& name,
+                      const std::string& id,
+                      const std::string& figures = {})
+    {
+        const auto path = m_directory.Path() / name;
+        std::filesystem::create_directories(path.parent_path());
+        std::ofstream(path) << "etcd_server_has_leader 1\netcd_server_id{server_id=\"" << id
+                            << "\"} 1\netcd_server_version{server_version=\"3.5.12\"} 1\n"
+                            << figures;
+        return path.string();
+    }
+
+    TemporaryDirectory m_directory;
+};
+
+TEST_F(MemberPages, AreNamedByWhatTellsThemApart)
+{
+    const auto names = [](const std::vector<std::string>& files) {
+        std::vector<std::string> all;
+        for (const auto& member : ReadMemberPages(files, 60))
+        {
+            all.push_back(member.name);
+        }
+        return all;
+    };
+    EXPECT_EQ(names({Write("etcd-1.example.com.txt", "a"), Write("etcd-2.example.com.txt", "b")}),
+              (Names{"etcd-1.example.com", "etcd-2.example.com"}));
+    EXPECT_EQ(names({Write("m1/metrics.txt", "a"), Write("m2/metrics.txt", "b")}),
+              (Names{"m1", "m2"}));
+    EXPECT_EQ(names({Write("x/m1/metrics.txt", "a"), Write("y/m1/metrics.txt", "b")}),
+              (Names{"a", "b"}));
+    EXPECT_EQ(names({Write("leader.txt", "a"), Write("api.txt", "b")}),
+              (Names{"member-leader", "member-api"}));
+}
+
+/// As PowerShell redirects them, and as editors save them.
+TEST_F(MemberPages, MayBeSavedInOtherWays)
+{
+    const std::string page =
+        "etcd_server_has_leader 1\n  \n etcd_server_id{server_id=\"a\"} 1 \r\n";
+    const auto file = (m_directory.Path() / "e1.txt").string();
+    std::string wide = "\xFF\xFE";
+    for (const char c : page)
+    {
+        wide += {c, '\0'};
+    }
+    for (const auto& saved : {page, "\xEF\xBB\xBF" + page, wide})
+    {
+        std::ofstream(file, std::ios::binary) << saved;
+        EXPECT_EQ(ReadMemberPages({file}, 60)[0].now.Label("etcd_server_id", "server_id"), "a");
+    }
+}
+
+/// Followers have no requests: the order of their pages shows in other counters.
+TEST_F(MemberPages, MayBeGivenInAnyOrder)
+{
+    const auto later = Write("b/e1.txt", "a", "etcd_server_proposals_applied_total 50\n");
+    const auto earlier = Write("a/e1.txt", "a", "etcd_server_proposals_applied_total 20\n");
+    EXPECT_EQ(
+        ReadMemberPages({later, earlier}, 60)[0].during.Sum("etcd_server_proposals_applied_total"),
+        30);
+}
+
+/// Go collected garbage 598664 s after the start, and at most two minutes before the page.
+TEST_F(MemberPages, TellHowLongAMemberHadRun)
+{
+    EXPECT_NEAR(ReadMemberPages({ONE_OF_THREE}, 0)[0].seconds, 598'664, 60);
+    EXPECT_EQ(ReadMemberPages({ONE_OF_THREE}, 3600)[0].seconds, 3600);
+}
+
+/// Two connected members have sent 4 signs of life of 30 bytes each 5/3 s.
+TEST_F(MemberPages, TellHowMuchTimeIsBetweenThem)
+{
+    const auto page = [](double collected, int signs) {
+        return "process_start_time_seconds 1.7e+09\n"
+               "go_memstats_last_gc_time_seconds " +
+               std::to_string(1.7e9 + collected) +
+               "\n"
+               "etcd_network_active_peers{Local=\"a\",Remote=\"b\"} 1\n"
+               "etcd_network_active_peers{Local=\"a\",Remote=\"c\"} 1\n"
+               "etcd_network_peer_received_bytes_total{From=\"0\"} " +
+               std::to_string(30 * signs) + "\n";
+    };
+    const auto before = Write("a/e1.txt", "a", page(1000, 2400));
+    EXPECT_NEAR(
+        ReadMemberPages({before, Write("b/e1.txt", "a", page(1100, 2400 + 144))}, 0)[0].seconds,
+        60,
+        1e-6);
+    // Restarted in between, 20 s ago.
+    auto anew = page(2000, 48);
+    anew.replace(anew.find("1.7e+09"), 7, "1.700001995e+09");
+    EXPECT_NEAR(ReadMemberPages({before, Write("b/e1.txt", "a", anew)}, 0)[0].seconds, 20, 1e-6);
+}
+
+TEST_F(MemberPages, WithoutAClockAskForTheTime)
+{
+    const auto first = Write("a/e1.txt", "a", "process_start_time_seconds 1.7e+09\n");
+    const auto second = Write("b/e1.txt", "a", "process_start_time_seconds 1.7e+09\n");
+    EXPECT_EQ(WhatIsThrown<InputError>([&] {
+                  ReadMemberPages({first, second}, 0);
+              }),
+              second + ": the pages do not tell how much time is between them: expected --seconds");
+    const auto timeless = Write("c/e1.txt", "a");
+    EXPECT_EQ(WhatIsThrown<InputError>([&] { ReadMemberPages({timeless}, 0); }),
+              timeless +
+                  ": the page does not tell how long the member had run: expected --seconds, or a "
+                  "second page of each member and --seconds between them");
+}
+
+TEST_F(MemberPages, OneWithoutAClockCountsUntilTheDateOfItsFile)
+{
+    const auto page = Write("Mu\u0308nchen.txt", "a", "process_start_time_seconds 1.7e+09\n");
+    const std::chrono::sys_seconds saved(std::chrono::seconds(1'700'003'600));
+    std::filesystem::last_write_time(page, std::chrono::file_clock::from_sys(saved));
+    const auto member = ReadMemberPages({page}, 0).at(0);
+    EXPECT_EQ(member.name, "M\u00fcnchen");
+    EXPECT_EQ(member.seconds, 3600);
+    EXPECT_TRUE(member.isByFileDate);
+    EXPECT_FALSE(ReadMemberPages({page}, 60).at(0).isByFileDate);
+}
+
+TEST_F(MemberPages, OfARestartedMemberCountAnew)
+{
+    const auto first =
+        Write("before/e1.txt", "a", "process_start_time_seconds 1000\netcd_mvcc_put_total 500\n");
+    const auto second =
+        Write("after/e1.txt", "a", "process_start_time_seconds 2000\netcd_mvcc_put_total 600\n");
+    EXPECT_EQ(ReadMemberPages({first, second}, 60)[0].during.Sum("etcd_mvcc_put_total"), 600);
+}
+
+TEST_F(MemberPages, OfOneMemberNameTheOthers)
+{
+    const auto imported = ImportCluster({ReadMemberPages({ONE_OF_THREE}, 0), {}, {}}, "c.json");
+    EXPECT_EQ(imported.scenario.at("topology").at("members").dump(),
+              R"(["10.0.0.1","b10c280072f91b6","ceb61f37051a244c"])");
+    EXPECT_EQ(imported.scenario.at("member").at("version"), "3.4");
+    EXPECT_EQ(imported.scenario.at("workload").at("rate"), "10.2/s");
+    EXPECT_EQ(imported.answer, "3 members of etcd 3.4, 10.0.0.1 leads, 10.2 requests a second");
+    EXPECT_EQ(imported.assumed.at(0),
+              "member b10c280072f91b6 is like 10.0.0.1: its page is missing");
+    EXPECT_FALSE(imported.scenario.contains("client")) << "who asks the others is not known";
+    // Its applied index counts from long before the process: no syncs per entry.
+    EXPECT_EQ(imported.measured.at("groups").at(0).at("figures").size(), 1U);
+}
+
+} // namespace
+
+} // namespace etcdlab

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// Clusters that are not there yet: only links are known.
+#include "analysis/real/import/imported-cluster.h"
+
+#include <gtest/gtest.h>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+using namespace std::chrono_literals;
+
+ImportedCluster
+WithLinks(const std::vector<std::string>& links)
+{
+    ClusterEvidence evidence;
+    for (const auto& link : links)
+    {
+        evidence.links[link] = {.rtt = 20ms, .least = 20ms, .greatest = 20ms, .loss = 0};
+    }
+    return ImportCluster(evidence, "cluster.json");
+}
+
+TEST(PlannedCluster, HasTheMembersThatLinksName)
+{
+    const auto named = WithLinks({"cp1-cp2", "cp1-cp3", "api-cp1"});
+    EXPECT_EQ(named.scenario.at("topology").at("members").dump(), R"(["cp1","cp2","cp3"])");
+    EXPECT_EQ(WithLinks({"e1-e2"}).scenario.at("topology").at("members").size(), 3U);
+}
+
+TEST(PlannedCluster, SaysWhichLinksNobodyPinged)
+{
+    EXPECT_EQ(WithLinks({"e1-e2"}).assumed,
+              (std::vector<std::string>{"members e1, e2, e3 and an API server \"api\"",
+                                        "0.2 ms between the API server and each member: `ping` it",
+                                        "0.2 ms between the other members: `ping` them"}));
+}
+
+} // namespace
+
+} // namespace etcdlab

@@ -1,0 +1,237 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// Advice: who is simulated, and what follows from it.
+#include "analysis/study/advise/advice-json.h"
+#include "analysis/study/advise/advice-plan.h"
+#include "analysis/study/advise/advice.h"
+#include "analysis/study/advise/early-answer.h"
+#include "analysis/study/advise/message-order.h"
+#include "analysis/study/advise/next-steps.h"
+#include "helper/scenario/read-scenario.h"
+#include "model/base/errors.h"
+
+#include <gtest/gtest.h>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+TEST(Advice, WhatSurvivesMostAndIsFastestIsSimulatedAndWhatNobodyCanJudge)
+{
+    using Indices = std::vector<std::size_t>;
+    const std::vector<Estimate> estimates = {
+        {0, 5}, {1, std::nullopt}, {1, 3}, {0, 5}, {0, 9}, {0, std::nullopt}};
+    EXPECT_EQ(Shortlist(estimates, 2), (Indices{0, 1, 3, 5}));
+    EXPECT_EQ(Shortlist(estimates, 1), (Indices{0, 5}));
+    EXPECT_EQ(Shortlist(estimates, 9), (Indices{0, 1, 2, 3, 4, 5}));
+}
+
+using namespace std::chrono_literals;
+
+constexpr TimerFacts DEFAULT_TIMERS{100ms, 1s, 8ms, "a and b"};
+
+Choice
+MakeChoice(const std::string& name, std::vector<double> means, const std::string& taken = "")
+{
+    Choice choice;
+    choice.name = name;
+    choice.simulated = true;
+    choice.leaders = {{"a", std::move(means)}};
+    choice.losses = {{"a", taken, {1.5}, {9}, {}, !taken.empty()}, {"b", "", {0.4, 0.6}, {8}}};
+    choice.sites = {{"a", "a", {"e1", "e2"}}, {"b", "b", {"e3"}}};
+    choice.timers = DEFAULT_TIMERS;
+    return choice;
+}
+
+std::string
+FirstLine(const std::string& text)
+{
+    return text.substr(0, text.find('\n'));
+}
+
+TEST(Advice, WhatCouldChangeTheAnswerIsSimulatedBestFirst)
+{
+    using enum AdviceStep::Part;
+    using Steps = std::vector<AdviceStep>;
+    std::vector<Choice> choices;
+    for (const double ms : {30.0, 10.9, 10.0, 10.2, 10.1, 11.1})
+    {
+        auto& choice = choices.emplace_back(MakeChoice(std::to_string(choices.size()), {ms}));
+        choice.simulated = false;
+        choice.losses = {{"a"}};
+        choice.alternative = choices.size() - 1;
+    }
+    EXPECT_EQ(NextSteps(choices, {}),
+              (Steps{{2, LEADERS}, {4, LEADERS}, {3, LEADERS}, {1, LEADERS}}));
+    for (const std::size_t i : {1, 2, 3, 4})
+    {
+        choices[i].simulated = true;
+    }
+    EXPECT_EQ(NextSteps(choices, {}), (Steps{{2, LOSSES}, {4, LOSSES}, {3, LOSSES}}));
+    EXPECT_EQ(NextSteps(choices, {.also = {"0"}}), (Steps{{0, LEADERS}}));
+    choices[2].leaders[0].means = {20}; // slower than its formula: now 11.1 ms are near the best
+    EXPECT_EQ(NextSteps(choices, {}), (Steps{{5, LEADERS}}));
+}
+
+TEST(Advice, TheSimulationConfirmsOrCorrectsTheFormula)
+{
+    const auto early = MakeChoice("a", {10});
+    const std::string text = "Best is it.\nMore.\n";
+    EXPECT_EQ(AfterEarlyAnswer(text, early, MakeChoice("a", {10.02})),
+              "The simulation confirms this: 10.02 ms.\nMore.\n");
+    const auto corrected = "The simulation corrects this. " + text;
+    EXPECT_EQ(AfterEarlyAnswer(text, early, MakeChoice("a", {10.2})), corrected);
+    auto other = MakeChoice("b", {10});
+    other.alternative = 1;
+    EXPECT_EQ(AfterEarlyAnswer(text, early, other), corrected);
+}
+
+TEST(Advice, SurvivalCountsBeforeLatency)
+{
+    std::vector<Choice> choices = {MakeChoice("broken", {1, 1}),
+                                   MakeChoice("fast", {5, 5}, "2 of 3 members"),
+                                   MakeChoice("safe", {10, 12})};
+    choices[0].failure = "no put succeeded";
+    choices[0].leaders.push_back({"b", {}}); // its runs failed
+    Rank(choices);
+    EXPECT_EQ(choices[0].name, "safe");
+    EXPECT_EQ(choices[2].name, "broken");
+    const auto text = AdviceText(choices, {.replications = 2}, 3);
+    EXPECT_EQ(FirstLine(text),
+              "Best is safe: a put takes 11.0 ms, and writes go on when any one site is lost.");
+    EXPECT_EQ(text.find("As good"), std::string::npos) << "less survives with fast: no tie";
+    EXPECT_NE(text.find("Not judged: broken: no put succeeded\n"), std::string::npos);
+}
+
+TEST(Advice, TwoSitesAreToldWhatAThirdWouldChange)
+{
+    const auto text = AdviceText(
+        {MakeChoice("a x2, b", {9, 9}, "2 of 3 members")}, {.sites = 2, .replications = 2}, 1);
+    EXPECT_EQ(FirstLine(text),
+              "Best is a x2, b: a put takes 9.0 ms, and writes stop while a is lost, which has 2 of "
+              "3 members.");
+    EXPECT_NE(text.find("A third site changes that"), std::string::npos) << text;
+    EXPECT_NE(
+        text.find(
+            "Writes that only a had are lost.\nTry it: etcdlab run two-sites\n"),
+        std::string::npos)
+        << text;
+}
+
+// Student's t with one degree of freedom is 12.706 at 97.5 %. "unsure" is 0 and 2 ms slower, 1 +- 12.7, which is nothing
+// certain; "slow" is 0.6 ms slower with either seed, which is. 5 % of 11 ms are 0.55 ms.
+TEST(Advice, TiesAreSaidToBeTiesAndOneSeedSaysNothing)
+{
+    const std::vector<Choice> two = {MakeChoice("best", {10, 12}),
+                                     MakeChoice("tie", {10.5, 12.5}),
+                                     MakeChoice("slow", {10.6, 12.6}),
+                                     MakeChoice("unsure", {10, 14})};
+    EXPECT_NE(AdviceText(two, {.replications = 2}, 4)
+                  .find("As good, within 5 %: tie.\n"
+                        "Slower, but with 2 runs that may be chance: unsure.\n"),
+              std::string::npos);
+    EXPECT_EQ(AdviceJson(two, {})["choices"][1]["as_good"], true);
+    EXPECT_EQ(AdviceJson(two, {})["choices"][2]["as_good"], false);
+    const std::vector<Choice> one = {MakeChoice("best", {1}), MakeChoice("slow", {17.9})};
+    EXPECT_NE(AdviceText(one, {.replications = 1}, 2)
+                  .find("With one run each, differences of latency may be chance.\n"),
+              std::string::npos);
+}
+
+TEST(Advice, TheLeadersShareIsSaidAndSoAreTimersBeyondPublishedLimits)
+{
+    auto choice = MakeChoice("a, b, c", {10});
+    choice.leaders.push_back({"c", {14}});
+    choice.timers = {150ms, 1500ms, 149'500us, "a and c"};
+    choice.trips = {{"a", "c", 149'500us}};
+    const auto text = AdviceText({choice}, {.replications = 1}, 1);
+    EXPECT_NE(
+        text.find("10.0 ms if it is at a, 14.0 ms at c: etcdctl move-leader gains up to 4.0 ms."),
+        std::string::npos)
+        << text;
+    EXPECT_NE(
+        text.find("Timers: --heartbeat-interval 150 --election-timeout 1500, because of 149.5 ms "
+                  "between a and c"),
+        std::string::npos)
+        << text;
+    EXPECT_NE(text.find("Beyond a published limit"), std::string::npos) << text;
+}
+
+// Two of three members are at a: etcd elects one of these two times out of three.
+TEST(Advice, EachMemberIsAsLikelyToLead)
+{
+    auto choice = MakeChoice("a x2, b", {3});
+    choice.leaders = {{"a", {3}, 2}, {"b", {12}, 1}};
+    EXPECT_DOUBLE_EQ(choice.Mean(), 6);
+}
+
+TEST(Advice, SaysHowLongWithWhomIfAMeanSaysNothing)
+{
+    auto choice = MakeChoice("dc1, dc2, w", {3});
+    choice.leaders = {{"dc1", {3}}, {"w", {81}}, {"dc2", {3.5}}};
+    EXPECT_EQ(FirstLine(AdviceText({choice}, {}, 1)),
+              "Best is dc1, dc2, w: a put takes 3.0 to 3.5 ms while dc1 or dc2 leads (2 of 3 "
+              "elections), 81.0 ms while w leads (1 of 3), and writes go on when any one site is "
+              "lost.");
+    EXPECT_DOUBLE_EQ(AdviceJson({choice}, {})["choices"][0]["leaders"]["w"]["share_of_elections"],
+                     1 / 3.0);
+}
+
+TEST(Advice, SaysWhichMembersApiServersAreTakenToUse)
+{
+    auto choice = MakeChoice("a, b", {3});
+    choice.endpoints = "local";
+    const auto text = AdviceText({choice}, {.sites = 3}, 1);
+    EXPECT_NE(text.find("each uses the member beside it"), std::string::npos) << text;
+    EXPECT_NE(text.find("--topology external"), std::string::npos) << text;
+    choice.endpoints = "all";
+    EXPECT_NE(AdviceText({choice}, {.sites = 3}, 1).find("--topology stacked"), std::string::npos);
+    EXPECT_EQ(AdviceText({choice}, {}, 1).find("--topology"), std::string::npos) << "of a plan";
+}
+
+TEST(Advice, IsDataToo)
+{
+    const auto json = AdviceJson({MakeChoice("a, b", {2.5}, "2 of 3 members")}, {});
+    EXPECT_EQ(json["choices"][0]["mean_ms"], 2.5);
+    EXPECT_EQ(json["choices"][0]["losses"]["a"]["writes_go_on"], false);
+    EXPECT_EQ(json["choices"][0]["losses"]["a"]["takes"], "2 of 3 members");
+    EXPECT_EQ(json["choices"][0]["losses"]["b"]["pause_s"], 0.5);
+    EXPECT_EQ(json["choices"][0]["losses"]["b"]["longest_pause_s"], 0.6);
+}
+
+TEST(AdvicePlan, HasTheChoicesOfASweepAndNothingElse)
+{
+    const auto plan = ReadAdvicePlan(
+        R"({"scenario": "../seed.json", "axes": [{"grid": {"leader": ["e1", "e2"], "member.disk": ["hdd", "ssd"]}}]})",
+        "plans/p.json");
+    EXPECT_EQ(plan.scenario, "seed.json");
+    ASSERT_EQ(plan.points.size(), 4U);
+    EXPECT_EQ(plan.DescribePoint(3), "leader=e2, member.disk=ssd");
+    try
+    {
+        ReadAdvicePlan("{\"scenario\": \"a.json\",\n\"axis\": []}", "p.json");
+        FAIL();
+    }
+    catch (const InputError& error)
+    {
+        EXPECT_NE(std::string(error.what())
+                      .find("p.json:2: /axis: unknown key \"axis\": did you mean \"axes\"?"),
+                  std::string::npos)
+            << error.what();
+    }
+}
+
+TEST(Advice, DoesNotHideAViolationInATrialOfMessageOrder)
+{
+    const auto wide = ReadScenarioText(
+        R"({"default_link": {"rtt": "50ms"}, "member": {"version": "3.7"}})", "wide");
+    const auto violates = [](const Scenario&) -> RunResult { throw Violation("two leaders"); };
+    const auto fails = [](const Scenario&) -> RunResult { throw RunError("no leader"); };
+    EXPECT_THROW(MessageOrderWarning(wide, {violates}), Violation);
+    EXPECT_EQ(MessageOrderWarning(wide, {fails}), "");
+}
+
+} // namespace
+
+} // namespace etcdlab

@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/study/compare/client-ways.h"
+#include "helper/scenario/read-scenario.h"
+#include "model/base/errors.h"
+
+#include <gtest/gtest.h>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+/// Three members on a line, e2 in the middle, and an API server beside e1.
+Scenario
+OnALine(const std::string& more)
+{
+    return ReadScenarioText(R"({"member": {"disk": "ideal"}, "links": {
+        "api-e1": {"rtt": "1ms"}, "api-e2": {"rtt": "51ms"}, "api-e3": {"rtt": "101ms"},
+        "e1-e2": {"rtt": "50ms"}, "e2-e3": {"rtt": "50ms"}, "e1-e3": {"rtt": "100ms"}}, )" +
+                                more + "}",
+                            "line.json",
+                            {});
+}
+
+std::vector<std::string>
+NamesOf(const std::vector<ClientWay>& ways)
+{
+    std::vector<std::string> names;
+    for (const auto& way : ways)
+    {
+        names.push_back(way.name);
+    }
+    return names;
+}
+
+ClientFigures
+Figures(const std::string& way, double milliseconds, std::uint64_t atLeader)
+{
+    ClientFigures figures{.way = way};
+    figures.run.facts.leader = "e2";
+    auto& put = figures.run.latency["put"];
+    put[ALL_MEMBERS].count = 100;
+    put[ALL_MEMBERS].mean = milliseconds;
+    put["e2"].count = atLeader;
+    figures.run.ok = 100;
+    figures.run.traffic.bytes = 450'000;
+    return figures;
+}
+
+TEST(ClientWays, MoveTheLeaderOnlyToWherePutsAreFaster)
+{
+    // Round robin, each member takes a third of the puts. With e1 leading: (1 + 51 + 50 + 101 + 100) / 3 and 50 to its nearest follower are
+    // 151 ms. With e2: (1 + 50 + 51 + 101 + 50) / 3 + 50 = 134.3. With e3: (1 + 100 + 51 + 50 + 101) / 3 + 50 = 151.
+    // Straight to the leader they take 1 + 50, 51 + 50 and 101 + 50 ms.
+    const std::vector<std::string> ways = {
+        "round-robin", "leader proxy", "leader-aware", "leader-aware-responses", "nearest"};
+    const auto with = [&](const std::vector<std::string>& moved) {
+        auto all = ways;
+        all.insert(all.end(), moved.begin(), moved.end());
+        return all;
+    };
+    EXPECT_EQ(NamesOf(ClientWays(OnALine(R"("leader": "e1")"))), with({"round-robin, e2 leads"}));
+    EXPECT_EQ(NamesOf(ClientWays(OnALine(R"("leader": "e2")"))), with({"leader-aware, e1 leads"}));
+    EXPECT_EQ(NamesOf(ClientWays(OnALine(R"("leader": "e3")"))),
+              with({"round-robin, e2 leads", "leader-aware, e1 leads"}));
+    // Without a leader the first member leads.
+    EXPECT_EQ(ClientWays(OnALine(R"("leader": "")")).front().scenario.leader, "e1");
+}
+
+// The arbiter leads. With m1 the puts take 1 and 0.5 + 1 + 0.5 ms; round robin they go over the arbiter, too.
+TEST(ClientWays, BeginWithTheMemberBesideEachApiServerWhenStacked)
+{
+    const auto ways = ClientWays(ReadScenarioText(
+        R"({"topology": {"type": "stacked", "members": ["m1", "m2", "arb"], "api_servers": 2}, "leader": "arb",
+            "default_link": {"rtt": "1ms"}, "links": {"m1-arb": {"rtt": "8ms"}, "m2-arb": {"rtt": "8ms"}}})",
+        "x.json"));
+    EXPECT_EQ(ways.front().name, "own member");
+    EXPECT_EQ(ways.front().scenario.Endpoints(), "local");
+    EXPECT_EQ(ways[1].name, "round-robin");
+    EXPECT_EQ(ways[1].scenario.Endpoints(), "all");
+    EXPECT_EQ(ways[6].name, "own member, m1 leads");
+}
+
+TEST(ClientWays, LeaveTheScenariosOwnWay)
+{
+    for (const auto& way :
+         ClientWays(OnALine(R"("leader": "e2", "client": {"balancer": "pick-first"},
+                        "proxy": {"target_policy": "round-robin", "discovery_interval": "3s"})")))
+    {
+        const bool proxy = way.name == "leader proxy";
+        EXPECT_EQ(way.scenario.Endpoints(), proxy ? "proxy" : "all") << way.name;
+        EXPECT_EQ(way.scenario.proxy.has_value(), proxy) << way.name;
+        EXPECT_NE(way.scenario.client.balancer.name, "pick-first");
+        if (proxy)
+        {
+            EXPECT_EQ(way.scenario.proxy->targetPolicy.name, "leader");
+            EXPECT_EQ(way.scenario.proxy->discoveryInterval, std::chrono::seconds(3));
+        }
+    }
+}
+
+TEST(ClientWays, BeginWithWhatIsFastest)
+{
+    auto proxy = Figures("leader proxy", 210.4, 100);
+    proxy.proxyDies = TroubledPuts{0.01, 1.04};
+    auto robin = Figures("round-robin", 450, 34);
+    robin.followerPaused = TroubledPuts{0.22, 0.4};
+    robin.leaderPaused = TroubledPuts{0.25, 3.5};
+    robin.leaderMoved = MovedLeader{"e1", 450};
+    EXPECT_EQ(
+        ClientWaysText("baseline", {robin, proxy, Figures("leader-aware", 210, 100)}),
+        R"(baseline: a put takes 210.0 ms with leader proxy | leader-aware, and 450.0 ms with round-robin while e2 leads.
+
+clients       put, ms  at the leader, %  kB each
+round-robin     450.0                34      4.5
+leader proxy    210.4               100      4.5
+leader-aware    210.0               100      4.5
+
+clients        follower paused     leader paused     leader moved       proxy dies
+round-robin   22 % late, 0.4 s  25 % late, 3.5 s  to e1: 450.0 ms                -
+leader proxy                 -                 -                -  1 % late, 1.0 s
+leader-aware                 -                 -                -                -
+late: of the puts in the minute that it lasts, those that take over a second or fail
+s: the longest time in which an API server had no put answered
+ms: a put in the minute after the leader was asked to hand over
+)");
+}
+
+TEST(ClientWays, AreOfScenariosWithoutFaults)
+{
+    EXPECT_NO_THROW(CheckClientWays(OnALine(R"("leader": "e2")"), "a.json"));
+    EXPECT_THROW(
+        CheckClientWays(OnALine(R"("faults": [{"at": "1s", "type": "crash", "target": "e1"}])"),
+                        "a.json"),
+        InputError);
+    EXPECT_THROW(CheckClientWays(OnALine(R"("kubernetes": {})"), "a.json"), InputError);
+}
+
+} // namespace
+
+} // namespace etcdlab

@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/study/compare/comparison-headline.h"
+#include "helper/scenario/read-scenario.h"
+#include "test/analysis/report/made-run.h"
+
+#include <gtest/gtest.h>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+using namespace std::chrono_literals;
+
+/// @param means of each seed, in ms
+Side
+SideTaking(const std::string& name,
+           const std::vector<int>& means,
+           const std::vector<std::string>& settings = {})
+{
+    Side side{ReadScenarioText(R"({"default_link": {"rtt": "1ms"}})", name, settings), {}};
+    for (const int ms : means)
+    {
+        side.seeds.push_back(
+            MadeRun([ms](int) { return ms; }).Reported(name, side.seeds.size() + 1).summary);
+    }
+    return side;
+}
+
+std::string
+SentenceOfSides(const std::vector<Side>& sides)
+{
+    return AnswerComparison(sides).headline.sentence;
+}
+
+TEST(ComparisonHeadline, NamesTheOneSettingThatDiffers)
+{
+    const auto plain = SideTaking("a", {450});
+    const auto proxy = SideTaking("b", {210}, {"proxy={}"});
+    EXPECT_EQ(SentenceOfSides({plain, proxy}), "With the proxy, writes are 2.14 times as fast.");
+    EXPECT_EQ(SentenceOfSides({proxy, plain}),
+              "Without the proxy, writes take 2.14 times as long.");
+    EXPECT_EQ(SentenceOfSides({plain, SideTaking("a", {900}, {"member.disk=hdd"})}),
+              "With member.disk hdd, writes take 2 times as long.");
+    EXPECT_EQ(SentenceOfSides({plain, SideTaking("b", {900}, {"member.disk=hdd", "proxy={}"})}),
+              "With b, writes take 2 times as long.");
+}
+
+TEST(ComparisonHeadline, ExplainsTheProxyByTheSettingsAndNotByAName)
+{
+    const auto why = [](const Side& second) {
+        return AnswerComparison({SideTaking("a", {450}), second}).headline.why;
+    };
+    const std::string plain = "210 ms instead of 450 ms on average.";
+    EXPECT_EQ(why(SideTaking("the proxy", {210})), plain);
+    EXPECT_EQ(why({{}, SideTaking("the proxy", {210}).seeds}), plain);
+    EXPECT_TRUE(why(SideTaking("b", {210}, {"proxy={}"})).starts_with(plain + " The proxy "));
+}
+
+TEST(ComparisonHeadline, SetsTheBestOfManyAgainstTheWorst)
+{
+    EXPECT_EQ(
+        SentenceOfSides({SideTaking("a", {20}), SideTaking("b", {30}), SideTaking("c", {10})}),
+        "With c, writes are 3 times as fast as with b.");
+}
+
+TEST(ComparisonHeadline, HasTheIntervalOfThePairs)
+{
+    // Ratios 1.9, 2 and 2.1: t(2) = 4.303, times 0.1, over the root of 3.
+    const std::vector sides = {SideTaking("a", {190, 200, 210}), SideTaking("b", {100, 100, 100})};
+    EXPECT_EQ(SentenceOfSides(sides), "With b, writes are 2 ± 0.25 times as fast.");
+    EXPECT_NEAR(FactorsJson(sides)[0]["factor"].get<double>(), 2, 1e-9);
+    EXPECT_NEAR(FactorsJson(sides)[0]["half_width"].get<double>(), 0.2484, 1e-4);
+    EXPECT_EQ(SentenceOfSides({sides[0]}), "A write takes 200 ± 25 ms on average.");
+    EXPECT_EQ(SentenceOfSides({sides[0], SideTaking("b", {190, 190, 190})}),
+              "No clear difference shows between a and b.");
+    EXPECT_TRUE(
+        FactorsJson({SideTaking("a", {2}), SideTaking("b", {1})})[0]["half_width"].is_null());
+}
+
+TEST(ComparisonHeadline, PutsTroubleBeforeSpeed)
+{
+    const auto failing = [](const std::string& name, int end, Duration wait) {
+        return Side{{}, {MadeRun().Fail(50, end, wait).Reported(name).summary}};
+    };
+    EXPECT_EQ(SentenceOfSides({failing("a", 80, 2s), failing("b", 66, 2s)}),
+              "With b, writes stop for 1.6 s instead of 3 s.");
+    EXPECT_EQ(SentenceOfSides({SideTaking("a", {400}), failing("b", 53, 1ms)}),
+              "With b, 3 % of the requests fail.");
+}
+
+} // namespace
+
+} // namespace etcdlab

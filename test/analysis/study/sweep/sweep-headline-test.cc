@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// Every kind of sentence of a sweep.
+#include "analysis/report/sweep-report.h"
+#include "analysis/study/sweep/sweep-headline.h"
+
+#include <gtest/gtest.h>
+
+namespace etcdlab
+{
+namespace
+{
+
+/// The runs of each point: with rtt 1 by proxy and direct, then with rtt 2, and so on.
+ReportedSweep
+RouteSweep(const std::vector<std::vector<double>>& runs)
+{
+    ReportedSweep sweep{"routes", {"rtt", "route"}, {"m"}, {}};
+    sweep.paths = {"/latency_ms/put/all/mean"};
+    for (std::size_t i = 0; i < runs.size(); ++i)
+    {
+        sweep.points.push_back(
+            {{1 + i / 2, i % 2 == 0 ? "proxy" : "direct"}, runs[i].size(), 0, {runs[i]}});
+    }
+    return sweep;
+}
+
+std::string
+RouteSentence(const std::vector<std::vector<double>>& runs)
+{
+    return SweepHeadline(RouteSweep(runs)).sentence;
+}
+
+TEST(SweepHeadline, SaysTheRangeAndWhatDecides)
+{
+    EXPECT_EQ(SweepHeadline(RouteSweep({{120}, {130}, {700}, {710}})).Text(),
+              "A write takes 120 to 710 ms, depending mostly on rtt.\n"
+              "The least is at rtt=1, route=proxy; the most at rtt=2, route=direct.\n");
+}
+
+// m = 4 a + 4 b + c: of the variance, 16, 16 and 1 of 33.
+TEST(SweepHeadline, NamesTwoThatDecideTogether)
+{
+    ReportedSweep sweep{"cube", {"a", "b", "c"}, {"m"}, {}};
+    for (int i = 0; i < 8; ++i)
+    {
+        const int a = i / 4;
+        const int b = i / 2 % 2;
+        sweep.points.push_back({{a, b, i % 2}, 1, 0, {{4.0 * (a + b) + i % 2}}});
+    }
+    EXPECT_EQ(SweepHeadline(sweep).sentence, "m is 0 to 9, depending mostly on a and b.");
+}
+
+TEST(SweepHeadline, SaysWhichVariantWins)
+{
+    EXPECT_EQ(RouteSentence({{10}, {25}}),
+              "With route=proxy, writes are 2.5 times as fast as with direct.");
+    EXPECT_EQ(RouteSentence({{30}, {10}, {40}, {20}}),
+              "With route=direct, writes are 2 to 3 times as fast as with proxy.");
+    EXPECT_EQ(SweepHeadline(RouteSweep({{10}, {40}, {30.1}, {30}})).Text(),
+              "With route=proxy, writes are up to 4 times as fast as with direct.\n"
+              "The factor is largest at rtt=1. The two tie in 1 of 2 cases. "
+              "A write takes 10 to 40 ms.\n");
+    EXPECT_EQ(SweepReport(RouteSweep({{10}, {25}}), "").chart.at("kind"), "bars");
+}
+
+TEST(SweepHeadline, NamesNoWinnerThatLosesSomewhere)
+{
+    const auto report = SweepReport(RouteSweep({{10}, {40}, {30}, {20}}), "");
+    EXPECT_EQ(report.headline.sentence, "A write takes 10 to 40 ms.");
+    EXPECT_EQ(
+        report.next.at(1).answer,
+        "That depends. Of 2 cases, these are fastest or tie for it: proxy in 1 and direct in 1.");
+}
+
+// Two runs that are 2 apart have an interval of 12.7.
+TEST(SweepHeadline, TellsOfChance)
+{
+    EXPECT_EQ(RouteSentence({{19, 21}}), "A write takes 20 ms, give or take 12.7 ms.");
+    EXPECT_EQ(RouteSentence({{20}}), "A write takes 20 ms.");
+    EXPECT_EQ(RouteSentence({{20}, {20}}), "A write takes 20 ms at each of 2 points.");
+    EXPECT_EQ(RouteSentence({{19, 21}, {44, 46}}),
+              "A write takes 20 to 45 ms, and no point differs beyond the intervals.");
+    EXPECT_EQ(RouteSentence({{19, 21}, {45, 47}}),
+              "With route=proxy, writes are 2.3 times as fast as with direct.");
+}
+
+TEST(SweepHeadline, PutsTroubleFirst)
+{
+    auto sweep = RouteSweep({{20}, {}});
+    sweep.planned = 4;
+    sweep.points[1].failed = 3;
+    sweep.failures = {{"2", "timeout", "", "slow"}, {"1", "violated", "", "wrong"}};
+    EXPECT_EQ(SweepHeadline(sweep).Text(),
+              "1 of 4 runs broke a promise.\n2 of 4 runs came to no result. "
+              "The sweep is unfinished: this file has 2 of 4 points. "
+              "A write takes 20 ms. That is one run. The figure is missing at 1 point.\n");
+    EXPECT_EQ(SweepReport(sweep, "").next.at(0).command, "wrong");
+    EXPECT_EQ(SweepReport(RouteSweep({}), "").headline.sentence, "No run has ended yet.");
+    EXPECT_EQ(RouteSentence({{}}), "All runs ended well, but none has a number to show.");
+}
+
+TEST(SweepHeadline, CallsOnlyLatenciesFast)
+{
+    auto sweep = RouteSweep({{10}, {25}});
+    sweep.paths = {"/throughput_per_s"};
+    EXPECT_EQ(SweepHeadline(sweep).sentence,
+              "The cluster answers 10 to 25 requests a second, depending on route.");
+    sweep.paths = {"/latency_ms/put/all/count"};
+    EXPECT_EQ(SweepHeadline(sweep).sentence, "m is 10 to 25, depending on route.");
+}
+
+TEST(SweepHeadline, FindsASampledChoiceThatDecides)
+{
+    auto sweep = RouteSweep({});
+    sweep.paths = {"/latency_ms/linearizable_range/all/p99"};
+    sweep.sampled = {0, 1};
+    for (int i = 0; i < 10; ++i)
+    {
+        sweep.points.push_back({{i, i % 2 == 0 ? "proxy" : "direct"}, 1, 0, {{1.0 + i % 2}}});
+    }
+    EXPECT_EQ(SweepHeadline(sweep).Text(),
+              "99 % of reads are done within 1 to 2 ms, depending mostly on route.\n"
+              "That is the range of 10 sampled points; others may lie outside.\n");
+}
+
+} // namespace
+} // namespace etcdlab
