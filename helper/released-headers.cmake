@@ -10,19 +10,19 @@ set(moved
     explore/page-server.h      app/server/page-server.h
     explore/page-watch.h       app/server/page-watch.h
     explore/report-film.h      app/server/report-film.h
-    import/page-clock.h        real/import/page-clock.h
-    import/peer-round-trips.h  real/import/peer-round-trips.h
+    import/page-clock.h        real/import/member-pages.h
+    import/peer-round-trips.h  real/import/peer-links.h
     plot/sweep-plot.h          study/sweep/sweep-plot.h
     pure/fit.h                 study/trust/fit.h
     pure/lab.h                 study/lab/lab.h
     pure/scenario-form.h       closed-form/scenario-form.h
     pure/sweep-plan.h          study/sweep/plan.h
     sweep/plan.h               study/sweep/plan.h
-    sweep/sweep-origin.h       study/sweep/sweep-origin.h
+    sweep/sweep-origin.h       study/sweep/sweep-tables.h
     trial/in-worlds.h          study/simulator/ns3-simulator.h
     trial/run-logged.h         study/simulator/run-logged.h
-    trial/run-random-world.h   study/simulator/run-random-world.h
-    trial/simulate-run.h       study/sweep/simulate-run.h
+    trial/run-random-world.h   study/simulator/ns3-simulator.h
+    trial/simulate-run.h       study/sweep/sweep.h
     trust/fit.h                study/trust/fit.h)
 set(ETCDLAB_FORWARDING_HEADERS ${PROJECT_BINARY_DIR}/forwarding-headers)
 set(targets analysis/report/report.h) # this one has kept its path

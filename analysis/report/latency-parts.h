@@ -2,8 +2,7 @@
 // How long a run's requests took: their ways, a table, and their distribution.
 #pragma once
 
-#include "analysis/report/bars.h"
-#include "analysis/report/chart.h"
+#include "analysis/report/charts.h"
 #include "analysis/report/reported-run.h"
 #include "analysis/study/compare/subject.h"
 

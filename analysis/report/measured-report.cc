@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/report/measured-report.h"
 
-#include "analysis/report/bars.h"
+#include "analysis/report/charts.h"
 #include "analysis/study/sweep/run-row.h"
 
 #include <algorithm>

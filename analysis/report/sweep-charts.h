@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The charts of a sweep's metric. Some run must have the metric.
+// The charts and tables of a sweep's points.
 #pragma once
 
 #include "analysis/report/report.h"
 #include "analysis/study/sweep/sweep-view.h"
+
+#include <vector>
 
 namespace etcdlab
 {
@@ -16,5 +18,11 @@ ReportPart SweepChart(const SweepView& view);
 
 /// How much of the variance goes with each parameter. Null with fewer than two parameters.
 ReportPart VarianceBars(const SweepView& view);
+
+/// A heat map for each choice of the other parameters. None if they are too large or too many.
+std::vector<ReportPart> HeatMaps(const SweepView& view);
+
+/// All points. Free parameters and metrics come first, then the parameters that follow from them.
+ReportPart PointsTable(const ReportedSweep& sweep);
 
 } // namespace etcdlab

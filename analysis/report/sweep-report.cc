@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/report/sweep-report.h"
 
-#include "analysis/report/point-tables.h"
 #include "analysis/report/sweep-charts.h"
-#include "analysis/study/sweep/metric-words.h"
 #include "analysis/study/sweep/run-row.h"
 #include "analysis/study/sweep/sweep-headline.h"
+#include "analysis/study/sweep/sweep-view.h"
 
 #include <algorithm>
 

@@ -31,10 +31,9 @@ foreach(file
         analysis/results/make-summary analysis/results/outcomes analysis/results/outcomes-json analysis/results/stale-reads
         analysis/results/traffic analysis/results/reference analysis/results/run-figures analysis/results/result-tables analysis/results/result-files analysis/results/statistics analysis/results/summary
         analysis/study/swarm/swarm-report analysis/results/targets analysis/results/text analysis/results/kubernetes-summary
-        analysis/study/sweep/design analysis/study/sweep/expression analysis/study/sweep/formula analysis/study/sweep/plan-range helper/scenario/plan-reader analysis/study/sweep/plan-value
-        analysis/study/advise/placements analysis/study/advise/choose-sites analysis/results/name-key analysis/results/interruptions
-        analysis/study/sweep/axes analysis/study/sweep/plan analysis/study/sweep/points analysis/study/sweep/idle-parameters
-        analysis/study/sweep/columns analysis/study/advise/site-names)
+        analysis/results/name-key analysis/results/interruptions analysis/study/advise/placements analysis/study/advise/choose-sites
+        analysis/study/sweep/axes analysis/study/sweep/columns analysis/study/sweep/expression analysis/study/sweep/formula
+        analysis/study/sweep/plan analysis/study/sweep/plan-value analysis/study/sweep/points)
     list(APPEND sources ${root}/${file}.cc)
 endforeach()
 add_library(etcdlab-readers OBJECT ${sources})

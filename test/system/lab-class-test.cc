@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // A class: it gets its labs from a list of names, and the table has each student right.
-#include "analysis/study/lab/handed-in.h"
+#include "analysis/study/lab/submission.h"
 #include "analysis/study/simulator/ns3-simulator.h"
 #include "model/base/table.h"
 #include "test/system/program-fixture.h"

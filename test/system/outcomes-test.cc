@@ -4,7 +4,7 @@
 #include "analysis/results/run-figures.h"
 #include "analysis/study/compare/comparison.h"
 #include "analysis/study/compare/paired-comparison.h"
-#include "analysis/study/simulator/run-random-world.h"
+#include "analysis/study/simulator/ns3-simulator.h"
 #include "analysis/study/swarm/random-world.h"
 #include "test/system/runs.h"
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Results are whole or not there, wherever they go.
-#include "analysis/study/sweep/database-place.h"
-#include "analysis/study/sweep/file-lock.h"
+#include "analysis/study/sweep/database-file.h"
 #include "model/base/file.h"
 #include "test/system/program-fixture.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The shipped plans say what the documents say they say.
 #include "analysis/study/simulator/ns3-simulator.h"
-#include "analysis/study/sweep/simulate-run.h"
+#include "analysis/study/sweep/sweep.h"
 #include "test/system/files.h"
 
 #include <gtest/gtest.h>

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab compare: compares scenarios or results.
-#include "analysis/app/cli/commands.h"
 #include "analysis/study/compare/compare.h"
+
+#include "analysis/app/cli/commands.h"
 #include "analysis/study/simulator/ns3-simulator.h"
-#include "analysis/study/trust/simulate-measured.h"
+#include "analysis/study/trust/observe.h"
 
 #include <iostream>
 #include <memory>

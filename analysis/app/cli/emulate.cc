@@ -4,7 +4,7 @@
 #include "analysis/real/emulate/emulate.h"
 #include "analysis/real/emulate/isolated-process.h"
 #include "analysis/real/emulate/machine-costs.h"
-#include "analysis/real/emulate/read-for-programs.h"
+#include "analysis/real/emulate/real-programs.h"
 #include "analysis/real/emulate/side-by-side.h"
 #include "analysis/report/run-text.h"
 #include "analysis/results/print-first.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab export: prints results in other tools' formats.
 #include "analysis/app/cli/commands.h"
-#include "analysis/real/emulate/haproxy.h"
+#include "analysis/real/emulate/real-proxies.h"
 #include "analysis/results/openmetrics-clock.h"
 #include "analysis/results/result-tables.h"
 #include "analysis/results/summary.h"

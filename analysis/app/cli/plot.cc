@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab plot: draws a sweep's results for print.
 #include "analysis/app/cli/commands.h"
-#include "analysis/output/draw-plot.h"
+#include "analysis/output/figure.h"
 #include "analysis/study/sweep/store.h"
 #include "analysis/study/sweep/sweep-plot.h"
 #include "model/base/errors.h"

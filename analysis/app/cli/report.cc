@@ -2,7 +2,7 @@
 // etcdlab report: writes results as an HTML page.
 #include "analysis/app/cli/commands.h"
 #include "analysis/app/server/report-film.h"
-#include "analysis/report/bars.h"
+#include "analysis/report/charts.h"
 #include "analysis/report/measured-report.h"
 #include "analysis/report/run-report.h"
 #include "analysis/report/sweep-report.h"
@@ -10,7 +10,7 @@
 #include "analysis/study/simulator/ns3-simulator.h"
 #include "analysis/study/simulator/run-logged.h"
 #include "analysis/study/sweep/store.h"
-#include "analysis/study/trust/simulate-measured.h"
+#include "analysis/study/trust/observe.h"
 
 #include <algorithm>
 #include <fstream>

@@ -8,8 +8,8 @@
 #include "analysis/study/simulator/ns3-simulator.h"
 #include "analysis/study/sweep/merge.h"
 #include "analysis/study/sweep/same-model.h"
-#include "analysis/study/sweep/simulate-run.h"
 #include "analysis/study/sweep/sweep-headline.h"
+#include "analysis/study/sweep/sweep.h"
 #include "analysis/study/sweep/table.h"
 #include "model/base/file.h"
 

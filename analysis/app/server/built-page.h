@@ -2,8 +2,8 @@
 // The page with an engine of its own: etcdlab.html among the shipped files.
 #pragma once
 
-#include "analysis/app/server/page-request.h"
 #include "analysis/app/server/page-scenario.h"
+#include "analysis/app/server/request.h"
 
 #include <string>
 

@@ -2,7 +2,7 @@
 #include "analysis/app/server/cluster-answers.h"
 
 #include "analysis/app/server/page-scenario.h"
-#include "analysis/app/server/question.h"
+#include "analysis/app/server/request.h"
 #include "analysis/closed-form/explain.h"
 #include "analysis/closed-form/message-sizes.h"
 #include "analysis/study/change/change.h"

@@ -2,8 +2,8 @@
 // Answers what the page of `etcdlab explore` asks. The page has the state: a scenario.
 #pragma once
 
-#include "analysis/app/server/page-request.h"
 #include "analysis/app/server/page-scenario.h"
+#include "analysis/app/server/request.h"
 
 #include <string>
 

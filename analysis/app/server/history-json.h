@@ -14,7 +14,7 @@ nlohmann::ordered_json HistoryJson(const LoggedRun& run);
 /// Whether the page takes a request for a write. Leases and compactions become entries, too.
 bool ToldAsWrite(const RequestRecord& request);
 
-/// Write the list of its `messages` (history-messages.cc).
+/// Write the list of its `messages`.
 void WriteHistoryMessages(JsonWriter& out, const LoggedRun& run);
 
 } // namespace etcdlab

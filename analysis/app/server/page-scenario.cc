@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/app/server/page-scenario.h"
 
-#include "analysis/app/server/question.h"
+#include "analysis/app/server/request.h"
 #include "analysis/output/html-page.h"
 #include "helper/scenario/document.h"
 #include "helper/scenario/layers.h"

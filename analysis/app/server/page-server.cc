@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/app/server/page-server.h"
 
-#include "analysis/app/server/page-token.h"
 #include "analysis/process/interruption.h"
 #include "model/base/errors.h"
+#include "model/base/file.h"
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
@@ -12,11 +12,13 @@
 #include <boost/beast/http.hpp>
 
 #include <csignal>
+#include <cstdlib>
 #include <exception>
 #include <fcntl.h>
 #include <iostream>
 #include <netinet/tcp.h>
 #include <poll.h>
+#include <random>
 #include <regex>
 #include <sys/prctl.h>
 #include <sys/resource.h>
@@ -30,6 +32,68 @@ namespace
 {
 
 namespace http = boost::beast::http;
+
+constexpr std::size_t TOKEN_LENGTH = 32;
+constexpr std::string_view TOKEN_DIGITS = "0123456789abcdef";
+
+std::string
+NewToken()
+{
+    std::random_device device; // the kernel's
+    std::string token;
+    while (token.size() < TOKEN_LENGTH)
+    {
+        token += TOKEN_DIGITS[device() % TOKEN_DIGITS.size()];
+    }
+    return token;
+}
+
+/// As the XDG Base Directory Specification has it; empty if there is none.
+std::filesystem::path
+StateDirectory()
+{
+    const auto named = [](const char* variable) {
+        const char* value = std::getenv(variable);
+        return std::filesystem::path(value != nullptr && value[0] == '/' ? value : "");
+    };
+    const auto state = named("XDG_STATE_HOME");
+    const auto home = named("HOME");
+    return !state.empty() ? state / "etcdlab" : home.empty() ? home : home / ".local/state/etcdlab";
+}
+
+/**
+ * A random token. That of a port which the user chose is kept for the next start, so that bookmarks
+ * work: in $XDG_STATE_HOME/etcdlab, where only he can read it. Where that fails, it is a new one.
+ *
+ * @param port 0: any free one
+ */
+std::string
+PageToken(std::uint16_t port)
+{
+    const auto directory = StateDirectory();
+    if (port == 0 || directory.empty())
+    {
+        return NewToken();
+    }
+    try
+    {
+        std::filesystem::create_directories(directory);
+        std::filesystem::permissions(directory, std::filesystem::perms::owner_all);
+        const auto file = directory / ("port-" + std::to_string(port));
+        auto token = std::filesystem::exists(file) ? ReadFile(file) : "";
+        if (token.size() != TOKEN_LENGTH || token.find_first_not_of(TOKEN_DIGITS) != token.npos)
+        {
+            token = NewToken();
+            WriteFileAtomically(file, token);
+        }
+        return token;
+    }
+    catch (const std::runtime_error&)
+    {
+        return NewToken();
+    }
+}
+
 using boost::asio::ip::tcp;
 using HttpRequest = http::request<http::string_body>;
 

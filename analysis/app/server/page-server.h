@@ -2,7 +2,7 @@
 // Serves a page and the questions that it asks, over HTTP.
 #pragma once
 
-#include "analysis/app/server/page-request.h"
+#include "analysis/app/server/request.h"
 
 #include <cstdint>
 #include <functional>

@@ -59,12 +59,13 @@ add_library(utf8proc OBJECT ${utf8proc}/utf8proc.c)
 
 # Of what people do with results, the page needs this. Where it begins to need more, the linker names that.
 set(studies ${ETCDLAB_STUDIES} ${ETCDLAB_ANALYSIS})
-list(FILTER studies INCLUDE REGEX "/(advise|change|compare|lab|ladder|app/server)/|/(html-page|run-text|run-headline|fault-words|run-logged|request-fates|report-assets)\\.cc$|\
-batch/task\\.cc$|sweep/(expression|formula|plan-range|plan-value)\\.cc$")
-string(JOIN "|" unused page-server page-token built-page report-film film-cut # they serve, or read files
-       advice-plan disk-silences false-elections timers advise-timers          # the page does not ask that
-       lab-directories lab-mistakes hand-out handed-in student-names editions  # for the directories of labs
-       advise compare class-[a-z]* simulate-[a-z]* message-order)              # they start processes
+string(JOIN "|" needed "(advise|change|compare|lab|ladder|app/server)/.*" batch/task html-page report-assets run-text run-headline
+       fault-words run-logged "sweep/(expression|formula|plan-value)")
+list(FILTER studies INCLUDE REGEX "/(${needed})\\.cc$")
+string(JOIN "|" unused page-server built-page report-film # they serve, or read files
+       spurious-elections timers advise-timers            # the page does not ask that
+       lab-directories lab-mistakes submission            # for the directories of labs
+       advise compare class-grades simulate-clients message-order) # they start processes
 list(FILTER studies EXCLUDE REGEX "/(${unused})\\.cc$")
 
 list(FILTER ETCDLAB_PURE EXCLUDE REGEX "/(worker-pool|subprocess)\\.cc$") # a browser has no processes

@@ -3,10 +3,10 @@
 
 #include "analysis/real/emulate/emulated-result.h"
 #include "analysis/real/emulate/process-faults.h"
+#include "analysis/real/emulate/real-api-client.h"
 #include "analysis/real/emulate/real-clients.h"
 #include "analysis/real/emulate/real-control-plane.h"
 #include "analysis/real/emulate/real-proxies.h"
-#include "analysis/real/emulate/real-releases.h"
 #include "analysis/real/emulate/stall-watch.h"
 #include "analysis/real/import/http-get.h"
 #include "analysis/results/text.h"

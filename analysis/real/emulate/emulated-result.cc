@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/real/emulate/emulated-result.h"
 
-#include "analysis/real/emulate/logged-requests.h"
+#include "analysis/real/emulate/member-log.h"
 #include "analysis/results/build-commit.h"
 #include "analysis/results/kubernetes-summary.h"
 #include "analysis/run/link-traffic.h"

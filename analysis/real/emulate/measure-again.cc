@@ -2,7 +2,7 @@
 #include "analysis/real/emulate/measure-again.h"
 
 #include "analysis/real/emulate/isolated-process.h"
-#include "analysis/real/emulate/read-for-programs.h"
+#include "analysis/real/emulate/real-programs.h"
 #include "analysis/results/summary.h"
 #include "analysis/results/text.h"
 #include "analysis/run/run-scenario.h"

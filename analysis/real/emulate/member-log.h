@@ -3,6 +3,7 @@
 #pragma once
 
 #include "model/base/units.h"
+#include "model/kubernetes/api/request-log.h"
 
 #include <chrono>
 #include <cstdint>
@@ -79,5 +80,17 @@ class MemberLog
     std::vector<LeaderNews> m_news;
     std::vector<AnsweredCall> m_calls;
 };
+
+/**
+ * What an API server has asked for. Its origin is "client" if one of these requests to the API server
+ * was about its key at that time, else "control plane".
+ *
+ * @param start of the call at the member, in the run's time
+ * @param trip from the API server to the member and back. The member does not see it, so it is added
+ */
+kube::EtcdRequest EtcdRequestOf(const AnsweredCall& call,
+                                Duration start,
+                                Duration trip,
+                                const std::vector<kube::ApiRequest>& asked);
 
 } // namespace etcdlab

@@ -3,14 +3,18 @@
 #pragma once
 
 #include "analysis/real/emulate/host.h"
+#include "analysis/results/run-result.h"
+#include "helper/scenario/scenario.h"
 #include "model/kubernetes/api/api-client.h"
 #include "model/kubernetes/api/request-log.h"
+#include "model/kubernetes/release/release-run.h"
 
 #include <cstdint>
 #include <functional>
 #include <map>
 #include <memory>
 #include <string>
+#include <vector>
 
 namespace etcdlab
 {
@@ -65,6 +69,31 @@ class RealApiClient : public kube::ApiClient
     kube::ResourceTypes m_types;
     std::map<std::uint64_t, std::unique_ptr<Exchange>> m_exchanges;
     std::uint64_t m_next = 0;
+};
+
+/// Their steps are those of a simulation: only their clients are real. It is called by ns-3's thread.
+class RealReleases
+{
+  public:
+    /// Both must outlive this object.
+    RealReleases(const Scenario& scenario,
+                 const std::map<std::string, std::unique_ptr<Host>>& hosts);
+
+    /// @param done called when all have ended, with what their clients have seen
+    void Begin(const std::function<void(KubernetesResult)>& done);
+
+    /// How many of their requests have ended.
+    std::size_t Requests() const
+    {
+        return m_log.ApiRequests().size();
+    }
+
+  private:
+    const Scenario& m_scenario;
+    const std::map<std::string, std::unique_ptr<Host>>& m_hosts;
+    kube::RequestLog m_log;
+    std::vector<std::unique_ptr<RealApiClient>> m_users; //!< one for each release
+    std::unique_ptr<kube::WorkloadRun> m_run;
 };
 
 } // namespace etcdlab

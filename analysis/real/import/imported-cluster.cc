@@ -1,15 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/real/import/imported-cluster.h"
 
-#include "analysis/real/import/cluster-members.h"
-#include "analysis/real/import/disk-syncs.h"
-#include "analysis/real/import/measured-figures.h"
 #include "analysis/real/import/peer-links.h"
-#include "analysis/real/import/ping-link.h"
 #include "analysis/real/import/three-digits.h"
+#include "analysis/real/import/tool-output.h"
 #include "analysis/results/text.h"
 #include "model/etcd/versions.h"
 #include "model/fault/fault-type.h"
+#include "model/storage/sync-times.h"
 
 #include <algorithm>
 #include <cmath>
@@ -22,6 +20,65 @@ namespace
 {
 
 using OrderedJson = nlohmann::ordered_json;
+
+/// The entries that a member applied meanwhile; 0 if its pages do not tell. What etcd calls a total is
+/// the applied index, which begins with the cluster. A single page tells something only if the process
+/// has made nearly all of them itself.
+double
+AppliedEntries(const ClusterEvidence::Member& member)
+{
+    const char* const index = "etcd_server_proposals_applied_total";
+    const double entries = member.during.Sum(index);
+    const double changes =
+        member.now.Sum("etcd_mvcc_put_total") + member.now.Sum("etcd_mvcc_delete_total");
+    constexpr double NEARLY_ALL = 0.8; // leases and compactions are entries, too
+    const bool sinceAnEarlierPage = entries != member.now.Sum(index);
+    return sinceAnEarlierPage || changes > NEARLY_ALL * entries ? entries : 0;
+}
+
+/// @param rate requests a second
+/// @param scenario the file of the imported scenario
+/// @return a reference file (results/reference.h); null: the pages show nothing of that kind
+nlohmann::ordered_json
+MeasuredFigures(const std::vector<ClusterEvidence::Member>& members,
+                double rate,
+                const std::string& scenario)
+{
+    auto figures = nlohmann::ordered_json::array();
+    constexpr int ALLOWED = 20;
+    if (rate > 0)
+    {
+        figures.push_back({{"shows", "requests a second"},
+                           {"metric", "throughput_per_s"},
+                           {"measured", rate},
+                           {"unit", "/s"},
+                           {"tolerance_percent", ALLOWED}});
+    }
+    for (const auto& member : members)
+    {
+        const double entries = AppliedEntries(member);
+        const double syncs = member.during.Sum("etcd_disk_wal_fsync_duration_seconds_count");
+        if (entries > 0 && syncs > 0)
+        {
+            figures.push_back({{"shows", "syncs of the log per entry, " + member.name},
+                               {"metric", "members." + member.name + ".wal_fsyncs"},
+                               {"per", "members." + member.name + ".applied_index"},
+                               {"measured", syncs / entries},
+                               {"unit", ""},
+                               {"tolerance_percent", ALLOWED}});
+        }
+    }
+    if (figures.empty())
+    {
+        return nullptr;
+    }
+    return {{"description", "What the members' pages showed."},
+            {"groups",
+             {{{"title", "The pages, and the simulation"},
+               {"text", "From " + TrimmedNumber(members.front().seconds, 1) + " s."},
+               {"scenario", scenario},
+               {"figures", figures}}}}};
+}
 
 /// The number, and "1 member" or "3 members".
 std::string
@@ -327,6 +384,63 @@ class Importer
 };
 
 } // namespace
+
+std::string
+SyncTimesOf(const ScrapedHistogram& histogram)
+{
+    constexpr double NS = 1e9;
+    double total = 0;
+    for (const auto& bucket : histogram.buckets)
+    {
+        total += bucket.second;
+    }
+    if (total <= 0 || !(histogram.buckets.front().first > 0) ||
+        std::isinf(histogram.buckets.front().first))
+    {
+        return ""; // no syncs, or a page without the buckets' bounds
+    }
+    std::vector<std::pair<double, Duration>> quantiles;
+    const auto at = [](double seconds) { return Duration(std::llround(seconds * NS)); };
+    double below = 0;
+    for (const auto& [bound, count] : histogram.buckets)
+    {
+        below += count / total;
+        const double last = quantiles.empty() ? 0 : quantiles.back().first;
+        // The rarest syncs are the longest, and decide about elections.
+        constexpr double LEAST = 0.001;
+        constexpr double RAREST = 1e-6;
+        const bool isFurther = below > last + LEAST || 1 - below < (1 - last) / 2;
+        if (isFurther && 1 - below > RAREST)
+        {
+            quantiles.emplace_back(below, at(bound));
+        }
+    }
+    const double quick = histogram.buckets.front().first;
+    const double share = histogram.buckets.front().second / total;
+    constexpr double MANY = 0.1;
+    if (share < MANY)
+    {
+        return quantiles.empty() ? "" : SyncTimesText(quantiles);
+    }
+    double low = quick / 100;
+    double high = quick;
+    quantiles.insert(quantiles.begin(), {share / 2, at(quick)});
+    for (int step = 0; step < 20; ++step)
+    {
+        const double median = std::sqrt(low * high);
+        quantiles.front().second = at(median);
+        const SyncTimes times(SyncTimesText(quantiles));
+        double sum = 0;
+        constexpr int SAMPLES = 1000;
+        for (int i = 0; i < SAMPLES; ++i)
+        {
+            sum += static_cast<double>(times.At((i + 0.5) / SAMPLES).count()) / NS;
+        }
+        (sum / SAMPLES > histogram.sum / histogram.count ? high : low) = median;
+    }
+    quantiles.front().second = ParseDuration(RoundedTime(high));
+    return SyncTimesText(quantiles);
+}
 
 ImportedCluster
 ImportCluster(const ClusterEvidence& evidence, const std::string& name)

@@ -14,6 +14,14 @@
 namespace etcdlab
 {
 
+/**
+ * Quantiles of a histogram, for `disk.sync_times`: its buckets' bounds. Most syncs of a quick disk are
+ * in the first bucket (below 1 ms); their median is what gives the measured mean.
+ *
+ * @return empty: there are no syncs, or the buckets have no bounds
+ */
+std::string SyncTimesOf(const ScrapedHistogram& histogram);
+
 /// What is known of a real or a planned cluster.
 struct ClusterEvidence
 {

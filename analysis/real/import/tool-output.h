@@ -4,6 +4,8 @@
 
 #include "model/base/units.h"
 
+#include <nlohmann/json.hpp>
+
 #include <optional>
 #include <string>
 #include <string_view>
@@ -31,5 +33,13 @@ struct PingResult
 /// What ping of Linux, BusyBox, macOS or Windows printed, in any language.
 /// @throws InputError if ping had no answer, or the text is not ping's
 PingResult ReadPing(std::string_view text, const std::string& origin);
+
+/**
+ * A link whose requests take as long as ping says, on average, and never longer than its slowest.
+ *
+ * Jitter is an extra delay of each packet, from zero to j. A request and its answer are bursts of two
+ * packets each, the later of which counts: they take 4/3 j more on average, with a deviation of j/3.
+ */
+nlohmann::ordered_json LinkOfPing(const PingResult& ping);
 
 } // namespace etcdlab

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "analysis/study/advise/advice.h"
+#include "analysis/study/advise/alternatives.h"
 #include "analysis/study/advise/rtt-matrix.h"
 
 #include <nlohmann/json.hpp>
@@ -16,5 +17,13 @@ nlohmann::ordered_json AdviceJson(const std::vector<Choice>& choices,
 
 /// {"sites", "rtt_ms", "warnings"}
 nlohmann::ordered_json RttMatrixJson(const RttMatrix& matrix);
+
+/// What the page and `etcdlab advise --json` have in common.
+/// @param choices those of `clusters`, in any order
+/// @param matrix none for a plan
+nlohmann::ordered_json WholeAdviceJson(std::vector<Choice> choices,
+                                       const std::vector<Alternative>& clusters,
+                                       const AdviceInput& input,
+                                       const std::optional<RttMatrix>& matrix);
 
 } // namespace etcdlab

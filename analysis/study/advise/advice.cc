@@ -3,8 +3,7 @@
 
 #include "analysis/results/mean-interval.h"
 #include "analysis/results/text.h"
-#include "analysis/study/advise/advice-remarks.h"
-#include "analysis/study/advise/leader-remarks.h"
+#include "analysis/study/advise/remarks.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,18 +1,22 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/advise/advise-timers.h"
 
-#include "analysis/output/draw-plot.h"
+#include "analysis/output/figure.h"
 #include "analysis/results/mean-interval.h"
 #include "analysis/results/print-first.h"
 #include "analysis/results/text.h"
 #include "analysis/study/advise/cluster.h"
+#include "analysis/study/batch/batch.h"
 #include "model/base/contains.h"
 #include "model/base/errors.h"
 #include "model/etcd/store/kv-store.h"
 #include "model/workload/workload.h"
 
+#include <algorithm>
 #include <iostream>
+#include <map>
 #include <random>
+#include <set>
 #include <variant>
 
 namespace etcdlab
@@ -20,6 +24,197 @@ namespace etcdlab
 
 namespace
 {
+
+using namespace std::chrono_literals;
+
+constexpr Duration WATCHED = 5000s;
+constexpr Duration LONGEST_TRIED = 10s; // half a minute without a leader is too long for anyone
+constexpr int LEAST_TICKS = 5;          // etcd accepts no less (embed/config.go: Validate)
+constexpr double GIVEN_UP = 30;         //!< seconds after which RunLeaderLoss gives up
+
+nlohmann::ordered_json
+ToJson(const std::vector<SilenceWatch>& watches)
+{
+    auto json = nlohmann::ordered_json::array();
+    for (const auto& watch : watches)
+    {
+        auto silences = nlohmann::ordered_json::array();
+        for (const auto& [length, weight] : watch.silences)
+        {
+            silences.push_back({length.count(), weight});
+        }
+        json.push_back({watch.observed.count(), silences});
+    }
+    return json;
+}
+
+std::vector<SilenceWatch>
+FromJson(const nlohmann::ordered_json& json)
+{
+    std::vector<SilenceWatch> watches;
+    for (const auto& each : json)
+    {
+        SilenceWatch watch{Duration(each[0].get<std::int64_t>()), {}};
+        for (const auto& silence : each[1])
+        {
+            watch.silences.push_back(
+                {Duration(silence[0].get<std::int64_t>()), silence[1].get<double>()});
+        }
+        watches.push_back(std::move(watch));
+    }
+    return watches;
+}
+
+std::vector<Duration>
+Heartbeats(const Scenario& scenario)
+{
+    const auto guide = TimersOf(scenario).heartbeat;
+    // etcd's flag takes whole milliseconds.
+    const Duration half = std::chrono::ceil<std::chrono::milliseconds>(guide / 2);
+    const std::set<Duration> all = {half, guide, 2 * guide, scenario.member.heartbeatInterval};
+    return {all.begin(), all.end()};
+}
+
+std::vector<TimerChoice>
+Choices(const Scenario& scenario)
+{
+    std::vector<TimerChoice> choices;
+    for (const auto heartbeat : Heartbeats(scenario))
+    {
+        std::set<Duration> elections;
+        for (const int ticks : {LEAST_TICKS, 7, 10, 15, 20, 30, 50})
+        {
+            elections.insert(ticks * heartbeat);
+        }
+        if (heartbeat == scenario.member.heartbeatInterval)
+        {
+            elections.insert(scenario.member.electionTimeout);
+        }
+        for (const auto election : elections)
+        {
+            if (election <= std::max(LONGEST_TRIED, scenario.member.electionTimeout))
+            {
+                choices.push_back({heartbeat, election, {}, {}});
+            }
+        }
+    }
+    return choices;
+}
+
+/// What is simulated, as numbered tasks, and what becomes of it.
+class TimerTasks
+{
+  public:
+    TimerTasks(Scenario scenario, std::size_t trials, const Simulator& simulator)
+        : m_simulator(simulator),
+          m_scenario(std::move(scenario)),
+          m_trials(trials),
+          m_leaders(m_scenario.topology.members),
+          m_heartbeats(Heartbeats(m_scenario)),
+          m_links(AnyLinkKeepsPackets(m_scenario) ? m_heartbeats.size() * m_leaders.size() : 0),
+          m_choices(Choices(m_scenario)),
+          m_watches(m_heartbeats.size() * m_leaders.size(),
+                    {std::vector<SilenceWatch>(m_leaders.size() - 1, {WATCHED, {}}), {}})
+    {
+    }
+
+    std::size_t Count() const
+    {
+        return m_links + m_leaders.size() + m_choices.size() * m_trials;
+    }
+
+    nlohmann::ordered_json Do(std::size_t task) const
+    {
+        auto scenario = m_scenario;
+        if (task < m_links)
+        {
+            scenario.leader = m_leaders[task % m_leaders.size()];
+            SetTimers(
+                scenario, m_heartbeats[task / m_leaders.size()], scenario.member.electionTimeout);
+            return ToJson(m_simulator.watchLinks(scenario, WATCHED));
+        }
+        task -= m_links;
+        if (task < m_leaders.size())
+        {
+            scenario.leader = m_leaders[task];
+            SetTimers(scenario, m_heartbeats.front(), scenario.member.electionTimeout);
+            return ToJson({m_simulator.watchLeader(scenario)});
+        }
+        task -= m_leaders.size();
+        return SecondsWithoutLeader(m_choices[task / m_trials], task % m_trials);
+    }
+
+    void Take(std::size_t task, const nlohmann::ordered_json& figures)
+    {
+        if (task < m_links)
+        {
+            m_watches[task].links = FromJson(figures);
+            return;
+        }
+        task -= m_links;
+        if (task < m_leaders.size())
+        {
+            for (std::size_t i = task; i < m_watches.size(); i += m_leaders.size())
+            {
+                m_watches[i].leader = FromJson(figures).front();
+            }
+            return;
+        }
+        task -= m_leaders.size();
+        m_choices[task / m_trials].leaderless.push_back(figures.get<double>());
+    }
+
+    /// When all tasks are done.
+    std::vector<TimerChoice> Result()
+    {
+        for (auto& choice : m_choices)
+        {
+            const auto heartbeat = static_cast<std::size_t>(
+                std::find(m_heartbeats.begin(), m_heartbeats.end(), choice.heartbeat) -
+                m_heartbeats.begin());
+            for (std::size_t leader = 0; leader < m_leaders.size(); ++leader)
+            {
+                const auto expected =
+                    ExpectFalseElections(m_watches[heartbeat * m_leaders.size() + leader],
+                                         {.heartbeat = choice.heartbeat,
+                                          .election = choice.election,
+                                          .preVote = m_scenario.member.PreVote(),
+                                          .members = m_leaders.size()});
+                const auto share = 1.0 / static_cast<double>(m_leaders.size());
+                choice.falseElections.expected += expected.expected * share;
+                choice.falseElections.atMost += expected.atMost * share;
+                choice.falseElections.atFirst += expected.atFirst * share;
+            }
+        }
+        return std::move(m_choices);
+    }
+
+  private:
+    double SecondsWithoutLeader(const TimerChoice& choice, std::size_t trial) const
+    {
+        auto scenario = m_scenario;
+        scenario.transport = "message";
+        scenario.leader = m_leaders[trial % m_leaders.size()];
+        SetTimers(scenario, choice.heartbeat, choice.election);
+        try
+        {
+            return ToSeconds(m_simulator.killLeader(scenario, trial + 1).toLeader);
+        }
+        catch (const RunError&)
+        {
+            return GIVEN_UP; // elections hardly ever succeed
+        }
+    }
+
+    const Simulator& m_simulator;
+    Scenario m_scenario;
+    std::size_t m_trials;
+    std::vector<std::string> m_leaders; //!< all members, in turn
+    std::vector<Duration> m_heartbeats; //!< ascending
+    std::size_t m_links;                //!< how many of the tasks watch links
+    std::vector<TimerChoice> m_choices;
+    std::vector<WatchedLeader> m_watches; //!< by heartbeat interval, then leader
+};
 
 /// Each choice as a point: fewer false elections to the left, sooner a new leader below.
 SweepPlot
@@ -76,6 +271,50 @@ WritesOf(const Scenario& scenario)
 }
 
 } // namespace
+
+void
+SetTimers(Scenario& scenario, Duration heartbeat, Duration election)
+{
+    const auto set = [&](MemberConfig& member) {
+        member.heartbeatInterval = heartbeat;
+        member.electionTimeout = election;
+    };
+    set(scenario.member);
+    for (auto& [name, member] : scenario.memberOverrides)
+    {
+        set(member);
+    }
+}
+
+bool
+AnyLinkKeepsPackets(const Scenario& scenario)
+{
+    const auto links = scenario.AllLinks();
+    return std::any_of(links.begin(), links.end(), [](const auto& link) {
+        return link.second.loss.value > 0 || link.second.jitter > Duration{0};
+    });
+}
+
+std::vector<TimerChoice>
+SimulateTimers(Scenario scenario, std::size_t trials, std::size_t jobs, const Simulator& simulator)
+{
+    scenario.proxy.reset();
+    scenario.kubernetes.reset();
+    scenario.prometheus.reset();
+    scenario.faults.clear();
+    scenario.randomFaults.reset();
+    TimerTasks tasks(std::move(scenario), trials, simulator);
+    RunBatch(
+        tasks.Count(),
+        {.jobs = jobs},
+        [&](std::size_t task) { return tasks.Do(task); },
+        [&](std::size_t task, const TaskOutcome& run) {
+            run.ThrowFailure("timers");
+            tasks.Take(task, run.value);
+            return true;
+        });
+    return tasks.Result();
+}
 
 void
 AdviseTimers(const std::string& name,

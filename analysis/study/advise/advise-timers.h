@@ -1,15 +1,39 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The part of `etcdlab advise` that finds timers.
+// Finds the heartbeat interval and election timeout of a cluster by simulation.
 #pragma once
 
-#include "analysis/study/advise/simulate-timers.h"
+#include "analysis/study/advise/spurious-elections.h"
+#include "analysis/study/advise/timers.h"
+#include "analysis/study/batch/simulator.h"
+#include "helper/scenario/scenario.h"
 
 #include <cstddef>
 #include <string>
+#include <vector>
 
 namespace etcdlab
 {
 
+/// Timers of all members.
+void SetTimers(Scenario& scenario, Duration heartbeat, Duration election);
+
+/// Whether any link has loss or jitter.
+bool AnyLinkKeepsPackets(const Scenario& scenario);
+
+/**
+ * Try heartbeat intervals around the longest round trip, and for each one election timeouts from 5
+ * to 50 intervals. The scenario's own timers are among them. All members lead in turn.
+ *
+ * @param scenario has at least three members, and a workload with a rate. Its faults are left out
+ * @param trials how often a leader dies with each choice
+ * @param jobs the number of simulations at a time
+ */
+std::vector<TimerChoice> SimulateTimers(Scenario scenario,
+                                        std::size_t trials,
+                                        std::size_t jobs,
+                                        const Simulator& simulator);
+
+/// The part of `etcdlab advise` that finds timers.
 struct TimersOptions
 {
     bool asked = false;

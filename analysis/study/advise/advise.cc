@@ -3,28 +3,74 @@
 
 #include "analysis/process/progress-line.h"
 #include "analysis/results/print-first.h"
-#include "analysis/study/advise/advice-plan.h"
-#include "analysis/study/advise/advice-remarks.h"
+#include "analysis/study/advise/advice-json.h"
 #include "analysis/study/advise/advice.h"
-#include "analysis/study/advise/early-answer.h"
+#include "analysis/study/advise/choice-trials.h"
+#include "analysis/study/advise/cluster.h"
 #include "analysis/study/advise/formula-choices.h"
 #include "analysis/study/advise/message-order.h"
-#include "analysis/study/advise/simulate-choices.h"
-#include "analysis/study/advise/whole-advice.h"
+#include "analysis/study/advise/remarks.h"
+#include "analysis/study/batch/simulator.h"
+#include "analysis/study/sweep/points.h"
+#include "helper/scenario/plan-reader.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/contains.h"
 #include "model/base/file.h"
 #include "model/base/nearest.h"
 #include "model/workload/request-record.h"
 
+#include <cstddef>
 #include <iostream>
 #include <unistd.h>
+#include <vector>
 
 namespace etcdlab
 {
 
 namespace
 {
+
+/**
+ * Simulate what NextSteps asks for, with the transport "message": clusters with every possible leader,
+ * and with the loss of each site that they can survive. When a site with members is lost, one of them
+ * leads. A terminal shows the progress.
+ *
+ * @param choices by formula, those of `alternatives`
+ * @param jobs the number of simulations at a time
+ */
+void
+SimulateChoices(std::vector<Choice>& choices,
+                const std::vector<Alternative>& alternatives,
+                const AdviceQuestion& question,
+                std::size_t jobs,
+                const Simulator& simulator)
+{
+    for (auto steps = NextSteps(choices, question); !steps.empty();
+         steps = NextSteps(choices, question))
+    {
+        std::vector<std::pair<std::size_t, ChoiceTrial>> tasks;
+        for (const auto& [i, part] : steps)
+        {
+            for (const auto& trial :
+                 BeginTrials(choices[i], part, alternatives[i].scenario, question))
+            {
+                tasks.emplace_back(i, trial);
+            }
+        }
+        RunBatch(
+            tasks.size(),
+            {.jobs = jobs, .title = "simulating"},
+            [&](std::size_t i) {
+                const auto& [choice, trial] = tasks[i];
+                return FiguresOfTrial(
+                    alternatives[choice].scenario, trial, question.operation, simulator);
+            },
+            [&](std::size_t i, const TaskOutcome& run) {
+                TakeTrial(choices[tasks[i].first], tasks[i].second, run);
+                return true;
+            });
+    }
+}
 
 Alternatives
 AlternativesOfPlan(const AdviseOptions& options)
@@ -172,6 +218,25 @@ ThrowFailuresOfChoices(const std::vector<Choice>& choices)
 }
 
 } // namespace
+
+SweepPlan
+ReadAdvicePlan(std::string_view text, const std::string& label)
+{
+    const auto document = ParseDocument(text, label);
+    const PlanReader root(document, "");
+    if (root.Has("topology") || root.Has("links") || root.Has("extends"))
+    {
+        throw InputError(label,
+                         "expected a plan of choices, found a scenario: etcdlab run simulates it, "
+                         "and etcdlab advise --timers finds its timers");
+    }
+    root.Known({"$schema", "description", "scenario", "settings", "axes", "derived", "where"});
+    SweepPlan plan;
+    plan.description = root.Has("description") ? root.Text("description") : "";
+    plan.scenario = root.ScenarioFile("scenario");
+    MakePoints(root, plan);
+    return plan;
+}
 
 void
 Advise(AdviseOptions& options, const Simulator& simulator)

@@ -6,11 +6,32 @@
 #include "analysis/study/advise/alternatives.h"
 #include "analysis/study/batch/batch.h"
 #include "analysis/study/compare/simulate-clients.h"
+#include "analysis/study/sweep/plan.h"
 
 #include <algorithm>
+#include <string>
+#include <string_view>
 
 namespace etcdlab
 {
+
+/**
+ * Read a plan:
+ *
+ *     {
+ *       "description": "…",
+ *       "scenario": "../baseline.json",
+ *       "settings": { "workload.count": 100 },
+ *       "axes": [{ "grid": { "leader": ["e1", "e2"] } }, { "variants": { "$route": { "direct": {}, "proxy": { … } } } }],
+ *       "derived": { … }, "where": "…"
+ *     }
+ *
+ * The choices are all combinations, as in a sweep: see ReadSweepPlan.
+ *
+ * @param label the file's name, for messages
+ * @throws InputError
+ */
+SweepPlan ReadAdvicePlan(std::string_view text, const std::string& label);
 
 struct AdviseOptions : AdviceInput
 {

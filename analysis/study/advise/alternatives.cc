@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/advise/alternatives.h"
 
-#include "analysis/study/advise/site-names.h"
+#include "analysis/study/advise/placements.h"
 #include "analysis/study/compare/client-ways.h"
 #include "helper/scenario/layers.h"
 #include "helper/scenario/read-scenario.h"

@@ -3,6 +3,8 @@
 
 #include "analysis/results/ending-early.h"
 #include "analysis/results/summary.h"
+#include "analysis/study/advise/verdicts.h"
+#include "model/base/contains.h"
 #include "model/base/errors.h"
 
 #include <algorithm>
@@ -14,6 +16,16 @@ namespace
 {
 
 using namespace std::chrono_literals;
+
+constexpr std::size_t BEST_FEW = 3;
+
+/// Whether it may turn out as good as the best. The formula has no queues, so it seldom says too much.
+bool
+IsNear(const Choice& choice, const Choice& best)
+{
+    return choice.Fatal() <= best.Fatal() &&
+           choice.Mean() <= (1 + 2 * AS_GOOD_WITHIN) * best.Mean();
+}
 
 /// The time between two requests of an API server.
 constexpr Duration PERIOD = 100ms;
@@ -172,6 +184,29 @@ BeginLossTrials(Choice& choice, const Scenario& scenario)
 }
 
 } // namespace
+
+std::vector<AdviceStep>
+NextSteps(std::vector<Choice> choices, const AdviceQuestion& question)
+{
+    Rank(choices);
+    std::vector<AdviceStep> leaders;
+    std::vector<AdviceStep> losses;
+    for (std::size_t rank = 0; rank < choices.size(); ++rank)
+    {
+        const auto& choice = choices[rank];
+        const bool failed = !choice.failure.empty();
+        const bool whole = question.all || rank < BEST_FEW || Contains(question.also, choice.name);
+        if (!choice.simulated && (whole || failed || IsNear(choice, choices.front())))
+        {
+            leaders.push_back({choice.alternative, AdviceStep::Part::LEADERS});
+        }
+        else if (whole && !failed && !choice.HasPauses())
+        {
+            losses.push_back({choice.alternative, AdviceStep::Part::LOSSES});
+        }
+    }
+    return leaders.empty() ? losses : leaders;
+}
 
 std::vector<ChoiceTrial>
 BeginTrials(Choice& choice,

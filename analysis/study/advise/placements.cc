@@ -3,14 +3,13 @@
 
 #include "analysis/study/advise/advice.h"
 #include "analysis/study/advise/choose-sites.h"
-#include "analysis/study/advise/site-names.h"
 #include "helper/topology/topology.h"
 #include "model/base/contains.h"
 
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
-#include <optional>
+#include <cctype>
 #include <set>
 #include <stdexcept>
 
@@ -19,6 +18,41 @@ namespace etcdlab
 
 namespace
 {
+
+/// The rule of helper/scenario/checks.cc. A table's names have no characters below the blank.
+bool
+SuitsScenarios(const std::string& name)
+{
+    constexpr std::size_t LONGEST = 63;
+    const auto isOuter = [](unsigned char c) { return std::isalnum(c) != 0 || c >= 0x80; };
+    return !name.empty() && name.size() <= LONGEST && isOuter(name.front()) &&
+           (isOuter(name.back()) || name.back() == ')') &&
+           name.find_first_of("\">\x7f") == name.npos;
+}
+
+/// What can stay of a name, with room for a number behind it.
+std::string
+AllowedPartOf(const std::string& name)
+{
+    std::string part;
+    for (const char c : name)
+    {
+        const bool continues = (static_cast<unsigned char>(c) & 0xc0) == 0x80; // RFC 3629
+        if (!continues && !SuitsScenarios(part + "room for 99"))
+        {
+            break;
+        }
+        if (SuitsScenarios(part + c + "x"))
+        {
+            part += c;
+        }
+    }
+    while (!part.empty() && !SuitsScenarios(part))
+    {
+        part.pop_back();
+    }
+    return part.empty() ? "site" : part;
+}
 
 /// "fra, ams x2"
 std::string
@@ -109,8 +143,8 @@ AddChoicesOfMasters(const RttMatrix& matrix,
     {
         others.with.reset();
     }
-    for (auto chosen : others.members == 0 ? std::vector<ChosenSites>{{}}
-                                           : ChooseSites(matrix, others))
+    for (auto chosen :
+         others.members == 0 ? std::vector<ChosenSites>{{}} : ChooseSites(matrix, others))
     {
         chosen.insert(chosen.end(), servers.begin(), servers.end());
         std::sort(chosen.begin(), chosen.end());
@@ -227,8 +261,9 @@ PlaceClusters(const RttMatrix& matrix, const PlacementQuestion& question)
     AddChoicesOfMasters(matrix, question, choices);
     if (choices.empty())
     {
-        throw std::invalid_argument("expected round-trip times between all sites of a cluster, found too "
-                                    "few for one: the API servers' sites need some, too");
+        throw std::invalid_argument(
+            "expected round-trip times between all sites of a cluster, found too "
+            "few for one: the API servers' sites need some, too");
     }
     std::vector<ClusterPlaces> placements;
     for (const auto& chosen : choices)
@@ -319,6 +354,25 @@ BestByRoundTrips(const RttMatrix& matrix,
 }
 
 } // namespace
+
+std::vector<std::string>
+SiteNamesInScenarios(std::vector<std::string> sites)
+{
+    for (auto& site : sites)
+    {
+        if (!SuitsScenarios(site))
+        {
+            const auto part = AllowedPartOf(site);
+            auto name = part;
+            for (int number = 2; Contains(sites, name); ++number)
+            {
+                name = part + " " + std::to_string(number);
+            }
+            site = name;
+        }
+    }
+    return sites;
+}
 
 std::vector<Placement>
 MakePlacements(const RttMatrix& matrix, const PlacementQuestion& question)

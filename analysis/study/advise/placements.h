@@ -13,6 +13,9 @@
 namespace etcdlab
 {
 
+/// A different name for each site. Most stay as they are; "Washington, D.C." loses its last point.
+std::vector<std::string> SiteNamesInScenarios(std::vector<std::string> sites);
+
 /// What has to go on working.
 enum class Survives
 {
@@ -29,7 +32,7 @@ struct PlacementQuestion
     /// The API servers' sites. Empty: one beside each member.
     std::vector<std::size_t> apiServers = {};
     Survives survives = Survives::SITE;
-    double pricePerGb = 0; //!< of traffic between sites, US dollars; 0: not known
+    double pricePerGb = 0;   //!< of traffic between sites, US dollars; 0: not known
     std::size_t most = 1000; //!< placements to make
     /// "stacked": each API server runs on a member's node, and uses that member. "external": they
     /// have nodes of their own, and use all members. Empty: what such a cluster does, see MakePlacements

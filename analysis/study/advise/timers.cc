@@ -3,7 +3,7 @@
 
 #include "analysis/results/mean-interval.h"
 #include "analysis/results/text.h"
-#include "analysis/study/advise/ready-to-type.h"
+#include "analysis/study/advise/shell-commands.h"
 
 #include <algorithm>
 #include <cmath>

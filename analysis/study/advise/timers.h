@@ -2,7 +2,7 @@
 // Which heartbeat interval and election timeout suit a cluster.
 #pragma once
 
-#include "analysis/study/advise/false-elections.h"
+#include "analysis/study/advise/spurious-elections.h"
 #include "model/base/units.h"
 
 #include <nlohmann/json.hpp>

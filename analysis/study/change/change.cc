@@ -2,14 +2,130 @@
 #include "analysis/study/change/change.h"
 
 #include "analysis/study/change/rules.h"
-#include "analysis/study/change/scenario-text.h"
 #include "model/base/contains.h"
+#include "model/base/units.h"
+
+#include <nlohmann/json.hpp>
+
+#include <algorithm>
+#include <map>
 
 namespace etcdlab
 {
 
 namespace
 {
+
+/// The place of a key in its object. Keys that are not listed come last, by the alphabet.
+std::ptrdiff_t
+RankOfScenarioKey(const std::string& key)
+{
+    static const std::vector<std::string> order = {"name",
+                                                   "description",
+                                                   "seed",
+                                                   "accounting",
+                                                   "transport",
+                                                   "topology",
+                                                   "prometheus",
+                                                   "proxy",
+                                                   "links",
+                                                   "default_link",
+                                                   "leader",
+                                                   "member",
+                                                   "member_overrides",
+                                                   "client",
+                                                   "workload",
+                                                   "kubernetes",
+                                                   "faults",
+                                                   "do",
+                                                   "at",
+                                                   "since",
+                                                   "type",
+                                                   "target",
+                                                   "groups",
+                                                   "link",
+                                                   "members",
+                                                   "joining",
+                                                   "version",
+                                                   "profile",
+                                                   "rtt",
+                                                   "delay",
+                                                   "return_delay"};
+    return std::find(order.begin(), order.end(), key) - order.begin();
+}
+
+std::string
+ReadableValue(const nlohmann::json& value, const std::string& indent)
+{
+    if (!value.is_structured() || value.empty())
+    {
+        return value.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+    }
+    const bool object = value.is_object();
+    std::multimap<std::ptrdiff_t, std::string> items;
+    for (const auto& [key, item] : value.items())
+    {
+        items.emplace(object ? RankOfScenarioKey(key) : 0,
+                      (object ? ReadableValue(key, "") + ": " : "") +
+                          ReadableValue(item, indent + "  "));
+    }
+    const auto joined = [&items](const std::string& gap) {
+        std::string text;
+        for (const auto& item : items)
+        {
+            text += (text.empty() ? "" : "," + gap) + item.second;
+        }
+        return text;
+    };
+    constexpr std::size_t LONGEST_LINE = 84;
+    if (const auto line = joined(" "); !indent.empty() && line.size() <= LONGEST_LINE)
+    {
+        return object ? "{ " + line + " }" : "[" + line + "]";
+    }
+    const auto gap = "\n  " + indent;
+    return (object ? "{" : "[") + gap + joined(gap) + "\n" + indent + (object ? "}" : "]");
+}
+
+void
+SayAsRoundTrip(nlohmann::json& link)
+{
+    if (link.contains("delay") && !link.contains("return_delay"))
+    {
+        link["rtt"] = Format(2 * ParseDuration(link["delay"].get<std::string>()));
+        link.erase("delay");
+    }
+}
+
+/// The text of a valid scenario: keys in the usual order, round trips as `rtt`, and on one line
+/// whatever fits there. @param written see ScenarioDraft::Written
+std::string
+ReadableScenario(nlohmann::json written)
+{
+    if (written.contains("default_link"))
+    {
+        SayAsRoundTrip(written["default_link"]);
+    }
+    for (auto& link : written["links"])
+    {
+        SayAsRoundTrip(link);
+    }
+    for (auto& fault : written["faults"])
+    {
+        if (fault.value("since", "") == "load")
+        {
+            fault.erase("since");
+        }
+    }
+    for (const char* key :
+         {"topology", "links", "member", "member_overrides", "client", "workload", "faults"})
+    {
+        if (written[key].empty())
+        {
+            written.erase(key);
+        }
+    }
+    return ReadableValue(written, "") + "\n";
+}
 
 struct ChangeRule
 {

@@ -1,16 +1,26 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/lab/lab-directories.h"
 
+#include "analysis/results/name-key.h"
 #include "analysis/results/text.h"
-#include "analysis/study/lab/class-marks.h"
-#include "analysis/study/lab/editions.h"
-#include "analysis/study/lab/handed-in.h"
+#include "analysis/study/lab/class-grades.h"
+#include "analysis/study/lab/lab-mistakes.h"
+#include "analysis/study/lab/labs.h"
+#include "analysis/study/lab/submission.h"
 #include "analysis/study/lab/typed-answers.h"
+#include "helper/scenario/document.h"
+#include "helper/scenario/older-defaults.h"
+#include "model/base/contains.h"
 #include "model/base/errors.h"
+#include "model/base/file.h"
+#include "model/base/table.h"
+#include "model/base/versions.h"
 
-#include <cerrno> // program_invocation_name
+#include <algorithm>
+#include <cerrno>
 #include <fstream>
 #include <iostream>
+#include <map>
 
 namespace etcdlab
 {
@@ -19,6 +29,122 @@ namespace
 {
 
 namespace fs = std::filesystem;
+
+/// File names have 255 bytes, and the page adds to a name.
+constexpr std::size_t LONGEST_NAME = 200;
+
+std::vector<std::size_t>
+ColumnsOfNames(const TableRow& header)
+{
+    const std::vector<std::string> headings = {"name",
+                                               "names",
+                                               "student",
+                                               "students",
+                                               "full name",
+                                               "first name",
+                                               "last name",
+                                               "given name",
+                                               "family name",
+                                               "surname"};
+    std::vector<std::size_t> columns;
+    for (std::size_t i = 0; i < header.cells.size(); ++i)
+    {
+        if (Contains(headings, NameKey(header.cells[i])))
+        {
+            columns.push_back(i);
+        }
+    }
+    return columns;
+}
+
+/// @param columns empty: all
+std::string
+NameInRow(const TableRow& row, const std::vector<std::size_t>& columns)
+{
+    std::string name;
+    for (std::size_t i = 0; i < row.cells.size(); ++i)
+    {
+        if ((columns.empty() || std::count(columns.begin(), columns.end(), i) > 0) &&
+            !row.cells[i].empty())
+        {
+            name += (name.empty() ? "" : " ") + row.cells[i];
+        }
+    }
+    return name;
+}
+
+/// On Linux, macOS and Windows. Browsers change other names when they save a file.
+bool
+IsFileName(const std::string& name)
+{
+    return !name.starts_with('.') && name.size() <= LONGEST_NAME &&
+           name.find_first_of("/\\:*?\"<>|") == std::string::npos &&
+           std::none_of(name.begin(), name.end(), [](unsigned char c) { return c < ' '; });
+}
+
+bool
+HasWork(const std::filesystem::path& directory)
+{
+    return exists(directory) && (!is_directory(directory) || !is_empty(directory));
+}
+
+void
+HandOut(const LabOptions& options, const Lab& lab)
+{
+    const auto directory = options.WorkDirectory(lab);
+    const auto program = ShellWord(program_invocation_name);
+    const auto run = program + " run " + ShellWord(directory / "scenario.json") + " --out " +
+                     ShellWord(directory / "results");
+    StudentsLab own(lab, DrawnFrom(options.student, options.word), options.simulator);
+    auto files =
+        own.Files({.program = program, .run = run, .check = options.Command("check", lab)});
+    const auto owner =
+        OwnerJson({options.student, options.exam, SealOf(lab, options.student, options.word)});
+    if (!options.student.empty() || options.exam)
+    {
+        files["student.json"] = owner.dump(2) + "\n";
+    }
+    if (options.page)
+    {
+        auto task = PageTask(lab, own.Values());
+        task["hand_in"] = owner;
+        task["hand_in"]["release"] = ETCDLAB_VERSION;
+        task["marked"] = !options.exam && options.labs.empty(); // the page has the shipped labs
+        files["lab.html"] = options.page(own.Given(), task);
+    }
+    create_directories(directory);
+    for (const auto& [name, text] : files)
+    {
+        WriteFileAtomically(directory / name, text);
+    }
+}
+
+/// Directories with work in them stay, so the list may grow.
+void
+HandOutToClass(const LabOptions& options, const Lab& lab)
+{
+    const auto names = ReadStudentNames(options.names);
+    const auto all = options.WorkDirectory(lab);
+    std::size_t made = 0;
+    for (const auto& name : names)
+    {
+        auto own = options;
+        own.student = name;
+        own.directory = all / name;
+        if (!HasWork(own.directory))
+        {
+            HandOut(own, lab);
+            ++made;
+        }
+    }
+    auto check = options;
+    check.directory.clear();
+    std::cout << lab.title << "\n"
+              << made << " of " << names.size() << " students have a new directory in "
+              << all.string() << (made < names.size() ? "; the others keep theirs" : "")
+              << "\nTo mark them: " << check.Command("check", lab) << " --all " << ShellWord(all)
+              << (options.word.empty() ? "" : " --word YOUR-WORD") << "\n";
+}
 
 /// In an exam: what is there, and not whether it is right.
 void
@@ -115,6 +241,120 @@ CheckOne(const LabOptions& options, const Lab& today)
 }
 
 } // namespace
+
+std::string
+ReleaseOfWork(const std::filesystem::path& directory)
+{
+    using Pointer = nlohmann::json::json_pointer;
+    try
+    {
+        const auto given = ParseDocument(ReadInputFile(directory / "given.json"), "").value;
+        if (given.contains("defaults") && given["defaults"].is_string())
+        {
+            const auto named = given["defaults"].get<std::string>();
+            return ReleaseIn(named) ? named : ETCDLAB_VERSION;
+        }
+        // Before 0.5.0 it names no release. Processors have had profiles since 0.4.0.
+        if (given.contains(Pointer("/member/cpu/cores")))
+        {
+            return given.contains(Pointer("/member/cpu/profile")) ? "0.4.0" : "0.1.0";
+        }
+    }
+    catch (const InputError&)
+    {
+        // The marks name what is wrong with the file, if they need it.
+    }
+    return ETCDLAB_VERSION;
+}
+
+Lab
+LabOfRelease(const std::filesystem::path& labs, const Lab& lab, const std::string& release)
+{
+    std::map<Release, std::filesystem::path> editions;
+    for (const auto& entry : std::filesystem::directory_iterator(LabsDirectory(labs)))
+    {
+        const auto last = ReleaseIn(entry.path().filename().string());
+        const auto file = entry.path() / lab.name / "lab.json";
+        if (last && std::filesystem::exists(file))
+        {
+            editions[*last] = file;
+        }
+    }
+    const auto handedOutBy = ReleaseIn(release).value();
+    const auto edition = editions.lower_bound(handedOutBy);
+    auto handedOut =
+        edition == editions.end() ? lab : ReadLab(ReadInputFile(edition->second), edition->second);
+    handedOut.settings = SettingsOfRelease(release);
+    handedOut.countsFailures = handedOutBy >= Release{0, 4, 0};
+    return handedOut;
+}
+
+std::vector<std::string>
+ReadStudentNames(const std::filesystem::path& file)
+{
+    auto rows = ReadTable(ReadInputFile(file), file.string());
+    std::erase_if(rows, [](const TableRow& row) {
+        return row.At(0).starts_with('#') || row.At(0).starts_with("sep=") ||
+               row.At(0).starts_with("```");
+    });
+    const auto header = std::find_if(
+        rows.begin(), rows.end(), [](const TableRow& row) { return !ColumnsOfNames(row).empty(); });
+    const auto columns =
+        header == rows.end() ? std::vector<std::size_t>() : ColumnsOfNames(*header);
+    std::vector<std::string> names;
+    std::map<std::string, std::size_t> lines;
+    for (auto row = columns.empty() ? rows.begin() : header + 1; row != rows.end(); ++row)
+    {
+        const auto name = NameInRow(*row, columns);
+        const auto place = file.string() + ":" + std::to_string(row->line) + ": ";
+        if (name.empty() || !IsFileName(name))
+        {
+            throw InputError(place + "expected a name that a directory can have, found " +
+                             Quoted(name));
+        }
+        if (const auto [first, added] = lines.emplace(NameKey(name), row->line); !added)
+        {
+            throw InputError(place + "expected each name once, found " + Quoted(name) +
+                             " in line " + std::to_string(first->second) + ", too");
+        }
+        names.push_back(name);
+    }
+    if (names.empty())
+    {
+        throw InputError(file.string(), Mismatch("a name in each line", "none"));
+    }
+    return names;
+}
+
+void
+StartLab(const LabOptions& options)
+{
+    const auto labs = ReadLabs(options.labs);
+    auto lab = FindLab(labs, options.lab);
+    RefuseMistakes(lab, labs);
+    if (options.exam)
+    {
+        lab.hints.clear();
+    }
+    if (options.exam && options.word.empty())
+    {
+        std::cerr << "etcdlab: warning: without --word, students can mark this exam themselves\n";
+    }
+    if (!options.names.empty())
+    {
+        HandOutToClass(options, lab);
+        return;
+    }
+    const auto directory = options.WorkDirectory(lab);
+    if (HasWork(directory))
+    {
+        throw InputError(directory.string(),
+                         Mismatch("a new or an empty directory", "one with work in it"));
+    }
+    HandOut(options, lab);
+    std::cout << lab.title << "\nThe task is in "
+              << (directory / (options.page ? "lab.html" : "README.md")).string() << "\n";
+}
 
 fs::path
 LabOptions::WorkDirectory(const Lab& of) const

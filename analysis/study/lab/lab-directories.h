@@ -1,15 +1,36 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// What `etcdlab lab` does: hands labs out (hand-out.cc), and marks one student's work or a class'.
+// What `etcdlab lab` does: assigns labs, and grades the work of one student or of a class.
 #pragma once
 
 #include "analysis/study/batch/simulator.h"
 #include "analysis/study/lab/lab.h"
 
+#include <filesystem>
 #include <functional>
 #include <string>
+#include <vector>
 
 namespace etcdlab
 {
+
+/// The release that handed out a student's directory; this one if the directory does not tell.
+std::string ReleaseOfWork(const std::filesystem::path& directory);
+
+/**
+ * A lab as a release handed it out. A directory of labs may have folders with a release's number.
+ * Such a folder keeps the labs of that release, and of those before it, that have changed since.
+ *
+ * @param labs as for ReadLabs
+ */
+Lab LabOfRelease(const std::filesystem::path& labs, const Lab& lab, const std::string& release);
+
+/**
+ * Read a name from each line of a file. Below a header, only its columns with names count. The
+ * cells of a line are joined by blanks.
+ *
+ * @throws InputError for a name that is there twice, or that no directory can have
+ */
+std::vector<std::string> ReadStudentNames(const std::filesystem::path& file);
 
 struct LabOptions
 {

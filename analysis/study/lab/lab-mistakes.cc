@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/lab/lab-mistakes.h"
 
-#include "analysis/study/lab/topics.h"
+#include "analysis/study/lab/lab-task.h"
 #include "analysis/study/sweep/possible-figures.h"
 #include "helper/scenario/document.h"
 #include "helper/scenario/layers.h"

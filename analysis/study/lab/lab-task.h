@@ -4,8 +4,21 @@
 
 #include "analysis/study/lab/lab.h"
 
+#include <nlohmann/json.hpp>
+
+#include <string>
+#include <vector>
+
 namespace etcdlab
 {
+
+/// All topics, as the page takes them (explore/page/lessons/topics.ts).
+nlohmann::ordered_json ReadTopics();
+
+std::vector<std::string> TopicNames();
+
+/// Some topics as Markdown, in the order of the course.
+std::string TopicsText(const std::vector<std::string>& names);
 
 /// The commands in a lab's texts. They work in the directory from which the lab was started.
 struct LabCommands

@@ -95,7 +95,7 @@ struct Lab
     std::string title;
     std::string goal;
     std::uint64_t minutes = 0;        //!< 0: unknown
-    std::vector<std::string> topics;  //!< what one must know before (topics.h)
+    std::vector<std::string> topics;  //!< what one must know before (ReadTopics)
     std::vector<std::string> follows; //!< the labs that come before
     std::string afterwards;           //!< what one will know
     std::vector<LabText> text;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/lab/lab.h"
-#include "analysis/study/sweep/plan-range.h"
+#include "analysis/study/sweep/plan-value.h"
 #include "helper/scenario/plan-reader.h"
 #include "model/base/from-chars.h"
 

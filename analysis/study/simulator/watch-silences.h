@@ -2,7 +2,7 @@
 // Watches how long followers hear nothing of a leader that lives.
 #pragma once
 
-#include "analysis/study/advise/false-elections.h"
+#include "analysis/study/advise/spurious-elections.h"
 #include "helper/scenario/scenario.h"
 
 #include <vector>

@@ -2,10 +2,13 @@
 // Values of a sweep's parameters: numbers, quantities with units, texts.
 #pragma once
 
+#include "helper/scenario/plan-reader.h"
+
 #include <nlohmann/json.hpp>
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace etcdlab
 {
@@ -58,5 +61,26 @@ nlohmann::json CellOf(const PlanValue& value);
 /// needs no quotes, and ends with the cell's unit: "links.api-e1.rtt" becomes
 /// "links_api_e1_rtt_ms", "$asymmetry" becomes "asymmetry".
 std::string ColumnName(std::string_view parameter, PlanValue::Kind kind);
+
+struct PlanRange
+{
+    std::vector<PlanValue> values; //!< the possible values; empty: all from low to high
+    PlanValue low;
+    PlanValue high;
+    bool logarithmic = false;
+    bool whole = false; //!< only whole numbers, each equally likely
+    double step = 0;    //!< see SettingStep
+
+    /// @param u from 0 to 1; 1 itself only for ranges
+    PlanValue At(double u) const;
+};
+
+/// Read the values of a parameter in a grid or a zip: a list, or {"from", "to", "count", "scale"}.
+/// @throws InputError
+std::vector<PlanValue> ReadValues(const PlanReader& reader, const std::string& key);
+
+/// Read the values of a parameter that is sampled: a list, or {"from", "to", "scale", "whole"}.
+/// @throws InputError
+PlanRange ReadRange(const PlanReader& reader, const std::string& key);
 
 } // namespace etcdlab

@@ -4,8 +4,7 @@
 #include "analysis/output/checksum.h"
 #include "analysis/study/sweep/columns.h"
 #include "analysis/study/sweep/run-row.h"
-#include "analysis/study/sweep/stored-design.h"
-#include "analysis/study/sweep/sweep-origin.h"
+#include "analysis/study/sweep/stored-sweep.h"
 #include "analysis/study/sweep/sweep-tables.h"
 #include "helper/scenario/read-scenario.h"
 

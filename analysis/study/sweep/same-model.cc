@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/sweep/same-model.h"
 
-#include "analysis/study/sweep/sweep-origin.h"
 #include "analysis/study/sweep/sweep-tables.h"
 #include "model/base/errors.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/sweep/sqlite.h"
 
-#include "analysis/study/sweep/database-place.h"
+#include "analysis/study/sweep/database-file.h"
 
 #include <fstream>
 #include <sqlite3.h>

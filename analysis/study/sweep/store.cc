@@ -3,8 +3,7 @@
 
 #include "analysis/results/build-commit.h"
 #include "analysis/study/sweep/columns.h"
-#include "analysis/study/sweep/database-place.h"
-#include "analysis/study/sweep/sweep-origin.h"
+#include "analysis/study/sweep/database-file.h"
 #include "analysis/study/sweep/sweep-tables.h"
 #include "model/base/contains.h"
 #include "model/base/errors.h"

@@ -2,7 +2,7 @@
 // Stores the results of sweeps in SQLite databases.
 #pragma once
 
-#include "analysis/study/sweep/file-lock.h"
+#include "analysis/study/sweep/database-file.h"
 #include "analysis/study/sweep/plan.h"
 #include "analysis/study/sweep/regrow.h"
 #include "analysis/study/sweep/reported-sweep.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/sweep/sweep-headline.h"
 
-#include "analysis/study/sweep/metric-words.h"
+#include "analysis/study/sweep/sweep-view.h"
 
 #include <algorithm>
 #include <cmath>

@@ -2,7 +2,7 @@
 // Chooses what a figure for print shows of a sweep's results.
 #pragma once
 
-#include "analysis/output/draw-plot.h"
+#include "analysis/output/figure.h"
 #include "analysis/study/sweep/reported-sweep.h"
 
 namespace etcdlab

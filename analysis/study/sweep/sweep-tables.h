@@ -5,6 +5,7 @@
 #include "analysis/study/sweep/plan.h"
 #include "analysis/study/sweep/sqlite.h"
 
+#include <filesystem>
 #include <string>
 #include <vector>
 
@@ -16,7 +17,7 @@ namespace etcdlab
  *
  * | table | what |
  * |---|---|
- * | sweep | by key what the rows depend on (sweep-origin.h), and the metrics' paths by name (JSON) |
+ * | sweep | by key what the rows depend on (NotePlan), and the metrics' paths by name (JSON) |
  * | runs | a row for each run that has ended |
  * | kept | result files of runs, as the plan's `keep` asks for |
  * | empty_cells | why an ok run has no value of a metric: `status` is ok if the run does not have the figure, else how the repetition ended that was to supply it |
@@ -60,5 +61,21 @@ std::vector<std::string> StoredColumns(const Database& database);
 
 /// The metrics that it has, likewise. @throws InputError if the file's list of them is damaged
 std::vector<SweepMetric> StoredMetrics(const Database& database);
+
+/// Whether a file has runs. Changes nothing.
+/// @throws InputError if it is no SQLite database, or has something else
+bool HasRuns(const Database& database, const std::filesystem::path& path);
+
+/// @param scenario the text of the scenario that all points change; empty: it is not known
+void NotePlan(const Database& database, const SweepPlan& plan, const std::string& scenario);
+
+/// "0.5.0 (commit 1a2b3c4d5e6f)", or "0.4.0"
+std::string BuildOf(const Database& database);
+std::string ThisBuild();
+
+/// This build makes the runs from now on. The one before becomes an earlier one.
+void NoteThisBuild(const Database& database);
+
+void NoteEarlierBuild(const Database& database, const std::string& build);
 
 } // namespace etcdlab

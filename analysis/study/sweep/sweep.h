@@ -2,6 +2,7 @@
 // Runs a sweep in processes of its own, with the results in a file.
 #pragma once
 
+#include "analysis/study/batch/simulator.h"
 #include "analysis/study/sweep/plan.h"
 #include "analysis/study/sweep/run-row.h"
 #include "analysis/study/sweep/store.h"
@@ -89,5 +90,8 @@ void RunAgain(const Sweep& sweep,
 
 /// Do one run in its own process, with the plan's limits.
 RunRow RunOnce(const Sweep& sweep, RunKey run, const SweepSimulation& simulate);
+
+/// Makes the row of a run with this simulator.
+SweepSimulation SimulationOfRuns(const Simulator& simulator);
 
 } // namespace etcdlab

@@ -5,8 +5,10 @@
 #include "analysis/results/reference.h"
 #include "analysis/study/batch/run-cache.h"
 #include "analysis/study/batch/simulator.h"
+#include "analysis/study/compare/measured-cluster.h"
 
 #include <cstdint>
+#include <filesystem>
 #include <string>
 #include <vector>
 
@@ -49,5 +51,9 @@ class Observatory
 
 /// The page "How far to trust it", of the shipped reference files.
 std::string ObservedTrustPage(Observatory observatory);
+
+/// @param path CLUSTER.measured.json, as `import` writes it
+/// @throws InputError, RunError
+MeasuredCluster SimulateMeasured(const std::filesystem::path& path, const Simulator& simulator);
 
 } // namespace etcdlab

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Quoted text reaches the real shell and the real gnuplot as it was, and never runs.
-#include "analysis/output/draw-plot.h"
+#include "analysis/output/figure.h"
 #include "analysis/output/quoting.h"
 #include "analysis/process/subprocess.h"
 #include "analysis/results/text.h"

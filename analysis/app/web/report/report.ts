@@ -67,7 +67,7 @@ export interface Bars {
   }[];
 }
 
-/** Series over a number (chart.h). */
+/** Series over a number (charts.h). */
 export interface Lines {
   kind: "lines" | "steps" | "points" | "areas";
   title: string;

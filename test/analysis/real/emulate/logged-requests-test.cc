@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/real/emulate/logged-requests.h"
+#include "analysis/real/emulate/member-log.h"
 
 #include <gtest/gtest.h>
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Round trips between members, out of what their probers noted.
 #include "analysis/real/import/peer-links.h"
-#include "analysis/real/import/peer-round-trips.h"
 #include "test/analysis/real/import/pages.h"
 
 #include <gtest/gtest.h>

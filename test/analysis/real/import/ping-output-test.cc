@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // What ping prints, on any system and in any language.
-#include "analysis/real/import/ping-link.h"
+#include "analysis/real/import/tool-output.h"
 #include "helper/scenario/document.h"
 #include "test/thrown.h"
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Advice: who is simulated, and what follows from it.
 #include "analysis/study/advise/advice-json.h"
-#include "analysis/study/advise/advice-plan.h"
 #include "analysis/study/advise/advice.h"
-#include "analysis/study/advise/early-answer.h"
+#include "analysis/study/advise/advise.h"
+#include "analysis/study/advise/choice-trials.h"
 #include "analysis/study/advise/message-order.h"
-#include "analysis/study/advise/next-steps.h"
+#include "analysis/study/advise/remarks.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/errors.h"
 
@@ -108,14 +108,13 @@ TEST(Advice, TwoSitesAreToldWhatAThirdWouldChange)
 {
     const auto text = AdviceText(
         {MakeChoice("a x2, b", {9, 9}, "2 of 3 members")}, {.sites = 2, .replications = 2}, 1);
-    EXPECT_EQ(FirstLine(text),
-              "Best is a x2, b: a put takes 9.0 ms, and writes stop while a is lost, which has 2 of "
-              "3 members.");
+    EXPECT_EQ(
+        FirstLine(text),
+        "Best is a x2, b: a put takes 9.0 ms, and writes stop while a is lost, which has 2 of "
+        "3 members.");
     EXPECT_NE(text.find("A third site changes that"), std::string::npos) << text;
-    EXPECT_NE(
-        text.find(
-            "Writes that only a had are lost.\nTry it: etcdlab run two-sites\n"),
-        std::string::npos)
+    EXPECT_NE(text.find("Writes that only a had are lost.\nTry it: etcdlab run two-sites\n"),
+              std::string::npos)
         << text;
 }
 

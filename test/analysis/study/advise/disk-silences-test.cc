@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/study/advise/disk-silences.h"
+#include "analysis/study/advise/spurious-elections.h"
 #include "model/storage/disk-profile.h"
 
 #include <gtest/gtest.h>

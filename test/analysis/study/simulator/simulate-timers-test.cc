@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Where false elections are so frequent that they can be counted, as many happen as silences promise.
 #include "analysis/run/leader-history.h"
-#include "analysis/study/simulator/leadership.h"
+#include "analysis/study/simulator/ns3-simulator.h"
 #include "analysis/study/simulator/watch-silences.h"
 #include "helper/scenario/read-scenario.h"
 

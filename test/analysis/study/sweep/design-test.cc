@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Designs of experiments have the properties that they are chosen for.
-#include "analysis/study/sweep/design.h"
+#include "analysis/study/sweep/axes.h"
 
 #include <gtest/gtest.h>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // What a sweep has finished stays, whatever happens to the runs that come after it.
 #include "analysis/study/sweep/merge.h"
-#include "analysis/study/sweep/sweep-origin.h"
+#include "analysis/study/sweep/sweep-tables.h"
 #include "analysis/study/sweep/table.h"
 #include "model/base/errors.h"
 #include "test/analysis/study/sweep/sweep-fixture.h"

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Which runs a sweep has, and in which order.
 #include "analysis/study/sweep/schedule.h"
-#include "analysis/study/sweep/shard.h"
 
 #include <gtest/gtest.h>
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Sobol indices against functions whose indices are known.
-#include "analysis/study/sweep/design.h"
+#include "analysis/study/sweep/axes.h"
 #include "analysis/study/sweep/sobol-indices.h"
 
 #include <gtest/gtest.h>

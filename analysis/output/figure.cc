@@ -1,0 +1,292 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/output/figure.h"
+
+#include "analysis/output/checksum.h"
+#include "analysis/output/quoting.h"
+#include "analysis/process/subprocess.h"
+#include "analysis/results/text.h"
+#include "model/base/errors.h"
+#include "model/base/file.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+namespace fs = std::filesystem;
+
+/// Colours that people with any colour vision tell apart (Okabe and Ito 2008, without yellow).
+constexpr std::array<const char*, 7> COLOURS = {
+    "#0072b2", "#d55e00", "#009e73", "#cc79a7", "#e69f00", "#56b4e9", "#000000"};
+/// With seven colours, 35 lines differ in colour or dash, and neighbours in both.
+constexpr std::size_t DASHES = 5;
+constexpr std::size_t MARKS = 7;
+
+/// "links_api_e1_rtt_ms" as "links api e1 rtt (ms)".
+std::string
+LabelOf(std::string column)
+{
+    static const std::array<std::pair<std::string, std::string>, 5> UNITS = {
+        {{"_per_s", "1/s"}, {"_bytes", "bytes"}, {"_bps", "bit/s"}, {"_ms", "ms"}, {"_s", "s"}}};
+    std::string unit;
+    for (const auto& [ending, name] : UNITS)
+    {
+        if (unit.empty() && column.ends_with(ending))
+        {
+            unit = " (" + name + ")";
+            column.resize(column.size() - ending.size());
+        }
+    }
+    std::replace(column.begin(), column.end(), '_', ' ');
+    return column + unit;
+}
+
+/// Ranges that hold a metric's rows of all panels.
+std::string
+CommonRanges(const SweepPlot& figure, const std::string& metric)
+{
+    std::vector<double> xs;
+    std::vector<double> ys;
+    for (const auto& row : figure.rows)
+    {
+        xs.push_back(figure.words.empty() ? std::stod(row.x) : 1);
+        for (const double y : {row.low, row.mean, row.high})
+        {
+            if (row.metric == metric && (y > 0 || !figure.choice.logY))
+            {
+                ys.push_back(y);
+            }
+        }
+    }
+    if (!figure.words.empty())
+    {
+        xs.push_back(static_cast<double>(figure.words.size()));
+    }
+    const auto range =
+        [](const char* axis, const std::vector<double>& values, bool logarithmic) -> std::string {
+        const auto [least, most] = std::minmax_element(values.begin(), values.end());
+        if (values.empty() || *least == *most || (logarithmic && *least <= 0))
+        {
+            return "set autoscale " + std::string(axis) + "\n";
+        }
+        constexpr double MARGIN = 0.03;
+        const auto at = [&, from = *least, to = *most](double share) {
+            return TrimmedNumber(
+                logarithmic ? from * std::pow(to / from, share) : from + (to - from) * share, 9);
+        };
+        return "set " + std::string(axis) + "range [" + at(-MARGIN) + ":" + at(1 + MARGIN) + "]\n";
+    };
+    return range("x", xs, figure.choice.logX) + range("y", ys, figure.choice.logY);
+}
+
+/// The figure's measures, in millimetres.
+struct Layout
+{
+    static constexpr double KEY_LINE = 3.2;
+    static constexpr double PANEL_HEIGHT = 45;
+    static constexpr double LEAST_PANEL_WIDTH = 55;
+    std::size_t columns = 1;
+    std::size_t rows = 1;
+    std::size_t keyColumns = 1;
+    double height = 0;
+    double bottom = 0; //!< below the panels: their axis and the key
+
+    explicit Layout(const SweepPlot& figure)
+    {
+        const double width = figure.choice.width;
+        columns =
+            std::min(figure.panels.size(),
+                     std::max<std::size_t>(1, static_cast<std::size_t>(width / LEAST_PANEL_WIDTH)));
+        rows = (figure.panels.size() + columns - 1) / columns;
+        std::size_t longest = 1;
+        for (const auto& line : figure.lines)
+        {
+            longest = std::max(longest, ScreenWidth(line));
+        }
+        constexpr double LETTER = 1.3;
+        constexpr double SAMPLE = 9;
+        keyColumns = std::clamp<std::size_t>(
+            static_cast<std::size_t>(width / (static_cast<double>(longest) * LETTER + SAMPLE)),
+            1,
+            figure.lines.size());
+        const auto keyRows = (figure.lines.size() + keyColumns - 1) / keyColumns;
+        const bool keyless = figure.lines.size() == 1;
+        bottom = 9 + (keyless ? 0 : static_cast<double>(keyRows) * KEY_LINE);
+        height = figure.choice.height > 0 ? figure.choice.height
+                                          : PANEL_HEIGHT * static_cast<double>(rows) + bottom;
+    }
+};
+
+/// Run a program in a directory. @param package the one of Debian that has it
+/// @return its warnings
+/// @throws RunError if it is not installed, or fails
+std::string
+RunTool(const fs::path& directory,
+        const std::string& package,
+        const std::vector<std::string>& command)
+{
+    try
+    {
+        auto [status, output] = RunProgram(command, {.directory = directory});
+        if (status != 0)
+        {
+            output.erase(output.find_last_not_of(" \n") + 1);
+            throw RunError(command[0] + " failed with exit code " + std::to_string(status) + ":\n" +
+                           output);
+        }
+        return output;
+    }
+    catch (const ProgramNotStarted&)
+    {
+        throw RunError(command[0] + " is missing (on Debian: apt install " + package +
+                       "). The data and the script have been written");
+    }
+}
+
+const std::string UNCHANGED = "# etcdlab writes this file anew only while it has this checksum: ";
+
+std::string
+Sealed(const std::string& script)
+{
+    return script + UNCHANGED + HashOf(script) + "\n";
+}
+
+/// Write the script, but lose none that somebody has changed. @return what to tell of that
+std::string
+WriteScript(const std::string& stem, const std::string& script)
+{
+    const auto file = stem + ".gp";
+    const auto there = fs::exists(file) ? ReadFile(file) : "";
+    if (there.empty() || there == Sealed(there.substr(0, there.rfind(UNCHANGED))))
+    {
+        WriteFileAtomically(file, Sealed(script));
+        return "";
+    }
+    if (there.find("of(panel, line, value)") !=
+        std::string::npos) // up to 0.4.0: its lines had other names
+    {
+        fs::rename(file, stem + ".old.gp");
+        WriteFileAtomically(file, Sealed(script));
+        return "The script of an earlier version is " + stem + ".old.gp now.\n";
+    }
+    WriteFileAtomically(stem + ".new.gp", Sealed(script));
+    return file +
+           " has been changed, so it stays and has drawn the figure. New lines, ranges and options "
+           "are only in " +
+           stem + ".new.gp.\n";
+}
+
+} // namespace
+
+std::string
+SeriesOf(const std::string& panel, const std::string& line)
+{
+    return std::to_string(std::stoul(HashOf(panel + "\n" + line).substr(0, 8), nullptr, 16));
+}
+
+std::string
+PlotCsv(const SweepPlot& figure)
+{
+    constexpr int DECIMALS = 6;
+    std::string text = "panel,line,x,mean,low,high,runs,requests,series,place\n";
+    for (const auto& row : figure.rows)
+    {
+        const auto word =
+            std::find(figure.words.begin(), figure.words.end(), row.x) - figure.words.begin();
+        text += GnuplotField(row.panel) + "," + GnuplotField(row.line) + "," +
+                (figure.words.empty() ? row.x : GnuplotField(row.x)) + "," +
+                TrimmedNumber(row.mean, DECIMALS) + "," + TrimmedNumber(row.low, DECIMALS) + "," +
+                TrimmedNumber(row.high, DECIMALS) + "," + std::to_string(row.runs) + "," +
+                std::to_string(row.requests) + "," + SeriesOf(row.panel, row.line) + "," +
+                (figure.words.empty() ? row.x : std::to_string(word + 1)) + "\n";
+    }
+    return text;
+}
+
+std::string
+GnuplotScript(const SweepPlot& figure, const std::string& name)
+{
+    const auto& choice = figure.choice;
+    const Layout layout(figure);
+    const auto number = [](double value) { return TrimmedNumber(value, 3); };
+    const auto share = [&](double millimetres, double of) { return number(millimetres / of); };
+    std::string text =
+        "# You can edit this script. To draw the figure again, run gnuplot on it in this folder.\n"
+        "set terminal pdfcairo size " +
+        number(choice.width / 10) + "cm," + number(layout.height / 10) +
+        "cm font 'DejaVu Sans,6' linewidth 0.7 noenhanced\n" + "set output " +
+        GnuplotFile(name + ".pdf") + "\n" +
+        "set datafile separator comma\nset datafile missing NaN\n"
+        "set tics nomirror\nset border 3\nset grid ytics linecolor '#dddddd'\n" +
+        (choice.logX ? "set logscale x\n" : "") + (choice.logY ? "set logscale y\n" : "") +
+        "set offsets graph 0.03, graph 0.03, graph 0.05, graph 0\n";
+    const auto x = choice.xLabel.empty() ? LabelOf(choice.x) : choice.xLabel;
+    text += "set xlabel " + GnuplotString(x) + "\n";
+    if (!figure.words.empty())
+    {
+        std::string tics;
+        for (std::size_t i = 0; i < figure.words.size(); ++i)
+        {
+            tics += (i == 0 ? "" : ", ") + GnuplotTicLabel(figure.words[i]) + " " +
+                    std::to_string(i + 1);
+        }
+        text += "set xtics (" + tics + ")\n";
+    }
+    // Not by their names: gnuplot's strcol ends at a comma, also in quotes.
+    text += "# A column of the rows that have this number in the column series.\n"
+            "of(series, number) = column(9) == series ? column(number) : NaN\n" +
+            std::string("set multiplot layout ") + std::to_string(layout.rows) + "," +
+            std::to_string(layout.columns) + " margins " + share(11, choice.width) + "," +
+            share(choice.width - 2, choice.width) + "," + share(layout.bottom, layout.height) +
+            "," + share(layout.height - 4, layout.height) + " spacing " + share(12, choice.width) +
+            "," + share(13, layout.height) + "\n" +
+            "set key at screen 0.5,0.01 center bottom horizontal maxcols " +
+            std::to_string(layout.keyColumns) + " samplen 2.5\n" +
+            (figure.lines.size() == 1 ? "unset key\n" : "");
+    for (const auto& panel : figure.panels)
+    {
+        text += panel.empty() ? "" : "set title " + GnuplotString(panel) + " offset 0,-0.7\n";
+        const auto& metric = std::ranges::find(figure.rows, panel, &PlotRow::panel)->metric;
+        text += "set ylabel " +
+                GnuplotString(choice.yLabel.empty() ? LabelOf(metric) : choice.yLabel) + "\n";
+        text += choice.ownScales || figure.panels.size() == 1 ? "" : CommonRanges(figure, metric);
+        text += "plot";
+        for (std::size_t i = 0; i < figure.lines.size(); ++i)
+        {
+            const auto value = [&](const char* column) {
+                return "(of(" + SeriesOf(panel, figure.lines[i]) + ", " + column + "))";
+            };
+            text += std::string(i == 0 ? " " : ", \\\n     ") + GnuplotFile(name + ".csv") +
+                    " skip 1 using " + value("10") + ":" + value("4") + ":" + value("5") + ":" +
+                    value("6") + (figure.joined ? " with yerrorlines" : " with yerrorbars") +
+                    " lc rgb '" + COLOURS[i % COLOURS.size()] + "' dt " +
+                    std::to_string(i % DASHES + 1) + " pt " + std::to_string(i % MARKS + 4) +
+                    " ps 0.4 title " + GnuplotString(figure.lines[i]);
+        }
+        text += "\nunset key\n";
+    }
+    return text + "unset multiplot\n";
+}
+
+std::string
+DrawPlot(const SweepPlot& figure, const fs::path& stem)
+{
+    const auto name = stem.filename().string();
+    const auto directory = stem.has_parent_path() ? stem.parent_path() : fs::path(".");
+    fs::create_directories(directory);
+    WriteFileAtomically(stem.string() + ".csv", PlotCsv(figure));
+    const auto remark = WriteScript(stem.string(), GnuplotScript(figure, name));
+    const auto file = "./" + name; // so that it is not taken for an option
+    auto warnings = RunTool(directory, "gnuplot-nox", {"gnuplot", file + ".gp"});
+    warnings +=
+        RunTool(directory, "poppler-utils", {"pdftocairo", "-svg", file + ".pdf", file + ".svg"});
+    return "Figure: " + stem.string() + ".pdf and .svg\nIts data: " + stem.string() +
+           ".csv. What draws it, to be changed: " + stem.string() + ".gp\n" + remark + warnings;
+}
+
+} // namespace etcdlab

@@ -1,0 +1,187 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/real/emulate/real-programs.h"
+
+#include "analysis/process/subprocess.h"
+#include "analysis/real/emulate/member-flags.h"
+#include "helper/scenario/read-scenario.h"
+#include "model/base/errors.h"
+
+#include <iostream>
+#include <regex>
+#include <set>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+/// What a program prints for --version; empty if it is missing or fails.
+std::string
+VersionOutput(const std::string& program)
+{
+    try
+    {
+        const auto result = RunProgram({program, "--version"}, {.log = "/dev/null"});
+        return result.status == 0 ? result.output : "";
+    }
+    catch (const ProgramNotStarted&)
+    {
+        return "";
+    }
+}
+
+std::string
+FindClient()
+{
+    const auto own = std::filesystem::read_symlink("/proc/self/exe").parent_path();
+    for (const auto& program : {own / "etcdlab-client",                                // the build
+                                own.parent_path() / "libexec/etcdlab/etcdlab-client"}) // installed
+    {
+        if (std::filesystem::exists(program))
+        {
+            return program.string();
+        }
+    }
+    throw RunError(
+        "this etcdlab was built without gRPC, which its client of real etcd needs: in a "
+        "clone on Debian 12 or newer, run `scenarios/setup.sh --emulation` and build it");
+}
+
+void
+FindKubernetes(const std::string& apiServer, RealPrograms& programs)
+{
+    static const std::regex version(R"(Kubernetes v(\d+\.\d+\.\d+\S*))");
+    const auto text = VersionOutput(apiServer);
+    std::smatch found;
+    if (!std::regex_search(text, found, version))
+    {
+        throw InputError("--kube-apiserver",
+                         "expected the program kube-apiserver, found " +
+                             (text.empty() ? "no program \"" + apiServer +
+                                                 "\"; conda-forge's kubernetes-server has it"
+                                           : "\"" + text.substr(0, text.find('\n')) + "\""));
+    }
+    programs.apiServer = apiServer;
+    programs.kubernetes = found[1];
+    const auto directory = std::filesystem::path(apiServer).parent_path();
+    const std::string manager = directory / "kube-controller-manager";
+    const std::string scheduler = directory / "kube-scheduler";
+    if (!VersionOutput(manager).empty() && !VersionOutput(scheduler).empty())
+    {
+        programs.components = {manager, scheduler};
+    }
+}
+
+std::ostream&
+Warning()
+{
+    return std::cerr << "etcdlab: warning: ";
+}
+
+void
+AddKubernetes(const std::string& file,
+              std::vector<std::string>& settings,
+              const RealPrograms& programs)
+{
+    if (!ReadScenarioFile(file).kubernetes)
+    {
+        settings.insert(
+            settings.begin(),
+            R"(kubernetes={"nodes": 0, "settle": "20s", "duration": "0s", "profile": "every-verb"})");
+    }
+    const auto version =
+        NearestVersion(programs.kubernetes, VersionNames(kube::KUBERNETES_VERSIONS)).value_or("");
+    if (!programs.kubernetes.starts_with(version + "."))
+    {
+        Warning() << "Kubernetes " << programs.kubernetes << " is simulated as " << version << "\n";
+    }
+    if (programs.components.empty())
+    {
+        settings.emplace_back("kubernetes.components=false");
+    }
+    // No kubelet probes the API server, and all components have one token.
+    settings.insert(settings.end(),
+                    {"kubernetes.version=" + version,
+                     "kubernetes.api_server.readyz_interval=0s",
+                     "kubernetes.api_server.livez_interval=0s",
+                     "kubernetes.service_account_credentials=false"});
+}
+
+} // namespace
+
+RealPrograms
+FindPrograms(const std::string& etcd, const std::string& apiServer)
+{
+    RealPrograms programs;
+    programs.client = FindClient(); // first: without it, no etcd helps
+    if (!etcd.empty())
+    {
+        programs.etcd = etcd;
+        if (const auto beside = std::filesystem::path(etcd).parent_path() / "etcdctl";
+            std::filesystem::exists(beside))
+        {
+            programs.etcdctl = beside.string();
+        }
+    }
+    static const std::regex version("etcd Version: (\\d+\\.\\d+)(\\.\\d+\\S*)");
+    const auto text = VersionOutput(programs.etcd);
+    std::smatch found;
+    if (!std::regex_search(text, found, version))
+    {
+        throw InputError("--etcd",
+                         "expected an etcd of 3.4 to 3.7, found " +
+                             (text.empty() ? "no program \"" + programs.etcd +
+                                                 "\"; `scenarios/setup.sh --emulation` installs one"
+                                           : "\"" + text.substr(0, text.find('\n')) + "\""));
+    }
+    programs.version = found[1].str() + found[2].str();
+    const auto names = VersionNames(ETCD_VERSIONS);
+    if (std::find(names.begin(), names.end(), found[1].str()) == names.end())
+    {
+        throw InputError("--etcd", Mismatch("an etcd of 3.4 to 3.7", programs.version));
+    }
+    if (!apiServer.empty())
+    {
+        FindKubernetes(apiServer, programs);
+    }
+    return programs;
+}
+
+Scenario
+ReadForPrograms(const std::string& file,
+                std::vector<std::string> settings,
+                const RealPrograms& programs)
+{
+    if (!programs.apiServer.empty())
+    {
+        AddKubernetes(file, settings, programs);
+    }
+    const auto asked = ReadScenarioFile(file, settings).member.version;
+    const auto version = NearestEtcdVersion(programs.version).value_or(asked);
+    if (asked != version && asked != FindEtcdVersion(version).name)
+    {
+        Warning() << "the scenario has etcd " << asked << ", and this machine " << programs.version
+                  << ": --etcd names another\n";
+    }
+    settings.push_back("member.version=" + version);
+    auto scenario = ReadScenarioFile(file, settings);
+    std::set<std::string> without;
+    for (auto& [name, member] : scenario.memberOverrides)
+    {
+        member.version = version;
+    }
+    for (const auto& name : scenario.AllMembers())
+    {
+        const auto own = FlagsOf(scenario.Member(name)).without;
+        without.insert(own.begin(), own.end());
+    }
+    for (const auto& setting : without)
+    {
+        Warning() << "etcd " << programs.version << " has no flag for member." << setting
+                  << ": the real members keep their default\n";
+    }
+    return scenario;
+}
+
+} // namespace etcdlab

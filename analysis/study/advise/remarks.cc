@@ -1,0 +1,378 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/study/advise/remarks.h"
+
+#include "analysis/results/mean-interval.h"
+#include "analysis/results/text.h"
+#include "analysis/study/advise/shell-commands.h"
+#include "analysis/study/advise/verdicts.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+/// Latencies that differ by this factor have no mean that says anything.
+constexpr double FAR_APART = 2;
+
+bool
+IsFaster(const LeaderFigures& a, const LeaderFigures& b)
+{
+    return a.Mean() < b.Mean();
+}
+
+/// "3.0 ms while dc1 or dc2 leads (2 of 3"
+std::string
+WhileTheyLead(const std::vector<LeaderFigures>& leaders, double elections)
+{
+    const auto [fastest, slowest] = std::minmax_element(leaders.begin(), leaders.end(), IsFaster);
+    const auto least = FixedNumber(fastest->Mean(), 1);
+    const auto most = FixedNumber(slowest->Mean(), 1);
+    std::string names;
+    double won = 0;
+    for (const auto& leader : leaders)
+    {
+        names += (names.empty() ? "" : " or ") + leader.leader;
+        won += leader.weight;
+    }
+    return (least == most ? "" : least + " to ") + most + " ms while " + names + " leads (" +
+           FixedNumber(won, 0) + " of " + FixedNumber(elections, 0);
+}
+
+/// An example, as in test/system/program-advise-test.cc: a region on the same continent.
+constexpr Duration WITNESS_AWAY = std::chrono::milliseconds(40);
+
+/// RFC 4180, for any separator that a table may have.
+std::string
+SiteAsCell(const std::string& name)
+{
+    std::string cell;
+    for (const char c : name)
+    {
+        cell.append(c == '"' ? 2 : 1, c);
+    }
+    return name.find_first_of("\",;|#") == std::string::npos ? name : '"' + cell + '"';
+}
+
+std::string
+TableWithWitness(const RttMatrix& matrix, Duration away)
+{
+    std::string witness = "witness";
+    while (matrix.SiteCalled(witness) < matrix.sites.size())
+    {
+        witness += "-2";
+    }
+    const auto cell = [](Duration rtt) { return "," + TrimmedNumber(Milliseconds(rtt), 6); };
+    std::string header;
+    std::string lines;
+    for (std::size_t i = 0; i < 2; ++i)
+    {
+        header += "," + SiteAsCell(matrix.sites[i]);
+        lines += SiteAsCell(matrix.sites[i]);
+        for (std::size_t j = 0; j < 2; ++j)
+        {
+            lines += i == j && matrix.rtt[i][j] == SAME_SITE_RTT ? "," : cell(matrix.rtt[i][j]);
+        }
+        lines += cell(away) + "\n";
+    }
+    return header + "," + witness + "\n" + lines + witness + cell(away) + cell(away) + ",\n";
+}
+
+std::string
+Ms(double value)
+{
+    return FixedNumber(value, 1) + " ms";
+}
+
+/// Whether pairs of runs show that one choice is slower than the other.
+bool
+ToldApart(const Choice& slower, const Choice& faster)
+{
+    auto differences = slower.Means();
+    const auto means = faster.Means();
+    for (std::size_t i = 0; i < differences.size(); ++i)
+    {
+        differences[i] -= means[i];
+    }
+    const auto interval = IntervalOfMean(differences, ADVICE_CONFIDENCE);
+    return interval.mean > interval.halfWidth;
+}
+
+/// "writes go on when any one site is lost", or when which one is and when not.
+std::string
+Survival(const Choice& choice, const std::string& unit)
+{
+    if (choice.Fatal() == 0)
+    {
+        return "writes go on when any one " + unit + " is lost";
+    }
+    std::string text;
+    for (const auto& loss : choice.losses)
+    {
+        if (!loss.takes.empty())
+        {
+            text += (text.empty() ? "" : "; ") + std::string("writes stop while ") + loss.site +
+                    " is lost, which has " + loss.takes;
+        }
+    }
+    return text;
+}
+
+/// Whether too few members are left without one of the sites.
+bool
+CanLoseMajority(const Choice& choice)
+{
+    return std::any_of(choice.losses.begin(), choice.losses.end(), [](const auto& loss) {
+        return loss.takesQuorum;
+    });
+}
+
+/// How to write again if the majority never comes back.
+std::string
+BeginningAnew(const Choice& best)
+{
+    std::string text;
+    for (const auto& loss : best.losses)
+    {
+        text += loss.takesQuorum ? WayOutOf(best, loss) + "\n" : "";
+    }
+    return text.empty() ? "" : text + "Try it: etcdlab run two-sites\n";
+}
+
+/// What would survive the loss of any site, if too few members are left without one of them.
+std::string
+WayOut(const Choice& best, const AdviceQuestion& question)
+{
+    if (!CanLoseMajority(best) || question.sites == 0)
+    {
+        return "";
+    }
+    if (question.sites > 2)
+    {
+        return "Three members at three sites survive the loss of any one.\n";
+    }
+    return std::string("At ") + (question.sites == 1 ? "one site" : "two sites") +
+           " no placement survives the loss of any: too few members are left without one of "
+           "them.\n" +
+           ThirdSiteText(best.timers.heartbeat) + "\n";
+}
+
+std::string
+Ties(const std::vector<Choice>& choices, const AdviceQuestion& question)
+{
+    std::string ties;
+    std::string unsure;
+    const auto& best = choices.front();
+    for (std::size_t i = 1; i < choices.size(); ++i)
+    {
+        const auto& other = choices[i];
+        if (IsAsGood(other, best))
+        {
+            ties += (ties.empty() ? "" : " | ") + other.name;
+        }
+        else if (other.simulated && other.failure.empty() && other.Fatal() == best.Fatal() &&
+                 !ToldApart(other, best))
+        {
+            unsure += (unsure.empty() ? "" : " | ") + other.name;
+        }
+    }
+    const auto within = FixedNumber(100 * AS_GOOD_WITHIN, 0);
+    const auto doubt = question.replications == 1
+                           ? "With one run each, differences of latency may be chance.\n"
+                           : "Slower, but with " + std::to_string(question.replications) +
+                                 " runs that may be chance: " + unsure + ".\n";
+    return (ties.empty() ? "" : "As good, within " + within + " %: " + ties + ".\n") +
+           (unsure.empty() ? "" : doubt);
+}
+
+std::string
+FreeText(const Choice& best)
+{
+    if (best.freeOfCharge.empty())
+    {
+        return "";
+    }
+    const bool both = best.freeOfCharge.size() > 1;
+    const bool disks = both || best.freeOfCharge.front() == "disks";
+    return std::string(both    ? "Disks and processors"
+                       : disks ? "Disks"
+                               : "Processors") +
+           " take no time here. They do with" + (disks ? " --set member.disk=ssd" : "") +
+           (both || !disks ? " --set member.cpu=server" : "") + ".\n";
+}
+
+std::string
+LeaderText(const Choice& best)
+{
+    const auto& fastest = best.FastestLeader();
+    const auto& slowest = best.SlowestLeader();
+    const double gain = GainOfMoving(best);
+    return gain == 0 ? ""
+                     : "Leader: whoever etcd elects, anew at every restart. " + Ms(fastest.Mean()) +
+                           " if it is at " + fastest.leader + ", " + Ms(slowest.Mean()) + " at " +
+                           slowest.leader + ": etcdctl move-leader gains up to " + Ms(gain) + ".\n";
+}
+
+std::string
+TimersText(const Choice& best)
+{
+    const auto& timers = best.timers;
+    std::string text = "Timers: --heartbeat-interval " +
+                       TrimmedNumber(Milliseconds(timers.heartbeat), 0) + " --election-timeout " +
+                       TrimmedNumber(Milliseconds(timers.election), 0);
+    text += (AreDefaults(timers) ? ", etcd's defaults, suit " : ", because of ") +
+            LongestWayText(timers) + " (etcd's tuning guide: one round trip, and ten).\n";
+    if (const auto limits = LimitsPassedBy(best); !limits.empty())
+    {
+        text += "Beyond a published limit: " + limits.front().says + "\n";
+    }
+    return text;
+}
+
+} // namespace
+
+std::string
+LatencyByLeader(const Choice& best)
+{
+    auto sorted = best.leaders;
+    std::stable_sort(sorted.begin(), sorted.end(), IsFaster);
+    const auto last =
+        std::adjacent_find(sorted.begin(), sorted.end(), [](const auto& a, const auto& b) {
+            return b.Mean() > FAR_APART * a.Mean();
+        });
+    if (last == sorted.end())
+    {
+        return FixedNumber(best.Mean(), 1) + " ms";
+    }
+    auto fast = best.leaders;
+    const auto slow = std::stable_partition(
+        fast.begin(), fast.end(), [&](const auto& leader) { return !IsFaster(*last, leader); });
+    const std::vector<LeaderFigures> others(slow, fast.end());
+    fast.erase(slow, fast.end());
+    return WhileTheyLead(fast, best.Voters()) + " elections), " +
+           WhileTheyLead(others, best.Voters()) + ")";
+}
+
+std::string
+LatencyAfter(const LossFigures& loss)
+{
+    auto sorted = loss.leaders;
+    std::stable_sort(sorted.begin(), sorted.end(), IsFaster);
+    if (sorted.empty() || sorted.back().Mean() <= (1 + AS_GOOD_WITHIN) * sorted.front().Mean())
+    {
+        return FixedNumber(loss.Mean(), 2);
+    }
+    return FixedNumber(sorted.front().Mean(), 2) + " if " + sorted.front().leader + " leads, " +
+           (sorted.size() > 2 ? "up to " : "") + FixedNumber(sorted.back().Mean(), 2) + " if " +
+           sorted.back().leader;
+}
+
+double
+GainOfMoving(const Choice& choice)
+{
+    const double fastest = choice.FastestLeader().Mean();
+    const double gain = choice.SlowestLeader().Mean() - fastest;
+    return gain < 0.01 * fastest ? 0 : gain;
+}
+
+std::string
+ApiServersText(const Choice& best, const AdviceQuestion& question)
+{
+    if (question.sites == 0 || best.endpoints == "proxy")
+    {
+        return "";
+    }
+    return best.endpoints == "local"
+               ? "API servers: each uses the member beside it, as kubeadm, k3s and rke2 set them "
+                 "up. With external etcd each uses all members: --topology external.\n"
+               : "API servers: each uses all members, as with external etcd. On members' nodes "
+                 "(kubeadm, k3s, rke2) each uses its own: --topology stacked.\n";
+}
+
+std::string
+ThirdSiteText(Duration heartbeat)
+{
+    return "A third site changes that: one member, no API server, up to " +
+           TrimmedNumber(Milliseconds(heartbeat), 0) +
+           " ms away with the same timers. While the other two live and one of them leads, no "
+           "write waits for it.";
+}
+
+nlohmann::ordered_json
+ThirdSiteJson(const RttMatrix& matrix, std::size_t members)
+{
+    const auto within = GuideHeartbeat(matrix.rtt[0][1]);
+    const auto away = std::max(WITNESS_AWAY, matrix.rtt[0][1]);
+    std::vector<std::string> masters;
+    for (const auto& site : matrix.sites)
+    {
+        masters.insert(masters.end(), std::max<std::size_t>(1, (members - 1) / 2), site);
+    }
+    return {{"table", TableWithWitness(matrix, away)},
+            {"api_servers", masters},
+            {"within_ms", Milliseconds(within)},
+            {"assumed_ms", Milliseconds(away)},
+            {"says", ThirdSiteText(within)}};
+}
+
+std::string
+AdviceAnswer(const Choice& best, const AdviceQuestion& question)
+{
+    return (question.with.empty() ? "Best is " : "With " + question.with + ", best is ") +
+           best.name + ": a " + question.operation + " takes " + LatencyByLeader(best) + ", and " +
+           Survival(best, question.unit) + ".";
+}
+
+std::string
+AdviceRemarks(const std::vector<Choice>& choices, const AdviceQuestion& question)
+{
+    const auto& best = choices.front();
+    return WayOut(best, question) + BeginningAnew(best) + Ties(choices, question) +
+           ApiServersText(best, question) + FreeText(best) + LeaderText(best) + TimersText(best);
+}
+
+std::string
+AdviceToType(const Choice& best)
+{
+    const bool alone = best.timers.between.empty();
+    return alone || !best.failure.empty()
+               ? ""
+               : ReadyToType(best.timers.heartbeat,
+                             best.timers.election,
+                             GainOfMoving(best) == 0 ? "" : best.FastestLeader().leader);
+}
+
+std::optional<EarlyAnswer>
+AnswerByFormula(std::vector<Choice> choices, const std::vector<Alternative>& clusters)
+{
+    Rank(choices);
+    if (!choices.front().failure.empty())
+    {
+        return std::nullopt;
+    }
+    const auto hasChance = [](const auto& each) { return each.scenario.LeavesLatencyToChance(); };
+    return EarlyAnswer{choices.front(),
+                       choices.back().failure.empty() &&
+                           std::none_of(clusters.begin(), clusters.end(), hasChance)};
+}
+
+std::string
+AfterEarlyAnswer(const std::string& text, const Choice& early, const Choice& best)
+{
+    if (!best.failure.empty())
+    {
+        return "The simulation could not confirm this.\n" + text;
+    }
+    constexpr double SHOWN_MS = 0.05; // the answer has one decimal
+    const bool holds =
+        best.alternative == early.alternative &&
+        std::abs(best.Mean() - early.Mean()) <= std::max(SHOWN_MS, best.Mean() / 100);
+    return holds ? "The simulation confirms this: " + FixedNumber(best.Mean(), 2) + " ms." +
+                       text.substr(text.find('\n'))
+                 : "The simulation corrects this. " + text;
+}
+
+} // namespace etcdlab

@@ -1,0 +1,379 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/study/advise/shell-commands.h"
+
+#include "analysis/results/text.h"
+#include "analysis/study/advise/remarks.h"
+#include "analysis/study/advise/verdicts.h"
+#include "model/base/contains.h"
+
+#include <string_view>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+// Paths and phases are those of kubeadm 1.34. It reads v1beta4 since 1.31.
+constexpr const char* KUBEADM_CLUSTER = R"(cat > cluster.yaml <<EOF
+apiVersion: kubeadm.k8s.io/v1beta4
+kind: ClusterConfiguration
+controlPlaneEndpoint: api.example.com:6443
+)";
+
+constexpr const char* KUBEADM_EXTERNAL = R"(etcd:
+  external:
+    caFile: /etc/kubernetes/pki/etcd/ca.crt
+    certFile: /etc/kubernetes/pki/apiserver-etcd-client.crt
+    keyFile: /etc/kubernetes/pki/apiserver-etcd-client.key
+    endpoints:
+)";
+
+constexpr const char* KUBEADM_JOIN = R"(kubeadm join api.example.com:6443 --control-plane \
+  --token "$TOKEN" --certificate-key "$KEY" \
+  --discovery-token-ca-cert-hash "$HASH")";
+
+constexpr const char* KUBEADM_CERTIFY = R"(certify() {
+mkdir -p $1/etcd
+cp /etc/kubernetes/pki/etcd/ca.* $1/etcd
+cat > $1.yaml <<EOF
+apiVersion: kubeadm.k8s.io/v1beta4
+kind: InitConfiguration
+nodeRegistration: {name: $1}
+localAPIEndpoint: {advertiseAddress: $2}
+---
+apiVersion: kubeadm.k8s.io/v1beta4
+kind: ClusterConfiguration
+certificatesDir: $PWD/$1
+EOF
+kubeadm init phase certs etcd-server --config $1.yaml
+kubeadm init phase certs etcd-peer --config $1.yaml
+rm $1/etcd/ca.key
+})";
+
+// In the next three, % stands for a machine's number.
+constexpr const char* ETCD_MEMBER_ADD = R"(etcdctl member add e% --peer-urls=https://$E%:2380 |
+  grep ^ETCD_INITIAL_CLUSTER= | cut -d'"' -f2 > e%/etcd/members)";
+
+constexpr const char* ETCD_COPY_FILES = "\nscp -r e%/etcd root@$E%:/etc/";
+
+constexpr const char* ETCD_START = R"sh(etcd --name=e% --data-dir=/var/lib/etcd \
+  --listen-peer-urls=https://$E%:2380 \
+  --initial-advertise-peer-urls=https://$E%:2380 \
+  --listen-client-urls=https://$E%:2379 \
+  --advertise-client-urls=https://$E%:2379 \
+  --client-cert-auth --peer-client-cert-auth \
+  --trusted-ca-file=/etc/etcd/ca.crt \
+  --cert-file=/etc/etcd/server.crt \
+  --key-file=/etc/etcd/server.key \
+  --peer-trusted-ca-file=/etc/etcd/ca.crt \
+  --peer-cert-file=/etc/etcd/peer.crt \
+  --peer-key-file=/etc/etcd/peer.key \
+  --initial-cluster="$(cat /etc/etcd/members)" \
+  --initial-cluster-state=)sh";
+
+constexpr const char* ETCDCTL_AT_MASTER = R"(export ETCDCTL_CACERT=/etc/kubernetes/pki/etcd/ca.crt
+export ETCDCTL_CERT=/etc/kubernetes/pki/apiserver-etcd-client.crt
+export ETCDCTL_KEY=/etc/kubernetes/pki/apiserver-etcd-client.key
+)";
+
+/// One line. It has nothing that a shell would run: zsh takes pasted comments for commands.
+std::string
+ShellComment(std::string text)
+{
+    constexpr std::string_view ACTIVE = "$`\\\"';&|<>!()\x7f";
+    std::erase_if(text, [&](char c) {
+        return static_cast<unsigned char>(c) < ' ' || ACTIVE.find(c) != ACTIVE.npos;
+    });
+    return "# " + text + "\n";
+}
+
+std::string
+ForMachine(const ShellBlocks::Machine& machine, std::string lines)
+{
+    for (auto at = lines.find('%'); at != lines.npos; at = lines.find('%', at))
+    {
+        lines.replace(at, 1, machine.number);
+    }
+    return lines;
+}
+
+std::string
+OnMachine(const ShellBlocks::Machine& machine, const std::string& more)
+{
+    return ShellComment("on e" + machine.number + " at " + machine.site + more);
+}
+
+ThingToType
+BuildTopic(const ShellBlocks& blocks)
+{
+    const std::string how =
+        blocks.IsStacked() ? "Each master has a member, and its API server uses that one."
+                           : "etcd has machines of its own, and each API server uses all members.";
+    return {"build",
+            "Build it",
+            how + " It takes kubeadm 1.31 or later. For api.example.com, write a name that leads "
+                  "to all masters.",
+            blocks.Build()};
+}
+
+ThingToType
+WitnessTopic(const ShellBlocks& blocks)
+{
+    return {"witness",
+            "Add a member without an API server",
+            "It runs etcd alone, in the masters' version; kubeadm does not upgrade it or renew its "
+            "certificates. Add it after all masters have joined. Leave it out of the API servers' "
+            "--etcd-servers, or writes go through it.",
+            blocks.AddWitnesses()};
+}
+
+ThingToType
+TimersTopic(const TimerFacts& timers)
+{
+    const auto typed = TimersToType(timers.heartbeat, timers.election);
+    const auto way = LongestWayText(timers);
+    return {"timers",
+            "Set the timers",
+            AreDefaults(timers) ? "etcd's own timers suit " + way +
+                                      ". With kubeadm there is nothing to set; k3s has slower ones."
+                                : "The timers follow the longest way, " + way +
+                                      ": one round trip for a heartbeat, ten for an election. All "
+                                      "members need the same.",
+            {"# flags of etcd\n" + typed.etcd, "# config.yaml of k3s or rke2\n" + typed.k3s}};
+}
+
+ThingToType
+LeaderTopic(const Choice& choice, const ShellBlocks& blocks)
+{
+    const auto& best = choice.FastestLeader();
+    const bool matters = GainOfMoving(choice) > 0;
+    return {"leader",
+            "Choose the leader",
+            matters ? "etcd lets anybody lead, anew at every restart. " + best.leader +
+                          " is best: " + FixedNumber(best.Mean(), 1) + " ms instead of up to " +
+                          FixedNumber(choice.SlowestLeader().Mean(), 1) + " ms."
+                    : "Move the leader before its member restarts.",
+            blocks.MoveLeader(matters ? best.leader : "")};
+}
+
+ThingToType
+WayOutTopic(const Choice& choice, const LossFigures& loss, const ShellBlocks& blocks)
+{
+    return {"way-out",
+            "Go on without " + loss.site,
+            WayOutOf(choice, loss) +
+                " First stop all other members: none may come back with its old data. Afterwards "
+                "restart the API servers, and add members anew.",
+            blocks.ForceNewCluster(loss.site)};
+}
+
+} // namespace
+
+// kubeadm: cmd/kubeadm/app/apis/kubeadm/v1beta4/types.go, LocalEtcd. k3s: its manual, "k3s server".
+TypedTimers
+TimersToType(Duration heartbeat, Duration election)
+{
+    const auto ticks = TrimmedNumber(Milliseconds(heartbeat), 0);
+    const auto timeout = TrimmedNumber(Milliseconds(election), 0);
+    return {"--heartbeat-interval=" + ticks + " --election-timeout=" + timeout,
+            "etcd: {local: {extraArgs: [{name: heartbeat-interval, value: \"" + ticks +
+                "\"}, {name: election-timeout, value: \"" + timeout + "\"}]}}",
+            "etcd-arg: [heartbeat-interval=" + ticks + ", election-timeout=" + timeout + "]"};
+}
+
+// etcdctl 3.4.23 refuses --endpoints where ETCDCTL_ENDPOINTS is set, so the variable suits everyone.
+std::string
+ReadyToType(Duration heartbeat, Duration election, const std::string& leader)
+{
+    const auto timers = TimersToType(heartbeat, election);
+    return "To set these timers on every member:\n  etcd       " + timers.etcd + "\n  kubeadm    " +
+           timers.kubeadm + "\n  k3s, rke2  " + timers.k3s + "\n" +
+           (leader.empty() ? "To move the leader before its member restarts"
+                           : "To move the leader to " + leader) +
+           ", with the leader's ENDPOINT and the other member's ID from the first command:\n"
+           "  etcdctl endpoint status --cluster --write-out=table\n"
+           "  ETCDCTL_ENDPOINTS=ENDPOINT etcdctl move-leader ID\n";
+}
+
+ShellBlocks::ShellBlocks(const Choice& choice)
+    : m_timers(choice.timers)
+{
+    int number = 0;
+    for (const auto& site : choice.sites)
+    {
+        for (const auto& member : site.members)
+        {
+            const bool master = Contains(site.apiServers, member);
+            (master ? m_masters : m_others)
+                .push_back({std::to_string(++number), site.name, master});
+        }
+        m_apiSites.insert(m_apiSites.end(), site.apiServers.size(), site.name);
+    }
+    m_atFirstMaster =
+        ShellComment("on the first master" + (m_apiSites.empty() ? "" : ", at " + m_apiSites[0]));
+}
+
+bool
+ShellBlocks::IsStacked() const
+{
+    return !m_masters.empty();
+}
+
+ShellBlocks::Blocks
+ShellBlocks::Build() const
+{
+    const auto timers = TimersToType(m_timers.heartbeat, m_timers.election).kubeadm + "\n";
+    auto blocks = IsStacked() ? Blocks{Init(AreDefaults(m_timers) ? "" : timers)} : BuildExternal();
+    std::string sites;
+    for (std::size_t i = 1; i < m_apiSites.size(); ++i)
+    {
+        sites += ", at " + m_apiSites[i];
+    }
+    if (m_apiSites.size() != 1)
+    {
+        blocks.push_back(ShellComment("on each further master" + sites) +
+                         "# kubeadm init has printed TOKEN, KEY and HASH\n" + KUBEADM_JOIN);
+    }
+    return blocks;
+}
+
+ShellBlocks::Blocks
+ShellBlocks::BuildExternal() const
+{
+    std::string members;
+    std::string copies;
+    std::string endpoints;
+    for (const auto& machine : m_others)
+    {
+        members += (members.empty() ? "" : ",") + ForMachine(machine, "e%=https://$E%:2380");
+        copies +=
+            ForMachine(machine, std::string("\necho $MEMBERS > e%/etcd/members") + ETCD_COPY_FILES);
+        endpoints += ForMachine(machine, "    - https://$E%:2379\n");
+    }
+    Blocks blocks = {Addresses(),
+                     m_atFirstMaster + "kubeadm init phase certs etcd-ca\n" +
+                         "kubeadm init phase certs apiserver-etcd-client\n" + Certificates() +
+                         "\nMEMBERS=" + members + copies};
+    for (const auto& machine : m_others)
+    {
+        blocks.push_back(OnMachine(machine, ", as a service") + Start(machine));
+    }
+    blocks.push_back(Init(KUBEADM_EXTERNAL + endpoints));
+    return blocks;
+}
+
+ShellBlocks::Blocks
+ShellBlocks::AddWitnesses() const
+{
+    if (!IsStacked() || m_others.empty())
+    {
+        return {};
+    }
+    Blocks blocks = {Addresses(), m_atFirstMaster + Certificates()};
+    for (const auto& machine : m_others)
+    {
+        blocks.push_back(m_atFirstMaster + ETCDCTL_AT_MASTER +
+                         ForMachine(machine, std::string(ETCD_MEMBER_ADD) + ETCD_COPY_FILES));
+        blocks.push_back(OnMachine(machine, ", as a service") + Start(machine));
+    }
+    return blocks;
+}
+
+ShellBlocks::Blocks
+ShellBlocks::MoveLeader(const std::string& site) const
+{
+    return {m_atFirstMaster + ETCDCTL_AT_MASTER +
+                (IsStacked() ? "" : "export ETCDCTL_ENDPOINTS=https://$E1:2379\n") +
+                "etcdctl endpoint status --cluster --write-out=table",
+            ShellComment("from that table: the ENDPOINT of the leader, the ID of " +
+                         (site.empty() ? "another member" : "a member at " + site)) +
+                "ETCDCTL_ENDPOINTS=$ENDPOINT etcdctl move-leader $ID"};
+}
+
+ShellBlocks::Blocks
+ShellBlocks::ForceNewCluster(const std::string& lost) const
+{
+    auto left = m_masters;
+    left.insert(left.end(), m_others.begin(), m_others.end());
+    std::erase_if(left, [&](const auto& machine) { return machine.site == lost; });
+    if (left.empty())
+    {
+        return {};
+    }
+    const auto& machine = left.front();
+    const std::string backup = "cp -a /var/lib/etcd /var/lib/etcd-before\n";
+    if (!machine.master)
+    {
+        return {OnMachine(machine, ": stop etcd, then start it once like this") + backup +
+                Start(machine) + " \\\n  --force-new-cluster"};
+    }
+    const std::string manifest = " \\\n  /etc/kubernetes/manifests/etcd.yaml";
+    return {OnMachine(machine, ": the kubelet then restarts etcd") + backup +
+                R"(sed -i '/^    - etcd$/a\    - --force-new-cluster')" + manifest,
+            OnMachine(machine, ", as soon as etcd answers") + "sed -i /--force-new-cluster/d" +
+                manifest};
+}
+
+std::string
+ShellBlocks::Addresses() const
+{
+    std::string block = "# on every machine, with your addresses";
+    for (const auto& machine : m_others) // RFC 5737 keeps these addresses for examples
+    {
+        block += "\n" + ShellComment(machine.site) + ForMachine(machine, "E%=192.0.2.%");
+    }
+    return block;
+}
+
+std::string
+ShellBlocks::Certificates() const
+{
+    std::string lines = KUBEADM_CERTIFY;
+    for (const auto& machine : m_others)
+    {
+        lines += ForMachine(machine, "\ncertify e% $E%");
+    }
+    return lines;
+}
+
+std::string
+ShellBlocks::Start(const Machine& machine) const
+{
+    return ForMachine(machine, ETCD_START) + (IsStacked() ? "existing" : "new") + " \\\n  " +
+           TimersToType(m_timers.heartbeat, m_timers.election).etcd;
+}
+
+std::string
+ShellBlocks::Init(const std::string& etcd) const
+{
+    return m_atFirstMaster + KUBEADM_CLUSTER + etcd +
+           "EOF\nkubeadm init --config cluster.yaml --upload-certs";
+}
+
+std::vector<ThingToType>
+ThingsToType(const Choice& choice, const AdviceQuestion& question)
+{
+    if (question.sites == 0)
+    {
+        return {TimersTopic(choice.timers)};
+    }
+    const ShellBlocks blocks(choice);
+    std::vector<ThingToType> things = {BuildTopic(blocks), WitnessTopic(blocks)};
+    if (!choice.timers.between.empty())
+    {
+        things.push_back(TimersTopic(choice.timers));
+        things.push_back(LeaderTopic(choice, blocks));
+    }
+    for (const auto& loss : choice.losses)
+    {
+        if (loss.takesQuorum)
+        {
+            things.push_back(WayOutTopic(choice, loss, blocks));
+        }
+    }
+    std::erase_if(things, [](const auto& thing) { return thing.lines.empty(); });
+    return things;
+}
+
+} // namespace etcdlab

@@ -1,0 +1,334 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/study/lab/class-grades.h"
+
+#include "analysis/results/name-key.h"
+#include "analysis/results/text.h"
+#include "analysis/study/batch/batch.h"
+#include "analysis/study/lab/lab-directories.h"
+#include "analysis/study/lab/submission.h"
+#include "analysis/study/lab/typed-answers.h"
+#include "model/base/errors.h"
+#include "model/base/file.h"
+
+#include <algorithm>
+#include <iostream>
+#include <numeric>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+unsigned
+PointsOf(const ClassRow& row)
+{
+    return std::accumulate(row.points.begin(), row.points.end(), 0U);
+}
+
+std::string
+InOneCell(const std::vector<std::string>& texts)
+{
+    std::string cell;
+    for (const auto& text : texts)
+    {
+        cell += (cell.empty() ? "" : "; ") + text;
+    }
+    return cell;
+}
+
+std::string
+TextCell(const std::string& text)
+{
+    return CsvField(SpreadsheetText(text));
+}
+
+/// What most of a class has. So no student chooses how he is marked.
+template <class Property>
+auto
+MostOf(const std::vector<HandedIn>& all, Property property)
+{
+    auto most = property(all.front());
+    std::map<decltype(most), std::size_t> counts;
+    for (const auto& work : all)
+    {
+        const auto own = property(work);
+        ++counts[own];
+        most = counts[own] > counts[most] ? own : most;
+    }
+    return most;
+}
+
+/// Nobody, if that cannot be read. The student's row says why.
+Owner
+OwnerOrNobody(const HandedIn& work)
+{
+    try
+    {
+        return work.GivenTo();
+    }
+    catch (const InputError&)
+    {
+        return {};
+    }
+}
+
+/// With another word everybody would lose points.
+void
+RefuseWrongWord(const LabOptions& options, const Lab& lab, const std::vector<HandedIn>& all)
+{
+    const auto fits = [&](const HandedIn& work) {
+        const auto owner = OwnerOrNobody(work);
+        return owner.seal == SealOf(lab, owner.student, options.word);
+    };
+    if (options.word.empty() && !MostOf(all, fits))
+    {
+        throw InputError("--all " + options.all,
+                         "expected --word, with which this exam was given out");
+    }
+    if (std::none_of(all.begin(), all.end(), fits))
+    {
+        throw InputError("--word", "nothing in " + options.all + " was given out with this word");
+    }
+}
+
+/// The name that drew a student's numbers. Notes what is odd about it.
+/// @param byName whether the class has numbers of their own
+std::string
+NameOfDraw(
+    const LabOptions& options, const Lab& lab, const HandedIn& work, bool byName, ClassRow& row)
+{
+    const auto owner = OwnerOrNobody(work);
+    if (owner.student.empty())
+    {
+        if (byName)
+        {
+            row.notes.emplace_back("does not say to whom it was given out");
+        }
+        return byName ? work.Name() : "";
+    }
+    // A file system may keep a name in another Unicode form than the one that drew the numbers.
+    if (NameKey(owner.student) != NameKey(work.Name()))
+    {
+        row.notes.push_back("was given out to " + owner.student);
+        return work.Name();
+    }
+    if (owner.seal != SealOf(lab, owner.student, options.word))
+    {
+        row.notes.emplace_back("was not given out with this word");
+    }
+    return owner.student;
+}
+
+/// Whether all numbers that a student gave are right for some task.
+bool
+NumbersFit(const Lab& lab, const ClassRow& row, StudentsLab& task)
+{
+    return std::all_of(lab.marks.begin(), lab.marks.end(), [&](const LabMark& mark) {
+        return !row.answers.contains(mark.answer) || std::holds_alternative<std::string>(mark.is) ||
+               Mark(mark, {.answers = row.answers}, task.Values()).points > 0;
+    });
+}
+
+ClassRow
+RowOf(const LabOptions& options, const Lab& lab, const HandedIn& work, bool byName)
+{
+    ClassRow row{work.Name()};
+    const auto student = NameOfDraw(options, lab, work, byName, row);
+    StudentsLab own(lab, DrawnFrom(student, options.word), options.simulator);
+    for (const auto& line : work.MarkedBy(own, lab))
+    {
+        row.points.push_back(line.verdict.points);
+        if (line.verdict.points < line.of)
+        {
+            row.reasons.push_back(line.what + ": " + line.verdict.says);
+        }
+    }
+    try
+    {
+        if (!lab.questions.empty())
+        {
+            row.answers = ReadAnswers(lab, work.Answers(lab), "answers.json");
+        }
+        work.GivenTo();
+        const auto given = row.notes.empty() ? work.Given(lab) : std::nullopt;
+        if (const auto changes = given ? own.ForbiddenIn(*given) : ""; !changes.empty())
+        {
+            row.notes.push_back("has changed what is given: " + changes);
+        }
+    }
+    catch (const InputError& error)
+    {
+        row.notes.emplace_back(error.what());
+    }
+    if (!options.word.empty() && !NumbersFit(lab, row, own))
+    {
+        StudentsLab wordless(lab, student, options.simulator);
+        if (NumbersFit(lab, row, wordless))
+        {
+            row.notes.emplace_back("has the answers to the task that is drawn without the word");
+        }
+    }
+    return row;
+}
+
+} // namespace
+
+ClassTable::ClassTable(const Lab& lab, const std::vector<ClassRow>& rows)
+    : m_lab(lab)
+{
+    for (const auto& row : rows)
+    {
+        Add(row);
+    }
+    for (auto& row : m_rows)
+    {
+        std::string sources;
+        for (const auto& other : m_rows)
+        {
+            sources += HasCopied(row, other) ? (sources.empty() ? "" : " or ") + other.student : "";
+        }
+        if (!sources.empty())
+        {
+            row.notes.push_back("has the answers of " + sources + ", whose task they fit");
+        }
+    }
+}
+
+void
+ClassTable::Add(ClassRow row)
+{
+    const auto twin = std::find_if(m_rows.begin(), m_rows.end(), [&](const ClassRow& other) {
+        return NameKey(other.student) == NameKey(row.student);
+    });
+    const auto worth = [](const ClassRow& each) {
+        return std::pair(!each.answers.empty(), PointsOf(each));
+    };
+    if (twin == m_rows.end())
+    {
+        m_rows.push_back(row);
+    }
+    else if (!twin->answers.empty() && !row.answers.empty())
+    {
+        row.notes.emplace_back("is in the table twice");
+        m_rows.push_back(row);
+    }
+    else if (worth(row) > worth(*twin))
+    {
+        *twin = row;
+    }
+}
+
+/// Whether all numbers of a student are another one's, and one of them is right only there.
+bool
+ClassTable::HasCopied(const ClassRow& row, const ClassRow& from) const
+{
+    bool fitsOnlyThere = false;
+    for (std::size_t i = 0; i < m_lab.marks.size(); ++i)
+    {
+        const auto& mark = m_lab.marks[i];
+        const auto own = row.answers.find(mark.answer);
+        if (own == row.answers.end() || !AreSameNumber(mark, own->second, own->second))
+        {
+            continue; // no answer, or a word
+        }
+        const auto other = from.answers.find(mark.answer);
+        if (other == from.answers.end() || !AreSameNumber(mark, own->second, other->second))
+        {
+            return false;
+        }
+        fitsOnlyThere = fitsOnlyThere || from.points[i] > row.points[i];
+    }
+    return fitsOnlyThere;
+}
+
+std::string
+ClassTable::Text() const
+{
+    std::vector<std::vector<std::string>> table = {{"student"}};
+    std::string marks;
+    for (std::size_t i = 0; i < m_lab.marks.size(); ++i)
+    {
+        table.front().push_back(std::to_string(i + 1));
+        marks += std::to_string(i + 1) + ": " + m_lab.marks[i].what + " (" +
+                 std::to_string(m_lab.marks[i].points) + ")\n";
+    }
+    table.front().emplace_back("points");
+    std::string notes;
+    for (const auto& row : m_rows)
+    {
+        auto& cells = table.emplace_back(std::vector{row.student});
+        for (const auto points : row.points)
+        {
+            cells.push_back(std::to_string(points));
+        }
+        cells.push_back(std::to_string(PointsOf(row)));
+        notes += row.notes.empty() ? "" : row.student + ": " + InOneCell(row.notes) + "\n";
+    }
+    return m_lab.title + "\n" + AlignedColumns(table, 1) + notes + "\n" + marks;
+}
+
+std::string
+ClassTable::Csv() const
+{
+    std::string csv = "student";
+    unsigned all = 0;
+    for (const auto& mark : m_lab.marks)
+    {
+        csv += "," + TextCell(mark.what);
+        all += mark.points;
+    }
+    csv += ",points,of,note,reasons\n";
+    for (const auto& row : m_rows)
+    {
+        csv += TextCell(row.student);
+        for (const auto points : row.points)
+        {
+            csv += "," + std::to_string(points);
+        }
+        csv += "," + std::to_string(PointsOf(row)) + "," + std::to_string(all) + "," +
+               TextCell(InOneCell(row.notes)) + "," + TextCell(InOneCell(row.reasons)) + "\n";
+    }
+    return csv;
+}
+
+void
+CheckClass(const LabOptions& options, const Lab& today)
+{
+    const auto all = std::filesystem::is_directory(options.all) ? HandedIn::AllIn(options.all)
+                                                                : std::vector<HandedIn>();
+    if (all.empty())
+    {
+        throw InputError("--all " + options.all, "expected a directory with one of each student");
+    }
+    const auto release = MostOf(all, [](const HandedIn& work) { return work.Release(); });
+    const auto lab = LabOfRelease(options.labs, today, release);
+    RefuseWrongWord(options, lab, all);
+    const bool byName =
+        MostOf(all, [](const HandedIn& work) { return !OwnerOrNobody(work).student.empty(); });
+    TryPlace(options.csv);
+    std::vector<ClassRow> rows;
+    RunBatch(
+        all.size(),
+        {.jobs = DefaultJobs(), .seconds = 300}, // a student's scenario must not hold up the class
+        [&](std::size_t number) {
+            return nlohmann::ordered_json(nlohmann::json(RowOf(options, lab, all[number], byName)));
+        },
+        [&](std::size_t number, const TaskOutcome& run) {
+            rows.push_back(run.IsOk() ? nlohmann::json(run.value).get<ClassRow>()
+                                      : ClassRow{.student = "",
+                                                 .points = std::vector<unsigned>(lab.marks.size()),
+                                                 .notes = {"could not be marked: " + run.reason}});
+            rows.back().student = all[number].Name(); // JSON cannot carry a name that is no UTF-8
+            return true;
+        });
+    const ClassTable table(lab, rows);
+    std::cout << table.Text();
+    if (!options.csv.empty())
+    {
+        WriteFileAtomically(options.csv, table.Csv());
+        std::cout << "Table with the reasons: " << options.csv << "\n";
+    }
+}
+
+} // namespace etcdlab
