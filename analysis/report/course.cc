@@ -165,7 +165,7 @@ CourseLanesOf(const ReportedRun& run, const std::string& noun)
                        phase.name);
         }
     }
-    for (const auto& fault : FaultsThatStruck(run.summary))
+    for (const auto& fault : InjectedFaults(run.summary))
     {
         for (const auto& lane :
              fault.members.empty() ? std::vector{fault.record.target} : fault.members)
@@ -228,7 +228,7 @@ IdleReturnsOf(const ReportedRun& run)
         return returns;
     }
     const auto& requests = run.requests;
-    for (const auto& fault : FaultsThatStruck(run.summary))
+    for (const auto& fault : InjectedFaults(run.summary))
     {
         if (!fault.record.end || WordsOf(fault).state != "away" || fault.members.size() != 1)
         {

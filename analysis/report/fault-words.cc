@@ -51,7 +51,7 @@ ReplaceFirst(std::string& text, std::string_view part, const std::string& by)
 
 /// The reign of a leader that falls silent ends with its last heartbeat, so the last reign that began counts.
 bool
-StruckTheLeader(const Summary& run, const LoggedFault& fault)
+AffectedTheLeader(const Summary& run, const LoggedFault& fault)
 {
     constexpr std::chrono::seconds LAST_HEARD(1);
     std::string leader;
@@ -68,7 +68,7 @@ StruckTheLeader(const Summary& run, const LoggedFault& fault)
 }
 
 std::vector<std::string>
-NamesStruck(const LoggedFault& fault)
+AffectedNames(const LoggedFault& fault)
 {
     const auto& target = fault.record.target;
     if (fault.record.type == "partition" && fault.members.empty())
@@ -89,11 +89,11 @@ ClauseOfType(const Summary& run, const std::vector<LoggedFault>& faults)
     bool inTurn = true;
     for (std::size_t i = 0; i < faults.size(); ++i)
     {
-        const auto own = NamesStruck(faults[i]);
+        const auto own = AffectedNames(faults[i]);
         std::copy_if(own.begin(), own.end(), std::back_inserter(names), [&names](const auto& name) {
             return !Contains(names, name);
         });
-        leaders = leaders && StruckTheLeader(run, faults[i]);
+        leaders = leaders && AffectedTheLeader(run, faults[i]);
         inTurn = inTurn && (i == 0 || faults[i - 1].record.end.value_or(Duration::max()) <=
                                           faults[i].record.start);
     }
@@ -136,7 +136,7 @@ WasRefused(const LoggedFault& fault)
 }
 
 std::vector<LoggedFault>
-FaultsThatStruck(const Summary& run)
+InjectedFaults(const Summary& run)
 {
     auto faults = run.facts.faults;
     std::erase_if(faults, [](const auto& fault) { return fault.record.target.empty(); });
@@ -148,7 +148,7 @@ FaultsAround(const Summary& run, Window time)
 {
     std::vector<LoggedFault> lasting;
     std::vector<LoggedFault> last;
-    for (const auto& fault : FaultsThatStruck(run))
+    for (const auto& fault : InjectedFaults(run))
     {
         const auto& record = fault.record;
         if (record.start <= time.end)

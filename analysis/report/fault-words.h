@@ -27,7 +27,7 @@ FaultWords WordsOf(const LoggedFault& fault);
 bool WasRefused(const LoggedFault& fault);
 
 /// The faults of a run that found something to strike.
-std::vector<LoggedFault> FaultsThatStruck(const Summary& run);
+std::vector<LoggedFault> InjectedFaults(const Summary& run);
 
 /// Those that lasted at some time of this window, or else the last one before it.
 std::vector<LoggedFault> FaultsAround(const Summary& run, Window time);

@@ -63,7 +63,7 @@ MeanForm(const ScenarioForm& form, const std::string& operation, const std::stri
 }
 
 std::string
-WhoIsAsked(const Scenario& scenario)
+BalancingText(const Scenario& scenario)
 {
     const auto& balancer = scenario.client.balancer.name;
     if (scenario.Endpoints() == "proxy")
@@ -133,10 +133,10 @@ LatencyTable(const ReportedRun& run)
 } // namespace
 
 BarGroup
-WaysOf(const ReportedRun& run, const std::string& name, const Subject& subject)
+BarsByMember(const ReportedRun& run, const std::string& name, const Subject& subject)
 {
     BarGroup group{
-        name, run.scenario ? WhoIsAsked(*run.scenario) : "", {}, subject.WholeMean(run.summary)};
+        name, run.scenario ? BalancingText(*run.scenario) : "", {}, subject.WholeMean(run.summary)};
     const auto form = FormOf(run);
     const auto operation = MainOperation(run.summary, subject);
     for (const auto& member : run.summary.facts.members)
@@ -200,7 +200,7 @@ LatencyDetail(const ReportedRun& run)
         if (FormOf(run))
         {
             detail.parts.push_back(
-                ScreenOnly(BarsPart({"ms", "", {WaysOf(run, "A " + each.Noun(), each)}})));
+                ScreenOnly(BarsPart({"ms", "", {BarsByMember(run, "A " + each.Noun(), each)}})));
         }
         detail.parts.push_back(ScreenOnly(ChartPart(LatencyDistribution(run, each))));
     }

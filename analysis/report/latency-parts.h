@@ -10,7 +10,7 @@ namespace etcdlab
 {
 
 /// A bar for each member that answered, as long as the simulated mean. Without faults it has the hops of the closed form.
-BarGroup WaysOf(const ReportedRun& run, const std::string& name, const Subject& subject);
+BarGroup BarsByMember(const ReportedRun& run, const std::string& name, const Subject& subject);
 
 /// The share of answers that took no longer than x, by member.
 Chart LatencyDistribution(const ReportedRun& run, const Subject& subject);

@@ -20,12 +20,12 @@ namespace
 {
 
 /// Each question is a method. It returns nothing if the run does not raise it.
-class RunAsker
+class QuestionBuilder
 {
   public:
     using Question = std::optional<NextQuestion>;
 
-    RunAsker(const ReportedRun& run, const Simulator& simulator)
+    QuestionBuilder(const ReportedRun& run, const Simulator& simulator)
         : m_run(run),
           m_scenario(*run.scenario),
           m_simulator(simulator),
@@ -322,16 +322,16 @@ std::vector<NextQuestion>
 NextQuestions(const ReportedRun& run, const Simulator& simulator)
 {
     std::vector<NextQuestion> questions;
-    for (const auto ask : {&RunAsker::LongestPhase,
-                           &RunAsker::SlowestRequest,
-                           &RunAsker::PreVote,
-                           &RunAsker::ShorterOutage,
-                           &RunAsker::IdleMember,
-                           &RunAsker::Ambiguous,
-                           &RunAsker::OtherLeader,
-                           &RunAsker::OtherClient,
-                           &RunAsker::LeaderDies,
-                           &RunAsker::BusiestOrigin})
+    for (const auto ask : {&QuestionBuilder::LongestPhase,
+                           &QuestionBuilder::SlowestRequest,
+                           &QuestionBuilder::PreVote,
+                           &QuestionBuilder::ShorterOutage,
+                           &QuestionBuilder::IdleMember,
+                           &QuestionBuilder::Ambiguous,
+                           &QuestionBuilder::OtherLeader,
+                           &QuestionBuilder::OtherClient,
+                           &QuestionBuilder::LeaderDies,
+                           &QuestionBuilder::BusiestOrigin})
     {
         if (!run.scenario || questions.size() == Report::MOST_QUESTIONS)
         {
@@ -339,7 +339,7 @@ NextQuestions(const ReportedRun& run, const Simulator& simulator)
         }
         try
         {
-            if (auto question = (RunAsker(run, simulator).*ask)())
+            if (auto question = (QuestionBuilder(run, simulator).*ask)())
             {
                 questions.push_back(std::move(*question));
             }

@@ -14,15 +14,15 @@ namespace
 {
 
 /// Each part of the headline is a method. It returns an empty text if its matter did not happen.
-class RunTeller
+class HeadlineBuilder
 {
   public:
-    RunTeller(const Summary& run, const std::vector<RequestRecord>& requests)
+    HeadlineBuilder(const Summary& run, const std::vector<RequestRecord>& requests)
         : m_run(run),
           m_requests(requests),
           m_outcomes(run.facts.outcomes.value_or(Outcomes{})),
           m_outages(OutagesOf(run)),
-          m_faults(FaultsThatStruck(run)),
+          m_faults(InjectedFaults(run)),
           m_subject(MainSubject({run})),
           m_all(SubjectOf(requests))
     {
@@ -341,7 +341,7 @@ class RunTeller
 Headline
 RunHeadline(const Summary& run, const std::vector<RequestRecord>& requests)
 {
-    return RunTeller(run, requests).Tell();
+    return HeadlineBuilder(run, requests).Tell();
 }
 
 Unavailability

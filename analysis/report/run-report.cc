@@ -50,7 +50,7 @@ SingleReport(const ReportedRun& run)
     Report report;
     report.about = name + ", one run";
     report.headline = RunHeadline(run.summary, run.requests);
-    report.chart = run.requests.empty() ? BarsPart({"ms", "", {WaysOf(run, name, subject)}})
+    report.chart = run.requests.empty() ? BarsPart({"ms", "", {BarsByMember(run, name, subject)}})
                                         : CoursePart(run, name, subject);
     report.details = RunDetails(run);
     report.details.insert(report.details.begin(), run.replays.begin(), run.replays.end());
@@ -59,10 +59,10 @@ SingleReport(const ReportedRun& run)
 
 /// A bar for each seed.
 ReportPart
-SeedsChart(const Side& side, const Yardstick& stick)
+SeedsChart(const Side& side, const Criterion& criterion)
 {
     constexpr std::size_t MOST_BARS = 10;
-    const auto mean = MeanOf(side.seeds, stick.figure);
+    const auto mean = MeanOf(side.seeds, criterion.figure);
     BarGroup group{side.seeds.front().facts.scenario, ""};
     if (mean)
     {
@@ -70,14 +70,14 @@ SeedsChart(const Side& side, const Yardstick& stick)
     }
     for (const auto& run : side.seeds)
     {
-        if (const auto value = stick.figure(run); value && group.bars.size() <= MOST_BARS)
+        if (const auto value = criterion.figure(run); value && group.bars.size() <= MOST_BARS)
         {
             group.bars.push_back({"seed " + std::to_string(run.facts.seed), *value});
         }
     }
-    const auto* unit = stick.kind == Yardstick::Kind::LOST     ? ""
-                       : stick.kind == Yardstick::Kind::FAILED ? "%"
-                                                               : "ms";
+    const auto* unit = criterion.kind == Criterion::Kind::LOST     ? ""
+                       : criterion.kind == Criterion::Kind::FAILED ? "%"
+                                                                   : "ms";
     return BarsPart({unit, "The mean with its 95 % interval, and the first seeds.", {group}});
 }
 
@@ -88,8 +88,8 @@ ComparisonChart(const std::vector<ReportedRun>& runs,
                 const ComparisonAnswer& answer)
 {
     constexpr std::size_t MOST_COURSES = 4;
-    const bool latency = answer.yardstick.kind == Yardstick::Kind::LATENCY;
-    const auto subject = answer.yardstick.subject;
+    const bool latency = answer.criterion.kind == Criterion::Kind::LATENCY;
+    const auto subject = answer.criterion.subject;
     Bars ways{"ms", ""};
     if (latency && runs.size() == 2)
     {
@@ -99,8 +99,8 @@ ComparisonChart(const std::vector<ReportedRun>& runs,
     ReportPart courses = {{"kind", "course"}, {"noun", subject.Noun()}};
     for (std::size_t i = 0; i < runs.size(); ++i)
     {
-        ways.groups.push_back(WaysOf(runs[i], SideName(sides, i), subject));
-        if (const auto mean = MeanOf(sides[i].seeds, answer.yardstick.figure); mean && latency)
+        ways.groups.push_back(BarsByMember(runs[i], SideName(sides, i), subject));
+        if (const auto mean = MeanOf(sides[i].seeds, answer.criterion.figure); mean && latency)
         {
             ways.groups.back().mean = mean->mean;
         }
@@ -156,7 +156,7 @@ SideBySide(const std::vector<Side>& sides)
 }
 
 ReportDetail
-HowSure(const std::vector<ReportedRun>& runs, const std::vector<Side>& sides)
+ConfidenceText(const std::vector<ReportedRun>& runs, const std::vector<Side>& sides)
 {
     const auto seeds = sides.front().seeds.size();
     std::string command = "etcdlab compare";
@@ -216,8 +216,8 @@ ComparisonReport(const std::vector<ReportedRun>& runs,
     Report report;
     report.headline = answer.headline;
     report.chart =
-        alone ? SeedsChart(sides[0], answer.yardstick) : ComparisonChart(runs, sides, answer);
-    report.details = {SideBySide(sides), HowSure(runs, sides), WhatDiffers(sides)};
+        alone ? SeedsChart(sides[0], answer.criterion) : ComparisonChart(runs, sides, answer);
+    report.details = {SideBySide(sides), ConfidenceText(runs, sides), WhatDiffers(sides)};
     std::vector<std::string> names;
     for (std::size_t i = 0; i < runs.size(); ++i)
     {

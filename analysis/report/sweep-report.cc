@@ -67,7 +67,7 @@ BestVariantQuestion(const SweepView& view, const std::string& file)
 }
 
 NextQuestion
-SweepChanceQuestion(const SweepView& view, const std::string& file)
+SweepNoiseQuestion(const SweepView& view, const std::string& file)
 {
     MeanInterval widest;
     for (const auto& point : view.sweep.points)
@@ -99,7 +99,7 @@ AddMetricQuestions(const SweepView& view, const std::string& file, std::vector<N
         next.push_back(
             BestVariantQuestion(view, file).value_or(ExtremePointQuestion(view, view.most)));
     }
-    next.push_back(SweepChanceQuestion(view, file));
+    next.push_back(SweepNoiseQuestion(view, file));
 }
 
 /// @param leads whether its chart stands below the sentence already

@@ -130,7 +130,7 @@ TEST(PossibleFigures, HaveEverythingThatRunsHave)
         std::vector<std::string> paths;
         AddPaths(SummaryJson(MakeSummary(result)), "", paths);
         EXPECT_GT(paths.size(), 50U);
-        PossibleFigures possible(sweep);
+        PossibleMetrics possible(sweep);
         for (const auto& path : paths)
         {
             EXPECT_EQ(possible.Objection(FigurePath(path)), "") << name << ": " << path;

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab advise: which cluster to build.
+#include "analysis/study/advise/advise.h"
+
 #include "analysis/app/cli/commands.h"
 #include "analysis/run/run-scenario.h"
-#include "analysis/study/advise/advise.h"
 #include "analysis/study/simulator/ns3-simulator.h"
 #include "helper/scenario/document.h"
 #include "helper/scenario/shipped.h"
@@ -97,7 +98,7 @@ AddAdviseCommand(CLI::App& app)
                                      "scenario or the best placement");
     command
         ->add_option("--false-elections",
-                     options->timers.falseElections,
+                     options->timers.spuriousElections,
                      "of --timers: so many a month are allowed [1]")
         ->check(CLI::PositiveNumber)
         ->needs(timers);

@@ -81,7 +81,7 @@ ExportPrometheus(const PrometheusOptions& options)
 std::string
 StoredText(const std::string& file, const std::string& key)
 {
-    const auto text = SweepFact(OpenSweep(file), key);
+    const auto text = SweepMetadata(OpenSweep(file), key);
     if (text.empty())
     {
         throw InputError(

@@ -107,7 +107,7 @@ Import(const ImportOptions& options)
     {
         AskServer(options, evidence);
     }
-    const auto pages = ReadMemberPages(options.pages, options.seconds);
+    const auto pages = ReadMetricsDumps(options.pages, options.seconds);
     evidence.members.insert(evidence.members.end(), pages.begin(), pages.end());
     if (!options.fio.empty())
     {

@@ -67,7 +67,7 @@ FilmOrWord(const ReportedRun& run, const std::string& which)
         const auto chosen = which.empty() || run.requests.empty()
                                 ? std::nullopt
                                 : std::optional(ChooseRequest(run.requests, which, "--ladder"));
-        if (auto film = FilmDetail(*run.scenario, run.summary, run.requests, chosen))
+        if (auto film = AnimationDetail(*run.scenario, run.summary, run.requests, chosen))
         {
             return *film;
         }

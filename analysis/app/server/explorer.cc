@@ -124,7 +124,7 @@ Explorer::Page() const
 }
 
 PageAnswer
-Explorer::Answer(const PageRequest& request, const TellPage& tell) const
+Explorer::Answer(const PageRequest& request, const SendPartial& tell) const
 {
     if (!request.asks)
     {

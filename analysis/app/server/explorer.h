@@ -47,7 +47,7 @@ class Explorer
                       const StartSites& sites = {});
 
     /// @param tell gets the lines of a live answer but the last, which is returned; empty: they are left out
-    PageAnswer Answer(const PageRequest& request, const TellPage& tell = {}) const;
+    PageAnswer Answer(const PageRequest& request, const SendPartial& tell = {}) const;
 
   private:
     std::string Page() const;

@@ -18,14 +18,14 @@ namespace etcdlab
 namespace
 {
 
-struct PageKind
+struct DumpKind
 {
     const char* word = nullptr; //!< nullptr: the page is not told
     std::optional<raft::Index> n = {};
 };
 
-PageKind
-PageKindOf(const raft::Message& message)
+DumpKind
+DumpKindOf(const raft::Message& message)
 {
     using Type = raft::MessageType;
     switch (message.type)
@@ -33,8 +33,8 @@ PageKindOf(const raft::Message& message)
     case Type::PROP:
         return {"pass"};
     case Type::APP:
-        return message.entries.empty() ? PageKind{"safe", message.commit}
-                                       : PageKind{"copy", message.entries.back().index};
+        return message.entries.empty() ? DumpKind{"safe", message.commit}
+                                       : DumpKind{"copy", message.entries.back().index};
     case Type::APP_RESP:
         return {message.reject ? "lacks" : "has", message.index};
     case Type::SNAP:
@@ -72,7 +72,7 @@ class PageMessages
     {
         for (const auto& fate : run.requests)
         {
-            m_writes[fate.record.number] = ToldAsWrite(fate.record);
+            m_writes[fate.record.number] = IsShownAsWrite(fate.record);
             for (const auto& call : fate.taken)
             {
                 m_requests[call.id] = fate.record.number;
@@ -154,7 +154,7 @@ class PageMessages
 
     void WriteRaft(const LadderMessage& carrier, const raft::Message& message, std::uint64_t bytes)
     {
-        const auto kind = PageKindOf(message);
+        const auto kind = DumpKindOf(message);
         if (kind.word == nullptr || !(InWindow(carrier) || IsLandmark(message)))
         {
             return;
@@ -265,7 +265,7 @@ WriteRequestFates(JsonWriter& out, const LoggedRun& run)
     {
         const auto& record = fate.record;
         out.Open('{').Key("id").Value(record.number).Key("client").Value(record.client);
-        out.Key("write").Value(ToldAsWrite(record)).Key("operation").Value(record.operation);
+        out.Key("write").Value(IsShownAsWrite(record)).Key("operation").Value(record.operation);
         out.Key("via").Value(record.member).Key("start").Value(record.start - run.course.begin);
         out.Key("end").Value(record.end - run.course.begin).Key("outcome").Value(record.outcome);
         if (fate.entry != 0)
@@ -278,7 +278,7 @@ WriteRequestFates(JsonWriter& out, const LoggedRun& run)
 }
 
 void
-WriteLogSyncs(JsonWriter& out, const LoggedRun& run)
+WriteWalFsyncs(JsonWriter& out, const LoggedRun& run)
 {
     out.Open('[');
     for (const auto& sync : run.syncs)
@@ -349,7 +349,7 @@ WriteHistoryMessages(JsonWriter& out, const LoggedRun& run)
 }
 
 bool
-ToldAsWrite(const RequestRecord& request)
+IsShownAsWrite(const RequestRecord& request)
 {
     return request.method != STATUS_METHOD && request.method != MethodOf(RangeRequest{});
 }
@@ -365,7 +365,7 @@ HistoryJson(const LoggedRun& run)
     WriteMemberChanges(out.Key("changes"), course);
     WriteHistoryMessages(out.Key("messages"), run);
     WriteRequestFates(out.Key("requests"), run);
-    WriteLogSyncs(out.Key("syncs"), run);
+    WriteWalFsyncs(out.Key("syncs"), run);
     WriteLoggedFaults(out.Key("faults"), course);
     return out.Close('}').Written();
 }

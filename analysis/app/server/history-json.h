@@ -12,7 +12,7 @@ namespace etcdlab
 nlohmann::ordered_json HistoryJson(const LoggedRun& run);
 
 /// Whether the page takes a request for a write. Leases and compactions become entries, too.
-bool ToldAsWrite(const RequestRecord& request);
+bool IsShownAsWrite(const RequestRecord& request);
 
 /// Write the list of its `messages`.
 void WriteHistoryMessages(JsonWriter& out, const LoggedRun& run);

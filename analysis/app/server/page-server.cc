@@ -68,7 +68,7 @@ StateDirectory()
  * @param port 0: any free one
  */
 std::string
-PageToken(std::uint16_t port)
+AccessToken(std::uint16_t port)
 {
     const auto directory = StateDirectory();
     if (port == 0 || directory.empty())
@@ -308,7 +308,7 @@ struct PageServer::Socket
 
 PageServer::PageServer(const std::string& address, std::uint16_t port)
     : m_socket(std::make_unique<Socket>()),
-      m_token(PageToken(port))
+      m_token(AccessToken(port))
 {
     boost::system::error_code error;
     const tcp::endpoint endpoint(boost::asio::ip::make_address(address, error), port);

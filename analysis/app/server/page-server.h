@@ -37,7 +37,7 @@ class PageServer
     /// "http://127.0.0.1:34567/TOKEN/"
     std::string Address() const;
 
-    using Answerer = std::function<PageAnswer(const PageRequest&, const TellPage&)>;
+    using Answerer = std::function<PageAnswer(const PageRequest&, const SendPartial&)>;
 
     /// Answer requests until Ctrl-C. @param answer called in the request's process
     void Serve(const Answerer& answer);

@@ -49,19 +49,20 @@ Advice(const Scenario& scenario)
 } // namespace
 
 std::string
-HowFar(const RunSoFar& run)
+ProgressSummary(const RunSoFar& run)
 {
     return std::to_string(run.ended) + (run.total > 0 ? " of " + std::to_string(run.total) : "") +
            " requests have ended, after " + TrimmedNumber(ToSeconds(run.time), 1) +
            " s of simulated time";
 }
 
-TooMuch
+LimitExceeded
 TooLarge()
 {
-    return TooMuch("This needs more memory than a page can have. Make the scenario smaller, or "
-                   "save it and use "
-                   "`etcdlab run`, which has no such limit.");
+    return LimitExceeded(
+        "This needs more memory than a page can have. Make the scenario smaller, or "
+        "save it and use "
+        "`etcdlab run`, which has no such limit.");
 }
 
 PageWatch::PageWatch(Tell tell, std::chrono::milliseconds limit)
@@ -92,15 +93,15 @@ PageWatch::Follow(const RunSoFar& run, const Figures& figures)
     m_taken += std::min<Clock::duration>(now - std::exchange(m_looked, now), LONGEST_STEP);
     if (!reserve)
     {
-        throw TooMuch("Stopped, because memory has run out: " + HowFar(run) + ". " +
-                      Advice(run.scenario));
+        throw LimitExceeded("Stopped, because memory has run out: " + ProgressSummary(run) + ". " +
+                            Advice(run.scenario));
     }
     if (m_taken >= m_limit)
     {
         Show(run, figures);
         const auto seconds = std::chrono::duration<double>(m_limit).count();
-        throw TooMuch("Stopped after " + TrimmedNumber(seconds, 1) + " s: " + HowFar(run) + ". " +
-                      Advice(run.scenario));
+        throw LimitExceeded("Stopped after " + TrimmedNumber(seconds, 1) +
+                            " s: " + ProgressSummary(run) + ". " + Advice(run.scenario));
     }
     if (m_taken >= m_next)
     {

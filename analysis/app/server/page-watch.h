@@ -15,7 +15,7 @@ namespace etcdlab
 {
 
 /// A question that takes too much. The message says how far it came, and what to do.
-class TooMuch : public std::runtime_error
+class LimitExceeded : public std::runtime_error
 {
   public:
     using std::runtime_error::runtime_error;
@@ -38,7 +38,7 @@ class PageWatch
     PageWatch(const PageWatch&) = delete;
     PageWatch& operator=(const PageWatch&) = delete;
 
-    /// For RunWatch::look. It throws TooMuch. @param figures empty: the counts will do
+    /// For RunWatch::look. It throws LimitExceeded. @param figures empty: the counts will do
     std::function<void(const RunSoFar&)> Look(Figures figures = {});
 
   private:
@@ -55,9 +55,9 @@ class PageWatch
 };
 
 /// "120 of 300 requests have ended, after 54.2 s of simulated time"
-std::string HowFar(const RunSoFar& run);
+std::string ProgressSummary(const RunSoFar& run);
 
 /// What to say of a question for which memory does not suffice.
-TooMuch TooLarge();
+LimitExceeded TooLarge();
 
 } // namespace etcdlab

@@ -55,7 +55,7 @@ CutRunTo(LoggedRun& run, Window time)
 
 /// Leaves out the states in which only a log has grown, but not the one in which `entry` is safe.
 void
-ThinFilmStates(std::vector<LoggedState>& states, raft::Index entry)
+ThinAnimationStates(std::vector<LoggedState>& states, raft::Index entry)
 {
     std::map<std::string, std::size_t> last;
     std::set<std::size_t> needed;
@@ -87,7 +87,7 @@ ThinFilmStates(std::vector<LoggedState>& states, raft::Index entry)
 /// Leaves out the messages that only serve other requests. Of those that spread the request's
 /// entry, the first of each kind stays on each way.
 void
-ThinFilmMessages(nlohmann::ordered_json::array_t& messages, const RequestFate& request)
+ThinAnimationMessages(nlohmann::ordered_json::array_t& messages, const RequestFate& request)
 {
     const std::set<std::string> calls = {"write", "read", "answer", "error", "pass"};
     const std::set<std::string> entries = {"copy", "has", "lacks", "safe"};
@@ -104,12 +104,12 @@ ThinFilmMessages(nlohmann::ordered_json::array_t& messages, const RequestFate& r
             return request.entry == 0 || message["n"] < request.entry ||
                    !seen.insert({kind, message.value("from", ""), message.value("to", "")}).second;
         }
-        return reads.contains(kind) && ToldAsWrite(request.record);
+        return reads.contains(kind) && IsShownAsWrite(request.record);
     });
 }
 
 nlohmann::ordered_json
-FilmHistory(const LoggedRun& run, const RequestFate& request, bool alone)
+AnimationHistory(const LoggedRun& run, const RequestFate& request, bool alone)
 {
     using List = nlohmann::ordered_json::array_t;
     auto history = std::move(
@@ -123,7 +123,7 @@ FilmHistory(const LoggedRun& run, const RequestFate& request, bool alone)
         thinned = std::erase_if(requests, [&](auto& each) {
                       return each["id"] != request.record.number;
                   }) > 0;
-        ThinFilmMessages(history["messages"].get_ref<List&>(), request);
+        ThinAnimationMessages(history["messages"].get_ref<List&>(), request);
     }
     for (auto& each : requests)
     {
@@ -143,16 +143,16 @@ FilmHistory(const LoggedRun& run, const RequestFate& request, bool alone)
  * @param alone whether to leave the other requests out in any case
  */
 nlohmann::ordered_json
-CutFilm(LoggedRun run, Window time, const RequestFate& request, bool alone)
+CutAnimation(LoggedRun run, Window time, const RequestFate& request, bool alone)
 {
     while (true)
     {
         CutRunTo(run, time);
         if (alone)
         {
-            ThinFilmStates(run.course.states, request.entry);
+            ThinAnimationStates(run.course.states, request.entry);
         }
-        auto film = FilmHistory(run, request, alone);
+        auto film = AnimationHistory(run, request, alone);
         if (film.dump().size() <= MOST_FILM_BYTES || time.Length() < std::chrono::milliseconds(1))
         {
             return film;
@@ -171,7 +171,7 @@ constexpr Duration AFTER_FILM = std::chrono::seconds(1);
 /// Enough for an election under some thousand requests a second.
 constexpr std::size_t FILM_LOG_MESSAGES = 100'000;
 
-struct FilmSubject
+struct AnimationSubject
 {
     Window time;
     Duration before;                      //!< the film begins so much earlier
@@ -179,7 +179,7 @@ struct FilmSubject
     std::optional<Election> election = {};
 };
 
-FilmSubject
+AnimationSubject
 RequestSubject(const RequestRecord& request)
 {
     const Window time{request.start, request.end};
@@ -187,7 +187,7 @@ RequestSubject(const RequestRecord& request)
 }
 
 RequestRecord
-OrdinaryToFilm(const std::vector<RequestRecord>& requests)
+OrdinaryToAnimate(const std::vector<RequestRecord>& requests)
 {
     const auto merit = [](const RequestRecord& each) {
         return std::tuple(!each.warmup, each.outcome == "ok", IsWrite(each));
@@ -208,7 +208,7 @@ OrdinaryToFilm(const std::vector<RequestRecord>& requests)
 }
 
 std::optional<RequestRecord>
-FirstWriteAnsweredIn(const std::vector<RequestRecord>& requests, Window time)
+FirstWriteAcknowledgedIn(const std::vector<RequestRecord>& requests, Window time)
 {
     std::optional<RequestRecord> first;
     for (const auto& each : requests)
@@ -222,7 +222,7 @@ FirstWriteAnsweredIn(const std::vector<RequestRecord>& requests, Window time)
     return first;
 }
 
-FilmSubject
+AnimationSubject
 ElectionOrOrdinary(const MemberConfig& member,
                    const Outcomes& outcomes,
                    const std::vector<RequestRecord>& requests)
@@ -237,12 +237,13 @@ ElectionOrOrdinary(const MemberConfig& member,
         });
         if (won != elections.rend() && won->time > requests.front().start)
         {
-            const auto write = FirstWriteAnsweredIn(requests, {led, led + member.RequestTimeout()});
+            const auto write =
+                FirstWriteAcknowledgedIn(requests, {led, led + member.RequestTimeout()});
             const auto margin = 3 * member.heartbeatInterval;
             return {{lost, write ? write->end : led + margin}, margin, write, *won};
         }
     }
-    return RequestSubject(OrdinaryToFilm(requests));
+    return RequestSubject(OrdinaryToAnimate(requests));
 }
 
 LoggedRun
@@ -278,21 +279,21 @@ RunLoggedUntil(const Scenario& scenario, const std::optional<LogLimit>& limit, D
 
 /// Identifies a request in both runs. Its number does not: a run that was stopped lacks some.
 auto
-FilmKeyOf(const RequestRecord& request)
+AnimationKeyOf(const RequestRecord& request)
 {
     return std::tuple(
         request.start, request.end, request.client, request.operation, request.outcome);
 }
 
 auto
-FilmKeysBefore(const std::vector<RequestRecord>& requests, Duration stop)
+AnimationKeysBefore(const std::vector<RequestRecord>& requests, Duration stop)
 {
-    std::vector<decltype(FilmKeyOf({}))> keys;
+    std::vector<decltype(AnimationKeyOf({}))> keys;
     for (const auto& each : requests)
     {
         if (each.end < stop)
         {
-            keys.push_back(FilmKeyOf(each));
+            keys.push_back(AnimationKeyOf(each));
         }
     }
     std::sort(keys.begin(), keys.end());
@@ -301,7 +302,7 @@ FilmKeysBefore(const std::vector<RequestRecord>& requests, Duration stop)
 
 /// @param request the subject's, as the log has it
 ReportDetail
-FilmHeading(const FilmSubject& subject, const RequestRecord& request)
+AnimationHeading(const AnimationSubject& subject, const RequestRecord& request)
 {
     if (const auto& won = subject.election)
     {
@@ -309,16 +310,16 @@ FilmHeading(const FilmSubject& subject, const RequestRecord& request)
                 won->leader + " wins after " + SpokenTime(won->time - subject.time.start),
                 {}};
     }
-    return {ToldAsWrite(request) ? "A write, as a film" : "A read, as a film",
+    return {IsShownAsWrite(request) ? "A write, as a film" : "A read, as a film",
             (request.outcome == "ok" ? request.member + " answers" : "it fails") + " after " +
                 SpokenTime(subject.time.Length()),
             {}};
 }
 
 std::optional<ReportDetail>
-FilmOfSubject(const Scenario& scenario,
-              const std::vector<RequestRecord>& requests,
-              const FilmSubject& subject)
+AnimationOfSubject(const Scenario& scenario,
+                   const std::vector<RequestRecord>& requests,
+                   const AnimationSubject& subject)
 {
     const Window time{std::max(subject.time.start - subject.before, Duration{0}), subject.time.end};
     const auto stop = time.end + AFTER_FILM;
@@ -331,12 +332,12 @@ FilmOfSubject(const Scenario& scenario,
         limit = {std::max(time.start - begun, Duration{0}), FILM_LOG_MESSAGES};
     }
     auto run = RunLoggedUntil(scenario, limit, stop);
-    if (FilmKeysBefore(run.result.requests, stop) != FilmKeysBefore(requests, stop))
+    if (AnimationKeysBefore(run.result.requests, stop) != AnimationKeysBefore(requests, stop))
     {
         return std::nullopt;
     }
     const auto found = std::find_if(run.requests.begin(), run.requests.end(), [&](auto& each) {
-        return subject.request && FilmKeyOf(each.record) == FilmKeyOf(*subject.request);
+        return subject.request && AnimationKeyOf(each.record) == AnimationKeyOf(*subject.request);
     });
     const auto request = found == run.requests.end() ? RequestFate{} : *found;
     ReportPart film = {{"kind", "film"},
@@ -344,8 +345,8 @@ FilmOfSubject(const Scenario& scenario,
                        {"request", request.record.number},
                        {"zero", Milliseconds(subject.time.start)},
                        {"cluster", ClusterForPage(scenario)}};
-    film.update(CutFilm(std::move(run), time, request, !subject.election));
-    auto detail = FilmHeading(subject, request.record);
+    film.update(CutAnimation(std::move(run), time, request, !subject.election));
+    auto detail = AnimationHeading(subject, request.record);
     detail.parts.push_back(ScreenOnly(std::move(film)));
     return detail;
 }
@@ -353,10 +354,10 @@ FilmOfSubject(const Scenario& scenario,
 } // namespace
 
 std::optional<ReportDetail>
-FilmDetail(const Scenario& scenario,
-           const Summary& saved,
-           const std::vector<RequestRecord>& requests,
-           const std::optional<RequestRecord>& chosen)
+AnimationDetail(const Scenario& scenario,
+                const Summary& saved,
+                const std::vector<RequestRecord>& requests,
+                const std::optional<RequestRecord>& chosen)
 {
     try
     {
@@ -367,14 +368,15 @@ FilmDetail(const Scenario& scenario,
             {
                 return std::nullopt;
             }
-            return whole.requests.empty() ? ReportDetail{}
-                                          : FilmDetail(scenario, saved, whole.requests, chosen);
+            return whole.requests.empty()
+                       ? ReportDetail{}
+                       : AnimationDetail(scenario, saved, whole.requests, chosen);
         }
         const auto outcomes = saved.facts.outcomes.value_or(Outcomes{});
-        return FilmOfSubject(scenario,
-                             requests,
-                             chosen ? RequestSubject(*chosen)
-                                    : ElectionOrOrdinary(scenario.member, outcomes, requests));
+        return AnimationOfSubject(scenario,
+                                  requests,
+                                  chosen ? RequestSubject(*chosen)
+                                         : ElectionOrOrdinary(scenario.member, outcomes, requests));
     }
     catch (const RunError&)
     {

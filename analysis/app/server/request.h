@@ -28,7 +28,7 @@ struct PageAnswer
 };
 
 /// Sends a line of an answer before the rest is known. It ends with "\n".
-using TellPage = std::function<void(const std::string& line)>;
+using SendPartial = std::function<void(const std::string& line)>;
 
 /// The request is no JSON object, or a field has the wrong type. HTTP status 400.
 class MalformedQuestion : public InputError

@@ -38,12 +38,12 @@ FiguresOf(const RunResult& result)
 }
 
 OrderedJson
-FiguresSoFar(const RunSoFar& run, const RunResult& result)
+MetricsSoFar(const RunSoFar& run, const RunResult& result)
 {
     auto figures = FiguresOf(result);
     const auto text = figures["text"].get<std::string>();
-    figures["text"] =
-        "So far, " + HowFar(run) + "." + text.substr(std::min(text.find("\n\n"), text.size()));
+    figures["text"] = "So far, " + ProgressSummary(run) + "." +
+                      text.substr(std::min(text.find("\n\n"), text.size()));
     return figures;
 }
 
@@ -123,7 +123,7 @@ SimulatedChoice(Choice choice,
     for (const auto& trial : BeginTrials(choice, part, scenario, question))
     {
         const auto run = RunInline(
-            [&] { return FiguresOfTrial(scenario, trial, question.operation, simulator); });
+            [&] { return MetricsOfTrial(scenario, trial, question.operation, simulator); });
         if (stopped)
         {
             std::rethrow_exception(stopped);
@@ -138,7 +138,7 @@ SimulatedChoice(Choice choice,
 OrderedJson
 SimulateAnswer(const nlohmann::json& question, PageWatch& watch)
 {
-    const auto soFar = [](const RunSoFar& run) { return FiguresSoFar(run, run.result()); };
+    const auto soFar = [](const RunSoFar& run) { return MetricsSoFar(run, run.result()); };
     return FiguresOf(RunScenario(ScenarioOf(question), {.look = watch.Look(soFar)}));
 }
 
@@ -155,7 +155,7 @@ HistoryAnswer(const nlohmann::json& question, PageWatch& watch)
             return OrderedJson::object();
         }
         const auto logged = ReadRunLog(log, run.result());
-        auto told = FiguresSoFar(run, logged.result);
+        auto told = MetricsSoFar(run, logged.result);
         told["history"] = HistoryJson(logged);
         return told;
     };
@@ -275,7 +275,7 @@ AdviseAnswer(const nlohmann::json& question, PageWatch& watch)
             }
         }
     }
-    catch (const TooMuch&)
+    catch (const LimitExceeded&)
     {
         // Each choice says whether it was simulated.
     }

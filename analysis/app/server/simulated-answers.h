@@ -10,7 +10,7 @@
 namespace etcdlab
 {
 
-// Each throws what RunScenario does, InputError for a wrong question, and TooMuch.
+// Each throws what RunScenario does, InputError for a wrong question, and LimitExceeded.
 nlohmann::ordered_json SimulateAnswer(const nlohmann::json& question, PageWatch& watch);
 nlohmann::ordered_json ResultsAnswer(const nlohmann::json& question, PageWatch& watch);
 nlohmann::ordered_json FilmAnswer(const nlohmann::json& question, PageWatch& watch);

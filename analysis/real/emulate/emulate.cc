@@ -194,7 +194,7 @@ class Emulation
             m_wan.ForgetLateness(); // of the programs' starts
             Strike("load");
         });
-        return StallWatch(SyncProbe(m_options.directory / "probe"));
+        return StallWatch(FsyncProbe(m_options.directory / "probe"));
     }
 
     void LoadByClients()

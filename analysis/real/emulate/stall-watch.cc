@@ -61,7 +61,7 @@ StallWatch::Watch(const Probe& probe)
 }
 
 StallWatch::Probe
-SyncProbe(const std::filesystem::path& file)
+FsyncProbe(const std::filesystem::path& file)
 {
     const auto opened =
         std::make_shared<OwnedDescriptor>(open(file.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0600));

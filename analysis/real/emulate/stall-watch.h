@@ -39,6 +39,6 @@ class StallWatch
 };
 
 /// A probe of the disk that has this file: it writes a byte and syncs it.
-StallWatch::Probe SyncProbe(const std::filesystem::path& file);
+StallWatch::Probe FsyncProbe(const std::filesystem::path& file);
 
 } // namespace etcdlab

@@ -40,9 +40,9 @@ AppliedEntries(const ClusterEvidence::Member& member)
 /// @param scenario the file of the imported scenario
 /// @return a reference file (results/reference.h); null: the pages show nothing of that kind
 nlohmann::ordered_json
-MeasuredFigures(const std::vector<ClusterEvidence::Member>& members,
-                double rate,
-                const std::string& scenario)
+MeasuredValues(const std::vector<ClusterEvidence::Member>& members,
+               double rate,
+               const std::string& scenario)
 {
     auto figures = nlohmann::ordered_json::array();
     constexpr int ALLOWED = 20;
@@ -141,7 +141,7 @@ class Importer
             m_result.assumed.push_back(
                 "processors of an ordinary server, 4 cores each: the pages tell how busy a member "
                 "was, not what a request costs");
-            m_result.measured = MeasuredFigures(m_evidence.members, m_rate, m_name);
+            m_result.measured = MeasuredValues(m_evidence.members, m_rate, m_name);
         }
         m_result.scenario = std::move(m_scenario);
         return std::move(m_result);
@@ -276,7 +276,7 @@ class Importer
         for (const auto& member : m_evidence.members)
         {
             const auto syncs = member.during.Histogram("etcd_disk_wal_fsync_duration_seconds");
-            if (const auto text = syncs.count > 0 ? SyncTimesOf(syncs) : ""; !text.empty())
+            if (const auto text = syncs.count > 0 ? FsyncTimesOf(syncs) : ""; !text.empty())
             {
                 overrides[member.name] = {{"disk", {{"sync_times", text}}}};
             }
@@ -386,7 +386,7 @@ class Importer
 } // namespace
 
 std::string
-SyncTimesOf(const ScrapedHistogram& histogram)
+FsyncTimesOf(const ScrapedHistogram& histogram)
 {
     constexpr double NS = 1e9;
     double total = 0;

@@ -20,7 +20,7 @@ namespace etcdlab
  *
  * @return empty: there are no syncs, or the buckets have no bounds
  */
-std::string SyncTimesOf(const ScrapedHistogram& histogram);
+std::string FsyncTimesOf(const ScrapedHistogram& histogram);
 
 /// What is known of a real or a planned cluster.
 struct ClusterEvidence

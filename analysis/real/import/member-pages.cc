@@ -40,14 +40,14 @@ SecondsOfStreams(const ScrapedPage& now, const ScrapedPage& during)
     return peers > 0 ? signs / (STREAMS * peers) * BETWEEN : 0;
 }
 
-struct PageFile
+struct DumpFile
 {
     fs::path path;
     ScrapedPage page;
 };
 
 /// The pages of one member, the older one first.
-using PageFiles = std::vector<PageFile>;
+using PageFiles = std::vector<DumpFile>;
 
 std::string
 Id(const ScrapedPage& page)
@@ -57,7 +57,7 @@ Id(const ScrapedPage& page)
 
 /// By what only grows. Some pages lack some of it.
 bool
-IsOlder(const PageFile& a, const PageFile& b)
+IsOlder(const DumpFile& a, const DumpFile& b)
 {
     for (const char* growing : {"process_start_time_seconds",
                                 "etcd_server_proposals_applied_total",
@@ -79,7 +79,7 @@ ReadFiles(const std::vector<std::string>& files)
     std::vector<PageFiles> members;
     for (const auto& file : files)
     {
-        PageFile read{file, ReadScrapedPage(ReadInputFile(file), file)};
+        DumpFile read{file, ReadScrapedPage(ReadInputFile(file), file)};
         const auto same = std::find_if(members.begin(), members.end(), [&read](const auto& pages) {
             return Id(pages.front().page) == Id(read.page);
         });
@@ -109,8 +109,8 @@ NamesOf(const std::vector<PageFiles>& members)
         });
         return names;
     };
-    const auto file = [](const PageFile& page) { return page.path.stem().string(); };
-    const auto folder = [](const PageFile& page) {
+    const auto file = [](const DumpFile& page) { return page.path.stem().string(); };
+    const auto folder = [](const DumpFile& page) {
         return fs::absolute(page.path).lexically_normal().parent_path().filename().string();
     };
     for (const auto& names : {named(file), named(folder), named([&](const auto& page) {
@@ -178,7 +178,7 @@ NodeName(std::string text)
 }
 
 std::vector<ClusterEvidence::Member>
-ReadMemberPages(const std::vector<std::string>& files, double seconds)
+ReadMetricsDumps(const std::vector<std::string>& files, double seconds)
 {
     const auto members = ReadFiles(files);
     const auto names = NamesOf(members);

@@ -45,7 +45,7 @@ std::string NodeName(std::string text);
  * @throws InputError if a file is no page, a member has more than two, or the pages do not tell how
  *         much time they cover
  */
-std::vector<ClusterEvidence::Member> ReadMemberPages(const std::vector<std::string>& files,
-                                                     double seconds);
+std::vector<ClusterEvidence::Member> ReadMetricsDumps(const std::vector<std::string>& files,
+                                                      double seconds);
 
 } // namespace etcdlab

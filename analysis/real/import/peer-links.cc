@@ -180,7 +180,7 @@ ExplainWith(const Explanations& explanations, std::size_t common)
 }
 
 /// The most likely work that is common to all, and the round trips with it; how likely they are.
-std::pair<double, PeerRoundTrips>
+std::pair<double, PeerRtts>
 BestWith(const std::vector<ProberNotes>& all, const Opening& opening)
 {
     std::vector<Explanations> explanations(all.size());
@@ -191,11 +191,11 @@ BestWith(const std::vector<ProberNotes>& all, const Opening& opening)
             explanations[i][length] = all[i].Explain(opening, Work(length));
         }
     }
-    std::pair<double, PeerRoundTrips> best{-std::numeric_limits<double>::infinity(), {}};
+    std::pair<double, PeerRtts> best{-std::numeric_limits<double>::infinity(), {}};
     for (std::size_t common = 0; common < LENGTHS; ++common)
     {
         constexpr double BETWEEN_CLUSTERS = 1.5; // standard deviation of the work's logarithm
-        PeerRoundTrips trips{{}, false, Work(common)};
+        PeerRtts trips{{}, false, Work(common)};
         double likelihood =
             std::log(Bell(std::log(trips.opening / opening.usual), BETWEEN_CLUSTERS));
         for (const auto& histogram : explanations)
@@ -295,8 +295,8 @@ FindMembers(const std::vector<ClusterEvidence::Member>& pages)
     return members;
 }
 
-PeerRoundTrips
-EstimateRoundTrips(const std::vector<ScrapedHistogram>& histograms, double tripsWithTls)
+PeerRtts
+EstimateRtts(const std::vector<ScrapedHistogram>& histograms, double tripsWithTls)
 {
     const std::vector<ProberNotes> all(histograms.begin(), histograms.end());
     // Measured with etcd 3.4 on idle and on busy machines, certificates with RSA keys of 2048 bits.
@@ -334,7 +334,7 @@ MeasuredPeerLinks(const std::vector<ClusterEvidence::Member>& pages, const Clust
         return links;
     }
     const bool tls13 = HasTls13(pages.front().now);
-    const auto trips = EstimateRoundTrips(histograms, tls13 ? 3 : 4);
+    const auto trips = EstimateRtts(histograms, tls13 ? 3 : 4);
     for (std::size_t i = 0; i < names.size(); ++i)
     {
         const auto ends = static_cast<double>(std::count(names.begin(), names.end(), names[i]));

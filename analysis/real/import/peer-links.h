@@ -24,7 +24,7 @@ struct ClusterMembers
 ClusterMembers FindMembers(const std::vector<ClusterEvidence::Member>& pages);
 
 /// What explains members' histograms best.
-struct PeerRoundTrips
+struct PeerRtts
 {
     std::vector<double> seconds; //!< one for each histogram
     bool tls = false;            //!< whether members speak TLS with each other
@@ -43,8 +43,7 @@ struct PeerRoundTrips
  * @param histograms what members noted since they started; each has at least one note
  * @param tripsWithTls round trips of a new connection with TLS: 3 for TLS 1.3, 4 for 1.2
  */
-PeerRoundTrips EstimateRoundTrips(const std::vector<ScrapedHistogram>& histograms,
-                                  double tripsWithTls);
+PeerRtts EstimateRtts(const std::vector<ScrapedHistogram>& histograms, double tripsWithTls);
 
 /// How far members are from each other, by their pages.
 struct PeerLinks

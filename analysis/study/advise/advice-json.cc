@@ -37,7 +37,7 @@ LossFiguresJson(const Choice& choice, const LossFigures& loss)
     if (!loss.takes.empty())
     {
         json["takes"] = loss.takes;
-        json["way_out"] = WayOutOf(choice, loss);
+        json["way_out"] = RecoveryAdvice(choice, loss);
         return json;
     }
     if (!loss.pauses.empty())
@@ -74,7 +74,7 @@ AddListsOfChoice(nlohmann::ordered_json& json, const Choice& choice, const Advic
             {{"between", nlohmann::ordered_json::array({trip.first, trip.second})},
              {"says", says}});
     }
-    for (const auto& [topic, title, says, lines] : ThingsToType(choice, question))
+    for (const auto& [topic, title, says, lines] : CommandRecipes(choice, question))
     {
         json["to_type"].push_back(
             {{"topic", topic}, {"title", title}, {"says", says}, {"lines", lines}});

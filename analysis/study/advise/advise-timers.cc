@@ -111,7 +111,7 @@ class TimerTasks
           m_trials(trials),
           m_leaders(m_scenario.topology.members),
           m_heartbeats(Heartbeats(m_scenario)),
-          m_links(AnyLinkKeepsPackets(m_scenario) ? m_heartbeats.size() * m_leaders.size() : 0),
+          m_links(HasLossOrJitter(m_scenario) ? m_heartbeats.size() * m_leaders.size() : 0),
           m_choices(Choices(m_scenario)),
           m_watches(m_heartbeats.size() * m_leaders.size(),
                     {std::vector<SilenceWatch>(m_leaders.size() - 1, {WATCHED, {}}), {}})
@@ -175,15 +175,15 @@ class TimerTasks
             for (std::size_t leader = 0; leader < m_leaders.size(); ++leader)
             {
                 const auto expected =
-                    ExpectFalseElections(m_watches[heartbeat * m_leaders.size() + leader],
-                                         {.heartbeat = choice.heartbeat,
-                                          .election = choice.election,
-                                          .preVote = m_scenario.member.PreVote(),
-                                          .members = m_leaders.size()});
+                    ExpectSpuriousElections(m_watches[heartbeat * m_leaders.size() + leader],
+                                            {.heartbeat = choice.heartbeat,
+                                             .election = choice.election,
+                                             .preVote = m_scenario.member.PreVote(),
+                                             .members = m_leaders.size()});
                 const auto share = 1.0 / static_cast<double>(m_leaders.size());
-                choice.falseElections.expected += expected.expected * share;
-                choice.falseElections.atMost += expected.atMost * share;
-                choice.falseElections.atFirst += expected.atFirst * share;
+                choice.spuriousElections.expected += expected.expected * share;
+                choice.spuriousElections.atMost += expected.atMost * share;
+                choice.spuriousElections.atFirst += expected.atFirst * share;
             }
         }
         return std::move(m_choices);
@@ -237,7 +237,7 @@ TradeOff(const std::vector<TimerChoice>& choices)
         constexpr double LEAST = 1e-3; // fewer make no difference
         figure.rows.push_back({"",
                                line,
-                               TrimmedNumber(std::max(LEAST, choice.falseElections.expected), 9),
+                               TrimmedNumber(std::max(LEAST, choice.spuriousElections.expected), 9),
                                leaderless.mean,
                                leaderless.mean - leaderless.halfWidth,
                                leaderless.mean + leaderless.halfWidth,
@@ -287,7 +287,7 @@ SetTimers(Scenario& scenario, Duration heartbeat, Duration election)
 }
 
 bool
-AnyLinkKeepsPackets(const Scenario& scenario)
+HasLossOrJitter(const Scenario& scenario)
 {
     const auto links = scenario.AllLinks();
     return std::any_of(links.begin(), links.end(), [](const auto& link) {
@@ -335,7 +335,7 @@ AdviseTimers(const std::string& name,
     const auto guide = TimersOf(scenario);
     const auto writes = WritesOf(scenario);
     const auto free = scenario.FreeOfCharge();
-    const TimerQuestion question{.falseElections = options.falseElections,
+    const TimerQuestion question{.spuriousElections = options.spuriousElections,
                                  .heartbeat = scenario.member.heartbeatInterval,
                                  .election = scenario.member.electionTimeout,
                                  .name = name,
@@ -345,7 +345,7 @@ AdviseTimers(const std::string& name,
                                  .writeBytes = scenario.workload.keySize.bytes +
                                                scenario.workload.valueSize.bytes,
                                  .catchUpEntries = scenario.member.snapshotCatchUpEntries,
-                                 .counted = {.links = AnyLinkKeepsPackets(scenario),
+                                 .counted = {.links = HasLossOrJitter(scenario),
                                              .disks = !Contains(free, "disks"),
                                              .processors = !Contains(free, "processors")}};
     auto loaded = scenario;

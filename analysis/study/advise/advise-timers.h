@@ -18,7 +18,7 @@ namespace etcdlab
 void SetTimers(Scenario& scenario, Duration heartbeat, Duration election);
 
 /// Whether any link has loss or jitter.
-bool AnyLinkKeepsPackets(const Scenario& scenario);
+bool HasLossOrJitter(const Scenario& scenario);
 
 /**
  * Try heartbeat intervals around the longest round trip, and for each one election timeouts from 5
@@ -37,9 +37,9 @@ std::vector<TimerChoice> SimulateTimers(Scenario scenario,
 struct TimersOptions
 {
     bool asked = false;
-    double falseElections = 1; //!< a month that are allowed
-    std::string picture;       //!< files for the trade-off, without ending; empty: none
-    std::size_t trials = 30;   //!< deaths of a leader, with each choice
+    double spuriousElections = 1; //!< a month that are allowed
+    std::string picture;          //!< files for the trade-off, without ending; empty: none
+    std::size_t trials = 30;      //!< deaths of a leader, with each choice
 };
 
 /// Simulate, and print what to set. @param name what the timers are for

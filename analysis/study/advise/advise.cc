@@ -62,7 +62,7 @@ SimulateChoices(std::vector<Choice>& choices,
             {.jobs = jobs, .title = "simulating"},
             [&](std::size_t i) {
                 const auto& [choice, trial] = tasks[i];
-                return FiguresOfTrial(
+                return MetricsOfTrial(
                     alternatives[choice].scenario, trial, question.operation, simulator);
             },
             [&](std::size_t i, const TaskOutcome& run) {
@@ -124,18 +124,18 @@ ClusterForTimers(AdviseOptions& options)
 }
 
 /// What is found out about the best choice only, with its best leader.
-struct MoreOfTheBest
+struct BestChoiceDetails
 {
     std::vector<ClientFigures> clients = {};
     std::string warning = {};
 };
 
 /// Compare the best choice's clients.
-MoreOfTheBest
-GoOnWithTheBest(const Choice& best,
-                Scenario scenario,
-                const AdviseOptions& options,
-                const Simulator& simulator)
+BestChoiceDetails
+AnalyzeBestChoice(const Choice& best,
+                  Scenario scenario,
+                  const AdviseOptions& options,
+                  const Simulator& simulator)
 {
     if (!best.failure.empty())
     {
@@ -150,7 +150,7 @@ GoOnWithTheBest(const Choice& best,
 }
 
 nlohmann::ordered_json
-WithMore(nlohmann::ordered_json advice, const MoreOfTheBest& more)
+WithMore(nlohmann::ordered_json advice, const BestChoiceDetails& more)
 {
     advice["clients"] = ClientWaysJson(more.clients);
     if (!more.warning.empty())
@@ -161,9 +161,9 @@ WithMore(nlohmann::ordered_json advice, const MoreOfTheBest& more)
 }
 
 std::string
-MoreText(const Choice& best, const MoreOfTheBest& more)
+MoreText(const Choice& best, const BestChoiceDetails& more)
 {
-    const auto typed = AdviceToType(best);
+    const auto typed = AdviceCommands(best);
     return (more.clients.empty() ? "" : "\n" + ClientWaysText(best.name, more.clients)) +
            (typed.empty() ? "" : "\n" + typed) +
            (more.warning.empty() ? "" : "\nWarning: " + more.warning + "\n");
@@ -172,7 +172,7 @@ MoreText(const Choice& best, const MoreOfTheBest& more)
 /// Tell the answer by formula. A firm one is the first line of the text, another one is only for those
 /// who watch. @return the choice of the first line, if that is printed
 std::optional<Choice>
-TellEarly(const std::optional<EarlyAnswer>& early, const AdviseOptions& options)
+PrintEarly(const std::optional<EarlyAnswer>& early, const AdviseOptions& options)
 {
     if (!early)
     {
@@ -253,14 +253,14 @@ Advise(AdviseOptions& options, const Simulator& simulator)
     auto choices = ChoicesByFormula(finalists.clusters, options.question);
     std::optional<Choice> told;
     const auto begin = [&] {
-        told = TellEarly(AnswerByFormula(choices, finalists.clusters), options);
+        told = PrintEarly(AnswerByFormula(choices, finalists.clusters), options);
     };
     const auto goOn = [&] {
         SimulateChoices(choices, finalists.clusters, options.question, options.jobs, simulator);
         Rank(choices);
         const auto& best = choices.front();
         const auto scenario = alternatives.read(finalists.indices[best.alternative]).scenario;
-        const auto more = GoOnWithTheBest(best, scenario, options, simulator);
+        const auto more = AnalyzeBestChoice(best, scenario, options, simulator);
         if (options.json)
         {
             PrintJson(

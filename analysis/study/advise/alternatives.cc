@@ -47,7 +47,7 @@ ReadPlacement(const std::string& text, const std::vector<std::string>& settings)
 /// Whether round trips alone rank the placements as the closed form does. Disks and processors that
 /// all members have add the same to each.
 bool
-RoundTripsDecide(const AdviceInput& input)
+RttsDecide(const AdviceInput& input)
 {
     const auto isSameForAll = [](const std::string& setting) {
         const auto keys = SettingKeys(setting.substr(0, setting.find('=')));
@@ -76,7 +76,7 @@ CompleteByTable(AdviceInput& input, const RttMatrix& matrix)
         question.with = matrix.sites[*placement.with];
     }
     placement.most = std::max(placement.most, question.keep);
-    placement.best = RoundTripsDecide(input) ? question.keep : 0;
+    placement.best = RttsDecide(input) ? question.keep : 0;
 }
 
 /// As Shortlist. Nothing is read if all are kept.

@@ -128,7 +128,7 @@ AfterLoss(const Scenario& scenario,
 }
 
 nlohmann::ordered_json
-FiguresOfLoss(const Scenario& scenario,
+MetricsOfLoss(const Scenario& scenario,
               const ChoiceTrial& trial,
               const std::string& operation,
               const Simulator& simulator)
@@ -219,7 +219,7 @@ BeginTrials(Choice& choice,
 }
 
 nlohmann::ordered_json
-FiguresOfTrial(Scenario scenario,
+MetricsOfTrial(Scenario scenario,
                const ChoiceTrial& trial,
                const std::string& operation,
                const Simulator& simulator)
@@ -229,7 +229,7 @@ FiguresOfTrial(Scenario scenario,
     scenario.leader = trial.leader;
     if (!trial.lostSite.empty())
     {
-        return FiguresOfLoss(scenario, trial, operation, simulator);
+        return MetricsOfLoss(scenario, trial, operation, simulator);
     }
     const auto summary = MakeSummary(simulator.run(EndingEarly(scenario)));
     const auto found = summary.latency.find(operation);

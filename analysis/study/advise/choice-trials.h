@@ -54,7 +54,7 @@ std::vector<ChoiceTrial> BeginTrials(Choice& choice,
 
 /// Simulate, with the transport "message".
 /// @return {"mean_ms"}, after a loss also {"pause_s"}, as in LossFigures
-nlohmann::ordered_json FiguresOfTrial(Scenario scenario,
+nlohmann::ordered_json MetricsOfTrial(Scenario scenario,
                                       const ChoiceTrial& trial,
                                       const std::string& operation,
                                       const Simulator& simulator);

@@ -27,12 +27,12 @@ MostAtOneSite(std::size_t sites, const PlacementQuestion& question)
 }
 
 /// A choice and what it costs: better ones are smaller.
-struct JudgedSites
+struct RatedSites
 {
     std::size_t fatal = 0; //!< how many sites' losses stop writes
     std::int64_t time = 0; //!< of a write; ns, times members² and API servers
     ChosenSites sites = {};
-    auto operator<=>(const JudgedSites&) const = default;
+    auto operator<=>(const RatedSites&) const = default;
 };
 
 /// Stands for an unknown round trip: more than all others of a cluster together.
@@ -226,7 +226,7 @@ class SiteSearch
 
     void Judge()
     {
-        JudgedSites judged{Fatal(), Time(true)};
+        RatedSites judged{Fatal(), Time(true)};
         if (IsGoodEnough(judged.fatal, judged.time))
         {
             judged.sites = m_chosen;
@@ -246,7 +246,7 @@ class SiteSearch
     std::vector<SiteFigures> m_sites;
     ChosenSites m_chosen;                 //!< in ascending order
     std::vector<std::int64_t> m_toChosen; //!< by site: the sum of round trips to the chosen members
-    std::set<JudgedSites> m_best;
+    std::set<RatedSites> m_best;
 };
 
 } // namespace

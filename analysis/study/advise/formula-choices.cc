@@ -180,7 +180,7 @@ CalculateChoice(Choice& choice, const Alternative& alternative, const AdviceQues
 }
 
 Choice
-ChoiceWithoutFigures(const Alternative& alternative)
+UnsimulatedChoice(const Alternative& alternative)
 {
     const auto& scenario = alternative.scenario;
     Choice choice;
@@ -212,7 +212,7 @@ ChoicesByFormula(const std::vector<Alternative>& alternatives, const AdviceQuest
     std::vector<Choice> choices;
     for (const auto& alternative : alternatives)
     {
-        auto& choice = choices.emplace_back(ChoiceWithoutFigures(alternative));
+        auto& choice = choices.emplace_back(UnsimulatedChoice(alternative));
         choice.alternative = choices.size() - 1;
         try
         {

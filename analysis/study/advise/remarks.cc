@@ -26,7 +26,7 @@ IsFaster(const LeaderFigures& a, const LeaderFigures& b)
 
 /// "3.0 ms while dc1 or dc2 leads (2 of 3"
 std::string
-WhileTheyLead(const std::vector<LeaderFigures>& leaders, double elections)
+LatencyWhileLeading(const std::vector<LeaderFigures>& leaders, double elections)
 {
     const auto [fastest, slowest] = std::minmax_element(leaders.begin(), leaders.end(), IsFaster);
     const auto least = FixedNumber(fastest->Mean(), 1);
@@ -89,7 +89,7 @@ Ms(double value)
 
 /// Whether pairs of runs show that one choice is slower than the other.
 bool
-ToldApart(const Choice& slower, const Choice& faster)
+Disambiguated(const Choice& slower, const Choice& faster)
 {
     auto differences = slower.Means();
     const auto means = faster.Means();
@@ -123,7 +123,7 @@ Survival(const Choice& choice, const std::string& unit)
 
 /// Whether too few members are left without one of the sites.
 bool
-CanLoseMajority(const Choice& choice)
+CanLoseQuorum(const Choice& choice)
 {
     return std::any_of(choice.losses.begin(), choice.losses.end(), [](const auto& loss) {
         return loss.takesQuorum;
@@ -132,21 +132,21 @@ CanLoseMajority(const Choice& choice)
 
 /// How to write again if the majority never comes back.
 std::string
-BeginningAnew(const Choice& best)
+NewClusterRecovery(const Choice& best)
 {
     std::string text;
     for (const auto& loss : best.losses)
     {
-        text += loss.takesQuorum ? WayOutOf(best, loss) + "\n" : "";
+        text += loss.takesQuorum ? RecoveryAdvice(best, loss) + "\n" : "";
     }
     return text.empty() ? "" : text + "Try it: etcdlab run two-sites\n";
 }
 
 /// What would survive the loss of any site, if too few members are left without one of them.
 std::string
-WayOut(const Choice& best, const AdviceQuestion& question)
+RecoverySteps(const Choice& best, const AdviceQuestion& question)
 {
-    if (!CanLoseMajority(best) || question.sites == 0)
+    if (!CanLoseQuorum(best) || question.sites == 0)
     {
         return "";
     }
@@ -174,7 +174,7 @@ Ties(const std::vector<Choice>& choices, const AdviceQuestion& question)
             ties += (ties.empty() ? "" : " | ") + other.name;
         }
         else if (other.simulated && other.failure.empty() && other.Fatal() == best.Fatal() &&
-                 !ToldApart(other, best))
+                 !Disambiguated(other, best))
         {
             unsure += (unsure.empty() ? "" : " | ") + other.name;
         }
@@ -224,7 +224,7 @@ TimersText(const Choice& best)
                        TrimmedNumber(Milliseconds(timers.heartbeat), 0) + " --election-timeout " +
                        TrimmedNumber(Milliseconds(timers.election), 0);
     text += (AreDefaults(timers) ? ", etcd's defaults, suit " : ", because of ") +
-            LongestWayText(timers) + " (etcd's tuning guide: one round trip, and ten).\n";
+            LongestPathText(timers) + " (etcd's tuning guide: one round trip, and ten).\n";
     if (const auto limits = LimitsPassedBy(best); !limits.empty())
     {
         text += "Beyond a published limit: " + limits.front().says + "\n";
@@ -252,8 +252,8 @@ LatencyByLeader(const Choice& best)
         fast.begin(), fast.end(), [&](const auto& leader) { return !IsFaster(*last, leader); });
     const std::vector<LeaderFigures> others(slow, fast.end());
     fast.erase(slow, fast.end());
-    return WhileTheyLead(fast, best.Voters()) + " elections), " +
-           WhileTheyLead(others, best.Voters()) + ")";
+    return LatencyWhileLeading(fast, best.Voters()) + " elections), " +
+           LatencyWhileLeading(others, best.Voters()) + ")";
 }
 
 std::string
@@ -330,19 +330,19 @@ std::string
 AdviceRemarks(const std::vector<Choice>& choices, const AdviceQuestion& question)
 {
     const auto& best = choices.front();
-    return WayOut(best, question) + BeginningAnew(best) + Ties(choices, question) +
+    return RecoverySteps(best, question) + NewClusterRecovery(best) + Ties(choices, question) +
            ApiServersText(best, question) + FreeText(best) + LeaderText(best) + TimersText(best);
 }
 
 std::string
-AdviceToType(const Choice& best)
+AdviceCommands(const Choice& best)
 {
     const bool alone = best.timers.between.empty();
     return alone || !best.failure.empty()
                ? ""
-               : ReadyToType(best.timers.heartbeat,
-                             best.timers.election,
-                             GainOfMoving(best) == 0 ? "" : best.FastestLeader().leader);
+               : ShellCommandsText(best.timers.heartbeat,
+                                   best.timers.election,
+                                   GainOfMoving(best) == 0 ? "" : best.FastestLeader().leader);
 }
 
 std::optional<EarlyAnswer>

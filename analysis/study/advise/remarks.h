@@ -46,9 +46,9 @@ std::string AdviceAnswer(const Choice& best, const AdviceQuestion& question);
 /// not failed
 std::string AdviceRemarks(const std::vector<Choice>& choices, const AdviceQuestion& question);
 
-/// The timers of the best cluster and the way to its best leader, ready to type (ReadyToType). Nothing
+/// The timers of the best cluster and the way to its best leader, ready to type (ShellCommandsText). Nothing
 /// for a single member.
-std::string AdviceToType(const Choice& best);
+std::string AdviceCommands(const Choice& best);
 
 /// The answer by formula.
 struct EarlyAnswer

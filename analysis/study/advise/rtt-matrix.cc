@@ -86,7 +86,7 @@ UnknownPairsText(const RttMatrix& matrix)
 /// Times that differ between both directions, or are too short for two sites, a line each.
 /// @param units whether times had some
 std::vector<std::string>
-RttDoubts(const RttMatrix& matrix, const RttDirections& given, bool units)
+RttWarnings(const RttMatrix& matrix, const RttDirections& given, bool units)
 {
     const auto& sites = matrix.sites;
     std::vector<std::string> uneven;
@@ -252,7 +252,7 @@ ReadRttMatrix(std::string_view text, const std::string& label)
     const auto given = DirectionsOf(samples);
     RttMatrix matrix{samples.sites, MeansOfDirections(samples.sites.size(), given), samples.doubts};
     std::transform(matrix.sites.begin(), matrix.sites.end(), matrix.sites.begin(), Composed);
-    const auto doubts = RttDoubts(matrix, given, samples.hadUnits);
+    const auto doubts = RttWarnings(matrix, given, samples.hadUnits);
     matrix.doubts.insert(matrix.doubts.end(), doubts.begin(), doubts.end());
     LeaveOutUnknown(matrix, label);
     if (const auto site = OnlySiteWithoutColumn(samples);

@@ -104,7 +104,7 @@ OnMachine(const ShellBlocks::Machine& machine, const std::string& more)
     return ShellComment("on e" + machine.number + " at " + machine.site + more);
 }
 
-ThingToType
+CommandRecipe
 BuildTopic(const ShellBlocks& blocks)
 {
     const std::string how =
@@ -117,7 +117,7 @@ BuildTopic(const ShellBlocks& blocks)
             blocks.Build()};
 }
 
-ThingToType
+CommandRecipe
 WitnessTopic(const ShellBlocks& blocks)
 {
     return {"witness",
@@ -128,11 +128,11 @@ WitnessTopic(const ShellBlocks& blocks)
             blocks.AddWitnesses()};
 }
 
-ThingToType
+CommandRecipe
 TimersTopic(const TimerFacts& timers)
 {
-    const auto typed = TimersToType(timers.heartbeat, timers.election);
-    const auto way = LongestWayText(timers);
+    const auto typed = TimerFlagsOf(timers.heartbeat, timers.election);
+    const auto way = LongestPathText(timers);
     return {"timers",
             "Set the timers",
             AreDefaults(timers) ? "etcd's own timers suit " + way +
@@ -143,7 +143,7 @@ TimersTopic(const TimerFacts& timers)
             {"# flags of etcd\n" + typed.etcd, "# config.yaml of k3s or rke2\n" + typed.k3s}};
 }
 
-ThingToType
+CommandRecipe
 LeaderTopic(const Choice& choice, const ShellBlocks& blocks)
 {
     const auto& best = choice.FastestLeader();
@@ -157,12 +157,12 @@ LeaderTopic(const Choice& choice, const ShellBlocks& blocks)
             blocks.MoveLeader(matters ? best.leader : "")};
 }
 
-ThingToType
-WayOutTopic(const Choice& choice, const LossFigures& loss, const ShellBlocks& blocks)
+CommandRecipe
+RecoveryTopic(const Choice& choice, const LossFigures& loss, const ShellBlocks& blocks)
 {
     return {"way-out",
             "Go on without " + loss.site,
-            WayOutOf(choice, loss) +
+            RecoveryAdvice(choice, loss) +
                 " First stop all other members: none may come back with its old data. Afterwards "
                 "restart the API servers, and add members anew.",
             blocks.ForceNewCluster(loss.site)};
@@ -171,8 +171,8 @@ WayOutTopic(const Choice& choice, const LossFigures& loss, const ShellBlocks& bl
 } // namespace
 
 // kubeadm: cmd/kubeadm/app/apis/kubeadm/v1beta4/types.go, LocalEtcd. k3s: its manual, "k3s server".
-TypedTimers
-TimersToType(Duration heartbeat, Duration election)
+TimerFlags
+TimerFlagsOf(Duration heartbeat, Duration election)
 {
     const auto ticks = TrimmedNumber(Milliseconds(heartbeat), 0);
     const auto timeout = TrimmedNumber(Milliseconds(election), 0);
@@ -184,9 +184,9 @@ TimersToType(Duration heartbeat, Duration election)
 
 // etcdctl 3.4.23 refuses --endpoints where ETCDCTL_ENDPOINTS is set, so the variable suits everyone.
 std::string
-ReadyToType(Duration heartbeat, Duration election, const std::string& leader)
+ShellCommandsText(Duration heartbeat, Duration election, const std::string& leader)
 {
-    const auto timers = TimersToType(heartbeat, election);
+    const auto timers = TimerFlagsOf(heartbeat, election);
     return "To set these timers on every member:\n  etcd       " + timers.etcd + "\n  kubeadm    " +
            timers.kubeadm + "\n  k3s, rke2  " + timers.k3s + "\n" +
            (leader.empty() ? "To move the leader before its member restarts"
@@ -223,7 +223,7 @@ ShellBlocks::IsStacked() const
 ShellBlocks::Blocks
 ShellBlocks::Build() const
 {
-    const auto timers = TimersToType(m_timers.heartbeat, m_timers.election).kubeadm + "\n";
+    const auto timers = TimerFlagsOf(m_timers.heartbeat, m_timers.election).kubeadm + "\n";
     auto blocks = IsStacked() ? Blocks{Init(AreDefaults(m_timers) ? "" : timers)} : BuildExternal();
     std::string sites;
     for (std::size_t i = 1; i < m_apiSites.size(); ++i)
@@ -341,7 +341,7 @@ std::string
 ShellBlocks::Start(const Machine& machine) const
 {
     return ForMachine(machine, ETCD_START) + (IsStacked() ? "existing" : "new") + " \\\n  " +
-           TimersToType(m_timers.heartbeat, m_timers.election).etcd;
+           TimerFlagsOf(m_timers.heartbeat, m_timers.election).etcd;
 }
 
 std::string
@@ -351,15 +351,15 @@ ShellBlocks::Init(const std::string& etcd) const
            "EOF\nkubeadm init --config cluster.yaml --upload-certs";
 }
 
-std::vector<ThingToType>
-ThingsToType(const Choice& choice, const AdviceQuestion& question)
+std::vector<CommandRecipe>
+CommandRecipes(const Choice& choice, const AdviceQuestion& question)
 {
     if (question.sites == 0)
     {
         return {TimersTopic(choice.timers)};
     }
     const ShellBlocks blocks(choice);
-    std::vector<ThingToType> things = {BuildTopic(blocks), WitnessTopic(blocks)};
+    std::vector<CommandRecipe> things = {BuildTopic(blocks), WitnessTopic(blocks)};
     if (!choice.timers.between.empty())
     {
         things.push_back(TimersTopic(choice.timers));
@@ -369,7 +369,7 @@ ThingsToType(const Choice& choice, const AdviceQuestion& question)
     {
         if (loss.takesQuorum)
         {
-            things.push_back(WayOutTopic(choice, loss, blocks));
+            things.push_back(RecoveryTopic(choice, loss, blocks));
         }
     }
     std::erase_if(things, [](const auto& thing) { return thing.lines.empty(); });

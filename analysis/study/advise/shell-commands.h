@@ -11,14 +11,14 @@ namespace etcdlab
 {
 
 /// The same timers as three programs take them, a line each.
-struct TypedTimers
+struct TimerFlags
 {
     std::string etcd;    //!< flags
     std::string kubeadm; //!< in a ClusterConfiguration
     std::string k3s;     //!< in config.yaml, also that of rke2
 };
 
-TypedTimers TimersToType(Duration heartbeat, Duration election);
+TimerFlags TimerFlagsOf(Duration heartbeat, Duration election);
 
 /**
  * How to set timers of etcd, kubeadm and k3s, and how to move the leader. Every line that is to be
@@ -26,7 +26,9 @@ TypedTimers TimersToType(Duration heartbeat, Duration election);
  *
  * @param leader where it should be: "fra"; empty: anywhere else
  */
-std::string ReadyToType(Duration heartbeat, Duration election, const std::string& leader = "");
+std::string ShellCommandsText(Duration heartbeat,
+                              Duration election,
+                              const std::string& leader = "");
 
 /// Blocks of lines for a shell. Each begins with a comment that says where to type it. The names of
 /// sites stand in comments only.
@@ -72,7 +74,7 @@ class ShellBlocks
 };
 
 /// What to type for a choice, and why.
-struct ThingToType
+struct CommandRecipe
 {
     std::string topic; //!< "build", "witness", "timers", "leader" or "way-out"
     std::string title;
@@ -82,6 +84,6 @@ struct ThingToType
 
 /// In the order in which they are needed. A plan's choice has only its timers: the other commands
 /// are for clusters as MakePlacements builds them.
-std::vector<ThingToType> ThingsToType(const Choice& choice, const AdviceQuestion& question);
+std::vector<CommandRecipe> CommandRecipes(const Choice& choice, const AdviceQuestion& question);
 
 } // namespace etcdlab

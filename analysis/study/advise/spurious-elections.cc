@@ -72,7 +72,7 @@ ReactionsTo(const SilenceWatch& watch, const ElectionRules& rules, double errors
 
 /// The chance that at least `wanted` of the followers are silent. @param silent the chance of each
 double
-ChanceThatSilent(const std::vector<double>& silent, std::size_t wanted)
+ProbabilityOfSilence(const std::vector<double>& silent, std::size_t wanted)
 {
     std::vector<double> chances = {1}; // that so many are
     for (const double chance : silent)
@@ -92,7 +92,7 @@ ChanceThatSilent(const std::vector<double>& silent, std::size_t wanted)
 /// The chance that a leader hears no majority, although not all who are silent are deaf: those would
 /// stand for election themselves. A link loses answers as often as heartbeats.
 double
-ChanceOfLostAnswers(const std::vector<double>& deaf, std::size_t majority)
+ProbabilityOfLostResponses(const std::vector<double>& deaf, std::size_t majority)
 {
     auto unheard = deaf;
     for (double& chance : unheard)
@@ -100,7 +100,7 @@ ChanceOfLostAnswers(const std::vector<double>& deaf, std::size_t majority)
         chance = std::min(1.0, 2 * chance);
     }
     const auto wanted = deaf.size() + 1 - std::min(majority, deaf.size());
-    return ChanceThatSilent(unheard, wanted) - ChanceThatSilent(deaf, wanted);
+    return ProbabilityOfSilence(unheard, wanted) - ProbabilityOfSilence(deaf, wanted);
 }
 
 /// Plays the followers' timeouts through.
@@ -124,12 +124,12 @@ class Play
         {
             auto others = deaf;
             others.erase(others.begin() + static_cast<std::ptrdiff_t>(i));
-            m_won.push_back(rules.preVote ? ChanceThatSilent(others, majority) : 1);
+            m_won.push_back(rules.preVote ? ProbabilityOfSilence(others, majority) : 1);
         }
         // It looks once in an election timeout, and steps down the first time.
-        m_stepsDown =
-            (ChanceOfLostAnswers(deaf, majority) - ChanceOfLostAnswers(longDeaf, majority)) /
-            ToSeconds(rules.election);
+        m_stepsDown = (ProbabilityOfLostResponses(deaf, majority) -
+                       ProbabilityOfLostResponses(longDeaf, majority)) /
+                      ToSeconds(rules.election);
         m_timeouts.resize(m_followers.size());
     }
 
@@ -228,7 +228,7 @@ SharesOf(const DiskConfig& disk)
     {
         const double next =
             i == TENTHS * TO_A_TENTH ? 0 : std::pow(0.1, static_cast<double>(i) / TO_A_TENTH);
-        shares.emplace_back(SyncTimeOf(disk, 1 - (above + next) / 2), above - next);
+        shares.emplace_back(FsyncTimeOf(disk, 1 - (above + next) / 2), above - next);
         above = next;
     }
     return shares;
@@ -236,8 +236,8 @@ SharesOf(const DiskConfig& disk)
 
 } // namespace
 
-FalseElections
-ExpectFalseElections(const WatchedLeader& watch, const ElectionRules& rules)
+SpuriousElections
+ExpectSpuriousElections(const WatchedLeader& watch, const ElectionRules& rules)
 {
     auto first = rules;
     first.within = std::min<Duration>(rules.within, std::chrono::hours(1));
@@ -249,13 +249,13 @@ ExpectFalseElections(const WatchedLeader& watch, const ElectionRules& rules)
 }
 
 Duration
-SyncTimeOf(const DiskConfig& disk, double share)
+FsyncTimeOf(const DiskConfig& disk, double share)
 {
     return Disk(disk, [share] { return share; }).Write(0ns, 0, true);
 }
 
 SilenceWatch
-SilencesOfDisk(const DiskConfig& disk, const SyncRates& syncs, Duration shortest)
+SilencesOfDisk(const DiskConfig& disk, const FsyncRates& syncs, Duration shortest)
 {
     constexpr Duration STEP = 1ms;
     std::map<Duration, double> rates; // a second, by length

@@ -40,7 +40,7 @@ struct ElectionRules
 };
 
 /// How often a leader that lives is replaced.
-struct FalseElections
+struct SpuriousElections
 {
     double expected = 0; //!< in the time asked for: a month of 30 days
     double atMost = 0;   //!< if each silence is as frequent as one can be 95 % sure
@@ -64,17 +64,17 @@ struct FalseElections
  * MsgCheckQuorum). A link loses answers as often as heartbeats. While a leader waits for its disk, it
  * does not look.
  */
-FalseElections ExpectFalseElections(const WatchedLeader& watch, const ElectionRules& rules);
+SpuriousElections ExpectSpuriousElections(const WatchedLeader& watch, const ElectionRules& rules);
 
 /// How often a disk syncs, a second.
-struct SyncRates
+struct FsyncRates
 {
     double log = 0;
     double others = 0; //!< of the database, and of other members on the same machine
 };
 
 /// How long the given share of a disk's syncs take at most. @param share 0 to 1
-Duration SyncTimeOf(const DiskConfig& disk, double share);
+Duration FsyncTimeOf(const DiskConfig& disk, double share);
 
 /**
  * A leader sends nothing while it syncs its log (model/etcd/server/raft-node.h). So each sync of the log is a
@@ -84,6 +84,6 @@ Duration SyncTimeOf(const DiskConfig& disk, double share);
  *
  * @param shortest shorter silences are left out
  */
-SilenceWatch SilencesOfDisk(const DiskConfig& disk, const SyncRates& syncs, Duration shortest);
+SilenceWatch SilencesOfDisk(const DiskConfig& disk, const FsyncRates& syncs, Duration shortest);
 
 } // namespace etcdlab

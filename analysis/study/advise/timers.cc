@@ -52,7 +52,7 @@ Replaced(const TimerChoice& choice)
 std::string
 Costs(const TimerChoice& choice)
 {
-    const auto& elections = choice.falseElections;
+    const auto& elections = choice.spuriousElections;
     return Replaced(choice) + ", and false elections a month: " + Rate(elections.expected) +
            (elections.atMost > 0 ? " (at most " + Rate(elections.atMost) + ")" : "") +
            (elections.atFirst >= 1 ? ", " + Rate(elections.atFirst) + " of them in the first hour"
@@ -64,7 +64,7 @@ bool
 NothingSilences(const std::vector<TimerChoice>& choices)
 {
     return std::all_of(choices.begin(), choices.end(), [](const TimerChoice& choice) {
-        return choice.falseElections.atMost == 0;
+        return choice.spuriousElections.atMost == 0;
     });
 }
 
@@ -81,10 +81,10 @@ Answer(const std::vector<TimerChoice>& choices, const TimerQuestion& question)
                ". Nothing that was counted causes false elections.";
     }
     auto text = timers + " is best for " + question.name + ": " + Costs(best) + ".";
-    if (best.falseElections.atMost > question.falseElections)
+    if (best.spuriousElections.atMost > question.spuriousElections)
     {
         text += " No timers that were tried are sure to have fewer than " +
-                TrimmedNumber(question.falseElections, 3) + ".";
+                TrimmedNumber(question.spuriousElections, 3) + ".";
     }
     if (best.election < question.guideElection)
     {
@@ -191,7 +191,7 @@ BestTimers(const std::vector<TimerChoice>& choices, const TimerQuestion& questio
         const bool bold = !question.counted.links && (choice.heartbeat < question.guideHeartbeat ||
                                                       choice.election < question.guideElection);
         return std::make_tuple(
-            std::max(0.0, choice.falseElections.atMost - question.falseElections),
+            std::max(0.0, choice.spuriousElections.atMost - question.spuriousElections),
             bold,
             LeaderlessOf(choice).mean);
     };
@@ -233,12 +233,12 @@ TimersAdviceText(const std::vector<TimerChoice>& choices, const TimerQuestion& q
             {Ms(choice.heartbeat),
              Ms(choice.election),
              FixedNumber(leaderless.mean, 2) + " +- " + FixedNumber(leaderless.halfWidth, 2),
-             Rate(choice.falseElections.expected),
-             Rate(choice.falseElections.atMost)});
+             Rate(choice.spuriousElections.expected),
+             Rate(choice.spuriousElections.atMost)});
     }
     const auto& best = BestTimers(choices, question);
     return text + "\n" + AlignedColumns(rows, 0) + "\n" + CountedText(question) +
-           AbsenceText(question) + "\n" + ReadyToType(best.heartbeat, best.election);
+           AbsenceText(question) + "\n" + ShellCommandsText(best.heartbeat, best.election);
 }
 
 nlohmann::ordered_json
@@ -250,9 +250,9 @@ TimersAdviceJson(const std::vector<TimerChoice>& choices, const TimerQuestion& q
                 {"election_timeout_ms", Milliseconds(choice.election)},
                 {"leaderless_s", {{"mean", leaderless.mean}, {"half_width", leaderless.halfWidth}}},
                 {"false_elections_per_month",
-                 {{"mean", choice.falseElections.expected},
-                  {"at_most", choice.falseElections.atMost},
-                  {"in_first_hour", choice.falseElections.atFirst}}}};
+                 {{"mean", choice.spuriousElections.expected},
+                  {"at_most", choice.spuriousElections.atMost},
+                  {"in_first_hour", choice.spuriousElections.atFirst}}}};
     };
     auto list = nlohmann::ordered_json::array();
     for (const auto& choice : choices)

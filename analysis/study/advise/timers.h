@@ -22,7 +22,7 @@ struct TimerChoice
     Duration heartbeat{0};
     Duration election{0};
     std::vector<double> leaderless; //!< seconds from a leader's death to the next one, by trial
-    FalseElections falseElections;  //!< the mean over the members as leaders
+    SpuriousElections spuriousElections; //!< the mean over the members as leaders
 };
 
 /// What can keep a leader silent, as far as the scenario says it.
@@ -35,8 +35,8 @@ struct SilenceCauses
 
 struct TimerQuestion
 {
-    double falseElections = 1; //!< a month that are allowed
-    Duration heartbeat{0};     //!< the scenario's own
+    double spuriousElections = 1; //!< a month that are allowed
+    Duration heartbeat{0};        //!< the scenario's own
     Duration election{0};
     std::string name = {};      //!< what the timers are for
     Duration guideHeartbeat{0}; //!< what etcd's tuning guide asks for: one round trip

@@ -105,14 +105,14 @@ AreDefaults(const TimerFacts& timers)
 }
 
 std::string
-LongestWayText(const TimerFacts& timers)
+LongestPathText(const TimerFacts& timers)
 {
     return timers.between.empty() ? "a single member"
                                   : TripInWords(timers.longestRtt) + " between " + timers.between;
 }
 
 std::string
-WayOutOf(const Choice& choice, const LossFigures& loss)
+RecoveryAdvice(const Choice& choice, const LossFigures& loss)
 {
     const auto begin = "If " + loss.site + " never comes back, an operator ";
     if (!loss.takesQuorum)

@@ -29,9 +29,9 @@ std::vector<PassedLimit> LimitsPassedBy(const Choice& choice);
 bool AreDefaults(const TimerFacts& timers);
 
 /// "42 ms between dc2 and witness", or "a single member".
-std::string LongestWayText(const TimerFacts& timers);
+std::string LongestPathText(const TimerFacts& timers);
 
 /// A sentence on how to write again if a site never comes back. @param loss one that stops writes
-std::string WayOutOf(const Choice& choice, const LossFigures& loss);
+std::string RecoveryAdvice(const Choice& choice, const LossFigures& loss);
 
 } // namespace etcdlab

@@ -64,12 +64,12 @@ FreeNodeName(const Scenario& scenario, std::string name)
 
 /// The site of the nearest peer that the change names, else that of the twin.
 std::string
-SiteOfNewNode(const Scenario& scenario, const NewNode& node, const AskedChange& change)
+SiteOfNewNode(const Scenario& scenario, const NewNode& node, const ChangeRequest& change)
 {
     auto nearest = std::pair(Duration::max(), node.twin);
     for (const auto& peer : node.peers)
     {
-        if (const auto rtt = change.RoundTripTo(peer))
+        if (const auto rtt = change.RttTo(peer))
         {
             nearest = std::min(nearest, std::pair(*rtt, peer));
         }
@@ -82,7 +82,7 @@ std::string
 LinkNewNode(nlohmann::json& written,
             const Scenario& before,
             const NewNode& node,
-            const AskedChange& change)
+            const ChangeRequest& change)
 {
     auto topology = before.topology;
     auto site = SiteOfNewNode(before, node, change);
@@ -103,13 +103,13 @@ LinkNewNode(nlohmann::json& written,
         copy(node.twin + "-" + peer, node.name + "-" + peer);
         copy(peer + "-" + node.twin, peer + "-" + node.name);
         const auto ends = MakeNodePair(node.name, peer);
-        const auto asked = change.RoundTripTo(peer);
+        const auto asked = change.RttTo(peer);
         if (asked || !AreLinked(written, topology, ends))
         {
             const auto like = peer == node.twin
                                   ? node.toTwin
                                   : 2 * routes.Delay(node.twin, peer).value_or(Duration{0});
-            WriteRoundTrip(written, topology, ends, asked.value_or(like));
+            WriteRtt(written, topology, ends, asked.value_or(like));
         }
     }
     return site;
@@ -183,7 +183,7 @@ MembersAnd(const Scenario& scenario, const std::vector<std::string>& further)
 } // namespace
 
 void
-AddMemberNode(ScenarioDraft& draft, const AskedChange& change)
+AddMemberNode(ScenarioDraft& draft, const ChangeRequest& change)
 {
     const auto before = draft.Read();
     auto members = before.topology.members;
@@ -201,7 +201,7 @@ AddMemberNode(ScenarioDraft& draft, const AskedChange& change)
 }
 
 void
-AddApiServerNode(ScenarioDraft& draft, const AskedChange& change)
+AddApiServerNode(ScenarioDraft& draft, const ChangeRequest& change)
 {
     const auto before = draft.Read();
     auto servers = before.ClientNodes();
@@ -230,7 +230,7 @@ AddApiServerNode(ScenarioDraft& draft, const AskedChange& change)
 }
 
 std::string
-AddProxyNode(nlohmann::json& written, const Scenario& before, const AskedChange& change)
+AddProxyNode(nlohmann::json& written, const Scenario& before, const ChangeRequest& change)
 {
     const auto servers = before.ClientNodes();
     const NewNode node{FreeNodeName(before, "proxy"), servers.front(), MembersAnd(before, servers)};

@@ -74,7 +74,7 @@ TypedQuantity(std::string text, const std::string& unit)
     return bare ? text + unit : text;
 }
 
-AskedChange::AskedChange(const nlohmann::json& fields)
+ChangeRequest::ChangeRequest(const nlohmann::json& fields)
     : m_fields(fields)
 {
     if (!Has("do"))
@@ -85,13 +85,13 @@ AskedChange::AskedChange(const nlohmann::json& fields)
 }
 
 bool
-AskedChange::Has(const std::string& key) const
+ChangeRequest::Has(const std::string& key) const
 {
     return m_fields.contains(key) && !m_fields.at(key).is_null();
 }
 
 const nlohmann::json&
-AskedChange::Field(const std::string& key) const
+ChangeRequest::Field(const std::string& key) const
 {
     if (!Has(key))
     {
@@ -101,27 +101,27 @@ AskedChange::Field(const std::string& key) const
 }
 
 std::string
-AskedChange::Text(const std::string& key) const
+ChangeRequest::Text(const std::string& key) const
 {
     return TypedText(Field(key));
 }
 
 std::string
-AskedChange::OneOf(const std::string& key,
-                   const std::string& kind,
-                   const std::vector<std::string>& known) const
+ChangeRequest::OneOf(const std::string& key,
+                     const std::string& kind,
+                     const std::vector<std::string>& known) const
 {
     return TypedName(Field(key), kind, known);
 }
 
 Duration
-AskedChange::Time(const std::string& key) const
+ChangeRequest::Time(const std::string& key) const
 {
     return TypedTime(Field(key));
 }
 
 NodePair
-AskedChange::Ends(const std::vector<std::string>& nodes) const
+ChangeRequest::Ends(const std::vector<std::string>& nodes) const
 {
     const auto& ends = Field("ends");
     if (!ends.is_array() || ends.size() != 2 || TypedText(ends[0]) == TypedText(ends[1]))
@@ -133,7 +133,7 @@ AskedChange::Ends(const std::vector<std::string>& nodes) const
 }
 
 std::optional<Duration>
-AskedChange::RoundTripTo(const std::string& node) const
+ChangeRequest::RttTo(const std::string& node) const
 {
     if (!Has("round_trips"))
     {

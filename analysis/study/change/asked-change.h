@@ -17,11 +17,11 @@ namespace etcdlab
 std::string TypedQuantity(std::string text, const std::string& unit);
 
 /// One change. Each function throws InputError if its field is missing or wrong.
-class AskedChange
+class ChangeRequest
 {
   public:
     /// @param fields must live as long as this object
-    explicit AskedChange(const nlohmann::json& fields);
+    explicit ChangeRequest(const nlohmann::json& fields);
 
     bool Has(const std::string& key) const;
     std::string Text(const std::string& key) const;
@@ -34,7 +34,7 @@ class AskedChange
     /// The two different nodes in "ends".
     NodePair Ends(const std::vector<std::string>& nodes) const;
     /// What "round_trips" says of a node, if anything.
-    std::optional<Duration> RoundTripTo(const std::string& node) const;
+    std::optional<Duration> RttTo(const std::string& node) const;
 
   private:
     const nlohmann::json& Field(const std::string& key) const;

@@ -87,7 +87,7 @@ ReadableValue(const nlohmann::json& value, const std::string& indent)
 }
 
 void
-SayAsRoundTrip(nlohmann::json& link)
+ExpressAsRtt(nlohmann::json& link)
 {
     if (link.contains("delay") && !link.contains("return_delay"))
     {
@@ -103,11 +103,11 @@ ReadableScenario(nlohmann::json written)
 {
     if (written.contains("default_link"))
     {
-        SayAsRoundTrip(written["default_link"]);
+        ExpressAsRtt(written["default_link"]);
     }
     for (auto& link : written["links"])
     {
-        SayAsRoundTrip(link);
+        ExpressAsRtt(link);
     }
     for (auto& fault : written["faults"])
     {
@@ -130,7 +130,7 @@ ReadableScenario(nlohmann::json written)
 struct ChangeRule
 {
     std::string name;
-    void (*make)(ScenarioDraft&, const AskedChange&);
+    void (*make)(ScenarioDraft&, const ChangeRequest&);
     std::vector<std::string> keys; //!< what it takes beside "do"
 };
 
@@ -138,16 +138,16 @@ const ChangeRule&
 ChangeRuleCalled(const std::string& name)
 {
     static const std::vector<ChangeRule> rules = {
-        {"crash", StrikeMember, {"member", "at", "for"}},
-        {"pause", StrikeMember, {"member", "at", "for"}},
-        {"cut-off", StrikeMember, {"member", "at", "for"}},
-        {"slow-disk", StrikeMember, {"member", "at", "for"}},
-        {"move-leader", StrikeMember, {"member", "at"}},
+        {"crash", InjectMemberFault, {"member", "at", "for"}},
+        {"pause", InjectMemberFault, {"member", "at", "for"}},
+        {"cut-off", InjectMemberFault, {"member", "at", "for"}},
+        {"slow-disk", InjectMemberFault, {"member", "at", "for"}},
+        {"move-leader", InjectMemberFault, {"member", "at"}},
         {"site-loss", LoseSite, {"site", "at", "for"}},
         {"end-fault", EndFault, {"fault", "at"}},
         {"move-fault", MoveFault, {"fault", "at"}},
         {"drop-fault", DropFault, {"fault"}},
-        {"round-trip", ChangeRoundTrip, {"ends", "rtt"}},
+        {"round-trip", ChangeRtt, {"ends", "rtt"}},
         {"add-member", AddMemberNode, {"round_trips"}},
         {"add-api-server", AddApiServerNode, {"round_trips"}},
         {"remove", RemoveNode, {"node"}},
@@ -181,7 +181,7 @@ ChangedScenario(const Document& layers,
     ScenarioDraft draft(layers, std::move(scenario), files);
     for (const auto& fields : changes)
     {
-        const AskedChange change(fields);
+        const ChangeRequest change(fields);
         const auto kind = change.Text("do");
         const auto& rule = ChangeRuleCalled(kind);
         for (const auto& [key, value] : fields.items())

@@ -14,7 +14,7 @@ namespace
 
 /// The fault for a strike, without its times.
 nlohmann::json
-FaultOfStrike(const Scenario& scenario, const std::string& strike, const std::string& member)
+FaultOfChange(const Scenario& scenario, const std::string& strike, const std::string& member)
 {
     if (strike == "slow-disk")
     {
@@ -35,7 +35,7 @@ FaultOfStrike(const Scenario& scenario, const std::string& strike, const std::st
 
 /// Whether a fault strikes this member alone, and no other fault builds on it.
 bool
-StrikesOnly(const FaultConfig& fault, const std::string& member)
+AffectsOnly(const FaultConfig& fault, const std::string& member)
 {
     if (const auto groups = fault.Find<NodeGroups>("groups"))
     {
@@ -55,7 +55,7 @@ StrikesOnly(const FaultConfig& fault, const std::string& member)
 }
 
 std::size_t
-AskedFault(const Scenario& scenario, const AskedChange& change)
+AskedFault(const Scenario& scenario, const ChangeRequest& change)
 {
     const auto asked = change.Text("fault");
     const auto count = scenario.faults.size();
@@ -72,10 +72,10 @@ AskedFault(const Scenario& scenario, const AskedChange& change)
 
 /// Append a fault at the times that a change asks for. It replaces rivals that begin while it lasts.
 void
-AppendStrike(ScenarioDraft& draft,
-             const AskedChange& change,
-             nlohmann::json fault,
-             const std::function<bool(const FaultConfig&)>& isRival)
+AppendFault(ScenarioDraft& draft,
+            const ChangeRequest& change,
+            nlohmann::json fault,
+            const std::function<bool(const FaultConfig&)>& isRival)
 {
     const auto scenario = draft.Read();
     const auto at = change.Time("at");
@@ -99,24 +99,24 @@ AppendStrike(ScenarioDraft& draft,
         }
     }
     faults.push_back(fault);
-    LetRunOutlast(draft.Edit(), scenario, end == Duration::max() ? at : end);
+    ExtendRunPast(draft.Edit(), scenario, end == Duration::max() ? at : end);
 }
 
 } // namespace
 
 void
-StrikeMember(ScenarioDraft& draft, const AskedChange& change)
+InjectMemberFault(ScenarioDraft& draft, const ChangeRequest& change)
 {
     const auto scenario = draft.Read();
     const auto member = change.OneOf("member", "member", scenario.AllMembers());
-    AppendStrike(draft,
-                 change,
-                 FaultOfStrike(scenario, change.Text("do"), member),
-                 [&](const FaultConfig& other) { return StrikesOnly(other, member); });
+    AppendFault(draft,
+                change,
+                FaultOfChange(scenario, change.Text("do"), member),
+                [&](const FaultConfig& other) { return AffectsOnly(other, member); });
 }
 
 void
-LoseSite(ScenarioDraft& draft, const AskedChange& change)
+LoseSite(ScenarioDraft& draft, const ChangeRequest& change)
 {
     const auto scenario = draft.Read();
     std::vector<std::string> sites;
@@ -129,14 +129,14 @@ LoseSite(ScenarioDraft& draft, const AskedChange& change)
         throw InputError("this scenario has no sites: topology.sites says where nodes stand");
     }
     const auto site = change.OneOf("site", "site", sites);
-    AppendStrike(
+    AppendFault(
         draft, change, {{"type", "site-loss"}, {"target", site}}, [&](const FaultConfig& other) {
             return other.type.name == "site-loss" && other.Target() == site;
         });
 }
 
 void
-EndFault(ScenarioDraft& draft, const AskedChange& change)
+EndFault(ScenarioDraft& draft, const ChangeRequest& change)
 {
     const auto scenario = draft.Read();
     const auto index = AskedFault(scenario, change);
@@ -167,11 +167,11 @@ EndFault(ScenarioDraft& draft, const AskedChange& change)
         return;
     }
     faults[index]["for"] = Format(end - start.at);
-    LetRunOutlast(draft.Edit(), scenario, end);
+    ExtendRunPast(draft.Edit(), scenario, end);
 }
 
 void
-MoveFault(ScenarioDraft& draft, const AskedChange& change)
+MoveFault(ScenarioDraft& draft, const ChangeRequest& change)
 {
     const auto scenario = draft.Read();
     const auto index = AskedFault(scenario, change);
@@ -187,11 +187,11 @@ MoveFault(ScenarioDraft& draft, const AskedChange& change)
         end = (start.exact && start.at + *lasts > at ? start.at : at) + *lasts;
         written["for"] = Format(end - at);
     }
-    LetRunOutlast(draft.Edit(), scenario, end);
+    ExtendRunPast(draft.Edit(), scenario, end);
 }
 
 void
-DropFault(ScenarioDraft& draft, const AskedChange& change)
+DropFault(ScenarioDraft& draft, const ChangeRequest& change)
 {
     const auto index = AskedFault(draft.Read(), change);
     draft.Edit()["faults"].erase(index);

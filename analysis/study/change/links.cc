@@ -21,7 +21,7 @@ struct OwnLink
 };
 
 std::optional<Duration>
-WrittenRoundTrip(const nlohmann::json& link, std::optional<Duration> byDefault = {})
+WrittenRtt(const nlohmann::json& link, std::optional<Duration> byDefault = {})
 {
     const auto time = [&link](const char* key) {
         return ParseDuration(link.at(key).get<std::string>());
@@ -42,7 +42,7 @@ OwnLink
 OwnLinkOf(const nlohmann::json& written, const TopologyConfig& topology, const NodePair& ends)
 {
     const auto& links = WrittenAt(written, "/links");
-    const auto byDefault = WrittenRoundTrip(WrittenAt(written, "/default_link"));
+    const auto byDefault = WrittenRtt(WrittenAt(written, "/default_link"));
     for (const bool ofSites : {false, true})
     {
         for (const auto& [a, b] : {ends, NodePair{ends.second, ends.first}})
@@ -50,7 +50,7 @@ OwnLinkOf(const nlohmann::json& written, const TopologyConfig& topology, const N
             const auto key = ofSites ? topology.SiteOf(a) + "-" + topology.SiteOf(b) : a + "-" + b;
             if (links.contains(key))
             {
-                return {a + "-" + b, links.at(key), WrittenRoundTrip(links.at(key), byDefault)};
+                return {a + "-" + b, links.at(key), WrittenRtt(links.at(key), byDefault)};
             }
         }
     }
@@ -60,10 +60,10 @@ OwnLinkOf(const nlohmann::json& written, const TopologyConfig& topology, const N
 } // namespace
 
 void
-WriteRoundTrip(nlohmann::json& written,
-               const TopologyConfig& topology,
-               const NodePair& ends,
-               Duration rtt)
+WriteRtt(nlohmann::json& written,
+         const TopologyConfig& topology,
+         const NodePair& ends,
+         Duration rtt)
 {
     auto link = OwnLinkOf(written, topology, ends);
     const auto& common = WrittenAt(written, "/default_link/delay_factor");
@@ -116,11 +116,11 @@ RoutesWithout(const Scenario& scenario, const std::string& without)
 }
 
 void
-ChangeRoundTrip(ScenarioDraft& draft, const AskedChange& change)
+ChangeRtt(ScenarioDraft& draft, const ChangeRequest& change)
 {
     const auto scenario = draft.Read();
     const auto ends = change.Ends(scenario.Nodes());
-    WriteRoundTrip(draft.Edit(), scenario.topology, ends, change.Time("rtt"));
+    WriteRtt(draft.Edit(), scenario.topology, ends, change.Time("rtt"));
 }
 
 } // namespace etcdlab

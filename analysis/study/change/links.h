@@ -12,10 +12,10 @@ namespace etcdlab
 /// Make the round trip between two nodes `rtt`, with all delay factors applied. The link keeps its
 /// other settings, and the proportion of its two delays. If the round trip is so already, nothing
 /// is written. @param topology says where the nodes stand
-void WriteRoundTrip(nlohmann::json& written,
-                    const TopologyConfig& topology,
-                    const NodePair& ends,
-                    Duration rtt);
+void WriteRtt(nlohmann::json& written,
+              const TopologyConfig& topology,
+              const NodePair& ends,
+              Duration rtt);
 
 /// Whether a link joins two nodes: their own, that of their sites, or the default one.
 bool AreLinked(const nlohmann::json& written, const TopologyConfig& topology, const NodePair& ends);

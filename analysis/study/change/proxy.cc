@@ -52,17 +52,17 @@ FollowLeaderByProxy(nlohmann::json& written, const Scenario& before, bool beside
     }
     if (before.client.endpoints != "proxy")
     {
-        Unwrite(written, "/client", "endpoints");
+        EraseKey(written, "/client", "endpoints");
     }
     for (const auto& [key, member] : MembersNamedBy("balancer", before.client.balancer))
     {
-        Unwrite(written, "/client", key);
+        EraseKey(written, "/client", key);
     }
 }
 
 /// Put the proxy at a new place. It keeps its settings, and the faults that strike every proxy.
 void
-MoveProxy(ScenarioDraft& draft, const AskedChange& change, bool beside)
+MoveProxy(ScenarioDraft& draft, const ChangeRequest& change, bool beside)
 {
     const auto before = draft.Written();
     RemoveProxies(draft);
@@ -90,13 +90,13 @@ RemoveProxies(ScenarioDraft& draft)
 {
     for (const auto& node : ProxiesOwnNodes(draft.Read()))
     {
-        RemoveNode(draft, AskedChange({{"do", "remove"}, {"node", node}}));
+        RemoveNode(draft, ChangeRequest({{"do", "remove"}, {"node", node}}));
     }
     auto& written = draft.Edit();
     written.erase("proxy");
     if (WrittenAt(written, "/client/endpoints") == "proxy")
     {
-        Unwrite(written, "/client", "endpoints");
+        EraseKey(written, "/client", "endpoints");
     }
     auto& faults = written["faults"];
     for (auto i = faults.size(); i-- > 0;)
@@ -109,7 +109,7 @@ RemoveProxies(ScenarioDraft& draft)
 }
 
 void
-PlaceProxy(ScenarioDraft& draft, const AskedChange& change)
+PlaceProxy(ScenarioDraft& draft, const ChangeRequest& change)
 {
     const auto where = change.OneOf("where", "place", {"nowhere", "beside", "apart"});
     if (where == "nowhere")
@@ -128,9 +128,9 @@ PlaceProxy(ScenarioDraft& draft, const AskedChange& change)
     {
         for (const auto& peer : before.Nodes())
         {
-            if (const auto rtt = change.RoundTripTo(peer); rtt && !Contains(own, peer))
+            if (const auto rtt = change.RttTo(peer); rtt && !Contains(own, peer))
             {
-                WriteRoundTrip(draft.Edit(), before.topology, MakeNodePair(own[0], peer), *rtt);
+                WriteRtt(draft.Edit(), before.topology, MakeNodePair(own[0], peer), *rtt);
             }
         }
     }

@@ -78,8 +78,8 @@ class NodeRemover
         {
             if (Contains(m_gone, ends.first) || Contains(m_gone, ends.second))
             {
-                Unwrite(m_written, "/links", ends.first + "-" + ends.second);
-                Unwrite(m_written, "/links", ends.second + "-" + ends.first);
+                EraseKey(m_written, "/links", ends.first + "-" + ends.second);
+                EraseKey(m_written, "/links", ends.second + "-" + ends.first);
             }
         }
         // Nodes that reached each other only over this one get a link as long as that way.
@@ -87,7 +87,7 @@ class NodeRemover
         for (const auto& ends : RoutesWithout(m_before, m_node).Unreachable())
         {
             const auto delay = routes.Delay(ends.first, ends.second).value_or(Duration{0});
-            WriteRoundTrip(m_written, m_before.topology, ends, 2 * delay);
+            WriteRtt(m_written, m_before.topology, ends, 2 * delay);
         }
     }
 
@@ -97,7 +97,7 @@ class NodeRemover
         {
             if (member == m_node)
             {
-                Unwrite(m_written, pointer, key);
+                EraseKey(m_written, pointer, key);
             }
         }
     }
@@ -108,7 +108,7 @@ class NodeRemover
         {
             m_written.erase("leader");
         }
-        Unwrite(m_written, "/member_overrides", m_node);
+        EraseKey(m_written, "/member_overrides", m_node);
         FromPolicy("/client", "balancer", m_before.client.balancer);
         if (m_before.prometheus && m_before.prometheus->node == m_node)
         {
@@ -125,7 +125,7 @@ class NodeRemover
             m_written.erase("proxy");
             if (m_before.client.endpoints == "proxy")
             {
-                Unwrite(m_written, "/client", "endpoints");
+                EraseKey(m_written, "/client", "endpoints");
             }
         }
     }
@@ -207,7 +207,7 @@ class NodeRemover
 } // namespace
 
 void
-RemoveNode(ScenarioDraft& draft, const AskedChange& change)
+RemoveNode(ScenarioDraft& draft, const ChangeRequest& change)
 {
     const auto before = draft.Read();
     const auto node = change.OneOf("node", "node", before.Nodes());

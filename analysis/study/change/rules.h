@@ -9,33 +9,33 @@ namespace etcdlab
 {
 
 // faults.cc
-void StrikeMember(ScenarioDraft& draft, const AskedChange& change);
-void LoseSite(ScenarioDraft& draft, const AskedChange& change);
-void EndFault(ScenarioDraft& draft, const AskedChange& change);
-void MoveFault(ScenarioDraft& draft, const AskedChange& change);
-void DropFault(ScenarioDraft& draft, const AskedChange& change);
+void InjectMemberFault(ScenarioDraft& draft, const ChangeRequest& change);
+void LoseSite(ScenarioDraft& draft, const ChangeRequest& change);
+void EndFault(ScenarioDraft& draft, const ChangeRequest& change);
+void MoveFault(ScenarioDraft& draft, const ChangeRequest& change);
+void DropFault(ScenarioDraft& draft, const ChangeRequest& change);
 
 // links.cc
-void ChangeRoundTrip(ScenarioDraft& draft, const AskedChange& change);
+void ChangeRtt(ScenarioDraft& draft, const ChangeRequest& change);
 
 // add-node.cc
-void AddMemberNode(ScenarioDraft& draft, const AskedChange& change);
-void AddApiServerNode(ScenarioDraft& draft, const AskedChange& change);
+void AddMemberNode(ScenarioDraft& draft, const ChangeRequest& change);
+void AddApiServerNode(ScenarioDraft& draft, const ChangeRequest& change);
 /// Give a proxy's new node its site and links. @return the node's name
 std::string AddProxyNode(nlohmann::json& written,
                          const Scenario& before,
-                         const AskedChange& change);
+                         const ChangeRequest& change);
 
 // remove-node.cc
-void RemoveNode(ScenarioDraft& draft, const AskedChange& change);
+void RemoveNode(ScenarioDraft& draft, const ChangeRequest& change);
 
 // proxy.cc
-void PlaceProxy(ScenarioDraft& draft, const AskedChange& change);
+void PlaceProxy(ScenarioDraft& draft, const ChangeRequest& change);
 /// Remove all proxies, their own nodes, and the faults that strike them.
 void RemoveProxies(ScenarioDraft& draft);
 
 // settings.cc
-void ChangeLoad(ScenarioDraft& draft, const AskedChange& change);
-void ChangeSetting(ScenarioDraft& draft, const AskedChange& change);
+void ChangeLoad(ScenarioDraft& draft, const ChangeRequest& change);
+void ChangeSetting(ScenarioDraft& draft, const ChangeRequest& change);
 
 } // namespace etcdlab

@@ -63,7 +63,7 @@ StartOfFault(const Scenario& scenario, const FaultConfig& fault)
 }
 
 void
-LetRunOutlast(nlohmann::json& written, const Scenario& scenario, Duration moment)
+ExtendRunPast(nlohmann::json& written, const Scenario& scenario, Duration moment)
 {
     constexpr std::chrono::seconds AFTERWARDS{10};
     // These are numbers of requests, of all API servers together.

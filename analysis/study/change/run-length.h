@@ -20,6 +20,6 @@ FaultStart StartOfFault(const Scenario& scenario, const FaultConfig& fault);
 
 /// Make the run long enough to show what follows a moment. It never becomes shorter, and what
 /// happens before its former end stays.
-void LetRunOutlast(nlohmann::json& written, const Scenario& scenario, Duration moment);
+void ExtendRunPast(nlohmann::json& written, const Scenario& scenario, Duration moment);
 
 } // namespace etcdlab

@@ -60,7 +60,7 @@ ScenarioDraft::ScenarioDraft(const Document& layers, Scenario scenario, NamingFi
       m_scenario(std::move(scenario)),
       m_files(files)
 {
-    UnwriteNulls(m_given);
+    EraseNulls(m_given);
     if (WrittenAt(m_given, DRAFT_PROFILE).is_string())
     {
         m_given["kubernetes"]["profile"] = ProfileFromAnywhere(layers);
@@ -95,8 +95,8 @@ ScenarioDraft::Read()
     auto written = m_written;
     if (!HasChanged(DRAFT_PROFILE) && !HasChanged("/kubernetes/parameters"))
     {
-        Unwrite(written, "/kubernetes", "profile");
-        Unwrite(written, "/kubernetes", "parameters");
+        EraseKey(written, "/kubernetes", "profile");
+        EraseKey(written, "/kubernetes", "parameters");
     }
     try
     {
@@ -141,7 +141,7 @@ WrittenAt(const nlohmann::json& written, std::string_view pointer)
 }
 
 void
-Unwrite(nlohmann::json& written, const std::string& pointer, const std::string& key)
+EraseKey(nlohmann::json& written, const std::string& pointer, const std::string& key)
 {
     if (WrittenAt(written, pointer).is_object())
     {
@@ -150,7 +150,7 @@ Unwrite(nlohmann::json& written, const std::string& pointer, const std::string& 
 }
 
 void
-UnwriteNulls(nlohmann::json& written)
+EraseNulls(nlohmann::json& written)
 {
     for (auto item = written.begin(); written.is_structured() && item != written.end();)
     {
@@ -161,7 +161,7 @@ UnwriteNulls(nlohmann::json& written)
         }
         if (written.is_array() || item.key() != "parameters") // a profile's parameter may be null
         {
-            UnwriteNulls(*item);
+            EraseNulls(*item);
         }
         ++item;
     }

@@ -43,10 +43,10 @@ class ScenarioDraft
 const nlohmann::json& WrittenAt(const nlohmann::json& written, std::string_view pointer);
 
 /// Remove a key from the object at a JSON pointer, if both are there.
-void Unwrite(nlohmann::json& written, const std::string& pointer, const std::string& key);
+void EraseKey(nlohmann::json& written, const std::string& pointer, const std::string& key);
 
 /// Remove the keys whose value is null, which means "not given".
-void UnwriteNulls(nlohmann::json& written);
+void EraseNulls(nlohmann::json& written);
 
 /// The settings of a policy that name a member, with their values. @param kind see PoliciesOf
 std::map<std::string, std::string> MembersNamedBy(const std::string& kind,

@@ -78,10 +78,10 @@ ErrorOfDraft(ScenarioDraft& draft)
 
 /// Remove the settings that belong to other policies than the chosen one.
 void
-UnwriteOtherPolicies(nlohmann::json& written,
-                     const std::string& pointer,
-                     const std::string& kind,
-                     const std::string& chosen)
+EraseOtherPolicies(nlohmann::json& written,
+                   const std::string& pointer,
+                   const std::string& kind,
+                   const std::string& chosen)
 {
     const auto& policies = PoliciesOf(kind);
     const auto own = policies.find(chosen);
@@ -91,7 +91,7 @@ UnwriteOtherPolicies(nlohmann::json& written,
         {
             if (own == policies.end() || !own->second.Find(setting.name))
             {
-                Unwrite(written, pointer, std::string(setting.name));
+                EraseKey(written, pointer, std::string(setting.name));
             }
         }
     }
@@ -110,12 +110,12 @@ LetBalancerChoose(ScenarioDraft& draft, const std::string& balancer)
     {
         draft.Edit()["client"]["endpoints"] = "all";
     }
-    UnwriteOtherPolicies(draft.Edit(), "/client", "balancer", balancer);
+    EraseOtherPolicies(draft.Edit(), "/client", "balancer", balancer);
 }
 
 /// An effective scenario spells out the defaults of its version. They must not outlast it.
 void
-UnwriteVersionsDefaults(ScenarioDraft& draft)
+EraseVersionDefaults(ScenarioDraft& draft)
 {
     const auto before = draft.Read();
     const auto unwrite =
@@ -123,7 +123,7 @@ UnwriteVersionsDefaults(ScenarioDraft& draft)
             inherited.version = member.version;
             if (member.PreVote() == inherited.PreVote())
             {
-                Unwrite(draft.Edit(), pointer, "pre_vote");
+                EraseKey(draft.Edit(), pointer, "pre_vote");
             }
             else
             {
@@ -131,7 +131,7 @@ UnwriteVersionsDefaults(ScenarioDraft& draft)
             }
             if (member.SnapshotCount() == inherited.SnapshotCount())
             {
-                Unwrite(draft.Edit(), pointer, "snapshot_count");
+                EraseKey(draft.Edit(), pointer, "snapshot_count");
             }
             else
             {
@@ -148,7 +148,7 @@ UnwriteVersionsDefaults(ScenarioDraft& draft)
 
 /// An effective scenario repeats common settings in each override. They must follow the common ones.
 void
-UnwriteRepeatedSettings(ScenarioDraft& draft)
+EraseRepeatedSettings(ScenarioDraft& draft)
 {
     if (WrittenAt(draft.Written(), "/member_overrides").empty() || ErrorOfDraft(draft))
     {
@@ -163,7 +163,7 @@ UnwriteRepeatedSettings(ScenarioDraft& draft)
             if (value == effective.at("member").at(key) &&
                 (sameVersion || !Contains({"pre_vote", "snapshot_count"}, key)))
             {
-                Unwrite(draft.Edit(), Below("/member_overrides", name), key);
+                EraseKey(draft.Edit(), Below("/member_overrides", name), key);
             }
         }
     }
@@ -171,22 +171,22 @@ UnwriteRepeatedSettings(ScenarioDraft& draft)
 
 /// Remove what would contradict a setting, or keep it from taking effect.
 void
-MakeRoomForSetting(ScenarioDraft& draft,
-                   const std::vector<std::string>& keys,
-                   const std::string& value)
+RemoveConflicts(ScenarioDraft& draft,
+                const std::vector<std::string>& keys,
+                const std::string& value)
 {
     const auto path = keys.size() == 2 ? keys[0] + "." + keys[1] : "";
     if (keys.front() == "member")
     {
-        UnwriteRepeatedSettings(draft);
+        EraseRepeatedSettings(draft);
     }
     if (keys.front().starts_with("member") && keys.back() == "version")
     {
-        UnwriteVersionsDefaults(draft);
+        EraseVersionDefaults(draft);
     }
     else if (path == "workload.concurrency" && value != "1" && value != "null")
     {
-        Unwrite(draft.Edit(), "/workload", "rate");
+        EraseKey(draft.Edit(), "/workload", "rate");
     }
     else if (path == "client.balancer")
     {
@@ -199,18 +199,18 @@ MakeRoomForSetting(ScenarioDraft& draft,
     }
     else if (path == "proxy.target_policy")
     {
-        UnwriteOtherPolicies(draft.Edit(), "/proxy", "target policy", value);
+        EraseOtherPolicies(draft.Edit(), "/proxy", "target policy", value);
     }
     else if (path == "workload.type")
     {
-        UnwriteOtherPolicies(draft.Edit(), "/workload", "workload", value);
+        EraseOtherPolicies(draft.Edit(), "/workload", "workload", value);
     }
 }
 
 } // namespace
 
 void
-ChangeSetting(ScenarioDraft& draft, const AskedChange& change)
+ChangeSetting(ScenarioDraft& draft, const ChangeRequest& change)
 {
     const auto path = change.Text("path");
     const auto keys = SettingKeys(path);
@@ -219,7 +219,7 @@ ChangeSetting(ScenarioDraft& draft, const AskedChange& change)
         throw InputError(Mismatch("a setting's path such as member.disk", Quoted(path)));
     }
     const auto value = WithObviousUnit(keys, change.Text("value"));
-    MakeRoomForSetting(draft, keys, value);
+    RemoveConflicts(draft, keys, value);
     WriteOneSetting(draft, path, value);
     // Only the reader knows that the version 3.5 is a text, and which keys there are. Other problems
     // may be gone after the next change.
@@ -236,11 +236,11 @@ ChangeSetting(ScenarioDraft& draft, const AskedChange& change)
             WriteOneSetting(draft, path, Quoted(value));
         }
     }
-    UnwriteNulls(draft.Edit());
+    EraseNulls(draft.Edit());
 }
 
 void
-ChangeLoad(ScenarioDraft& draft, const AskedChange& change)
+ChangeLoad(ScenarioDraft& draft, const ChangeRequest& change)
 {
     const auto of = change.OneOf("of", "load", {"writes", "reads", "both"});
     const auto before = draft.Read();

@@ -12,11 +12,11 @@ namespace etcdlab
 namespace
 {
 
-using YardKind = Yardstick::Kind;
+using CriterionKind = Criterion::Kind;
 
 /// All that apply, the most important first.
-std::vector<Yardstick>
-YardsticksOf(const std::vector<Side>& sides)
+std::vector<Criterion>
+CriteriaOf(const std::vector<Side>& sides)
 {
     std::vector<Summary> all;
     for (const auto& side : sides)
@@ -39,29 +39,29 @@ YardsticksOf(const std::vector<Side>& sides)
         return 100 * static_cast<double>(run.failed) /
                std::max(1.0, static_cast<double>(run.ok + run.failed));
     };
-    std::vector<Yardstick> sticks = {{YardKind::LOST, "write", lost}};
+    std::vector<Criterion> criteria = {{CriterionKind::LOST, "write", lost}};
     if (std::all_of(all.begin(), all.end(), [](const auto& run) {
             return run.kubernetes && !run.kubernetes->releases.empty();
         }))
     {
-        sticks.push_back({YardKind::RELEASES, ReleasesNoun(*all.front().kubernetes), wall});
-        return sticks;
+        criteria.push_back({CriterionKind::RELEASES, ReleasesNoun(*all.front().kubernetes), wall});
+        return criteria;
     }
-    sticks.push_back({YardKind::OUTAGE, subject.Noun(), outage, subject});
-    sticks.push_back({YardKind::FAILED, "request", failed, {Subject::REQUESTS}});
-    sticks.push_back({YardKind::LATENCY,
-                      subject.Noun(),
-                      [subject](const Summary& run) {
-                          return run.ok > 0 ? subject.WholeMean(run) : std::nullopt;
-                      },
-                      subject});
-    return sticks;
+    criteria.push_back({CriterionKind::OUTAGE, subject.Noun(), outage, subject});
+    criteria.push_back({CriterionKind::FAILED, "request", failed, {Subject::REQUESTS}});
+    criteria.push_back({CriterionKind::LATENCY,
+                        subject.Noun(),
+                        [subject](const Summary& run) {
+                            return run.ok > 0 ? subject.WholeMean(run) : std::nullopt;
+                        },
+                        subject});
+    return criteria;
 }
 
 bool
-IsSpeed(const Yardstick& stick)
+IsSpeed(const Criterion& criterion)
 {
-    return stick.kind == YardKind::RELEASES || stick.kind == YardKind::LATENCY;
+    return criterion.kind == CriterionKind::RELEASES || criterion.kind == CriterionKind::LATENCY;
 }
 
 /// "2.14 ± 0.03": three digits, and the interval if it shows in them.
@@ -75,60 +75,60 @@ PlusMinus(const MeanInterval& value, double unit = 1)
 }
 
 std::string
-AmountBy(const Yardstick& stick, const MeanInterval& value)
+AmountBy(const Criterion& criterion, const MeanInterval& value)
 {
-    return stick.kind == YardKind::LOST     ? PlusMinus(value)
-           : stick.kind == YardKind::FAILED ? PlusMinus(value) + " %"
-           : value.mean >= 1000             ? PlusMinus(value, 1000) + " s"
-                                            : PlusMinus(value) + " ms";
+    return criterion.kind == CriterionKind::LOST     ? PlusMinus(value)
+           : criterion.kind == CriterionKind::FAILED ? PlusMinus(value) + " %"
+           : value.mean >= 1000                      ? PlusMinus(value, 1000) + " s"
+                                                     : PlusMinus(value) + " ms";
 }
 
 /// "writes stop for 1.6 s"
 std::string
-StatementBy(const Yardstick& stick, const std::optional<MeanInterval>& value)
+StatementBy(const Criterion& criterion, const std::optional<MeanInterval>& value)
 {
-    const auto amount = value ? AmountBy(stick, *value) : "";
+    const auto amount = value ? AmountBy(criterion, *value) : "";
     const bool none = !value || value->mean == 0;
-    switch (stick.kind)
+    switch (criterion.kind)
     {
-    case YardKind::LOST:
+    case CriterionKind::LOST:
         return none ? "no answered write is lost" : amount + " of the answered writes are lost";
-    case YardKind::RELEASES:
-        return stick.noun + (value ? " takes " + amount : " fails");
-    case YardKind::OUTAGE:
-        return stick.noun + (none ? "s never stop" : "s stop for " + amount);
-    case YardKind::FAILED:
+    case CriterionKind::RELEASES:
+        return criterion.noun + (value ? " takes " + amount : " fails");
+    case CriterionKind::OUTAGE:
+        return criterion.noun + (none ? "s never stop" : "s stop for " + amount);
+    case CriterionKind::FAILED:
         return none ? "no request fails" : amount + " of the requests fail";
     default:
-        return value ? "a " + stick.noun + " takes " + amount + " on average"
+        return value ? "a " + criterion.noun + " takes " + amount + " on average"
                      : "no request is answered";
     }
 }
 
 /// Whether a difference is worth the sentence: 1 % of a speed, else a fifth, and of failures one request in a hundred.
 bool
-DifferBy(const Yardstick& stick, const Side& one, const Side& other)
+DifferBy(const Criterion& criterion, const Side& one, const Side& other)
 {
-    const auto a = MeanOf(one.seeds, stick.figure);
-    const auto b = MeanOf(other.seeds, stick.figure);
+    const auto a = MeanOf(one.seeds, criterion.figure);
+    const auto b = MeanOf(other.seeds, criterion.figure);
     if (!a || !b)
     {
         return a || b;
     }
     const auto chance =
-        a->count > 1 ? DifferenceOf(one.seeds, other.seeds, stick.figure)->halfWidth : 0;
-    const auto least = std::max(a->mean, b->mean) * (IsSpeed(stick) ? 0.01 : 0.2);
+        a->count > 1 ? DifferenceOf(one.seeds, other.seeds, criterion.figure)->halfWidth : 0;
+    const auto least = std::max(a->mean, b->mean) * (IsSpeed(criterion) ? 0.01 : 0.2);
     return std::abs(a->mean - b->mean) >
-           std::max({chance, least, stick.kind == YardKind::FAILED ? 1.0 : 0.0});
+           std::max({chance, least, criterion.kind == CriterionKind::FAILED ? 1.0 : 0.0});
 }
 
 std::pair<std::size_t, std::size_t>
-BestAndWorst(const std::vector<Side>& sides, const Yardstick& stick)
+BestAndWorst(const std::vector<Side>& sides, const Criterion& criterion)
 {
     std::vector<double> means;
     for (const auto& side : sides)
     {
-        const auto mean = MeanOf(side.seeds, stick.figure);
+        const auto mean = MeanOf(side.seeds, criterion.figure);
         means.push_back(mean ? mean->mean : HUGE_VAL);
     }
     const auto [best, worst] = std::minmax_element(means.begin(), means.end());
@@ -137,10 +137,13 @@ BestAndWorst(const std::vector<Side>& sides, const Yardstick& stick)
 
 /// "With a, writes stop for 1.6 s. With b, writes never stop."
 std::string
-BothBy(const Yardstick& stick, const std::vector<Side>& sides, std::size_t one, std::size_t other)
+BothBy(const Criterion& criterion,
+       const std::vector<Side>& sides,
+       std::size_t one,
+       std::size_t other)
 {
-    const auto a = StatementBy(stick, MeanOf(sides[one].seeds, stick.figure));
-    const auto b = StatementBy(stick, MeanOf(sides[other].seeds, stick.figure));
+    const auto a = StatementBy(criterion, MeanOf(sides[one].seeds, criterion.figure));
+    const auto b = StatementBy(criterion, MeanOf(sides[other].seeds, criterion.figure));
     return one == other ? Capitalized(a) + "."
            : a == b     ? "In both, " + a + "."
                         : Capitalized(SideMark(sides, one, other)) + ", " + a + ". " +
@@ -148,35 +151,36 @@ BothBy(const Yardstick& stick, const std::vector<Side>& sides, std::size_t one, 
 }
 
 void
-TellDifference(ComparisonAnswer& answer,
-               const std::vector<Side>& sides,
-               std::size_t told,
-               std::size_t against)
+DescribeDifference(ComparisonAnswer& answer,
+                   const std::vector<Side>& sides,
+                   std::size_t told,
+                   std::size_t against)
 {
-    const auto& stick = answer.yardstick;
-    const auto own = MeanOf(sides[told].seeds, stick.figure);
-    const auto other = MeanOf(sides[against].seeds, stick.figure);
+    const auto& criterion = answer.criterion;
+    const auto own = MeanOf(sides[told].seeds, criterion.figure);
+    const auto other = MeanOf(sides[against].seeds, criterion.figure);
     const auto begin = Capitalized(SideMark(sides, told, against)) + ", ";
     const bool better = told == answer.best;
     const auto ratio =
-        RatioOf(sides[better ? against : told].seeds, sides[answer.best].seeds, stick.figure);
-    if (!IsSpeed(stick) || !ratio)
+        RatioOf(sides[better ? against : told].seeds, sides[answer.best].seeds, criterion.figure);
+    if (!IsSpeed(criterion) || !ratio)
     {
-        const bool instead = ratio && stick.kind == YardKind::OUTAGE && sides.size() == 2;
-        answer.headline.sentence = begin + StatementBy(stick, own) +
-                                   (instead ? " instead of " + AmountBy(stick, *other) : "") + ".";
+        const bool instead = ratio && criterion.kind == CriterionKind::OUTAGE && sides.size() == 2;
+        answer.headline.sentence = begin + StatementBy(criterion, own) +
+                                   (instead ? " instead of " + AmountBy(criterion, *other) : "") +
+                                   ".";
         answer.headline.why = instead ? ""
                                       : Capitalized(SideMark(sides, against, told)) + ", " +
-                                            StatementBy(stick, other) + ".";
+                                            StatementBy(criterion, other) + ".";
         return;
     }
-    const bool many = stick.kind == YardKind::LATENCY;
+    const bool many = criterion.kind == CriterionKind::LATENCY;
     const auto* verb = better ? (many ? "s are " : " is ") : (many ? "s take " : " takes ");
     answer.shortFactor = PlusMinus(*ratio) + " times";
     answer.factor = answer.shortFactor + (better ? " as fast" : " as long");
-    answer.headline = {begin + stick.noun + verb + answer.factor +
+    answer.headline = {begin + criterion.noun + verb + answer.factor +
                            (sides.size() > 2 ? " as with " + SideName(sides, against) : "") + ".",
-                       AmountBy(stick, *own) + " instead of " + AmountBy(stick, *other) +
+                       AmountBy(criterion, *own) + " instead of " + AmountBy(criterion, *other) +
                            (many ? " on average." : ".")};
     const auto& best = sides[answer.best].scenario;
     if (OnlyAddsProxy(sides, answer.best, better ? against : told) &&
@@ -188,12 +192,12 @@ TellDifference(ComparisonAnswer& answer,
 }
 
 std::string
-NoDifference(const std::vector<Side>& sides, const Yardstick& stick)
+NoDifference(const std::vector<Side>& sides, const Criterion& criterion)
 {
     const auto all = sides.size() == 2 ? SideName(sides, 0) + " and " + SideName(sides, 1)
                                        : "the " + SpokenCount(sides.size(), "scenario");
-    return !MeanOf(sides[0].seeds, stick.figure)
-               ? "With " + all + ", " + StatementBy(stick, {}) + "."
+    return !MeanOf(sides[0].seeds, criterion.figure)
+               ? "With " + all + ", " + StatementBy(criterion, {}) + "."
                : "No clear difference shows between " + all + ".";
 }
 
@@ -202,38 +206,40 @@ NoDifference(const std::vector<Side>& sides, const Yardstick& stick)
 ComparisonAnswer
 AnswerComparison(const std::vector<Side>& sides)
 {
-    auto sticks = YardsticksOf(sides);
-    std::erase_if(sticks, [&sides](const auto& stick) { // what happened nowhere
-        return !IsSpeed(stick) &&
-               MeanOf(sides[BestAndWorst(sides, stick).second].seeds, stick.figure)->mean == 0;
+    auto criteria = CriteriaOf(sides);
+    std::erase_if(criteria, [&sides](const auto& criterion) { // what happened nowhere
+        return !IsSpeed(criterion) &&
+               MeanOf(sides[BestAndWorst(sides, criterion).second].seeds, criterion.figure)->mean ==
+                   0;
     });
-    const auto first = std::find_if(sticks.begin(), sticks.end(), [&sides](const auto& stick) {
-        const auto [best, worst] = BestAndWorst(sides, stick);
-        return sides.size() == 1 || DifferBy(stick, sides[best], sides[worst]);
-    });
-    ComparisonAnswer answer{{}, first == sticks.end() ? sticks.back() : *first};
-    const auto [best, worst] = BestAndWorst(sides, answer.yardstick);
+    const auto first =
+        std::find_if(criteria.begin(), criteria.end(), [&sides](const auto& criterion) {
+            const auto [best, worst] = BestAndWorst(sides, criterion);
+            return sides.size() == 1 || DifferBy(criterion, sides[best], sides[worst]);
+        });
+    ComparisonAnswer answer{{}, first == criteria.end() ? criteria.back() : *first};
+    const auto [best, worst] = BestAndWorst(sides, answer.criterion);
     const auto told = sides.size() == 2 ? 1 : best;
     const auto against = sides.size() == 2 ? 0 : worst;
     answer.best = best;
-    if (sides.size() > 1 && first != sticks.end())
+    if (sides.size() > 1 && first != criteria.end())
     {
-        TellDifference(answer, sides, told, against);
+        DescribeDifference(answer, sides, told, against);
     }
     else
     {
         answer.headline.sentence =
-            sides.size() == 1 ? BothBy(*first, sides, 0, 0) : NoDifference(sides, sticks.back());
+            sides.size() == 1 ? BothBy(*first, sides, 0, 0) : NoDifference(sides, criteria.back());
     }
     // Beside trouble, a mean latency misleads: it is that of the timeouts.
-    const auto last = sticks.size() > 1 && sticks.back().kind == YardKind::LATENCY
-                          ? sticks.end() - 1
-                          : sticks.end();
+    const auto last = criteria.size() > 1 && criteria.back().kind == CriterionKind::LATENCY
+                          ? criteria.end() - 1
+                          : criteria.end();
     answer.headline.Add(
-        first == last && last != sticks.end() ? "That counts those that waited in vain." : "");
-    for (auto stick = sticks.begin(); stick != last; ++stick)
+        first == last && last != criteria.end() ? "That counts those that waited in vain." : "");
+    for (auto criterion = criteria.begin(); criterion != last; ++criterion)
     {
-        answer.headline.Add(stick == first ? "" : BothBy(*stick, sides, told, against));
+        answer.headline.Add(criterion == first ? "" : BothBy(*criterion, sides, told, against));
     }
     if (const auto seeds = sides[0].seeds.size(); seeds > 1)
     {
@@ -249,7 +255,7 @@ AnswerComparison(const std::vector<Side>& sides)
 nlohmann::ordered_json
 FactorsJson(const std::vector<Side>& sides)
 {
-    const auto speed = YardsticksOf(sides).back();
+    const auto speed = CriteriaOf(sides).back();
     auto factors = nlohmann::ordered_json::array();
     for (std::size_t i = 1; i < sides.size(); ++i)
     {
@@ -257,7 +263,7 @@ FactorsJson(const std::vector<Side>& sides)
         const nlohmann::ordered_json unknown;
         factors.push_back(
             {{"scenario", sides[i].seeds.front().facts.scenario},
-             {"of", speed.kind == YardKind::RELEASES ? "releases" : speed.noun + "s"},
+             {"of", speed.kind == CriterionKind::RELEASES ? "releases" : speed.noun + "s"},
              {"factor", ratio ? nlohmann::ordered_json(ratio->mean) : unknown},
              {"half_width",
               ratio && ratio->count > 1 ? nlohmann::ordered_json(ratio->halfWidth) : unknown}});

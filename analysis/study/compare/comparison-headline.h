@@ -16,7 +16,7 @@ namespace etcdlab
 {
 
 /// What sides are compared by. Less is better.
-struct Yardstick
+struct Criterion
 {
     enum class Kind
     {
@@ -36,14 +36,14 @@ struct Yardstick
 struct ComparisonAnswer
 {
     Headline headline;
-    Yardstick yardstick;
+    Criterion criterion;
     std::size_t best = 0;         //!< a side
     std::string factor = {};      //!< "2.14 times as fast"; empty if the sentence has none
     std::string shortFactor = {}; //!< "2.14 times"
 };
 
 /**
- * The sentence is about the first kind of yardstick by which sides differ. It sets the second of two
+ * The sentence is about the first kind of criterion by which sides differ. It sets the second of two
  * sides against the first, and the best of more against the worst. With several seeds a difference
  * counts if its interval does not hold 0. Of a single side it tells the mean of its seeds.
  */

@@ -28,7 +28,7 @@ MeasuredSpan(const std::vector<double>& values, const std::string& unit)
 }
 
 std::string
-MissedFigureSentence(const MeasuredPair& pair)
+MismatchSentence(const MeasuredPair& pair)
 {
     const auto what = " your cluster's figure for " + pair.figure.shows + ".";
     if (pair.figure.measured.size() > 1 || !std::isfinite(pair.compared.error))
@@ -41,7 +41,7 @@ MissedFigureSentence(const MeasuredPair& pair)
 
 /// @param worst of so many predictions, which are all met
 std::string
-MetFiguresSentence(const MeasuredPair& worst, std::size_t predictions)
+MatchSentence(const MeasuredPair& worst, std::size_t predictions)
 {
     const auto what = " your cluster's " +
                       (predictions == 1 ? "figure for " + worst.figure.shows
@@ -121,7 +121,7 @@ MeasuredHeadline(const MeasuredCluster& cluster)
     Headline headline{"Your cluster's figures do not test the model."};
     if (tests > 0)
     {
-        headline = {missed > 0 ? MissedFigureSentence(worst) : MetFiguresSentence(worst, tests),
+        headline = {missed > 0 ? MismatchSentence(worst) : MatchSentence(worst, tests),
                     worst.Sentence()};
     }
     if (tests > 1)

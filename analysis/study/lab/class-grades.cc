@@ -46,7 +46,7 @@ TextCell(const std::string& text)
 /// What most of a class has. So no student chooses how he is marked.
 template <class Property>
 auto
-MostOf(const std::vector<HandedIn>& all, Property property)
+MostOf(const std::vector<Submission>& all, Property property)
 {
     auto most = property(all.front());
     std::map<decltype(most), std::size_t> counts;
@@ -61,7 +61,7 @@ MostOf(const std::vector<HandedIn>& all, Property property)
 
 /// Nobody, if that cannot be read. The student's row says why.
 Owner
-OwnerOrNobody(const HandedIn& work)
+OwnerOrNobody(const Submission& work)
 {
     try
     {
@@ -75,11 +75,11 @@ OwnerOrNobody(const HandedIn& work)
 
 /// With another word everybody would lose points.
 void
-RefuseWrongWord(const LabOptions& options, const Lab& lab, const std::vector<HandedIn>& all)
+RefuseWrongWord(const LabOptions& options, const Lab& lab, const std::vector<Submission>& all)
 {
-    const auto fits = [&](const HandedIn& work) {
+    const auto fits = [&](const Submission& work) {
         const auto owner = OwnerOrNobody(work);
-        return owner.seal == SealOf(lab, owner.student, options.word);
+        return owner.seal == ChecksumOf(lab, owner.student, options.word);
     };
     if (options.word.empty() && !MostOf(all, fits))
     {
@@ -96,7 +96,7 @@ RefuseWrongWord(const LabOptions& options, const Lab& lab, const std::vector<Han
 /// @param byName whether the class has numbers of their own
 std::string
 NameOfDraw(
-    const LabOptions& options, const Lab& lab, const HandedIn& work, bool byName, ClassRow& row)
+    const LabOptions& options, const Lab& lab, const Submission& work, bool byName, ClassRow& row)
 {
     const auto owner = OwnerOrNobody(work);
     if (owner.student.empty())
@@ -113,7 +113,7 @@ NameOfDraw(
         row.notes.push_back("was given out to " + owner.student);
         return work.Name();
     }
-    if (owner.seal != SealOf(lab, owner.student, options.word))
+    if (owner.seal != ChecksumOf(lab, owner.student, options.word))
     {
         row.notes.emplace_back("was not given out with this word");
     }
@@ -131,12 +131,12 @@ NumbersFit(const Lab& lab, const ClassRow& row, StudentsLab& task)
 }
 
 ClassRow
-RowOf(const LabOptions& options, const Lab& lab, const HandedIn& work, bool byName)
+RowOf(const LabOptions& options, const Lab& lab, const Submission& work, bool byName)
 {
     ClassRow row{work.Name()};
     const auto student = NameOfDraw(options, lab, work, byName, row);
     StudentsLab own(lab, DrawnFrom(student, options.word), options.simulator);
-    for (const auto& line : work.MarkedBy(own, lab))
+    for (const auto& line : work.GradedBy(own, lab))
     {
         row.points.push_back(line.verdict.points);
         if (line.verdict.points < line.of)
@@ -293,19 +293,19 @@ ClassTable::Csv() const
 }
 
 void
-CheckClass(const LabOptions& options, const Lab& today)
+GradeClass(const LabOptions& options, const Lab& today)
 {
-    const auto all = std::filesystem::is_directory(options.all) ? HandedIn::AllIn(options.all)
-                                                                : std::vector<HandedIn>();
+    const auto all = std::filesystem::is_directory(options.all) ? Submission::AllIn(options.all)
+                                                                : std::vector<Submission>();
     if (all.empty())
     {
         throw InputError("--all " + options.all, "expected a directory with one of each student");
     }
-    const auto release = MostOf(all, [](const HandedIn& work) { return work.Release(); });
+    const auto release = MostOf(all, [](const Submission& work) { return work.Release(); });
     const auto lab = LabOfRelease(options.labs, today, release);
     RefuseWrongWord(options, lab, all);
     const bool byName =
-        MostOf(all, [](const HandedIn& work) { return !OwnerOrNobody(work).student.empty(); });
+        MostOf(all, [](const Submission& work) { return !OwnerOrNobody(work).student.empty(); });
     TryPlace(options.csv);
     std::vector<ClassRow> rows;
     RunBatch(

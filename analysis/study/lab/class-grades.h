@@ -39,6 +39,6 @@ class ClassTable
 };
 
 /// Print the table of all work in `options.all`. @throws InputError if the word is missing or wrong
-void CheckClass(const LabOptions& options, const Lab& today);
+void GradeClass(const LabOptions& options, const Lab& today);
 
 } // namespace etcdlab

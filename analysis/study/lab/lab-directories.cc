@@ -89,7 +89,7 @@ HasWork(const std::filesystem::path& directory)
 }
 
 void
-HandOut(const LabOptions& options, const Lab& lab)
+AssignLab(const LabOptions& options, const Lab& lab)
 {
     const auto directory = options.WorkDirectory(lab);
     const auto program = ShellWord(program_invocation_name);
@@ -99,7 +99,7 @@ HandOut(const LabOptions& options, const Lab& lab)
     auto files =
         own.Files({.program = program, .run = run, .check = options.Command("check", lab)});
     const auto owner =
-        OwnerJson({options.student, options.exam, SealOf(lab, options.student, options.word)});
+        OwnerJson({options.student, options.exam, ChecksumOf(lab, options.student, options.word)});
     if (!options.student.empty() || options.exam)
     {
         files["student.json"] = owner.dump(2) + "\n";
@@ -121,7 +121,7 @@ HandOut(const LabOptions& options, const Lab& lab)
 
 /// Directories with work in them stay, so the list may grow.
 void
-HandOutToClass(const LabOptions& options, const Lab& lab)
+AssignLabToClass(const LabOptions& options, const Lab& lab)
 {
     const auto names = ReadStudentNames(options.names);
     const auto all = options.WorkDirectory(lab);
@@ -133,7 +133,7 @@ HandOutToClass(const LabOptions& options, const Lab& lab)
         own.directory = all / name;
         if (!HasWork(own.directory))
         {
-            HandOut(own, lab);
+            AssignLab(own, lab);
             ++made;
         }
     }
@@ -148,7 +148,7 @@ HandOutToClass(const LabOptions& options, const Lab& lab)
 
 /// In an exam: what is there, and not whether it is right.
 void
-SayWhatIsHandedIn(const LabOptions& options, const Lab& lab, const HandedIn& work)
+PrintWhatToSubmit(const LabOptions& options, const Lab& lab, const Submission& work)
 {
     if (!lab.questions.empty())
     {
@@ -204,17 +204,17 @@ CheckOne(const LabOptions& options, const Lab& today)
                          "expected the directory with what is handed in, found none; " +
                              options.Command("start", today) + " makes one");
     }
-    const HandedIn work(path);
+    const Submission work(path);
     const auto lab = LabOfRelease(options.labs, today, work.Release());
     const auto owner = work.GivenTo();
-    if (!options.word.empty() && SealOf(lab, owner.student, options.word) != owner.seal)
+    if (!options.word.empty() && ChecksumOf(lab, owner.student, options.word) != owner.seal)
     {
         throw InputError("--word", path.string() + " was not given out with this word");
     }
     std::cout << lab.title << "\n";
     if (options.word.empty() && (owner.exam || !owner.seal.empty()))
     {
-        SayWhatIsHandedIn(options, lab, work);
+        PrintWhatToSubmit(options, lab, work);
         return;
     }
     const auto student = options.student.empty() ? owner.student : options.student;
@@ -222,7 +222,7 @@ CheckOne(const LabOptions& options, const Lab& today)
     unsigned earned = 0;
     unsigned of = 0;
     bool asked = false;
-    for (const auto& line : work.MarkedBy(own, lab))
+    for (const auto& line : work.GradedBy(own, lab))
     {
         const bool asks = !options.why && !owner.exam && !line.verdict.asks.empty() &&
                           IsFirstTry(path, line.what);
@@ -331,7 +331,7 @@ StartLab(const LabOptions& options)
 {
     const auto labs = ReadLabs(options.labs);
     auto lab = FindLab(labs, options.lab);
-    RefuseMistakes(lab, labs);
+    ValidateLab(lab, labs);
     if (options.exam)
     {
         lab.hints.clear();
@@ -342,7 +342,7 @@ StartLab(const LabOptions& options)
     }
     if (!options.names.empty())
     {
-        HandOutToClass(options, lab);
+        AssignLabToClass(options, lab);
         return;
     }
     const auto directory = options.WorkDirectory(lab);
@@ -351,7 +351,7 @@ StartLab(const LabOptions& options)
         throw InputError(directory.string(),
                          Mismatch("a new or an empty directory", "one with work in it"));
     }
-    HandOut(options, lab);
+    AssignLab(options, lab);
     std::cout << lab.title << "\nThe task is in "
               << (directory / (options.page ? "lab.html" : "README.md")).string() << "\n";
 }
@@ -387,7 +387,7 @@ CheckLab(const LabOptions& options)
 {
     const auto labs = ReadLabs(options.labs);
     const auto& lab = FindLab(labs, options.lab);
-    options.all.empty() ? CheckOne(options, lab) : CheckClass(options, lab);
+    options.all.empty() ? CheckOne(options, lab) : GradeClass(options, lab);
 }
 
 } // namespace etcdlab

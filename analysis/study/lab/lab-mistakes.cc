@@ -71,7 +71,7 @@ ObjectionToPlace(const std::optional<Scenario>& scenario, const std::string& at)
     const bool length = at.ends_with("/#");
     try
     {
-        return PossibleFigures(scenario ? 1 : 0, [&](std::size_t) { return scenario.value(); })
+        return PossibleMetrics(scenario ? 1 : 0, [&](std::size_t) { return scenario.value(); })
             .Objection(FigurePath(at.substr(0, at.size() - (length ? 2 : 0))), length);
     }
     catch (const std::invalid_argument& error)
@@ -102,7 +102,7 @@ ObjectionToValue(StudentsLab& own, const LabValue& value)
 } // namespace
 
 void
-RefuseMistakes(const Lab& lab, const std::vector<Lab>& labs)
+ValidateLab(const Lab& lab, const std::vector<Lab>& labs)
 {
     const auto document = ParseDocument(ReadInputFile(lab.file), lab.file.string());
     const auto refuse = [&](const std::string& pointer, const std::string& objection) {

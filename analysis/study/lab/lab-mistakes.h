@@ -14,6 +14,6 @@ namespace etcdlab
  * @param labs those of its directory
  * @throws InputError with the line of lab.json and the nearest name
  */
-void RefuseMistakes(const Lab& lab, const std::vector<Lab>& labs);
+void ValidateLab(const Lab& lab, const std::vector<Lab>& labs);
 
 } // namespace etcdlab

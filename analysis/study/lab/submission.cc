@@ -73,7 +73,7 @@ DrawnFrom(const std::string& student, const std::string& word)
 }
 
 std::string
-SealOf(const Lab& lab, const std::string& student, const std::string& word)
+ChecksumOf(const Lab& lab, const std::string& student, const std::string& word)
 {
     return word.empty() ? "" : HashOf("seal of " + lab.name + " " + DrawnFrom(student, word));
 }
@@ -84,7 +84,7 @@ OwnerJson(const Owner& owner)
     return {{"student", owner.student}, {"exam", owner.exam}, {"seal", owner.seal}};
 }
 
-HandedIn::HandedIn(const fs::path& path)
+Submission::Submission(const fs::path& path)
     : m_name(path.filename().string())
 {
     if (!fs::is_directory(path))
@@ -99,10 +99,10 @@ HandedIn::HandedIn(const fs::path& path)
     }
 }
 
-std::vector<HandedIn>
-HandedIn::AllIn(const fs::path& directory)
+std::vector<Submission>
+Submission::AllIn(const fs::path& directory)
 {
-    std::vector<HandedIn> all;
+    std::vector<Submission> all;
     for (const auto& entry : fs::directory_iterator(directory))
     {
         const auto name = entry.path().filename().string();
@@ -122,7 +122,7 @@ HandedIn::AllIn(const fs::path& directory)
 }
 
 std::string
-HandedIn::Release() const
+Submission::Release() const
 {
     if (m_saved.empty())
     {
@@ -141,7 +141,7 @@ HandedIn::Release() const
 }
 
 Owner
-HandedIn::GivenTo() const
+Submission::GivenTo() const
 {
     const auto file = m_saved.empty() ? m_directory / "student.json" : m_saved;
     if (!fs::exists(file))
@@ -157,14 +157,14 @@ HandedIn::GivenTo() const
 }
 
 std::string
-HandedIn::Answers(const Lab& lab) const
+Submission::Answers(const Lab& lab) const
 {
     return m_saved.empty() ? ReadInputFile(m_directory / "answers.json")
                            : SavedPart(m_saved, lab, "answers").dump();
 }
 
 Scenario
-HandedIn::OwnScenario(const Lab& lab) const
+Submission::OwnScenario(const Lab& lab) const
 {
     if (m_saved.empty())
     {
@@ -175,7 +175,7 @@ HandedIn::OwnScenario(const Lab& lab) const
 }
 
 std::optional<Scenario>
-HandedIn::Given(const Lab& lab) const
+Submission::Given(const Lab& lab) const
 {
     if (!m_saved.empty())
     {
@@ -186,7 +186,7 @@ HandedIn::Given(const Lab& lab) const
 }
 
 std::vector<StudentsLab::Line>
-HandedIn::MarkedBy(StudentsLab& marker, const Lab& lab) const
+Submission::GradedBy(StudentsLab& marker, const Lab& lab) const
 {
     return marker.Check([&] { return Answers(lab); }, [&] { return OwnScenario(lab); });
 }

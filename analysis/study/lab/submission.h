@@ -19,19 +19,19 @@ struct Owner
 std::string DrawnFrom(const std::string& student, const std::string& word);
 
 /// See Owner::seal. It does not tell the word.
-std::string SealOf(const Lab& lab, const std::string& student, const std::string& word);
+std::string ChecksumOf(const Lab& lab, const std::string& student, const std::string& word);
 
 nlohmann::ordered_json OwnerJson(const Owner& owner);
 
-class HandedIn
+class Submission
 {
   public:
     /// @param path a directory, or a file that the page has saved. Such a file in a directory counts
     ///        in place of the directory's own files
-    explicit HandedIn(const std::filesystem::path& path);
+    explicit Submission(const std::filesystem::path& path);
 
     /// The work in a class' directory, by name. Of a student's saved files only the last counts.
-    static std::vector<HandedIn> AllIn(const std::filesystem::path& directory);
+    static std::vector<Submission> AllIn(const std::filesystem::path& directory);
 
     /// Whose work it is, by the name of the directory or file.
     const std::string& Name() const
@@ -49,7 +49,7 @@ class HandedIn
     /// What given.json says now, or the page's scenario if the lab takes one; else nothing.
     std::optional<Scenario> Given(const Lab& lab) const;
 
-    std::vector<StudentsLab::Line> MarkedBy(StudentsLab& marker, const Lab& lab) const;
+    std::vector<StudentsLab::Line> GradedBy(StudentsLab& marker, const Lab& lab) const;
 
   private:
     std::string m_name;

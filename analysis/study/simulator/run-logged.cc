@@ -24,7 +24,7 @@ constexpr std::size_t MOST_OUTSIDE_WINDOW = 1000;
 
 /// Which requests are told. See RequestFates.
 std::vector<bool>
-ToldRequests(const std::vector<const RequestRecord*>& all, const Window& window)
+ShownRequests(const std::vector<const RequestRecord*>& all, const Window& window)
 {
     std::vector<bool> told(all.size(), true);
     std::vector<std::size_t> outside;
@@ -183,7 +183,7 @@ RequestFates::Choose(const RunLog& log, const std::vector<RequestRecord>& ended)
                        all.begin() + std::ssize(ended),
                        all.end(),
                        [](auto* a, auto* b) { return a->start < b->start; });
-    const auto told = ToldRequests(all, log.course.window);
+    const auto told = ShownRequests(all, log.course.window);
     for (std::size_t i = 0; i < all.size(); ++i)
     {
         if (told[i])

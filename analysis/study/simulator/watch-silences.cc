@@ -122,7 +122,7 @@ MakeOrdinary(Scenario& scenario)
         calm(*scenario.defaultLink);
     }
     const auto even = [](MemberConfig& member) {
-        member.disk.syncMin = member.disk.syncMax = SyncTimeOf(member.disk, 0.5);
+        member.disk.syncMin = member.disk.syncMax = FsyncTimeOf(member.disk, 0.5);
         member.disk.syncTimes.clear();
     };
     even(scenario.member);
@@ -140,11 +140,11 @@ MakeOrdinary(Scenario& scenario)
 }
 
 /// What a member's disk has synced so far. Members on the same machine wait for each other.
-SyncRates
-SyncsOf(const World& world, const std::string& name)
+FsyncRates
+FsyncsOf(const World& world, const std::string& name)
 {
     const auto& machine = world.GetScenario().Member(name).machine;
-    SyncRates syncs;
+    FsyncRates syncs;
     for (const auto& member : world.GetMembers())
     {
         const bool itself = member->GetName() == name;
@@ -239,11 +239,11 @@ WatchLeader(Scenario scenario)
             followers.emplace_back(*member, world, shortest);
         }
     }
-    SyncRates before;
-    world.OnLoad([&] { before = SyncsOf(world, scenario.leader); });
+    FsyncRates before;
+    world.OnLoad([&] { before = FsyncsOf(world, scenario.leader); });
     world.Run();
     const double seconds = ToSeconds(world.GetEnd() - *world.GetLoadBegin());
-    const auto after = SyncsOf(world, scenario.leader);
+    const auto after = FsyncsOf(world, scenario.leader);
     auto watch = SilencesOfDisk(
         disk,
         {(after.log - before.log) / seconds, (after.others - before.others) / seconds},

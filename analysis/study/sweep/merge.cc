@@ -54,9 +54,9 @@ CommonPlan::CommonPlan(const std::vector<fs::path>& files, const SweepOptions& o
       m_options(options)
 {
     const auto differ = [&](const char* key) {
-        const auto first = SweepFact(OpenSweep(m_first), key);
+        const auto first = SweepMetadata(OpenSweep(m_first), key);
         return std::ranges::any_of(
-            files, [&](const auto& file) { return SweepFact(OpenSweep(file), key) != first; });
+            files, [&](const auto& file) { return SweepMetadata(OpenSweep(file), key) != first; });
     };
     m_buildsDiffer = differ("version") || differ("commit");
     m_isNeeded = m_buildsDiffer || differ("design") || differ("metrics") || differ("scenario");
@@ -101,7 +101,7 @@ CommonPlan::Give(const Database& database, const fs::path& file) const
     }
     catch (const InputError&)
     {
-        Refuse(file, SweepFact(database, "scenario") == m_scenarioHash ? "design" : "scenario");
+        Refuse(file, SweepMetadata(database, "scenario") == m_scenarioHash ? "design" : "scenario");
     }
 }
 
@@ -144,9 +144,9 @@ CommonPlan::Consider(const fs::path& file)
     AddOtherMetrics(m_sweep.plan, plan->metrics);
     if (m_sweep.scenario.empty())
     {
-        m_sweep.scenario = SweepFact(database, "base");
-        m_sweep.plan.scenario = SweepFact(database, "scenario_file");
-        m_scenarioHash = SweepFact(database, "scenario");
+        m_sweep.scenario = SweepMetadata(database, "base");
+        m_sweep.plan.scenario = SweepMetadata(database, "scenario_file");
+        m_scenarioHash = SweepMetadata(database, "scenario");
     }
 }
 
@@ -349,7 +349,7 @@ MakeLike(const Database& out, const fs::path& part)
 void
 ForgetFilledCells(const Database& database)
 {
-    const auto metrics = Json::parse(SweepFact(database, "metrics"));
+    const auto metrics = Json::parse(SweepMetadata(database, "metrics"));
     for (const auto& [name, path] : metrics.items())
     {
         database
@@ -410,7 +410,7 @@ MergeSweeps(const fs::path& out, const std::vector<fs::path>& parts, const Sweep
         }
         ForgetFilledCells(database);
         transaction.Commit();
-        GiveBackRoom(database);
+        Vacuum(database);
         return added;
     }
     catch (...)

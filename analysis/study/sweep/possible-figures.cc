@@ -61,8 +61,8 @@ AddNames(const std::vector<std::string>& names, std::vector<std::string>& all)
 
 } // namespace
 
-PossibleFigures::PossibleFigures(const Sweep& sweep)
-    : PossibleFigures(
+PossibleMetrics::PossibleMetrics(const Sweep& sweep)
+    : PossibleMetrics(
           sweep.plan.points.size(),
           [&sweep](std::size_t point) {
               return sweep.ScenarioOf({point, 0});
@@ -71,7 +71,7 @@ PossibleFigures::PossibleFigures(const Sweep& sweep)
 {
 }
 
-PossibleFigures::PossibleFigures(std::size_t count,
+PossibleMetrics::PossibleMetrics(std::size_t count,
                                  std::function<Scenario(std::size_t)> scenario,
                                  const std::vector<std::string>& quantiles)
     : m_count(count),
@@ -87,13 +87,13 @@ PossibleFigures::PossibleFigures(std::size_t count,
 }
 
 std::string
-PossibleFigures::Objection(const FigurePath& path, bool several)
+PossibleMetrics::Objection(const FigurePath& path, bool several)
 {
     return path.file == "summary.json" ? InSummary(path, several) : InTable(path);
 }
 
 std::string
-PossibleFigures::InSummary(const FigurePath& path, bool several)
+PossibleMetrics::InSummary(const FigurePath& path, bool several)
 {
     const Json* here = &m_summary;
     for (const auto& key : path.keys)
@@ -129,7 +129,7 @@ PossibleFigures::InSummary(const FigurePath& path, bool several)
 }
 
 std::string
-PossibleFigures::InTable(const FigurePath& path)
+PossibleMetrics::InTable(const FigurePath& path)
 {
     std::vector<std::string> tables;
     std::vector<ListedKey> listed;
@@ -174,7 +174,7 @@ PossibleFigures::InTable(const FigurePath& path)
 }
 
 bool
-PossibleFigures::Has(const std::string& kind, const std::string& name)
+PossibleMetrics::Has(const std::string& kind, const std::string& name)
 {
     if ((kind != OPERATION && kind != NODE && kind != SITE && kind != METRIC) || name.empty() ||
         m_count == 0)
@@ -201,7 +201,7 @@ PossibleFigures::Has(const std::string& kind, const std::string& name)
 }
 
 std::vector<std::string>
-PossibleFigures::NamesOf(const Json& object) const
+PossibleMetrics::NamesOf(const Json& object) const
 {
     std::vector<std::string> names;
     for (const auto& [key, value] : object.items())

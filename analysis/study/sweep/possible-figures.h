@@ -18,14 +18,14 @@ namespace etcdlab
  * A run lacks some of them for a good reason, such as the latency of reads where the point has none.
  * A metric that is not among them is a mistake in the plan.
  */
-class PossibleFigures
+class PossibleMetrics
 {
   public:
     /// @param sweep must outlive this
-    explicit PossibleFigures(const Sweep& sweep);
+    explicit PossibleMetrics(const Sweep& sweep);
 
     /// The same for any scenarios, by number. Without one, nodes, sites and metrics have any name.
-    PossibleFigures(std::size_t count,
+    PossibleMetrics(std::size_t count,
                     std::function<Scenario(std::size_t)> scenario,
                     const std::vector<std::string>& quantiles = {});
 

@@ -233,8 +233,8 @@ BeforeOf(const Database& database,
          const SweepPlan& plan,
          const std::string& scenario)
 {
-    const bool same = scenario.empty() || SweepFact(database, "scenario") == HashOf(scenario);
-    const auto base = same ? scenario : SweepFact(database, "base");
+    const bool same = scenario.empty() || SweepMetadata(database, "scenario") == HashOf(scenario);
+    const auto base = same ? scenario : SweepMetadata(database, "base");
     if (!same && base.empty())
     {
         RefuseToMix(path, OtherScenario(plan));
@@ -301,7 +301,7 @@ MoveAll(const Database& database, OldRuns& old, const Before& before, Mover& mov
 
 /// Rename the tables to `old_…`, and make empty ones.
 void
-BeginAnew(const Database& database, const SweepPlan& columns)
+RestartAsNewCluster(const Database& database, const SweepPlan& columns)
 {
     for (const char* table : {"runs", "kept", "empty_cells"})
     {
@@ -325,7 +325,7 @@ PathsOf(const std::vector<SweepMetric>& metrics)
 } // namespace
 
 void
-GiveBackRoom(const Database& database)
+Vacuum(const Database& database)
 {
     const char* const worthIt = "SELECT 1 FROM pragma_freelist_count WHERE freelist_count > 100";
     if (const bool has = database.Prepare(worthIt).Step(); has)
@@ -354,7 +354,7 @@ Regrow(const Database& database,
        const std::string& scenario,
        const RegrowOptions& options)
 {
-    database.HasTable("empty_cells") ? MakeOtherTables(database) : ModerniseSweepTables(database);
+    database.HasTable("empty_cells") ? MakeOtherTables(database) : MigrateSweepTables(database);
     const auto oldMetrics = StoredMetrics(database);
     SweepPlan columns;
     columns.parameters = plan.parameters;
@@ -362,13 +362,13 @@ Regrow(const Database& database,
     AddOtherMetrics(columns, oldMetrics);
     const bool empty = !HasRuns(database, path);
     const bool samePoints =
-        empty || (!options.trustNothing && SweepFact(database, "design") == plan.design &&
-                  (scenario.empty() || SweepFact(database, "scenario") == HashOf(scenario)));
+        empty || (!options.trustNothing && SweepMetadata(database, "design") == plan.design &&
+                  (scenario.empty() || SweepMetadata(database, "scenario") == HashOf(scenario)));
     if (!samePoints || PathsOf(columns.metrics) != PathsOf(oldMetrics) ||
         RunsColumns(columns, MetricNames(columns)) != StoredColumns(database))
     {
         const auto before = samePoints ? Before() : BeforeOf(database, path, plan, scenario);
-        BeginAnew(database, columns);
+        RestartAsNewCluster(database, columns);
         OldRuns old(database, oldMetrics);
         NewRuns grown(database, plan, columns.metrics);
         if (samePoints)
@@ -395,7 +395,7 @@ Regrow(const Database& database,
             BringBack(database, mover);
         }
         database.Execute("DROP TABLE old_runs; DROP TABLE old_kept; DROP TABLE old_empty_cells");
-        SetSweepFact(database, "metrics", PathsOf(columns.metrics).dump());
+        SetSweepMetadata(database, "metrics", PathsOf(columns.metrics).dump());
     }
     NotePlan(database, plan, scenario);
 }

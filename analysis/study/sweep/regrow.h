@@ -36,7 +36,7 @@ void Regrow(const Database& database,
             const RegrowOptions& options = {});
 
 /// Give back the room that the tables had before Regrow. Call it after the transaction.
-void GiveBackRoom(const Database& database);
+void Vacuum(const Database& database);
 
 /// Add the metrics whose names a plan does not use yet.
 void AddOtherMetrics(SweepPlan& plan, const std::vector<SweepMetric>& others);

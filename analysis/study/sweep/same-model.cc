@@ -74,15 +74,15 @@ FirstDifference(const Sweep& sweep, const std::vector<RunRow>& rows, const Sweep
 Sweep
 SweepIn(const Database& database, const std::filesystem::path& file)
 {
-    const auto text = SweepFact(database, "plan");
+    const auto text = SweepMetadata(database, "plan");
     if (text.empty())
     {
         throw InputError(file.string(),
                          "expected its plan after it: files of etcdlab " + BuildOf(database) +
                              " do not hold theirs");
     }
-    Sweep sweep{ReadSweepPlan(text, file.string()), SweepFact(database, "base")};
-    sweep.plan.scenario = SweepFact(database, "scenario_file");
+    Sweep sweep{ReadSweepPlan(text, file.string()), SweepMetadata(database, "base")};
+    sweep.plan.scenario = SweepMetadata(database, "scenario_file");
     return sweep;
 }
 

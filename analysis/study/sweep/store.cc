@@ -95,7 +95,7 @@ SweepStore::SweepStore(const fs::path& path,
         Regrow(m_database, path, plan, scenario, options.regrow);
         transaction.Commit();
     }
-    GiveBackRoom(m_database);
+    Vacuum(m_database);
     // With synchronous = NORMAL, a row survives the end of the process immediately, and a crash of
     // the machine after the next checkpoint.
     m_database.Execute(IsOnNetwork(path)
@@ -147,7 +147,7 @@ SweepStore::Make() const
     m_database.Execute("DROP TABLE IF EXISTS sweep; DROP TABLE IF EXISTS runs; "
                        "DROP TABLE IF EXISTS kept; DROP TABLE IF EXISTS empty_cells");
     MakeSweepTables(m_database, RunColumns());
-    SetSweepFact(m_database, "metrics", "{}");
+    SetSweepMetadata(m_database, "metrics", "{}");
     NoteThisBuild(m_database);
 }
 

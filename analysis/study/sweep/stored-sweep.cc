@@ -64,7 +64,7 @@ CsvCell(const Json& value)
 Json
 FactJson(const Database& database, const std::string& key)
 {
-    return Json::parse(SweepFact(database, key));
+    return Json::parse(SweepMetadata(database, key));
 }
 
 /// Runs that were to supply a newer metric, and failed. @param metrics their paths by name
@@ -192,9 +192,9 @@ std::optional<SweepPlan>
 StoredPlan(const Database& database)
 {
     SweepPlan plan;
-    plan.design = SweepFact(database, "design");
-    plan.text = SweepFact(database, "plan");
-    plan.scenario = SweepFact(database, "scenario_file");
+    plan.design = SweepMetadata(database, "design");
+    plan.text = SweepMetadata(database, "plan");
+    plan.scenario = SweepMetadata(database, "scenario_file");
     plan.metrics = StoredMetrics(database);
     try
     {
@@ -326,7 +326,7 @@ ReadReportedSweep(const fs::path& path)
         {
             sweep.paths.push_back(paths.at(metric).get<std::string>());
         }
-        sweep.version = SweepFact(database, "version");
+        sweep.version = SweepMetadata(database, "version");
         AddStoredDesign(database, sweep);
         return sweep;
     }

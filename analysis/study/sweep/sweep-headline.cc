@@ -205,7 +205,7 @@ MetricHeadline(const SweepView& view, std::size_t points)
 
 /// What is wrong with the sweep itself, the worst first.
 std::vector<std::string>
-SweepTroubles(const ReportedSweep& sweep)
+SweepFailures(const ReportedSweep& sweep)
 {
     const auto tally = TallyOfSweep(sweep);
     const auto ofAll = " of " + SpokenCount(tally.runs, "run");
@@ -249,7 +249,7 @@ TallyOfSweep(const ReportedSweep& sweep)
 Headline
 SweepHeadline(const ReportedSweep& sweep)
 {
-    auto sentences = SweepTroubles(sweep);
+    auto sentences = SweepFailures(sweep);
     if (const auto view = LeadingView(sweep))
     {
         const auto has = [&](const auto& point) { return !point.metrics[view->metric].empty(); };

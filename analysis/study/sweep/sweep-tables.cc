@@ -81,7 +81,7 @@ MakeOtherTables(const Database& database)
 }
 
 void
-ModerniseSweepTables(const Database& database)
+MigrateSweepTables(const Database& database)
 {
     MakeOtherTables(database);
     database.Execute("UPDATE runs SET status = 'ok', message = '' WHERE status = 'failed' AND "
@@ -107,7 +107,7 @@ Listed(const std::vector<std::string>& names, const std::string& text)
 }
 
 std::string
-SweepFact(const Database& database, const std::string& key)
+SweepMetadata(const Database& database, const std::string& key)
 {
     auto query = database.Prepare("SELECT value FROM sweep WHERE key = ?");
     query.Bind({key});
@@ -115,9 +115,9 @@ SweepFact(const Database& database, const std::string& key)
 }
 
 void
-SetSweepFact(const Database& database, const std::string& key, const std::string& value)
+SetSweepMetadata(const Database& database, const std::string& key, const std::string& value)
 {
-    if (SweepFact(database, key) != value)
+    if (SweepMetadata(database, key) != value)
     {
         database.Prepare("INSERT OR REPLACE INTO sweep VALUES (?, ?)").Bind({key, value}).Step();
     }
@@ -141,7 +141,7 @@ StoredMetrics(const Database& database)
     std::vector<SweepMetric> metrics;
     try
     {
-        const auto paths = nlohmann::json::parse(SweepFact(database, "metrics"));
+        const auto paths = nlohmann::json::parse(SweepMetadata(database, "metrics"));
         for (const auto& column : StoredColumns(database))
         {
             if (paths.contains(column))
@@ -190,24 +190,24 @@ NotePlan(const Database& database, const SweepPlan& plan, const std::string& sce
             derived.push_back(parameter.column);
         }
     }
-    SetSweepFact(database, "derived", derived.dump());
-    SetSweepFact(database, "design", plan.design);
-    SetSweepFact(database, "plan", plan.text);
-    if (!scenario.empty() && scenario != SweepFact(database, "base"))
+    SetSweepMetadata(database, "derived", derived.dump());
+    SetSweepMetadata(database, "design", plan.design);
+    SetSweepMetadata(database, "plan", plan.text);
+    if (!scenario.empty() && scenario != SweepMetadata(database, "base"))
     {
-        SetSweepFact(database, "base", scenario);
-        SetSweepFact(database, "scenario", HashOf(scenario));
-        SetSweepFact(database, "scenario_file", plan.scenario.string());
-        SetSweepFact(database,
-                     "effective_scenario",
-                     EffectiveScenario(ReadScenarioText(scenario, plan.scenario.string())));
+        SetSweepMetadata(database, "base", scenario);
+        SetSweepMetadata(database, "scenario", HashOf(scenario));
+        SetSweepMetadata(database, "scenario_file", plan.scenario.string());
+        SetSweepMetadata(database,
+                         "effective_scenario",
+                         EffectiveScenario(ReadScenarioText(scenario, plan.scenario.string())));
     }
 }
 
 std::string
 BuildOf(const Database& database)
 {
-    return BuildText(SweepFact(database, "version"), SweepFact(database, "commit"));
+    return BuildText(SweepMetadata(database, "version"), SweepMetadata(database, "commit"));
 }
 
 std::string
@@ -220,18 +220,18 @@ void
 NoteThisBuild(const Database& database)
 {
     const auto before = BuildOf(database);
-    SetSweepFact(database, "version", ETCDLAB_VERSION);
-    SetSweepFact(database, "commit", BuildCommit());
+    SetSweepMetadata(database, "version", ETCDLAB_VERSION);
+    SetSweepMetadata(database, "commit", BuildCommit());
     NoteEarlierBuild(database, before);
 }
 
 void
 NoteEarlierBuild(const Database& database, const std::string& build)
 {
-    const auto known = SweepFact(database, "earlier_builds");
+    const auto known = SweepMetadata(database, "earlier_builds");
     if (build != BuildOf(database) && known.find(build) == std::string::npos)
     {
-        SetSweepFact(database, "earlier_builds", known + (known.empty() ? "" : ", ") + build);
+        SetSweepMetadata(database, "earlier_builds", known + (known.empty() ? "" : ", ") + build);
     }
 }
 

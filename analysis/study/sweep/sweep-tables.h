@@ -40,7 +40,7 @@ void MakeOtherTables(const Database& database);
  * lost. Such a run becomes an ok one of which no metric is known yet. A file that is up to date stays
  * as it is.
  */
-void ModerniseSweepTables(const Database& database);
+void MigrateSweepTables(const Database& database);
 
 /// The columns of the table `runs`, in their order.
 std::vector<std::string> RunsColumns(const SweepPlan& plan,
@@ -52,9 +52,9 @@ std::vector<std::string> MetricNames(const SweepPlan& plan);
 std::string Listed(const std::vector<std::string>& names, const std::string& text = "$");
 
 /// The value of a key in the table `sweep`; empty if there is none.
-std::string SweepFact(const Database& database, const std::string& key);
+std::string SweepMetadata(const Database& database, const std::string& key);
 
-void SetSweepFact(const Database& database, const std::string& key, const std::string& value);
+void SetSweepMetadata(const Database& database, const std::string& key, const std::string& value);
 
 /// The columns that the table `runs` has, in their order.
 std::vector<std::string> StoredColumns(const Database& database);

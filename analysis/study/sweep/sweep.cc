@@ -88,7 +88,7 @@ SimulateRun(const Sweep& sweep, RunKey run, const Simulator& simulator)
 void
 CheckMetrics(const Sweep& sweep, const std::string& text, const std::string& label)
 {
-    PossibleFigures possible(sweep);
+    PossibleMetrics possible(sweep);
     for (const auto& metric : sweep.plan.metrics)
     {
         const auto objection = metric.counts ? "" : possible.Objection(metric.path);

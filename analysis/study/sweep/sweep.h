@@ -41,7 +41,7 @@ struct Sweep
 };
 
 /// @param plan a file, or the name of a shipped one
-/// @throws InputError also if no run can have one of the metrics (PossibleFigures)
+/// @throws InputError also if no run can have one of the metrics (PossibleMetrics)
 Sweep ReadSweep(const std::filesystem::path& plan);
 
 /// Simulates a run, in its own process. Returns errors in the row instead of throwing them.

@@ -99,7 +99,7 @@ TEST(Course, OfManyRequestsKeepsEachMemberTheSlowestAndRareFailures)
 TEST(LatencyParts, HaveTheClosedFormBesideTheMean)
 {
     auto run = RunWithScenario(MadeRun([](int) { return 141; }));
-    const auto way = WaysOf(run, "", {Subject::WRITES}).bars.at(2);
+    const auto way = BarsByMember(run, "", {Subject::WRITES}).bars.at(2);
     EXPECT_EQ(way.value, 141);
     EXPECT_EQ(way.hops,
               (std::vector<Hop>{{"client link", 50ms},
@@ -110,7 +110,7 @@ TEST(LatencyParts, HaveTheClosedFormBesideTheMean)
     // 40, 60 and 140 ms
     EXPECT_NEAR(LatencyDetail(run).parts[0]["rows"][1].back().get<double>(), 80, 1e-4);
     run.scenario->faults.emplace_back().type = "crash"; // whose latencies the form does not know
-    EXPECT_TRUE(WaysOf(run, "", {Subject::WRITES}).bars.at(2).hops.empty());
+    EXPECT_TRUE(BarsByMember(run, "", {Subject::WRITES}).bars.at(2).hops.empty());
 }
 
 TEST(NextQuestions, AreAnsweredByTheRunOfTheirCommand)

@@ -35,7 +35,7 @@ class PageServerTest : public testing::Test
         if (m_process == 0)
         {
             ::close(m_stays[0]);
-            server.Serve([this](const PageRequest& request, const TellPage& tell) {
+            server.Serve([this](const PageRequest& request, const SendPartial& tell) {
                 return Answer(request, tell);
             });
             ::_exit(0);
@@ -50,7 +50,7 @@ class PageServerTest : public testing::Test
         EXPECT_TRUE(WIFEXITED(status));
     }
 
-    PageAnswer Answer(const PageRequest& request, const TellPage& tell) const
+    PageAnswer Answer(const PageRequest& request, const SendPartial& tell) const
     {
         constexpr int MICROSECONDS = 50'000;
         if (request.path == "stay")

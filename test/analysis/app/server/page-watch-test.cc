@@ -36,7 +36,7 @@ TEST(PageWatch, EndsARunInTimeAndTellsWhatThereIs)
         return OrderedJson{{"ok", MakeSummary(run.result()).ok}};
     };
     const auto message =
-        WhatIsThrown<TooMuch>([&] { RunScenario(LongRun(), {.look = watch.Look(figures)}); });
+        WhatIsThrown<LimitExceeded>([&] { RunScenario(LongRun(), {.look = watch.Look(figures)}); });
     EXPECT_EQ(message.find("Stopped after 1 s: "), 0U) << message;
     EXPECT_NE(message.find(" of 3000030 requests have ended, after "), std::string::npos)
         << message;
@@ -56,7 +56,7 @@ TEST(PageWatch, EndsARunInTimeAndTellsWhatThereIs)
     EXPECT_NE(message.find(told.back().at("ended").dump() + " of "), std::string::npos) << message;
 
     // The minute is that of the question, not of each of its runs.
-    EXPECT_THROW(RunScenario(LongRun(), {.look = watch.Look()}), TooMuch);
+    EXPECT_THROW(RunScenario(LongRun(), {.look = watch.Look()}), LimitExceeded);
 }
 
 TEST(PageWatch, EndsARunForWhichMemoryRunsOut)
@@ -64,7 +64,7 @@ TEST(PageWatch, EndsARunForWhichMemoryRunsOut)
     PageWatch watch({});
     const auto look = watch.Look();
     int looks = 0;
-    const auto message = WhatIsThrown<TooMuch>([&] {
+    const auto message = WhatIsThrown<LimitExceeded>([&] {
         RunScenario(LongRun(), {.look = [&](const RunSoFar& run) {
                         if (++looks == 3)
                         {

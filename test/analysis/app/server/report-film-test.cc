@@ -27,7 +27,7 @@ class ReportFilm : public testing::Test
 
     ReportDetail Film(const std::optional<RequestRecord>& chosen = {}) const
     {
-        return FilmDetail(m_scenario, MakeSummary(m_run), m_run.requests, chosen)
+        return AnimationDetail(m_scenario, MakeSummary(m_run), m_run.requests, chosen)
             .value_or(ReportDetail{"none", "", {}});
     }
 
@@ -51,8 +51,9 @@ TEST_F(ReportFilm, ShowsTheMedianWriteAlsoWithoutSavedRequests)
     EXPECT_EQ(Count(film, "pass"), 1);
     EXPECT_EQ(Count(film, "copy"), 2);
     EXPECT_EQ(Count(film, "answer"), 1);
-    EXPECT_EQ(FilmDetail(m_scenario, MakeSummary(m_run), {}, {}).value_or(ReportDetail{}).parts,
-              film.parts);
+    EXPECT_EQ(
+        AnimationDetail(m_scenario, MakeSummary(m_run), {}, {}).value_or(ReportDetail{}).parts,
+        film.parts);
 }
 
 TEST_F(ReportFilm, ShowsAChosenRequestOfTheWarmUp)
@@ -83,7 +84,7 @@ TEST_F(ReportFilm, IsLeftOutIfTheRunComesOutOtherwise)
     Save({});
     m_scenario.leader = "e3";
     EXPECT_EQ(Film().title, "none");
-    EXPECT_FALSE(FilmDetail(m_scenario, MakeSummary(m_run), {}, {}));
+    EXPECT_FALSE(AnimationDetail(m_scenario, MakeSummary(m_run), {}, {}));
 }
 
 } // namespace

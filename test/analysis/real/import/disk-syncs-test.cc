@@ -21,7 +21,7 @@ TEST(DiskSyncs, KeepTheRareLongOnes)
                      {1.024, 70},
                      {2.048, 30},
                      {std::numeric_limits<double>::infinity(), 0}};
-    EXPECT_EQ(SyncTimesOf(syncs), "p90 4ms, p99.99 8ms, p99.997 1.024s");
+    EXPECT_EQ(FsyncTimesOf(syncs), "p90 4ms, p99.99 8ms, p99.997 1.024s");
 }
 
 } // namespace

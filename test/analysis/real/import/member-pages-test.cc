@@ -43,7 +43,7 @@ TEST_F(MemberPages, AreNamedByWhatTellsThemApart)
 {
     const auto names = [](const std::vector<std::string>& files) {
         std::vector<std::string> all;
-        for (const auto& member : ReadMemberPages(files, 60))
+        for (const auto& member : ReadMetricsDumps(files, 60))
         {
             all.push_back(member.name);
         }
@@ -73,7 +73,7 @@ TEST_F(MemberPages, MayBeSavedInOtherWays)
     for (const auto& saved : {page, "\xEF\xBB\xBF" + page, wide})
     {
         std::ofstream(file, std::ios::binary) << saved;
-        EXPECT_EQ(ReadMemberPages({file}, 60)[0].now.Label("etcd_server_id", "server_id"), "a");
+        EXPECT_EQ(ReadMetricsDumps({file}, 60)[0].now.Label("etcd_server_id", "server_id"), "a");
     }
 }
 
@@ -83,15 +83,15 @@ TEST_F(MemberPages, MayBeGivenInAnyOrder)
     const auto later = Write("b/e1.txt", "a", "etcd_server_proposals_applied_total 50\n");
     const auto earlier = Write("a/e1.txt", "a", "etcd_server_proposals_applied_total 20\n");
     EXPECT_EQ(
-        ReadMemberPages({later, earlier}, 60)[0].during.Sum("etcd_server_proposals_applied_total"),
+        ReadMetricsDumps({later, earlier}, 60)[0].during.Sum("etcd_server_proposals_applied_total"),
         30);
 }
 
 /// Go collected garbage 598664 s after the start, and at most two minutes before the page.
 TEST_F(MemberPages, TellHowLongAMemberHadRun)
 {
-    EXPECT_NEAR(ReadMemberPages({ONE_OF_THREE}, 0)[0].seconds, 598'664, 60);
-    EXPECT_EQ(ReadMemberPages({ONE_OF_THREE}, 3600)[0].seconds, 3600);
+    EXPECT_NEAR(ReadMetricsDumps({ONE_OF_THREE}, 0)[0].seconds, 598'664, 60);
+    EXPECT_EQ(ReadMetricsDumps({ONE_OF_THREE}, 3600)[0].seconds, 3600);
 }
 
 /// Two connected members have sent 4 signs of life of 30 bytes each 5/3 s.
@@ -109,13 +109,13 @@ TEST_F(MemberPages, TellHowMuchTimeIsBetweenThem)
     };
     const auto before = Write("a/e1.txt", "a", page(1000, 2400));
     EXPECT_NEAR(
-        ReadMemberPages({before, Write("b/e1.txt", "a", page(1100, 2400 + 144))}, 0)[0].seconds,
+        ReadMetricsDumps({before, Write("b/e1.txt", "a", page(1100, 2400 + 144))}, 0)[0].seconds,
         60,
         1e-6);
     // Restarted in between, 20 s ago.
     auto anew = page(2000, 48);
     anew.replace(anew.find("1.7e+09"), 7, "1.700001995e+09");
-    EXPECT_NEAR(ReadMemberPages({before, Write("b/e1.txt", "a", anew)}, 0)[0].seconds, 20, 1e-6);
+    EXPECT_NEAR(ReadMetricsDumps({before, Write("b/e1.txt", "a", anew)}, 0)[0].seconds, 20, 1e-6);
 }
 
 TEST_F(MemberPages, WithoutAClockAskForTheTime)
@@ -123,11 +123,11 @@ TEST_F(MemberPages, WithoutAClockAskForTheTime)
     const auto first = Write("a/e1.txt", "a", "process_start_time_seconds 1.7e+09\n");
     const auto second = Write("b/e1.txt", "a", "process_start_time_seconds 1.7e+09\n");
     EXPECT_EQ(WhatIsThrown<InputError>([&] {
-                  ReadMemberPages({first, second}, 0);
+                  ReadMetricsDumps({first, second}, 0);
               }),
               second + ": the pages do not tell how much time is between them: expected --seconds");
     const auto timeless = Write("c/e1.txt", "a");
-    EXPECT_EQ(WhatIsThrown<InputError>([&] { ReadMemberPages({timeless}, 0); }),
+    EXPECT_EQ(WhatIsThrown<InputError>([&] { ReadMetricsDumps({timeless}, 0); }),
               timeless +
                   ": the page does not tell how long the member had run: expected --seconds, or a "
                   "second page of each member and --seconds between them");
@@ -138,11 +138,11 @@ TEST_F(MemberPages, OneWithoutAClockCountsUntilTheDateOfItsFile)
     const auto page = Write("Mu\u0308nchen.txt", "a", "process_start_time_seconds 1.7e+09\n");
     const std::chrono::sys_seconds saved(std::chrono::seconds(1'700'003'600));
     std::filesystem::last_write_time(page, std::chrono::file_clock::from_sys(saved));
-    const auto member = ReadMemberPages({page}, 0).at(0);
+    const auto member = ReadMetricsDumps({page}, 0).at(0);
     EXPECT_EQ(member.name, "M\u00fcnchen");
     EXPECT_EQ(member.seconds, 3600);
     EXPECT_TRUE(member.isByFileDate);
-    EXPECT_FALSE(ReadMemberPages({page}, 60).at(0).isByFileDate);
+    EXPECT_FALSE(ReadMetricsDumps({page}, 60).at(0).isByFileDate);
 }
 
 TEST_F(MemberPages, OfARestartedMemberCountAnew)
@@ -151,12 +151,12 @@ TEST_F(MemberPages, OfARestartedMemberCountAnew)
         Write("before/e1.txt", "a", "process_start_time_seconds 1000\netcd_mvcc_put_total 500\n");
     const auto second =
         Write("after/e1.txt", "a", "process_start_time_seconds 2000\netcd_mvcc_put_total 600\n");
-    EXPECT_EQ(ReadMemberPages({first, second}, 60)[0].during.Sum("etcd_mvcc_put_total"), 600);
+    EXPECT_EQ(ReadMetricsDumps({first, second}, 60)[0].during.Sum("etcd_mvcc_put_total"), 600);
 }
 
 TEST_F(MemberPages, OfOneMemberNameTheOthers)
 {
-    const auto imported = ImportCluster({ReadMemberPages({ONE_OF_THREE}, 0), {}, {}}, "c.json");
+    const auto imported = ImportCluster({ReadMetricsDumps({ONE_OF_THREE}, 0), {}, {}}, "c.json");
     EXPECT_EQ(imported.scenario.at("topology").at("members").dump(),
               R"(["10.0.0.1","b10c280072f91b6","ceb61f37051a244c"])");
     EXPECT_EQ(imported.scenario.at("member").at("version"), "3.4");

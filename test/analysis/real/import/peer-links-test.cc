@@ -14,7 +14,7 @@ namespace
 PeerLinks
 LinksOf(const std::vector<std::string>& files)
 {
-    const auto pages = ReadMemberPages(files, 0);
+    const auto pages = ReadMetricsDumps(files, 0);
     return MeasuredPeerLinks(pages, FindMembers(pages));
 }
 
@@ -74,7 +74,7 @@ TEST(PeerRoundTrips, AreThereFromTheFirstNotesOn)
         histogram.buckets.emplace_back(bound,
                                        bound / 2 < 0.0203 / 8 && 0.0203 / 8 <= bound ? 2 : 0);
     }
-    const auto trips = EstimateRoundTrips({histogram}, 3);
+    const auto trips = EstimateRtts({histogram}, 3);
     EXPECT_GT(trips.seconds[0], 0.005);
     EXPECT_LT(trips.seconds[0], 0.011);
 }

@@ -14,7 +14,7 @@ using namespace std::chrono_literals;
 
 /// How often a second the leader is silent for so long.
 double
-RateFrom(Duration length, const DiskConfig& disk, const SyncRates& syncs)
+RateFrom(Duration length, const DiskConfig& disk, const FsyncRates& syncs)
 {
     double rate = 0;
     for (const auto& silence : SilencesOfDisk(disk, syncs, length).silences)
@@ -34,7 +34,7 @@ OneInTenThousand()
 
 TEST(DiskSilences, AreTheSyncsOfTheLogAndThoseThatItWaitsFor)
 {
-    EXPECT_EQ(SyncTimeOf(OneInTenThousand(), 0.999), 120ms);
+    EXPECT_EQ(FsyncTimeOf(OneInTenThousand(), 0.999), 120ms);
     // One sync in ten thousand takes 900 ms or more.
     EXPECT_NEAR(RateFrom(900ms, OneInTenThousand(), {.log = 50}), 0.005, 0.0005);
     // A write comes within 20 ms of a sync of the database, waits for the rest, and syncs itself for 4 ms.

@@ -26,10 +26,10 @@ Attentive()
     return {1000s, {}};
 }
 
-FalseElections
+SpuriousElections
 Expect(const WatchedLeader& watch, bool preVote = false)
 {
-    return ExpectFalseElections(watch, {.heartbeat = 100ms, .election = 1s, .preVote = preVote});
+    return ExpectSpuriousElections(watch, {.heartbeat = 100ms, .election = 1s, .preVote = preVote});
 }
 
 TEST(FalseElections, EndWhenLongTimeoutsHaveBeenDrawn)

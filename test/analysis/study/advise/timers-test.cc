@@ -14,9 +14,9 @@ namespace
 using namespace std::chrono_literals;
 
 TimerChoice
-Tried(Duration election, double leaderless, double falseElections)
+Tried(Duration election, double leaderless, double spuriousElections)
 {
-    return {100ms, election, {leaderless, leaderless}, {falseElections / 2, falseElections}};
+    return {100ms, election, {leaderless, leaderless}, {spuriousElections / 2, spuriousElections}};
 }
 
 TEST(TimersAdvice, TakesTheSoonestNewLeaderThatIsRarelyReplacedForNothing)
@@ -24,8 +24,8 @@ TEST(TimersAdvice, TakesTheSoonestNewLeaderThatIsRarelyReplacedForNothing)
     const std::vector<TimerChoice> choices = {
         Tried(500ms, 0.9, 300), Tried(1s, 1.5, 2), Tried(2s, 3, 0.5), Tried(3s, 4, 0.01)};
     EXPECT_EQ(BestTimers(choices, {}).election, 2s);
-    EXPECT_EQ(BestTimers(choices, {.falseElections = 5}).election, 1s);
-    EXPECT_EQ(BestTimers(choices, {.falseElections = 0.001}).election, 3s) << "the fewest";
+    EXPECT_EQ(BestTimers(choices, {.spuriousElections = 5}).election, 1s);
+    EXPECT_EQ(BestTimers(choices, {.spuriousElections = 0.001}).election, 3s) << "the fewest";
 
     const auto text = TimersAdviceText(choices, {1, 100ms, 1s, "three cities"});
     EXPECT_EQ(

@@ -20,11 +20,11 @@ using namespace std::chrono_literals;
 double
 Foretold(const WatchedLeader& watch, const Scenario& scenario, Duration within)
 {
-    return ExpectFalseElections(watch,
-                                {.heartbeat = scenario.member.heartbeatInterval,
-                                 .election = scenario.member.electionTimeout,
-                                 .preVote = scenario.member.PreVote(),
-                                 .within = within})
+    return ExpectSpuriousElections(watch,
+                                   {.heartbeat = scenario.member.heartbeatInterval,
+                                    .election = scenario.member.electionTimeout,
+                                    .preVote = scenario.member.PreVote(),
+                                    .within = within})
         .expected;
 }
 

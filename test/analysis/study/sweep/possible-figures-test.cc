@@ -16,7 +16,7 @@ Objection(const std::string& path)
     const auto sweep = MakeSweep("", R"([{"list": [
         {"topology.members": 3},
         {"topology.members": 5, "metrics": ["disk"], "topology.sites": {"fra": ["e1", "api"]}}]}])");
-    return PossibleFigures(sweep).Objection(FigurePath(path));
+    return PossibleMetrics(sweep).Objection(FigurePath(path));
 }
 
 TEST(PossibleFigures, ARunMayLackWhatAnotherOneHas)
