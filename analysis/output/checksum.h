@@ -7,7 +7,7 @@
 
 #include <string>
 
-namespace etcdlab
+namespace etcdlab::output
 {
 
 /// A hash of a text, as a version 5 UUID. Sweep files and labs store it, so it must never change.
@@ -18,4 +18,4 @@ HashOf(const std::string& text)
     return to_string(generator(text));
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::output

@@ -12,7 +12,7 @@
 #include <array>
 #include <cmath>
 
-namespace etcdlab
+namespace etcdlab::output
 {
 
 namespace
@@ -289,4 +289,4 @@ DrawPlot(const SweepPlot& figure, const fs::path& stem)
            ".csv. What draws it, to be changed: " + stem.string() + ".gp\n" + remark + warnings;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::output

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::output
 {
 
 /// What a figure shows. Parameters and metrics have the names of their columns.
@@ -69,4 +69,4 @@ std::string GnuplotScript(const SweepPlot& figure, const std::string& name);
  */
 std::string DrawPlot(const SweepPlot& figure, const std::filesystem::path& stem);
 
-} // namespace etcdlab
+} // namespace etcdlab::output

@@ -3,7 +3,7 @@
 
 #include "analysis/results/html.h"
 
-namespace etcdlab
+namespace etcdlab::output
 {
 
 std::string
@@ -37,4 +37,4 @@ JsonInPage(const nlohmann::ordered_json& data)
     return text;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::output

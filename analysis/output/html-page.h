@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::output
 {
 
 /// A page with its style sheet and its scripts in it.
@@ -20,4 +20,4 @@ std::string PageFrame(const std::string& title,
 /// The text of a script element with JSON. No text in the data can end the element.
 std::string JsonInPage(const nlohmann::ordered_json& data);
 
-} // namespace etcdlab
+} // namespace etcdlab::output

@@ -8,7 +8,7 @@
 
 #include <algorithm>
 
-namespace etcdlab
+namespace etcdlab::output
 {
 
 namespace
@@ -93,4 +93,4 @@ SbatchPatternText(const std::string& text)
     return boost::replace_all_copy(boost::replace_all_copy(text, "%", "%%"), "\\", "_");
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::output

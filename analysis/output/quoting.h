@@ -5,7 +5,7 @@
 
 #include <string>
 
-namespace etcdlab
+namespace etcdlab::output
 {
 
 /// A string literal of gnuplot. A NUL character, which it cannot hold, becomes a space.
@@ -29,4 +29,4 @@ std::string SbatchValue(const std::string& text);
 /// underscores, because they turn off all replacements.
 std::string SbatchPatternText(const std::string& text);
 
-} // namespace etcdlab
+} // namespace etcdlab::output

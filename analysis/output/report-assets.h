@@ -4,7 +4,7 @@
 
 #include <string_view>
 
-namespace etcdlab
+namespace etcdlab::output
 {
 
 std::string_view ReportStyle();  //!< report/style.css, with what it imports
@@ -14,4 +14,4 @@ std::string_view ExploreMarkup(); //!< explore/page.html
 std::string_view ExploreStyle();  //!< explore/style/page.css, with what it imports
 std::string_view ExploreScript(); //!< explore/main.ts, likewise
 
-} // namespace etcdlab
+} // namespace etcdlab::output

@@ -6,7 +6,7 @@
 #include <cstdio>
 #include <cstdlib>
 
-namespace etcdlab
+namespace etcdlab::report
 {
 
 namespace
@@ -112,4 +112,4 @@ BarsPart(const Bars& bars)
     return any ? part : ReportPart();
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::report

@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::report
 {
 
 struct ChartSeries
@@ -80,4 +80,4 @@ struct Bars
 /// Null without any bar.
 ReportPart BarsPart(const Bars& bars);
 
-} // namespace etcdlab
+} // namespace etcdlab::report

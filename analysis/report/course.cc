@@ -9,7 +9,7 @@
 #include <algorithm>
 #include <cmath>
 
-namespace etcdlab
+namespace etcdlab::report
 {
 
 namespace
@@ -183,7 +183,7 @@ CourseLanesOf(const ReportedRun& run, const std::string& noun)
 } // namespace
 
 ReportPart
-CoursePart(const ReportedRun& run, const std::string& name, const Subject& subject)
+CoursePart(const ReportedRun& run, const std::string& name, const study::Subject& subject)
 {
     if (run.requests.empty())
     {
@@ -252,4 +252,4 @@ IdleReturnsOf(const ReportedRun& run)
     return returns;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::report

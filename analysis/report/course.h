@@ -8,12 +8,14 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::report
 {
 
 /// A `Course` of app/web/report/report.ts. Of more than 4000 requests it has an even choice, and the slowest ones. Null without requests.
 /// @param subject other requests are left out, unless they failed
-ReportPart CoursePart(const ReportedRun& run, const std::string& name, const Subject& subject);
+ReportPart CoursePart(const ReportedRun& run,
+                      const std::string& name,
+                      const study::Subject& subject);
 
 /// A time in which a member was back, but only others were asked.
 struct IdleReturn
@@ -25,4 +27,4 @@ struct IdleReturn
 /// Those of a second and more, where clients ask all members in turn.
 std::vector<IdleReturn> IdleReturnsOf(const ReportedRun& run);
 
-} // namespace etcdlab
+} // namespace etcdlab::report

@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <array>
 
-namespace etcdlab
+namespace etcdlab::report
 {
 
 namespace
@@ -195,4 +195,4 @@ FaultsClause(const Summary& run, const std::vector<LoggedFault>& faults)
     return clause.starts_with("the ") || clause.starts_with("a ") ? Capitalized(clause) : clause;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::report

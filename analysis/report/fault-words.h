@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::report
 {
 
 struct FaultWords
@@ -35,4 +35,4 @@ std::vector<LoggedFault> FaultsAround(const Summary& run, Window time);
 /// The begin of a sentence: "The leader died", "e1 and e2 were stopped in turn", "7 faults struck". Empty without faults.
 std::string FaultsClause(const Summary& run, const std::vector<LoggedFault>& faults);
 
-} // namespace etcdlab
+} // namespace etcdlab::report

@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <stdexcept>
 
-namespace etcdlab
+namespace etcdlab::report
 {
 
 namespace
@@ -99,7 +99,7 @@ ReportPart
 LatencyTable(const ReportedRun& run)
 {
     const auto form = FormOf(run);
-    const auto operations = OperationsOf({run.summary});
+    const auto operations = study::OperationsOf({run.summary});
     auto rows =
         ReportPart::array({{"ms, through", "count", "mean", "median", "p90", "p99", "longest"}});
     if (form)
@@ -118,11 +118,11 @@ LatencyTable(const ReportedRun& run)
                                                         : ReportPart(Milliseconds(mean.Total())));
             }
         };
-        for (const auto& member : MembersOf({run.summary}, operation))
+        for (const auto& member : study::MembersOf({run.summary}, operation))
         {
             add(member, run.summary.latency.at(operation).at(member));
         }
-        if (const auto* whole = TimeoutsOf(run.summary, operation))
+        if (const auto* whole = study::TimeoutsOf(run.summary, operation))
         {
             add("with the failed", *whole);
         }
@@ -133,7 +133,7 @@ LatencyTable(const ReportedRun& run)
 } // namespace
 
 BarGroup
-BarsByMember(const ReportedRun& run, const std::string& name, const Subject& subject)
+BarsByMember(const ReportedRun& run, const std::string& name, const study::Subject& subject)
 {
     BarGroup group{
         name, run.scenario ? BalancingText(*run.scenario) : "", {}, subject.WholeMean(run.summary)};
@@ -155,7 +155,7 @@ BarsByMember(const ReportedRun& run, const std::string& name, const Subject& sub
 }
 
 Chart
-LatencyDistribution(const ReportedRun& run, const Subject& subject)
+LatencyDistribution(const ReportedRun& run, const study::Subject& subject)
 {
     std::map<std::string, std::vector<Duration>> latencies;
     for (const auto& request : run.requests)
@@ -181,9 +181,9 @@ ReportDetail
 LatencyDetail(const ReportedRun& run)
 {
     const auto& summary = run.summary;
-    const auto subject = MainSubject({summary});
+    const auto subject = study::MainSubject({summary});
     ReportDetail detail{
-        "How long " + SubjectOf(run.requests).Noun() + "s took",
+        "How long " + study::SubjectOf(run.requests).Noun() + "s took",
         "",
         {LatencyTable(run),
          TextPart(ThreeDigits(summary.throughputPerSecond) + " answers a second." +
@@ -195,7 +195,8 @@ LatencyDetail(const ReportedRun& run)
                       "half of them at most " + SpokenMs(all.p50) + ", 99 of 100 at most " +
                       SpokenMs(all.p99);
     }
-    for (const auto& each : {Subject{Subject::WRITES}, Subject{Subject::READS}})
+    for (const auto& each :
+         {study::Subject{study::Subject::WRITES}, study::Subject{study::Subject::READS}})
     {
         if (FormOf(run))
         {
@@ -208,7 +209,7 @@ LatencyDetail(const ReportedRun& run)
 }
 
 std::string
-MainOperation(const Summary& run, const Subject& subject)
+MainOperation(const Summary& run, const study::Subject& subject)
 {
     std::pair<std::uint64_t, std::string> most;
     for (const auto& [operation, byMember] : run.latency)
@@ -221,4 +222,4 @@ MainOperation(const Summary& run, const Subject& subject)
     return most.second;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::report

@@ -6,19 +6,21 @@
 #include "analysis/report/reported-run.h"
 #include "analysis/study/compare/subject.h"
 
-namespace etcdlab
+namespace etcdlab::report
 {
 
 /// A bar for each member that answered, as long as the simulated mean. Without faults it has the hops of the closed form.
-BarGroup BarsByMember(const ReportedRun& run, const std::string& name, const Subject& subject);
+BarGroup BarsByMember(const ReportedRun& run,
+                      const std::string& name,
+                      const study::Subject& subject);
 
 /// The share of answers that took no longer than x, by member.
-Chart LatencyDistribution(const ReportedRun& run, const Subject& subject);
+Chart LatencyDistribution(const ReportedRun& run, const study::Subject& subject);
 
 /// Both, below a table by operation and member.
 ReportDetail LatencyDetail(const ReportedRun& run);
 
 /// The operation of this subject that was answered most often. Empty if none was.
-std::string MainOperation(const Summary& run, const Subject& subject);
+std::string MainOperation(const Summary& run, const study::Subject& subject);
 
-} // namespace etcdlab
+} // namespace etcdlab::report

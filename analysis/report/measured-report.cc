@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <cmath>
 
-namespace etcdlab
+namespace etcdlab::report
 {
 
 namespace
@@ -15,7 +15,7 @@ namespace
 
 /// Figures have different units, so each is drawn as a share of what was measured.
 ReportPart
-MeasuredBars(const std::vector<MeasuredPair>& pairs)
+MeasuredBars(const std::vector<study::MeasuredPair>& pairs)
 {
     constexpr std::size_t MOST_PAIRS = 8; // seven members and the rate
     Bars bars{"%", "What your cluster measured is 100 %. What the model misses most comes first."};
@@ -54,7 +54,8 @@ ObservationCommand(const std::string& verb, const Observation& run)
 }
 
 std::vector<NextQuestion>
-MeasuredQuestions(const MeasuredCluster& cluster, const std::vector<MeasuredPair>& pairs)
+MeasuredQuestions(const study::MeasuredCluster& cluster,
+                  const std::vector<study::MeasuredPair>& pairs)
 {
     const auto& run = pairs.front().figure.run;
     std::vector<NextQuestion> next;
@@ -83,7 +84,7 @@ MeasuredQuestions(const MeasuredCluster& cluster, const std::vector<MeasuredPair
 }
 
 ReportDetail
-MeasuredGroupDetail(const MeasuredCluster& cluster, const ReferenceGroup& group)
+MeasuredGroupDetail(const study::MeasuredCluster& cluster, const ReferenceGroup& group)
 {
     auto rows = ReportPart::array();
     rows.push_back({"figure",
@@ -124,13 +125,13 @@ MeasuredGroupDetail(const MeasuredCluster& cluster, const ReferenceGroup& group)
 } // namespace
 
 Report
-MeasuredReport(const MeasuredCluster& cluster)
+MeasuredReport(const study::MeasuredCluster& cluster)
 {
     const auto pairs = cluster.Ranked();
     Report report;
     report.about =
         std::filesystem::path(cluster.reference.name).stem().string() + ", measured and simulated";
-    report.headline = MeasuredHeadline(cluster);
+    report.headline = study::MeasuredHeadline(cluster);
     report.chart = MeasuredBars(pairs);
     report.next = MeasuredQuestions(cluster, pairs);
     for (const auto& group : cluster.reference.groups)
@@ -141,4 +142,4 @@ MeasuredReport(const MeasuredCluster& cluster)
     return report;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::report

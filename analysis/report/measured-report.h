@@ -5,9 +5,9 @@
 #include "analysis/report/report.h"
 #include "analysis/study/compare/measured-cluster.h"
 
-namespace etcdlab
+namespace etcdlab::report
 {
 
-Report MeasuredReport(const MeasuredCluster& cluster);
+Report MeasuredReport(const study::MeasuredCluster& cluster);
 
-} // namespace etcdlab
+} // namespace etcdlab::report

@@ -13,7 +13,7 @@
 
 #include <algorithm>
 
-namespace etcdlab
+namespace etcdlab::report
 {
 
 namespace
@@ -25,12 +25,12 @@ class QuestionBuilder
   public:
     using Question = std::optional<NextQuestion>;
 
-    QuestionBuilder(const ReportedRun& run, const Simulator& simulator)
+    QuestionBuilder(const ReportedRun& run, const study::Simulator& simulator)
         : m_run(run),
           m_scenario(*run.scenario),
           m_simulator(simulator),
           m_outcomes(run.summary.facts.outcomes.value_or(Outcomes{})),
-          m_subject(MainSubject({run.summary}))
+          m_subject(study::MainSubject({run.summary}))
     {
     }
 
@@ -85,7 +85,7 @@ class QuestionBuilder
             return {};
         }
         Headline told{(failed ? "Where did a failed " : "Where did the slowest ") +
-                          SubjectOf({*slowest}).Noun() + " spend " + SpokenTime(took) + "?",
+                          study::SubjectOf({*slowest}).Noun() + " spend " + SpokenTime(took) + "?",
                       "It was sent " +
                           (slowest->member.empty() ? "" : "to " + slowest->member + " ") + "at " +
                           SpokenTime(slowest->start) + "."};
@@ -169,7 +169,8 @@ class QuestionBuilder
         {
             return {};
         }
-        const auto* operation = m_subject.kind == Subject::READS ? "linearizable_range" : "put";
+        const auto* operation =
+            m_subject.kind == study::Subject::READS ? "linearizable_range" : "put";
         std::vector<std::pair<double, std::string>> means;
         for (const auto& member : m_scenario.topology.members)
         {
@@ -311,15 +312,15 @@ class QuestionBuilder
 
     const ReportedRun& m_run;
     const Scenario& m_scenario;
-    const Simulator& m_simulator;
+    const study::Simulator& m_simulator;
     Outcomes m_outcomes;
-    Subject m_subject;
+    study::Subject m_subject;
 };
 
 } // namespace
 
 std::vector<NextQuestion>
-NextQuestions(const ReportedRun& run, const Simulator& simulator)
+NextQuestions(const ReportedRun& run, const study::Simulator& simulator)
 {
     std::vector<NextQuestion> questions;
     for (const auto ask : {&QuestionBuilder::LongestPhase,
@@ -361,4 +362,4 @@ NextQuestions(const ReportedRun& run, const Simulator& simulator)
     return questions;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::report

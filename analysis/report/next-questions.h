@@ -8,7 +8,7 @@
 #include <functional>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::report
 {
 
 /**
@@ -17,6 +17,6 @@ namespace etcdlab
  *
  * @throws Violation if such a simulation violates an invariant
  */
-std::vector<NextQuestion> NextQuestions(const ReportedRun& run, const Simulator& simulator);
+std::vector<NextQuestion> NextQuestions(const ReportedRun& run, const study::Simulator& simulator);
 
-} // namespace etcdlab
+} // namespace etcdlab::report

@@ -5,7 +5,7 @@
 #include "analysis/output/report-assets.h"
 #include "analysis/results/html.h"
 
-namespace etcdlab
+namespace etcdlab::report
 {
 
 namespace
@@ -84,14 +84,14 @@ std::string
 ReportHtml(const Report& report)
 {
     const auto& [sentence, why] = report.headline;
-    return PageFrame("etcdlab: " + sentence,
-                     ReportStyle(),
-                     "<main><h1>" + EscapedHtml(sentence) + "</h1>\n<p id=\"why\">" +
-                         EscapedHtml(why) +
-                         "</p>\n<noscript><p>The chart and the details need JavaScript.</p>"
-                         "</noscript></main>\n<script type=\"application/json\" id=\"report\">" +
-                         JsonInPage(ReportJson(report)) + "</script>\n",
-                     {ReportScript()});
+    return output::PageFrame(
+        "etcdlab: " + sentence,
+        output::ReportStyle(),
+        "<main><h1>" + EscapedHtml(sentence) + "</h1>\n<p id=\"why\">" + EscapedHtml(why) +
+            "</p>\n<noscript><p>The chart and the details need JavaScript.</p>"
+            "</noscript></main>\n<script type=\"application/json\" id=\"report\">" +
+            output::JsonInPage(ReportJson(report)) + "</script>\n",
+        {output::ReportScript()});
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::report

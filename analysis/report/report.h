@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::report
 {
 
 /// A `Part` of app/web/report/report.ts. Null is a part with nothing to show, and is left out.
@@ -56,4 +56,4 @@ ReportPart ScreenOnly(ReportPart part);
 /// One page of HTML that needs no network. Its headline needs no script, so a mail's preview shows it.
 std::string ReportHtml(const Report& report);
 
-} // namespace etcdlab
+} // namespace etcdlab::report

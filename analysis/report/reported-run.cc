@@ -14,7 +14,7 @@
 #include <algorithm>
 #include <map>
 
-namespace etcdlab
+namespace etcdlab::report
 {
 
 namespace
@@ -279,11 +279,11 @@ JoinReplications(const std::vector<ReportedRun>& runs)
     return paired ? joined : runs;
 }
 
-std::vector<Side>
+std::vector<study::Side>
 SidesOf(const std::vector<ReportedRun>& runs)
 {
     const auto common = SummariesOfCommonSeeds(runs);
-    std::vector<Side> sides;
+    std::vector<study::Side> sides;
     for (std::size_t i = 0; i < runs.size(); ++i)
     {
         sides.push_back(
@@ -292,4 +292,4 @@ SidesOf(const std::vector<ReportedRun>& runs)
     return sides;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::report

@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::report
 {
 
 /// The contents of a result directory. Only the summary must exist.
@@ -43,6 +43,6 @@ ReportedRun ReadReportedRun(const std::filesystem::path& result);
 std::vector<ReportedRun> JoinReplications(const std::vector<ReportedRun>& runs);
 
 /// With the seeds that all runs have, if these are several. Otherwise each with its own.
-std::vector<Side> SidesOf(const std::vector<ReportedRun>& runs);
+std::vector<study::Side> SidesOf(const std::vector<ReportedRun>& runs);
 
-} // namespace etcdlab
+} // namespace etcdlab::report

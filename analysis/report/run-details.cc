@@ -11,7 +11,7 @@
 #include <limits>
 #include <stdexcept>
 
-namespace etcdlab
+namespace etcdlab::report
 {
 
 namespace
@@ -252,7 +252,7 @@ AgainDetail(const ReportedRun& run)
             {TextPart(run.scenario->description),
              CommandPart((facts.emulation ? "etcdlab emulate " : "etcdlab run ") + run.source),
              ScreenOnly(DrawingPart(
-                 TopologyDrawing(*run.scenario, facts.firstLeader.value_or(facts.leader)))),
+                 output::TopologyDrawing(*run.scenario, facts.firstLeader.value_or(facts.leader)))),
              ScreenOnly(TextPart("Figures on links are round trips, in ms."))}};
 }
 
@@ -324,4 +324,4 @@ RunDetails(const ReportedRun& run)
             AgainDetail(run)};
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::report

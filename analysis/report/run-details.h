@@ -7,7 +7,7 @@
 
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::report
 {
 
 /// Bytes of write-ahead log that each member has used and allocated.
@@ -22,4 +22,4 @@ Chart PodsOverTime(const ReportedRun& run);
 /// Releases, latencies, leaders and faults, members, traffic, what real systems needed, and how to run it again.
 std::vector<ReportDetail> RunDetails(const ReportedRun& run);
 
-} // namespace etcdlab
+} // namespace etcdlab::report

@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-namespace etcdlab
+namespace etcdlab::report
 {
 
 namespace
@@ -23,8 +23,8 @@ class HeadlineBuilder
           m_outcomes(run.facts.outcomes.value_or(Outcomes{})),
           m_outages(OutagesOf(run)),
           m_faults(InjectedFaults(run)),
-          m_subject(MainSubject({run})),
-          m_all(SubjectOf(requests))
+          m_subject(study::MainSubject({run})),
+          m_all(study::SubjectOf(requests))
     {
     }
 
@@ -181,9 +181,10 @@ class HeadlineBuilder
                         : running != cluster.pods.end()
                             ? " with " + SpokenCount(running->second, "pod")
                             : "";
-        return ReleasesNoun(cluster) + (!failed.empty() ? " of " + SpokenList(failed) + " failed"
-                                        : cluster.wall  ? of + " took " + SpokenTime(*cluster.wall)
-                                                        : " did not come to its end");
+        return study::ReleasesNoun(cluster) +
+               (!failed.empty() ? " of " + SpokenList(failed) + " failed"
+                : cluster.wall  ? of + " took " + SpokenTime(*cluster.wall)
+                                : " did not come to its end");
     }
 
     std::string Stopped() const
@@ -193,7 +194,8 @@ class HeadlineBuilder
         {
             return "";
         }
-        const auto stopped = m_outcomes.writes.windows.empty() ? m_all : Subject{Subject::WRITES};
+        const auto stopped =
+            m_outcomes.writes.windows.empty() ? m_all : study::Subject{study::Subject::WRITES};
         const bool resumed =
             m_requests.empty() ||
             std::any_of(m_requests.begin(), m_requests.end(), [&](const auto& request) {
@@ -289,9 +291,11 @@ class HeadlineBuilder
 
     std::string Speed() const
     {
-        const auto subject = m_subject.Mean(m_run) ? m_subject : Subject{Subject::REQUESTS};
-        const auto reads =
-            subject.kind == Subject::WRITES ? Subject{Subject::READS}.Mean(m_run) : std::nullopt;
+        const auto subject =
+            m_subject.Mean(m_run) ? m_subject : study::Subject{study::Subject::REQUESTS};
+        const auto reads = subject.kind == study::Subject::WRITES
+                               ? study::Subject{study::Subject::READS}.Mean(m_run)
+                               : std::nullopt;
         return (m_run.failed > 0 ? "an answered " : "a ") + subject.Noun() + " took " +
                SpokenMs(subject.Mean(m_run).value_or(0)) + " on average" +
                (reads ? ", a read " + SpokenMs(*reads) : "");
@@ -332,8 +336,8 @@ class HeadlineBuilder
     Outcomes m_outcomes;
     Unavailability m_outages;
     std::vector<LoggedFault> m_faults;
-    Subject m_subject; //!< whose speed is told
-    Subject m_all;     //!< Of all requests.
+    study::Subject m_subject; //!< whose speed is told
+    study::Subject m_all;     //!< Of all requests.
 };
 
 } // namespace
@@ -353,4 +357,4 @@ OutagesOf(const Summary& run)
                                               : outcomes->writes;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::report

@@ -7,7 +7,7 @@
 
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::report
 {
 
 /**
@@ -22,4 +22,4 @@ Headline RunHeadline(const Summary& run, const std::vector<RequestRecord>& reque
 /// The interruptions of writes; those of all requests if writes had none.
 Unavailability OutagesOf(const Summary& run);
 
-} // namespace etcdlab
+} // namespace etcdlab::report

@@ -10,7 +10,7 @@
 
 #include <stdexcept>
 
-namespace etcdlab
+namespace etcdlab::report
 {
 
 namespace
@@ -18,7 +18,7 @@ namespace
 
 /// "etcdlab 0.5.0, seed 1. Simulated, not measured." What is not true of all runs names its run.
 std::string
-FootOf(const std::vector<Side>& sides)
+FootOf(const std::vector<study::Side>& sides)
 {
     std::vector<std::string> origins;
     std::string named;
@@ -37,7 +37,7 @@ FootOf(const std::vector<Side>& sides)
         origin += facts.freeOfCharge.empty()
                       ? ""
                       : " " + Capitalized(SpokenList(facts.freeOfCharge)) + " cost no time here.";
-        named += (i > 0 ? " " : "") + SideName(sides, i) + ": " + origin;
+        named += (i > 0 ? " " : "") + study::SideName(sides, i) + ": " + origin;
     }
     return origins == std::vector(origins.size(), origins.front()) ? origins.front() : named;
 }
@@ -46,7 +46,7 @@ Report
 SingleReport(const ReportedRun& run)
 {
     const auto& name = run.summary.facts.scenario;
-    const auto subject = MainSubject({run.summary});
+    const auto subject = study::MainSubject({run.summary});
     Report report;
     report.about = name + ", one run";
     report.headline = RunHeadline(run.summary, run.requests);
@@ -59,10 +59,10 @@ SingleReport(const ReportedRun& run)
 
 /// A bar for each seed.
 ReportPart
-SeedsChart(const Side& side, const Criterion& criterion)
+SeedsChart(const study::Side& side, const study::Criterion& criterion)
 {
     constexpr std::size_t MOST_BARS = 10;
-    const auto mean = MeanOf(side.seeds, criterion.figure);
+    const auto mean = study::MeanOf(side.seeds, criterion.figure);
     BarGroup group{side.seeds.front().facts.scenario, ""};
     if (mean)
     {
@@ -75,20 +75,20 @@ SeedsChart(const Side& side, const Criterion& criterion)
             group.bars.push_back({"seed " + std::to_string(run.facts.seed), *value});
         }
     }
-    const auto* unit = criterion.kind == Criterion::Kind::LOST     ? ""
-                       : criterion.kind == Criterion::Kind::FAILED ? "%"
-                                                                   : "ms";
+    const auto* unit = criterion.kind == study::Criterion::Kind::LOST     ? ""
+                       : criterion.kind == study::Criterion::Kind::FAILED ? "%"
+                                                                          : "ms";
     return BarsPart({unit, "The mean with its 95 % interval, and the first seeds.", {group}});
 }
 
 /// The ways of a request if the sentence is about its latency, else the runs over time.
 ReportPart
 ComparisonChart(const std::vector<ReportedRun>& runs,
-                const std::vector<Side>& sides,
-                const ComparisonAnswer& answer)
+                const std::vector<study::Side>& sides,
+                const study::ComparisonAnswer& answer)
 {
     constexpr std::size_t MOST_COURSES = 4;
-    const bool latency = answer.criterion.kind == Criterion::Kind::LATENCY;
+    const bool latency = answer.criterion.kind == study::Criterion::Kind::LATENCY;
     const auto subject = answer.criterion.subject;
     Bars ways{"ms", ""};
     if (latency && runs.size() == 2)
@@ -99,14 +99,16 @@ ComparisonChart(const std::vector<ReportedRun>& runs,
     ReportPart courses = {{"kind", "course"}, {"noun", subject.Noun()}};
     for (std::size_t i = 0; i < runs.size(); ++i)
     {
-        ways.groups.push_back(BarsByMember(runs[i], SideName(sides, i), subject));
-        if (const auto mean = MeanOf(sides[i].seeds, answer.criterion.figure); mean && latency)
+        ways.groups.push_back(BarsByMember(runs[i], study::SideName(sides, i), subject));
+        if (const auto mean = study::MeanOf(sides[i].seeds, answer.criterion.figure);
+            mean && latency)
         {
             ways.groups.back().mean = mean->mean;
         }
         if (!latency && !runs[i].requests.empty() && (i < MOST_COURSES || i == answer.best))
         {
-            courses["runs"].push_back(CoursePart(runs[i], SideName(sides, i), subject)["runs"][0]);
+            courses["runs"].push_back(
+                CoursePart(runs[i], study::SideName(sides, i), subject)["runs"][0]);
         }
     }
     return courses.contains("runs") ? courses : BarsPart(ways);
@@ -114,7 +116,7 @@ ComparisonChart(const std::vector<ReportedRun>& runs,
 
 /// Latencies, failures and traffic. With several seeds each figure has its interval beside it, and so has each difference of pairs.
 ReportDetail
-SideBySide(const std::vector<Side>& sides)
+SideBySide(const std::vector<study::Side>& sides)
 {
     const bool intervals = sides.front().seeds.size() > 1;
     std::vector<std::vector<Summary>> seeds;
@@ -129,19 +131,19 @@ SideBySide(const std::vector<Side>& sides)
     for (std::size_t i = 0; i < sides.size(); ++i)
     {
         seeds.push_back(sides[i].seeds);
-        add(SideName(sides, i), "±");
+        add(study::SideName(sides, i), "±");
     }
     for (std::size_t i = 1; i < sides.size(); ++i)
     {
-        add(sides.size() == 2 ? "difference" : "first less " + SideName(sides, i), "±");
+        add(sides.size() == 2 ? "difference" : "first less " + study::SideName(sides, i), "±");
     }
-    auto all = ReplicationsJson(seeds, {});
+    auto all = study::ReplicationsJson(seeds, {});
     for (auto& figure : all["figures"])
     {
         const std::string about = figure["about"];
         const std::string name = figure["figure"];
         rows.push_back(ReportPart::array(
-            {about == EACH_RUN ? name : (about + ", ").append(name).append(", ms")}));
+            {about == study::EACH_RUN ? name : (about + ", ").append(name).append(", ms")}));
         for (const auto* list : {"values", "first_minus_this"})
         {
             for (auto& value : figure[list])
@@ -156,7 +158,7 @@ SideBySide(const std::vector<Side>& sides)
 }
 
 ReportDetail
-ConfidenceText(const std::vector<ReportedRun>& runs, const std::vector<Side>& sides)
+ConfidenceText(const std::vector<ReportedRun>& runs, const std::vector<study::Side>& sides)
 {
     const auto seeds = sides.front().seeds.size();
     std::string command = "etcdlab compare";
@@ -165,7 +167,7 @@ ConfidenceText(const std::vector<ReportedRun>& runs, const std::vector<Side>& si
     {
         command += " " + runs[i].source;
         const auto& facts = runs[i].summary.facts;
-        runsAgain = runsAgain && runs[i].scenario && SideName(sides, i) == facts.scenario &&
+        runsAgain = runsAgain && runs[i].scenario && study::SideName(sides, i) == facts.scenario &&
                     facts.seed == runs[0].summary.facts.seed;
     }
     return {"How sure that is",
@@ -181,14 +183,14 @@ ConfidenceText(const std::vector<ReportedRun>& runs, const std::vector<Side>& si
 }
 
 ReportDetail
-WhatDiffers(const std::vector<Side>& sides)
+WhatDiffers(const std::vector<study::Side>& sides)
 {
-    auto rows = DifferentSettings(sides);
+    auto rows = study::DifferentSettings(sides);
     const auto gist = rows.size() == 1 ? rows[0][0] : SpokenCount(rows.size(), "setting");
     rows.emplace(rows.begin(), 1, "setting");
     for (std::size_t i = 0; i < sides.size(); ++i)
     {
-        rows[0].push_back(SideName(sides, i));
+        rows[0].push_back(study::SideName(sides, i));
     }
     return {"What differs", gist, {TablePart(rows)}};
 }
@@ -209,8 +211,8 @@ Folded(const std::string& title, const Report& report)
 
 Report
 ComparisonReport(const std::vector<ReportedRun>& runs,
-                 const std::vector<Side>& sides,
-                 const ComparisonAnswer& answer)
+                 const std::vector<study::Side>& sides,
+                 const study::ComparisonAnswer& answer)
 {
     const bool alone = sides.size() == 1;
     Report report;
@@ -221,7 +223,7 @@ ComparisonReport(const std::vector<ReportedRun>& runs,
     std::vector<std::string> names;
     for (std::size_t i = 0; i < runs.size(); ++i)
     {
-        names.push_back(SideName(sides, i));
+        names.push_back(study::SideName(sides, i));
         report.details.push_back(
             Folded(alone ? "Seed " + std::to_string(runs[i].summary.facts.seed) : names.back(),
                    SingleReport(runs[i])));
@@ -234,21 +236,21 @@ ComparisonReport(const std::vector<ReportedRun>& runs,
 } // namespace
 
 Report
-RunsReport(const std::vector<ReportedRun>& runs, const Simulator& simulator)
+RunsReport(const std::vector<ReportedRun>& runs, const study::Simulator& simulator)
 {
     if (runs.empty())
     {
         throw std::invalid_argument("a report of no results");
     }
     const auto sides = SidesOf(runs);
-    const auto answer = AnswerComparison(sides);
+    const auto answer = study::AnswerComparison(sides);
     auto report = sides.size() == 1 && sides[0].seeds.size() == 1
                       ? SingleReport(runs[0])
                       : ComparisonReport(runs, sides, answer);
     report.next = NextQuestions(runs[answer.best], simulator);
-    report.nextOf = runs.size() > 1 ? SideName(sides, answer.best) : "";
+    report.nextOf = runs.size() > 1 ? study::SideName(sides, answer.best) : "";
     report.foot = FootOf(sides);
     return report;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::report

@@ -9,7 +9,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace etcdlab
+namespace etcdlab::report
 {
 
 namespace
@@ -159,16 +159,16 @@ std::string
 Speed(const Summary& run)
 {
     TextRows rows = {{"latency in ms", "through", "requests", "mean", "p50", "p99", "max"}};
-    for (const auto& operation : OperationsOf({run}))
+    for (const auto& operation : study::OperationsOf({run}))
     {
         auto name = operation;
-        for (const auto& member : MembersOf({run}, operation))
+        for (const auto& member : study::MembersOf({run}, operation))
         {
             rows.push_back(SpeedRow(std::exchange(name, ""),
                                     WithSite(member, run),
                                     run.latency.at(operation).at(member)));
         }
-        if (const auto* whole = TimeoutsOf(run, operation))
+        if (const auto* whole = study::TimeoutsOf(run, operation))
         {
             rows.push_back(SpeedRow(name, "all, with timeouts", *whole));
         }
@@ -256,4 +256,4 @@ RunText(const Summary& run, const std::vector<RequestRecord>& requests)
            Trouble(run, LoadBeginText(requests));
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::report

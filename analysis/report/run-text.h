@@ -6,7 +6,7 @@
 
 #include <string>
 
-namespace etcdlab
+namespace etcdlab::report
 {
 
 /**
@@ -30,4 +30,4 @@ namespace etcdlab
  */
 std::string RunText(const Summary& run, const std::vector<RequestRecord>& requests = {});
 
-} // namespace etcdlab
+} // namespace etcdlab::report

@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <cmath>
 
-namespace etcdlab
+namespace etcdlab::report
 {
 
 namespace
@@ -22,15 +22,15 @@ constexpr std::size_t MOST_BARS_OF_POINTS = 30;
 
 /// A metric over a parameter.
 ChartSeries
-SeriesOf(const SweepView& view,
+SeriesOf(const study::SweepView& view,
          const std::string& name,
-         const std::vector<const ReportedPoint*>& points,
+         const std::vector<const study::ReportedPoint*>& points,
          std::size_t parameter)
 {
     std::multimap<double, MeanInterval> means;
     for (const auto* point : points)
     {
-        if (const auto mean = MetricAt(*point, view.metric); mean.count > 0)
+        if (const auto mean = study::MetricAt(*point, view.metric); mean.count > 0)
         {
             means.emplace(point->values[parameter].get<double>(), mean);
         }
@@ -52,13 +52,13 @@ SeriesOf(const SweepView& view,
 
 /// A mark for each point. Of the parameters that matter most, one is the axis and one the colour.
 Chart
-MarksChart(const SweepView& view)
+MarksChart(const study::SweepView& view)
 {
     const auto few = [&](auto parameter) {
-        return DistinctValues(view.sweep, parameter).size() <= MOST_LINES_OF_CHART;
+        return study::DistinctValues(view.sweep, parameter).size() <= MOST_LINES_OF_CHART;
     };
-    auto order = ParametersByShare(view);
-    const auto numbers = NumericParameters(view);
+    auto order = study::ParametersByShare(view);
+    const auto numbers = study::NumericParameters(view);
     const auto along = few(order[0]) ? numbers[0] : *std::ranges::find_first_of(order, numbers);
     std::erase_if(order, [&](auto parameter) { return parameter == along || !few(parameter); });
     order.resize(std::min<std::size_t>(order.size(), 1));
@@ -66,7 +66,7 @@ MarksChart(const SweepView& view)
     chart.kind = Chart::Kind::POINTS;
     chart.x = view.sweep.parameters[along];
     chart.text = "Each mark is a point of the sweep.";
-    for (const auto& [choice, points] : PointsBy(view, order))
+    for (const auto& [choice, points] : study::PointsBy(view, order))
     {
         chart.series.push_back(SeriesOf(view, choice, points, along));
         chart.series.back().halfWidths.clear();
@@ -75,9 +75,9 @@ MarksChart(const SweepView& view)
 }
 
 Chart
-ChartOverNumber(const SweepView& view, std::size_t along)
+ChartOverNumber(const study::SweepView& view, std::size_t along)
 {
-    const auto groups = PointsBy(view, OtherParameters(view, {along}));
+    const auto groups = study::PointsBy(view, study::OtherParameters(view, {along}));
     if (groups.size() > MOST_LINES_OF_CHART || groups.size() == view.sweep.points.size())
     {
         return MarksChart(view);
@@ -97,7 +97,7 @@ ChartOverNumber(const SweepView& view, std::size_t along)
 
 /// The runs of the only point, each a mark.
 Chart
-SeedsChart(const SweepView& view)
+SeedsChart(const study::SweepView& view)
 {
     Chart chart;
     chart.kind = Chart::Kind::POINTS;
@@ -113,14 +113,15 @@ SeedsChart(const SweepView& view)
 
 /// A bar for each point. Those of a group differ in the parameter that matters most.
 ReportPart
-PointBars(const SweepView& view)
+PointBars(const study::SweepView& view)
 {
-    const auto first = ParametersByShare(view).front();
+    const auto first = study::ParametersByShare(view).front();
     const bool all = view.sweep.points.size() <= MOST_BARS_OF_POINTS;
-    Bars bars{MetricWords(view).unit,
-              view.sweep.metrics[view.metric] + " by " + ParameterName(view.sweep, first) +
+    Bars bars{study::MetricWords(view).unit,
+              view.sweep.metrics[view.metric] + " by " + study::ParameterName(view.sweep, first) +
                   (all ? "." : ": the least and the most.")};
-    for (const auto& [choice, points] : PointsBy(view, OtherParameters(view, {first})))
+    for (const auto& [choice, points] :
+         study::PointsBy(view, study::OtherParameters(view, {first})))
     {
         BarGroup group{choice, ""};
         for (const auto* point : points)
@@ -129,7 +130,7 @@ PointBars(const SweepView& view)
             if (mean.count > 0 && (all || point == view.least || point == view.most))
             {
                 group.bars.push_back(
-                    {ParameterValue(*point, first),
+                    {study::ParameterValue(*point, first),
                      mean.mean,
                      mean.count > 1 ? std::optional(mean.halfWidth) : std::nullopt});
             }
@@ -148,27 +149,27 @@ constexpr std::size_t MOST_HEAT = 25;
 
 /// A table of the metric with a parameter down and another one across. Larger values are darker.
 ReportPart
-HeatMap(const SweepView& view,
+HeatMap(const study::SweepView& view,
         const std::string& choice,
-        const std::vector<const ReportedPoint*>& points)
+        const std::vector<const study::ReportedPoint*>& points)
 {
     const auto across = view.free[0];
     const auto down = view.free[1];
     std::map<std::pair<Json, Json>, MeanInterval> means;
     for (const auto* point : points)
     {
-        means[{point->values[down], point->values[across]}] = MetricAt(*point, view.metric);
+        means[{point->values[down], point->values[across]}] = study::MetricAt(*point, view.metric);
     }
-    const auto least = MetricAt(*view.least, view.metric).mean;
-    const auto span = MetricAt(*view.most, view.metric).mean - least;
+    const auto least = study::MetricAt(*view.least, view.metric).mean;
+    const auto span = study::MetricAt(*view.most, view.metric).mean - least;
     Json rows = Json::array(
         {Json::array({view.sweep.parameters[down] + " \\ " + view.sweep.parameters[across]})});
     Json heat = Json::array();
-    const auto columns = DistinctValues(view.sweep, across);
-    std::transform(columns.begin(), columns.end(), std::back_inserter(rows[0]), ValueText);
-    for (const auto& value : DistinctValues(view.sweep, down))
+    const auto columns = study::DistinctValues(view.sweep, across);
+    std::transform(columns.begin(), columns.end(), std::back_inserter(rows[0]), study::ValueText);
+    for (const auto& value : study::DistinctValues(view.sweep, down))
     {
-        auto& row = rows.emplace_back(Json::array({ValueText(value)}));
+        auto& row = rows.emplace_back(Json::array({study::ValueText(value)}));
         auto& shades = heat.emplace_back(Json::array({0}));
         for (const auto& column : columns)
         {
@@ -185,7 +186,7 @@ HeatMap(const SweepView& view,
 
 /// Whether some point has at least so many runs with a metric.
 bool
-HasRuns(const ReportedSweep& sweep, std::size_t metric, std::size_t count)
+HasRuns(const study::ReportedSweep& sweep, std::size_t metric, std::size_t count)
 {
     return std::any_of(sweep.points.begin(), sweep.points.end(), [&](const auto& point) {
         return point.metrics[metric].size() >= count;
@@ -194,7 +195,7 @@ HasRuns(const ReportedSweep& sweep, std::size_t metric, std::size_t count)
 
 /// Whether each run that is ok has the metric.
 bool
-AllHave(const ReportedSweep& sweep, std::size_t metric)
+AllHave(const study::ReportedSweep& sweep, std::size_t metric)
 {
     return std::all_of(sweep.points.begin(), sweep.points.end(), [metric](const auto& point) {
         return point.metrics[metric].size() == point.ok;
@@ -203,7 +204,10 @@ AllHave(const ReportedSweep& sweep, std::size_t metric)
 
 /// @param cell gives the cell of a point
 void
-AddPointColumn(Json& rows, const ReportedSweep& sweep, const std::string& name, const auto& cell)
+AddPointColumn(Json& rows,
+               const study::ReportedSweep& sweep,
+               const std::string& name,
+               const auto& cell)
 {
     rows[0].push_back(name);
     for (std::size_t i = 0; i < sweep.points.size(); ++i)
@@ -213,14 +217,14 @@ AddPointColumn(Json& rows, const ReportedSweep& sweep, const std::string& name, 
 }
 
 void
-AddMetricColumns(Json& rows, const ReportedSweep& sweep, std::size_t metric)
+AddMetricColumns(Json& rows, const study::ReportedSweep& sweep, std::size_t metric)
 {
     const auto add =
         [&](const std::string& name, double MeanInterval::*figure, std::size_t fewest) {
             if (HasRuns(sweep, metric, fewest))
             {
-                AddPointColumn(rows, sweep, name, [=](const ReportedPoint& point) {
-                    const auto mean = MetricAt(point, metric);
+                AddPointColumn(rows, sweep, name, [=](const study::ReportedPoint& point) {
+                    const auto mean = study::MetricAt(point, metric);
                     return mean.count >= fewest && std::isfinite(mean.*figure) ? Json(mean.*figure)
                                                                                : Json();
                 });
@@ -239,9 +243,9 @@ AddMetricColumns(Json& rows, const ReportedSweep& sweep, std::size_t metric)
 } // namespace
 
 ReportPart
-SweepChart(const SweepView& view)
+SweepChart(const study::SweepView& view)
 {
-    const auto numbers = NumericParameters(view);
+    const auto numbers = study::NumericParameters(view);
     if (numbers.empty() && !view.free.empty())
     {
         return PointBars(view);
@@ -258,17 +262,17 @@ SweepChart(const SweepView& view)
 }
 
 ReportPart
-VarianceBars(const SweepView& view)
+VarianceBars(const study::SweepView& view)
 {
     if (view.free.size() < 2 || view.least == view.most)
     {
         return {};
     }
     BarGroup group{"What " + view.sweep.metrics[view.metric] + " depends on", ""};
-    for (const auto parameter : ParametersByShare(view))
+    for (const auto parameter : study::ParametersByShare(view))
     {
         group.bars.push_back(
-            {ParameterName(view.sweep, parameter), 100 * view.shares.at(parameter)});
+            {study::ParameterName(view.sweep, parameter), 100 * view.shares.at(parameter)});
     }
     return BarsPart({"%",
                      "The share of the variance between points that goes with each parameter. "
@@ -277,13 +281,14 @@ VarianceBars(const SweepView& view)
 }
 
 std::vector<ReportPart>
-HeatMaps(const SweepView& view)
+HeatMaps(const study::SweepView& view)
 {
-    if (view.free.size() < 2 || DistinctValues(view.sweep, view.free[0]).size() > MOST_HEAT)
+    if (view.free.size() < 2 || study::DistinctValues(view.sweep, view.free[0]).size() > MOST_HEAT)
     {
         return {};
     }
-    const auto groups = PointsBy(view, OtherParameters(view, {view.free[0], view.free[1]}));
+    const auto groups =
+        study::PointsBy(view, study::OtherParameters(view, {view.free[0], view.free[1]}));
     if (groups.size() > MOST_HEAT_MAPS)
     {
         return {};
@@ -297,7 +302,7 @@ HeatMaps(const SweepView& view)
 }
 
 ReportPart
-PointsTable(const ReportedSweep& sweep)
+PointsTable(const study::ReportedSweep& sweep)
 {
     if (sweep.points.empty())
     {
@@ -313,7 +318,7 @@ PointsTable(const ReportedSweep& sweep)
             return point.values[parameter];
         });
     };
-    const auto free = FreeParameters(sweep);
+    const auto free = study::FreeParameters(sweep);
     std::ranges::for_each(free, addParameter);
     for (std::size_t metric = 0; metric < sweep.metrics.size(); ++metric)
     {
@@ -332,4 +337,4 @@ PointsTable(const ReportedSweep& sweep)
     return table;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::report

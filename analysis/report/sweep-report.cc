@@ -8,7 +8,7 @@
 
 #include <algorithm>
 
-namespace etcdlab
+namespace etcdlab::report
 {
 
 namespace
@@ -16,7 +16,7 @@ namespace
 
 /// Of a broken promise, else of the most frequent failure.
 NextQuestion
-FailedRunsQuestion(const ReportedSweep& sweep)
+FailedRunsQuestion(const study::ReportedSweep& sweep)
 {
     const auto worst = std::ranges::max(sweep.failures, {}, [](const auto& failure) {
         return std::pair(failure[1] == "violated", std::stoul(failure[0]));
@@ -28,23 +28,23 @@ FailedRunsQuestion(const ReportedSweep& sweep)
 }
 
 NextQuestion
-ExtremePointQuestion(const SweepView& view, const ReportedPoint* point)
+ExtremePointQuestion(const study::SweepView& view, const study::ReportedPoint* point)
 {
-    const MetricWords words(view);
+    const study::MetricWords words(view);
     const bool least = point == view.least;
     return {words.requests.empty()
                 ? "Where is " + view.sweep.metrics[view.metric] + (least ? " least?" : " largest?")
                 : "Where are " + words.requests + (least ? " fastest?" : " slowest?"),
             words.subject + " " + words.Amount(view.At(point).mean) + " at " +
-                ChoiceText(view, *point, OtherParameters(view, {})) + ".",
+                study::ChoiceText(view, *point, study::OtherParameters(view, {})) + ".",
             point->command};
 }
 
 /// Empty unless the best variant of a latency depends on the other parameters.
 std::optional<NextQuestion>
-BestVariantQuestion(const SweepView& view, const std::string& file)
+BestVariantQuestion(const study::SweepView& view, const std::string& file)
 {
-    for (const auto& contest : VariantContests(view))
+    for (const auto& contest : study::VariantContests(view))
     {
         std::vector<std::string> counts;
         bool always = false;
@@ -54,10 +54,10 @@ BestVariantQuestion(const SweepView& view, const std::string& file)
             counts.push_back(variant.name + " in " +
                              (variant.unbeaten == 0 ? "none" : std::to_string(variant.unbeaten)));
         }
-        if (!always && !MetricWords(view).requests.empty())
+        if (!always && !study::MetricWords(view).requests.empty())
         {
             return NextQuestion{
-                "Which " + ParameterName(view.sweep, contest.parameter) + " is best?",
+                "Which " + study::ParameterName(view.sweep, contest.parameter) + " is best?",
                 "That depends. Of " + SpokenCount(contest.cases, "case") +
                     ", these are fastest or tie for it: " + SpokenList(counts) + ".",
                 "etcdlab export csv " + ShellWord(file)};
@@ -67,7 +67,7 @@ BestVariantQuestion(const SweepView& view, const std::string& file)
 }
 
 NextQuestion
-SweepNoiseQuestion(const SweepView& view, const std::string& file)
+SweepNoiseQuestion(const study::SweepView& view, const std::string& file)
 {
     MeanInterval widest;
     for (const auto& point : view.sweep.points)
@@ -82,7 +82,7 @@ SweepNoiseQuestion(const SweepView& view, const std::string& file)
                 "One run of a point does not tell. Give the plan \"replications\": 10, "
                 "and the same command adds the runs."};
     }
-    const MetricWords words(view);
+    const study::MetricWords words(view);
     return {question,
             "The least certain point has " + words.Amount(widest.mean) + ", give or take " +
                 words.Amount(widest.halfWidth) + " (95 %, " + SpokenCount(widest.count, "seed") +
@@ -91,9 +91,11 @@ SweepNoiseQuestion(const SweepView& view, const std::string& file)
 }
 
 void
-AddMetricQuestions(const SweepView& view, const std::string& file, std::vector<NextQuestion>& next)
+AddMetricQuestions(const study::SweepView& view,
+                   const std::string& file,
+                   std::vector<NextQuestion>& next)
 {
-    if (!view.free.empty() && IsClearlyLess(view, view.least, view.most))
+    if (!view.free.empty() && study::IsClearlyLess(view, view.least, view.most))
     {
         next.push_back(ExtremePointQuestion(view, view.least));
         next.push_back(
@@ -104,12 +106,12 @@ AddMetricQuestions(const SweepView& view, const std::string& file, std::vector<N
 
 /// @param leads whether its chart stands below the sentence already
 ReportDetail
-MetricDetail(const SweepView& view, bool leads)
+MetricDetail(const study::SweepView& view, bool leads)
 {
-    const MetricWords words(view);
-    const auto at = [&](const ReportedPoint* point) {
+    const study::MetricWords words(view);
+    const auto at = [&](const study::ReportedPoint* point) {
         return words.Amount(view.At(point).mean) + " at " +
-               ChoiceText(view, *point, OtherParameters(view, {}));
+               study::ChoiceText(view, *point, study::OtherParameters(view, {}));
     };
     ReportDetail detail{view.sweep.metrics[view.metric],
                         words.Span(view.At(view.least).mean, view.At(view.most).mean),
@@ -124,7 +126,7 @@ MetricDetail(const SweepView& view, bool leads)
 }
 
 ReportDetail
-FailedRunsDetail(const ReportedSweep& sweep)
+FailedRunsDetail(const study::ReportedSweep& sweep)
 {
     auto rows = ReportPart::array();
     rows.push_back({"runs", "status", "message", "to repeat the first"});
@@ -142,12 +144,12 @@ FailedRunsDetail(const ReportedSweep& sweep)
 } // namespace
 
 Report
-SweepReport(const ReportedSweep& sweep, const std::string& file)
+SweepReport(const study::ReportedSweep& sweep, const std::string& file)
 {
     Report report;
     const auto points = SpokenCount(sweep.points.size(), "point");
     report.about = sweep.name + ", a sweep of " + points;
-    report.headline = SweepHeadline(sweep);
+    report.headline = study::SweepHeadline(sweep);
     if (!sweep.failures.empty())
     {
         report.next.push_back(FailedRunsQuestion(sweep));
@@ -161,19 +163,19 @@ SweepReport(const ReportedSweep& sweep, const std::string& file)
                                    ". The command that began the sweep goes on with it. "
                                    "If this is a shard, etcdlab merge joins it with the others."});
     }
-    if (const auto leading = LeadingView(sweep))
+    if (const auto leading = study::LeadingView(sweep))
     {
         report.chart = SweepChart(*leading);
         AddMetricQuestions(*leading, file, report.next);
         for (std::size_t metric = 0; metric < sweep.metrics.size(); ++metric)
         {
-            if (const auto view = ViewOfMetric(sweep, metric); view.least)
+            if (const auto view = study::ViewOfMetric(sweep, metric); view.least)
             {
                 report.details.push_back(MetricDetail(view, metric == leading->metric));
             }
         }
     }
-    const auto tally = TallyOfSweep(sweep);
+    const auto tally = study::TallyOfSweep(sweep);
     report.details.push_back(
         {"All points",
          points + ", " + SpokenCount(tally.runs, "run") + ", " +
@@ -184,4 +186,4 @@ SweepReport(const ReportedSweep& sweep, const std::string& file)
     return report;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::report

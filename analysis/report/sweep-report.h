@@ -7,10 +7,10 @@
 
 #include <string>
 
-namespace etcdlab
+namespace etcdlab::report
 {
 
 /// @param file the sweep's, for commands
-Report SweepReport(const ReportedSweep& sweep, const std::string& file);
+Report SweepReport(const study::ReportedSweep& sweep, const std::string& file);
 
-} // namespace etcdlab
+} // namespace etcdlab::report

@@ -13,21 +13,21 @@ namespace
 {
 
 /// A plan of so many points, written down, and read as `etcdlab sweep` reads it.
-Sweep
+study::Sweep
 WritePlan(const std::filesystem::path& plan, std::size_t points)
 {
     std::ofstream(plan) << R"({"scenario": ")" ETCDLAB_SOURCE_DIR
                            R"(/scenarios/lan.json", "metrics": {"m": "/leader"},
         "axes": [{"grid": {"delay_factor": {"from": 1, "to": 2, "count": )"
                         << points << "}}}]}";
-    return ReadSweep(plan);
+    return study::ReadSweep(plan);
 }
 
-RunRow
-Nothing(const Sweep&, RunKey)
+study::RunRow
+Nothing(const study::Sweep&, study::RunKey)
 {
-    RunRow row;
-    row.status = RunStatus::OK;
+    study::RunRow row;
+    row.status = study::RunStatus::OK;
     row.metrics = {1.5};
     return row;
 }
@@ -41,7 +41,7 @@ ResumeFinishedSweep(const std::filesystem::path& directory, std::size_t results)
     const auto file = directory / "resume.db";
     {
         const auto sweep = WritePlan(plan, results);
-        SweepStore store(file, sweep.plan, sweep.scenario);
+        study::SweepStore store(file, sweep.plan, sweep.scenario);
         for (std::size_t point = 0; point < results; ++point)
         {
             auto row = Nothing(sweep, {});
@@ -57,11 +57,11 @@ double
 SecondsOfAnEmptyRun(const std::filesystem::path& directory, std::size_t runs)
 {
     const auto sweep = WritePlan(directory / "empty.json", runs);
-    SweepStore store(directory / "empty.db", sweep.plan, sweep.scenario);
-    SweepOptions options;
+    study::SweepStore store(directory / "empty.db", sweep.plan, sweep.scenario);
+    study::SweepOptions options;
     options.simulate = Nothing;
     const auto start = std::chrono::steady_clock::now();
-    RunSweep(sweep, options, store);
+    study::RunSweep(sweep, options, store);
     const auto elapsed = std::chrono::steady_clock::now() - start;
     return std::chrono::duration<double>(elapsed).count() / static_cast<double>(runs);
 }

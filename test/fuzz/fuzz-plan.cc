@@ -14,11 +14,11 @@ LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
     using namespace etcdlab;
     try
     {
-        const auto plan = ReadFitPlan({reinterpret_cast<const char*>(data), size}, "fuzz.json");
+        const auto plan = study::ReadFitPlan({reinterpret_cast<const char*>(data), size}, "fuzz.json");
         for (const auto& step : plan.steps)
         {
             if (!std::isfinite(step.low) || !std::isfinite(step.high) ||
-                FitSetting(step, step.low).empty())
+                study::FitSetting(step, step.low).empty())
             {
                 std::abort();
             }

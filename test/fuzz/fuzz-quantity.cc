@@ -42,7 +42,7 @@ LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
     Try(ParseShare, text);
     try
     {
-        ParseSeeds(text);
+        study::ParseSeeds(text);
     }
     catch (const std::invalid_argument&)
     {

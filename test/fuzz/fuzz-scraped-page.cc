@@ -11,10 +11,10 @@ LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
     using namespace etcdlab;
     try
     {
-        const auto page = ReadScrapedPage({reinterpret_cast<const char*>(data), size}, "page.txt");
-        ClusterEvidence evidence;
+        const auto page = real::ReadScrapedPage({reinterpret_cast<const char*>(data), size}, "page.txt");
+        real::ClusterEvidence evidence;
         evidence.members.push_back({"e1", page, page, 10});
-        ReadScenarioText(ImportCluster(evidence, "c.json").scenario.dump(), "imported");
+        ReadScenarioText(real::ImportCluster(evidence, "c.json").scenario.dump(), "imported");
     }
     catch (const InputError&)
     {

@@ -277,7 +277,7 @@ TEST_F(RealEtcdMetrics, HaveTheSameFamiliesAsTheModels)
     const std::string label = "server_version=\"";
     const auto version = text.substr(text.find(label) + label.size(), 3);
     ASSERT_TRUE(RELEASES.contains(version)) << "RELEASES lacks etcd " << version;
-    EXPECT_GT(ReadScrapedPage(text, "page").Sum("grpc_server_handled_total"), 0); // for `import`
+    EXPECT_GT(real::ReadScrapedPage(text, "page").Sum("grpc_server_handled_total"), 0); // for `import`
     const auto& release = RELEASES.at(version);
     const auto shown = Parse(text);
     for (const auto& name : release.added)

@@ -16,9 +16,9 @@ class LabClass : public ProgramFixture
     /// The right answers to lab 2.
     static nlohmann::json Answers(const std::string& student, const std::string& word)
     {
-        const auto labs = ReadLabs("");
-        const auto& lab = FindLab(labs, "2");
-        StudentsLab own(lab, DrawnFrom(student, word), Ns3Simulator());
+        const auto labs = study::ReadLabs("");
+        const auto& lab = study::FindLab(labs, "2");
+        study::StudentsLab own(lab, study::DrawnFrom(student, word), study::Ns3Simulator());
         nlohmann::json answers;
         for (const auto& mark : lab.marks)
         {

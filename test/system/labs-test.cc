@@ -89,15 +89,15 @@ TEST_P(Labs, WrongAnswersAreToldWhy)
 /// Twenty students have twenty seeds and other numbers. What is right and what is wrong follows them.
 TEST_P(Labs, FitEachStudent)
 {
-    const auto labs = ReadLabs("");
-    const auto& lab = FindLab(labs, GetParam());
+    const auto labs = study::ReadLabs("");
+    const auto& lab = study::FindLab(labs, GetParam());
     std::set<std::string> given;
-    std::vector<LabWork> earlier;
+    std::vector<study::LabWork> earlier;
     int fitAnother = 0;
     for (int i = 0; i < 20; ++i)
     {
         const auto student = "s" + std::to_string(i);
-        StudentsLab own(lab, student, {.run = RunUnwatched});
+        study::StudentsLab own(lab, student, {.run = RunUnwatched});
         const auto name = std::string("of-") + student;
         fs::create_directories(m_directory / name);
         for (const auto& [file, text] : own.Files({}))
@@ -130,8 +130,8 @@ TEST_P(Labs, FitEachStudent)
         }
         for (const auto& work : earlier)
         {
-            fitAnother += std::all_of(lab.marks.begin(), lab.marks.end(), [&](const LabMark& mark) {
-                return mark.answer.empty() || Mark(mark, work, own.Values()).points > 0;
+            fitAnother += std::all_of(lab.marks.begin(), lab.marks.end(), [&](const study::LabMark& mark) {
+                return mark.answer.empty() || study::Mark(mark, work, own.Values()).points > 0;
             });
         }
         earlier.push_back({.answers = answers});
@@ -140,9 +140,9 @@ TEST_P(Labs, FitEachStudent)
         {
             for (const auto& mistake : mark.mistakes)
             {
-                const LabWork work{.answers = {{mark.answer, own.Value(mistake.is)}}};
+                const study::LabWork work{.answers = {{mark.answer, own.Value(mistake.is)}}};
                 const auto verdict =
-                    Mark(mark, work, [&own](const auto& value) { return own.Value(value); });
+                    study::Mark(mark, work, [&own](const auto& value) { return own.Value(value); });
                 EXPECT_EQ(verdict.points, 0U) << student << ": " << mark.what;
                 EXPECT_NE(verdict.says.find(mistake.because), std::string::npos)
                     << student << ": " << verdict.says;
@@ -155,11 +155,11 @@ TEST_P(Labs, FitEachStudent)
 
 TEST_P(Labs, TellWhatTheyAreForInWordsThatFitThePage)
 {
-    const auto labs = ReadLabs("");
-    const auto& lab = FindLab(labs, GetParam());
+    const auto labs = study::ReadLabs("");
+    const auto& lab = study::FindLab(labs, GetParam());
     EXPECT_FALSE(lab.goal.empty() || lab.afterwards.empty() || lab.topics.empty() ||
                  lab.minutes == 0);
-    auto texts = PageTask(lab, StudentsLab(lab, "", {}).Values()).dump();
+    auto texts = study::PageTask(lab, study::StudentsLab(lab, "", {}).Values()).dump();
     for (const auto& mark : lab.marks)
     {
         EXPECT_TRUE(mark.helps.ends_with('?')) << mark.what;

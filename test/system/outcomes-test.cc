@@ -44,7 +44,7 @@ TEST(Outcomes, OfALeadersCrashAreAnElectionAndATimeWithoutWrites)
     ASSERT_EQ(outcomes.elections.size(), 2U);
     EXPECT_EQ(outcomes.elections[0].leader, "e1");
     EXPECT_NE(outcomes.elections[1].leader, "e1");
-    EXPECT_EQ(SettingText(run.summary.facts), "leader e1") << "as the scenario says";
+    EXPECT_EQ(study::SettingText(run.summary.facts), "leader e1") << "as the scenario says";
     EXPECT_GT(outcomes.elections[1].term, outcomes.elections[0].term);
     // A follower stands 1 to 2 s after the last heartbeat, which was up to 100 ms before the crash.
     EXPECT_GT(outcomes.leaderless, 900ms);
@@ -110,8 +110,8 @@ TEST(Outcomes, OfALeadershipThatFlapsAreItsChanges)
     EXPECT_NEAR(static_cast<double>(outcomes.elections.size()), 60, 15);
     EXPECT_GT(outcomes.leaderChanges, 45U);
     EXPECT_GT(outcomes.leaderless, 30s);
-    EXPECT_NE(RunText(run.summary).find("\n  leaders: changed "), std::string::npos)
-        << RunText(run.summary);
+    EXPECT_NE(report::RunText(run.summary).find("\n  leaders: changed "), std::string::npos)
+        << report::RunText(run.summary);
 }
 
 /// A follower is cut off: of three connections of the client, one hangs.
@@ -237,7 +237,7 @@ RunsWith(const std::string& name, const std::string& fault)
 TEST(Outcomes, OfOneSideThatFailsAreADifference)
 {
     const auto text =
-        CompareReplications({RunsWith("calm", R"("type": "crash", "target": "e2")"),
+        study::CompareReplications({RunsWith("calm", R"("type": "crash", "target": "e2")"),
                              RunsWith("rough", R"("type": "partition", "groups": [["e1"]])")});
     EXPECT_NE(text.find("\nfailed requests: 0 of 800 with calm, "), std::string::npos) << text;
     EXPECT_NE(text.find("\nchanges of the leader: 1.00 +- 0.00 less with calm than with rough.\n"),
@@ -254,9 +254,9 @@ TEST(Outcomes, SurviveTheWayThroughAFile)
 
 TEST(Swarm, AWorldOfTheSwarmRunFromItsScenarioIsTheSameWorld)
 {
-    const auto scenario = RandomScenario(3);
+    const auto scenario = study::RandomScenario(3);
     const auto outcomes = RunChecked(scenario).summary.facts.outcomes;
-    const auto result = RunRandomWorld(3);
+    const auto result = study::RunRandomWorld(3);
     ASSERT_TRUE(outcomes.has_value());
     EXPECT_EQ(outcomes->acknowledged, result.coverage.at("writes acknowledged"));
     EXPECT_EQ(outcomes->surfaced, result.coverage.at("ambiguous writes that took effect"));

@@ -151,7 +151,7 @@ TEST_F(PlacesOfResults, FinishedSweepsNeedNoRightToWrite)
 TEST_F(PlacesOfResults, TheLockIsOneThatNfsGives)
 {
     {
-        const FileLock lock(m_directory / "a.db");
+        const study::FileLock lock(m_directory / "a.db");
         EXPECT_EQ(In("."), Names{"a.db.lock"});
         EXPECT_EQ(
             Shell("ls -l /proc/" + std::to_string(::getpid()) + "/fd | grep -q '^lrw.*a.db.lock$'"),
@@ -159,8 +159,8 @@ TEST_F(PlacesOfResults, TheLockIsOneThatNfsGives)
             << "it is open for writing";
     }
     EXPECT_EQ(In("."), Names());
-    EXPECT_TRUE(IsNetworkFileSystem(0x6969));  // statfs(2): NFS_SUPER_MAGIC
-    EXPECT_FALSE(IsNetworkFileSystem(0xEF53)); // EXT4_SUPER_MAGIC
+    EXPECT_TRUE(study::IsNetworkFileSystem(0x6969));  // statfs(2): NFS_SUPER_MAGIC
+    EXPECT_FALSE(study::IsNetworkFileSystem(0xEF53)); // EXT4_SUPER_MAGIC
 
     Plan(R"("leader": ["e1"])");
     fs::create_directory(m_directory / "a.db.lock");

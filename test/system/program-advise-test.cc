@@ -296,9 +296,9 @@ TEST_F(Program, AdviseSaysWhatThePageIsTold)
     Write("rtt.csv", table);
     auto printed = json::parse(Run("advise rtt.csv --json --with b --price-per-gb 0.02").out);
     printed.erase("clients");
-    etcdlab::PageWatch watch({}, std::chrono::hours(1));
+    etcdlab::app::PageWatch watch({}, std::chrono::hours(1));
     const json asked = {{"table", table}, {"with", "b"}, {"price_per_gb", 0.02}, {"simulate", true}};
-    EXPECT_EQ(json(etcdlab::AdviseAnswer(asked, watch)), printed);
+    EXPECT_EQ(json(etcdlab::app::AdviseAnswer(asked, watch)), printed);
 }
 
 } // namespace

@@ -18,7 +18,7 @@ using namespace std::chrono_literals;
 Scenario
 RoughWorld(std::uint64_t seed)
 {
-    auto scenario = RandomScenario(seed);
+    auto scenario = study::RandomScenario(seed);
     scenario.faults.clear();
     auto& link = *scenario.defaultLink;
     link.queue = seed % 3 == 0 ? 2 + seed % 10 : link.queue;

@@ -121,7 +121,7 @@ TEST(PossibleFigures, HaveEverythingThatRunsHave)
 {
     for (const char* name : {"leader-crash", "three-regions", "idle-cluster"})
     {
-        Sweep sweep;
+        study::Sweep sweep;
         sweep.scenario = Contents(ETCDLAB_SOURCE_DIR "/scenarios/" + std::string(name) + ".json");
         sweep.plan.scenario = ETCDLAB_SOURCE_DIR "/scenarios/" + std::string(name) + ".json";
         sweep.plan.points.resize(1);
@@ -130,7 +130,7 @@ TEST(PossibleFigures, HaveEverythingThatRunsHave)
         std::vector<std::string> paths;
         AddPaths(SummaryJson(MakeSummary(result)), "", paths);
         EXPECT_GT(paths.size(), 50U);
-        PossibleMetrics possible(sweep);
+        study::PossibleMetrics possible(sweep);
         for (const auto& path : paths)
         {
             EXPECT_EQ(possible.Objection(FigurePath(path)), "") << name << ": " << path;

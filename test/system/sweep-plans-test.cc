@@ -44,10 +44,10 @@ ByHand(double place, const std::string& leader, const std::string& route)
 TEST(SweepPlans, LeaderOrProxyIsAsCalculatedByHand)
 {
     const TemporaryDirectory directory;
-    const auto sweep = ReadSweep(PLANS / "leader-or-proxy.json");
-    SweepStore store(directory.Path() / "a.db", sweep.plan, sweep.scenario);
+    const auto sweep = study::ReadSweep(PLANS / "leader-or-proxy.json");
+    study::SweepStore store(directory.Path() / "a.db", sweep.plan, sweep.scenario);
     const auto counts =
-        RunSweep(sweep, {.jobs = 2, .simulate = SimulationOfRuns(Ns3Simulator())}, store);
+        study::RunSweep(sweep, {.jobs = 2, .simulate = study::SimulationOfRuns(study::Ns3Simulator())}, store);
     EXPECT_EQ(counts.ended, 54U);
     EXPECT_EQ(counts.failed, 0U);
     std::map<std::string, double> measured;
@@ -79,10 +79,10 @@ TEST(SweepPlans, ClientsAreAsCalculatedByHand)
     // us-east, us-west, europe; 0.1 ms from each API server to the member beside it.
     const double rtt[3][3] = {{0.1, 61.3, 67.9}, {61.3, 0.1, 118.9}, {67.9, 118.9, 0.1}};
     const TemporaryDirectory directory;
-    const auto sweep = ReadSweep(PLANS / "clients.json");
-    SweepStore store(directory.Path() / "a.db", sweep.plan, sweep.scenario);
+    const auto sweep = study::ReadSweep(PLANS / "clients.json");
+    study::SweepStore store(directory.Path() / "a.db", sweep.plan, sweep.scenario);
     ASSERT_EQ(
-        RunSweep(sweep, {.jobs = 2, .simulate = SimulationOfRuns(Ns3Simulator())}, store).ended,
+        study::RunSweep(sweep, {.jobs = 2, .simulate = study::SimulationOfRuns(study::Ns3Simulator())}, store).ended,
         12U);
     for (const auto& row : store.Rows())
     {
@@ -110,9 +110,9 @@ TEST(SweepPlans, ClientsAreAsCalculatedByHand)
 
 TEST(SweepPlans, WhatMattersIsASaltelliDesign)
 {
-    const auto sweep = ReadSweep(PLANS / "what-matters.json");
+    const auto sweep = study::ReadSweep(PLANS / "what-matters.json");
     EXPECT_EQ(sweep.plan.points.size(), 63U * 7);
-    EXPECT_EQ(RunOnce(sweep, {100, 0}, SimulationOfRuns(Ns3Simulator())).status, RunStatus::OK);
+    EXPECT_EQ(study::RunOnce(sweep, {100, 0}, study::SimulationOfRuns(study::Ns3Simulator())).status, study::RunStatus::OK);
 }
 
 } // namespace

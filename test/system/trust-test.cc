@@ -39,7 +39,7 @@ References()
 
 /// A table's figures are met, and the page has the table.
 void
-ExpectMet(const ReferenceGroup& group, Observatory& observatory)
+ExpectMet(const ReferenceGroup& group, study::Observatory& observatory)
 {
     const auto observe = [&](const Observation& what) -> const nlohmann::json& {
         return observatory.Observe(what);
@@ -99,7 +99,7 @@ class ReferenceFigures : public testing::TestWithParam<NamedGroup>
 
 TEST_P(ReferenceFigures, AreMetWithinTheirTolerances)
 {
-    Observatory observatory(TRIALS, Ns3Simulator());
+    study::Observatory observatory(TRIALS, study::Ns3Simulator());
     ExpectMet(GetParam().group, observatory);
 }
 
@@ -113,7 +113,7 @@ INSTANTIATE_TEST_SUITE_P(
 
 /// The share of trials whose time to a new leader is below a bound.
 double
-ShareBelow(const std::vector<LeaderLoss>& trials, Duration bound)
+ShareBelow(const std::vector<study::LeaderLoss>& trials, Duration bound)
 {
     const auto below = std::count_if(trials.begin(), trials.end(), [bound](const auto& trial) {
         return trial.toLeader < bound;
@@ -135,7 +135,7 @@ class LeaderLossTrials : public testing::TestWithParam<std::string>
 // Of 1000 trials a share of p comes out within 4 sqrt(p (1 - p) / 1000).
 TEST_P(LeaderLossTrials, AreDistributedAsTheTimersSay)
 {
-    Observatory observatory(TRIALS, Ns3Simulator());
+    study::Observatory observatory(TRIALS, study::Ns3Simulator());
     const auto& version = GetParam();
     const auto& trials = observatory.LeaderLosses(version);
     ASSERT_EQ(trials.size(), TRIALS);
@@ -167,7 +167,7 @@ TEST_P(LeaderLossTrials, AreDistributedAsTheTimersSay)
         EXPECT_GT(trial.toWrite, trial.toLeader);
         EXPECT_LT(trial.toWrite, trial.toLeader + 30ms);
     }
-    const auto table = LeaderLossTable(trials);
+    const auto table = study::LeaderLossTable(trials);
     EXPECT_NE(Page().find(table), std::string::npos) << "test/renew.sh writes it anew:\n" << table;
     for (const auto& reference : References())
     {
@@ -184,7 +184,7 @@ TEST_P(LeaderLossTrials, AreDistributedAsTheTimersSay)
 
 INSTANTIATE_TEST_SUITE_P(Versions,
                          LeaderLossTrials,
-                         testing::ValuesIn(TRUST_VERSIONS),
+                         testing::ValuesIn(study::TRUST_VERSIONS),
                          [](const auto& version) {
                              return version.param == "3.4" ? "Etcd34" : "Etcd35";
                          });
@@ -195,19 +195,19 @@ class ElectionRtt : public testing::TestWithParam<std::string>
 
 TEST_P(ElectionRtt, IsToldByThePage)
 {
-    const Observatory observatory(TRIALS, Ns3Simulator());
-    std::vector<std::pair<Duration, std::vector<Leadership>>> byRtt;
-    for (const auto rtt : TrustRoundTrips())
+    const study::Observatory observatory(TRIALS, study::Ns3Simulator());
+    std::vector<std::pair<Duration, std::vector<study::Leadership>>> byRtt;
+    for (const auto rtt : study::TrustRoundTrips())
     {
         byRtt.emplace_back(rtt, observatory.Leaderships(GetParam(), rtt));
     }
-    const auto table = LeadershipTable(byRtt);
+    const auto table = study::LeadershipTable(byRtt);
     EXPECT_NE(Page().find(table), std::string::npos) << "test/renew.sh writes it anew:\n" << table;
 }
 
 INSTANTIATE_TEST_SUITE_P(Versions,
                          ElectionRtt,
-                         testing::ValuesIn(TRUST_VERSIONS),
+                         testing::ValuesIn(study::TRUST_VERSIONS),
                          [](const auto& version) {
                              return version.param == "3.4" ? "Etcd34" : "Etcd35";
                          });
@@ -249,7 +249,7 @@ class ElectionThreshold : public testing::TestWithParam<RttCase>
 TEST_P(ElectionThreshold, IsWhereTheDerivationPutsIt)
 {
     const auto& [version, rtt, fate] = GetParam();
-    const Observatory observatory(TRIALS, Ns3Simulator());
+    const study::Observatory observatory(TRIALS, study::Ns3Simulator());
     for (const auto& seen : observatory.Leaderships(version, rtt))
     {
         switch (fate)
@@ -327,7 +327,7 @@ Prose(const std::string& text)
 TEST(TrustPage, BesidesItsTablesIsTheOnePrinted)
 {
     const auto none = [](const auto&) { return std::string(); };
-    EXPECT_EQ(Prose(Page()), TrustPage(References(), {none, none, none}))
+    EXPECT_EQ(Prose(Page()), study::TrustPage(References(), {none, none, none}))
         << "test/renew.sh writes it anew";
 }
 

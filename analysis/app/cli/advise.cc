@@ -11,7 +11,7 @@
 
 #include <memory>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 namespace
@@ -19,7 +19,7 @@ namespace
 
 /// Timers are for a scenario, or for a table. Everything else is for a plan or a table.
 std::filesystem::path
-InputFile(const AdviseOptions& options)
+InputFile(const study::AdviseOptions& options)
 {
     if (options.timers.asked)
     {
@@ -40,7 +40,7 @@ InputFile(const AdviseOptions& options)
 void
 AddAdviseCommand(CLI::App& app)
 {
-    auto options = std::make_shared<AdviseOptions>();
+    auto options = std::make_shared<study::AdviseOptions>();
     auto* command = app.add_subcommand(
         "advise", "Which cluster to build: what it survives, and what a write costs there");
     command
@@ -78,8 +78,8 @@ AddAdviseCommand(CLI::App& app)
         ->add_option("--survive",
                      options->placement.survives,
                      "of a table: what may be lost while writes go on: site, or member [site]")
-        ->transform(CLI::CheckedTransformer(std::map<std::string, Survives>{
-            {"site", Survives::SITE}, {"member", Survives::MEMBER}}));
+        ->transform(CLI::CheckedTransformer(std::map<std::string, study::Survives>{
+            {"site", study::Survives::SITE}, {"member", study::Survives::MEMBER}}));
     command->add_option("--operation", options->question.operation, "whose latency counts [put]");
     command->add_flag("--all",
                       options->question.all,
@@ -128,9 +128,9 @@ AddAdviseCommand(CLI::App& app)
         options->label = InputFile(*options).string();
         options->content = ReadInputFile(options->label);
         PrepareRuns();
-        options->timers.asked ? AdviseOnTimers(*options, Ns3Simulator())
-                              : Advise(*options, Ns3Simulator());
+        options->timers.asked ? study::AdviseOnTimers(*options, study::Ns3Simulator())
+                              : study::Advise(*options, study::Ns3Simulator());
     });
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::app

@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab change: makes changes to a scenario, by the same rules as the page.
-#include "analysis/app/cli/commands.h"
 #include "analysis/study/change/change.h"
+
+#include "analysis/app/cli/commands.h"
 #include "helper/scenario/layers.h"
 #include "model/base/file.h"
 
 #include <iostream>
 #include <memory>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 namespace
@@ -44,10 +45,10 @@ ChangeScenarioFile(const ChangeOptions& options)
 {
     auto scenario = ReadScenarioFile(options.file);
     TryPlace(options.out);
-    const auto text = ChangedScenario(LoadLayers(options.file),
-                                      std::move(scenario),
-                                      ChangesInWords(options.words),
-                                      NamingFiles::ALLOWED);
+    const auto text = study::ChangedScenario(LoadLayers(options.file),
+                                             std::move(scenario),
+                                             study::ChangesInWords(options.words),
+                                             study::NamingFiles::ALLOWED);
     if (options.out.empty())
     {
         std::cout << text;
@@ -74,4 +75,4 @@ AddChangeCommand(CLI::App& app)
     command->callback([options] { ChangeScenarioFile(*options); });
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::app

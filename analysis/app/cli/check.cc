@@ -10,7 +10,7 @@
 #include <iostream>
 #include <memory>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 namespace
@@ -28,7 +28,7 @@ std::vector<std::string>
 WarningsOf(const Scenario& scenario)
 {
     auto warnings = ScenarioWarnings(scenario);
-    if (const auto order = MessageOrderWarning(scenario, Ns3Simulator()); !order.empty())
+    if (const auto order = study::MessageOrderWarning(scenario, study::Ns3Simulator()); !order.empty())
     {
         warnings.push_back(order);
     }
@@ -105,4 +105,4 @@ AddCheckCommand(CLI::App& app)
     command->callback([options] { Check(*options); });
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::app

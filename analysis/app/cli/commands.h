@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 void AddRunCommand(CLI::App& app);
@@ -48,4 +48,4 @@ void AddJsonOption(CLI::App& command, bool& json);
 /// Add the option --proxy-restart, which commands that compare clients have.
 void AddProxyRestartOption(CLI::App& command, Duration& restart);
 
-} // namespace etcdlab
+} // namespace etcdlab::app

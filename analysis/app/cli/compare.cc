@@ -9,7 +9,7 @@
 #include <iostream>
 #include <memory>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 namespace
@@ -17,26 +17,27 @@ namespace
 
 /// Whether the only input is a file of measured figures, as `import` writes it.
 bool
-IsMeasured(const CompareOptions& options)
+IsMeasured(const study::CompareOptions& options)
 {
     return options.inputs.size() == 1 && options.inputs.front().ends_with(".measured.json");
 }
 
 void
-CompareAsAsked(const CompareOptions& options)
+CompareAsAsked(const study::CompareOptions& options)
 {
     PrepareRuns();
     if (options.clients)
     {
-        CompareClients(options, Ns3Simulator());
+        study::CompareClients(options, study::Ns3Simulator());
     }
     else if (IsMeasured(options))
     {
-        std::cout << MeasuredClusterText(SimulateMeasured(options.inputs.front(), Ns3Simulator()));
+        std::cout << study::MeasuredClusterText(
+            study::SimulateMeasured(options.inputs.front(), study::Ns3Simulator()));
     }
     else
     {
-        CompareRuns(options, Ns3Simulator());
+        study::CompareRuns(options, study::Ns3Simulator());
     }
 }
 
@@ -45,7 +46,7 @@ CompareAsAsked(const CompareOptions& options)
 void
 AddCompareCommand(CLI::App& app)
 {
-    auto options = std::make_shared<CompareOptions>();
+    auto options = std::make_shared<study::CompareOptions>();
     auto* command =
         app.add_subcommand("compare", "Put two or more scenarios or results side by side");
     command
@@ -90,4 +91,4 @@ AddCompareCommand(CLI::App& app)
     command->callback([options] { CompareAsAsked(*options); });
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::app

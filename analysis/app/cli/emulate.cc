@@ -19,7 +19,7 @@
 #include <iostream>
 #include <memory>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 namespace
@@ -34,7 +34,7 @@ struct EmulateOptions
     std::string directory;
     std::string capture;
     std::string disk = "/var/tmp";
-    int tries = EmulationOptions().tries;
+    int tries = real::EmulationOptions().tries;
     bool compare = false;
     bool json = false;
 };
@@ -43,23 +43,23 @@ struct EmulateOptions
 constexpr std::uint64_t SEEDS = 20;
 
 std::string
-CompareText(Scenario scenario, const RunResult& real, const MachineCosts& costs)
+CompareText(Scenario scenario, const RunResult& real, const real::MachineCosts& costs)
 {
-    const auto emulated = ComparedSummary(real);
+    const auto emulated = real::ComparedSummary(real);
     std::vector<Summary> simulated;
-    scenario = OnThisMachine(std::move(scenario), costs);
+    scenario = real::OnThisMachine(std::move(scenario), costs);
     for (scenario.seed = 1; scenario.seed <= SEEDS; ++scenario.seed)
     {
-        simulated.push_back(ComparedSummary(RunScenario(scenario)));
+        simulated.push_back(real::ComparedSummary(RunScenario(scenario)));
     }
-    return SideBySideText(emulated, PairFigures(emulated, simulated)) + "\n" + CostsText(costs);
+    return real::SideBySideText(emulated, real::PairFigures(emulated, simulated)) + "\n" + real::CostsText(costs);
 }
 
 void
 Run(const EmulateOptions& options)
 {
-    const auto programs = FindPrograms(options.etcd, options.apiServer);
-    const auto scenario = ReadForPrograms(options.file, options.settings, programs);
+    const auto programs = real::FindPrograms(options.etcd, options.apiServer);
+    const auto scenario = real::ReadForPrograms(options.file, options.settings, programs);
     if (const auto reason = WhyNotEmulated(scenario, !programs.apiServer.empty()); !reason.empty())
     {
         throw InputError(options.file, reason);
@@ -69,15 +69,15 @@ Run(const EmulateOptions& options)
                                ? ResultDirectory(scenario).string() + "-emulated"
                                : options.directory;
     TryResultsPlace(directory);
-    const auto place = GoOnIsolated(options.disk);
+    const auto place = real::GoOnIsolated(options.disk);
     RemoveResults(directory);
-    std::optional<MachineCosts> costs;
+    std::optional<real::MachineCosts> costs;
     if (options.compare)
     {
-        costs = MeasureMachine(scenario, {programs, place / "idle", {}, options.tries});
+        costs = real::MeasureMachine(scenario, {programs, place / "idle", {}, options.tries});
     }
     const auto result =
-        Emulate(scenario, {programs, place / "run", options.capture, options.tries});
+        real::Emulate(scenario, {programs, place / "run", options.capture, options.tries});
     const auto summary = MakeSummary(result);
     const auto print = [&] {
         if (options.json)
@@ -85,7 +85,7 @@ Run(const EmulateOptions& options)
             PrintJson(SummaryJson(summary));
             return;
         }
-        std::cout << (costs ? "" : RunText(summary, result.requests));
+        std::cout << (costs ? "" : report::RunText(summary, result.requests));
     };
     PrintThenWrite(print, [&] { SaveRun(directory, scenario, result); });
     if (options.json)
@@ -140,4 +140,4 @@ AddEmulateCommand(CLI::App& app)
     command->callback([options] { Run(*options); });
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::app

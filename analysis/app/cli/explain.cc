@@ -10,7 +10,7 @@
 #include <iostream>
 #include <memory>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 namespace
@@ -77,4 +77,4 @@ AddExplainCommand(CLI::App& app)
     command->callback([options] { ExplainScenario(*options); });
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::app

@@ -21,7 +21,7 @@
 #include <tuple>
 #include <unistd.h>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 namespace
@@ -48,9 +48,10 @@ struct PageStart
 PageStart
 StartOfTable(const ExploreOptions& options, const std::string& table)
 {
-    AdviceInput input{.label = options.file, .content = table, .settings = options.settings};
-    const auto alternatives = AlternativesOfTable(ReadRttMatrix(table, options.file), input);
-    return {BestByFormula(alternatives, "put").scenario, {table, options.settings}};
+    study::AdviceInput input{.label = options.file, .content = table, .settings = options.settings};
+    const auto alternatives =
+        study::AlternativesOfTable(study::ReadRttMatrix(table, options.file), input);
+    return {study::BestByFormula(alternatives, "put").scenario, {table, options.settings}};
 }
 
 /// The file of a scenario, of results or of a table.
@@ -77,7 +78,7 @@ StartOf(const ExploreOptions& options)
     }
     const auto file = FileToExplore(options.file);
     const auto content = ReadInputFile(file);
-    return IsRttTable(content)
+    return study::IsRttTable(content)
                ? StartOfTable(options, content)
                : PageStart{ReadScenarioText(content, file.string(), options.settings)};
 }
@@ -158,4 +159,4 @@ AddExploreCommand(CLI::App& app)
     command->callback([options] { Explore(*options); });
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::app

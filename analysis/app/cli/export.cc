@@ -15,7 +15,7 @@
 #include <map>
 #include <memory>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 namespace
@@ -81,7 +81,7 @@ ExportPrometheus(const PrometheusOptions& options)
 std::string
 StoredText(const std::string& file, const std::string& key)
 {
-    const auto text = SweepMetadata(OpenSweep(file), key);
+    const auto text = study::SweepMetadata(study::OpenSweep(file), key);
     if (text.empty())
     {
         throw InputError(
@@ -115,7 +115,7 @@ ExportHaproxy(const HaproxyOptions& options)
                                  member + "\"");
         }
     }
-    std::cout << HaproxyConfig(scenario,
+    std::cout << real::HaproxyConfig(scenario,
                                scenario.proxy->OnApiServers() ? "127.0.0.1" : "*",
                                [](const auto& member) { return member; });
 }
@@ -147,7 +147,7 @@ AddExportCommand(CLI::App& app)
     auto file = std::make_shared<std::string>();
     auto* csv = command->add_subcommand("csv", "A sweep's runs as CSV, a line each");
     csv->add_option("file", *file, "results of a sweep")->required();
-    csv->callback([file] { std::cout << SweepCsv(OpenSweep(*file)); });
+    csv->callback([file] { std::cout << study::SweepCsv(study::OpenSweep(*file)); });
 
     const auto addText = [&](const char* name, const char* what, const char* key) {
         auto* text = command->add_subcommand(name, what);
@@ -188,4 +188,4 @@ AddExportCommand(CLI::App& app)
     haproxy->callback([proxy] { ExportHaproxy(*proxy); });
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::app

@@ -13,7 +13,7 @@
 #include <iostream>
 #include <memory>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 namespace
@@ -26,34 +26,34 @@ struct FitOptions
 };
 
 double
-Figure(const RunResult& result, const FitStep& step)
+Figure(const RunResult& result, const study::FitStep& step)
 {
     const auto json = nlohmann::json::parse(SummaryText(MakeSummary(result)));
     const nlohmann::json::json_pointer pointer(step.metric);
     if (!json.contains(pointer) || !json.at(pointer).is_number())
     {
-        throw FitError(step.scenario.string() + ": its summary.json has no number at " +
+        throw study::FitError(step.scenario.string() + ": its summary.json has no number at " +
                        step.metric);
     }
     return json.at(pointer);
 }
 
 Scenario
-Read(const FitStep& step, const std::vector<std::string>& settings)
+Read(const study::FitStep& step, const std::vector<std::string>& settings)
 {
     return ReadScenarioFile(step.scenario, settings);
 }
 
 std::vector<std::string>
-With(std::vector<std::string> settings, const FitStep& step, double value)
+With(std::vector<std::string> settings, const study::FitStep& step, double value)
 {
-    settings.push_back(step.vary + "=" + FitSetting(step, value));
+    settings.push_back(step.vary + "=" + study::FitSetting(step, value));
     return settings;
 }
 
 /// Check the scenarios, settings and directories of all steps before the first run.
 void
-CheckPlan(const FitPlan& plan, const std::string& directory)
+CheckPlan(const study::FitPlan& plan, const std::string& directory)
 {
     std::vector<std::string> settings;
     std::vector<Scenario> scenarios;
@@ -68,7 +68,7 @@ CheckPlan(const FitPlan& plan, const std::string& directory)
 }
 
 void
-PrintFitted(const FitPlan& plan,
+PrintFitted(const study::FitPlan& plan,
             const std::vector<std::vector<std::string>>& rows,
             const std::vector<std::string>& fitted)
 {
@@ -87,7 +87,7 @@ PrintFitted(const FitPlan& plan,
 void
 Fit(const FitOptions& options)
 {
-    const auto plan = ReadFitPlan(ReadInputFile(options.plan), options.plan);
+    const auto plan = study::ReadFitPlan(ReadInputFile(options.plan), options.plan);
     CheckPlan(plan, options.directory);
     UnsavedRuns runs;
     std::vector<std::string> fitted;
@@ -110,7 +110,7 @@ Fit(const FitOptions& options)
         runs.emplace_back(scenario, RunScenario(scenario, {.samples = true}));
         rows.push_back({scenario.name,
                         step.vary,
-                        FitSetting(step, found.value),
+                        study::FitSetting(step, found.value),
                         step.metric,
                         TrimmedNumber(step.target, 3),
                         TrimmedNumber(found.metric, 3),
@@ -143,4 +143,4 @@ AddFitCommand(CLI::App& app)
     });
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::app

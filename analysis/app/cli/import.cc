@@ -17,7 +17,7 @@
 #include <memory>
 #include <set>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 namespace
@@ -38,12 +38,12 @@ struct ImportOptions
 };
 
 void
-AskServer(const ImportOptions& options, ClusterEvidence& evidence)
+AskServer(const ImportOptions& options, real::ClusterEvidence& evidence)
 {
     const double at = options.at > 0 ? options.at : static_cast<double>(std::time(nullptr));
     const double seconds = options.seconds > 0 ? options.seconds : 300;
-    const auto now = AskPrometheus(options.prometheus, options.match, at);
-    const auto before = AskPrometheus(options.prometheus, options.match, at - seconds);
+    const auto now = real::AskPrometheus(options.prometheus, options.match, at);
+    const auto before = real::AskPrometheus(options.prometheus, options.match, at - seconds);
     for (const auto& [instance, page] : now)
     {
         const auto earlier = before.find(instance);
@@ -53,7 +53,7 @@ AskServer(const ImportOptions& options, ClusterEvidence& evidence)
                              "knows nothing of " + instance + " " + TrimmedNumber(seconds, 0) +
                                  " s earlier: expected other --at or --seconds");
         }
-        evidence.members.push_back({NodeName(instance.substr(0, instance.rfind(':'))),
+        evidence.members.push_back({real::NodeName(instance.substr(0, instance.rfind(':'))),
                                     page,
                                     page.Since(earlier->second),
                                     seconds});
@@ -69,7 +69,7 @@ AskServer(const ImportOptions& options, ClusterEvidence& evidence)
         auto member = evidence.members.begin();
         for (const auto& [instance, page] : now)
         {
-            (member++)->name = NodeName(instance);
+            (member++)->name = real::NodeName(instance);
         }
     }
 }
@@ -85,7 +85,9 @@ PrintList(const std::string& title, const std::vector<std::string>& lines)
 
 /// Write the scenario and the cluster's figures together. Figures of an earlier import go.
 void
-SaveImported(const ImportedCluster& imported, const fs::path& scenario, const fs::path& measured)
+SaveImported(const real::ImportedCluster& imported,
+             const fs::path& scenario,
+             const fs::path& measured)
 {
     FileTexts files;
     files[scenario.filename()] = [&] { return imported.scenario.dump(2) + "\n"; };
@@ -102,16 +104,16 @@ void
 Import(const ImportOptions& options)
 {
     TryPlace(options.out);
-    ClusterEvidence evidence;
+    real::ClusterEvidence evidence;
     if (!options.prometheus.empty())
     {
         AskServer(options, evidence);
     }
-    const auto pages = ReadMetricsDumps(options.pages, options.seconds);
+    const auto pages = real::ReadMetricsDumps(options.pages, options.seconds);
     evidence.members.insert(evidence.members.end(), pages.begin(), pages.end());
     if (!options.fio.empty())
     {
-        evidence.syncTimes = SyncTimesOfFio(ReadInputFile(options.fio), options.fio);
+        evidence.syncTimes = real::SyncTimesOfFio(ReadInputFile(options.fio), options.fio);
     }
     for (const auto& ping : options.pings)
     {
@@ -121,13 +123,13 @@ Import(const ImportOptions& options)
             throw InputError("--ping " + ping, "expected LINK=FILE, as in api-e1=ping.txt");
         }
         const auto file = ping.substr(equals + 1);
-        evidence.links[ping.substr(0, equals)] = ReadPing(ReadInputFile(file), file);
+        evidence.links[ping.substr(0, equals)] = real::ReadPing(ReadInputFile(file), file);
     }
     if (evidence.members.empty() && evidence.syncTimes.empty() && evidence.links.empty())
     {
         throw InputError("import: expected pages of members, --prometheus, --fio or --ping");
     }
-    const auto imported = ImportCluster(evidence, fs::path(options.out).filename().string());
+    const auto imported = real::ImportCluster(evidence, fs::path(options.out).filename().string());
     const auto text = imported.scenario.dump(2) + "\n";
     const auto scenario = ReadScenarioText(text, options.out); // it must run
     const auto measured = fs::path(options.out).replace_extension(".measured.json").string();
@@ -137,7 +139,8 @@ Import(const ImportOptions& options)
         PrintList("Assumed:", imported.assumed);
     };
     PrintThenWrite(print, [&] { SaveImported(imported, options.out, measured); });
-    if (const auto warning = MessageOrderWarning(scenario, Ns3Simulator()); !warning.empty())
+    if (const auto warning = study::MessageOrderWarning(scenario, study::Ns3Simulator());
+        !warning.empty())
     {
         std::cout << "\nWarning: " << warning << "\n";
     }
@@ -185,4 +188,4 @@ AddImportCommand(CLI::App& app)
     command->callback([options] { Import(*options); });
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::app

@@ -8,19 +8,19 @@
 
 #include <memory>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 void
 AddLabCommand(CLI::App& app)
 {
-    auto options = std::make_shared<LabOptions>();
-    options->simulator = Ns3Simulator();
+    auto options = std::make_shared<study::LabOptions>();
+    options->simulator = study::Ns3Simulator();
     auto* command = app.add_subcommand("lab", "Exercises that mark themselves");
     command->require_subcommand(1);
     command->add_option("--labs", options->labs, "directory of the labs [the shipped ones]");
     auto* list = command->add_subcommand("list", "What labs there are")->fallthrough();
-    list->callback([options] { ListLabs(*options); });
+    list->callback([options] { study::ListLabs(*options); });
     const auto add = [&](const char* name, const char* what, const char* where) {
         auto* sub = command->add_subcommand(name, what)->fallthrough();
         sub->add_option("lab", options->lab, "its number or name")->required();
@@ -49,7 +49,7 @@ AddLabCommand(CLI::App& app)
         "also write lab.html: the task for a browser, which saves a file to hand in");
     start->callback([options] {
         PrepareRuns();
-        StartLab(*options);
+        study::StartLab(*options);
     });
     auto* check = add(
         "check", "Mark what was handed in", "with the answers, or the page's file [results/NAME]");
@@ -59,7 +59,7 @@ AddLabCommand(CLI::App& app)
     check->footer("Exit code 0 if all points are earned, 4 if not; with --all always 0.");
     check->callback([options] {
         PrepareRuns();
-        CheckLab(*options);
+        study::CheckLab(*options);
     });
     command->footer("  etcdlab lab list\n"
                     "  etcdlab lab start 1\n"
@@ -68,4 +68,4 @@ AddLabCommand(CLI::App& app)
                     "  etcdlab lab check 1 --all class --csv marks.csv");
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::app

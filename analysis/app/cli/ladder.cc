@@ -11,7 +11,7 @@
 #include <iostream>
 #include <memory>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 namespace
@@ -38,8 +38,8 @@ DrawLadder(const LadderOptions& options)
     {
         TryPlace(file);
     }
-    const auto run = RunLogged(scenario);
-    const auto ladder = MakeLadder(ChooseRequest(run.result.requests, options.request),
+    const auto run = study::RunLogged(scenario);
+    const auto ladder = output::MakeLadder(study::ChooseRequest(run.result.requests, options.request),
                                    run.result.requests,
                                    scenario.Nodes(),
                                    run.messages,
@@ -48,29 +48,29 @@ DrawLadder(const LadderOptions& options)
     const auto write = [&] {
         if (!options.svg.empty())
         {
-            WriteFileAtomically(options.svg, LadderSvg(ladder));
+            WriteFileAtomically(options.svg, output::LadderSvg(ladder));
         }
         if (!options.trace.empty())
         {
             WriteFileAtomically(
                 options.trace,
-                TraceJson(scenario.Nodes(), run.result.requests, run.messages, run.syncs, run.work)
+                output::TraceJson(scenario.Nodes(), run.result.requests, run.messages, run.syncs, run.work)
                         .dump() +
                     "\n");
         }
         if (!options.netanim.empty())
         {
             WriteFileAtomically(options.netanim,
-                                NetAnimXml(scenario, run.result.facts, run.messages, options.all));
+                                output::NetAnimXml(scenario, run.result.facts, run.messages, options.all));
         }
     };
     const auto print = [&] {
         if (options.json)
         {
-            PrintJson(LadderJson(ladder));
+            PrintJson(output::LadderJson(ladder));
             return;
         }
-        std::cout << LadderText(ladder);
+        std::cout << output::LadderText(ladder);
     };
     PrintThenWrite(print, write);
 }
@@ -93,7 +93,7 @@ AddLadderCommand(CLI::App& app)
             "-r,--request",
             options->request,
             "which one: first or slowest of those measured, or its number in requests.csv [first]")
-        ->check(CheckRequest);
+        ->check(study::CheckRequest);
     command->add_flag("-a,--all",
                       options->all,
                       "also what other requests send meanwhile, and heartbeats, PINGs, probes");
@@ -110,4 +110,4 @@ AddLadderCommand(CLI::App& app)
     command->callback([options] { DrawLadder(*options); });
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::app

@@ -22,7 +22,7 @@
 #include <iostream>
 #include <memory>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 namespace
@@ -179,4 +179,4 @@ AddListCommand(CLI::App& app)
     command->callback([options] { List(*options); });
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::app

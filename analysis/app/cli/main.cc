@@ -59,6 +59,7 @@ int
 Execute(int argc, char** argv)
 {
     using namespace etcdlab;
+    using namespace etcdlab::app;
     CLI::App app("etcdlab simulates an etcd cluster under a Kubernetes API server, packet by "
                  "packet on ns-3, "
                  "and\nshows what a request costs where.",
@@ -117,7 +118,7 @@ Execute(int argc, char** argv)
         std::cerr << error.what() << "\n"; // contains the file's name
         return WRONG_INPUT;
     }
-    catch (const PointsMissing&)
+    catch (const study::PointsMissing&)
     {
         return POINTS_MISSING;
     }

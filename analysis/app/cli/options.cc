@@ -2,7 +2,7 @@
 #include "analysis/app/cli/commands.h"
 #include "model/base/errors.h"
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 void
@@ -44,4 +44,4 @@ AddProxyRestartOption(CLI::App& command, Duration& restart)
         ->type_name("DURATION");
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::app

@@ -10,7 +10,7 @@
 #include <iostream>
 #include <memory>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 namespace
@@ -22,7 +22,7 @@ struct PlotOptions
 {
     std::string sweep;
     std::string out; //!< without ending; empty: beside the sweep
-    PlotChoice choice = {.width = 0};
+    output::PlotChoice choice = {.width = 0};
     std::vector<std::string> only;
     std::string log;
 };
@@ -41,12 +41,12 @@ Plot(PlotOptions& options)
     }
     options.choice.logX = options.log.find('x') != std::string::npos;
     options.choice.logY = options.log.find('y') != std::string::npos;
-    const auto figure = MakePlot(ReadReportedSweep(options.sweep), options.choice);
+    const auto figure = study::MakePlot(study::ReadReportedSweep(options.sweep), options.choice);
 
     const auto stem = options.out.empty() ? fs::path(options.sweep).replace_extension()
                                           : fs::path(options.out).replace_extension();
     TryPlace(stem.string() + ".pdf", MissingDirectories::MADE);
-    std::cout << DrawPlot(figure, stem);
+    std::cout << output::DrawPlot(figure, stem);
 }
 
 } // namespace
@@ -91,4 +91,4 @@ AddPlotCommand(CLI::App& app)
     command->callback([options] { Plot(*options); });
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::app

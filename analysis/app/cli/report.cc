@@ -17,7 +17,7 @@
 #include <iostream>
 #include <memory>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 namespace
@@ -33,40 +33,42 @@ struct ReportOptions
 };
 
 /// Results do not contain messages, so the run is repeated.
-ReportDetail
-LadderDetail(const ReportedRun& run, const std::string& which)
+report::ReportDetail
+LadderDetail(const report::ReportedRun& run, const std::string& which)
 {
     const auto refusal = run.summary.facts.scenario + ": --ladder makes the run again: ";
     if (!run.WhyNotRepeatable().empty())
     {
         throw InputError(refusal + run.WhyNotRepeatable());
     }
-    const auto logged = RunLogged(*run.scenario);
+    const auto logged = study::RunLogged(*run.scenario);
     if (MakeSummary(logged.result).latency != run.summary.latency)
     {
         throw InputError(refusal +
                          "its scenario.json gives another result than its summary.json says");
     }
     const auto& requests = logged.result.requests;
-    const auto request = ChooseRequest(requests, which, "--ladder");
+    const auto request = study::ChooseRequest(requests, which, "--ladder");
     const auto ladder =
-        MakeLadder(request, requests, run.scenario->Nodes(), logged.messages, logged.syncs);
-    const Bar hops{"all hops", Milliseconds(request.end - request.start), {}, ladder.hops};
+        output::MakeLadder(request, requests, run.scenario->Nodes(), logged.messages, logged.syncs);
+    const report::Bar hops{"all hops", Milliseconds(request.end - request.start), {}, ladder.hops};
     return {"A request, message by message",
-            RequestName(request),
-            {DrawingPart(LadderSvg(ladder)), BarsPart({"ms", "", {{"", "", {hops}}}})}};
+            output::RequestName(request),
+            {report::DrawingPart(output::LadderSvg(ladder)),
+             report::BarsPart({"ms", "", {{"", "", {hops}}}})}};
 }
 
 /// The film, or a word on why there is none.
-ReportDetail
-FilmOrWord(const ReportedRun& run, const std::string& which)
+report::ReportDetail
+FilmOrWord(const report::ReportedRun& run, const std::string& which)
 {
     auto why = run.WhyNotRepeatable();
     if (why.empty())
     {
-        const auto chosen = which.empty() || run.requests.empty()
-                                ? std::nullopt
-                                : std::optional(ChooseRequest(run.requests, which, "--ladder"));
+        const auto chosen =
+            which.empty() || run.requests.empty()
+                ? std::nullopt
+                : std::optional(study::ChooseRequest(run.requests, which, "--ladder"));
         if (auto film = AnimationDetail(*run.scenario, run.summary, run.requests, chosen))
         {
             return *film;
@@ -75,18 +77,20 @@ FilmOrWord(const ReportedRun& run, const std::string& which)
     }
     return {"No film",
             why,
-            {ScreenOnly(
-                TextPart("Results do not hold messages. A film needs the same run once more."))}};
+            {report::ScreenOnly(report::TextPart(
+                "Results do not hold messages. A film needs the same run once more."))}};
 }
 
-Report
+report::Report
 ReportOfRuns(const ReportOptions& options)
 {
     constexpr std::size_t MOST_FILMS = 4;
-    std::vector<ReportedRun> runs;
-    std::transform(
-        options.results.begin(), options.results.end(), std::back_inserter(runs), ReadReportedRun);
-    runs = JoinReplications(runs);
+    std::vector<report::ReportedRun> runs;
+    std::transform(options.results.begin(),
+                   options.results.end(),
+                   std::back_inserter(runs),
+                   report::ReadReportedRun);
+    runs = report::JoinReplications(runs);
     for (auto& run : runs)
     {
         if (!options.ladder.empty())
@@ -98,7 +102,7 @@ ReportOfRuns(const ReportOptions& options)
             run.replays.push_back(FilmOrWord(run, options.ladder));
         }
     }
-    return RunsReport(runs, Ns3Simulator());
+    return report::RunsReport(runs, study::Ns3Simulator());
 }
 
 /// Whether a file is a sweep's database instead of a run's results.
@@ -111,7 +115,7 @@ IsSweep(const fs::path& result)
            begin == SQLITE;
 }
 
-Report
+report::Report
 ReportOf(const ReportOptions& options)
 {
     const auto& files = options.results;
@@ -132,8 +136,9 @@ ReportOf(const ReportOptions& options)
     {
         throw InputError("--ladder", Mismatch("results of runs", "a " + kind));
     }
-    return IsSweep(*other) ? SweepReport(ReadReportedSweep(*other), *other)
-                           : MeasuredReport(SimulateMeasured(*other, Ns3Simulator()));
+    return IsSweep(*other)
+               ? report::SweepReport(study::ReadReportedSweep(*other), *other)
+               : report::MeasuredReport(study::SimulateMeasured(*other, study::Ns3Simulator()));
 }
 
 void
@@ -142,7 +147,7 @@ WriteReport(const ReportOptions& options)
     TryPlace(options.file);
     const auto report = ReportOf(options);
     PrintThenWrite([&] { std::cout << report.headline.sentence << "\n"; },
-                   [&] { WriteFileAtomically(options.file, ReportHtml(report)); });
+                   [&] { WriteFileAtomically(options.file, report::ReportHtml(report)); });
     std::cout << "Report: " << options.file << "\n";
 }
 
@@ -166,10 +171,10 @@ AddReportCommand(CLI::App& app)
         ->add_option("--ladder",
                      options->ladder,
                      "of each run a request message by message: first, slowest, or a number [none]")
-        ->check(CheckRequest);
+        ->check(study::CheckRequest);
     command->footer("  etcdlab report results/baseline results/optimised --out report.html\n"
                     "  etcdlab report results/leader-or-proxy.db");
     command->callback([options] { WriteReport(*options); });
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::app

@@ -5,7 +5,7 @@
 
 #include <memory>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 namespace
@@ -32,4 +32,4 @@ AddReproduceCommand(CLI::App& app)
     command->callback([options] { Reproduce(options->directory); });
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::app

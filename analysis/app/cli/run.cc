@@ -14,7 +14,7 @@
 #include <iostream>
 #include <memory>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 namespace
@@ -72,7 +72,7 @@ PrintRunAnswer(const RunResult& result, const Summary& summary, bool json)
         PrintJson(SummaryJson(summary));
         return;
     }
-    auto text = RunText(summary, result.requests);
+    auto text = report::RunText(summary, result.requests);
     if (summary.kubernetes)
     {
         text += "\n" + ReleasesText(*summary.kubernetes);
@@ -160,4 +160,4 @@ AddRunCommand(CLI::App& app)
     command->callback([options] { Run(*options); });
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::app

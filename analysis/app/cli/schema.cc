@@ -8,7 +8,7 @@
 #include <iostream>
 #include <memory>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 void
@@ -42,4 +42,4 @@ AddSchemaCommand(CLI::App& app)
     });
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::app

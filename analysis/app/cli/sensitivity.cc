@@ -9,7 +9,7 @@
 #include <iostream>
 #include <memory>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 namespace
@@ -27,7 +27,7 @@ MeansByPoint(const FinishedSweep& finished, std::size_t metric)
     std::vector<Sum> sums(finished.sweep.plan.points.size());
     for (const auto& row : finished.rows)
     {
-        if (row.status == RunStatus::OK && row.metrics[metric].is_number())
+        if (row.status == study::RunStatus::OK && row.metrics[metric].is_number())
         {
             sums[row.key.point].sum += row.metrics[metric].get<double>();
             ++sums[row.key.point].count;
@@ -44,7 +44,7 @@ MeansByPoint(const FinishedSweep& finished, std::size_t metric)
 void
 Sensitivity(const SweepCommandOptions& options)
 {
-    auto sweep = ReadSweep(options.plan);
+    auto sweep = study::ReadSweep(options.plan);
     PrintWarnings({sweep.ScenarioOf({0, 0})});
     if (sweep.plan.saltelliSamples == 0)
     {
@@ -71,7 +71,7 @@ Sensitivity(const SweepCommandOptions& options)
         {
             continue;
         }
-        std::cout << Describe(EstimateSobolIndices(MeansByPoint(finished, i), dimensions),
+        std::cout << Describe(study::EstimateSobolIndices(MeansByPoint(finished, i), dimensions),
                               names,
                               finished.sweep.plan.metrics[i].name)
                   << "\n";
@@ -99,4 +99,4 @@ AddSensitivityCommand(CLI::App& app)
     command->callback([options] { Sensitivity(*options); });
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::app

@@ -12,20 +12,21 @@
 
 #include <iostream>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 namespace
 {
 
 bool
-HasRunsLeft(const SweepCommandOptions& options, const Sweep& sweep, Shard shard)
+HasRunsLeft(const SweepCommandOptions& options, const study::Sweep& sweep, study::Shard shard)
 {
     const auto file = FileOf(options, shard);
     // This throws if a task is writing to the file. The task looks at the file's model.
-    const auto rows = std::filesystem::exists(file)
-                          ? SweepStore(file, sweep.plan, sweep.scenario, {.anyBuild = true}).Rows()
-                          : std::vector<RunRow>();
+    const auto rows =
+        std::filesystem::exists(file)
+            ? study::SweepStore(file, sweep.plan, sweep.scenario, {.anyBuild = true}).Rows()
+            : std::vector<study::RunRow>();
     return HasRunsLeft(sweep.plan, rows, shard, options.retryFailed);
 }
 
@@ -55,9 +56,9 @@ Submit(const std::filesystem::path& script)
 } // namespace
 
 void
-SubmitSweep(const SweepCommandOptions& options, const Sweep& sweep)
+SubmitSweep(const SweepCommandOptions& options, const study::Sweep& sweep)
 {
-    SlurmArray array;
+    study::SlurmArray array;
     array.name = std::filesystem::path(options.plan).stem().string();
     array.program = OwnProgram().string();
     array.plan = options.plan;
@@ -65,7 +66,7 @@ SubmitSweep(const SweepCommandOptions& options, const Sweep& sweep)
     array.jobs = options.jobs;
     array.retryFailed = options.retryFailed;
     const auto script = std::filesystem::path("results") / (array.name + ".slurm.sh");
-    array.logs = "results/" + SbatchPatternText(array.name) + ".%a-of-" +
+    array.logs = "results/" + output::SbatchPatternText(array.name) + ".%a-of-" +
                  std::to_string(array.count) + ".log";
     for (std::uint64_t number = 0; number < array.count; ++number)
     {
@@ -83,7 +84,7 @@ SubmitSweep(const SweepCommandOptions& options, const Sweep& sweep)
         return;
     }
     std::filesystem::create_directories(script.parent_path());
-    WriteFileAtomically(script, SlurmScript(array));
+    WriteFileAtomically(script, study::SlurmScript(array));
     const auto job = Submit(script);
     std::cout << "job " << job << ": " << array.shards.size() << " of " << array.count
               << " shards have runs left\nwhen it has ended, the same command submits what is "
@@ -91,4 +92,4 @@ SubmitSweep(const SweepCommandOptions& options, const Sweep& sweep)
               << merge;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::app

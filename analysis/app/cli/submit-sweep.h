@@ -4,7 +4,7 @@
 
 #include "analysis/app/cli/sweep-options.h"
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 /**
@@ -14,6 +14,6 @@ namespace etcdlab
  *
  * @throws RunError if there is no sbatch, or if it fails
  */
-void SubmitSweep(const SweepCommandOptions& options, const Sweep& sweep);
+void SubmitSweep(const SweepCommandOptions& options, const study::Sweep& sweep);
 
-} // namespace etcdlab
+} // namespace etcdlab::app

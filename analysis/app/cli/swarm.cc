@@ -1,19 +1,20 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab swarm: simulates random worlds with many faults, and judges them.
+#include "analysis/study/swarm/swarm.h"
+
 #include "analysis/app/cli/commands.h"
 #include "analysis/run/run-scenario.h"
 #include "analysis/study/simulator/ns3-simulator.h"
-#include "analysis/study/swarm/swarm.h"
 
 #include <memory>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 void
 AddSwarmCommand(CLI::App& app)
 {
-    auto options = std::make_shared<SwarmOptions>();
+    auto options = std::make_shared<study::SwarmOptions>();
     auto* command = app.add_subcommand(
         "swarm", "Simulate random worlds in which much goes wrong, and judge them");
     command
@@ -22,7 +23,7 @@ AddSwarmCommand(CLI::App& app)
         ->check([](const std::string& text) -> std::string {
             try
             {
-                ParseSeeds(text);
+                study::ParseSeeds(text);
                 return "";
             }
             catch (const std::invalid_argument& error)
@@ -52,8 +53,8 @@ AddSwarmCommand(CLI::App& app)
         "  etcdlab swarm --seeds 17        repeat one world");
     command->callback([options] {
         PrepareRuns();
-        Swarm(*options, Ns3Simulator());
+        study::Swarm(*options, study::Ns3Simulator());
     });
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::app

@@ -15,19 +15,20 @@
 #include <cstdlib>
 #include <iostream>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
-Shard
+study::Shard
 ShardOf(const SweepCommandOptions& options)
 {
-    return options.shard.empty()
-               ? Shard{}
-               : ParseShard(options.shard, [](const char* name) { return std::getenv(name); });
+    return options.shard.empty() ? study::Shard{}
+                                 : study::ParseShard(options.shard, [](const char* name) {
+                                       return std::getenv(name);
+                                   });
 }
 
 std::filesystem::path
-FileOf(const SweepCommandOptions& options, Shard shard)
+FileOf(const SweepCommandOptions& options, study::Shard shard)
 {
     if (!options.out.empty())
     {
@@ -46,22 +47,22 @@ namespace
 
 /// The number of runs that are left, as far as the schedule knows.
 std::uint64_t
-Left(const SweepSchedule& schedule)
+Left(const study::SweepSchedule& schedule)
 {
     return schedule.Known() - schedule.Ended();
 }
 
 /// Time a run once more: without packets, or with them.
 void
-TimeOtherTransport(Sweep sweep, RunKey run, SweepEstimate& estimate)
+TimeOtherTransport(study::Sweep sweep, study::RunKey run, study::SweepEstimate& estimate)
 {
     const std::string other = sweep.ScenarioOf(run).transport == "message" ? "tcp" : "message";
     sweep.plan.points[run.point].settings.push_back("transport=" + other);
     sweep.lastRead.reset();
     constexpr std::uint64_t LONGEST = 20; // seconds; nobody has asked for this run
     sweep.plan.timeLimit = std::min(sweep.plan.timeLimit, LONGEST);
-    if (const auto row = RunOnce(sweep, run, SimulationOfRuns(Ns3Simulator()));
-        row.status == RunStatus::OK)
+    if (const auto row = study::RunOnce(sweep, run, study::SimulationOfRuns(study::Ns3Simulator()));
+        row.status == study::RunStatus::OK)
     {
         estimate.otherTransport = other;
         estimate.otherSecondsEach = row.wall;
@@ -71,22 +72,24 @@ TimeOtherTransport(Sweep sweep, RunKey run, SweepEstimate& estimate)
 /// Before runs are added to another build's file, some of its runs are repeated.
 void
 CheckModel(const std::filesystem::path& file,
-           const Sweep& sweep,
-           const SweepOptions& how,
-           const RegrowOptions& regrow)
+           const study::Sweep& sweep,
+           const study::SweepOptions& how,
+           const study::RegrowOptions& regrow)
 {
-    if (const Database database(file, Database::Mode::READ);
-        !HasRuns(database, file) || BuildOf(database) == ThisBuild())
+    if (const study::Database database(file, study::Database::Mode::READ);
+        !study::HasRuns(database, file) || study::BuildOf(database) == study::ThisBuild())
     {
         return;
     }
     const auto rows =
-        SweepStore(file, sweep.plan, sweep.scenario, {.regrow = regrow, .onCopy = true}).Rows();
-    if (HasRunsLeft(sweep.plan, rows, how.shard, how.retryFailed))
+        study::SweepStore(file, sweep.plan, sweep.scenario, {.regrow = regrow, .onCopy = true})
+            .Rows();
+    if (study::HasRunsLeft(sweep.plan, rows, how.shard, how.retryFailed))
     {
-        const auto repeated = ConfirmModel(file, sweep, rows, how);
-        std::cerr << "etcdlab: " << file.string() << " is of etcdlab " << BuildOf(OpenSweep(file))
-                  << ". " << repeated << " of its runs were repeated, and came out the same.\n";
+        const auto repeated = study::ConfirmModel(file, sweep, rows, how);
+        std::cerr << "etcdlab: " << file.string() << " is of etcdlab "
+                  << study::BuildOf(study::OpenSweep(file)) << ". " << repeated
+                  << " of its runs were repeated, and came out the same.\n";
     }
 }
 
@@ -95,7 +98,7 @@ CheckModel(const std::filesystem::path& file,
 void
 AddSweepOptions(CLI::App& command, SweepCommandOptions& options)
 {
-    options.jobs = DefaultJobs();
+    options.jobs = study::DefaultJobs();
     command.add_option("plan", options.plan, "plan file (JSON), or a shipped one's name")
         ->required();
     command.add_option(
@@ -111,7 +114,7 @@ AddSweepOptions(CLI::App& command, SweepCommandOptions& options)
         ->check([](const std::string& text) -> std::string {
             try
             {
-                ParseShard(text, [](const char* name) { return std::getenv(name); });
+                study::ParseShard(text, [](const char* name) { return std::getenv(name); });
                 return "";
             }
             catch (const std::invalid_argument& error)
@@ -129,11 +132,11 @@ AddSweepOptions(CLI::App& command, SweepCommandOptions& options)
 }
 
 FinishedSweep
-ExecuteSweep(const SweepCommandOptions& options, Sweep sweep)
+ExecuteSweep(const SweepCommandOptions& options, study::Sweep sweep)
 {
     FinishedSweep finished{std::move(sweep), {}, FileOf(options, ShardOf(options)).string(), {}};
-    SweepOptions how;
-    how.simulate = SimulationOfRuns(Ns3Simulator());
+    study::SweepOptions how;
+    how.simulate = study::SimulationOfRuns(study::Ns3Simulator());
     how.jobs = options.jobs;
     how.shard = ShardOf(options);
     how.retryFailed = options.retryFailed;
@@ -145,51 +148,51 @@ ExecuteSweep(const SweepCommandOptions& options, Sweep sweep)
         how.checked = true;
     }
     PrepareRuns();
-    const RegrowOptions regrow{.setAside = options.setAside};
+    const study::RegrowOptions regrow{.setAside = options.setAside};
     if (std::filesystem::is_regular_file(finished.file))
     {
         CheckModel(finished.file, finished.sweep, how, regrow);
     }
-    SweepStore store(finished.file,
-                     finished.sweep.plan,
-                     finished.sweep.scenario,
-                     {.regrow = regrow, .anyBuild = true});
-    finished.counts = RunSweep(finished.sweep, how, store);
+    study::SweepStore store(finished.file,
+                            finished.sweep.plan,
+                            finished.sweep.scenario,
+                            {.regrow = regrow, .anyBuild = true});
+    finished.counts = study::RunSweep(finished.sweep, how, store);
     finished.rows = store.Rows();
     return finished;
 }
 
 void
-PrintDryRun(const SweepCommandOptions& options, const Sweep& sweep)
+PrintDryRun(const SweepCommandOptions& options, const study::Sweep& sweep)
 {
     auto latest = sweep.plan; // without the stopping rule: the most runs
     latest.until.reset();
-    SweepSchedule least(sweep.plan, ShardOf(options));
-    SweepSchedule most(latest, ShardOf(options));
+    study::SweepSchedule least(sweep.plan, ShardOf(options));
+    study::SweepSchedule most(latest, ShardOf(options));
     const auto file = FileOf(options, ShardOf(options));
     if (std::filesystem::exists(file))
     {
-        const StoreOptions look{.regrow = {.setAside = options.setAside}, .onCopy = true};
-        for (const auto& row : SweepStore(file, sweep.plan, sweep.scenario, look).Rows())
+        const study::StoreOptions look{.regrow = {.setAside = options.setAside}, .onCopy = true};
+        for (const auto& row : study::SweepStore(file, sweep.plan, sweep.scenario, look).Rows())
         {
-            if (IsComplete(row, options.retryFailed))
+            if (study::IsComplete(row, options.retryFailed))
             {
-                RecordRow(sweep.plan, row, least);
+                study::RecordRow(sweep.plan, row, least);
                 most.Record(row.key, {});
             }
         }
     }
     sweep.CheckPoints();
-    SweepEstimate estimate;
+    study::SweepEstimate estimate;
     for (std::size_t point = 0; point < sweep.plan.points.size(); ++point)
     {
         estimate.points += ShardOf(options).Has(point) ? 1 : 0;
     }
     // Time a point in the middle, because the first and the last are often extreme.
     PrepareRuns();
-    const RunKey timed{sweep.plan.points.size() / 2, 0};
-    const auto row = RunOnce(sweep, timed, SimulationOfRuns(Ns3Simulator()));
-    if (row.status != RunStatus::OK)
+    const study::RunKey timed{sweep.plan.points.size() / 2, 0};
+    const auto row = study::RunOnce(sweep, timed, study::SimulationOfRuns(study::Ns3Simulator()));
+    if (row.status != study::RunStatus::OK)
     {
         throw RunError("the run that was timed is no good: " + NameOf(row.status) + ": " +
                        row.message + "\nto repeat it: " + row.command);
@@ -224,4 +227,4 @@ ComplainOfFailures(const FinishedSweep& finished)
     }
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::app

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 struct SweepCommandOptions
@@ -26,28 +26,28 @@ struct SweepCommandOptions
 };
 
 /// The part of the sweep that the options select.
-Shard ShardOf(const SweepCommandOptions& options);
+study::Shard ShardOf(const SweepCommandOptions& options);
 
 /// The file for the results.
-std::filesystem::path FileOf(const SweepCommandOptions& options, Shard shard);
+std::filesystem::path FileOf(const SweepCommandOptions& options, study::Shard shard);
 
 void AddSweepOptions(CLI::App& command, SweepCommandOptions& options);
 
 struct FinishedSweep
 {
-    Sweep sweep;
-    SweepCounts counts;
+    study::Sweep sweep;
+    study::SweepCounts counts;
     std::string file;
-    std::vector<RunRow> rows;
+    std::vector<study::RunRow> rows;
 };
 
 /// Run the sweep, or what is left of it. @throws as RunSweep
-FinishedSweep ExecuteSweep(const SweepCommandOptions& options, Sweep sweep);
+FinishedSweep ExecuteSweep(const SweepCommandOptions& options, study::Sweep sweep);
 
 /// Print an estimate of time and space. @throws RunError if the run that is timed fails
-void PrintDryRun(const SweepCommandOptions& options, const Sweep& sweep);
+void PrintDryRun(const SweepCommandOptions& options, const study::Sweep& sweep);
 
 /// @throws Violation or RunError if not all runs are ok
 void ComplainOfFailures(const FinishedSweep& finished);
 
-} // namespace etcdlab
+} // namespace etcdlab::app

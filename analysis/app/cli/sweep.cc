@@ -16,7 +16,7 @@
 #include <iostream>
 #include <memory>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 namespace
@@ -25,7 +25,7 @@ namespace
 void
 RunSweepCommand(const SweepCommandOptions& options)
 {
-    auto sweep = ReadSweep(options.plan);
+    auto sweep = study::ReadSweep(options.plan);
     PrintWarnings({sweep.ScenarioOf({0, 0})});
     if (options.dryRun)
     {
@@ -41,12 +41,12 @@ RunSweepCommand(const SweepCommandOptions& options)
     }
     const auto finished = ExecuteSweep(options, std::move(sweep));
     const auto& plan = finished.sweep.plan;
-    std::cout << SweepHeadline(ReadReportedSweep(finished.file)).Text() << "\n";
+    std::cout << study::SweepHeadline(study::ReadReportedSweep(finished.file)).Text() << "\n";
     if (!plan.description.empty())
     {
         std::cout << plan.description << "\n\n";
     }
-    std::cout << DescribeSweep(plan, finished.rows) << "\n"
+    std::cout << study::DescribeSweep(plan, finished.rows) << "\n"
               << finished.counts.ended << " runs, " << finished.counts.earlier
               << " of them from before; +- is the half "
               << "width of the 95 % interval\nResults: " << finished.file << ", table runs\n";
@@ -56,11 +56,11 @@ RunSweepCommand(const SweepCommandOptions& options)
     }
 }
 
-SweepOptions
+study::SweepOptions
 OnAllCores()
 {
     PrepareRuns();
-    return {.jobs = DefaultJobs(), .simulate = SimulationOfRuns(Ns3Simulator())};
+    return {.jobs = study::DefaultJobs(), .simulate = study::SimulationOfRuns(study::Ns3Simulator())};
 }
 
 struct VerifyOptions
@@ -80,7 +80,7 @@ void
 Merge(const MergeOptions& options)
 {
     const auto added =
-        MergeSweeps(options.out, {options.parts.begin(), options.parts.end()}, OnAllCores());
+        study::MergeSweeps(options.out, {options.parts.begin(), options.parts.end()}, OnAllCores());
     std::cout << added << " rows added to " << options.out << "\n";
 }
 
@@ -140,8 +140,8 @@ AddVerifyCommand(CLI::App& app)
                     "  etcdlab sweep leader-or-proxy\n"
                     "  etcdlab verify results/leader-or-proxy.db leader-or-proxy --runs 5");
     command->callback([options] {
-        std::cout << VerifySweep(options->file, options->plan, options->runs, OnAllCores()) << "\n";
+        std::cout << study::VerifySweep(options->file, options->plan, options->runs, OnAllCores()) << "\n";
     });
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::app

@@ -9,7 +9,7 @@
 #include <iostream>
 #include <memory>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 namespace
@@ -49,8 +49,8 @@ AddTrustCommand(CLI::App& app)
     command->callback([options] {
         TryPlace(options->output);
         const auto page = options->measure.empty()
-                              ? ObservedTrustPage({options->trials, Ns3Simulator()})
-                              : MeasureShippedAgain(options->measure);
+                              ? study::ObservedTrustPage({options->trials, study::Ns3Simulator()})
+                              : real::MeasureShippedAgain(options->measure);
         if (options->output.empty())
         {
             std::cout << page;
@@ -68,4 +68,4 @@ AddTrustCommand(CLI::App& app)
     });
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::app

@@ -10,7 +10,7 @@
 #include <cstdint>
 #include <string_view>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 namespace
@@ -98,4 +98,4 @@ EnginePart(const std::string& name)
                         200, "application/wasm", FromBase64(TextOf(page, "engine-wasm")), "gzip"};
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::app

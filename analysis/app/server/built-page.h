@@ -7,7 +7,7 @@
 
 #include <string>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 /// Whether there is that page.
@@ -23,4 +23,4 @@ std::string BuiltPage(const Scenario& start,
 /// The status is 404 if there is no such part, or no such page.
 PageAnswer EnginePart(const std::string& name);
 
-} // namespace etcdlab
+} // namespace etcdlab::app

@@ -13,7 +13,7 @@
 #include <algorithm>
 #include <cmath>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 namespace
@@ -163,10 +163,10 @@ ChangeAnswer(const nlohmann::json& question, PageWatch&)
 {
     auto scenario = ScenarioOf(question); // first, because it refuses a text that names files
     return {{"scenario",
-             ChangedScenario(LoadLayers(FieldOf(question, "scenario", "{}"), "scenario"),
-                             std::move(scenario),
-                             FieldOf(question, "changes", nlohmann::json()),
-                             NamingFiles::REFUSED)}};
+             study::ChangedScenario(LoadLayers(FieldOf(question, "scenario", "{}"), "scenario"),
+                                    std::move(scenario),
+                                    FieldOf(question, "changes", nlohmann::json()),
+                                    study::NamingFiles::REFUSED)}};
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::app

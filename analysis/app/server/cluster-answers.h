@@ -6,7 +6,7 @@
 
 #include <nlohmann/json.hpp>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 class PageWatch;
@@ -21,4 +21,4 @@ nlohmann::ordered_json ClusterAnswer(const nlohmann::json& question, PageWatch&)
 /// `scenario` after `changes` (analysis/study/change/README.md), as `scenario`. @throws InputError
 nlohmann::ordered_json ChangeAnswer(const nlohmann::json& question, PageWatch&);
 
-} // namespace etcdlab
+} // namespace etcdlab::app

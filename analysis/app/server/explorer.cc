@@ -23,7 +23,7 @@
 #include <stdexcept>
 #include <utility>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 namespace
@@ -37,7 +37,7 @@ ExplainAnswer(const nlohmann::json& question, PageWatch&)
     const auto scenario = ScenarioOf(question);
     ScenarioFormOptions form;
     form.leader = scenario.leader.empty() ? scenario.topology.members.front() : scenario.leader;
-    return {{"map", MapJson(scenario, scenario.leader)},
+    return {{"map", output::MapJson(scenario, scenario.leader)},
             {"forms", ExplainJson(scenario, form)},
             {"settings", OrderedJson::parse(EffectiveScenario(scenario))},
             {"warnings", ScenarioWarnings(scenario)}};
@@ -105,22 +105,23 @@ std::string
 Explorer::Page() const
 {
     auto labs = OrderedJson::array();
-    for (const auto& lab : ReadLabs({}))
+    for (const auto& lab : study::ReadLabs({}))
     {
         labs.push_back({{"name", lab.name}, {"title", lab.title}, {"minutes", lab.minutes}});
     }
-    OrderedJson given = {
-        {"first", ShortScenario(FirstScenario({}))}, {"labs", labs}, {"topics", ReadTopics()}};
+    OrderedJson given = {{"first", ShortScenario(FirstScenario({}))},
+                         {"labs", labs},
+                         {"topics", study::ReadTopics()}};
     for (const std::string name : {"regions", "three-regions"})
     {
         given["tables"][name] = ReadFile(ShippedDirectory() / "plans" / (name + ".csv"));
     }
-    return PageFrame("etcdlab: a cluster to break",
-                     ExploreStyle(),
-                     std::string(ExploreMarkup()) + m_start +
-                         "<script type=\"application/json\" id=\"given\">" + JsonInPage(given) +
-                         "</script>\n",
-                     {ExploreScript()});
+    return output::PageFrame("etcdlab: a cluster to break",
+                             output::ExploreStyle(),
+                             std::string(output::ExploreMarkup()) + m_start +
+                                 "<script type=\"application/json\" id=\"given\">" +
+                                 output::JsonInPage(given) + "</script>\n",
+                             {output::ExploreScript()});
 }
 
 PageAnswer
@@ -148,4 +149,4 @@ Explorer::Answer(const PageRequest& request, const SendPartial& tell) const
                 : PageAnswer{status, "application/json", AnswerText(answer)};
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::app

@@ -7,7 +7,7 @@
 
 #include <string>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 /**
@@ -55,4 +55,4 @@ class Explorer
     std::string m_start; //!< see StartElement
 };
 
-} // namespace etcdlab
+} // namespace etcdlab::app

@@ -12,7 +12,7 @@
 #include <optional>
 #include <unordered_map>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 namespace
@@ -66,7 +66,7 @@ DumpKindOf(const raft::Message& message)
 class PageMessages
 {
   public:
-    PageMessages(JsonWriter& out, const LoggedRun& run)
+    PageMessages(JsonWriter& out, const study::LoggedRun& run)
         : m_out(out),
           m_course(run.course)
     {
@@ -258,7 +258,7 @@ WriteMemberChanges(JsonWriter& out, const RunCourse& course)
 }
 
 void
-WriteRequestFates(JsonWriter& out, const LoggedRun& run)
+WriteRequestFates(JsonWriter& out, const study::LoggedRun& run)
 {
     out.Open('[');
     for (const auto& fate : run.requests)
@@ -278,7 +278,7 @@ WriteRequestFates(JsonWriter& out, const LoggedRun& run)
 }
 
 void
-WriteWalFsyncs(JsonWriter& out, const LoggedRun& run)
+WriteWalFsyncs(JsonWriter& out, const study::LoggedRun& run)
 {
     out.Open('[');
     for (const auto& sync : run.syncs)
@@ -322,7 +322,7 @@ WriteLoggedFaults(JsonWriter& out, const RunCourse& course)
 } // namespace
 
 void
-WriteHistoryMessages(JsonWriter& out, const LoggedRun& run)
+WriteHistoryMessages(JsonWriter& out, const study::LoggedRun& run)
 {
     std::vector<const LadderMessage*> all;
     for (const auto* messages : {&run.messages, &run.missing})
@@ -355,7 +355,7 @@ IsShownAsWrite(const RequestRecord& request)
 }
 
 nlohmann::ordered_json
-HistoryJson(const LoggedRun& run)
+HistoryJson(const study::LoggedRun& run)
 {
     const auto& course = run.course;
     JsonWriter out;
@@ -370,4 +370,4 @@ HistoryJson(const LoggedRun& run)
     return out.Close('}').Written();
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::app

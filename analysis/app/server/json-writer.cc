@@ -3,7 +3,7 @@
 
 #include <cstdlib>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 void
@@ -147,4 +147,4 @@ AnswerText(const nlohmann::ordered_json& json)
     return text;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::app

@@ -11,7 +11,7 @@
 #include <string_view>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 /// Sets the commas itself. The caller closes what it opens.
@@ -46,4 +46,4 @@ class JsonWriter
 /// JSON in one line. Objects outside of arrays may have values from JsonWriter::Written.
 std::string AnswerText(const nlohmann::ordered_json& json);
 
-} // namespace etcdlab
+} // namespace etcdlab::app

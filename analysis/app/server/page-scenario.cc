@@ -14,7 +14,7 @@
 #include <string_view>
 #include <utility>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 namespace
@@ -116,7 +116,7 @@ StartElement(const Scenario& start,
     {
         json["engine"] = true;
     }
-    return std::string(START_OPENS) + JsonInPage(json) + std::string(START_CLOSES) + "\n";
+    return std::string(START_OPENS) + output::JsonInPage(json) + std::string(START_CLOSES) + "\n";
 }
 
 std::string
@@ -132,4 +132,4 @@ WithStart(std::string page, const std::string& element)
     return page.replace(begin, length, element);
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::app

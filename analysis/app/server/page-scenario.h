@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 /// What the page begins with if nothing else was asked for: the thesis' topology, with one write a
@@ -47,4 +47,4 @@ std::string StartElement(const Scenario& start,
 /// The same page with another such element. @throws std::invalid_argument if it has none
 std::string WithStart(std::string page, const std::string& element);
 
-} // namespace etcdlab
+} // namespace etcdlab::app

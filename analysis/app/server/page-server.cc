@@ -25,7 +25,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 namespace
@@ -390,4 +390,4 @@ PageServer::Serve(const Answerer& answer)
     }
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::app

@@ -9,7 +9,7 @@
 #include <memory>
 #include <string>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 /**
@@ -48,4 +48,4 @@ class PageServer
     std::string m_token;
 };
 
-} // namespace etcdlab
+} // namespace etcdlab::app

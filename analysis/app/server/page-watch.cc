@@ -8,7 +8,7 @@
 #include <new>
 #include <utility>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 namespace
@@ -123,4 +123,4 @@ PageWatch::Show(const RunSoFar& run, const Figures& figures)
     }
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::app

@@ -11,7 +11,7 @@
 #include <memory>
 #include <stdexcept>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 /// A question that takes too much. The message says how far it came, and what to do.
@@ -60,4 +60,4 @@ std::string ProgressSummary(const RunSoFar& run);
 /// What to say of a question for which memory does not suffice.
 LimitExceeded TooLarge();
 
-} // namespace etcdlab
+} // namespace etcdlab::app

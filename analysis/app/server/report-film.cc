@@ -15,7 +15,7 @@
 #include <tuple>
 #include <utility>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 namespace
@@ -26,7 +26,7 @@ constexpr std::size_t MOST_FILM_BYTES = 140'000;
 
 /// Makes `time` the whole run. Of the states before it, each member keeps its last one.
 void
-CutRunTo(LoggedRun& run, Window time)
+CutRunTo(study::LoggedRun& run, Window time)
 {
     const auto outside = [&](Duration from, Duration to) {
         return from > time.end || to < time.start;
@@ -87,7 +87,7 @@ ThinAnimationStates(std::vector<LoggedState>& states, raft::Index entry)
 /// Leaves out the messages that only serve other requests. Of those that spread the request's
 /// entry, the first of each kind stays on each way.
 void
-ThinAnimationMessages(nlohmann::ordered_json::array_t& messages, const RequestFate& request)
+ThinAnimationMessages(nlohmann::ordered_json::array_t& messages, const study::RequestFate& request)
 {
     const std::set<std::string> calls = {"write", "read", "answer", "error", "pass"};
     const std::set<std::string> entries = {"copy", "has", "lacks", "safe"};
@@ -109,7 +109,7 @@ ThinAnimationMessages(nlohmann::ordered_json::array_t& messages, const RequestFa
 }
 
 nlohmann::ordered_json
-AnimationHistory(const LoggedRun& run, const RequestFate& request, bool alone)
+AnimationHistory(const study::LoggedRun& run, const study::RequestFate& request, bool alone)
 {
     using List = nlohmann::ordered_json::array_t;
     auto history = std::move(
@@ -129,7 +129,7 @@ AnimationHistory(const LoggedRun& run, const RequestFate& request, bool alone)
     {
         if (each["end"] > until)
         {
-            each.update({{"end", until}, {"outcome", OUTCOME_WAITS}});
+            each.update({{"end", until}, {"outcome", study::OUTCOME_WAITS}});
         }
     }
     return {{"thinned", thinned}, {"history", std::move(history)}};
@@ -143,7 +143,7 @@ AnimationHistory(const LoggedRun& run, const RequestFate& request, bool alone)
  * @param alone whether to leave the other requests out in any case
  */
 nlohmann::ordered_json
-CutAnimation(LoggedRun run, Window time, const RequestFate& request, bool alone)
+CutAnimation(study::LoggedRun run, Window time, const study::RequestFate& request, bool alone)
 {
     while (true)
     {
@@ -246,7 +246,7 @@ ElectionOrOrdinary(const MemberConfig& member,
     return RequestSubject(OrdinaryToAnimate(requests));
 }
 
-LoggedRun
+study::LoggedRun
 RunLoggedUntil(const Scenario& scenario, const std::optional<LogLimit>& limit, Duration stop)
 {
     struct Stopped : std::exception
@@ -269,11 +269,11 @@ RunLoggedUntil(const Scenario& scenario, const std::optional<LogLimit>& limit, D
     };
     try
     {
-        return ReadRunLog(log, RunScenario(scenario, {.log = &log, .look = look}));
+        return study::ReadRunLog(log, RunScenario(scenario, {.log = &log, .look = look}));
     }
     catch (const Stopped&)
     {
-        return ReadRunLog(log, std::move(result));
+        return study::ReadRunLog(log, std::move(result));
     }
 }
 
@@ -301,7 +301,7 @@ AnimationKeysBefore(const std::vector<RequestRecord>& requests, Duration stop)
 }
 
 /// @param request the subject's, as the log has it
-ReportDetail
+report::ReportDetail
 AnimationHeading(const AnimationSubject& subject, const RequestRecord& request)
 {
     if (const auto& won = subject.election)
@@ -316,7 +316,7 @@ AnimationHeading(const AnimationSubject& subject, const RequestRecord& request)
             {}};
 }
 
-std::optional<ReportDetail>
+std::optional<report::ReportDetail>
 AnimationOfSubject(const Scenario& scenario,
                    const std::vector<RequestRecord>& requests,
                    const AnimationSubject& subject)
@@ -339,21 +339,21 @@ AnimationOfSubject(const Scenario& scenario,
     const auto found = std::find_if(run.requests.begin(), run.requests.end(), [&](auto& each) {
         return subject.request && AnimationKeyOf(each.record) == AnimationKeyOf(*subject.request);
     });
-    const auto request = found == run.requests.end() ? RequestFate{} : *found;
-    ReportPart film = {{"kind", "film"},
-                       {"of", subject.election ? "election" : "request"},
-                       {"request", request.record.number},
-                       {"zero", Milliseconds(subject.time.start)},
-                       {"cluster", ClusterForPage(scenario)}};
+    const auto request = found == run.requests.end() ? study::RequestFate{} : *found;
+    report::ReportPart film = {{"kind", "film"},
+                               {"of", subject.election ? "election" : "request"},
+                               {"request", request.record.number},
+                               {"zero", Milliseconds(subject.time.start)},
+                               {"cluster", ClusterForPage(scenario)}};
     film.update(CutAnimation(std::move(run), time, request, !subject.election));
     auto detail = AnimationHeading(subject, request.record);
-    detail.parts.push_back(ScreenOnly(std::move(film)));
+    detail.parts.push_back(report::ScreenOnly(std::move(film)));
     return detail;
 }
 
 } // namespace
 
-std::optional<ReportDetail>
+std::optional<report::ReportDetail>
 AnimationDetail(const Scenario& scenario,
                 const Summary& saved,
                 const std::vector<RequestRecord>& requests,
@@ -369,7 +369,7 @@ AnimationDetail(const Scenario& scenario,
                 return std::nullopt;
             }
             return whole.requests.empty()
-                       ? ReportDetail{}
+                       ? report::ReportDetail{}
                        : AnimationDetail(scenario, saved, whole.requests, chosen);
         }
         const auto outcomes = saved.facts.outcomes.value_or(Outcomes{});
@@ -384,4 +384,4 @@ AnimationDetail(const Scenario& scenario,
     }
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::app

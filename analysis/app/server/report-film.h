@@ -8,7 +8,7 @@
 #include <optional>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 /**
@@ -18,9 +18,9 @@ namespace etcdlab
  *
  * @param requests those of requests.csv. Without them the whole run is simulated first
  */
-std::optional<ReportDetail> AnimationDetail(const Scenario& scenario,
-                                            const Summary& saved,
-                                            const std::vector<RequestRecord>& requests,
-                                            const std::optional<RequestRecord>& chosen);
+std::optional<report::ReportDetail> AnimationDetail(const Scenario& scenario,
+                                                    const Summary& saved,
+                                                    const std::vector<RequestRecord>& requests,
+                                                    const std::optional<RequestRecord>& chosen);
 
-} // namespace etcdlab
+} // namespace etcdlab::app

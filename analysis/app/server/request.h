@@ -9,7 +9,7 @@
 #include <functional>
 #include <string>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 struct PageRequest
@@ -53,4 +53,4 @@ FieldOf(const nlohmann::json& question, const std::string& key, const Value& abs
     }
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::app

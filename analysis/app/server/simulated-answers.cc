@@ -22,7 +22,7 @@
 #include <bit>
 #include <cmath>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 namespace
@@ -34,7 +34,7 @@ OrderedJson
 FiguresOf(const RunResult& result)
 {
     const auto summary = MakeSummary(result);
-    return {{"text", RunText(summary, result.requests)}, {"summary", SummaryJson(summary)}};
+    return {{"text", report::RunText(summary, result.requests)}, {"summary", SummaryJson(summary)}};
 }
 
 OrderedJson
@@ -59,7 +59,7 @@ WindowFrom(const nlohmann::json& question)
     return Duration(std::llround(std::clamp(from.get<double>() * 1e6, 0.0, LONGEST_FAULT)));
 }
 
-Simulator
+study::Simulator
 RunsFor(PageWatch& watch)
 {
     return {.run = [&watch](const Scenario& scenario) {
@@ -67,24 +67,25 @@ RunsFor(PageWatch& watch)
     }};
 }
 
-AdviceInput
+study::AdviceInput
 AskedAdvice(const nlohmann::json& question)
 {
-    AdviceInput input{.label = "table",
-                      .content = FieldOf(question, "table", ""),
-                      .apiServers = FieldOf(question, "api_servers", std::vector<std::string>{}),
-                      .settings = FieldOf(question, "settings", std::vector<std::string>{})};
-    if (!IsRttTable(input.content))
+    study::AdviceInput input{.label = "table",
+                             .content = FieldOf(question, "table", ""),
+                             .apiServers =
+                                 FieldOf(question, "api_servers", std::vector<std::string>{}),
+                             .settings = FieldOf(question, "settings", std::vector<std::string>{})};
+    if (!study::IsRttTable(input.content))
     {
         throw InputError("table: expected round-trip times between sites, found JSON");
     }
     RefuseFilesIn(input.settings);
     const auto members = FieldOf(question, "members", nlohmann::json(input.placement.members));
     if (!members.is_number_integer() || members.get<double>() < 1 ||
-        members.get<double>() > MOST_MEMBERS)
+        members.get<double>() > study::MOST_MEMBERS)
     {
-        throw InputError("members: expected 1 to " + std::to_string(MOST_MEMBERS) + ", found " +
-                         Found(members));
+        throw InputError("members: expected 1 to " + std::to_string(study::MOST_MEMBERS) +
+                         ", found " + Found(members));
     }
     const auto price = FieldOf(question, "price_per_gb", nlohmann::json(0));
     if (!price.is_number() || price.get<double>() < 0)
@@ -99,11 +100,11 @@ AskedAdvice(const nlohmann::json& question)
 }
 
 /// The trials of a part of a choice, in this process. @throws what `watch.look` throws
-Choice
-SimulatedChoice(Choice choice,
-                AdviceStep::Part part,
+study::Choice
+SimulatedChoice(study::Choice choice,
+                study::AdviceStep::Part part,
                 const Scenario& scenario,
-                const AdviceQuestion& question,
+                const study::AdviceQuestion& question,
                 const RunWatch& watch)
 {
     std::exception_ptr stopped; // by the watch: that is no failure of the choice
@@ -118,17 +119,17 @@ SimulatedChoice(Choice choice,
             throw;
         }
     };
-    const Simulator simulator{
+    const study::Simulator simulator{
         .run = [&](const Scenario& each) { return RunScenario(each, {.look = look}); }};
-    for (const auto& trial : BeginTrials(choice, part, scenario, question))
+    for (const auto& trial : study::BeginTrials(choice, part, scenario, question))
     {
-        const auto run = RunInline(
-            [&] { return MetricsOfTrial(scenario, trial, question.operation, simulator); });
+        const auto run = study::RunInline(
+            [&] { return study::MetricsOfTrial(scenario, trial, question.operation, simulator); });
         if (stopped)
         {
             std::rethrow_exception(stopped);
         }
-        TakeTrial(choice, trial, run);
+        study::TakeTrial(choice, trial, run);
     }
     return choice;
 }
@@ -154,7 +155,7 @@ HistoryAnswer(const nlohmann::json& question, PageWatch& watch)
         {
             return OrderedJson::object();
         }
-        const auto logged = ReadRunLog(log, run.result());
+        const auto logged = study::ReadRunLog(log, run.result());
         auto told = MetricsSoFar(run, logged.result);
         told["history"] = HistoryJson(logged);
         return told;
@@ -175,7 +176,7 @@ HistoryAnswer(const nlohmann::json& question, PageWatch& watch)
         told["trouble"] = error.what();
         result = std::move(log.unfinished);
     }
-    told["history"] = HistoryJson(ReadRunLog(log, std::move(result)));
+    told["history"] = HistoryJson(study::ReadRunLog(log, std::move(result)));
     return told;
 }
 
@@ -203,16 +204,19 @@ OrderedJson
 FilmAnswer(const nlohmann::json& question, PageWatch& watch)
 {
     const auto scenario = ScenarioOf(question);
-    const auto run = RunLogged(scenario, watch.Look());
+    const auto run = study::RunLogged(scenario, watch.Look());
     const auto& requests = run.result.requests;
     const auto nodes = scenario.Nodes();
     const auto of = FieldOf(question, "of", "first");
     const auto ladder =
         of == "leader-loss"
-            ? LeaderLossLadder(requests, run.result.facts, nodes, run.messages, run.syncs)
-            : MakeLadder(
-                  ChooseRequest(requests, of, "of"), requests, nodes, run.messages, run.syncs);
-    auto film = FilmJson(scenario, run.result.facts, ladder);
+            ? output::LeaderLossLadder(requests, run.result.facts, nodes, run.messages, run.syncs)
+            : output::MakeLadder(study::ChooseRequest(requests, of, "of"),
+                                 requests,
+                                 nodes,
+                                 run.messages,
+                                 run.syncs);
+    auto film = output::FilmJson(scenario, run.result.facts, ladder);
     film["clock"] = film["clock"].get<std::string>() + "; " + LoadBeginText(requests);
     return film;
 }
@@ -220,11 +224,11 @@ FilmAnswer(const nlohmann::json& question, PageWatch& watch)
 OrderedJson
 LabAnswer(const nlohmann::json& question, PageWatch& watch)
 {
-    const auto labs = ReadLabs({});
+    const auto labs = study::ReadLabs({});
     const auto name = FieldOf(question, "lab", "");
-    const auto& lab = FindLab(labs, name);
-    StudentsLab own(lab, "", RunsFor(watch));
-    auto task = PageTask(lab, own.Values());
+    const auto& lab = study::FindLab(labs, name);
+    study::StudentsLab own(lab, "", RunsFor(watch));
+    auto task = study::PageTask(lab, own.Values());
     task["scenario"] = ShortScenario(own.Given());
     return task;
 }
@@ -232,12 +236,12 @@ LabAnswer(const nlohmann::json& question, PageWatch& watch)
 OrderedJson
 CheckAnswer(const nlohmann::json& question, PageWatch& watch)
 {
-    const auto labs = ReadLabs({});
+    const auto labs = study::ReadLabs({});
     const auto name = FieldOf(question, "lab", "");
-    const auto& lab = FindLab(labs, name);
+    const auto& lab = study::FindLab(labs, name);
     auto lines = OrderedJson::array();
     for (const auto& line :
-         StudentsLab(lab, FieldOf(question, "student", ""), RunsFor(watch))
+         study::StudentsLab(lab, FieldOf(question, "student", ""), RunsFor(watch))
              .Check([&] { return FieldOf(question, "answers", nlohmann::json::object()).dump(); },
                     [&] { return ScenarioOf(question); }))
     {
@@ -254,10 +258,11 @@ nlohmann::ordered_json
 AdviseAnswer(const nlohmann::json& question, PageWatch& watch)
 {
     auto input = AskedAdvice(question);
-    const auto matrix = ReadRttMatrix(input.content, input.label);
-    const auto clusters = FinalistsOf(AlternativesOfTable(matrix, input), input).clusters;
-    auto choices = ChoicesByFormula(clusters, input.question);
-    const auto advice = [&] { return WholeAdviceJson(choices, clusters, input, matrix); };
+    const auto matrix = study::ReadRttMatrix(input.content, input.label);
+    const auto clusters =
+        study::FinalistsOf(study::AlternativesOfTable(matrix, input), input).clusters;
+    auto choices = study::ChoicesByFormula(clusters, input.question);
+    const auto advice = [&] { return study::WholeAdviceJson(choices, clusters, input, matrix); };
     if (!FieldOf(question, "simulate", false))
     {
         return advice();
@@ -265,7 +270,7 @@ AdviseAnswer(const nlohmann::json& question, PageWatch& watch)
     const RunWatch runs{.look = watch.Look([&](const RunSoFar&) { return advice(); })};
     try
     {
-        const auto next = [&] { return NextSteps(choices, input.question); };
+        const auto next = [&] { return study::NextSteps(choices, input.question); };
         for (auto steps = next(); !steps.empty(); steps = next())
         {
             for (const auto& [i, part] : steps)
@@ -282,4 +287,4 @@ AdviseAnswer(const nlohmann::json& question, PageWatch& watch)
     return advice();
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::app

@@ -7,7 +7,7 @@
 
 #include <nlohmann/json.hpp>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 // Each throws what RunScenario does, InputError for a wrong question, and LimitExceeded.
@@ -25,4 +25,4 @@ nlohmann::ordered_json HistoryAnswer(const nlohmann::json& question, PageWatch& 
 /// @throws InputError
 nlohmann::ordered_json AdviseAnswer(const nlohmann::json& question, PageWatch& watch);
 
-} // namespace etcdlab
+} // namespace etcdlab::app

@@ -16,9 +16,9 @@ EM_JS(void, Tell, (const char* line), { Module["tell"](UTF8ToString(line)); });
 extern "C" void
 Answer(const char* path, const char* question)
 {
-    static const etcdlab::Explorer explorer = [] {
+    static const etcdlab::app::Explorer explorer = [] {
         std::filesystem::create_symlink("/etcdlab", "/proc/self/exe"); // for ShippedDirectory
-        return etcdlab::Explorer(etcdlab::FirstScenario({}));
+        return etcdlab::app::Explorer(etcdlab::app::FirstScenario({}));
     }();
     const auto answer = explorer.Answer({*question != 0, path, question},
                                         [](const std::string& line) { Tell(line.c_str()); });

@@ -8,7 +8,7 @@
 
 #include <algorithm>
 
-namespace etcdlab
+namespace etcdlab::output
 {
 
 nlohmann::ordered_json
@@ -110,4 +110,4 @@ LeaderLossLadder(const std::vector<RequestRecord>& requests,
     return ladder;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::output

@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::output
 {
 
 /**
@@ -45,4 +45,4 @@ Ladder LeaderLossLadder(const std::vector<RequestRecord>& requests,
                         const std::vector<LadderMessage>& messages,
                         const std::vector<LoggedSync>& syncs);
 
-} // namespace etcdlab
+} // namespace etcdlab::output

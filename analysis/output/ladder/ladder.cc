@@ -11,7 +11,7 @@
 #include <numbers>
 #include <set>
 
-namespace etcdlab
+namespace etcdlab::output
 {
 
 namespace
@@ -379,4 +379,4 @@ LadderSvg(const Ladder& ladder)
     return svg + "</svg>\n";
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::output

@@ -14,7 +14,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::output
 {
 
 struct Ladder
@@ -70,4 +70,4 @@ nlohmann::ordered_json LadderJson(const Ladder& ladder);
 /// The same as a drawing. A sync is a bar. Everything has a title with its figures.
 std::string LadderSvg(const Ladder& ladder);
 
-} // namespace etcdlab
+} // namespace etcdlab::output

@@ -8,7 +8,7 @@
 #include <map>
 #include <utility>
 
-namespace etcdlab
+namespace etcdlab::output
 {
 
 namespace
@@ -149,4 +149,4 @@ NetAnimXml(const Scenario& scenario,
     return film.Finish();
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::output

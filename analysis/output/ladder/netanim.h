@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::output
 {
 
 /**
@@ -23,4 +23,4 @@ std::string NetAnimXml(const Scenario& scenario,
                        const std::vector<LadderMessage>& messages,
                        bool background);
 
-} // namespace etcdlab
+} // namespace etcdlab::output

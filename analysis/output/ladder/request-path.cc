@@ -10,7 +10,7 @@
 #include <set>
 #include <utility>
 
-namespace etcdlab
+namespace etcdlab::output
 {
 
 namespace
@@ -352,4 +352,4 @@ TimeOf(const RequestRecord& request,
     return hops.Take();
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::output

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::output
 {
 
 /// The hop of a commit of the member's store.
@@ -60,4 +60,4 @@ std::vector<Hop> TimeOf(const RequestRecord& request,
                         const std::vector<PathMessage>& path,
                         const std::vector<LoggedSync>& syncs);
 
-} // namespace etcdlab
+} // namespace etcdlab::output

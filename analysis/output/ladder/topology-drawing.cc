@@ -9,7 +9,7 @@
 #include <cmath>
 #include <numbers>
 
-namespace etcdlab
+namespace etcdlab::output
 {
 
 namespace
@@ -134,4 +134,4 @@ TopologyPicture(const Scenario& scenario, const std::string& leader)
     return TopologySvg(scenario, leader, "xmlns=\"http://www.w3.org/2000/svg\" ", look) + "\n";
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::output

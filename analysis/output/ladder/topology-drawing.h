@@ -7,7 +7,7 @@
 #include <map>
 #include <string>
 
-namespace etcdlab
+namespace etcdlab::output
 {
 
 struct Spot
@@ -32,4 +32,4 @@ std::string TopologyDrawing(const Scenario& scenario, const std::string& leader)
 /// The same drawing as an SVG file, with its own style.
 std::string TopologyPicture(const Scenario& scenario, const std::string& leader);
 
-} // namespace etcdlab
+} // namespace etcdlab::output

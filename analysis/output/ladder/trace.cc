@@ -5,7 +5,7 @@
 #include <set>
 #include <utility>
 
-namespace etcdlab
+namespace etcdlab::output
 {
 
 namespace
@@ -153,4 +153,4 @@ TraceJson(const std::vector<std::string>& nodes,
     return trace.Finish();
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::output

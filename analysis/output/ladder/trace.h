@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::output
 {
 
 /**
@@ -29,4 +29,4 @@ nlohmann::ordered_json TraceJson(const std::vector<std::string>& nodes,
                                  const std::vector<LoggedSync>& syncs,
                                  const std::vector<LoggedWork>& work);
 
-} // namespace etcdlab
+} // namespace etcdlab::output

@@ -28,7 +28,7 @@
 #include <sys/prctl.h>
 #include <sys/utsname.h>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 namespace
@@ -321,4 +321,4 @@ Emulate(const Scenario& scenario, const EmulationOptions& options)
     }
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::real

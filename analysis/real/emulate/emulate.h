@@ -7,7 +7,7 @@
 
 #include <filesystem>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 struct EmulationOptions
@@ -29,4 +29,4 @@ struct EmulationOptions
  */
 RunResult Emulate(const Scenario& scenario, const EmulationOptions& options);
 
-} // namespace etcdlab
+} // namespace etcdlab::real

@@ -12,7 +12,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 namespace
@@ -186,4 +186,4 @@ MakeResult(const Scenario& scenario,
     return result;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::real

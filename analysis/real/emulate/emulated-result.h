@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 /// What an emulation has left.
@@ -36,4 +36,4 @@ RunResult MakeResult(const Scenario& scenario,
                      const RealCluster& cluster,
                      const EmulatedWan& wan);
 
-} // namespace etcdlab
+} // namespace etcdlab::real

@@ -13,7 +13,7 @@
 #include <sched.h>
 #include <unistd.h>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 namespace
@@ -228,4 +228,4 @@ EmulatedWan::GetLateness() const
     return result;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::real

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 /// By how much events were late: a link that delays for 25 ms delayed for so much more.
@@ -50,4 +50,4 @@ class EmulatedWan : public WanBuilder
     std::vector<Duration> m_late; //!< of each packet that has arrived
 };
 
-} // namespace etcdlab
+} // namespace etcdlab::real

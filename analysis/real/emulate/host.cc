@@ -15,7 +15,7 @@
 #include <unistd.h>
 #include <utility>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 namespace
@@ -163,4 +163,4 @@ Host::Start(const std::vector<std::string>& command, const std::filesystem::path
     }
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::real

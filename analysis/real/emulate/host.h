@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 /**
@@ -65,4 +65,4 @@ class Host
     OwnedDescriptor m_device;
 };
 
-} // namespace etcdlab
+} // namespace etcdlab::real

@@ -21,7 +21,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 namespace
@@ -217,4 +217,4 @@ GoOnIsolated(const std::filesystem::path& parent)
     return directory->Path();
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::real

@@ -4,7 +4,7 @@
 
 #include <filesystem>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 /**
@@ -20,4 +20,4 @@ namespace etcdlab
  */
 std::filesystem::path GoOnIsolated(const std::filesystem::path& parent);
 
-} // namespace etcdlab
+} // namespace etcdlab::real

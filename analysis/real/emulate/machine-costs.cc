@@ -16,7 +16,7 @@
 #include <thread>
 #include <unistd.h>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 namespace
@@ -157,4 +157,4 @@ OnThisMachine(Scenario scenario, const MachineCosts& costs)
     return scenario;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::real

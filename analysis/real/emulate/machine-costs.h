@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 /// Measured on links without delay, where nothing else takes time.
@@ -32,4 +32,4 @@ std::string CostsText(const MachineCosts& costs);
 /// to be idle enough for the links' sake, and a disk syncs several files at a time.
 Scenario OnThisMachine(Scenario scenario, const MachineCosts& costs);
 
-} // namespace etcdlab
+} // namespace etcdlab::real

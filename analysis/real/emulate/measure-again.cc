@@ -15,7 +15,7 @@
 
 #include <map>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 namespace
@@ -65,8 +65,8 @@ class Measurements
 
     const EmulationOptions& m_options;
     const MachineCosts& m_costs;
-    RunCache<nlohmann::json> m_real;
-    RunCache<nlohmann::json> m_simulated;
+    study::RunCache<nlohmann::json> m_real;
+    study::RunCache<nlohmann::json> m_simulated;
 };
 
 std::string
@@ -151,4 +151,4 @@ MeasureShippedAgain(const std::string& which)
     return page;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::real

@@ -7,7 +7,7 @@
 
 #include <string>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 /**
@@ -24,4 +24,4 @@ std::string MeasureAgain(const Reference& reference,
 /// MeasureAgain for a shipped reference file, with this machine's etcd. @param which its name, or "all"
 std::string MeasureShippedAgain(const std::string& which);
 
-} // namespace etcdlab
+} // namespace etcdlab::real

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/real/emulate/member-flags.h"
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 MemberFlags
@@ -44,4 +44,4 @@ FlagsOf(const MemberConfig& config)
     return result;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::real

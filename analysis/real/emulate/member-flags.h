@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 struct MemberFlags
@@ -19,4 +19,4 @@ struct MemberFlags
 /// As the member's version spells them. Names, addresses and directories are not among them.
 MemberFlags FlagsOf(const MemberConfig& config);
 
-} // namespace etcdlab
+} // namespace etcdlab::real

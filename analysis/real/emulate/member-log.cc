@@ -14,7 +14,7 @@
 #include <regex>
 #include <sstream>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 namespace
@@ -198,4 +198,4 @@ EtcdRequestOf(const AnsweredCall& call,
             .count = call.keys};
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::real

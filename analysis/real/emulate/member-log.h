@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 /// A member follows another leader, or none.
@@ -93,4 +93,4 @@ kube::EtcdRequest EtcdRequestOf(const AnsweredCall& call,
                                 Duration trip,
                                 const std::vector<kube::ApiRequest>& asked);
 
-} // namespace etcdlab
+} // namespace etcdlab::real

@@ -8,7 +8,7 @@
 #include <thread>
 #include <utility>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 namespace
@@ -300,4 +300,4 @@ ProcessFaults::FillDisk(const std::string&)
     Refuse();
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::real

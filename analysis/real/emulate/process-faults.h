@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 /// A real process that faults can end, and start again.
@@ -79,4 +79,4 @@ class ProcessFaults : public FaultSite
     std::vector<std::future<void>> m_background;
 };
 
-} // namespace etcdlab
+} // namespace etcdlab::real

@@ -14,7 +14,7 @@
 #include <thread>
 #include <utility>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 namespace
@@ -302,4 +302,4 @@ RealReleases::Begin(const std::function<void(KubernetesResult)>& done)
     });
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::real

@@ -16,7 +16,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 /// Where a host's API server is reached in plain HTTP, on its loopback.
@@ -96,4 +96,4 @@ class RealReleases
     std::unique_ptr<kube::WorkloadRun> m_run;
 };
 
-} // namespace etcdlab
+} // namespace etcdlab::real

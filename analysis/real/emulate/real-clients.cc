@@ -8,7 +8,7 @@
 #include <cstdlib>
 #include <unistd.h>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 std::vector<std::pair<std::string, std::uint64_t>>
@@ -142,4 +142,4 @@ RealClients::Requests()
     return all;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::real

@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 /// The nodes that a client connects to, with the ports (World::EndpointsOf).
@@ -65,4 +65,4 @@ class RealClients
     std::size_t m_size = 0;
 };
 
-} // namespace etcdlab
+} // namespace etcdlab::real

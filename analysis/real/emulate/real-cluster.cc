@@ -10,7 +10,7 @@
 #include <thread>
 #include <utility>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 namespace
@@ -388,4 +388,4 @@ RealCluster::History(std::chrono::system_clock::time_point begin, Duration end) 
     return result;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::real

@@ -17,7 +17,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 /// The programs that emulation runs.
@@ -122,4 +122,4 @@ class RealCluster
     mutable std::map<std::string, Member> m_members;
 };
 
-} // namespace etcdlab
+} // namespace etcdlab::real

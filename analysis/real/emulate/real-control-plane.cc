@@ -10,7 +10,7 @@
 #include <thread>
 #include <utility>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 namespace
@@ -184,4 +184,4 @@ RealControlPlane::Start(const std::string& certificate)
     }
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::real

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 /**
@@ -50,4 +50,4 @@ class RealControlPlane
     std::map<std::string, Subprocess> m_processes; //!< by "kube-apiserver on NODE" and the like
 };
 
-} // namespace etcdlab
+} // namespace etcdlab::real

@@ -10,7 +10,7 @@
 #include <regex>
 #include <set>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 namespace
@@ -184,4 +184,4 @@ ReadForPrograms(const std::string& file,
     return scenario;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::real

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 /**
@@ -19,4 +19,4 @@ Scenario ReadForPrograms(const std::string& file,
                          std::vector<std::string> settings,
                          const RealPrograms& programs);
 
-} // namespace etcdlab
+} // namespace etcdlab::real

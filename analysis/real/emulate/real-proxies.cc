@@ -10,7 +10,7 @@
 #include <sstream>
 #include <thread>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 namespace
@@ -103,8 +103,8 @@ HaproxyConfig(const Scenario& scenario,
         // HAProxy's own name of a server is ASCII.
         const bool plain =
             std::all_of(target.begin(), target.end(), [](unsigned char c) { return c < 0x80; });
-        text << "    server " << (plain ? target : address(target)) << " " << address(target) << ":" << proxy.targetPort
-             << "\n";
+        text << "    server " << (plain ? target : address(target)) << " " << address(target) << ":"
+             << proxy.targetPort << "\n";
     }
     return text.str();
 }
@@ -177,4 +177,4 @@ RealProxies::WaitForLeader(const std::string& node)
     }
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::real

@@ -11,7 +11,7 @@
 #include <memory>
 #include <string>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 /**
@@ -56,4 +56,4 @@ class RealProxies
     std::map<std::string, Subprocess> m_processes; //!< by node
 };
 
-} // namespace etcdlab
+} // namespace etcdlab::real

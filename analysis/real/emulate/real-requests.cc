@@ -4,7 +4,7 @@
 #include <sstream>
 #include <stdexcept>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 std::string
@@ -36,4 +36,4 @@ ParseRequestLine(const std::string& line)
     return r;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::real

@@ -8,7 +8,7 @@
 #include <cstdint>
 #include <string>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 /// A request to real members.
@@ -34,4 +34,4 @@ std::string RequestLine(const RequestReport& request);
 /// Read such a line. @throws std::invalid_argument
 RequestReport ParseRequestLine(const std::string& line);
 
-} // namespace etcdlab
+} // namespace etcdlab::real

@@ -10,7 +10,7 @@
 #include <optional>
 #include <set>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 namespace
@@ -225,4 +225,4 @@ SideBySideText(const Summary& emulated, const std::vector<FigurePair>& figures)
     return text;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::real

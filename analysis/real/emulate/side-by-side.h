@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 /// A figure of both. The simulation has a value for each seed.
@@ -45,4 +45,4 @@ std::vector<FigurePair> PairFigures(const Summary& emulated, const std::vector<S
 /// the table, and where to look if the error is large.
 std::string SideBySideText(const Summary& emulated, const std::vector<FigurePair>& figures);
 
-} // namespace etcdlab
+} // namespace etcdlab::real

@@ -9,7 +9,7 @@
 #include <unistd.h>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 StallWatch::StallWatch(const Probe& probe)
@@ -73,4 +73,4 @@ FsyncProbe(const std::filesystem::path& file)
     };
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::real

@@ -9,7 +9,7 @@
 #include <functional>
 #include <thread>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 /**
@@ -41,4 +41,4 @@ class StallWatch
 /// A probe of the disk that has this file: it writes a byte and syncs it.
 StallWatch::Probe FsyncProbe(const std::filesystem::path& file);
 
-} // namespace etcdlab
+} // namespace etcdlab::real

@@ -10,7 +10,7 @@
 #include <cctype>
 #include <limits>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 namespace
@@ -132,4 +132,4 @@ AskPrometheus(const std::string& url, const std::string& match, double time)
     return pages;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::real

@@ -6,7 +6,7 @@
 #include <boost/beast/core.hpp>
 #include <boost/beast/http.hpp>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 HttpResponse
@@ -50,4 +50,4 @@ HttpGet(const std::string& host,
     return {response.result_int(), std::move(response.body())};
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::real

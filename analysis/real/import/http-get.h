@@ -7,7 +7,7 @@
 #include <chrono>
 #include <string>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 /// No complete response came. The message has the cause, but not the address.
@@ -35,4 +35,4 @@ HttpResponse HttpGet(const std::string& host,
                      const std::string& target,
                      std::chrono::milliseconds timeout);
 
-} // namespace etcdlab
+} // namespace etcdlab::real

@@ -13,7 +13,7 @@
 #include <cmath>
 #include <set>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 namespace
@@ -448,4 +448,4 @@ ImportCluster(const ClusterEvidence& evidence, const std::string& name)
     return Importer(evidence, name).Import();
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::real

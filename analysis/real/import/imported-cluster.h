@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 /**
@@ -51,4 +51,4 @@ struct ImportedCluster
 /// @param name of the scenario's file, for `measured`
 ImportedCluster ImportCluster(const ClusterEvidence& evidence, const std::string& name);
 
-} // namespace etcdlab
+} // namespace etcdlab::real

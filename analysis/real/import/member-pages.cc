@@ -13,7 +13,7 @@
 #include <cmath>
 #include <set>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 namespace
@@ -207,4 +207,4 @@ ReadMetricsDumps(const std::vector<std::string>& files, double seconds)
     return read;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::real

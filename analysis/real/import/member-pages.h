@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 /**
@@ -48,4 +48,4 @@ std::string NodeName(std::string text);
 std::vector<ClusterEvidence::Member> ReadMetricsDumps(const std::vector<std::string>& files,
                                                       double seconds);
 
-} // namespace etcdlab
+} // namespace etcdlab::real

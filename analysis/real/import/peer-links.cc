@@ -9,7 +9,7 @@
 #include <cstdio>
 #include <limits>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 namespace
@@ -350,4 +350,4 @@ MeasuredPeerLinks(const std::vector<ClusterEvidence::Member>& pages, const Clust
     return links;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::real

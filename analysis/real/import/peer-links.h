@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 /// Who is in a cluster, by the pages of some members or all.
@@ -55,4 +55,4 @@ struct PeerLinks
 PeerLinks MeasuredPeerLinks(const std::vector<ClusterEvidence::Member>& pages,
                             const ClusterMembers& members);
 
-} // namespace etcdlab
+} // namespace etcdlab::real

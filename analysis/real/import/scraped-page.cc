@@ -9,7 +9,7 @@
 #include <cmath>
 #include <limits>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 namespace
@@ -258,4 +258,4 @@ ReadScrapedPage(std::string_view text, const std::string& origin)
     return page;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::real

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 struct ScrapedSample
@@ -81,4 +81,4 @@ std::map<std::string, ScrapedPage> AskPrometheus(const std::string& url,
                                                  const std::string& match,
                                                  double time);
 
-} // namespace etcdlab
+} // namespace etcdlab::real

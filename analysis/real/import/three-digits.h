@@ -8,7 +8,7 @@
 #include <cmath>
 #include <string>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 /// Three digits of a duration, at least 1 us: the pages tell no more.
@@ -28,4 +28,4 @@ RoundedTime(double seconds)
     return Format(Duration(std::max(steps, 1LL) * step));
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::real

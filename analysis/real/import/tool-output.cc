@@ -10,7 +10,7 @@
 #include <regex>
 #include <sstream>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 namespace
@@ -235,4 +235,4 @@ LinkOfPing(const PingResult& ping)
     return link;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::real

@@ -10,7 +10,7 @@
 #include <string>
 #include <string_view>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 /**
@@ -42,4 +42,4 @@ PingResult ReadPing(std::string_view text, const std::string& origin);
  */
 nlohmann::ordered_json LinkOfPing(const PingResult& ping);
 
-} // namespace etcdlab
+} // namespace etcdlab::real

@@ -6,7 +6,7 @@
 #include "analysis/study/advise/verdicts.h"
 #include "helper/scenario/short-scenario.h"
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -177,4 +177,4 @@ WholeAdviceJson(std::vector<Choice> choices,
     return json;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -8,7 +8,7 @@
 
 #include <nlohmann/json.hpp>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// {"answer", "choices"}, without the choices' scenarios. @param choices ranked
@@ -26,4 +26,4 @@ nlohmann::ordered_json WholeAdviceJson(std::vector<Choice> choices,
                                        const AdviceInput& input,
                                        const std::optional<RttMatrix>& matrix);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -10,7 +10,7 @@
 #include <numeric>
 #include <tuple>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -242,4 +242,4 @@ AdviceText(const std::vector<Choice>& choices, const AdviceQuestion& question, s
                            "does to clients.\n");
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

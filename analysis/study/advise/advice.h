@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// Of the intervals by which choices are told apart.
@@ -160,4 +160,4 @@ std::string AdviceText(const std::vector<Choice>& choices,
                        const AdviceQuestion& question,
                        std::size_t all);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -19,7 +19,7 @@
 #include <set>
 #include <variant>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -217,10 +217,10 @@ class TimerTasks
 };
 
 /// Each choice as a point: fewer false elections to the left, sooner a new leader below.
-SweepPlot
+output::SweepPlot
 TradeOff(const std::vector<TimerChoice>& choices)
 {
-    SweepPlot figure;
+    output::SweepPlot figure;
     figure.choice.xLabel = "false elections a month";
     figure.choice.yLabel = "without a leader after its death (s)";
     figure.choice.logX = true;
@@ -368,10 +368,10 @@ AdviseTimers(const std::string& name,
     PrintThenWrite(print, [&] {
         if (!options.picture.empty())
         {
-            const auto files = DrawPlot(TradeOff(choices), options.picture);
+            const auto files = output::DrawPlot(TradeOff(choices), options.picture);
             (json ? std::cerr : std::cout) << files;
         }
     });
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// Timers of all members.
@@ -50,4 +50,4 @@ void AdviseTimers(const std::string& name,
                   std::size_t jobs,
                   const Simulator& simulator);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

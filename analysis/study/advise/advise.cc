@@ -24,7 +24,7 @@
 #include <unistd.h>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -297,4 +297,4 @@ AdviseOnTimers(AdviseOptions& options, const Simulator& simulator)
     }
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -12,7 +12,7 @@
 #include <string>
 #include <string_view>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /**
@@ -48,4 +48,4 @@ void Advise(AdviseOptions& options, const Simulator& simulator);
 /// Which timers to set, for a scenario or a table's best placement. @throws InputError, RunError
 void AdviseOnTimers(AdviseOptions& options, const Simulator& simulator);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -8,7 +8,7 @@
 #include "model/base/contains.h"
 #include "model/base/nearest.h"
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -153,4 +153,4 @@ BestByFormula(const Alternatives& alternatives, const std::string& operation)
     return alternatives.read(ShortlistByReading(alternatives, operation, 1).front());
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

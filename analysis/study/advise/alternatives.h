@@ -7,7 +7,7 @@
 
 #include <functional>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// What somebody asks advice on.
@@ -45,4 +45,4 @@ Finalists FinalistsOf(const Alternatives& alternatives, AdviceInput& input);
 /// The cluster that the closed form likes best. @throws InputError
 Alternative BestByFormula(const Alternatives& alternatives, const std::string& operation);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -9,7 +9,7 @@
 
 #include <algorithm>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -269,4 +269,4 @@ TakeTrial(Choice& choice, const ChoiceTrial& trial, const TaskOutcome& run)
     }
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -10,7 +10,7 @@
 #include <cstddef>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// A part of a choice's figures that is to be simulated.
@@ -62,4 +62,4 @@ nlohmann::ordered_json MetricsOfTrial(Scenario scenario,
 /// Give a choice the figures of a simulation, or its failure. Call it in the order of BeginTrials.
 void TakeTrial(Choice& choice, const ChoiceTrial& trial, const TaskOutcome& run);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -8,7 +8,7 @@
 #include <numeric>
 #include <set>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -284,4 +284,4 @@ CountChoices(std::size_t sites, const PlacementQuestion& question)
     return ways[question.members];
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -8,7 +8,7 @@
 #include <cstdint>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// The sites of a cluster's members in ascending order: {0, 2, 2} has two members at site 2.
@@ -34,4 +34,4 @@ std::vector<ChosenSites> ChooseSites(const RttMatrix& matrix, const PlacementQue
 /// How many choices there are, with those whose sites have no time between them.
 std::uint64_t CountChoices(std::size_t sites, const PlacementQuestion& question);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

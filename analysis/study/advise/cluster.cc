@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <set>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -170,4 +170,4 @@ EstimateOf(const Scenario& scenario, const std::string& operation)
     return estimate;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// A cluster that could be built.
@@ -60,4 +60,4 @@ TimerFacts TimersOf(const Scenario& scenario);
 /// What is lost with each site, and the closed form of an operation, as the mean over leaders.
 Estimate EstimateOf(const Scenario& scenario, const std::string& operation);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

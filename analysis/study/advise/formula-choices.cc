@@ -10,7 +10,7 @@
 #include <optional>
 #include <stdexcept>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -226,4 +226,4 @@ ChoicesByFormula(const std::vector<Alternative>& alternatives, const AdviceQuest
     return choices;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

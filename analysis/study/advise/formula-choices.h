@@ -4,7 +4,7 @@
 
 #include "analysis/study/advise/cluster.h"
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// All that can be said of each cluster without simulating it, in the same order. One without a
@@ -12,4 +12,4 @@ namespace etcdlab
 std::vector<Choice> ChoicesByFormula(const std::vector<Alternative>& alternatives,
                                      const AdviceQuestion& question);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -10,7 +10,7 @@
 #include <algorithm>
 #include <array>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -141,4 +141,4 @@ MessageOrderWarning(const Scenario& scenario, const Simulator& simulator)
     return "";
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

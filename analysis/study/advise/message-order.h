@@ -6,7 +6,7 @@
 
 #include <string>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /**
@@ -19,4 +19,4 @@ namespace etcdlab
  */
 std::string MessageOrderWarning(const Scenario& scenario, const Simulator& simulator);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -13,7 +13,7 @@
 #include <set>
 #include <stdexcept>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -401,4 +401,4 @@ CountPlacements(const RttMatrix& matrix, const PlacementQuestion& question)
     return found < question.most ? found : CountChoices(matrix.sites.size(), question);
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// A different name for each site. Most stay as they are; "Washington, D.C." loses its last point.
@@ -70,4 +70,4 @@ std::vector<Placement> MakePlacements(const RttMatrix& matrix, const PlacementQu
 /// How many placements there are to choose from, whatever question.most and question.best say.
 std::uint64_t CountPlacements(const RttMatrix& matrix, const PlacementQuestion& question);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

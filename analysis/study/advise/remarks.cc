@@ -9,7 +9,7 @@
 #include <algorithm>
 #include <cmath>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -375,4 +375,4 @@ AfterEarlyAnswer(const std::string& text, const Choice& early, const Choice& bes
                  : "The simulation corrects this. " + text;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// What a request takes: "118.7 ms", the mean over leaders. If it matters so much who leads that a mean
@@ -67,4 +67,4 @@ std::optional<EarlyAnswer> AnswerByFormula(std::vector<Choice> choices,
 /// @param text as AdviceText has it @param best by the simulation
 std::string AfterEarlyAnswer(const std::string& text, const Choice& early, const Choice& best);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -12,7 +12,7 @@
 #include <map>
 #include <stdexcept>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -189,4 +189,4 @@ RttCells::Doubts() const
     return m_doubts;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// The election timeout is ten round trips, and etcd accepts at most 50 s.
@@ -52,4 +52,4 @@ class RttCells
     std::vector<std::string> m_doubts;
 };
 
-} // namespace etcdlab
+} // namespace etcdlab::study

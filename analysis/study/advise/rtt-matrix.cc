@@ -12,7 +12,7 @@
 #include <numeric>
 #include <utility>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -267,4 +267,4 @@ ReadRttMatrix(std::string_view text, const std::string& label)
     return matrix;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

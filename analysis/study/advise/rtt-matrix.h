@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 struct RttMatrix
@@ -58,4 +58,4 @@ bool IsRttTable(std::string_view text);
  */
 RttMatrix ReadRttMatrix(std::string_view text, const std::string& label);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

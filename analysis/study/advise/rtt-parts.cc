@@ -11,7 +11,7 @@
 #include <set>
 #include <utility>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -330,4 +330,4 @@ TimeColumnOf(const RttPart& part, const std::string& label)
     return columns.empty() ? 2 : *std::next(columns.begin(), columns.size() > 1 ? 1 : 0);
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// One table of a text.
@@ -31,4 +31,4 @@ bool IsSummary(const std::string& name);
 /// @throws InputError if there are several and nothing tells them apart
 std::size_t TimeColumnOf(const RttPart& part, const std::string& label);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

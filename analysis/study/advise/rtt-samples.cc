@@ -12,7 +12,7 @@
 #include <algorithm>
 #include <stdexcept>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -327,4 +327,4 @@ ReadRttSamples(std::string_view text, const std::string& label)
     return RttSampleReader(rows, label).Read();
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

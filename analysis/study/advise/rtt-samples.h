@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 struct RttSamples
@@ -27,4 +27,4 @@ struct RttSamples
 /// Read all tables of a text. @throws InputError with file, line and column
 RttSamples ReadRttSamples(std::string_view text, const std::string& label);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -8,7 +8,7 @@
 
 #include <string_view>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -376,4 +376,4 @@ CommandRecipes(const Choice& choice, const AdviceQuestion& question)
     return things;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -7,7 +7,7 @@
 
 #include <string>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// The same timers as three programs take them, a line each.
@@ -86,4 +86,4 @@ struct CommandRecipe
 /// are for clusters as MakePlacements builds them.
 std::vector<CommandRecipe> CommandRecipes(const Choice& choice, const AdviceQuestion& question);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

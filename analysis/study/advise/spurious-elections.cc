@@ -9,7 +9,7 @@
 #include <numeric>
 #include <random>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -299,4 +299,4 @@ SilencesOfDisk(const DiskConfig& disk, const FsyncRates& syncs, Duration shortes
     return watch;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

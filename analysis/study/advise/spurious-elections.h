@@ -10,7 +10,7 @@
 #include <cstddef>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// Shorter silences lead to no election, as an election timeout has at least five heartbeat intervals
@@ -86,4 +86,4 @@ Duration FsyncTimeOf(const DiskConfig& disk, double share);
  */
 SilenceWatch SilencesOfDisk(const DiskConfig& disk, const FsyncRates& syncs, Duration shortest);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -9,7 +9,7 @@
 #include <cmath>
 #include <tuple>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -271,4 +271,4 @@ TimersAdviceJson(const std::vector<TimerChoice>& choices, const TimerQuestion& q
                                              : nullptr}};
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// Timers that were tried.
@@ -67,4 +67,4 @@ std::string TimersAdviceText(const std::vector<TimerChoice>& choices,
 nlohmann::ordered_json TimersAdviceJson(const std::vector<TimerChoice>& choices,
                                         const TimerQuestion& question);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

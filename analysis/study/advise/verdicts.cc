@@ -3,7 +3,7 @@
 
 #include "analysis/results/text.h"
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -127,4 +127,4 @@ RecoveryAdvice(const Choice& choice, const LossFigures& loss)
                 : begin + "restores a backup. All writes since then are lost.";
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -4,7 +4,7 @@
 
 #include "analysis/study/advise/advice.h"
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// A choice that is slower by at most this share is a tie. The figure is our own convention.
@@ -34,4 +34,4 @@ std::string LongestPathText(const TimerFacts& timers);
 /// A sentence on how to write again if a site never comes back. @param loss one that stops writes
 std::string RecoveryAdvice(const Choice& choice, const LossFigures& loss);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

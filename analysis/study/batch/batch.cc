@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <thread>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -106,4 +106,4 @@ RunQueue(const TaskQueue& queue, const BatchOptions& options, const BatchTask& t
     }
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

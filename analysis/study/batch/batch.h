@@ -9,7 +9,7 @@
 #include <optional>
 #include <string>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// The number of simulations at a time, unless the user says otherwise: one for each CPU core.
@@ -58,4 +58,4 @@ struct TaskQueue
 /// Run tasks until the queue has none left and all have ended. Of the options it uses the limits.
 void RunQueue(const TaskQueue& queue, const BatchOptions& options, const BatchTask& task);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <cstdio>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 BatchProgress::BatchProgress(std::string title, std::uint64_t before, std::string things, bool logs)
@@ -75,4 +75,4 @@ ProgressText(std::uint64_t ended,
     return failed == 0 ? text : text + ", " + std::to_string(failed) + " failed";
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -8,7 +8,7 @@
 #include <cstdint>
 #include <string>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// Writes to standard error: a bar that is redrawn on a terminal, else a line every few seconds.
@@ -46,4 +46,4 @@ std::string ProgressText(std::uint64_t ended,
                          double elapsed,
                          const std::string& things = "runs");
 
-} // namespace etcdlab
+} // namespace etcdlab::study

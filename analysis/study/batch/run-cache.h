@@ -7,7 +7,7 @@
 #include <map>
 #include <string>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// Results by effective scenario, which determines them.
@@ -33,4 +33,4 @@ class RunCache
     std::map<std::string, Result> m_results;
 };
 
-} // namespace etcdlab
+} // namespace etcdlab::study

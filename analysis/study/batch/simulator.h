@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// What the death of a leader cost. Both times count from the kill.
@@ -93,4 +93,4 @@ struct Simulator
     std::function<SwarmResult(std::uint64_t seed)> checkRandomScenario = {};
 };
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -3,7 +3,7 @@
 
 #include "model/base/errors.h"
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 std::string
@@ -57,4 +57,4 @@ RunInline(const std::function<nlohmann::ordered_json()>& task)
     return OutcomeOf(result);
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -9,7 +9,7 @@
 #include <functional>
 #include <string>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// How a run ended. Only OK runs have results.
@@ -66,4 +66,4 @@ TaskOutcome OutcomeOf(const TaskResult& result);
 /// Run a task in this process, as the web app must. The outcome is that of a batch.
 TaskOutcome RunInline(const std::function<nlohmann::ordered_json()>& task);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -238,4 +238,4 @@ AddProxyNode(nlohmann::json& written, const Scenario& before, const ChangeReques
     return node.name;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -147,4 +147,4 @@ ChangeRequest::RttTo(const std::string& node) const
     return all.contains(node) ? std::optional(TypedTime(all.at(node))) : std::nullopt;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

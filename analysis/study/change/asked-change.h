@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// A quantity as scenarios write it: "0,5" and "0.5 ms" become "0.5ms". @param unit for a bare number
@@ -42,4 +42,4 @@ class ChangeRequest
     const nlohmann::json& m_fields;
 };
 
-} // namespace etcdlab
+} // namespace etcdlab::study

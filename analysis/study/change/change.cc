@@ -10,7 +10,7 @@
 #include <algorithm>
 #include <map>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -235,4 +235,4 @@ ChangesInWords(const std::vector<std::string>& words)
     return changes;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// Whether a change may name a file: a log to replay, or a profile that is not shipped.
@@ -35,4 +35,4 @@ std::string ChangedScenario(const Document& layers,
 /// @throws InputError if the first word is not the name of a change
 nlohmann::json ChangesInWords(const std::vector<std::string>& words);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

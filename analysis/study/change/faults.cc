@@ -6,7 +6,7 @@
 
 #include <functional>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -197,4 +197,4 @@ DropFault(ScenarioDraft& draft, const ChangeRequest& change)
     draft.Edit()["faults"].erase(index);
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

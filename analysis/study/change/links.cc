@@ -6,7 +6,7 @@
 
 #include <cmath>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -123,4 +123,4 @@ ChangeRtt(ScenarioDraft& draft, const ChangeRequest& change)
     WriteRtt(draft.Edit(), scenario.topology, ends, change.Time("rtt"));
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

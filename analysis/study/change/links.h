@@ -6,7 +6,7 @@
 
 #include <nlohmann/json.hpp>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// Make the round trip between two nodes `rtt`, with all delay factors applied. The link keeps its
@@ -23,4 +23,4 @@ bool AreLinked(const nlohmann::json& written, const TopologyConfig& topology, co
 /// The routes of a scenario. @param without a node that is left out with its links
 Routes RoutesWithout(const Scenario& scenario, const std::string& without = "");
 
-} // namespace etcdlab
+} // namespace etcdlab::study

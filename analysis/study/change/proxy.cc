@@ -4,7 +4,7 @@
 #include "analysis/study/change/rules.h"
 #include "model/base/contains.h"
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -137,4 +137,4 @@ PlaceProxy(ScenarioDraft& draft, const ChangeRequest& change)
     FollowLeaderByProxy(draft.Edit(), before, beside);
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -222,4 +222,4 @@ RemoveNode(ScenarioDraft& draft, const ChangeRequest& change)
     NodeRemover(draft.Edit(), before, node).Remove();
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

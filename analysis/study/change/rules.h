@@ -5,7 +5,7 @@
 #include "analysis/study/change/asked-change.h"
 #include "analysis/study/change/scenario-draft.h"
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 // faults.cc
@@ -38,4 +38,4 @@ void RemoveProxies(ScenarioDraft& draft);
 void ChangeLoad(ScenarioDraft& draft, const ChangeRequest& change);
 void ChangeSetting(ScenarioDraft& draft, const ChangeRequest& change);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

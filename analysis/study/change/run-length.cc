@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <cmath>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -97,4 +97,4 @@ ExtendRunPast(nlohmann::json& written, const Scenario& scenario, Duration moment
     }
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -6,7 +6,7 @@
 
 #include <nlohmann/json.hpp>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// When a fault strikes, counted from the first measured request.
@@ -22,4 +22,4 @@ FaultStart StartOfFault(const Scenario& scenario, const FaultConfig& fault);
 /// happens before its former end stays.
 void ExtendRunPast(nlohmann::json& written, const Scenario& scenario, Duration moment);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -182,4 +182,4 @@ MembersNamedBy(const std::string& kind, const PolicyConfig& policy)
     return named;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

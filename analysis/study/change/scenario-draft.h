@@ -4,7 +4,7 @@
 
 #include "analysis/study/change/change.h"
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /**
@@ -52,4 +52,4 @@ void EraseNulls(nlohmann::json& written);
 std::map<std::string, std::string> MembersNamedBy(const std::string& kind,
                                                   const PolicyConfig& policy);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -9,7 +9,7 @@
 #include <algorithm>
 #include <optional>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -274,4 +274,4 @@ ChangeLoad(ScenarioDraft& draft, const ChangeRequest& change)
     }
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

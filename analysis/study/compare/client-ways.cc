@@ -9,7 +9,7 @@
 #include <algorithm>
 #include <stdexcept>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -52,7 +52,7 @@ MainOperation(const Summary& run)
 }
 
 double
-MeanOf(const Summary& run, const std::string& operation)
+MeanLatencyOf(const Summary& run, const std::string& operation)
 {
     const auto found = run.latency.find(operation);
     return found == run.latency.end() ? 0 : found->second.at(ALL_MEMBERS).mean;
@@ -117,7 +117,7 @@ CostsTable(const std::vector<ClientFigures>& figures)
         row = {each.way};
         for (const auto& operation : operations)
         {
-            row.push_back(FixedNumber(MeanOf(each.run, operation), 1));
+            row.push_back(FixedNumber(MeanLatencyOf(each.run, operation), 1));
         }
         row.push_back(Percent(ShareOfLeader(each.run)));
         row.push_back(FixedNumber(KilobytesEach(each.run), 1));
@@ -243,7 +243,7 @@ std::string
 ClientWaysText(const std::string& scenario, const std::vector<ClientFigures>& figures)
 {
     const auto operation = MainOperation(figures.front().run);
-    const auto mean = [&](const ClientFigures& each) { return MeanOf(each.run, operation); };
+    const auto mean = [&](const ClientFigures& each) { return MeanLatencyOf(each.run, operation); };
     const auto best =
         std::min_element(figures.begin(), figures.end(), [&](const auto& a, const auto& b) {
             return mean(a) < mean(b);
@@ -272,7 +272,7 @@ ClientWaysJson(const std::vector<ClientFigures>& figures)
         nlohmann::ordered_json latency;
         for (const auto& operation : OperationsOf({each.run}))
         {
-            latency[operation] = MeanOf(each.run, operation);
+            latency[operation] = MeanLatencyOf(each.run, operation);
         }
         auto& way = ways.emplace_back();
         way = {{"clients", each.way},
@@ -298,4 +298,4 @@ ClientWaysJson(const std::vector<ClientFigures>& figures)
     return ways;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// A scenario whose API servers reach the members in a certain way.
@@ -70,4 +70,4 @@ std::string ClientWaysText(const std::string& scenario, const std::vector<Client
 /// The same as data: [{"clients": "round-robin", "leader": "e2", "latency_ms": {"put": 450.03}, …}]
 nlohmann::ordered_json ClientWaysJson(const std::vector<ClientFigures>& figures);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

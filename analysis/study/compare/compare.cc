@@ -16,7 +16,7 @@
 #include <map>
 #include <optional>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -373,4 +373,4 @@ CompareClients(const CompareOptions& options, const Simulator& simulator)
     std::cout << text;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 struct CompareOptions
@@ -28,4 +28,4 @@ void CompareRuns(const CompareOptions& options, const Simulator& simulator);
 /// Compare the ways in which each scenario's API servers may reach the members.
 void CompareClients(const CompareOptions& options, const Simulator& simulator);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

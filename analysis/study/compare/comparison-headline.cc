@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <cmath>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -287,4 +287,4 @@ ReleasesNoun(const KubernetesSummary& cluster)
     return "the work";
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

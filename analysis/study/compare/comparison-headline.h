@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// What sides are compared by. Less is better.
@@ -56,4 +56,4 @@ nlohmann::ordered_json FactorsJson(const std::vector<Side>& sides);
 /// What a run's releases do: "the install", or "the work" if no phase speaks of one.
 std::string ReleasesNoun(const KubernetesSummary& cluster);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -9,7 +9,7 @@
 #include <map>
 #include <stdexcept>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -261,4 +261,4 @@ CompareSummaries(const std::vector<Summary>& summaries)
                                    "--replications 10 compare says what differs.\n");
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /**
@@ -55,4 +55,4 @@ std::vector<std::string> OperationsOf(const std::vector<Summary>& summaries);
 std::vector<std::string> MembersOf(const std::vector<Summary>& summaries,
                                    const std::string& operation);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -131,4 +131,4 @@ EventTable(const std::vector<Summary>& runs)
     return rows.size() > 1 ? rows : std::vector<std::vector<std::string>>{};
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

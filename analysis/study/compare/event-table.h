@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// A figure of runs.
@@ -25,4 +25,4 @@ std::vector<EventFigure> EventFiguresOf(const std::vector<Summary>& runs);
 /// These figures side by side: a header, then a row for each. Empty if there are none.
 std::vector<std::vector<std::string>> EventTable(const std::vector<Summary>& runs);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -5,7 +5,7 @@
 #include <cmath>
 #include <tuple>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -147,4 +147,4 @@ MeasuredClusterText(const MeasuredCluster& cluster)
     return text;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

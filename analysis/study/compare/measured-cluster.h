@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 struct MeasuredPair
@@ -42,4 +42,4 @@ Headline MeasuredHeadline(const MeasuredCluster& cluster);
 /// The headline, and a table for each group.
 std::string MeasuredClusterText(const MeasuredCluster& cluster);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -11,7 +11,7 @@
 #include <optional>
 #include <stdexcept>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -361,4 +361,4 @@ ReplicationsConclusions(const std::vector<Replications>& runs)
     return conclusions;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// The value of the JSON key `about` for what belongs to a whole run, not to an operation.
@@ -71,4 +71,4 @@ std::string ReplicationsConclusions(const std::vector<std::vector<Summary>>& run
 nlohmann::ordered_json ReplicationsJson(const std::vector<std::vector<Summary>>& runs,
                                         const std::vector<MissingSeed>& missing);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

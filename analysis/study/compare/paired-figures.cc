@@ -7,7 +7,7 @@
 #include <cmath>
 #include <iterator>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -78,4 +78,4 @@ RatioOf(const Replications& one, const Replications& other, const RunFigure& fig
     return OfPairs(one, other, figure, [](double a, double b) { return a / b; });
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

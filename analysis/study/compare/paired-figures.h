@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// The confidence level of a comparison's intervals.
@@ -35,4 +35,4 @@ std::optional<MeanInterval> RatioOf(const std::vector<Summary>& one,
 /// "240.00 +- 0.10"
 std::string IntervalText(const MeanInterval& interval);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

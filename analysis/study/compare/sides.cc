@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -126,4 +126,4 @@ SideMark(const std::vector<Side>& sides, std::size_t side, std::size_t other)
                : "with " + path + " " + value;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

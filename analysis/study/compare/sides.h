@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// A scenario's results. All sides of a comparison have as many, and if several, of the same seeds.
@@ -31,4 +31,4 @@ bool OnlyAddsProxy(const std::vector<Side>& sides, std::size_t side, std::size_t
 /// What sets one side apart from another: "with the proxy", "with member.disk hdd", or else its name: "with optimised".
 std::string SideMark(const std::vector<Side>& sides, std::size_t side, std::size_t other);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <functional>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -173,4 +173,4 @@ SimulateClients(const Scenario& scenario,
     return figures;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

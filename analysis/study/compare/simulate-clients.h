@@ -9,7 +9,7 @@
 #include <optional>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// systemd's RestartSec, where a unit says nothing.
@@ -31,4 +31,4 @@ std::vector<ClientFigures> SimulateClients(const Scenario& scenario,
                                            std::size_t jobs,
                                            const Simulator& simulator);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -99,4 +99,4 @@ SubjectOf(const std::vector<RequestRecord>& requests)
     return {Subject::REQUESTS};
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 struct Subject
@@ -40,4 +40,4 @@ Subject MainSubject(const std::vector<Summary>& runs);
 /// The narrowest subject that has all these requests.
 Subject SubjectOf(const std::vector<RequestRecord>& requests);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

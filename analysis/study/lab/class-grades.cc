@@ -14,7 +14,7 @@
 #include <iostream>
 #include <numeric>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -331,4 +331,4 @@ GradeClass(const LabOptions& options, const Lab& today)
     }
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -5,7 +5,7 @@
 #include "analysis/study/lab/lab-directories.h"
 #include "analysis/study/lab/lab.h"
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 struct ClassRow
@@ -41,4 +41,4 @@ class ClassTable
 /// Print the table of all work in `options.all`. @throws InputError if the word is missing or wrong
 void GradeClass(const LabOptions& options, const Lab& today);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

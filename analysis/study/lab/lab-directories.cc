@@ -22,7 +22,7 @@
 #include <iostream>
 #include <map>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -390,4 +390,4 @@ CheckLab(const LabOptions& options)
     options.all.empty() ? CheckOne(options, lab) : GradeClass(options, lab);
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

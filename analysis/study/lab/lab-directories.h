@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// The release that handed out a student's directory; this one if the directory does not tell.
@@ -68,4 +68,4 @@ void StartLab(const LabOptions& options);
 /// Print the marks. @throws PointsMissing, but not for a class
 void CheckLab(const LabOptions& options);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

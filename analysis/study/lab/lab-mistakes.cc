@@ -9,7 +9,7 @@
 
 #include <algorithm>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -146,4 +146,4 @@ ValidateLab(const Lab& lab, const std::vector<Lab>& labs)
     }
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

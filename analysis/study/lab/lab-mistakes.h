@@ -4,7 +4,7 @@
 
 #include "analysis/study/lab/labs.h"
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /**
@@ -16,4 +16,4 @@ namespace etcdlab
  */
 void ValidateLab(const Lab& lab, const std::vector<Lab>& labs);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

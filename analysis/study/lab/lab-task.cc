@@ -8,7 +8,7 @@
 
 #include <algorithm>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -276,4 +276,4 @@ PageTask(const Lab& lab, const LabValues& values)
             {"may_change", lab.mayChange}};
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// All topics, as the page takes them (explore/page/lessons/topics.ts).
@@ -43,4 +43,4 @@ std::map<std::string, std::string> LabFiles(const Lab& lab,
 /// The same for the page (explore/page/lessons/lab.ts), without the scenario. It tells no answer.
 nlohmann::ordered_json PageTask(const Lab& lab, const LabValues& values);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

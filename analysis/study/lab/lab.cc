@@ -9,7 +9,7 @@
 #include <cmath>
 #include <set>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -260,4 +260,4 @@ Mark(const LabMark& mark, const LabWork& work, const LabValues& values)
     return MarkAnswer(mark, answer == work.answers.end() ? Json() : answer->second, values);
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -15,7 +15,7 @@
 #include <variant>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// A value from a simulated run: a scenario, settings, and a place in summary.json.
@@ -165,4 +165,4 @@ bool AreSameNumber(const LabMark& mark, const nlohmann::json& one, const nlohman
 /// Mark a piece of work.
 LabVerdict Mark(const LabMark& mark, const LabWork& work, const LabValues& values);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

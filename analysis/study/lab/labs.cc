@@ -14,7 +14,7 @@
 
 #include <algorithm>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -30,7 +30,7 @@ Draw(const std::string& lab,
      const std::string& student,
      std::size_t count)
 {
-    const auto hash = HashOf(lab + "/" + setting + "/" + student).substr(0, 8);
+    const auto hash = output::HashOf(lab + "/" + setting + "/" + student).substr(0, 8);
     return std::stoul(hash, nullptr, 16) % count;
 }
 
@@ -293,7 +293,7 @@ StudentsLab::Files(const LabCommands& commands)
         given["defaults"] = ETCDLAB_VERSION; // see ReleaseOfWork
     }
     auto files = LabFiles(m_lab, given, Values(), commands);
-    files["picture.svg"] = TopologyPicture(scenario, scenario.leader);
+    files["picture.svg"] = output::TopologyPicture(scenario, scenario.leader);
     return files;
 }
 
@@ -367,4 +367,4 @@ StudentsLab::Check(const std::function<std::string()>& answers,
     return lines;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

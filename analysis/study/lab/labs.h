@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// The directory itself, or that of the shipped labs if it is empty.
@@ -86,4 +86,4 @@ class StudentsLab
  */
 nlohmann::json LabSummary(RunResult result);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <cmath>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -314,4 +314,4 @@ ReadLab(std::string_view text, const std::filesystem::path& path)
     return lab;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -10,7 +10,7 @@
 #include <algorithm>
 #include <regex>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -75,7 +75,8 @@ DrawnFrom(const std::string& student, const std::string& word)
 std::string
 ChecksumOf(const Lab& lab, const std::string& student, const std::string& word)
 {
-    return word.empty() ? "" : HashOf("seal of " + lab.name + " " + DrawnFrom(student, word));
+    return word.empty() ? ""
+                        : output::HashOf("seal of " + lab.name + " " + DrawnFrom(student, word));
 }
 
 nlohmann::ordered_json
@@ -191,4 +192,4 @@ Submission::GradedBy(StudentsLab& marker, const Lab& lab) const
     return marker.Check([&] { return Answers(lab); }, [&] { return OwnScenario(lab); });
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

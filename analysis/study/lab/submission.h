@@ -4,7 +4,7 @@
 
 #include "analysis/study/lab/labs.h"
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// To whom a task was given out, and how. student.json has it, and so has the page's file.
@@ -57,4 +57,4 @@ class Submission
     std::filesystem::path m_saved; //!< the page's file; empty: there is none
 };
 
-} // namespace etcdlab
+} // namespace etcdlab::study

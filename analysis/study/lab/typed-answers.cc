@@ -11,7 +11,7 @@
 #include <algorithm>
 #include <cmath>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -138,4 +138,4 @@ AnswerAsWanted(const LabMark& mark, const Json& answer, bool wantsWord)
     return {answer, known ? "" : text + ": not one of the answers to choose from"};
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

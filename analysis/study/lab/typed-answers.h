@@ -4,7 +4,7 @@
 
 #include "analysis/study/lab/lab.h"
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /**
@@ -30,4 +30,4 @@ struct TypedAnswer
 /// A number may stand in quotes: "343,3", "450 (from the run)", or "450 ms" if its key ends with "_ms".
 TypedAnswer AnswerAsWanted(const LabMark& mark, const nlohmann::json& answer, bool wantsWord);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -17,7 +17,7 @@
 #include <random>
 #include <stdexcept>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -265,4 +265,4 @@ Ns3Simulator()
     return simulator;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

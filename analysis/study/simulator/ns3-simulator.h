@@ -7,7 +7,7 @@
 
 #include <cstdint>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /**
@@ -35,4 +35,4 @@ SwarmResult RunRandomWorld(std::uint64_t seed);
 /// Simulates in ns-3. It offers the experiments above, and those of watch-silences.h.
 const Simulator& Ns3Simulator();
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -13,7 +13,7 @@
 #include <tuple>
 #include <utility>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -336,4 +336,4 @@ ChooseRequest(const std::vector<RequestRecord>& requests,
     return *found;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -9,7 +9,7 @@
 #include <unordered_map>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// The outcome of a request that has not ended.
@@ -79,4 +79,4 @@ const RequestRecord& ChooseRequest(const std::vector<RequestRecord>& requests,
                                    const std::string& which,
                                    const std::string& option = "--request");
 
-} // namespace etcdlab
+} // namespace etcdlab::study

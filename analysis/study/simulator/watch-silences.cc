@@ -11,7 +11,7 @@
 #include <cmath>
 #include <deque>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -260,4 +260,4 @@ WatchLeader(Scenario scenario)
     return watch;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -7,7 +7,7 @@
 
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /**
@@ -35,4 +35,4 @@ std::vector<SilenceWatch> WatchLinks(Scenario scenario, Duration time);
  */
 SilenceWatch WatchLeader(Scenario scenario);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

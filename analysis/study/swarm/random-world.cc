@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <random>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -375,4 +375,4 @@ RandomScenario(std::uint64_t seed)
     return WorldMaker(seed).Make();
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

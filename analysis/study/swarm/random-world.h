@@ -6,7 +6,7 @@
 
 #include <cstdint>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /**
@@ -24,4 +24,4 @@ namespace etcdlab
  */
 Scenario RandomScenario(std::uint64_t seed);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

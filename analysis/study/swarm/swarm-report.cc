@@ -7,7 +7,7 @@
 #include <charconv>
 #include <stdexcept>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -147,4 +147,4 @@ ParseSeeds(std::string_view text)
     return {first, last};
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

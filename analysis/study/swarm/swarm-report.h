@@ -11,7 +11,7 @@
 #include <string_view>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// The names of counted events without faults, in the order of the report.
@@ -41,4 +41,4 @@ std::string Describe(const SwarmTotals& totals);
 /// Parse "A-B" or "A" as a range of seeds. @throws std::invalid_argument with the expected format
 std::pair<std::uint64_t, std::uint64_t> ParseSeeds(std::string_view text);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -10,13 +10,13 @@
 #include <cstdio>
 #include <iostream>
 
-namespace etcdlab
-{
-
-namespace check
+namespace etcdlab::check
 {
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Finding, rule, what)
 }
+
+namespace etcdlab::study
+{
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(
     SwarmResult, seed, violations, undecided, broken, faults, simulatedSeconds, coverage)
@@ -106,4 +106,4 @@ Swarm(const SwarmOptions& options, const Simulator& simulator)
     }
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <string>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 struct SwarmOptions
@@ -24,4 +24,4 @@ struct SwarmOptions
 /// @throws Violation if a world broke a promise, RunError if one could not be judged
 void Swarm(const SwarmOptions& options, const Simulator& simulator);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

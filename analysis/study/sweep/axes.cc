@@ -12,7 +12,7 @@
 #include <cmath>
 #include <numeric>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -287,4 +287,4 @@ ReadAxis(const PlanReader& axis)
                             : Variants(axis.Object(kind));
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

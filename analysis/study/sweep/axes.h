@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// Points in the unit cube [0, 1)^dimensions, one in each row.
@@ -60,4 +60,4 @@ AxisTable ReadAxis(const PlanReader& axis);
 /// The keys and values of a `settings` object.
 PathSettings ReadSettings(const PlanReader& settings);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -8,7 +8,7 @@
 #include <cctype>
 #include <numeric>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -147,4 +147,4 @@ NameColumns(const PlanReader& root, SweepPlan& plan)
     }
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// The columns that every table of runs has: ahead of those of parameters and metrics, and behind them.
@@ -35,4 +35,4 @@ void OrderParameters(SweepPlan& plan,
 /// @throws InputError if there is such a column already
 void NameColumns(const PlanReader& root, SweepPlan& plan);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

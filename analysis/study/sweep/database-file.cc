@@ -13,7 +13,7 @@
 #include <thread>
 #include <unistd.h>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -103,4 +103,4 @@ FileLock::~FileLock()
     ::close(m_file);
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <filesystem>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// Whether the file exists, and this process may not write to it or beside it.
@@ -34,4 +34,4 @@ class FileLock
     int m_file = -1;
 };
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -10,7 +10,7 @@
 #include <optional>
 #include <stdexcept>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -446,4 +446,4 @@ Expression::Holds(const Lookup& lookup) const
     return IsTrue(Evaluate(lookup));
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

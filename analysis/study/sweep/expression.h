@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /**
@@ -59,4 +59,4 @@ class Expression
     Node m_root;
 };
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -3,7 +3,7 @@
 
 #include "helper/scenario/setting-step.h"
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 Formula
@@ -98,4 +98,4 @@ PlanValues::Holds(const Formula& condition)
     }
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -10,7 +10,7 @@
 #include <set>
 #include <string>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// An expression in a plan.
@@ -61,4 +61,4 @@ class PlanValues
     std::set<std::string> m_open; //!< being calculated
 };
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -12,7 +12,7 @@
 #include <algorithm>
 #include <map>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -421,4 +421,4 @@ MergeSweeps(const fs::path& out, const std::vector<fs::path>& parts, const Sweep
     }
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -8,7 +8,7 @@
 #include <filesystem>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /**
@@ -30,4 +30,4 @@ std::uint64_t MergeSweeps(const std::filesystem::path& out,
                           const std::vector<std::filesystem::path>& parts,
                           const SweepOptions& options = {});
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -13,7 +13,7 @@
 #include <optional>
 #include <stdexcept>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -351,4 +351,4 @@ ReadRange(const PlanReader& reader, const std::string& key)
     return range;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// A parameter's value, as text for --set and as a number for calculations.
@@ -83,4 +83,4 @@ std::vector<PlanValue> ReadValues(const PlanReader& reader, const std::string& k
 /// @throws InputError
 PlanRange ReadRange(const PlanReader& reader, const std::string& key);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -9,7 +9,7 @@
 
 #include <algorithm>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -287,4 +287,4 @@ SweepPlan::DescribePoint(std::size_t point) const
     return words.empty() ? "the scenario as it is" : words;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -12,7 +12,7 @@
 #include <string_view>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 inline constexpr std::uint64_t MOST_REPLICATIONS = 100'000;
@@ -128,4 +128,4 @@ struct SweepPlan
  */
 SweepPlan ReadSweepPlan(std::string_view text, const std::string& label);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -14,7 +14,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -446,4 +446,4 @@ MakePoints(const PlanReader& root, SweepPlan& plan)
     PointMaker(root, plan).Make();
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -5,11 +5,11 @@
 #include "analysis/study/sweep/plan.h"
 #include "helper/scenario/plan-reader.h"
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// Read `settings`, `axes`, `derived` and `where`, and compute the plan's parameters and points.
 /// The plan must already have its metrics. @throws InputError
 void MakePoints(const PlanReader& root, SweepPlan& plan);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -12,7 +12,7 @@
 #include <algorithm>
 #include <span>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -212,4 +212,4 @@ PossibleMetrics::NamesOf(const Json& object) const
     return names;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /**
@@ -46,4 +46,4 @@ class PossibleMetrics
     std::size_t m_looked = 0;                                //!< so many points
 };
 
-} // namespace etcdlab
+} // namespace etcdlab::study

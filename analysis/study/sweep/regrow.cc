@@ -10,7 +10,7 @@
 
 #include <algorithm>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -25,9 +25,9 @@ IdentityOf(const SweepPlan& plan, const std::string& scenario, std::size_t point
     auto settings = plan.points.at(point).settings;
     try
     {
-        return HashOf(scenario.empty() ? Json(settings).dump()
-                                       : EffectiveScenario(ReadScenarioText(
-                                             scenario, plan.scenario.string(), settings)));
+        return output::HashOf(scenario.empty() ? Json(settings).dump()
+                                               : EffectiveScenario(ReadScenarioText(
+                                                     scenario, plan.scenario.string(), settings)));
     }
     catch (const InputError&)
     {
@@ -233,7 +233,8 @@ BeforeOf(const Database& database,
          const SweepPlan& plan,
          const std::string& scenario)
 {
-    const bool same = scenario.empty() || SweepMetadata(database, "scenario") == HashOf(scenario);
+    const bool same =
+        scenario.empty() || SweepMetadata(database, "scenario") == output::HashOf(scenario);
     const auto base = same ? scenario : SweepMetadata(database, "base");
     if (!same && base.empty())
     {
@@ -362,8 +363,9 @@ Regrow(const Database& database,
     AddOtherMetrics(columns, oldMetrics);
     const bool empty = !HasRuns(database, path);
     const bool samePoints =
-        empty || (!options.trustNothing && SweepMetadata(database, "design") == plan.design &&
-                  (scenario.empty() || SweepMetadata(database, "scenario") == HashOf(scenario)));
+        empty ||
+        (!options.trustNothing && SweepMetadata(database, "design") == plan.design &&
+         (scenario.empty() || SweepMetadata(database, "scenario") == output::HashOf(scenario)));
     if (!samePoints || PathsOf(columns.metrics) != PathsOf(oldMetrics) ||
         RunsColumns(columns, MetricNames(columns)) != StoredColumns(database))
     {
@@ -400,4 +402,4 @@ Regrow(const Database& database,
     NotePlan(database, plan, scenario);
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -7,7 +7,7 @@
 
 #include <filesystem>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 struct RegrowOptions
@@ -41,4 +41,4 @@ void Vacuum(const Database& database);
 /// Add the metrics whose names a plan does not use yet.
 void AddOtherMetrics(SweepPlan& plan, const std::vector<SweepMetric>& others);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

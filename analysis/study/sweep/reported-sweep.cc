@@ -10,7 +10,7 @@
 #include <set>
 #include <sstream>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -202,4 +202,4 @@ ValueText(const Json& value)
     return text.str();
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// The results of all runs of a point.
@@ -66,4 +66,4 @@ double ShareOfVariance(const ReportedSweep& sweep, std::size_t parameter, std::s
 
 std::string ValueText(const nlohmann::json& value);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

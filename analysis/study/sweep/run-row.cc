@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 using Json = nlohmann::json;
@@ -105,4 +105,4 @@ TakeMetrics(const std::vector<SweepMetric>& metrics, const RunFigures& figures, 
     }
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

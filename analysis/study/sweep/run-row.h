@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// Whether a run's new result takes the place of an earlier one. It does not if it says less.
@@ -60,4 +60,4 @@ std::vector<std::string> QuantilesOf(const std::vector<SweepMetric>& metrics);
 /// reason why the run has none.
 void TakeMetrics(const std::vector<SweepMetric>& metrics, const RunFigures& figures, RunRow& row);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

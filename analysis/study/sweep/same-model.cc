@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -167,4 +167,4 @@ VerifySweep(const std::filesystem::path& file,
            " of its " + std::to_string(all.size()) + " runs were repeated, and came out the same.";
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -4,7 +4,7 @@
 
 #include "analysis/study/sweep/sweep.h"
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// Whether a shard has runs to do: missing ones, or with `retryFailed` also failed ones.
@@ -39,4 +39,4 @@ std::string VerifySweep(const std::filesystem::path& file,
                         std::size_t most,
                         const SweepOptions& options);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

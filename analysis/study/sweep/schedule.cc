@@ -8,7 +8,7 @@
 #include <cmath>
 #include <stdexcept>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -220,4 +220,4 @@ ShardText(Shard shard)
     return std::to_string(shard.number + 1) + "/" + std::to_string(shard.count);
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -14,7 +14,7 @@
 #include <string_view>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// A run's place in its sweep.
@@ -125,4 +125,4 @@ Shard ParseShard(std::string_view text, const Environment& environment);
 /// "3/16"
 std::string ShardText(Shard shard);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

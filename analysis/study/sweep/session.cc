@@ -10,7 +10,7 @@
 #include <deque>
 #include <map>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -55,7 +55,7 @@ RowOf(const Sweep& sweep, RunKey run, const TaskOutcome& outcome)
         return row;
     }
     row.status = outcome.status;
-    row.scenario = HashOf(EffectiveScenario(sweep.ScenarioOf(run)));
+    row.scenario = output::HashOf(EffectiveScenario(sweep.ScenarioOf(run)));
     switch (outcome.status)
     {
     case RunStatus::TIMEOUT:
@@ -215,4 +215,4 @@ RunOnce(const Sweep& sweep, RunKey run, const SweepSimulation& simulate)
     return only;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -4,7 +4,7 @@
 #include "analysis/output/quoting.h"
 #include "analysis/results/text.h"
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 std::string
@@ -18,13 +18,13 @@ SlurmScript(const SlurmArray& array)
     // If Slurm ends or requeues a task, its results are kept, and it continues from there.
     return "#!/bin/sh\n"
            "#SBATCH --job-name=" +
-           SbatchValue(array.name) + "\n#SBATCH --array=" + shards +
+           output::SbatchValue(array.name) + "\n#SBATCH --array=" + shards +
            "\n#SBATCH --cpus-per-task=" + std::to_string(array.jobs) +
-           "\n#SBATCH --output=" + SbatchValue(array.logs) +
+           "\n#SBATCH --output=" + output::SbatchValue(array.logs) +
            "\n#SBATCH --open-mode=append\n#SBATCH --requeue\nexec " + ShellWord(array.program) +
            " sweep " + ShellWord(array.plan) + " --shard \"$SLURM_ARRAY_TASK_ID/" +
            std::to_string(array.count) + "\" --jobs " + std::to_string(array.jobs) +
            (array.retryFailed ? " --retry-failed" : "") + "\n";
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// A job array with a task for each shard that has runs left.
@@ -25,4 +25,4 @@ struct SlurmArray
 /// The script for sbatch.
 std::string SlurmScript(const SlurmArray& array);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

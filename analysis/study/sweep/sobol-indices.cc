@@ -9,7 +9,7 @@
 #include <algorithm>
 #include <numeric>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -191,4 +191,4 @@ Describe(const SobolIndices& indices,
     return text + AlignedColumns(table, 1);
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

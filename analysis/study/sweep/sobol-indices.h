@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// An estimate with its 95 % interval.
@@ -47,4 +47,4 @@ std::string Describe(const SobolIndices& indices,
                      const std::vector<std::string>& parameters,
                      const std::string& metric);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -6,7 +6,7 @@
 #include <fstream>
 #include <sqlite3.h>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -253,4 +253,4 @@ SqlName(const std::string& name)
     return quoted + "\"";
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -13,7 +13,7 @@
 struct sqlite3;
 struct sqlite3_stmt;
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// SQLite's error message with the file's name.
@@ -96,4 +96,4 @@ class Transaction
 /// Quote a name for SQL.
 std::string SqlName(const std::string& name);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

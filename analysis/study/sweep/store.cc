@@ -12,7 +12,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -285,4 +285,4 @@ SweepStore::PutCells(const RunRow& row) const
     }
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -15,7 +15,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 struct StoreOptions
@@ -99,4 +99,4 @@ ReportedSweep ReadReportedSweep(const std::filesystem::path& path);
 /// The table `runs` as CSV (RFC 4180), by point and replication.
 std::string SweepCsv(const Database& sweep);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -12,7 +12,7 @@
 #include <algorithm>
 #include <system_error>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -360,4 +360,4 @@ SweepCsv(const Database& sweep)
     return text;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -8,7 +8,7 @@
 
 #include <optional>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// The points, seeds and metrics of a file, in the order of its columns. Nothing if this version
@@ -24,4 +24,4 @@ bool IsCellOf(const std::optional<PlanValue>& value, const nlohmann::json& cell)
  */
 void AddStoredDesign(const Database& database, ReportedSweep& sweep);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <cmath>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -275,4 +275,4 @@ SweepHeadline(const ReportedSweep& sweep)
     return headline;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -5,7 +5,7 @@
 #include "analysis/results/headline.h"
 #include "analysis/study/sweep/reported-sweep.h"
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// Broken promises come first, then failed runs, then missing points, then what the runs found.
@@ -20,4 +20,4 @@ struct SweepTally
 
 SweepTally TallyOfSweep(const ReportedSweep& sweep);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -12,7 +12,7 @@
 #include <map>
 #include <numeric>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -46,7 +46,7 @@ Texts(const std::vector<Json>& values)
 
 /// Only the points that are to be shown.
 ReportedSweep
-Chosen(ReportedSweep sweep, const PlotChoice& choice)
+Chosen(ReportedSweep sweep, const output::PlotChoice& choice)
 {
     for (const auto& [name, wanted] : choice.only)
     {
@@ -99,7 +99,7 @@ struct Axes
 /// with the fewest values makes the panels, unless several metrics do. More join it while there are
 /// too many lines. Numbers that were drawn make neither lines nor panels.
 Axes
-AxesOf(const ReportedSweep& sweep, const PlotChoice& choice)
+AxesOf(const ReportedSweep& sweep, const output::PlotChoice& choice)
 {
     auto free = FreeParameters(sweep);
     const auto values = [&sweep](std::size_t parameter) {
@@ -223,8 +223,8 @@ AddOnce(std::vector<std::string>& texts, const std::string& text)
 
 } // namespace
 
-SweepPlot
-MakePlot(const ReportedSweep& all, PlotChoice choice)
+output::SweepPlot
+MakePlot(const ReportedSweep& all, output::PlotChoice choice)
 {
     const auto sweep = Chosen(all, choice);
     if (choice.metrics.empty())
@@ -233,7 +233,7 @@ MakePlot(const ReportedSweep& all, PlotChoice choice)
     }
     const auto axes = AxesOf(sweep, choice);
     choice.x = sweep.parameters[axes.x];
-    SweepPlot figure{.choice = choice, .rows = {}, .panels = {}, .lines = {}, .words = {}};
+    output::SweepPlot figure{.choice = choice, .rows = {}, .panels = {}, .lines = {}, .words = {}};
     figure.joined = std::none_of(sweep.sampled.begin(), sweep.sampled.end(), [&](auto parameter) {
         return IsNumber(sweep, parameter);
     });
@@ -304,4 +304,4 @@ MakePlot(const ReportedSweep& all, PlotChoice choice)
     return figure;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -5,10 +5,10 @@
 #include "analysis/output/figure.h"
 #include "analysis/study/sweep/reported-sweep.h"
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// @throws InputError if the sweep has no such column, with the most similar one
-SweepPlot MakePlot(const ReportedSweep& sweep, PlotChoice choice);
+output::SweepPlot MakePlot(const ReportedSweep& sweep, output::PlotChoice choice);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

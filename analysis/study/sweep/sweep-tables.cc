@@ -8,7 +8,7 @@
 #include "helper/scenario/read-scenario.h"
 #include "model/base/errors.h"
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -196,7 +196,7 @@ NotePlan(const Database& database, const SweepPlan& plan, const std::string& sce
     if (!scenario.empty() && scenario != SweepMetadata(database, "base"))
     {
         SetSweepMetadata(database, "base", scenario);
-        SetSweepMetadata(database, "scenario", HashOf(scenario));
+        SetSweepMetadata(database, "scenario", output::HashOf(scenario));
         SetSweepMetadata(database, "scenario_file", plan.scenario.string());
         SetSweepMetadata(database,
                          "effective_scenario",
@@ -235,4 +235,4 @@ NoteEarlierBuild(const Database& database, const std::string& build)
     }
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /**
@@ -78,4 +78,4 @@ void NoteThisBuild(const Database& database);
 
 void NoteEarlierBuild(const Database& database, const std::string& build);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

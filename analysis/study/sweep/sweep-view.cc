@@ -7,7 +7,7 @@
 #include <cmath>
 #include <sstream>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -272,4 +272,4 @@ MetricWords::Span(double least, double most) const
     return (Amount(least) == Amount(most) ? "" : ThreeDigits(least) + " to ") + Amount(most);
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 struct SweepView
@@ -98,4 +98,4 @@ struct MetricWords
     std::string requests; //!< of a latency: "writes", "the slowest writes"; else empty
 };
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -14,7 +14,7 @@
 
 #include <algorithm>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -38,7 +38,7 @@ SimulateRun(const Sweep& sweep, RunKey run, const Simulator& simulator)
     try
     {
         const auto scenario = sweep.ScenarioOf(run);
-        row.scenario = HashOf(EffectiveScenario(scenario));
+        row.scenario = output::HashOf(EffectiveScenario(scenario));
         const auto result =
             (NeedsSamples(sweep.plan) ? simulator.runWithSamples : simulator.run)(scenario);
         auto quantiles = QuantilesOf(sweep.plan.metrics);
@@ -211,4 +211,4 @@ ReadSweep(const std::filesystem::path& path)
     return sweep;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

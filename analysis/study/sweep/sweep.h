@@ -12,7 +12,7 @@
 #include <stdexcept>
 #include <string>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// A plan and its scenario. Later changes of their files do not matter.
@@ -94,4 +94,4 @@ RunRow RunOnce(const Sweep& sweep, RunKey run, const SweepSimulation& simulate);
 /// Makes the row of a run with this simulator.
 SweepSimulation SimulationOfRuns(const Simulator& simulator);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

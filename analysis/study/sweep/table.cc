@@ -10,7 +10,7 @@
 #include <map>
 #include <utility>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -298,4 +298,4 @@ Describe(const SweepEstimate& e)
            "results: about " + SpanText(size(e.fewest), size(e.most)) + "\n";
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// A table with a line for each point: its parameters, the number of ok replications, and each
@@ -31,4 +31,4 @@ struct SweepEstimate
 
 std::string Describe(const SweepEstimate& estimate);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -10,7 +10,7 @@
 #include <algorithm>
 #include <cmath>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -131,4 +131,4 @@ Fit(const FitStep& step, const std::function<double(double)>& metricAt)
     return best;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

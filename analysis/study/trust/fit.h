@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// One value to find.
@@ -78,4 +78,4 @@ struct FitResult
  */
 FitResult Fit(const FitStep& step, const std::function<double(double)>& metricAt);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -11,7 +11,7 @@
 #include <stdexcept>
 #include <utility>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -187,4 +187,4 @@ SimulateMeasured(const std::filesystem::path& path, const Simulator& simulator)
     return cluster;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

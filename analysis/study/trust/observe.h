@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// Makes each observation once, when it is first needed.
@@ -56,4 +56,4 @@ std::string ObservedTrustPage(Observatory observatory);
 /// @throws InputError, RunError
 MeasuredCluster SimulateMeasured(const std::filesystem::path& path, const Simulator& simulator);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

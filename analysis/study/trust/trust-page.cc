@@ -9,7 +9,7 @@
 
 #include <algorithm>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -248,4 +248,4 @@ TrustPage(const std::vector<Reference>& references, const TrustTables& tables)
     return page + LIMITS;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::study

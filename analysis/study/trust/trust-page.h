@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 /// The versions of etcd that the page compares.
@@ -38,4 +38,4 @@ struct TrustTables
 
 std::string TrustPage(const std::vector<Reference>& references, const TrustTables& tables);
 
-} // namespace etcdlab
+} // namespace etcdlab::study

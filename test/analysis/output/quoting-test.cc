@@ -11,7 +11,7 @@
 
 #include <gtest/gtest.h>
 
-namespace etcdlab
+namespace etcdlab::output
 {
 
 namespace
@@ -119,12 +119,13 @@ TEST_F(Quoting, AJobScriptOnlyStartsTheSweep)
     for (unsigned seed = 0; seed < 50; ++seed)
     {
         const auto text = HostileText(seed);
-        const SlurmArray array{
+        const study::SlurmArray array{
             .name = text, .program = "/bin/echo", .plan = text, .logs = text, .shards = {1}};
-        EXPECT_EQ(Interpret("sh", SlurmScript(array)), "sweep " + text + " --shard 1/1 --jobs 1\n");
+        EXPECT_EQ(Interpret("sh", study::SlurmScript(array)),
+                  "sweep " + text + " --shard 1/1 --jobs 1\n");
     }
 }
 
 } // namespace
 
-} // namespace etcdlab
+} // namespace etcdlab::output

@@ -52,9 +52,9 @@ struct MadeRun : RunResult
         return *this;
     }
 
-    ReportedRun Reported(const std::string& name = "mine", std::uint64_t seed = 1) const
+    report::ReportedRun Reported(const std::string& name = "mine", std::uint64_t seed = 1) const
     {
-        ReportedRun run;
+        report::ReportedRun run;
         run.summary = MakeSummary(*this);
         run.summary.facts.scenario = run.source = name;
         run.summary.facts.seed = seed;

@@ -6,7 +6,7 @@
 
 #include <cmath>
 
-namespace etcdlab
+namespace etcdlab::report
 {
 namespace
 {
@@ -35,7 +35,7 @@ RunOfRequests(std::size_t count)
 
 TEST(ReportedRun, DistributionRisesByOneInNAtEachLatency)
 {
-    const auto chart = LatencyDistribution(RunOfRequests(4), {Subject::WRITES});
+    const auto chart = LatencyDistribution(RunOfRequests(4), {study::Subject::WRITES});
     ASSERT_EQ(chart.series.size(), 1U);
     EXPECT_EQ(chart.series[0].points, (Points{{1, 0}, {1, 0.25}, {2, 0.5}, {3, 0.75}, {4, 1}}));
 }
@@ -43,7 +43,7 @@ TEST(ReportedRun, DistributionRisesByOneInNAtEachLatency)
 TEST(ReportedRun, DistributionOfManyKeepsBothEndsAndItsMiddle)
 {
     const auto points =
-        LatencyDistribution(RunOfRequests(100'000), {Subject::WRITES}).series.at(0).points;
+        LatencyDistribution(RunOfRequests(100'000), {study::Subject::WRITES}).series.at(0).points;
     EXPECT_EQ(points.size(), 301U);
     EXPECT_EQ(points.front(), (std::pair{1.0, 0.0}));
     EXPECT_EQ(points[150], (std::pair{50'000.0, 0.5}));
@@ -129,4 +129,4 @@ TEST(ReportedRun, PhasesWithoutPodsAreLeftOut)
 }
 
 } // namespace
-} // namespace etcdlab
+} // namespace etcdlab::report

@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-namespace etcdlab
+namespace etcdlab::report
 {
 
 namespace
@@ -134,4 +134,4 @@ TEST(SpokenTime, HasTheDigitsThatOneSays)
 
 } // namespace
 
-} // namespace etcdlab
+} // namespace etcdlab::report

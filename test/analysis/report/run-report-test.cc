@@ -7,7 +7,7 @@
 
 #include <gtest/gtest.h>
 
-namespace etcdlab
+namespace etcdlab::report
 {
 
 namespace
@@ -71,7 +71,7 @@ TEST(Course, HasOutageLeaderAndFaultOnOneAxis)
 {
     auto run = CoursePart(MadeRun().Strike({"crash", "e2", 5s, 8s}).Fail(50, 66, 2s).Reported(),
                           "",
-                          {Subject::WRITES})["runs"][0];
+                          {study::Subject::WRITES})["runs"][0];
     EXPECT_EQ(run["answered"].size(), 84U);
     EXPECT_EQ(run["failed"][0], (ReportPart{5000, 2000}));
     EXPECT_EQ(run["outages"].dump(),
@@ -85,8 +85,8 @@ TEST(Course, HasOutageLeaderAndFaultOnOneAxis)
 TEST(Course, OfManyRequestsKeepsEachMemberTheSlowestAndRareFailures)
 {
     MadeRun made([](int i) { return i == 1 ? 99 : 4 + i % 3; }, 12'001);
-    auto run =
-        CoursePart(made.Fail(12'000, 12'001, 1s).Reported(), "", {Subject::WRITES})["runs"][0];
+    auto run = CoursePart(
+        made.Fail(12'000, 12'001, 1s).Reported(), "", {study::Subject::WRITES})["runs"][0];
     std::map<int, int> dots;
     for (const auto& dot : run["answered"])
     {
@@ -99,7 +99,7 @@ TEST(Course, OfManyRequestsKeepsEachMemberTheSlowestAndRareFailures)
 TEST(LatencyParts, HaveTheClosedFormBesideTheMean)
 {
     auto run = RunWithScenario(MadeRun([](int) { return 141; }));
-    const auto way = BarsByMember(run, "", {Subject::WRITES}).bars.at(2);
+    const auto way = BarsByMember(run, "", {study::Subject::WRITES}).bars.at(2);
     EXPECT_EQ(way.value, 141);
     EXPECT_EQ(way.hops,
               (std::vector<Hop>{{"client link", 50ms},
@@ -110,7 +110,7 @@ TEST(LatencyParts, HaveTheClosedFormBesideTheMean)
     // 40, 60 and 140 ms
     EXPECT_NEAR(LatencyDetail(run).parts[0]["rows"][1].back().get<double>(), 80, 1e-4);
     run.scenario->faults.emplace_back().type = "crash"; // whose latencies the form does not know
-    EXPECT_TRUE(BarsByMember(run, "", {Subject::WRITES}).bars.at(2).hops.empty());
+    EXPECT_TRUE(BarsByMember(run, "", {study::Subject::WRITES}).bars.at(2).hops.empty());
 }
 
 TEST(NextQuestions, AreAnsweredByTheRunOfTheirCommand)
@@ -135,4 +135,4 @@ TEST(RunsReport, DoesNotHideAViolationInAWhatIfRun)
 
 } // namespace
 
-} // namespace etcdlab
+} // namespace etcdlab::report

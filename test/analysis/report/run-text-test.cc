@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-namespace etcdlab
+namespace etcdlab::report
 {
 
 namespace
@@ -133,4 +133,4 @@ TEST(RunText, WithoutAnAnswerSaysSo)
 
 } // namespace
 
-} // namespace etcdlab
+} // namespace etcdlab::report

@@ -40,12 +40,12 @@ TEST(MeanInterval, OfEqualValuesIsAPoint)
 
 /// The share of 1000 sweeps of one point whose 95 % interval holds the true mean.
 double
-Coverage(const SweepPlan& plan, double truth, const std::function<double()>& draw)
+Coverage(const study::SweepPlan& plan, double truth, const std::function<double()>& draw)
 {
     int holds = 0;
     for (int sweep = 0; sweep < 1000; ++sweep)
     {
-        SweepSchedule schedule(plan, {});
+        study::SweepSchedule schedule(plan, {});
         std::vector<double> values;
         while (const auto run = schedule.Next())
         {
@@ -58,10 +58,10 @@ Coverage(const SweepPlan& plan, double truth, const std::function<double()>& dra
     return holds / 1000.0;
 }
 
-SweepPlan
+study::SweepPlan
 OnePoint(std::uint64_t replications)
 {
-    SweepPlan plan;
+    study::SweepPlan plan;
     plan.points.resize(1);
     plan.replications = replications;
     return plan;
@@ -90,7 +90,7 @@ TEST(MeanInterval, OfAPointThatStopsByItsRuleHoldsTheTruthAsOften)
     boost::random::mt19937_64 random(1);
     boost::random::normal_distribution<double> normal(100, 10);
     auto plan = OnePoint(1000);
-    plan.until = StoppingRule{.metric = "m", .halfWidth = {}, .share = 0.03};
+    plan.until = study::StoppingRule{.metric = "m", .halfWidth = {}, .share = 0.03};
     const auto share = Coverage(plan, 100, [&] { return normal(random); });
     EXPECT_GE(share, 0.93);
     EXPECT_LE(share, 0.97);

@@ -3,7 +3,7 @@
 
 #include <cstring>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 namespace
@@ -153,4 +153,4 @@ FromMessage(const pb::TxnResponse& answer)
     return response;
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::real

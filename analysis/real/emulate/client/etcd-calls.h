@@ -5,7 +5,7 @@
 #include "analysis/real/emulate/client/etcd.grpc.pb.h"
 #include "model/etcd/store/requests.h"
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 namespace pb = etcdserverpb;
@@ -21,4 +21,4 @@ PutResponse FromMessage(const pb::PutResponse& answer);
 DeleteRangeResponse FromMessage(const pb::DeleteRangeResponse& answer);
 TxnResponse FromMessage(const pb::TxnResponse& answer);
 
-} // namespace etcdlab
+} // namespace etcdlab::real

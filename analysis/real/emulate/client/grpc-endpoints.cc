@@ -9,7 +9,7 @@
 #include <array>
 #include <utility>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 namespace
@@ -326,4 +326,4 @@ GrpcEndpoints::Random()
     return m_random();
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::real

@@ -18,7 +18,7 @@
 #include <thread>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 using SteadyClock = std::chrono::steady_clock;
@@ -103,4 +103,4 @@ class GrpcEndpoints : public BalancerChannel
     std::map<std::uint64_t, std::string> m_names; //!< of members, by id, as far as they were asked
 };
 
-} // namespace etcdlab
+} // namespace etcdlab::real

@@ -15,6 +15,7 @@ namespace
 {
 
 using namespace etcdlab;
+using namespace etcdlab::real;
 
 RealEndpoint
 ParseEndpoint(const std::string& text)

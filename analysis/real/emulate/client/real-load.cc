@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <random>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 namespace
@@ -145,4 +145,4 @@ RealLoad::Ended(RealRequest record, const Request& request)
     }
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::real

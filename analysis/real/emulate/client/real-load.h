@@ -11,7 +11,7 @@
 
 #include <list>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 /// A request that has ended.
@@ -67,4 +67,4 @@ class RealLoad
     std::function<void()> m_done;
 };
 
-} // namespace etcdlab
+} // namespace etcdlab::real

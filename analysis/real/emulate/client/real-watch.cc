@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/real/emulate/client/real-watch.h"
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 RealWatch::RealWatch(std::shared_ptr<grpc::Channel> channel,
@@ -45,4 +45,4 @@ RealWatch::OnDone(const grpc::Status&)
     m_ended(m_next);
 }
 
-} // namespace etcdlab
+} // namespace etcdlab::real

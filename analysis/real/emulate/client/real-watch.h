@@ -8,7 +8,7 @@
 #include <functional>
 #include <memory>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 /// Opens a stream of its own, with previous values and requiring a leader, as Kubernetes does.
@@ -40,4 +40,4 @@ class RealWatch : public grpc::ClientBidiReactor<pb::WatchRequest, pb::WatchResp
     std::atomic<bool> m_created = false;
 };
 
-} // namespace etcdlab
+} // namespace etcdlab::real

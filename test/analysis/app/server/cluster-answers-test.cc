@@ -8,7 +8,7 @@
 
 #include <gtest/gtest.h>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 
 namespace
@@ -125,4 +125,4 @@ TEST(AdviceAnswers, RefuseWrongQuestionsAndFiles)
 
 } // namespace
 
-} // namespace etcdlab
+} // namespace etcdlab::app

@@ -16,7 +16,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 namespace
 {
@@ -167,4 +167,4 @@ TEST(PageScenario, IsShortAndSaysAllOfIt)
 }
 
 } // namespace
-} // namespace etcdlab
+} // namespace etcdlab::app

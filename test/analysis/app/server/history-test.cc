@@ -12,7 +12,7 @@
 #include <algorithm>
 #include <cmath>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 namespace
 {
@@ -324,4 +324,4 @@ TEST(JsonWriter, RoundsTimesAndEscapesTexts)
 }
 
 } // namespace
-} // namespace etcdlab
+} // namespace etcdlab::app

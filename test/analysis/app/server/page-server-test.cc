@@ -12,7 +12,7 @@
 #include <unistd.h>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 namespace
 {
@@ -181,4 +181,4 @@ TEST_F(PageServerTest, TakesAddressesAndNoForeignNames)
 }
 
 } // namespace
-} // namespace etcdlab
+} // namespace etcdlab::app

@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 namespace
 {
@@ -110,4 +110,4 @@ TEST(RunWatch, LookingChangesNothing)
 }
 
 } // namespace
-} // namespace etcdlab
+} // namespace etcdlab::app

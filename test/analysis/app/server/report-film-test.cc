@@ -8,7 +8,7 @@
 
 #include <algorithm>
 
-namespace etcdlab
+namespace etcdlab::app
 {
 namespace
 {
@@ -25,13 +25,13 @@ class ReportFilm : public testing::Test
         m_run = RunScenario(m_scenario);
     }
 
-    ReportDetail Film(const std::optional<RequestRecord>& chosen = {}) const
+    report::ReportDetail Film(const std::optional<RequestRecord>& chosen = {}) const
     {
         return AnimationDetail(m_scenario, MakeSummary(m_run), m_run.requests, chosen)
-            .value_or(ReportDetail{"none", "", {}});
+            .value_or(report::ReportDetail{"none", "", {}});
     }
 
-    static auto Count(const ReportDetail& film, const char* kind)
+    static auto Count(const report::ReportDetail& film, const char* kind)
     {
         const auto& all = film.parts.at(0)["history"]["messages"];
         return std::count_if(
@@ -51,9 +51,10 @@ TEST_F(ReportFilm, ShowsTheMedianWriteAlsoWithoutSavedRequests)
     EXPECT_EQ(Count(film, "pass"), 1);
     EXPECT_EQ(Count(film, "copy"), 2);
     EXPECT_EQ(Count(film, "answer"), 1);
-    EXPECT_EQ(
-        AnimationDetail(m_scenario, MakeSummary(m_run), {}, {}).value_or(ReportDetail{}).parts,
-        film.parts);
+    EXPECT_EQ(AnimationDetail(m_scenario, MakeSummary(m_run), {}, {})
+                  .value_or(report::ReportDetail{})
+                  .parts,
+              film.parts);
 }
 
 TEST_F(ReportFilm, ShowsAChosenRequestOfTheWarmUp)
@@ -88,4 +89,4 @@ TEST_F(ReportFilm, IsLeftOutIfTheRunComesOutOtherwise)
 }
 
 } // namespace
-} // namespace etcdlab
+} // namespace etcdlab::app

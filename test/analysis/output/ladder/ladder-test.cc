@@ -7,7 +7,7 @@
 
 #include <map>
 
-namespace etcdlab
+namespace etcdlab::output
 {
 namespace
 {
@@ -247,4 +247,4 @@ TEST(NetAnim, PlaysMessagesAndShowsWhoLeads)
 }
 
 } // namespace
-} // namespace etcdlab
+} // namespace etcdlab::output

@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-namespace etcdlab
+namespace etcdlab::output
 {
 namespace
 {
@@ -252,4 +252,4 @@ TEST(RequestPath, WithoutAnAnswerThereIsNothingToAddUp)
 }
 
 } // namespace
-} // namespace etcdlab
+} // namespace etcdlab::output

@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 namespace
 {
@@ -56,4 +56,4 @@ TEST(LoggedRequests, TakeTheRoundTripLonger)
 }
 
 } // namespace
-} // namespace etcdlab
+} // namespace etcdlab::real

@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 namespace
 {
@@ -44,4 +44,4 @@ TEST(MemberFlags, NameWhatAVersionCannotBeTold)
 }
 
 } // namespace
-} // namespace etcdlab
+} // namespace etcdlab::real

@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 namespace
 {
@@ -71,4 +71,4 @@ TEST(MemberLog, ReadsCalls)
 }
 
 } // namespace
-} // namespace etcdlab
+} // namespace etcdlab::real

@@ -5,7 +5,7 @@
 
 #include <stdexcept>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 namespace
 {
@@ -32,4 +32,4 @@ TEST(RealRequests, ALineIsReadAsItWasWritten)
 }
 
 } // namespace
-} // namespace etcdlab
+} // namespace etcdlab::real

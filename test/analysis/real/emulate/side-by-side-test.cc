@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 namespace
 {
@@ -41,4 +41,4 @@ TEST(SideBySide, TheAnswerIsTheLargestErrorThatChanceDoesNotExplain)
 }
 
 } // namespace
-} // namespace etcdlab
+} // namespace etcdlab::real

@@ -5,7 +5,7 @@
 
 #include <future>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 namespace
 {
@@ -31,4 +31,4 @@ TEST(StallWatch, NoticesADiskThatStandsStill)
 }
 
 } // namespace
-} // namespace etcdlab
+} // namespace etcdlab::real

@@ -5,7 +5,7 @@
 
 #include <limits>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 namespace
@@ -26,4 +26,4 @@ TEST(DiskSyncs, KeepTheRareLongOnes)
 
 } // namespace
 
-} // namespace etcdlab
+} // namespace etcdlab::real

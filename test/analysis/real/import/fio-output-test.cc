@@ -6,7 +6,7 @@
 
 #include <gtest/gtest.h>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 namespace
@@ -47,4 +47,4 @@ TEST(Fio, WithoutSyncsIsRefused)
 
 } // namespace
 
-} // namespace etcdlab
+} // namespace etcdlab::real

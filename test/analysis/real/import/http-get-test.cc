@@ -12,7 +12,7 @@
 #include <future>
 #include <sys/socket.h>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 namespace
@@ -61,4 +61,4 @@ TEST_F(HttpGetTest, ImportNamesTheStatusOfARefusal)
 
 } // namespace
 
-} // namespace etcdlab
+} // namespace etcdlab::real

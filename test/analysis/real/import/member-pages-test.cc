@@ -9,7 +9,7 @@
 
 #include <fstream>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 namespace
@@ -171,4 +171,4 @@ TEST_F(MemberPages, OfOneMemberNameTheOthers)
 
 } // namespace
 
-} // namespace etcdlab
+} // namespace etcdlab::real

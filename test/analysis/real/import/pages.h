@@ -26,8 +26,8 @@ PagesIn(const std::string& folder, const std::string& letter = "e")
     std::vector<std::string> files;
     for (const char* number : {"1", "2", "3"})
     {
-        files.push_back(ETCDLAB_SOURCE_DIR "/test/analysis/real/import/pages/" + folder + "/" + letter +
-                        number + ".txt");
+        files.push_back(ETCDLAB_SOURCE_DIR "/test/analysis/real/import/pages/" + folder + "/" +
+                        letter + number + ".txt");
     }
     return files;
 }

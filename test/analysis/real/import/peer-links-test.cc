@@ -5,7 +5,7 @@
 
 #include <gtest/gtest.h>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 namespace
@@ -81,4 +81,4 @@ TEST(PeerRoundTrips, AreThereFromTheFirstNotesOn)
 
 } // namespace
 
-} // namespace etcdlab
+} // namespace etcdlab::real

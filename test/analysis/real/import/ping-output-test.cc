@@ -6,7 +6,7 @@
 
 #include <gtest/gtest.h>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 namespace
@@ -92,4 +92,4 @@ TEST(LinkOfPing, TakesAsLongAsPingSays)
 
 } // namespace
 
-} // namespace etcdlab
+} // namespace etcdlab::real

@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 
 namespace
@@ -40,4 +40,4 @@ TEST(PlannedCluster, SaysWhichLinksNobodyPinged)
 
 } // namespace
 
-} // namespace etcdlab
+} // namespace etcdlab::real

@@ -5,7 +5,7 @@
 
 #include <gtest/gtest.h>
 
-namespace etcdlab
+namespace etcdlab::real
 {
 namespace
 {
@@ -21,4 +21,4 @@ TEST(ScrapedPage, RefusesTextThatIsNotUtf8)
 }
 
 } // namespace
-} // namespace etcdlab
+} // namespace etcdlab::real

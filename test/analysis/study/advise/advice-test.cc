@@ -11,7 +11,7 @@
 
 #include <gtest/gtest.h>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -29,7 +29,7 @@ TEST(Advice, WhatSurvivesMostAndIsFastestIsSimulatedAndWhatNobodyCanJudge)
 
 using namespace std::chrono_literals;
 
-constexpr TimerFacts DEFAULT_TIMERS{100ms, 1s, 8ms, "a and b"};
+const TimerFacts DEFAULT_TIMERS{100ms, 1s, 8ms, "a and b"};
 
 Choice
 MakeChoice(const std::string& name, std::vector<double> means, const std::string& taken = "")
@@ -233,4 +233,4 @@ TEST(Advice, DoesNotHideAViolationInATrialOfMessageOrder)
 
 } // namespace
 
-} // namespace etcdlab
+} // namespace etcdlab::study

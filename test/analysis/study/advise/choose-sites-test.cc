@@ -9,7 +9,7 @@
 #include <algorithm>
 #include <cmath>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -165,4 +165,4 @@ TEST(ChosenSites, HaveTheSiteThatIsAskedFor)
 
 } // namespace
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -59,4 +59,4 @@ TEST(DiskSilences, AreShortWithAnOrdinaryDisk)
 
 } // namespace
 
-} // namespace etcdlab
+} // namespace etcdlab::study

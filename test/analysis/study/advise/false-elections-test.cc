@@ -5,7 +5,7 @@
 
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -76,4 +76,4 @@ TEST(FalseElections, ThatWereNotSeenMayHappenUpToThreeTimesInAsLong)
 
 } // namespace
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -7,7 +7,7 @@
 
 #include <gtest/gtest.h>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -185,4 +185,4 @@ TEST(Placements, AFarThirdSiteCostsTheOtherTwoNothingWhileOneOfThemLeads)
 
 } // namespace
 
-} // namespace etcdlab
+} // namespace etcdlab::study

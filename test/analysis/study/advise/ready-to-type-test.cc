@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -26,4 +26,4 @@ To move the leader to fra, with the leader's ENDPOINT and the other member's ID 
 
 } // namespace
 
-} // namespace etcdlab
+} // namespace etcdlab::study

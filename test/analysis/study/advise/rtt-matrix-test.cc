@@ -6,7 +6,7 @@
 
 #include <gtest/gtest.h>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -215,8 +215,9 @@ TEST(PublishedTimes, OfPairsMayHaveMinimaAndMaxima)
     const auto expected = ReadRttMatrix(THREE, "m.csv").rtt;
     for (const std::string text :
          {"from,to,min,avg,max\nfra,ams,6,8,99\nfra,lhr,12,12.5,13\nams,lhr,5,6,7\n",
-          "id;avg "
-          "(s);source;destination;loss\n1;0,008;fra;ams;0\n2;0,0125;fra;lhr;1\n3;0,006;ams;lhr;0\n",
+          ("id;avg "
+           "(s);source;destination;loss\n1;0,008;fra;ams;0\n2;0,0125;fra;lhr;1\n3;0,006;ams;lhr;"
+           "0\n"),
           "fra,ams,6,8,99\nfra,lhr,12,12.5,13\nams,lhr,5,6,7\n",
           "fra,ams,6/8/99\nfra,lhr,12/12.5/13/0.1 ms\nams,lhr,5/6/7\n",
           "Provider,Region,fra,ams,lhr\nx,fra,,8,12.5\nx,ams,,,6\nx,lhr,,,\n"})
@@ -292,4 +293,4 @@ TEST(PublishedTimes, AreKnownByTheirContent)
 
 } // namespace
 
-} // namespace etcdlab
+} // namespace etcdlab::study

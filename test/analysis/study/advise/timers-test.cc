@@ -5,7 +5,7 @@
 
 #include <vector>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -101,4 +101,4 @@ TEST(TimersAdvice, IsNotBelowTheGuideIfNothingIsKnownOfLinks)
 
 } // namespace
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -9,7 +9,7 @@
 #include <csignal>
 #include <iostream>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -71,4 +71,4 @@ TEST(RunCache, SimulatesEachEffectiveScenarioOnce)
 
 } // namespace
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -5,7 +5,7 @@
 
 #include <gtest/gtest.h>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -216,4 +216,4 @@ TEST(SiteLossChange, ReplacesThoseThatWouldBeginMeanwhile)
 
 } // namespace
 
-} // namespace etcdlab
+} // namespace etcdlab::study

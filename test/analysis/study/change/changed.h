@@ -18,10 +18,10 @@ TextAfter(const std::string& scenario, const std::string& changes)
     const auto text = scenario.starts_with('{') ? scenario : R"({"extends": ")" + scenario + "\"}";
     std::istringstream line(changes);
     const std::vector<std::string> words(std::istream_iterator<std::string>(line), {});
-    return ChangedScenario(LoadLayers(text, "scenario"),
-                           ReadScenarioText(text, "scenario"),
-                           ChangesInWords(words),
-                           NamingFiles::REFUSED);
+    return study::ChangedScenario(LoadLayers(text, "scenario"),
+                                  ReadScenarioText(text, "scenario"),
+                                  study::ChangesInWords(words),
+                                  study::NamingFiles::REFUSED);
 }
 
 inline Scenario

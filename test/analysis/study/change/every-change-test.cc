@@ -7,7 +7,7 @@
 
 #include <random>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -134,4 +134,4 @@ TEST(EveryChange, InRandomOrder)
 
 } // namespace
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -5,7 +5,7 @@
 
 #include <gtest/gtest.h>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -139,4 +139,4 @@ TEST(ClientWays, AreOfScenariosWithoutFaults)
 
 } // namespace
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -5,7 +5,7 @@
 
 #include <gtest/gtest.h>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -92,4 +92,4 @@ TEST(ComparisonHeadline, PutsTroubleBeforeSpeed)
 
 } // namespace
 
-} // namespace etcdlab
+} // namespace etcdlab::study

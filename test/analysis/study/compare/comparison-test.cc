@@ -5,7 +5,7 @@
 
 #include <gtest/gtest.h>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 namespace
 {
@@ -143,4 +143,4 @@ TEST(Comparison, OfNothingIsRefused)
 }
 
 } // namespace
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -5,7 +5,7 @@
 
 #include <gtest/gtest.h>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 namespace
 {
@@ -56,17 +56,17 @@ TEST(MeasuredHeadline, GivesNoShareOfZeroOrOfADistribution)
     auto cluster = ClusterSimulatedAs({50, 1});
     auto& figure = cluster.reference.groups[0].figures[1];
     figure.measured = {0};
-    EXPECT_EQ(MeasuredReport(cluster).headline.sentence,
+    EXPECT_EQ(report::MeasuredReport(cluster).headline.sentence,
               "The model misses your cluster's figure for b.");
     figure.measured = {2, 3};
     cluster.observed[figure.run]["b"] = {{"min", 1}, {"max", 4}};
-    EXPECT_EQ(MeasuredReport(cluster).headline.sentence,
+    EXPECT_EQ(report::MeasuredReport(cluster).headline.sentence,
               "The model agrees with your cluster's figure for b.");
 }
 
 TEST(MeasuredReport, SetsBothSideBySide)
 {
-    const auto report = MeasuredReport(ClusterSimulatedAs({50, 35, 75}));
+    const auto report = report::MeasuredReport(ClusterSimulatedAs({50, 35, 75}));
     EXPECT_EQ(
         report.chart.at("groups").at(0).at("bars").dump(),
         R"([{"name":"measured: 50 ms","value":100.0},{"name":"simulated: 75 ms","value":150.0}])");
@@ -74,8 +74,8 @@ TEST(MeasuredReport, SetsBothSideBySide)
     EXPECT_EQ(report.next.at(1).command, "etcdlab run 'my cluster.json'");
     EXPECT_EQ(report.details.at(0).gist, "1 of 3 figures within what is allowed");
     EXPECT_EQ(report.details[0].parts.at(1).at("rows").at(3),
-              (ReportPart{"c", "ms", 50, 75, 50, 20, "a prediction"}));
+              (report::ReportPart{"c", "ms", 50, 75, 50, 20, "a prediction"}));
 }
 
 } // namespace
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 namespace
 {
@@ -160,4 +160,4 @@ TEST(PairedComparison, TakesPairs)
 }
 
 } // namespace
-} // namespace etcdlab
+} // namespace etcdlab::study

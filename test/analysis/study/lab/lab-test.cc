@@ -6,7 +6,7 @@
 
 #include <gtest/gtest.h>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 namespace
 {
@@ -343,4 +343,4 @@ TEST(Lab, MistakesInAnswersAndLabsAreNamedWithTheirPlace)
 }
 
 } // namespace
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -6,7 +6,7 @@
 
 #include <gtest/gtest.h>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -29,4 +29,4 @@ TEST(StudentsLab, AnRttIsTheSumOfBothDelays)
 
 } // namespace
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -9,7 +9,7 @@
 #include <algorithm>
 #include <numeric>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 namespace
 {
@@ -30,8 +30,8 @@ ExpectWholeWays(const LoggedRun& run)
     std::size_t forwarded = 0;
     for (const auto& request : run.result.requests)
     {
-        const auto path = MessagesFor(request, run.messages);
-        const auto hops = TimeOf(request, path, run.syncs);
+        const auto path = output::MessagesFor(request, run.messages);
+        const auto hops = output::TimeOf(request, path, run.syncs);
         const auto total =
             std::accumulate(hops.begin(), hops.end(), Duration{0}, [](auto sum, const Hop& hop) {
                 return sum + hop.duration;
@@ -94,12 +94,12 @@ TEST(RunLadder, NamesTheCommitOfTheStoreThatALargePutWaitsFor)
                             "workload.count=40"});
     const auto slowest = ChooseRequest(run.result.requests, "slowest");
     Duration committing{0};
-    for (const auto& hop : TimeOf(slowest, MessagesFor(slowest, run.messages), run.syncs))
+    for (const auto& hop : output::TimeOf(slowest, output::MessagesFor(slowest, run.messages), run.syncs))
     {
-        committing += hop.name == BACKEND_COMMIT ? hop.duration : Duration{0};
+        committing += hop.name == output::BACKEND_COMMIT ? hop.duration : Duration{0};
     }
     EXPECT_GT(2 * committing, slowest.end - slowest.start) << "most of its time";
 }
 
 } // namespace
-} // namespace etcdlab
+} // namespace etcdlab::study

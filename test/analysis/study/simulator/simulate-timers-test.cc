@@ -9,7 +9,7 @@
 
 #include <numeric>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -95,4 +95,4 @@ TEST(WatchLeader, ForetellsFalseElectionsOfSlowDisks)
 
 } // namespace
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -8,7 +8,7 @@
 
 #include <set>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -113,4 +113,4 @@ TEST(Seeds, AreOneOrARange)
 
 } // namespace
 
-} // namespace etcdlab
+} // namespace etcdlab::study

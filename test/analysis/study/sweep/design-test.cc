@@ -7,7 +7,7 @@
 #include <cmath>
 #include <set>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -90,4 +90,4 @@ TEST(SaltelliDesign, ExchangesOneColumnAtATime)
 
 } // namespace
 
-} // namespace etcdlab
+} // namespace etcdlab::study

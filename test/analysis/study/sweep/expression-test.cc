@@ -8,7 +8,7 @@
 #include <map>
 #include <stdexcept>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -137,4 +137,4 @@ TEST(Expression, SaysWhatIsWrong)
 
 } // namespace
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -12,7 +12,7 @@
 #include <thread>
 #include <unistd.h>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -371,4 +371,4 @@ TEST_F(FinishedSweepTest, AFileWithoutRunsBelongsToNoPlanYet)
 
 } // namespace
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -11,7 +11,7 @@
 #include <set>
 #include <tuple>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -507,4 +507,4 @@ TEST(RunRow, CommandsSurviveTheShell)
 
 } // namespace
 
-} // namespace etcdlab
+} // namespace etcdlab::study

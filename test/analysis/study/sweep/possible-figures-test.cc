@@ -3,7 +3,7 @@
 #include "analysis/study/sweep/possible-figures.h"
 #include "test/analysis/study/sweep/sweep-fixture.h"
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -73,4 +73,4 @@ TEST(PossibleFigures, WhatNoRunHasIsAMistakeAndTheNearestNameIsSaid)
 
 } // namespace
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -4,7 +4,7 @@
 #include "analysis/study/sweep/sweep-tables.h"
 #include "test/analysis/study/sweep/sweep-fixture.h"
 
-namespace etcdlab
+namespace etcdlab::study
 {
 namespace
 {
@@ -108,4 +108,4 @@ TEST(PlanColumns, StandInThePlansOrderWithOneUnitEach)
 }
 
 } // namespace
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -7,7 +7,7 @@
 #include <map>
 #include <stdexcept>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -228,4 +228,4 @@ TEST(Shard, IsReadFromWhatEnginesSet)
 
 } // namespace
 
-} // namespace etcdlab
+} // namespace etcdlab::study

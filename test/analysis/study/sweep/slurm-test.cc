@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -33,4 +33,4 @@ TEST(SlurmScript, HasATaskForEachShardThatHasSomethingLeft)
 
 } // namespace
 
-} // namespace etcdlab
+} // namespace etcdlab::study

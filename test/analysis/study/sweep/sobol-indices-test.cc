@@ -9,7 +9,7 @@
 #include <functional>
 #include <numbers>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -112,4 +112,4 @@ TEST(SobolIndices, AreDescribedWithTheMostImportantFirst)
 
 } // namespace
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -14,27 +14,27 @@
 namespace etcdlab
 {
 
-inline Sweep
+inline study::Sweep
 MakeSweep(const std::string& members,
           const std::string& axes =
               R"([{"grid": {"workload.count": {"from": 1, "to": 10, "count": 10}}}])")
 {
-    Sweep sweep;
+    study::Sweep sweep;
     sweep.plan =
-        ReadSweepPlan(R"({"scenario": "a.json", "metrics": {"value": "/value"}, "axes": )" + axes +
-                          (members.empty() ? "" : ", ") + members + "}",
-                      "p.json");
+        study::ReadSweepPlan(R"({"scenario": "a.json", "metrics": {"value": "/value"}, "axes": )" +
+                                 axes + (members.empty() ? "" : ", ") + members + "}",
+                             "p.json");
     sweep.scenario = R"({"default_link": {"rtt": "1ms"}, "leader": "e1"})";
     return sweep;
 }
 
 /// A run that is over at once and whose result depends on nothing but itself.
-inline RunRow
-Quick(const Sweep& sweep, RunKey run)
+inline study::RunRow
+Quick(const study::Sweep& sweep, study::RunKey run)
 {
-    RunRow row;
-    row.status = RunStatus::OK;
-    row.scenario = HashOf(std::to_string(run.point));
+    study::RunRow row;
+    row.status = study::RunStatus::OK;
+    row.scenario = output::HashOf(std::to_string(run.point));
     row.metrics = {static_cast<double>(run.point) +
                    0.1 * static_cast<double>(sweep.plan.SeedOf(run.point, run.replication) % 7)};
     return row;
@@ -45,7 +45,7 @@ inline std::string
 RowsOf(const std::filesystem::path& file)
 {
     std::string text;
-    const auto sweep = OpenSweep(file);
+    const auto sweep = study::OpenSweep(file);
     auto query = sweep.Prepare("SELECT * FROM runs");
     while (query.Step())
     {
@@ -61,10 +61,12 @@ RowsOf(const std::filesystem::path& file)
 class SweepTest : public testing::Test
 {
   protected:
-    SweepCounts Run(const Sweep& sweep, const std::string& file, const SweepOptions& options) const
+    study::SweepCounts Run(const study::Sweep& sweep,
+                           const std::string& file,
+                           const study::SweepOptions& options) const
     {
-        SweepStore store(m_directory.Path() / file, sweep.plan, sweep.scenario);
-        return RunSweep(sweep, options, store);
+        study::SweepStore store(m_directory.Path() / file, sweep.plan, sweep.scenario);
+        return study::RunSweep(sweep, options, store);
     }
 
     std::string Rows(const std::string& file) const
@@ -72,7 +74,7 @@ class SweepTest : public testing::Test
         return RowsOf(m_directory.Path() / file);
     }
 
-    std::string ComplaintAbout(const Sweep& sweep, const std::string& file) const
+    std::string ComplaintAbout(const study::Sweep& sweep, const std::string& file) const
     {
         try
         {

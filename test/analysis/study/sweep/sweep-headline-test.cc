@@ -5,7 +5,7 @@
 
 #include <gtest/gtest.h>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 namespace
 {
@@ -60,12 +60,12 @@ TEST(SweepHeadline, SaysWhichVariantWins)
               "With route=proxy, writes are up to 4 times as fast as with direct.\n"
               "The factor is largest at rtt=1. The two tie in 1 of 2 cases. "
               "A write takes 10 to 40 ms.\n");
-    EXPECT_EQ(SweepReport(RouteSweep({{10}, {25}}), "").chart.at("kind"), "bars");
+    EXPECT_EQ(report::SweepReport(RouteSweep({{10}, {25}}), "").chart.at("kind"), "bars");
 }
 
 TEST(SweepHeadline, NamesNoWinnerThatLosesSomewhere)
 {
-    const auto report = SweepReport(RouteSweep({{10}, {40}, {30}, {20}}), "");
+    const auto report = report::SweepReport(RouteSweep({{10}, {40}, {30}, {20}}), "");
     EXPECT_EQ(report.headline.sentence, "A write takes 10 to 40 ms.");
     EXPECT_EQ(
         report.next.at(1).answer,
@@ -94,8 +94,8 @@ TEST(SweepHeadline, PutsTroubleFirst)
               "1 of 4 runs broke a promise.\n2 of 4 runs came to no result. "
               "The sweep is unfinished: this file has 2 of 4 points. "
               "A write takes 20 ms. That is one run. The figure is missing at 1 point.\n");
-    EXPECT_EQ(SweepReport(sweep, "").next.at(0).command, "wrong");
-    EXPECT_EQ(SweepReport(RouteSweep({}), "").headline.sentence, "No run has ended yet.");
+    EXPECT_EQ(report::SweepReport(sweep, "").next.at(0).command, "wrong");
+    EXPECT_EQ(report::SweepReport(RouteSweep({}), "").headline.sentence, "No run has ended yet.");
     EXPECT_EQ(RouteSentence({{}}), "All runs ended well, but none has a number to show.");
 }
 
@@ -124,4 +124,4 @@ TEST(SweepHeadline, FindsASampledChoiceThatDecides)
 }
 
 } // namespace
-} // namespace etcdlab
+} // namespace etcdlab::study

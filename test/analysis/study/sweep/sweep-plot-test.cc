@@ -5,7 +5,7 @@
 
 #include <gtest/gtest.h>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -48,20 +48,23 @@ TEST(SweepPlot, ChoosesAxisPanelsAndLines)
     EXPECT_EQ(plot.rows[4].x, "10");
     EXPECT_EQ(plot.rows[4].mean, 11);
     EXPECT_NEAR(plot.rows[4].high, 11 + 12.706, 1e-3) << "Student's t for one degree of freedom";
-    EXPECT_TRUE(PlotCsv(plot).starts_with("panel,line,x,mean,low,high,runs,requests,series,place\n"
+    EXPECT_TRUE(
+        output::PlotCsv(plot).starts_with("panel,line,x,mean,low,high,runs,requests,series,place\n"
                                           "loss 0,direct,5,5,-7.706205,17.706205,2,300,"));
 }
 
 TEST(SweepPlot, PanelsHaveOneScaleAndSamplesNoLines)
 {
     // From 5 - 12.7 to 21 + 12.7, and 3 % more at each end; the first panel alone has no 21.
-    const auto script = GnuplotScript(MakePlot(SampleSweep(), {}), "s");
+    const auto script = output::GnuplotScript(MakePlot(SampleSweep(), {}), "s");
     EXPECT_NE(script.find("set yrange [-8.948"), script.rfind("set yrange [-8.948")) << script;
-    EXPECT_EQ(GnuplotScript(MakePlot(SampleSweep(), {.ownScales = true}), "s").find("range"),
-              std::string::npos);
+    EXPECT_EQ(
+        output::GnuplotScript(MakePlot(SampleSweep(), {.ownScales = true}), "s").find("range"),
+        std::string::npos);
     auto sampled = SampleSweep();
     sampled.sampled = {0};
-    EXPECT_EQ(GnuplotScript(MakePlot(sampled, {}), "s").find("yerrorlines"), std::string::npos);
+    EXPECT_EQ(output::GnuplotScript(MakePlot(sampled, {}), "s").find("yerrorlines"),
+              std::string::npos);
 }
 
 TEST(SweepPlot, ShowsWhatIsAskedFor)
@@ -72,7 +75,7 @@ TEST(SweepPlot, ShowsWhatIsAskedFor)
     EXPECT_EQ(plot.panels.size(), 3U);
     EXPECT_EQ(plot.lines, std::vector<std::string>{""});
     EXPECT_EQ(plot.words, (std::vector<std::string>{"direct", "proxy"}));
-    const auto complaint = [](PlotChoice choice) {
+    const auto complaint = [](output::PlotChoice choice) {
         return WhatIsThrown<InputError>([&] { MakePlot(SampleSweep(), std::move(choice)); });
     };
     EXPECT_EQ(complaint({.x = "distance", .metrics = {}, .panels = {}, .only = {}}),
@@ -89,15 +92,16 @@ TEST(SweepPlot, FindsALinesRowsWhateverItIsCalled)
     {
         point.values[2] = point.values[2] == "proxy" ? "leader, \"proxy\"" : "leader, plain";
     }
-    const auto script = GnuplotScript(MakePlot(sweep, {}), "s");
-    const auto series = SeriesOf("loss 0.5", "leader, \"proxy\"");
+    const auto script = output::GnuplotScript(MakePlot(sweep, {}), "s");
+    const auto series = output::SeriesOf("loss 0.5", "leader, \"proxy\"");
     EXPECT_NE(script.find("(of(" + series + ", 10)):(of(" + series + ", 4))"), std::string::npos)
         << script;
     EXPECT_NE(script.find("title 'leader, \"proxy\"'"), std::string::npos);
     // Along the axis: plain and proxy at each distance.
-    const auto words = PlotCsv(MakePlot(
+    const auto words = output::PlotCsv(MakePlot(
         sweep, {.x = "route", .metrics = {}, .panels = {"loss"}, .only = {{"loss", "0"}}}));
-    EXPECT_NE(words.find(SeriesOf("loss 0", "5 ms distance") + ",2\n"), std::string::npos) << words;
+    EXPECT_NE(words.find(output::SeriesOf("loss 0", "5 ms distance") + ",2\n"), std::string::npos)
+        << words;
 }
 
 TEST(SweepPlot, LeavesOutWhatAPointDoesNotHave)
@@ -114,8 +118,8 @@ TEST(SweepPlot, LeavesOutWhatAPointDoesNotHave)
     const auto plot = MakePlot(sweep, {});
     EXPECT_EQ(plot.choice.metrics, std::vector<std::string>{"put_ms"}) << "the first with numbers";
     EXPECT_EQ(plot.rows.size(), 11U);
-    EXPECT_NE(PlotCsv(plot).find("loss 0,proxy,5,5,5,5,1,300,"), std::string::npos)
-        << PlotCsv(plot);
+    EXPECT_NE(output::PlotCsv(plot).find("loss 0,proxy,5,5,5,5,1,300,"), std::string::npos)
+        << output::PlotCsv(plot);
     EXPECT_EQ(WhatIsThrown<InputError>([&] {
                   MakePlot(sweep, {.x = {}, .metrics = {"lacking_ms"}, .panels = {}, .only = {}});
               }),
@@ -124,4 +128,4 @@ TEST(SweepPlot, LeavesOutWhatAPointDoesNotHave)
 
 } // namespace
 
-} // namespace etcdlab
+} // namespace etcdlab::study

@@ -13,7 +13,7 @@
 #include <thread>
 #include <unistd.h>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -405,4 +405,4 @@ TEST(BatchProgress, SaysRateAndTimeLeftOfThisSession)
 
 } // namespace
 
-} // namespace etcdlab
+} // namespace etcdlab::study

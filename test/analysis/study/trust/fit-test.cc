@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-namespace etcdlab
+namespace etcdlab::study
 {
 
 namespace
@@ -124,4 +124,4 @@ TEST(FitPlan, BadOnesAreRefusedByPlace)
 
 } // namespace
 
-} // namespace etcdlab
+} // namespace etcdlab::study
