@@ -150,6 +150,7 @@ endif()
 
 find_package(CLI11 REQUIRED)
 find_package(SQLite3 REQUIRED)
+find_package(fmt 9 REQUIRED)
 find_package(GTest QUIET)
 
 # A simulation allocates and frees small objects all the time, and mimalloc takes half of glibc's instructions for that. Its own
@@ -161,14 +162,14 @@ if(NOT ETCDLAB_SANITIZE)
 endif()
 
 add_library(etcdlab-studies OBJECT ${ETCDLAB_STUDIES})
-target_link_libraries(etcdlab-studies PUBLIC etcdlab-pure SQLite::SQLite3)
+target_link_libraries(etcdlab-studies PUBLIC etcdlab-pure SQLite::SQLite3 fmt::fmt)
 target_compile_options(etcdlab-studies PRIVATE ${ETCDLAB_COMMAND_FLAGS})
-target_precompile_headers(etcdlab-studies PRIVATE ${ETCDLAB_STANDARD_HEADERS})
+target_precompile_headers(etcdlab-studies PRIVATE ${ETCDLAB_STANDARD_HEADERS} <fmt/core.h>)
 
 add_library(etcdlab-analysis OBJECT ${ETCDLAB_ANALYSIS})
 target_link_libraries(etcdlab-analysis PUBLIC etcdlab-studies etcdlab-simulated)
 target_compile_options(etcdlab-analysis PRIVATE ${ETCDLAB_COMMAND_FLAGS})
-target_precompile_headers(etcdlab-analysis PRIVATE model/ns3-headers.h ${ETCDLAB_STANDARD_HEADERS})
+target_precompile_headers(etcdlab-analysis PRIVATE model/ns3-headers.h ${ETCDLAB_STANDARD_HEADERS} <fmt/core.h>)
 
 file(GLOB commands CONFIGURE_DEPENDS analysis/app/cli/*.cc)
 list(FILTER commands EXCLUDE REGEX "/first-table\\.cc$")

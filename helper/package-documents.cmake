@@ -39,7 +39,7 @@ Copyright: the authors of etcdlab
 
 The program has parts of these libraries in it, and below is what their packages say of them.
 ")
-foreach(package nlohmann-json3-dev libcli11-dev)
+foreach(package nlohmann-json3-dev libcli11-dev libfmt-dev)
     file(GLOB copyright /usr/share/doc/${package}/copyright)
     if(copyright)
         file(READ ${copyright} text)

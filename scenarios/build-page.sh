@@ -31,7 +31,7 @@ inert() { printf '<script type="text/plain" id="%s">' "$1"; cat; echo "</script>
 {
     cat "$page/begin"
     inert sources <<<"$sources"
-    cat LICENSE build/debian-source/utf8proc-*/LICENSE.md /usr/share/doc/nlohmann-json3-dev/copyright | inert licences
+    cat LICENSE build/debian-source/utf8proc-*/LICENSE.md /usr/share/doc/{nlohmann-json3,libfmt}-dev/copyright | inert licences
 } >"$page/page"
 { cat "$page/page"; echo "$end"; } >"$page/index.html"
 

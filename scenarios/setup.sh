@@ -18,6 +18,7 @@ build=(
     libgsl-dev libxml2-dev libsqlite3-dev # ns-3's libraries do not link without, and do not depend on them; sweeps keep results in SQLite
     libboost-dev nlohmann-json3-dev
     libcli11-dev                 # command lines with subcommands and help
+    libfmt-dev                   # formats the text of commands and reports; the library does not need it
     libutf8proc-dev              # accents and capitals in names
     libmimalloc-dev              # small objects in half of glibc's time
     esbuild                      # joins the scripts of pages and reports
@@ -35,7 +36,7 @@ add() {
             --package) need "${build[@]}" dpkg-dev file help2man ;; # what it depends on, and the man page
             --prometheus) need prometheus ;;
             --page) # Emscripten brings Node.js; git says where the source is, which the page names
-                need emscripten cmake ninja-build bzip2 git libboost-dev nlohmann-json3-dev esbuild ;;
+                need emscripten cmake ninja-build bzip2 git libboost-dev nlohmann-json3-dev libfmt-dev esbuild ;;
             --tests)
                 add --{quick-tests,default-tests,emulation,package,integration,browser,mutants,slurm,kubernetes,fuzz,ns3-module} ;;
             --quick-tests) need "${build[@]}" libgtest-dev python3 nodejs ;; # Node.js runs the web app's modules

@@ -3,8 +3,8 @@
 
 #include "analysis/output/checksum.h"
 #include "analysis/output/quoting.h"
+#include "analysis/output/text.h"
 #include "analysis/process/subprocess.h"
-#include "analysis/results/text.h"
 #include "model/base/errors.h"
 #include "model/base/file.h"
 
@@ -79,7 +79,7 @@ CommonRanges(const SweepPlot& figure, const std::string& metric)
             return TrimmedNumber(
                 logarithmic ? from * std::pow(to / from, share) : from + (to - from) * share, 9);
         };
-        return "set " + std::string(axis) + "range [" + at(-MARGIN) + ":" + at(1 + MARGIN) + "]\n";
+        return fmt::format("set {}range [{}:{}]\n", axis, at(-MARGIN), at(1 + MARGIN));
     };
     return range("x", xs, figure.choice.logX) + range("y", ys, figure.choice.logY);
 }
@@ -136,15 +136,17 @@ RunTool(const fs::path& directory,
         if (status != 0)
         {
             output.erase(output.find_last_not_of(" \n") + 1);
-            throw RunError(command[0] + " failed with exit code " + std::to_string(status) + ":\n" +
-                           output);
+            throw RunError(
+                fmt::format("{} failed with exit code {}:\n{}", command[0], status, output));
         }
         return output;
     }
     catch (const ProgramNotStarted&)
     {
-        throw RunError(command[0] + " is missing (on Debian: apt install " + package +
-                       "). The data and the script have been written");
+        throw RunError(fmt::format(
+            "{} is missing (on Debian: apt install {}). The data and the script have been written",
+            command[0],
+            package));
     }
 }
 
@@ -175,10 +177,10 @@ WriteScript(const std::string& stem, const std::string& script)
         return "The script of an earlier version is " + stem + ".old.gp now.\n";
     }
     WriteFileAtomically(stem + ".new.gp", Sealed(script));
-    return file +
-           " has been changed, so it stays and has drawn the figure. New lines, ranges and options "
-           "are only in " +
-           stem + ".new.gp.\n";
+    return fmt::format("{} has been changed, so it stays and has drawn the figure. New lines, "
+                       "ranges and options are only in {}.new.gp.\n",
+                       file,
+                       stem);
 }
 
 } // namespace
@@ -215,16 +217,21 @@ GnuplotScript(const SweepPlot& figure, const std::string& name)
     const Layout layout(figure);
     const auto number = [](double value) { return TrimmedNumber(value, 3); };
     const auto share = [&](double millimetres, double of) { return number(millimetres / of); };
-    std::string text =
+    std::string text = fmt::format(
         "# You can edit this script. To draw the figure again, run gnuplot on it in this folder.\n"
-        "set terminal pdfcairo size " +
-        number(choice.width / 10) + "cm," + number(layout.height / 10) +
-        "cm font 'DejaVu Sans,6' linewidth 0.7 noenhanced\n" + "set output " +
-        GnuplotFile(name + ".pdf") + "\n" +
-        "set datafile separator comma\nset datafile missing NaN\n"
-        "set tics nomirror\nset border 3\nset grid ytics linecolor '#dddddd'\n" +
-        (choice.logX ? "set logscale x\n" : "") + (choice.logY ? "set logscale y\n" : "") +
-        "set offsets graph 0.03, graph 0.03, graph 0.05, graph 0\n";
+        "set terminal pdfcairo size {}cm,{}cm font 'DejaVu Sans,6' linewidth 0.7 noenhanced\n"
+        "set output {}\n"
+        "set datafile separator comma\n"
+        "set datafile missing NaN\n"
+        "set tics nomirror\n"
+        "set border 3\n"
+        "set grid ytics linecolor '#dddddd'\n"
+        "{}{}set offsets graph 0.03, graph 0.03, graph 0.05, graph 0\n",
+        number(choice.width / 10),
+        number(layout.height / 10),
+        GnuplotFile(name + ".pdf"),
+        choice.logX ? "set logscale x\n" : "",
+        choice.logY ? "set logscale y\n" : "");
     const auto x = choice.xLabel.empty() ? LabelOf(choice.x) : choice.xLabel;
     text += "set xlabel " + GnuplotString(x) + "\n";
     if (!figure.words.empty())
@@ -232,8 +239,8 @@ GnuplotScript(const SweepPlot& figure, const std::string& name)
         std::string tics;
         for (std::size_t i = 0; i < figure.words.size(); ++i)
         {
-            tics += (i == 0 ? "" : ", ") + GnuplotTicLabel(figure.words[i]) + " " +
-                    std::to_string(i + 1);
+            tics +=
+                fmt::format("{}{} {}", i == 0 ? "" : ", ", GnuplotTicLabel(figure.words[i]), i + 1);
         }
         text += "set xtics (" + tics + ")\n";
     }
@@ -259,7 +266,7 @@ GnuplotScript(const SweepPlot& figure, const std::string& name)
         for (std::size_t i = 0; i < figure.lines.size(); ++i)
         {
             const auto value = [&](const char* column) {
-                return "(of(" + SeriesOf(panel, figure.lines[i]) + ", " + column + "))";
+                return fmt::format("(of({}, {}))", SeriesOf(panel, figure.lines[i]), column);
             };
             text += std::string(i == 0 ? " " : ", \\\n     ") + GnuplotFile(name + ".csv") +
                     " skip 1 using " + value("10") + ":" + value("4") + ":" + value("5") + ":" +
@@ -285,8 +292,13 @@ DrawPlot(const SweepPlot& figure, const fs::path& stem)
     auto warnings = RunTool(directory, "gnuplot-nox", {"gnuplot", file + ".gp"});
     warnings +=
         RunTool(directory, "poppler-utils", {"pdftocairo", "-svg", file + ".pdf", file + ".svg"});
-    return "Figure: " + stem.string() + ".pdf and .svg\nIts data: " + stem.string() +
-           ".csv. What draws it, to be changed: " + stem.string() + ".gp\n" + remark + warnings;
+    return fmt::format(
+        "Figure: {}.pdf and .svg\nIts data: {}.csv. What draws it, to be changed: {}.gp\n{}{}",
+        stem.string(),
+        stem.string(),
+        stem.string(),
+        remark,
+        warnings);
 }
 
 } // namespace etcdlab::output

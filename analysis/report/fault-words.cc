@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/report/fault-words.h"
 
-#include "analysis/results/headline.h"
+#include "analysis/output/text.h"
 #include "model/base/contains.h"
 
 #include <algorithm>
@@ -187,11 +187,8 @@ FaultsClause(const Summary& run, const std::vector<LoggedFault>& faults)
     {
         return SpokenCount(faults.size(), "fault") + " struck";
     }
-    std::string clause;
-    for (const auto& type : types)
-    {
-        clause += (clause.empty() ? "" : ", ") + ClauseOfType(run, type);
-    }
+    const auto clause =
+        output::Join(types, ", ", [&](const auto& type) { return ClauseOfType(run, type); });
     return clause.starts_with("the ") || clause.starts_with("a ") ? Capitalized(clause) : clause;
 }
 

@@ -2,6 +2,7 @@
 #include "analysis/report/latency-parts.h"
 
 #include "analysis/closed-form/scenario-form.h"
+#include "analysis/output/text.h"
 #include "analysis/study/compare/comparison.h"
 
 #include <algorithm>
@@ -191,9 +192,10 @@ LatencyDetail(const ReportedRun& run)
     if (const auto operation = MainOperation(summary, subject); !operation.empty())
     {
         const auto& all = summary.latency.at(operation).at(ALL_MEMBERS);
-        detail.gist = (summary.latency.size() > 1 ? operation + ": " : "") +
-                      "half of them at most " + SpokenMs(all.p50) + ", 99 of 100 at most " +
-                      SpokenMs(all.p99);
+        detail.gist = fmt::format("{}half of them at most {}, 99 of 100 at most {}",
+                                  summary.latency.size() > 1 ? operation + ": " : "",
+                                  SpokenMs(all.p50),
+                                  SpokenMs(all.p99));
     }
     for (const auto& each :
          {study::Subject{study::Subject::WRITES}, study::Subject{study::Subject::READS}})

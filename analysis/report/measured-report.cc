@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/report/measured-report.h"
 
+#include "analysis/output/text.h"
 #include "analysis/report/charts.h"
 #include "analysis/study/sweep/run-row.h"
 
@@ -45,7 +46,7 @@ MeasuredBars(const std::vector<study::MeasuredPair>& pairs)
 std::string
 ObservationCommand(const std::string& verb, const Observation& run)
 {
-    auto command = "etcdlab " + verb + " " + ShellWord(run.scenario);
+    auto command = fmt::format("etcdlab {} {}", verb, ShellWord(run.scenario));
     for (const auto& setting : run.settings)
     {
         command += " --set " + ShellWord(setting);
@@ -71,9 +72,9 @@ MeasuredQuestions(const study::MeasuredCluster& cluster,
     if (writes.contains("mean") && writes.contains("p99"))
     {
         next.push_back({"How long does a write take in the model?",
-                        SpokenMs(writes["mean"].get<double>()) +
-                            " on average; 99 of 100 take at most " +
-                            SpokenMs(writes["p99"].get<double>()) + ".",
+                        fmt::format("{} on average; 99 of 100 take at most {}.",
+                                    SpokenMs(writes["mean"].get<double>()),
+                                    SpokenMs(writes["p99"].get<double>())),
                         ObservationCommand("ladder", run)});
     }
     if (pairs.size() > 1 && !pairs[1].compared.met)
@@ -117,8 +118,9 @@ MeasuredGroupDetail(const study::MeasuredCluster& cluster, const ReferenceGroup&
             {figure.shows + ", most", figure.unit, most, compared.simulated[1], {}, {}, kind});
     }
     return {group.title,
-            std::to_string(met) + " of " + SpokenCount(group.figures.size(), "figure") +
-                " within what is allowed",
+            fmt::format("{} of {} within what is allowed",
+                        met,
+                        SpokenCount(group.figures.size(), "figure")),
             {TextPart(group.text), TablePart(rows)}};
 }
 

@@ -2,6 +2,7 @@
 #include "analysis/report/next-questions.h"
 
 #include "analysis/closed-form/scenario-form.h"
+#include "analysis/output/text.h"
 #include "analysis/report/course.h"
 #include "analysis/report/fault-words.h"
 #include "analysis/report/latency-parts.h"
@@ -59,7 +60,7 @@ class QuestionBuilder
                              SpokenTime(last.phases[i].end - last.phases[i].start) + ")");
         }
         return {{"Where did " + SpokenTime(last.end - last.start) + " go?",
-                 "The longest phases of " + last.release + ": " + SpokenList(phases) + ".",
+                 fmt::format("The longest phases of {}: {}.", last.release, SpokenList(phases)),
                  "etcdlab run " + m_run.source}};
     }
 
@@ -84,20 +85,21 @@ class QuestionBuilder
         {
             return {};
         }
-        Headline told{(failed ? "Where did a failed " : "Where did the slowest ") +
-                          study::SubjectOf({*slowest}).Noun() + " spend " + SpokenTime(took) + "?",
-                      "It was sent " +
-                          (slowest->member.empty() ? "" : "to " + slowest->member + " ") + "at " +
-                          SpokenTime(slowest->start) + "."};
+        Headline told{fmt::format("{}{} spend {}?",
+                                  failed ? "Where did a failed " : "Where did the slowest ",
+                                  study::SubjectOf({*slowest}).Noun(),
+                                  SpokenTime(took)),
+                      fmt::format("It was sent {}at {}.",
+                                  slowest->member.empty() ? "" : "to " + slowest->member + " ",
+                                  SpokenTime(slowest->start))};
         told.Add(Circumstances(*slowest));
         told.Add(!failed ? ""
                  : slowest->outcome.starts_with("etcdserver: request timed out")
                      ? "Nobody sends it again: its member waits, and gives up."
                      : "It ended with \"" + slowest->outcome + "\".");
-        return {
-            {told.sentence,
-             told.why,
-             "etcdlab ladder " + m_run.source + " --request " + std::to_string(slowest->number)}};
+        return {{told.sentence,
+                 told.why,
+                 fmt::format("etcdlab ladder {} --request {}", m_run.source, slowest->number)}};
     }
 
     Question PreVote() const
@@ -127,11 +129,11 @@ class QuestionBuilder
             return {};
         }
         return {{"Can the next outage be shorter?",
-                 "With an election timeout of " + SpokenTime(timeout / 2) +
-                     ", this run has no leader for " +
-                     SpokenTime(tried->summary.facts.outcomes->leaderless) + " instead of " +
-                     SpokenTime(m_outcomes.leaderless) +
-                     ". But a short timeout risks elections without a cause.",
+                 fmt::format("With an election timeout of {}, this run has no leader for {} "
+                             "instead of {}. But a short timeout risks elections without a cause.",
+                             SpokenTime(timeout / 2),
+                             SpokenTime(tried->summary.facts.outcomes->leaderless),
+                             SpokenTime(m_outcomes.leaderless)),
                  "etcdlab advise " + m_run.source + " --timers"}};
     }
 
@@ -142,8 +144,10 @@ class QuestionBuilder
         {
             return {};
         }
-        return {{"Why did " + returns[0].member + " get no " + m_subject.Noun() + "s for " +
-                     SpokenTime(returns[0].time.Length()) + "?",
+        return {{fmt::format("Why did {} get no {}s for {}?",
+                             returns[0].member,
+                             m_subject.Noun(),
+                             SpokenTime(returns[0].time.Length())),
                  "It was back. But a gRPC client, as the API server is, tries a lost connection "
                  "ever more rarely."}};
     }
@@ -154,12 +158,12 @@ class QuestionBuilder
         {
             return {};
         }
-        return {
-            {"Did failed writes take effect?",
-             "Of " + SpokenCount(m_outcomes.ambiguous, "request") + " the client cannot know it. " +
-                 (m_outcomes.surfaced == 0
-                      ? "No put or transaction among them was carried out."
-                      : "etcd carried out " + std::to_string(m_outcomes.surfaced) + " of them.")}};
+        return {{"Did failed writes take effect?",
+                 "Of " + SpokenCount(m_outcomes.ambiguous, "request") +
+                     " the client cannot know it. " +
+                     (m_outcomes.surfaced == 0
+                          ? "No put or transaction among them was carried out."
+                          : fmt::format("etcd carried out {} of them.", m_outcomes.surfaced))}};
     }
 
     Question OtherLeader() const
@@ -188,10 +192,14 @@ class QuestionBuilder
                                 ? means.back().second
                                 : means.front().second;
         return {{"What if another member leads?",
-                 "By formula, a " + m_subject.Noun() + " takes " + SpokenMs(means.front().first) +
-                     " if " + means.front().second + " leads, and " + SpokenMs(means.back().first) +
-                     " if " + means.back().second + " does. etcd elects any of them.",
-                 "etcdlab explain " + m_run.source + " --leader " + ShellWord(other)}};
+                 fmt::format("By formula, a {} takes {} if {} leads, and {} if {} does. etcd "
+                             "elects any of them.",
+                             m_subject.Noun(),
+                             SpokenMs(means.front().first),
+                             means.front().second,
+                             SpokenMs(means.back().first),
+                             means.back().second),
+                 fmt::format("etcdlab explain {} --leader {}", m_run.source, ShellWord(other))}};
     }
 
     Question OtherClient() const
@@ -235,9 +243,10 @@ class QuestionBuilder
         const auto next = tried ? tried->summary.facts.leader : "";
         return next.empty()
                    ? Question{}
-                   : NextQuestion{"And when the leader dies?",
-                                  "This was tried. " + tried->sentence + " Then " + next + " led.",
-                                  tried->command};
+                   : NextQuestion{
+                         "And when the leader dies?",
+                         fmt::format("This was tried. {} Then {} led.", tried->sentence, next),
+                         tried->command};
     }
 
     Question BusiestOrigin() const
@@ -253,8 +262,10 @@ class QuestionBuilder
         }
         return all == 0 ? Question{}
                         : NextQuestion{"Who writes most?",
-                                       most.second + " caused " + std::to_string(most.first) +
-                                           " of " + SpokenCount(all, "write") + "."};
+                                       fmt::format("{} caused {} of {}.",
+                                                   most.second,
+                                                   most.first,
+                                                   SpokenCount(all, "write"))};
     }
 
   private:
@@ -288,8 +299,9 @@ class QuestionBuilder
             return fault.record.end && *fault.record.end < request.start;
         });
         return faults.empty() ? ""
-                              : FaultsClause(m_run.summary, {faults.front()}) + " at " +
-                                    SpokenTime(faults.front().record.start) + ".";
+                              : fmt::format("{} at {}.",
+                                            FaultsClause(m_run.summary, {faults.front()}),
+                                            SpokenTime(faults.front().record.start));
     }
 
     template <class... Settings>
@@ -347,7 +359,7 @@ NextQuestions(const ReportedRun& run, const study::Simulator& simulator)
         }
         catch (const Violation& violation)
         {
-            throw Violation("a what-if run of " + run.source + ": " + violation.what(),
+            throw Violation(fmt::format("a what-if run of {}: {}", run.source, violation.what()),
                             violation.Evidence());
         }
         catch (const std::invalid_argument&)

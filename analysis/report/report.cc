@@ -3,6 +3,7 @@
 
 #include "analysis/output/html-page.h"
 #include "analysis/output/report-assets.h"
+#include "analysis/output/text.h"
 #include "analysis/results/html.h"
 
 namespace etcdlab::report
@@ -87,10 +88,14 @@ ReportHtml(const Report& report)
     return output::PageFrame(
         "etcdlab: " + sentence,
         output::ReportStyle(),
-        "<main><h1>" + EscapedHtml(sentence) + "</h1>\n<p id=\"why\">" + EscapedHtml(why) +
-            "</p>\n<noscript><p>The chart and the details need JavaScript.</p>"
-            "</noscript></main>\n<script type=\"application/json\" id=\"report\">" +
-            output::JsonInPage(ReportJson(report)) + "</script>\n",
+        fmt::format(
+            "<main><h1>{}</h1>\n"
+            "<p id=\"why\">{}</p>\n"
+            "<noscript><p>The chart and the details need JavaScript.</p></noscript></main>\n"
+            "<script type=\"application/json\" id=\"report\">{}</script>\n",
+            EscapedHtml(sentence),
+            EscapedHtml(why),
+            output::JsonInPage(ReportJson(report))),
         {output::ReportScript()});
 }
 

@@ -2,6 +2,7 @@
 #include "analysis/report/run-details.h"
 
 #include "analysis/output/ladder/topology-drawing.h"
+#include "analysis/output/text.h"
 #include "analysis/report/latency-parts.h"
 #include "model/storage/wal.h"
 
@@ -302,8 +303,10 @@ PodsOverTime(const ReportedRun& run)
         {
             series.points.emplace_back(ToSeconds(begin + row.time), row.pods[phase]);
         }
-        chart.text += (chart.text.empty() ? "At the end " : ", ") +
-                      std::to_string(run.pods.back().pods[phase]) + " " + series.name;
+        chart.text += fmt::format("{}{} {}",
+                                  chart.text.empty() ? "At the end " : ", ",
+                                  run.pods.back().pods[phase],
+                                  series.name);
     }
     chart.text += ".";
     return chart;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/report/run-headline.h"
 
+#include "analysis/output/text.h"
 #include "analysis/report/fault-words.h"
 #include "analysis/study/compare/comparison-headline.h"
 #include "analysis/study/compare/subject.h"
@@ -154,10 +155,10 @@ class HeadlineBuilder
             }
         }
         return times == 0 ? ""
-                          : "the " + noun + " lost its lock" +
-                                (times == 1 ? "" : " " + SpokenCount(times, "time")) +
-                                ": nobody did its work for " +
-                                (regained ? SpokenTime(idle) : "the rest of the run");
+                          : fmt::format("the {} lost its lock{}: nobody did its work for {}",
+                                        noun,
+                                        times == 1 ? "" : " " + SpokenCount(times, "time"),
+                                        regained ? SpokenTime(idle) : "the rest of the run");
     }
 
     std::string Releases() const
@@ -207,8 +208,10 @@ class HeadlineBuilder
                (!resumed ? "for the rest of the run"
                 : windows.size() == 1
                     ? "for " + total
-                    : (windows.size() == 2 ? "twice" : SpokenCount(windows.size(), "time")) +
-                          ", for " + total + " in all");
+                    : fmt::format("{}, for {} in all",
+                                  windows.size() == 2 ? "twice"
+                                                      : SpokenCount(windows.size(), "time"),
+                                  total));
     }
 
     std::string Failed() const
@@ -220,9 +223,10 @@ class HeadlineBuilder
         const auto waits = Latencies([](const auto& request) { return request.outcome != "ok"; });
         const bool alike =
             waits.count > 1 && waits.min > 0 && SpokenMs(waits.min) == SpokenMs(waits.max);
-        return std::to_string(m_run.failed) + " of " +
-               SpokenCount(m_run.ok + m_run.failed, m_all.Noun()) + " failed" +
-               (alike ? ", after " + SpokenMs(waits.max) + " each" : "");
+        return fmt::format("{} of {} failed{}",
+                           m_run.failed,
+                           SpokenCount(m_run.ok + m_run.failed, m_all.Noun()),
+                           alike ? ", after " + SpokenMs(waits.max) + " each" : "");
     }
 
     /// Without faults: whether each third of the run was much slower than the one before. Only the
@@ -242,8 +246,9 @@ class HeadlineBuilder
         const auto last = third(2);
         return first.count >= ENOUGH && second.p50 > 1.5 * first.p50 &&
                        last.p50 > 1.3 * second.p50 && last.min > first.p50
-                   ? "the cluster did not keep up: " + m_all.Noun() + "s took ever longer, up to " +
-                         SpokenMs(last.max)
+                   ? fmt::format("the cluster did not keep up: {}s took ever longer, up to {}",
+                                 m_all.Noun(),
+                                 SpokenMs(last.max))
                    : "";
     }
 
@@ -277,8 +282,10 @@ class HeadlineBuilder
                             (then.mean > 1.2 * before.mean || before.mean > 1.2 * then.mean);
         return !some    ? ""
                : peaks  ? m_subject.Noun() + "s took up to " + SpokenMs(then.max)
-               : shifts ? m_subject.Noun() + "s then took " + SpokenMs(then.mean) + " instead of " +
-                              SpokenMs(before.mean)
+               : shifts ? fmt::format("{}s then took {} instead of {}",
+                                      m_subject.Noun(),
+                                      SpokenMs(then.mean),
+                                      SpokenMs(before.mean))
                         : "";
     }
 
@@ -296,9 +303,11 @@ class HeadlineBuilder
         const auto reads = subject.kind == study::Subject::WRITES
                                ? study::Subject{study::Subject::READS}.Mean(m_run)
                                : std::nullopt;
-        return (m_run.failed > 0 ? "an answered " : "a ") + subject.Noun() + " took " +
-               SpokenMs(subject.Mean(m_run).value_or(0)) + " on average" +
-               (reads ? ", a read " + SpokenMs(*reads) : "");
+        return fmt::format("{}{} took {} on average{}",
+                           m_run.failed > 0 ? "an answered " : "a ",
+                           subject.Noun(),
+                           SpokenMs(subject.Mean(m_run).value_or(0)),
+                           reads ? ", a read " + SpokenMs(*reads) : "");
     }
 
     /// The quickest and the slowest member if it matters who is asked, else the throughput.
@@ -317,9 +326,12 @@ class HeadlineBuilder
         std::sort(means.begin(), means.end());
         return means.empty() || means.back().first < 1.2 * means.front().first
                    ? "That is " + ThreeDigits(m_run.throughputPerSecond) + " a second."
-                   : "Through " + means.front().second + " a " + m_subject.Noun() + " took " +
-                         SpokenMs(means.front().first) + ", through " + means.back().second + " " +
-                         SpokenMs(means.back().first) + ".";
+                   : fmt::format("Through {} a {} took {}, through {} {}.",
+                                 means.front().second,
+                                 m_subject.Noun(),
+                                 SpokenMs(means.front().first),
+                                 means.back().second,
+                                 SpokenMs(means.back().first));
     }
 
     std::string Stale() const
@@ -327,8 +339,9 @@ class HeadlineBuilder
         const auto reads = m_outcomes.serializable.find(ALL_MEMBERS);
         return reads == m_outcomes.serializable.end() || reads->second.stale == 0
                    ? ""
-                   : SpokenCount(reads->second.stale, "serializable read") +
-                         " got old data, by up to " + SpokenTime(reads->second.oldest) + ".";
+                   : fmt::format("{} got old data, by up to {}.",
+                                 SpokenCount(reads->second.stale, "serializable read"),
+                                 SpokenTime(reads->second.oldest));
     }
 
     const Summary& m_run;

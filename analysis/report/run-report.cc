@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/report/run-report.h"
 
+#include "analysis/output/text.h"
 #include "analysis/report/course.h"
 #include "analysis/report/latency-parts.h"
 #include "analysis/report/run-details.h"
@@ -26,9 +27,10 @@ FootOf(const std::vector<study::Side>& sides)
     {
         const auto& seeds = sides[i].seeds;
         const auto& facts = seeds.front().facts;
-        auto& origin = origins.emplace_back("etcdlab " + facts.version +
-                                            (seeds.size() > 1 ? ", seeds " : ", seed ") +
-                                            std::to_string(facts.seed));
+        auto& origin = origins.emplace_back(fmt::format("etcdlab {}{}{}",
+                                                        facts.version,
+                                                        seeds.size() > 1 ? ", seeds " : ", seed ",
+                                                        facts.seed));
         origin += seeds.size() > 1 ? " to " + std::to_string(seeds.back().facts.seed) : "";
         origin += facts.emulation ? ". Real etcd " + facts.emulation->etcd + " on simulated links."
                                   : ". Simulated, not measured.";
@@ -170,16 +172,17 @@ ConfidenceText(const std::vector<ReportedRun>& runs, const std::vector<study::Si
         runsAgain = runsAgain && runs[i].scenario && study::SideName(sides, i) == facts.scenario &&
                     facts.seed == runs[0].summary.facts.seed;
     }
-    return {"How sure that is",
-            seeds > 1 ? SpokenCount(seeds, "seed") + ", 95 % intervals" : "one run of each",
-            {TextPart(seeds > 1 ? "Intervals are Student's. Four times as many seeds halve them. "
-                                  "Charts of requests and ways are of seed " +
-                                      std::to_string(runs[0].summary.facts.seed) + "."
-                                : "Single runs also differ by chance. Runs with several seeds give "
-                                  "each figure an interval."),
-             CommandPart(runsAgain ? command + " --replications " +
-                                         std::to_string(seeds > 1 ? 4 * seeds : 10)
-                                   : "")}};
+    return {
+        "How sure that is",
+        seeds > 1 ? SpokenCount(seeds, "seed") + ", 95 % intervals" : "one run of each",
+        {TextPart(seeds > 1 ? fmt::format("Intervals are Student's. Four times as many seeds halve "
+                                          "them. Charts of requests and ways are of seed {}.",
+                                          runs[0].summary.facts.seed)
+                            : "Single runs also differ by chance. Runs with several seeds give "
+                              "each figure an interval."),
+         CommandPart(runsAgain
+                         ? fmt::format("{} --replications {}", command, seeds > 1 ? 4 * seeds : 10)
+                         : "")}};
 }
 
 ReportDetail

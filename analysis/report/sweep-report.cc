@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/report/sweep-report.h"
 
+#include "analysis/output/text.h"
 #include "analysis/report/sweep-charts.h"
 #include "analysis/study/sweep/run-row.h"
 #include "analysis/study/sweep/sweep-headline.h"
@@ -21,10 +22,11 @@ FailedRunsQuestion(const study::ReportedSweep& sweep)
     const auto worst = std::ranges::max(sweep.failures, {}, [](const auto& failure) {
         return std::pair(failure[1] == "violated", std::stoul(failure[0]));
     });
-    return {"What went wrong?",
-            SpokenCount(std::stoul(worst[0]), "run") + " ended as \"" + worst[1] +
-                "\": " + worst[2],
-            worst[3]};
+    return {
+        "What went wrong?",
+        fmt::format(
+            "{} ended as \"{}\": {}", SpokenCount(std::stoul(worst[0]), "run"), worst[1], worst[2]),
+        worst[3]};
 }
 
 NextQuestion
@@ -58,8 +60,9 @@ BestVariantQuestion(const study::SweepView& view, const std::string& file)
         {
             return NextQuestion{
                 "Which " + study::ParameterName(view.sweep, contest.parameter) + " is best?",
-                "That depends. Of " + SpokenCount(contest.cases, "case") +
-                    ", these are fastest or tie for it: " + SpokenList(counts) + ".",
+                fmt::format("That depends. Of {}, these are fastest or tie for it: {}.",
+                            SpokenCount(contest.cases, "case"),
+                            SpokenList(counts)),
                 "etcdlab export csv " + ShellWord(file)};
         }
     }
@@ -84,9 +87,10 @@ SweepNoiseQuestion(const study::SweepView& view, const std::string& file)
     }
     const study::MetricWords words(view);
     return {question,
-            "The least certain point has " + words.Amount(widest.mean) + ", give or take " +
-                words.Amount(widest.halfWidth) + " (95 %, " + SpokenCount(widest.count, "seed") +
-                ").",
+            fmt::format("The least certain point has {}, give or take {} (95 %, {}).",
+                        words.Amount(widest.mean),
+                        words.Amount(widest.halfWidth),
+                        SpokenCount(widest.count, "seed")),
             "etcdlab export csv " + ShellWord(file)};
 }
 
@@ -116,9 +120,10 @@ MetricDetail(const study::SweepView& view, bool leads)
     ReportDetail detail{view.sweep.metrics[view.metric],
                         words.Span(view.At(view.least).mean, view.At(view.most).mean),
                         {}};
-    detail.parts.push_back(TextPart(view.free.empty() || view.least == view.most
-                                        ? ""
-                                        : "From " + at(view.least) + " to " + at(view.most) + "."));
+    detail.parts.push_back(
+        TextPart(view.free.empty() || view.least == view.most
+                     ? ""
+                     : fmt::format("From {} to {}.", at(view.least), at(view.most))));
     detail.parts.push_back(leads ? ReportPart() : SweepChart(view));
     detail.parts.push_back(VarianceBars(view));
     std::ranges::copy(HeatMaps(view), std::back_inserter(detail.parts));

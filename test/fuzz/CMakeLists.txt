@@ -15,6 +15,7 @@ set(root ${CMAKE_CURRENT_SOURCE_DIR}/../..)
 
 find_package(Boost 1.74 REQUIRED CONFIG)
 find_package(nlohmann_json 3.11 REQUIRED)
+find_package(fmt 9 REQUIRED)
 find_library(UTF8PROC_LIBRARY utf8proc REQUIRED)
 
 # The readers, what they take names and sizes from, and whatever registers itself by a name that scenarios use. Compiling
@@ -41,7 +42,7 @@ set_target_properties(etcdlab-readers PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATC
 target_include_directories(etcdlab-readers PUBLIC ${root})
 target_compile_options(etcdlab-readers PUBLIC -O1 -g1 -fsanitize=fuzzer-no-link,address,undefined
                        -fno-sanitize-recover=all)
-target_link_libraries(etcdlab-readers PUBLIC Boost::headers nlohmann_json::nlohmann_json ${UTF8PROC_LIBRARY})
+target_link_libraries(etcdlab-readers PUBLIC Boost::headers nlohmann_json::nlohmann_json fmt::fmt ${UTF8PROC_LIBRARY})
 target_precompile_headers(etcdlab-readers PRIVATE <algorithm> <functional> <map> <regex> <sstream> <string> <nlohmann/json.hpp>)
 
 foreach(name scenario setting profile plan sweep-plan rtt-matrix reference replay-log scraped-page summary quantity)

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab import: makes a scenario of a real cluster.
 #include "analysis/app/cli/commands.h"
+#include "analysis/output/text.h"
 #include "analysis/real/import/imported-cluster.h"
 #include "analysis/real/import/member-pages.h"
 #include "analysis/real/import/tool-output.h"
 #include "analysis/results/print-first.h"
-#include "analysis/results/text.h"
 #include "analysis/study/advise/message-order.h"
 #include "analysis/study/simulator/ns3-simulator.h"
 #include "helper/scenario/document.h"
@@ -49,9 +49,11 @@ AskServer(const ImportOptions& options, real::ClusterEvidence& evidence)
         const auto earlier = before.find(instance);
         if (earlier == before.end())
         {
-            throw InputError(options.prometheus,
-                             "knows nothing of " + instance + " " + TrimmedNumber(seconds, 0) +
-                                 " s earlier: expected other --at or --seconds");
+            throw InputError(
+                options.prometheus,
+                fmt::format("knows nothing of {} {} s earlier: expected other --at or --seconds",
+                            instance,
+                            TrimmedNumber(seconds, 0)));
         }
         evidence.members.push_back({real::NodeName(instance.substr(0, instance.rfind(':'))),
                                     page,

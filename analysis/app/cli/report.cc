@@ -2,6 +2,7 @@
 // etcdlab report: writes results as an HTML page.
 #include "analysis/app/cli/commands.h"
 #include "analysis/app/server/report-film.h"
+#include "analysis/output/text.h"
 #include "analysis/report/charts.h"
 #include "analysis/report/measured-report.h"
 #include "analysis/report/run-report.h"
@@ -129,8 +130,11 @@ ReportOf(const ReportOptions& options)
     const std::string kind = IsSweep(*other) ? "sweep" : "measured cluster";
     if (files.size() > 1)
     {
-        throw InputError("a report is of one " + kind + ", or of runs: found " +
-                         std::to_string(files.size()) + " results, with a " + kind + " among them");
+        throw InputError(
+            fmt::format("a report is of one {}, or of runs: found {} results, with a {} among them",
+                        kind,
+                        files.size(),
+                        kind));
     }
     if (!options.ladder.empty())
     {

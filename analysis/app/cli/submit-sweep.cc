@@ -2,9 +2,9 @@
 #include "analysis/app/cli/submit-sweep.h"
 
 #include "analysis/output/quoting.h"
+#include "analysis/output/text.h"
 #include "analysis/process/subprocess.h"
 #include "analysis/results/summary.h"
-#include "analysis/results/text.h"
 #include "analysis/study/sweep/run-row.h"
 #include "analysis/study/sweep/same-model.h"
 #include "analysis/study/sweep/slurm.h"
@@ -48,7 +48,7 @@ Submit(const std::filesystem::path& script)
     said.erase(said.find_last_not_of(" \n") + 1);
     if (status != 0)
     {
-        throw RunError("sbatch " + script.string() + " failed: " + said);
+        throw RunError(fmt::format("sbatch {} failed: {}", script.string(), said));
     }
     return said;
 }
@@ -66,8 +66,8 @@ SubmitSweep(const SweepCommandOptions& options, const study::Sweep& sweep)
     array.jobs = options.jobs;
     array.retryFailed = options.retryFailed;
     const auto script = std::filesystem::path("results") / (array.name + ".slurm.sh");
-    array.logs = "results/" + output::SbatchPatternText(array.name) + ".%a-of-" +
-                 std::to_string(array.count) + ".log";
+    array.logs =
+        fmt::format("results/{}.%a-of-{}.log", output::SbatchPatternText(array.name), array.count);
     for (std::uint64_t number = 0; number < array.count; ++number)
     {
         if (HasRunsLeft(options, sweep, {number, array.count}))
@@ -76,8 +76,7 @@ SubmitSweep(const SweepCommandOptions& options, const study::Sweep& sweep)
         }
     }
     const auto stem = ShellWord("results/" + array.name); // the star stays outside the quotes
-    const auto merge =
-        "etcdlab merge " + stem + ".db " + stem + ".*-of-" + std::to_string(array.count) + ".db\n";
+    const auto merge = fmt::format("etcdlab merge {}.db {}.*-of-{}.db\n", stem, stem, array.count);
     if (array.shards.empty())
     {
         std::cout << "nothing is left to do; " << merge;

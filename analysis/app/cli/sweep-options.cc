@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/app/cli/sweep-options.h"
 
+#include "analysis/output/text.h"
 #include "analysis/run/run-scenario.h"
 #include "analysis/study/batch/batch.h"
 #include "analysis/study/simulator/ns3-simulator.h"
@@ -37,7 +38,7 @@ FileOf(const SweepCommandOptions& options, study::Shard shard)
     auto name = std::filesystem::path(options.plan).stem().string();
     if (shard.count > 1)
     {
-        name += "." + std::to_string(shard.number + 1) + "-of-" + std::to_string(shard.count);
+        name += fmt::format(".{}-of-{}", shard.number + 1, shard.count);
     }
     return std::filesystem::path("results") / (name + ".db");
 }
@@ -194,8 +195,10 @@ PrintDryRun(const SweepCommandOptions& options, const study::Sweep& sweep)
     const auto row = study::RunOnce(sweep, timed, study::SimulationOfRuns(study::Ns3Simulator()));
     if (row.status != study::RunStatus::OK)
     {
-        throw RunError("the run that was timed is no good: " + NameOf(row.status) + ": " +
-                       row.message + "\nto repeat it: " + row.command);
+        throw RunError(fmt::format("the run that was timed is no good: {}: {}\nto repeat it: {}",
+                                   NameOf(row.status),
+                                   row.message,
+                                   row.command));
     }
     estimate.fewest = Left(least);
     estimate.most = std::max(Left(most), estimate.fewest);
@@ -215,15 +218,15 @@ void
 ComplainOfFailures(const FinishedSweep& finished)
 {
     const auto& counts = finished.counts;
-    const auto all = " of " + std::to_string(counts.ended) + " runs ";
+    const auto all = fmt::format(" of {} runs ", counts.ended);
     if (counts.violated > 0)
     {
-        throw Violation(std::to_string(counts.violated) + all + "broke a promise");
+        throw Violation(fmt::format("{}{}broke a promise", counts.violated, all));
     }
     if (counts.failed > 0)
     {
-        throw RunError(std::to_string(counts.failed) + all +
-                       "are not ok: --retry-failed does them again");
+        throw RunError(
+            fmt::format("{}{}are not ok: --retry-failed does them again", counts.failed, all));
     }
 }
 

@@ -10,6 +10,7 @@
 #include "analysis/output/html-page.h"
 #include "analysis/output/ladder/film.h"
 #include "analysis/output/report-assets.h"
+#include "analysis/output/text.h"
 #include "analysis/study/lab/lab-task.h"
 #include "analysis/study/lab/labs.h"
 #include "helper/scenario/document.h"
@@ -116,12 +117,14 @@ Explorer::Page() const
     {
         given["tables"][name] = ReadFile(ShippedDirectory() / "plans" / (name + ".csv"));
     }
-    return output::PageFrame("etcdlab: a cluster to break",
-                             output::ExploreStyle(),
-                             std::string(output::ExploreMarkup()) + m_start +
-                                 "<script type=\"application/json\" id=\"given\">" +
-                                 output::JsonInPage(given) + "</script>\n",
-                             {output::ExploreScript()});
+    return output::PageFrame(
+        "etcdlab: a cluster to break",
+        output::ExploreStyle(),
+        fmt::format("{}{}<script type=\"application/json\" id=\"given\">{}</script>\n",
+                    output::ExploreMarkup(),
+                    m_start,
+                    output::JsonInPage(given)),
+        {output::ExploreScript()});
 }
 
 PageAnswer

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/app/server/page-server.h"
 
+#include "analysis/output/text.h"
 #include "analysis/process/interruption.h"
 #include "model/base/errors.h"
 #include "model/base/file.h"
@@ -106,8 +107,8 @@ std::string
 WithPort(const tcp::endpoint& endpoint)
 {
     const auto address = endpoint.address().to_string();
-    return (endpoint.address().is_v6() ? "[" + address + "]" : address) + ":" +
-           std::to_string(endpoint.port());
+    return fmt::format(
+        "{}:{}", endpoint.address().is_v6() ? "[" + address + "]" : address, endpoint.port());
 }
 
 /// The connection that this process answers.
@@ -334,8 +335,8 @@ PageServer::PageServer(const std::string& address, std::uint16_t port)
     }
     if (error)
     {
-        throw InputError("cannot serve at " + address + ", port " + std::to_string(port) + ": " +
-                         error.message());
+        throw InputError(
+            fmt::format("cannot serve at {}, port {}: {}", address, port, error.message()));
     }
 }
 
@@ -344,7 +345,7 @@ PageServer::~PageServer() = default;
 std::string
 PageServer::Address() const
 {
-    return "http://" + WithPort(m_socket->acceptor.local_endpoint()) + "/" + m_token + "/";
+    return fmt::format("http://{}/{}/", WithPort(m_socket->acceptor.local_endpoint()), m_token);
 }
 
 void

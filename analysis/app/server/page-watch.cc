@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/app/server/page-watch.h"
 
-#include "analysis/results/text.h"
+#include "analysis/output/text.h"
 
 #include <algorithm>
 #include <memory>
@@ -40,10 +40,10 @@ GiveReserveBack()
 std::string
 Advice(const Scenario& scenario)
 {
-    return std::string("Give it less to do (") +
-           (scenario.kubernetes ? "kubernetes.duration" : "workload.count") + ")" +
-           (scenario.transport == "message" ? "" : ", choose the transport \"message\"") +
-           ", or save the scenario and use `etcdlab run`, which has no such limit.";
+    return fmt::format("Give it less to do ({}){}, or save the scenario and use `etcdlab run`, "
+                       "which has no such limit.",
+                       scenario.kubernetes ? "kubernetes.duration" : "workload.count",
+                       scenario.transport == "message" ? "" : ", choose the transport \"message\"");
 }
 
 } // namespace
@@ -51,9 +51,10 @@ Advice(const Scenario& scenario)
 std::string
 ProgressSummary(const RunSoFar& run)
 {
-    return std::to_string(run.ended) + (run.total > 0 ? " of " + std::to_string(run.total) : "") +
-           " requests have ended, after " + TrimmedNumber(ToSeconds(run.time), 1) +
-           " s of simulated time";
+    return fmt::format("{}{} requests have ended, after {} of simulated time",
+                       run.ended,
+                       run.total > 0 ? " of " + std::to_string(run.total) : "",
+                       output::SecondsText(run.time, 1));
 }
 
 LimitExceeded
@@ -93,15 +94,18 @@ PageWatch::Follow(const RunSoFar& run, const Figures& figures)
     m_taken += std::min<Clock::duration>(now - std::exchange(m_looked, now), LONGEST_STEP);
     if (!reserve)
     {
-        throw LimitExceeded("Stopped, because memory has run out: " + ProgressSummary(run) + ". " +
-                            Advice(run.scenario));
+        throw LimitExceeded(fmt::format("Stopped, because memory has run out: {}. {}",
+                                        ProgressSummary(run),
+                                        Advice(run.scenario)));
     }
     if (m_taken >= m_limit)
     {
         Show(run, figures);
         const auto seconds = std::chrono::duration<double>(m_limit).count();
-        throw LimitExceeded("Stopped after " + TrimmedNumber(seconds, 1) +
-                            " s: " + ProgressSummary(run) + ". " + Advice(run.scenario));
+        throw LimitExceeded(fmt::format("Stopped after {} s: {}. {}",
+                                        TrimmedNumber(seconds, 1),
+                                        ProgressSummary(run),
+                                        Advice(run.scenario)));
     }
     if (m_taken >= m_next)
     {

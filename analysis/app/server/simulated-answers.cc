@@ -5,6 +5,7 @@
 #include "analysis/app/server/page-scenario.h"
 #include "analysis/app/server/request.h"
 #include "analysis/output/ladder/film.h"
+#include "analysis/output/text.h"
 #include "analysis/report/run-text.h"
 #include "analysis/results/load-begin.h"
 #include "analysis/results/summary.h"
@@ -42,8 +43,9 @@ MetricsSoFar(const RunSoFar& run, const RunResult& result)
 {
     auto figures = FiguresOf(result);
     const auto text = figures["text"].get<std::string>();
-    figures["text"] = "So far, " + ProgressSummary(run) + "." +
-                      text.substr(std::min(text.find("\n\n"), text.size()));
+    figures["text"] = fmt::format("So far, {}.{}",
+                                  ProgressSummary(run),
+                                  text.substr(std::min(text.find("\n\n"), text.size())));
     return figures;
 }
 
@@ -84,8 +86,8 @@ AskedAdvice(const nlohmann::json& question)
     if (!members.is_number_integer() || members.get<double>() < 1 ||
         members.get<double>() > study::MOST_MEMBERS)
     {
-        throw InputError("members: expected 1 to " + std::to_string(study::MOST_MEMBERS) +
-                         ", found " + Found(members));
+        throw InputError(fmt::format(
+            "members: expected 1 to {}, found {}", study::MOST_MEMBERS, Found(members)));
     }
     const auto price = FieldOf(question, "price_per_gb", nlohmann::json(0));
     if (!price.is_number() || price.get<double>() < 0)

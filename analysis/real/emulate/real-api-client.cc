@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/real/emulate/real-api-client.h"
 
+#include "analysis/output/text.h"
 #include "model/simulator/clock.h"
 
 #include <boost/asio/io_context.hpp>
@@ -259,7 +260,7 @@ RealApiClient::Watch(const kube::ResourceType& type,
     };
     const auto key = Ask(
         {.method = "GET",
-         .target = PathOf(type, nameSpace) + "?watch=true&resourceVersion=" + std::to_string(after),
+         .target = fmt::format("{}?watch=true&resourceVersion={}", PathOf(type, nameSpace), after),
          .body = "",
          .line = line,
          .ended = [ended = handlers.ended](int, const auto&) { ended(""); }});

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/real/emulate/real-control-plane.h"
 
+#include "analysis/output/text.h"
 #include "analysis/real/emulate/real-api-client.h"
 #include "analysis/real/emulate/real-clients.h"
 #include "analysis/real/import/http-get.h"
@@ -87,9 +88,11 @@ RealControlPlane::ApiServerCommand(const std::string& node, const std::string& c
     std::string servers;
     for (const auto& [name, port] : EndpointsOf(m_scenario, node))
     {
-        servers += (servers.empty() ? "" : ",") +
-                   std::string(certificate.empty() ? "http://" : "https://") +
-                   m_hosts.at(name)->Address() + ":" + std::to_string(port);
+        servers += fmt::format("{}{}{}:{}",
+                               servers.empty() ? "" : ",",
+                               certificate.empty() ? "http://" : "https://",
+                               m_hosts.at(name)->Address(),
+                               port);
     }
     const auto& config = m_scenario.kubernetes->apiServer;
     const auto ns = [](Duration time) { return std::to_string(time.count()) + "ns"; };

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/real/import/imported-cluster.h"
 
+#include "analysis/output/text.h"
 #include "analysis/real/import/peer-links.h"
 #include "analysis/real/import/three-digits.h"
 #include "analysis/real/import/tool-output.h"
-#include "analysis/results/text.h"
 #include "model/etcd/versions.h"
 #include "model/fault/fault-type.h"
 #include "model/storage/sync-times.h"
@@ -78,13 +78,6 @@ MeasuredValues(const std::vector<ClusterEvidence::Member>& members,
                {"text", "From " + TrimmedNumber(members.front().seconds, 1) + " s."},
                {"scenario", scenario},
                {"figures", figures}}}}};
-}
-
-/// The number, and "1 member" or "3 members".
-std::string
-Counted(double number, const std::string& what)
-{
-    return TrimmedNumber(number, number < 100 ? 1 : 0) + " " + what + (number == 1 ? "" : "s");
 }
 
 /// "41.7 s", or "166.3 hours".
@@ -185,8 +178,8 @@ class Importer
         for (const auto& name : m_members.missing)
         {
             names.push_back(name);
-            m_result.assumed.push_back("member " + name + " is like " + pages.front().name +
-                                       ": its page is missing");
+            m_result.assumed.push_back(
+                fmt::format("member {} is like {}: its page is missing", name, pages.front().name));
         }
         for (const auto& id : m_members.silent)
         {
@@ -202,10 +195,10 @@ class Importer
         m_result.taken.push_back("members, who leads, and version " + release);
         if (!release.starts_with(version))
         {
-            m_result.assumed.push_back("etcd " + version + " for " + release);
+            m_result.assumed.push_back(fmt::format("etcd {} for {}", version, release));
         }
-        m_result.answer = Counted(static_cast<double>(names.size()), "member") + " of etcd " +
-                          FindEtcdVersion(version).name +
+        m_result.answer = output::CountText(static_cast<double>(names.size()), "member") +
+                          " of etcd " + FindEtcdVersion(version).name +
                           (m_members.leader.empty() ? "" : ", " + m_members.leader + " leads");
         if (const double quota = pages.front().now.Sum("etcd_server_quota_backend_bytes");
             quota > 0)
@@ -337,7 +330,7 @@ class Importer
             load["value_size"] =
                 Format(ByteSize{static_cast<std::uint64_t>(std::max(bytes / puts - KEY, 1.0))});
         }
-        m_result.answer += ", " + Counted(m_rate, "request") + " a second";
+        m_result.answer += ", " + output::CountText(m_rate, "request") + " a second";
         m_result.taken.push_back("load: the requests of " + Span(first.seconds) +
                                  ", their mix and sizes");
         for (const auto& member : m_evidence.members)
@@ -345,8 +338,10 @@ class Importer
             if (member.isByFileDate)
             {
                 m_result.assumed.push_back(
-                    member.name + " had run for " + Span(member.seconds) +
-                    ", until the date of its page's file: if that is a copy, give --seconds");
+                    fmt::format("{} had run for {}, until the date of its page's file: if that is "
+                                "a copy, give --seconds",
+                                member.name,
+                                Span(member.seconds)));
             }
         }
         m_result.assumed.push_back(

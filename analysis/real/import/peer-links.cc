@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/real/import/peer-links.h"
 
+#include "analysis/output/text.h"
 #include "analysis/real/import/three-digits.h"
 
 #include <algorithm>
@@ -246,8 +247,8 @@ AddUnseenLinks(const ClusterMembers& members, const std::string& seenFrom, PeerL
             if (a < b && toA != links.seconds.end() && toB != links.seconds.end())
             {
                 links.seconds[LinkName(a, b)] = std::max(toA->second, toB->second);
-                links.assumed.push_back(a + " and " + b + " are as far from each other as from " +
-                                        seenFrom);
+                links.assumed.push_back(
+                    fmt::format("{} and {} are as far from each other as from {}", a, b, seenFrom));
             }
         }
     }
@@ -341,11 +342,13 @@ MeasuredPeerLinks(const std::vector<ClusterEvidence::Member>& pages, const Clust
         links.seconds[names[i]] += trips.seconds[i] / ends;
     }
     links.assumed.push_back(
-        trips.tls ? "members speak TLS " + std::string(tls13 ? "1.3" : "1.2") +
-                        " with each other, whose handshakes take " + RoundedTime(trips.opening) +
-                        " of work: this explains their probers' times best. `ping` tells for sure"
-                  : "members do not speak TLS with each other: this explains their probers' times "
-                    "best. `ping` tells for sure");
+        trips.tls
+            ? fmt::format("members speak TLS {} with each other, whose handshakes take {} of work: "
+                          "this explains their probers' times best. `ping` tells for sure",
+                          tls13 ? "1.3" : "1.2",
+                          RoundedTime(trips.opening))
+            : "members do not speak TLS with each other: this explains their probers' times "
+              "best. `ping` tells for sure");
     AddUnseenLinks(members, pages.front().name, links);
     return links;
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/real/import/tool-output.h"
 
+#include "analysis/output/text.h"
 #include "analysis/real/import/three-digits.h"
 #include "helper/scenario/document.h"
 #include "model/storage/sync-times.h"
@@ -102,10 +103,9 @@ const std::string NUMBER = R"((\d+(?:[.,]\d+)?))";
 
 /// Decimals behind a point or a comma, as the language has it.
 double
-PingNumber(std::string text)
+PingNumber(const std::string& text)
 {
-    std::replace(text.begin(), text.end(), ',', '.');
-    return std::stod(text);
+    return std::stod(output::WithDecimalPoint(text));
 }
 
 Duration
@@ -137,7 +137,7 @@ ReadTimes(const std::string& text, PingResult& result)
     // Windows: "Minimum = 20ms, Maximum = 22ms, Average = 21ms"
     const std::string equals = R"(=\s*(\d+)\s*ms)";
     if (std::regex_search(
-            text, times, std::regex(equals + "[^=\n]*" + equals + "[^=\n]*" + equals)))
+            text, times, std::regex(fmt::format("{}[^=\n]*{}[^=\n]*{}", equals, equals, equals))))
     {
         result.least = PingDuration(times[1]);
         result.greatest = PingDuration(times[2]);

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/advise/advice.h"
 
+#include "analysis/output/text.h"
 #include "analysis/results/mean-interval.h"
-#include "analysis/results/text.h"
 #include "analysis/study/advise/remarks.h"
 
 #include <algorithm>
@@ -56,15 +56,15 @@ ChoicesTable(const std::vector<Choice>& choices, const AdviceQuestion& question)
         const auto interval = IntervalOfMean(choice.Means(), ADVICE_CONFIDENCE);
         const auto& fastest = choice.FastestLeader();
         const auto& slowest = choice.SlowestLeader();
-        rows.push_back({choice.name,
-                        std::to_string(choice.losses.size() - choice.Fatal()) + " of " +
-                            std::to_string(choice.losses.size()),
-                        (choice.simulated ? "" : "~") + FixedNumber(interval.mean, 2) +
-                            (interval.count > 1 && interval.halfWidth >= 0.005
-                                 ? " +- " + FixedNumber(interval.halfWidth, 2)
-                                 : ""),
-                        FixedNumber(fastest.Mean(), 2) + " " + fastest.leader,
-                        FixedNumber(slowest.Mean(), 2) + " " + slowest.leader});
+        rows.push_back(
+            {choice.name,
+             fmt::format("{} of {}", choice.losses.size() - choice.Fatal(), choice.losses.size()),
+             (choice.simulated ? "" : "~") + FixedNumber(interval.mean, 2) +
+                 (interval.count > 1 && interval.halfWidth >= 0.005
+                      ? " +- " + FixedNumber(interval.halfWidth, 2)
+                      : ""),
+             FixedNumber(fastest.Mean(), 2) + " " + fastest.leader,
+             FixedNumber(slowest.Mean(), 2) + " " + slowest.leader});
         if (question.priced)
         {
             rows.back().push_back(FixedNumber(choice.dollarsPerMillion.value_or(NAN), 2));
@@ -228,7 +228,7 @@ AdviceText(const std::vector<Choice>& choices, const AdviceQuestion& question, s
     {
         text += choice.failure.empty()
                     ? ""
-                    : "Not judged: " + choice.name + ": " + choice.failure + "\n";
+                    : fmt::format("Not judged: {}: {}\n", choice.name, choice.failure);
     }
     const auto simulated = std::count_if(
         choices.begin(), choices.end(), [](const auto& choice) { return choice.simulated; });

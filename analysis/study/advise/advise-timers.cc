@@ -2,9 +2,9 @@
 #include "analysis/study/advise/advise-timers.h"
 
 #include "analysis/output/figure.h"
+#include "analysis/output/text.h"
 #include "analysis/results/mean-interval.h"
 #include "analysis/results/print-first.h"
-#include "analysis/results/text.h"
 #include "analysis/study/advise/cluster.h"
 #include "analysis/study/batch/batch.h"
 #include "model/base/contains.h"
@@ -228,7 +228,7 @@ TradeOff(const std::vector<TimerChoice>& choices)
     figure.panels = {""};
     for (const auto& choice : choices)
     {
-        const auto line = "heartbeat " + TrimmedNumber(Milliseconds(choice.heartbeat), 0) + " ms";
+        const auto line = "heartbeat " + output::MsText(choice.heartbeat, 0);
         if (figure.lines.empty() || figure.lines.back() != line)
         {
             figure.lines.push_back(line);
@@ -327,10 +327,10 @@ AdviseTimers(const std::string& name,
     const auto members = scenario.topology.members.size();
     if (members < 3)
     {
-        throw InputError(name +
-                         ": /topology/members: expected at least 3, so that a leader can be "
-                         "replaced, found " +
-                         std::to_string(members));
+        throw InputError(fmt::format("{}: /topology/members: expected at least 3, so that a leader "
+                                     "can be replaced, found {}",
+                                     name,
+                                     members));
     }
     const auto guide = TimersOf(scenario);
     const auto writes = WritesOf(scenario);

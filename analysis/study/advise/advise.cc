@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/advise/advise.h"
 
+#include "analysis/output/text.h"
 #include "analysis/process/progress-line.h"
 #include "analysis/results/print-first.h"
 #include "analysis/study/advise/advice-json.h"
@@ -85,8 +86,8 @@ AlternativesOfPlan(const AdviseOptions& options)
                 }
                 catch (const InputError& error)
                 {
-                    throw InputError("choice " + std::to_string(i) + " (" + plan.DescribePoint(i) +
-                                     "): " + error.what());
+                    throw InputError(
+                        fmt::format("choice {} ({}): {}", i, plan.DescribePoint(i), error.what()));
                 }
             }};
 }

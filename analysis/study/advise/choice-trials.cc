@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/advise/choice-trials.h"
 
+#include "analysis/output/text.h"
 #include "analysis/results/ending-early.h"
 #include "analysis/results/summary.h"
 #include "analysis/study/advise/verdicts.h"
@@ -235,9 +236,10 @@ MetricsOfTrial(Scenario scenario,
     const auto found = summary.latency.find(operation);
     if (found == summary.latency.end())
     {
-        throw RunError("no " + operation +
-                       " succeeded (does the workload make any? --set workload." + operation +
-                       "=1)");
+        throw RunError(
+            fmt::format("no {} succeeded (does the workload make any? --set workload.{}=1)",
+                        operation,
+                        operation));
     }
     return {{"mean_ms", found->second.at(ALL_MEMBERS).mean}};
 }

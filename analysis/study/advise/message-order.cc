@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/advise/message-order.h"
 
+#include "analysis/output/text.h"
 #include "analysis/results/summary.h"
-#include "analysis/results/text.h"
 #include "analysis/study/batch/batch.h"
 #include "helper/scenario/round-trips.h"
 #include "model/base/contains.h"
@@ -129,13 +129,14 @@ MessageOrderWarning(const Scenario& scenario, const Simulator& simulator)
         const auto [with, without] = std::pair(means[i], means[i + 1]);
         if (without > 0 && with - without > std::max(LEAST_MS, LEAST_SHARE * without))
         {
-            return "etcd " + scenario.Member(*reverses).Version().release +
-                   " sends Raft's messages in reverse order: a write takes " +
-                   FixedNumber(with, 0) + " ms instead of " + FixedNumber(without, 0) + " with " +
-                   (i == 0 ? "this load" : std::to_string(AT_ONCE) + " at once at the leader") +
-                   "; " + ORDERLY +
-                   " keeps the order, and whether 3.7.2 and later do has to be "
-                   "looked up";
+            return fmt::format(
+                "etcd {} sends Raft's messages in reverse order: a write takes {} ms instead of {} "
+                "with {}; {} keeps the order, and whether 3.7.2 and later do has to be looked up",
+                scenario.Member(*reverses).Version().release,
+                FixedNumber(with, 0),
+                FixedNumber(without, 0),
+                i == 0 ? "this load" : std::to_string(AT_ONCE) + " at once at the leader",
+                ORDERLY);
         }
     }
     return "";

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/advise/placements.h"
 
+#include "analysis/output/text.h"
 #include "analysis/study/advise/advice.h"
 #include "analysis/study/advise/choose-sites.h"
 #include "helper/topology/topology.h"
@@ -366,7 +367,7 @@ SiteNamesInScenarios(std::vector<std::string> sites)
             auto name = part;
             for (int number = 2; Contains(sites, name); ++number)
             {
-                name = part + " " + std::to_string(number);
+                name = fmt::format("{} {}", part, number);
             }
             site = name;
         }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/advise/remarks.h"
 
+#include "analysis/output/text.h"
 #include "analysis/results/mean-interval.h"
-#include "analysis/results/text.h"
 #include "analysis/study/advise/shell-commands.h"
 #include "analysis/study/advise/verdicts.h"
 
@@ -38,8 +38,12 @@ LatencyWhileLeading(const std::vector<LeaderFigures>& leaders, double elections)
         names += (names.empty() ? "" : " or ") + leader.leader;
         won += leader.weight;
     }
-    return (least == most ? "" : least + " to ") + most + " ms while " + names + " leads (" +
-           FixedNumber(won, 0) + " of " + FixedNumber(elections, 0);
+    return fmt::format("{}{} ms while {} leads ({} of {}",
+                       least == most ? "" : least + " to ",
+                       most,
+                       names,
+                       FixedNumber(won, 0),
+                       FixedNumber(elections, 0));
 }
 
 /// An example, as in test/system/program-advise-test.cc: a region on the same continent.
@@ -81,12 +85,6 @@ TableWithWitness(const RttMatrix& matrix, Duration away)
     return header + "," + witness + "\n" + lines + witness + cell(away) + cell(away) + ",\n";
 }
 
-std::string
-Ms(double value)
-{
-    return FixedNumber(value, 1) + " ms";
-}
-
 /// Whether pairs of runs show that one choice is slower than the other.
 bool
 Disambiguated(const Choice& slower, const Choice& faster)
@@ -109,16 +107,12 @@ Survival(const Choice& choice, const std::string& unit)
     {
         return "writes go on when any one " + unit + " is lost";
     }
-    std::string text;
-    for (const auto& loss : choice.losses)
-    {
-        if (!loss.takes.empty())
-        {
-            text += (text.empty() ? "" : "; ") + std::string("writes stop while ") + loss.site +
-                    " is lost, which has " + loss.takes;
-        }
-    }
-    return text;
+    return output::Join(choice.losses, "; ", [&](const auto& loss) {
+        return !loss.takes.empty() ? fmt::format("writes stop while {} is lost, which has {}",
+                                                 loss.site,
+                                                 loss.takes)
+                                   : "";
+    });
 }
 
 /// Whether too few members are left without one of the sites.
@@ -154,10 +148,10 @@ RecoverySteps(const Choice& best, const AdviceQuestion& question)
     {
         return "Three members at three sites survive the loss of any one.\n";
     }
-    return std::string("At ") + (question.sites == 1 ? "one site" : "two sites") +
-           " no placement survives the loss of any: too few members are left without one of "
-           "them.\n" +
-           ThirdSiteText(best.timers.heartbeat) + "\n";
+    return fmt::format("At {} no placement survives the loss of any: too few members are left "
+                       "without one of them.\n{}\n",
+                       question.sites == 1 ? "one site" : "two sites",
+                       ThirdSiteText(best.timers.heartbeat));
 }
 
 std::string
@@ -182,9 +176,10 @@ Ties(const std::vector<Choice>& choices, const AdviceQuestion& question)
     const auto within = FixedNumber(100 * AS_GOOD_WITHIN, 0);
     const auto doubt = question.replications == 1
                            ? "With one run each, differences of latency may be chance.\n"
-                           : "Slower, but with " + std::to_string(question.replications) +
-                                 " runs that may be chance: " + unsure + ".\n";
-    return (ties.empty() ? "" : "As good, within " + within + " %: " + ties + ".\n") +
+                           : fmt::format("Slower, but with {} runs that may be chance: {}.\n",
+                                         question.replications,
+                                         unsure);
+    return (ties.empty() ? "" : fmt::format("As good, within {} %: {}.\n", within, ties)) +
            (unsure.empty() ? "" : doubt);
 }
 
@@ -197,11 +192,12 @@ FreeText(const Choice& best)
     }
     const bool both = best.freeOfCharge.size() > 1;
     const bool disks = both || best.freeOfCharge.front() == "disks";
-    return std::string(both    ? "Disks and processors"
+    return fmt::format("{} take no time here. They do with{}{}.\n",
+                       both    ? "Disks and processors"
                        : disks ? "Disks"
-                               : "Processors") +
-           " take no time here. They do with" + (disks ? " --set member.disk=ssd" : "") +
-           (both || !disks ? " --set member.cpu=server" : "") + ".\n";
+                               : "Processors",
+                       disks ? " --set member.disk=ssd" : "",
+                       both || !disks ? " --set member.cpu=server" : "");
 }
 
 std::string
@@ -211,18 +207,22 @@ LeaderText(const Choice& best)
     const auto& slowest = best.SlowestLeader();
     const double gain = GainOfMoving(best);
     return gain == 0 ? ""
-                     : "Leader: whoever etcd elects, anew at every restart. " + Ms(fastest.Mean()) +
-                           " if it is at " + fastest.leader + ", " + Ms(slowest.Mean()) + " at " +
-                           slowest.leader + ": etcdctl move-leader gains up to " + Ms(gain) + ".\n";
+                     : fmt::format("Leader: whoever etcd elects, anew at every restart. {} if it "
+                                   "is at {}, {} at {}: etcdctl move-leader gains up to {}.\n",
+                                   output::LatencyText(fastest.Mean()),
+                                   fastest.leader,
+                                   output::LatencyText(slowest.Mean()),
+                                   slowest.leader,
+                                   output::LatencyText(gain));
 }
 
 std::string
 TimersText(const Choice& best)
 {
     const auto& timers = best.timers;
-    std::string text = "Timers: --heartbeat-interval " +
-                       TrimmedNumber(Milliseconds(timers.heartbeat), 0) + " --election-timeout " +
-                       TrimmedNumber(Milliseconds(timers.election), 0);
+    std::string text = fmt::format("Timers: --heartbeat-interval {} --election-timeout {}",
+                                   TrimmedNumber(Milliseconds(timers.heartbeat), 0),
+                                   TrimmedNumber(Milliseconds(timers.election), 0));
     text += (AreDefaults(timers) ? ", etcd's defaults, suit " : ", because of ") +
             LongestPathText(timers) + " (etcd's tuning guide: one round trip, and ten).\n";
     if (const auto limits = LimitsPassedBy(best); !limits.empty())
@@ -245,15 +245,16 @@ LatencyByLeader(const Choice& best)
         });
     if (last == sorted.end())
     {
-        return FixedNumber(best.Mean(), 1) + " ms";
+        return output::LatencyText(best.Mean());
     }
     auto fast = best.leaders;
     const auto slow = std::stable_partition(
         fast.begin(), fast.end(), [&](const auto& leader) { return !IsFaster(*last, leader); });
     const std::vector<LeaderFigures> others(slow, fast.end());
     fast.erase(slow, fast.end());
-    return LatencyWhileLeading(fast, best.Voters()) + " elections), " +
-           LatencyWhileLeading(others, best.Voters()) + ")";
+    return fmt::format("{} elections), {})",
+                       LatencyWhileLeading(fast, best.Voters()),
+                       LatencyWhileLeading(others, best.Voters()));
 }
 
 std::string
@@ -265,9 +266,12 @@ LatencyAfter(const LossFigures& loss)
     {
         return FixedNumber(loss.Mean(), 2);
     }
-    return FixedNumber(sorted.front().Mean(), 2) + " if " + sorted.front().leader + " leads, " +
-           (sorted.size() > 2 ? "up to " : "") + FixedNumber(sorted.back().Mean(), 2) + " if " +
-           sorted.back().leader;
+    return fmt::format("{} if {} leads, {}{} if {}",
+                       FixedNumber(sorted.front().Mean(), 2),
+                       sorted.front().leader,
+                       sorted.size() > 2 ? "up to " : "",
+                       FixedNumber(sorted.back().Mean(), 2),
+                       sorted.back().leader);
 }
 
 double
@@ -296,8 +300,8 @@ std::string
 ThirdSiteText(Duration heartbeat)
 {
     return "A third site changes that: one member, no API server, up to " +
-           TrimmedNumber(Milliseconds(heartbeat), 0) +
-           " ms away with the same timers. While the other two live and one of them leads, no "
+           output::MsText(heartbeat, 0) +
+           " away with the same timers. While the other two live and one of them leads, no "
            "write waits for it.";
 }
 
@@ -321,9 +325,12 @@ ThirdSiteJson(const RttMatrix& matrix, std::size_t members)
 std::string
 AdviceAnswer(const Choice& best, const AdviceQuestion& question)
 {
-    return (question.with.empty() ? "Best is " : "With " + question.with + ", best is ") +
-           best.name + ": a " + question.operation + " takes " + LatencyByLeader(best) + ", and " +
-           Survival(best, question.unit) + ".";
+    return fmt::format("{}{}: a {} takes {}, and {}.",
+                       question.with.empty() ? "Best is " : "With " + question.with + ", best is ",
+                       best.name,
+                       question.operation,
+                       LatencyByLeader(best),
+                       Survival(best, question.unit));
 }
 
 std::string
@@ -370,8 +377,9 @@ AfterEarlyAnswer(const std::string& text, const Choice& early, const Choice& bes
     const bool holds =
         best.alternative == early.alternative &&
         std::abs(best.Mean() - early.Mean()) <= std::max(SHOWN_MS, best.Mean() / 100);
-    return holds ? "The simulation confirms this: " + FixedNumber(best.Mean(), 2) + " ms." +
-                       text.substr(text.find('\n'))
+    return holds ? fmt::format("The simulation confirms this: {} ms.{}",
+                               FixedNumber(best.Mean(), 2),
+                               text.substr(text.find('\n')))
                  : "The simulation corrects this. " + text;
 }
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/advise/rtt-cells.h"
 
+#include "analysis/output/text.h"
 #include "analysis/results/name-key.h"
-#include "analysis/results/text.h"
 #include "helper/scenario/document.h"
 #include "model/base/contains.h"
 #include "model/base/from-chars.h"
@@ -155,14 +155,16 @@ RttCells::Read(const std::string& cell, Duration unit)
     {
         std::erase(number, '.');
     }
-    std::replace(number.begin(), number.end(), ',', '.');
+    number = output::WithDecimalPoint(number);
     double value = 0;
     FromChars(
         number.data() + (number.front() == '+' ? 1 : 0), number.data() + number.size(), value);
     if (m_doubts.empty() && !sure && (thousands || (comma && !m_commas)))
     {
-        m_doubts.push_back(cell + " is taken for " + TrimmedNumber(value, 3) +
-                           ": write it without a separator of thousands, and with a decimal point");
+        m_doubts.push_back(fmt::format("{} is taken for {}: write it without a separator of "
+                                       "thousands, and with a decimal point",
+                                       cell,
+                                       TrimmedNumber(value, 3)));
     }
     m_units = m_units || !text->unit.empty() || unit != 1ms;
     const auto nanoseconds =

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/advise/rtt-matrix.h"
 
+#include "analysis/output/text.h"
 #include "analysis/results/name-key.h"
-#include "analysis/results/text.h"
 #include "analysis/study/advise/rtt-samples.h"
 #include "helper/scenario/composed-names.h"
 #include "model/base/errors.h"
@@ -29,7 +29,7 @@ constexpr std::size_t MOST_DOUBTS = 3;
 std::string
 RttInMs(Duration time)
 {
-    return TrimmedNumber(Milliseconds(time), 4) + " ms";
+    return output::MsText(time, 4);
 }
 
 /// A sentence on sites without a time between them; empty if there are none.
@@ -71,14 +71,11 @@ UnknownPairsText(const RttMatrix& matrix)
     }
     if (pairs.size() < incomplete.size() * (incomplete.size() - 1) / 2)
     {
-        return "no time for " + std::to_string(pairs.size()) + " pairs of sites, as " + pairs[0] +
-               ": no choice has such a pair";
+        return fmt::format("no time for {} pairs of sites, as {}: no choice has such a pair",
+                           pairs.size(),
+                           pairs[0]);
     }
-    std::string others;
-    for (const auto& site : incomplete)
-    {
-        others += (others.empty() ? "" : ", ") + site;
-    }
+    const auto others = output::Join(incomplete, ", ");
     return (complete.empty() ? "" : "only " + complete + " have times to all sites; ") +
            "a choice has at most one of the others, which have none between them: " + others;
 }
@@ -105,14 +102,22 @@ RttWarnings(const RttMatrix& matrix, const RttDirections& given, bool units)
         if (back != given.end() &&
             std::max(there, back->second) > 2 * std::min(there, back->second) + 1ms)
         {
-            uneven.push_back(sites[i] + " to " + sites[j] + " is " + RttInMs(there) + ", " +
-                             sites[j] + " to " + sites[i] + " " + RttInMs(back->second) +
-                             ": a round trip is the same from both ends. Their mean is taken");
+            uneven.push_back(fmt::format("{} to {} is {}, {} to {} {}: a round trip is the same "
+                                         "from both ends. Their mean is taken",
+                                         sites[i],
+                                         sites[j],
+                                         RttInMs(there),
+                                         sites[j],
+                                         sites[i],
+                                         RttInMs(back->second)));
         }
         else if (rtt < 50us)
         {
-            near.push_back(sites[i] + " and " + sites[j] + " are only " + RttInMs(rtt) +
-                           " apart: times without a unit are milliseconds");
+            near.push_back(
+                fmt::format("{} and {} are only {} apart: times without a unit are milliseconds",
+                            sites[i],
+                            sites[j],
+                            RttInMs(rtt)));
         }
     }
     if (longest < 1ms && longest > 0ms && !units)
@@ -128,8 +133,8 @@ RttWarnings(const RttMatrix& matrix, const RttDirections& given, bool units)
             doubts.end(), kind.begin(), kind.begin() + static_cast<std::ptrdiff_t>(shown));
         if (kind.size() > shown)
         {
-            doubts.push_back("the same of " + std::to_string(kind.size() - shown) +
-                             " more pairs of sites");
+            doubts.push_back(
+                fmt::format("the same of {} more pairs of sites", kind.size() - shown));
         }
     }
     return doubts;
@@ -193,7 +198,8 @@ LeaveOutUnknown(RttMatrix& matrix, const std::string& label)
         {
             throw InputError(
                 label,
-                Mismatch("a round-trip time between " + sites[0] + " and " + sites[1], "none"));
+                Mismatch(fmt::format("a round-trip time between {} and {}", sites[0], sites[1]),
+                         "none"));
         }
         left = sites[i] + (left.empty() ? "" : ", ") + left;
         const auto at = static_cast<std::ptrdiff_t>(i);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/advise/rtt-parts.h"
 
+#include "analysis/output/text.h"
 #include "analysis/results/name-key.h"
 #include "analysis/study/advise/rtt-cells.h"
 #include "model/base/contains.h"
@@ -323,7 +324,7 @@ TimeColumnOf(const RttPart& part, const std::string& label)
     if (columns.size() == 2 || columns.size() > 4) // ping prints min, avg, max, and maybe mdev
     {
         throw InputError(
-            label + ":" + std::to_string(part.rows[0].line),
+            fmt::format("{}:{}", label, part.rows[0].line),
             Mismatch("one time for each pair, or a first line that calls one of them avg",
                      std::to_string(columns.size()) + " times"));
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/advise/rtt-samples.h"
 
+#include "analysis/output/text.h"
 #include "analysis/results/name-key.h"
 #include "analysis/study/advise/rtt-cells.h"
 #include "analysis/study/advise/rtt-parts.h"
@@ -125,8 +126,8 @@ class RttSampleReader
   private:
     [[noreturn]] void Fail(std::size_t line, std::size_t column, const std::string& message) const
     {
-        throw InputError(m_label + ":" + std::to_string(line),
-                         "column " + std::to_string(column + 1) + ": " + message);
+        throw InputError(fmt::format("{}:{}", m_label, line),
+                         fmt::format("column {}: {}", column + 1, message));
     }
 
     Duration ReadCell(const TableRow& row, std::size_t column, Duration unit)
@@ -157,8 +158,9 @@ class RttSampleReader
             {
                 Fail(row.line,
                      column,
-                     "expected at most " + std::to_string(MOST_SITES) +
-                         " sites, found more: leave out those that cannot have a member");
+                     fmt::format("expected at most {} sites, found more: leave out those that "
+                                 "cannot have a member",
+                                 MOST_SITES));
             }
             m_samples.sites.push_back(name);
         }
@@ -191,9 +193,10 @@ class RttSampleReader
             const auto& name = row.At(part.names[0]);
             if (row.cells.size() < part.header.cells.size() && !m_sites.contains(NameKey(name)))
             {
-                m_samples.doubts.push_back(
-                    "line " + std::to_string(row.line) +
-                    " is taken for text, as it is shorter than the table's first: " + Quoted(name));
+                m_samples.doubts.push_back(fmt::format(
+                    "line {} is taken for text, as it is shorter than the table's first: {}",
+                    row.line,
+                    Quoted(name)));
                 continue;
             }
             const auto site = Site(row, part.names[0]);
@@ -222,8 +225,7 @@ class RttSampleReader
             {
                 Fail(row.line,
                      i,
-                     "expected a line of " + std::to_string(width) + " cells, found " +
-                         std::to_string(row.cells.size()));
+                     fmt::format("expected a line of {} cells, found {}", width, row.cells.size()));
             }
             const auto rtt = ReadCell(row, i, std::chrono::milliseconds(1));
             if (from != to->second || isOnlyHost) // a host's way to itself is not that to others
@@ -272,8 +274,10 @@ class RttSampleReader
             }
             if (alone.size() == 1 && part.rows.size() == columns.size() && columns.size() > 2)
             {
-                m_samples.doubts.push_back("the line " + Quoted(name) + " and the column " +
-                                           Quoted(alone[0]) + " are taken for two sites");
+                m_samples.doubts.push_back(
+                    fmt::format("the line {} and the column {} are taken for two sites",
+                                Quoted(name),
+                                Quoted(alone[0])));
             }
         }
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/advise/shell-commands.h"
 
-#include "analysis/results/text.h"
+#include "analysis/output/text.h"
 #include "analysis/study/advise/remarks.h"
 #include "analysis/study/advise/verdicts.h"
 #include "model/base/contains.h"
@@ -101,7 +101,7 @@ ForMachine(const ShellBlocks::Machine& machine, std::string lines)
 std::string
 OnMachine(const ShellBlocks::Machine& machine, const std::string& more)
 {
-    return ShellComment("on e" + machine.number + " at " + machine.site + more);
+    return ShellComment(fmt::format("on e{} at {}{}", machine.number, machine.site, more));
 }
 
 CommandRecipe
@@ -150,9 +150,11 @@ LeaderTopic(const Choice& choice, const ShellBlocks& blocks)
     const bool matters = GainOfMoving(choice) > 0;
     return {"leader",
             "Choose the leader",
-            matters ? "etcd lets anybody lead, anew at every restart. " + best.leader +
-                          " is best: " + FixedNumber(best.Mean(), 1) + " ms instead of up to " +
-                          FixedNumber(choice.SlowestLeader().Mean(), 1) + " ms."
+            matters ? fmt::format("etcd lets anybody lead, anew at every restart. {} is best: {} "
+                                  "instead of up to {}.",
+                                  best.leader,
+                                  output::LatencyText(best.Mean()),
+                                  output::LatencyText(choice.SlowestLeader().Mean()))
                     : "Move the leader before its member restarts.",
             blocks.MoveLeader(matters ? best.leader : "")};
 }
@@ -176,10 +178,10 @@ TimerFlagsOf(Duration heartbeat, Duration election)
 {
     const auto ticks = TrimmedNumber(Milliseconds(heartbeat), 0);
     const auto timeout = TrimmedNumber(Milliseconds(election), 0);
-    return {"--heartbeat-interval=" + ticks + " --election-timeout=" + timeout,
+    return {fmt::format("--heartbeat-interval={} --election-timeout={}", ticks, timeout),
             "etcd: {local: {extraArgs: [{name: heartbeat-interval, value: \"" + ticks +
                 "\"}, {name: election-timeout, value: \"" + timeout + "\"}]}}",
-            "etcd-arg: [heartbeat-interval=" + ticks + ", election-timeout=" + timeout + "]"};
+            fmt::format("etcd-arg: [heartbeat-interval={}, election-timeout={}]", ticks, timeout)};
 }
 
 // etcdctl 3.4.23 refuses --endpoints where ETCDCTL_ENDPOINTS is set, so the variable suits everyone.
@@ -252,9 +254,12 @@ ShellBlocks::BuildExternal() const
         endpoints += ForMachine(machine, "    - https://$E%:2379\n");
     }
     Blocks blocks = {Addresses(),
-                     m_atFirstMaster + "kubeadm init phase certs etcd-ca\n" +
-                         "kubeadm init phase certs apiserver-etcd-client\n" + Certificates() +
-                         "\nMEMBERS=" + members + copies};
+                     fmt::format("{}kubeadm init phase certs etcd-ca\n"
+                                 "kubeadm init phase certs apiserver-etcd-client\n{}\nMEMBERS={}{}",
+                                 m_atFirstMaster,
+                                 Certificates(),
+                                 members,
+                                 copies)};
     for (const auto& machine : m_others)
     {
         blocks.push_back(OnMachine(machine, ", as a service") + Start(machine));

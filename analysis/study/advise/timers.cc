@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/advise/timers.h"
 
+#include "analysis/output/text.h"
 #include "analysis/results/mean-interval.h"
-#include "analysis/results/text.h"
 #include "analysis/study/advise/shell-commands.h"
 
 #include <algorithm>
@@ -44,9 +44,10 @@ std::string
 Replaced(const TimerChoice& choice)
 {
     const auto leaderless = LeaderlessOf(choice);
-    return "a leader that dies is replaced after " + FixedNumber(leaderless.mean, 1) + " s (" +
-           FixedNumber(leaderless.mean - leaderless.halfWidth, 1) + " to " +
-           FixedNumber(leaderless.mean + leaderless.halfWidth, 1) + ")";
+    return fmt::format("a leader that dies is replaced after {} s ({} to {})",
+                       FixedNumber(leaderless.mean, 1),
+                       FixedNumber(leaderless.mean - leaderless.halfWidth, 1),
+                       FixedNumber(leaderless.mean + leaderless.halfWidth, 1));
 }
 
 std::string
@@ -72,15 +73,17 @@ std::string
 Answer(const std::vector<TimerChoice>& choices, const TimerQuestion& question)
 {
     const auto& best = BestTimers(choices, question);
-    const auto timers =
-        "--heartbeat-interval " + Ms(best.heartbeat) + " --election-timeout " + Ms(best.election);
+    const auto timers = fmt::format(
+        "--heartbeat-interval {} --election-timeout {}", Ms(best.heartbeat), Ms(best.election));
     if (NothingSilences(choices))
     {
-        return timers + " for " + question.name +
-               ", by etcd's tuning guide (one round trip, and ten): " + Replaced(best) +
-               ". Nothing that was counted causes false elections.";
+        return fmt::format("{} for {}, by etcd's tuning guide (one round trip, and ten): {}. "
+                           "Nothing that was counted causes false elections.",
+                           timers,
+                           question.name,
+                           Replaced(best));
     }
-    auto text = timers + " is best for " + question.name + ": " + Costs(best) + ".";
+    auto text = fmt::format("{} is best for {}: {}.", timers, question.name, Costs(best));
     if (best.spuriousElections.atMost > question.spuriousElections)
     {
         text += " No timers that were tried are sure to have fewer than " +
@@ -95,17 +98,6 @@ Answer(const std::vector<TimerChoice>& choices, const TimerQuestion& question)
     return text;
 }
 
-std::string
-Listed(const std::vector<std::string>& items)
-{
-    std::string text;
-    for (std::size_t i = 0; i < items.size(); ++i)
-    {
-        text += (i == 0 ? "" : i + 1 < items.size() ? ", " : " and ") + items[i];
-    }
-    return text;
-}
-
 /// What false elections are expected from, and how to add what is missing.
 std::string
 CountedText(const TimerQuestion& question)
@@ -113,17 +105,18 @@ CountedText(const TimerQuestion& question)
     std::vector<std::string> counted;
     std::vector<std::string> missing;
     const auto add = [&](bool is, const std::string& what, const std::string& how) {
-        is ? counted.push_back(what) : missing.push_back(what + " (--set " + how + ")");
+        is ? counted.push_back(what) : missing.push_back(fmt::format("{} (--set {})", what, how));
     };
     add(question.counted.links, "loss and jitter of links", "default_link.loss=0.1%");
     add(question.counted.disks, "slow syncs of disks", "member.disk=ssd");
     add(question.counted.processors, "busy processors", "member.cpu=server");
     return (counted.empty()
                 ? ""
-                : "Counted: " + Listed(counted) + ", at " +
-                      TrimmedNumber(question.writes.value_or(ASSUMED_WRITES), 3) +
-                      " writes a second" + (question.writes ? "" : ", as assumed") + ".\n") +
-           (missing.empty() ? "" : "Not counted: " + Listed(missing) + ".\n");
+                : fmt::format("Counted: {}, at {} writes a second{}.\n",
+                              SpokenList(counted),
+                              TrimmedNumber(question.writes.value_or(ASSUMED_WRITES), 3),
+                              question.writes ? "" : ", as assumed")) +
+           (missing.empty() ? "" : "Not counted: " + SpokenList(missing) + ".\n");
 }
 
 /// For how many seconds the log keeps what a member misses, whenever the last snapshot was.
@@ -137,11 +130,7 @@ LogReachesBack(const TimerQuestion& question)
 std::string
 Long(double seconds)
 {
-    constexpr double MINUTE = 60;
-    constexpr double HOUR = 3600;
-    return seconds < 2 * MINUTE ? TrimmedNumber(seconds, seconds < 10 ? 2 : 0) + " s"
-           : seconds < 2 * HOUR ? TrimmedNumber(seconds / MINUTE, 0) + " min"
-                                : TrimmedNumber(seconds / HOUR, 1) + " h";
+    return output::LongTimeText(seconds, seconds < 10 ? 2 : 0);
 }
 
 std::string
@@ -160,16 +149,18 @@ AbsenceText(const TimerQuestion& question)
     constexpr double HOUR = 3600;
     const double reach = LogReachesBack(question);
     const double entries = std::ceil(*question.writes * HOUR);
-    auto text = "At " + TrimmedNumber(*question.writes, 3) +
-                " writes a second, a member that was away for up to " + Long(reach) +
-                " catches up from the log.\nAfter a longer absence the leader sends it the whole "
-                "database.";
+    auto text = fmt::format(
+        "At {} writes a second, a member that was away for up to {} catches up from the log.\n"
+        "After a longer absence the leader sends it the whole database.",
+        TrimmedNumber(*question.writes, 3),
+        Long(reach));
     if (reach < HOUR)
     {
-        text += " --snapshot-catchup-entries " + TrimmedNumber(entries, 0) +
-                " (etcd 3.6) covers an hour,\nand takes " +
-                TrimmedNumber(entries * static_cast<double>(question.writeBytes) / 1e6, 0) +
-                " MB of each member's memory.";
+        text +=
+            fmt::format(" --snapshot-catchup-entries {} (etcd 3.6) covers an hour,\n"
+                        "and takes {} MB of each member's memory.",
+                        TrimmedNumber(entries, 0),
+                        TrimmedNumber(entries * static_cast<double>(question.writeBytes) / 1e6, 0));
     }
     return text + "\n";
 }
@@ -218,8 +209,10 @@ TimersAdviceText(const std::vector<TimerChoice>& choices, const TimerQuestion& q
     });
     if (own != choices.end() && &*own != &BestTimers(choices, question))
     {
-        text += "With its own timers, " + Ms(own->heartbeat) + " and " + Ms(own->election) + ", " +
-                Costs(*own) + ".\n";
+        text += fmt::format("With its own timers, {} and {}, {}.\n",
+                            Ms(own->heartbeat),
+                            Ms(own->election),
+                            Costs(*own));
     }
     std::vector<std::vector<std::string>> rows = {{"heartbeat, ms",
                                                    "election timeout, ms",

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/advise/verdicts.h"
 
-#include "analysis/results/text.h"
+#include "analysis/output/text.h"
 
 namespace etcdlab::study
 {
@@ -16,7 +16,7 @@ constexpr Duration OPENSHIFT_LIMIT = std::chrono::milliseconds(100);
 std::string
 TripInWords(Duration rtt)
 {
-    return TrimmedNumber(Milliseconds(rtt), 1) + " ms";
+    return output::MsText(rtt, 1);
 }
 
 /// The sites whose loss stops writes: "dc1 and dc2".
@@ -44,16 +44,17 @@ WhySlower(const Choice& choice, const Choice& best)
     const auto& slowest = choice.SlowestLeader();
     if (sameSites && slowest.weight > 1)
     {
-        return FixedNumber(slowest.weight, 0) + " members in " + slowest.leader + " may lead";
+        return fmt::format(
+            "{} members in {} may lead", FixedNumber(slowest.weight, 0), slowest.leader);
     }
     if (sameSites || sites.empty())
     {
-        return FixedNumber(choice.Mean() - best.Mean(), 1) + " ms slower";
+        return output::LatencyText(choice.Mean() - best.Mean()) + " slower";
     }
     const auto far = std::max_element(sites.begin(), sites.end(), [](const auto& a, const auto& b) {
         return a.toNext < b.toNext;
     });
-    return far->name + " is " + TripInWords(far->toNext) + " from the next";
+    return fmt::format("{} is {} from the next", far->name, TripInWords(far->toNext));
 }
 
 } // namespace
@@ -122,8 +123,10 @@ RecoveryAdvice(const Choice& choice, const LossFigures& loss)
     const bool left = std::any_of(choice.sites.begin(), choice.sites.end(), [&](const auto& site) {
         return site.name != loss.site && !site.members.empty();
     });
-    return left ? begin + "begins anew with a member that is left. Writes that only " + loss.site +
-                      " had are lost."
+    return left ? fmt::format(
+                      "{}begins anew with a member that is left. Writes that only {} had are lost.",
+                      begin,
+                      loss.site)
                 : begin + "restores a backup. All writes since then are lost.";
 }
 

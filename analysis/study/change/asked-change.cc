@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/change/asked-change.h"
 
+#include "analysis/output/text.h"
 #include "helper/scenario/document.h"
 #include "model/base/contains.h"
 
@@ -65,7 +66,7 @@ std::string
 TypedQuantity(std::string text, const std::string& unit)
 {
     std::erase(text, ' ');
-    std::replace(text.begin(), text.end(), ',', '.');
+    text = output::WithDecimalPoint(text);
     if (text.starts_with('.'))
     {
         text.insert(0, "0");

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/change/change.h"
 
+#include "analysis/output/text.h"
 #include "analysis/study/change/rules.h"
 #include "model/base/contains.h"
 #include "model/base/units.h"
@@ -70,12 +71,7 @@ ReadableValue(const nlohmann::json& value, const std::string& indent)
                           ReadableValue(item, indent + "  "));
     }
     const auto joined = [&items](const std::string& gap) {
-        std::string text;
-        for (const auto& item : items)
-        {
-            text += (text.empty() ? "" : "," + gap) + item.second;
-        }
-        return text;
+        return output::Join(items, "," + gap, [&](const auto& item) { return item.second; });
     };
     constexpr std::size_t LONGEST_LINE = 84;
     if (const auto line = joined(" "); !indent.empty() && line.size() <= LONGEST_LINE)

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Adds faults, and changes their times.
+#include "analysis/output/text.h"
 #include "analysis/study/change/rules.h"
 #include "analysis/study/change/run-length.h"
 #include "model/base/contains.h"
@@ -66,8 +67,9 @@ AskedFault(const Scenario& scenario, const ChangeRequest& change)
             return i;
         }
     }
-    throw InputError("there is no fault " + Quoted(asked) + ": the scenario has " +
-                     (count == 0 ? "none" : std::to_string(count) + ", counted from 0"));
+    throw InputError(fmt::format("there is no fault {}: the scenario has {}",
+                                 Quoted(asked),
+                                 count == 0 ? "none" : std::to_string(count) + ", counted from 0"));
 }
 
 /// Append a fault at the times that a change asks for. It replaces rivals that begin while it lasts.

@@ -2,6 +2,7 @@
 // Changes single settings, and those that would contradict them.
 #include "analysis/closed-form/explain.h"
 #include "analysis/closed-form/message-sizes.h"
+#include "analysis/output/text.h"
 #include "analysis/study/change/rules.h"
 #include "helper/scenario/layers.h"
 #include "model/base/contains.h"
@@ -55,8 +56,8 @@ WriteOneSetting(ScenarioDraft& draft, const std::string& path, const std::string
     }
     catch (const InputError& error)
     {
-        throw InputError(Quoted(path) + " cannot be set to " + Quoted(value) + ": " +
-                         error.Problem().reason);
+        throw InputError(fmt::format(
+            "{} cannot be set to {}: {}", Quoted(path), Quoted(value), error.Problem().reason));
     }
     draft.Edit() = std::move(document.value);
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/compare/compare.h"
 
+#include "analysis/output/text.h"
 #include "analysis/results/print-first.h"
 #include "analysis/results/replications.h"
 #include "analysis/results/save-run.h"
@@ -75,10 +76,12 @@ CheckDirectories(const std::vector<Input>& inputs)
         }
         if (first.scenario && input.scenario)
         {
-            throw InputError("both " + first.path + " and " + input.path + " are called \"" +
-                             input.scenario->name +
-                             "\": their results would go to the same directory; name one of "
-                             "them (\"name\"), or run one with --out");
+            throw InputError(
+                fmt::format("both {} and {} are called \"{}\": their results would go to the same "
+                            "directory; name one of them (\"name\"), or run one with --out",
+                            first.path,
+                            input.path,
+                            input.scenario->name));
         }
         const Input& run = first.scenario ? first : input;
         const Input& result = first.scenario ? input : first;
@@ -225,10 +228,12 @@ class PairedSeeds
         }
         if (!missing.empty())
         {
-            const auto what = std::to_string(runs[0].size()) + " of " +
-                              std::to_string(m_seeds.size()) +
-                              " seeds came to a result; the first that is missing is seed " +
-                              std::to_string(missing[0].seed) + ": " + missing[0].why;
+            const auto what = fmt::format(
+                "{} of {} seeds came to a result; the first that is missing is seed {}: {}",
+                runs[0].size(),
+                m_seeds.size(),
+                missing[0].seed,
+                missing[0].why);
             m_violated ? throw Violation(what) : throw RunError(what);
         }
         if (!m_unsaved.empty())
@@ -283,16 +288,19 @@ CheckReplications(const std::vector<Input>& inputs, std::uint64_t replications)
         }
         if (input.scenario->seed != inputs.front().scenario->seed)
         {
-            throw InputError(input.path + ": /seed: expected " +
-                             std::to_string(inputs.front().scenario->seed) + ", that of " +
-                             inputs.front().path + ", found " +
-                             std::to_string(input.scenario->seed) +
-                             ": --replications compares runs of the same seeds");
+            throw InputError(fmt::format("{}: /seed: expected {}, that of {}, found {}: "
+                                         "--replications compares runs of the same seeds",
+                                         input.path,
+                                         inputs.front().scenario->seed,
+                                         inputs.front().path,
+                                         input.scenario->seed));
         }
         if (input.scenario->seed > std::numeric_limits<std::uint64_t>::max() - (replications - 1))
         {
-            throw InputError(input.path + ": /seed: " + std::to_string(input.scenario->seed) +
-                             " has not " + std::to_string(replications - 1) + " seeds after it");
+            throw InputError(fmt::format("{}: /seed: {} has not {} seeds after it",
+                                         input.path,
+                                         input.scenario->seed,
+                                         replications - 1));
         }
     }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/compare/comparison-headline.h"
 
-#include "analysis/results/text.h"
+#include "analysis/output/text.h"
 
 #include <algorithm>
 #include <cmath>
@@ -100,7 +100,7 @@ StatementBy(const Criterion& criterion, const std::optional<MeanInterval>& value
     case CriterionKind::FAILED:
         return none ? "no request fails" : amount + " of the requests fail";
     default:
-        return value ? "a " + criterion.noun + " takes " + amount + " on average"
+        return value ? fmt::format("a {} takes {} on average", criterion.noun, amount)
                      : "no request is answered";
     }
 }
@@ -197,7 +197,7 @@ NoDifference(const std::vector<Side>& sides, const Criterion& criterion)
     const auto all = sides.size() == 2 ? SideName(sides, 0) + " and " + SideName(sides, 1)
                                        : "the " + SpokenCount(sides.size(), "scenario");
     return !MeanOf(sides[0].seeds, criterion.figure)
-               ? "With " + all + ", " + StatementBy(criterion, {}) + "."
+               ? fmt::format("With {}, {}.", all, StatementBy(criterion, {}))
                : "No clear difference shows between " + all + ".";
 }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/compare/measured-cluster.h"
 
+#include "analysis/output/text.h"
+
 #include <algorithm>
 #include <cmath>
 #include <tuple>
@@ -52,8 +54,9 @@ MatchSentence(const MeasuredPair& worst, std::size_t predictions)
         return "The model agrees with" + what;
     }
     constexpr double ROUNDING = 1e-9; // 4 % may come out as 4.0000000000000036
-    return "The model is within " +
-           ThreeDigits(std::max(1.0, std::ceil(100 * worst.Miss() - ROUNDING))) + " % of" + what;
+    return fmt::format("The model is within {} % of{}",
+                       ThreeDigits(std::max(1.0, std::ceil(100 * worst.Miss() - ROUNDING))),
+                       what);
 }
 
 } // namespace
@@ -71,9 +74,10 @@ MeasuredPair::Miss() const
 std::string
 MeasuredPair::Sentence() const
 {
-    return "For " + figure.shows + ", your cluster has " +
-           MeasuredSpan(figure.measured, figure.unit) + " and the model " +
-           MeasuredSpan(compared.simulated, figure.unit) + ".";
+    return fmt::format("For {}, your cluster has {} and the model {}.",
+                       figure.shows,
+                       MeasuredSpan(figure.measured, figure.unit),
+                       MeasuredSpan(compared.simulated, figure.unit));
 }
 
 std::vector<MeasuredPair>
@@ -127,8 +131,9 @@ MeasuredHeadline(const MeasuredCluster& cluster)
     if (tests > 1)
     {
         headline.Add(missed == 0 ? "No prediction is further off."
-                                 : "It is further off than allowed in " + std::to_string(missed) +
-                                       " of " + SpokenCount(tests, "figure") + ".");
+                                 : fmt::format("It is further off than allowed in {} of {}.",
+                                               missed,
+                                               SpokenCount(tests, "figure")));
     }
     headline.Add(fitted.empty() ? ""
                                 : "The model was fitted to " + SpokenList(fitted) +
@@ -142,7 +147,8 @@ MeasuredClusterText(const MeasuredCluster& cluster)
     auto text = MeasuredHeadline(cluster).Text() + "\n";
     for (const auto& group : cluster.reference.groups)
     {
-        text += group.title + "\n\n" + ReferenceTable(group, ObserverOfCluster(cluster)) + "\n";
+        text += fmt::format(
+            "{}\n\n{}\n", group.title, ReferenceTable(group, ObserverOfCluster(cluster)));
     }
     return text;
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/compare/sides.h"
 
+#include "analysis/output/text.h"
 #include "analysis/study/compare/comparison.h"
 #include "helper/scenario/read-scenario.h"
 
@@ -123,7 +124,7 @@ SideMark(const std::vector<Side>& sides, std::size_t side, std::size_t other)
     }
     return value == "none" || value == "set" || value.size() > LONGEST_VALUE
                ? name
-               : "with " + path + " " + value;
+               : fmt::format("with {} {}", path, value);
 }
 
 } // namespace etcdlab::study

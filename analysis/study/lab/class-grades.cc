@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/lab/class-grades.h"
 
+#include "analysis/output/text.h"
 #include "analysis/results/name-key.h"
-#include "analysis/results/text.h"
 #include "analysis/study/batch/batch.h"
 #include "analysis/study/lab/lab-directories.h"
 #include "analysis/study/lab/submission.h"
@@ -24,17 +24,6 @@ unsigned
 PointsOf(const ClassRow& row)
 {
     return std::accumulate(row.points.begin(), row.points.end(), 0U);
-}
-
-std::string
-InOneCell(const std::vector<std::string>& texts)
-{
-    std::string cell;
-    for (const auto& text : texts)
-    {
-        cell += (cell.empty() ? "" : "; ") + text;
-    }
-    return cell;
 }
 
 std::string
@@ -250,8 +239,7 @@ ClassTable::Text() const
     for (std::size_t i = 0; i < m_lab.marks.size(); ++i)
     {
         table.front().push_back(std::to_string(i + 1));
-        marks += std::to_string(i + 1) + ": " + m_lab.marks[i].what + " (" +
-                 std::to_string(m_lab.marks[i].points) + ")\n";
+        marks += fmt::format("{}: {} ({})\n", i + 1, m_lab.marks[i].what, m_lab.marks[i].points);
     }
     table.front().emplace_back("points");
     std::string notes;
@@ -263,7 +251,7 @@ ClassTable::Text() const
             cells.push_back(std::to_string(points));
         }
         cells.push_back(std::to_string(PointsOf(row)));
-        notes += row.notes.empty() ? "" : row.student + ": " + InOneCell(row.notes) + "\n";
+        notes += row.notes.empty() ? "" : row.student + ": " + output::Join(row.notes, "; ") + "\n";
     }
     return m_lab.title + "\n" + AlignedColumns(table, 1) + notes + "\n" + marks;
 }
@@ -286,8 +274,11 @@ ClassTable::Csv() const
         {
             csv += "," + std::to_string(points);
         }
-        csv += "," + std::to_string(PointsOf(row)) + "," + std::to_string(all) + "," +
-               TextCell(InOneCell(row.notes)) + "," + TextCell(InOneCell(row.reasons)) + "\n";
+        csv += fmt::format(",{},{},{},{}\n",
+                           PointsOf(row),
+                           all,
+                           TextCell(output::Join(row.notes, "; ")),
+                           TextCell(output::Join(row.reasons, "; ")));
     }
     return csv;
 }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/lab/lab-directories.h"
 
+#include "analysis/output/text.h"
 #include "analysis/results/name-key.h"
-#include "analysis/results/text.h"
 #include "analysis/study/lab/class-grades.h"
 #include "analysis/study/lab/lab-mistakes.h"
 #include "analysis/study/lab/labs.h"
@@ -93,8 +93,10 @@ AssignLab(const LabOptions& options, const Lab& lab)
 {
     const auto directory = options.WorkDirectory(lab);
     const auto program = ShellWord(program_invocation_name);
-    const auto run = program + " run " + ShellWord(directory / "scenario.json") + " --out " +
-                     ShellWord(directory / "results");
+    const auto run = fmt::format("{} run {} --out {}",
+                                 program,
+                                 ShellWord(directory / "scenario.json"),
+                                 ShellWord(directory / "results"));
     StudentsLab own(lab, DrawnFrom(options.student, options.word), options.simulator);
     auto files =
         own.Files({.program = program, .run = run, .check = options.Command("check", lab)});
@@ -162,7 +164,7 @@ PrintWhatToSubmit(const LabOptions& options, const Lab& lab, const Submission& w
                 answer == answers.end() ? "" : FlawOfAnswer(mark, answer->second, plain.Values());
             if (!flaw.empty())
             {
-                flaws += "  " + mark.answer + ": " + flaw + "\n";
+                flaws += fmt::format("  {}: {}\n", mark.answer, flaw);
                 answers.erase(answer);
             }
         }
@@ -306,7 +308,7 @@ ReadStudentNames(const std::filesystem::path& file)
     for (auto row = columns.empty() ? rows.begin() : header + 1; row != rows.end(); ++row)
     {
         const auto name = NameInRow(*row, columns);
-        const auto place = file.string() + ":" + std::to_string(row->line) + ": ";
+        const auto place = fmt::format("{}:{}: ", file.string(), row->line);
         if (name.empty() || !IsFileName(name))
         {
             throw InputError(place + "expected a name that a directory can have, found " +
@@ -314,8 +316,10 @@ ReadStudentNames(const std::filesystem::path& file)
         }
         if (const auto [first, added] = lines.emplace(NameKey(name), row->line); !added)
         {
-            throw InputError(place + "expected each name once, found " + Quoted(name) +
-                             " in line " + std::to_string(first->second) + ", too");
+            throw InputError(fmt::format("{}expected each name once, found {} in line {}, too",
+                                         place,
+                                         Quoted(name),
+                                         first->second));
         }
         names.push_back(name);
     }
@@ -375,10 +379,9 @@ ListLabs(const LabOptions& options)
 {
     for (const auto& lab : ReadLabs(options.labs))
     {
-        const auto minutes =
-            lab.minutes > 0 ? " (" + std::to_string(lab.minutes) + " minutes)" : "";
+        const auto minutes = lab.minutes > 0 ? fmt::format(" ({} minutes)", lab.minutes) : "";
         std::cout << lab.name << "\n    " << lab.title << "\n"
-                  << (lab.goal.empty() ? "" : "    " + lab.goal + minutes + "\n");
+                  << (lab.goal.empty() ? "" : fmt::format("    {}{}\n", lab.goal, minutes));
     }
 }
 

@@ -2,6 +2,7 @@
 #include "analysis/study/lab/submission.h"
 
 #include "analysis/output/checksum.h"
+#include "analysis/output/text.h"
 #include "analysis/results/name-key.h"
 #include "analysis/study/lab/lab-directories.h"
 #include "helper/scenario/plan-reader.h"
@@ -75,8 +76,9 @@ DrawnFrom(const std::string& student, const std::string& word)
 std::string
 ChecksumOf(const Lab& lab, const std::string& student, const std::string& word)
 {
-    return word.empty() ? ""
-                        : output::HashOf("seal of " + lab.name + " " + DrawnFrom(student, word));
+    return word.empty()
+               ? ""
+               : output::HashOf(fmt::format("seal of {} {}", lab.name, DrawnFrom(student, word)));
 }
 
 nlohmann::ordered_json

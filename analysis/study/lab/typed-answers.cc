@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/lab/typed-answers.h"
 
+#include "analysis/output/text.h"
 #include "analysis/results/name-key.h"
-#include "analysis/results/text.h"
 #include "helper/scenario/document.h"
 #include "model/base/contains.h"
 #include "model/base/from-chars.h"
@@ -49,7 +49,7 @@ NumberInAnswer(const std::string& key, const std::string& typed)
     {
         text.erase(text.size() - 2);
     }
-    std::replace(text.begin(), text.end(), ',', '.');
+    text = output::WithDecimalPoint(text);
     double number = 0;
     const auto [end, error] = FromChars(text.data(), text.data() + text.size(), number);
     if (error != std::errc() || end != text.data() + text.size() || !std::isfinite(number))
@@ -63,8 +63,11 @@ NumberInAnswer(const std::string& key, const std::string& typed)
         std::abs(number) < 1000)
     {
         return {typed,
-                typed + ": may have a thousands separator; write " + text.substr(0, point) +
-                    text.substr(point + 1) + " or " + text + ", without quotes"};
+                fmt::format("{}: may have a thousands separator; write {}{} or {}, without quotes",
+                            typed,
+                            text.substr(0, point),
+                            text.substr(point + 1),
+                            text)};
     }
     return {number};
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/simulator/run-logged.h"
 
+#include "analysis/output/text.h"
 #include "helper/message-names.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/etcd/kv-messages.h"
@@ -329,9 +330,9 @@ ChooseRequest(const std::vector<RequestRecord>& requests,
         });
     if (found == requests.end())
     {
-        throw InputError(option,
-                         "there is no number " + which + ", the run has " +
-                             std::to_string(requests.size()) + " requests");
+        throw InputError(
+            option,
+            fmt::format("there is no number {}, the run has {} requests", which, requests.size()));
     }
     return *found;
 }

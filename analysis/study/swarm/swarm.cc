@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/swarm/swarm.h"
 
+#include "analysis/output/text.h"
 #include "analysis/study/batch/batch.h"
 #include "analysis/study/swarm/random-world.h"
 #include "helper/scenario/read-scenario.h"
@@ -71,7 +72,7 @@ Swarm(const SwarmOptions& options, const Simulator& simulator)
     if (!options.directory.empty())
     {
         TryPlace(std::filesystem::path(options.directory) /
-                     ("swarm-" + std::to_string(firstSeed) + ".json"),
+                     (fmt::format("swarm-{}.json", firstSeed)),
                  MissingDirectories::MADE);
     }
     SwarmTotals totals;
@@ -96,13 +97,14 @@ Swarm(const SwarmOptions& options, const Simulator& simulator)
     PrintThroughput(totals, start);
     if (totals.violated > 0)
     {
-        throw Violation(std::to_string(totals.violated) + " of " + std::to_string(totals.worlds) +
-                        " worlds broke a promise");
+        throw Violation(
+            fmt::format("{} of {} worlds broke a promise", totals.violated, totals.worlds));
     }
     if (totals.passed < totals.worlds)
     {
-        throw RunError("not every world could be judged: " + std::to_string(totals.undecided) +
-                       " undecided, " + std::to_string(totals.broken) + " broken");
+        throw RunError(fmt::format("not every world could be judged: {} undecided, {} broken",
+                                   totals.undecided,
+                                   totals.broken));
     }
 }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/sweep/columns.h"
 
-#include "analysis/results/text.h"
+#include "analysis/output/text.h"
 #include "model/base/contains.h"
 
 #include <algorithm>
@@ -89,7 +89,7 @@ TakeColumn(const std::string& name, std::vector<std::string>& taken)
     };
     for (int i = 2; std::any_of(taken.begin(), taken.end(), same); ++i)
     {
-        column = name + "_" + std::to_string(i);
+        column = fmt::format("{}_{}", name, i);
     }
     return taken.emplace_back(column);
 }
@@ -140,8 +140,9 @@ NameColumns(const PlanReader& root, SweepPlan& plan)
         if (Contains(taken, column))
         {
             root.Fail("",
-                      Quoted(parameter.name) + " would be the table's column " + Quoted(column) +
-                          ", which there is already");
+                      fmt::format("{} would be the table's column {}, which there is already",
+                                  Quoted(parameter.name),
+                                  Quoted(column)));
         }
         parameter.column = TakeColumn(column, taken);
     }

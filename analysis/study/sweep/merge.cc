@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/sweep/merge.h"
 
+#include "analysis/output/text.h"
 #include "analysis/study/sweep/same-model.h"
 #include "analysis/study/sweep/store.h"
 #include "analysis/study/sweep/stored-sweep.h"
@@ -153,9 +154,11 @@ CommonPlan::Consider(const fs::path& file)
 void
 CommonPlan::Refuse(const fs::path& file, const std::string& what) const
 {
-    throw InputError(file.string(),
-                     "expected the sweep of " + m_first.string() + ", found one of another " +
-                         what + ": nothing has been merged");
+    throw InputError(
+        file.string(),
+        fmt::format("expected the sweep of {}, found one of another {}: nothing has been merged",
+                    m_first.string(),
+                    what));
 }
 
 using Cells = std::map<std::string, Json>;
@@ -274,10 +277,13 @@ class Merger
         if (!Agree(row, there))
         {
             throw InputError(part.string(),
-                             "its row of point " + row.at("point").dump() + ", replication " +
-                                 row.at("replication").dump() + " (" + NameOf(now) +
-                                 ") is not that of " + m_path.string() + " (" + NameOf(earlier) +
-                                 "): nothing has been merged");
+                             fmt::format("its row of point {}, replication {} ({}) is not that of "
+                                         "{} ({}): nothing has been merged",
+                                         row.at("point").dump(),
+                                         row.at("replication").dump(),
+                                         NameOf(now),
+                                         m_path.string(),
+                                         NameOf(earlier)));
         }
         bool more = false;
         for (auto& [column, cell] : there)

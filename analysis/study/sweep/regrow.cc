@@ -2,6 +2,7 @@
 #include "analysis/study/sweep/regrow.h"
 
 #include "analysis/output/checksum.h"
+#include "analysis/output/text.h"
 #include "analysis/study/sweep/columns.h"
 #include "analysis/study/sweep/run-row.h"
 #include "analysis/study/sweep/stored-sweep.h"
@@ -306,7 +307,7 @@ RestartAsNewCluster(const Database& database, const SweepPlan& columns)
 {
     for (const char* table : {"runs", "kept", "empty_cells"})
     {
-        database.Execute("ALTER TABLE " + std::string(table) + " RENAME TO old_" + table);
+        database.Execute(fmt::format("ALTER TABLE {} RENAME TO old_{}", table, table));
     }
     MakeRunsTable(database, RunsColumns(columns, MetricNames(columns)));
     MakeOtherTables(database);

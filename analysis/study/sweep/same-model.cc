@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/sweep/same-model.h"
 
+#include "analysis/output/text.h"
 #include "analysis/study/sweep/sweep-tables.h"
 #include "model/base/errors.h"
 
@@ -20,10 +21,11 @@ std::string
 DifferenceOf(const SweepPlan& plan, const RunRow& stored, const RunRow& again)
 {
     const auto run =
-        plan.DescribePoint(stored.key.point) + " with seed " + std::to_string(stored.seed);
+        fmt::format("{} with seed {}", plan.DescribePoint(stored.key.point), stored.seed);
     if (stored.status != again.status)
     {
-        return run + " was " + NameOf(stored.status) + ", and is " + NameOf(again.status) + " now";
+        return fmt::format(
+            "{} was {}, and is {} now", run, NameOf(stored.status), NameOf(again.status));
     }
     for (std::size_t i = 0; i < plan.metrics.size(); ++i)
     {
@@ -35,8 +37,11 @@ DifferenceOf(const SweepPlan& plan, const RunRow& stored, const RunRow& again)
                            (why != stored.empty.end() && why->second.status == RunStatus::OK);
         if (known && stored.metrics[i] != cell)
         {
-            return run + " had " + plan.metrics[i].name + " " + stored.metrics[i].dump() +
-                   ", and has " + cell.dump() + " now";
+            return fmt::format("{} had {} {}, and has {} now",
+                               run,
+                               plan.metrics[i].name,
+                               stored.metrics[i].dump(),
+                               cell.dump());
         }
     }
     return "";
@@ -117,12 +122,13 @@ ConfirmModel(const std::filesystem::path& file,
     if (!difference.empty())
     {
         const auto build = BuildOf(OpenSweep(file));
-        throw InputError(
-            file.string(),
-            "etcdlab " + build + " made it, and this is " + ThisBuild() +
-                ", whose model may be another: " + difference +
-                ". The file stays as it is. Go on with that build, or run the whole plan "
-                "with this one into another --out");
+        throw InputError(file.string(),
+                         fmt::format("etcdlab {} made it, and this is {}, whose model may be "
+                                     "another: {}. The file stays as it is. Go on with that build, "
+                                     "or run the whole plan with this one into another --out",
+                                     build,
+                                     ThisBuild(),
+                                     difference));
     }
     return rows.size();
 }
@@ -136,7 +142,7 @@ VerifySweep(const std::filesystem::path& file,
     const auto copy = OpenSweep(file).TemporaryCopy();
     const auto sweep = plan.empty() ? SweepIn(copy, file) : ReadSweep(plan);
     const auto named = plan.empty() ? "its own plan" : plan;
-    const auto isNot = file.string() + " does not come from " + named + ": ";
+    const auto isNot = fmt::format("{} does not come from {}: ", file.string(), named);
     try
     {
         Transaction transaction(copy);
@@ -157,14 +163,19 @@ VerifySweep(const std::filesystem::path& file,
     const auto rows = Spread(all, most);
     if (const auto difference = FirstDifference(sweep, rows, options); !difference.empty())
     {
-        throw RunError(isNot + difference +
-                       (BuildOf(copy) == ThisBuild()
-                            ? ""
-                            : ". Or the model has changed: etcdlab " + BuildOf(copy) +
-                                  " made it, and this is " + ThisBuild()));
+        throw RunError(
+            isNot + difference +
+            (BuildOf(copy) == ThisBuild()
+                 ? ""
+                 : fmt::format(". Or the model has changed: etcdlab {} made it, and this is {}",
+                               BuildOf(copy),
+                               ThisBuild())));
     }
-    return file.string() + " comes from " + named + ": " + std::to_string(rows.size()) +
-           " of its " + std::to_string(all.size()) + " runs were repeated, and came out the same.";
+    return fmt::format("{} comes from {}: {} of its {} runs were repeated, and came out the same.",
+                       file.string(),
+                       named,
+                       rows.size(),
+                       all.size());
 }
 
 } // namespace etcdlab::study

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/output/checksum.h"
+#include "analysis/output/text.h"
 #include "analysis/process/interruption.h"
 #include "analysis/study/batch/batch.h"
 #include "analysis/study/batch/progress.h"
@@ -59,7 +60,7 @@ RowOf(const Sweep& sweep, RunKey run, const TaskOutcome& outcome)
     switch (outcome.status)
     {
     case RunStatus::TIMEOUT:
-        row.message = "took longer than " + std::to_string(sweep.plan.timeLimit) + " s";
+        row.message = fmt::format("took longer than {} s", sweep.plan.timeLimit);
         break;
     case RunStatus::MEMORY:
         row.message = "needed more memory than " + Format(ByteSize{sweep.plan.memoryLimit});
@@ -153,9 +154,10 @@ class Session
     {
         if (Interruption::WasAsked())
         {
-            throw Interrupted("interrupted: " + std::to_string(m_schedule.Ended()) + " of " +
-                              std::to_string(m_schedule.Known()) +
-                              " runs are kept; the same command goes on");
+            throw Interrupted(
+                fmt::format("interrupted: {} of {} runs are kept; the same command goes on",
+                            m_schedule.Ended(),
+                            m_schedule.Known()));
         }
     }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/sweep/store.h"
 
+#include "analysis/output/text.h"
 #include "analysis/results/build-commit.h"
 #include "analysis/study/sweep/columns.h"
 #include "analysis/study/sweep/database-file.h"
@@ -117,8 +118,10 @@ SweepStore::SweepStore(const fs::path& path,
     const auto columns = RunsColumns(plan, names);
     m_find = prepare("SELECT status FROM runs WHERE point = ? AND replication = ?");
     // A metric that only an earlier plan had keeps its value.
-    m_put = prepare("INSERT INTO runs (" + Listed(columns) + ") VALUES (" + Listed(columns, "?") +
-                    ") ON CONFLICT DO UPDATE SET " + Listed(columns, "$ = excluded.$"));
+    m_put = prepare(fmt::format("INSERT INTO runs ({}) VALUES ({}) ON CONFLICT DO UPDATE SET {}",
+                                Listed(columns),
+                                Listed(columns, "?"),
+                                Listed(columns, "$ = excluded.$")));
     m_keep = prepare("INSERT OR REPLACE INTO kept VALUES (?, ?, ?, ?)");
     m_forgetCells = prepare("DELETE FROM empty_cells WHERE point = ? AND replication = ? AND "
                             "metric IN (" +

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/sweep/stored-sweep.h"
 
+#include "analysis/output/text.h"
 #include "analysis/study/sweep/columns.h"
 #include "analysis/study/sweep/points.h"
 #include "analysis/study/sweep/store.h"
@@ -87,7 +88,7 @@ AddFailedRepetitions(const Database& database, const Json& metrics, ReportedSwee
             sweep.failures.push_back(
                 {query.Value(0).dump(),
                  query.Value(1),
-                 "repeated for " + metric + ": " + query.Value(3).get<std::string>(),
+                 fmt::format("repeated for {}: {}", metric, query.Value(3).get<std::string>()),
                  query.Value(4)});
         }
     }
@@ -246,14 +247,14 @@ AddStoredDesign(const Database& database, ReportedSweep& sweep)
 std::vector<RunRow>
 ReadRunRows(const Database& database, const SweepPlan& plan, const std::optional<RunKey>& one)
 {
-    const std::string which = (one ? " WHERE point = " + std::to_string(one->point) +
-                                         " AND replication = " + std::to_string(one->replication)
-                                   : "") +
-                              std::string(" ORDER BY point, replication");
+    const std::string which =
+        (one ? fmt::format(" WHERE point = {} AND replication = {}", one->point, one->replication)
+             : "") +
+        std::string(" ORDER BY point, replication");
     const auto names = MetricNames(plan);
     std::vector<RunRow> rows;
-    auto query =
-        database.Prepare("SELECT " + Listed(RunsColumns(plan, names)) + " FROM runs" + which);
+    auto query = database.Prepare(
+        fmt::format("SELECT {} FROM runs{}", Listed(RunsColumns(plan, names)), which));
     const int metrics = static_cast<int>(FIRST_COLUMNS.size() + plan.parameters.size());
     const int last = metrics + static_cast<int>(plan.metrics.size());
     while (query.Step())

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/sweep/sweep-headline.h"
 
+#include "analysis/output/text.h"
 #include "analysis/study/sweep/sweep-view.h"
 
 #include <algorithm>
@@ -69,7 +70,9 @@ OnePointHeadline(const SweepView& view)
     {
         return {MetricRange(view) + ".", "That is one run."};
     }
-    return {MetricRange(view) + ", give or take " + MetricWords(view).Amount(mean.halfWidth) + ".",
+    return {fmt::format("{}, give or take {}.",
+                        MetricRange(view),
+                        MetricWords(view).Amount(mean.halfWidth)),
             "That is the mean of " + SpokenCount(mean.count, "seed") + ", with its 95 % interval."};
 }
 
@@ -100,8 +103,12 @@ WinnerHeadline(const SweepView& view, const VariantContest& contest)
     const auto winner = best.name.find(' ') != std::string::npos
                             ? best.name
                             : ChoiceText(view, *best.points[0], {contest.parameter});
-    Headline headline{"With " + winner + ", " + MetricWords(view).requests + " are " + from + most +
-                      " times as fast as with " + worst.name + "."};
+    Headline headline{fmt::format("With {}, {} are {}{} times as fast as with {}.",
+                                  winner,
+                                  MetricWords(view).requests,
+                                  from,
+                                  most,
+                                  worst.name)};
     if (!from.empty())
     {
         headline.Add(
@@ -109,9 +116,10 @@ WinnerHeadline(const SweepView& view, const VariantContest& contest)
             ChoiceText(view, *wins.rbegin()->second, OtherParameters(view, {contest.parameter})) +
             ".");
     }
-    headline.Add(ties == 0 ? ""
-                           : "The two tie in " + std::to_string(ties) + " of " +
-                                 SpokenCount(contest.cases, "case") + ".");
+    headline.Add(
+        ties == 0
+            ? ""
+            : fmt::format("The two tie in {} of {}.", ties, SpokenCount(contest.cases, "case")));
     std::vector<std::string> equals;
     for (const auto& variant : contest.variants)
     {
@@ -153,7 +161,7 @@ RangeHeadline(const SweepView& view)
     }
     else if (const auto pair = DecidingPair(view); !pair.empty())
     {
-        headline.sentence = MetricRange(view) + ", depending mostly on " + pair + ".";
+        headline.sentence = fmt::format("{}, depending mostly on {}.", MetricRange(view), pair);
     }
     else if (!view.free.empty())
     {
@@ -167,8 +175,9 @@ RangeHeadline(const SweepView& view)
     }
     else if (const auto all = OtherParameters(view, {}); !all.empty())
     {
-        headline.Add("The least is at " + ChoiceText(view, *view.least, all) + "; the most at " +
-                     ChoiceText(view, *view.most, all) + ".");
+        headline.Add(fmt::format("The least is at {}; the most at {}.",
+                                 ChoiceText(view, *view.least, all),
+                                 ChoiceText(view, *view.most, all)));
     }
     return headline;
 }
@@ -184,7 +193,7 @@ MetricHeadline(const SweepView& view, std::size_t points)
     }
     if (words.Amount(view.At(view.least).mean) == words.Amount(view.At(view.most).mean))
     {
-        return {MetricRange(view) + " at each of " + SpokenCount(points, "point") + "."};
+        return {fmt::format("{} at each of {}.", MetricRange(view), SpokenCount(points, "point"))};
     }
     if (AllIntervalsOverlap(view))
     {
@@ -212,18 +221,18 @@ SweepFailures(const ReportedSweep& sweep)
     std::vector<std::string> troubles;
     if (tally.violated > 0)
     {
-        troubles.push_back(std::to_string(tally.violated) + ofAll + " broke a promise.");
+        troubles.push_back(fmt::format("{}{} broke a promise.", tally.violated, ofAll));
     }
     if (tally.failed > tally.violated)
     {
-        troubles.push_back(std::to_string(tally.failed - tally.violated) + ofAll +
-                           " came to no result.");
+        troubles.push_back(
+            fmt::format("{}{} came to no result.", tally.failed - tally.violated, ofAll));
     }
     if (sweep.points.size() < sweep.planned)
     {
-        troubles.push_back("The sweep is unfinished: this file has " +
-                           std::to_string(sweep.points.size()) + " of " +
-                           SpokenCount(sweep.planned, "point") + ".");
+        troubles.push_back(fmt::format("The sweep is unfinished: this file has {} of {}.",
+                                       sweep.points.size(),
+                                       SpokenCount(sweep.planned, "point")));
     }
     return troubles;
 }

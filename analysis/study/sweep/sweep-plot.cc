@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/sweep/sweep-plot.h"
 
-#include "analysis/results/text.h"
+#include "analysis/output/text.h"
 #include "analysis/study/sweep/sweep-view.h"
 #include "helper/scenario/document.h"
 #include "model/base/contains.h"
@@ -204,12 +204,9 @@ ChoiceWords(const ReportedSweep& sweep,
             const ReportedPoint& point,
             const std::vector<std::size_t>& parameters)
 {
-    std::string text;
-    for (const auto parameter : parameters)
-    {
-        text += (text.empty() ? "" : ", ") + ValueWords(sweep, point, parameter);
-    }
-    return text;
+    return output::Join(parameters, ", ", [&](const auto parameter) {
+        return ValueWords(sweep, point, parameter);
+    });
 }
 
 void
@@ -280,11 +277,10 @@ MakePlot(const ReportedSweep& all, output::PlotChoice choice)
     }
     if (figure.lines.size() > MOST_LINES)
     {
-        throw InputError(
-            "expected at most " + std::to_string(MOST_LINES) + " lines, found " +
-            std::to_string(figure.lines.size()) +
-            ": each combination of the other parameters makes one. --panels and --only "
-            "leave fewer");
+        throw InputError(fmt::format("expected at most {} lines, found {}: each combination of the "
+                                     "other parameters makes one. --panels and --only leave fewer",
+                                     MOST_LINES,
+                                     figure.lines.size()));
     }
     if (figure.choice.width == 0)
     {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/sweep/sweep-view.h"
 
-#include "analysis/results/headline.h"
+#include "analysis/output/text.h"
 
 #include <algorithm>
 #include <cmath>
@@ -68,7 +68,7 @@ SayLatency(const std::string& noun, const std::string& statistic, MetricWords& w
     }
     else
     {
-        words.subject = statistic.substr(1) + " % of " + nouns + " are done within";
+        words.subject = fmt::format("{} % of {} are done within", statistic.substr(1), nouns);
         words.requests = nouns + " (" + statistic + ")";
     }
     words.unit = "ms";
@@ -175,13 +175,9 @@ ChoiceText(const SweepView& view,
            const ReportedPoint& point,
            const std::vector<std::size_t>& parameters)
 {
-    std::string text;
-    for (const auto parameter : parameters)
-    {
-        text += (text.empty() ? "" : ", ") + ParameterName(view.sweep, parameter) + "=" +
-                ParameterValue(point, parameter);
-    }
-    return text;
+    return output::Join(parameters, ", ", [&](const auto parameter) {
+        return ParameterName(view.sweep, parameter) + "=" + ParameterValue(point, parameter);
+    });
 }
 
 std::vector<std::pair<std::string, std::vector<const ReportedPoint*>>>

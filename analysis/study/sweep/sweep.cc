@@ -2,6 +2,7 @@
 #include "analysis/study/sweep/sweep.h"
 
 #include "analysis/output/checksum.h"
+#include "analysis/output/text.h"
 #include "analysis/results/summary.h"
 #include "analysis/study/batch/progress.h"
 #include "analysis/study/sweep/possible-figures.h"
@@ -96,7 +97,7 @@ CheckMetrics(const Sweep& sweep, const std::string& text, const std::string& lab
         {
             ParseDocument(text, label)
                 .Fail(Below("/metrics", metric.name),
-                      "no run has " + metric.path.text + ": " + objection);
+                      fmt::format("no run has {}: {}", metric.path.text, objection));
         }
     }
 }
@@ -145,8 +146,8 @@ Sweep::ScenarioOf(RunKey run) const
     }
     catch (const InputError& error)
     {
-        throw InputError("point " + std::to_string(run.point) + " (" +
-                         plan.DescribePoint(run.point) + "): " + error.what());
+        throw InputError(fmt::format(
+            "point {} ({}): {}", run.point, plan.DescribePoint(run.point), error.what()));
     }
 }
 
@@ -172,7 +173,7 @@ Sweep::CommandOf(RunKey run) const
     {
         line += " --set " + ShellWord(setting);
     }
-    return line + " --set seed=" + std::to_string(plan.SeedOf(run.point, run.replication));
+    return fmt::format("{} --set seed={}", line, plan.SeedOf(run.point, run.replication));
 }
 
 RunRow

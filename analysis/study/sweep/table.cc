@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/sweep/table.h"
 
+#include "analysis/output/text.h"
 #include "analysis/results/mean-interval.h"
 #include "analysis/results/statistics.h"
-#include "analysis/results/text.h"
 
 #include <algorithm>
 #include <cmath>
@@ -48,7 +48,7 @@ Quantiles(const SweepPlan& plan, const std::vector<RunRow>& rows)
         const auto& quantile = plan.metrics[i - 1];
         const double share = QuantileShare(quantile.path.Quantile()).value();
         text += quantile.name + " is of " +
-                SpanText(std::to_string(*least), std::to_string(*most)) + " requests in each run";
+                output::SpanText(std::to_string(*least), std::to_string(*most)) + " requests in each run";
         const double needed = std::ceil(1 / std::max(1 - share, 1e-9) - 1e-6);
         if (share < 1 && static_cast<double>(*least) < needed)
         {
@@ -141,13 +141,6 @@ Failures(const SweepPlan& plan, const std::vector<RunRow>& rows)
                 plan.DescribePoint(first.key.point) + "); to repeat it:\n  " + first.command + "\n";
     }
     return text;
-}
-
-/// "3", or "3 to 5".
-std::string
-SpanText(const std::string& least, const std::string& most)
-{
-    return least == most ? least : least + " to " + most;
 }
 
 /// What to know of the figures: quantiles of few requests, intervals that are still too long, metrics
@@ -249,14 +242,6 @@ Table(const SweepPlan& plan, const OkRows& done)
     return text;
 }
 
-std::string
-About(double seconds)
-{
-    return seconds < 100    ? TrimmedNumber(seconds, 1) + " s"
-           : seconds < 6000 ? TrimmedNumber(seconds / 60, 0) + " min"
-                            : TrimmedNumber(seconds / 3600, 1) + " h";
-}
-
 } // namespace
 
 std::string
@@ -279,10 +264,10 @@ Describe(const SweepEstimate& e)
 {
     const auto time = [&](double secondsEach) {
         const auto of = [&](std::uint64_t runs) {
-            return About(std::ceil(static_cast<double>(runs) / static_cast<double>(e.jobs)) *
-                         secondsEach);
+            return output::LongTimeText(std::ceil(static_cast<double>(runs) / static_cast<double>(e.jobs)) *
+                         secondsEach, 1);
         };
-        return "about " + SpanText(of(e.fewest), of(e.most));
+        return "about " + output::SpanText(of(e.fewest), of(e.most));
     };
     const auto other = e.otherTransport.empty()
                            ? ""
@@ -292,10 +277,10 @@ Describe(const SweepEstimate& e)
         return TrimmedNumber(static_cast<double>(runs * e.bytesEach) / 1e6, 2) + " MB";
     };
     return "points:  " + std::to_string(e.points) +
-           "\nruns:    " + SpanText(std::to_string(e.fewest), std::to_string(e.most)) +
+           "\nruns:    " + output::SpanText(std::to_string(e.fewest), std::to_string(e.most)) +
            "\ntime:    " + time(e.secondsEach) + " with " + std::to_string(e.jobs) +
            " at a time; one took " + TrimmedNumber(e.secondsEach, 3) + " s\n" + other +
-           "results: about " + SpanText(size(e.fewest), size(e.most)) + "\n";
+           "results: about " + output::SpanText(size(e.fewest), size(e.most)) + "\n";
 }
 
 } // namespace etcdlab::study

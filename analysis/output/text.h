@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// Lists, plurals, durations and numbers as text, for everything above the library.
+//
+// Build sentences with fmt::format. The library must not need {fmt}, so its part of this module is
+// in the two headers included here: FixedNumber, TrimmedNumber, SpokenTime, SpokenCount and others.
+#pragma once
+
+#include "analysis/results/headline.h"
+#include "analysis/results/text.h"
+
+#include <algorithm>
+#include <fmt/core.h>
+#include <functional>
+#include <string>
+#include <string_view>
+
+namespace etcdlab::output
+{
+
+/// The text of each item, with a separator between them. Empty texts are left out.
+template <class Range, class ToText = std::identity>
+std::string
+Join(const Range& items, std::string_view separator, ToText toText = {})
+{
+    std::string joined;
+    for (const auto& item : items)
+    {
+        if (const std::string text(std::invoke(toText, item)); !text.empty())
+        {
+            joined.append(joined.empty() ? "" : separator).append(text);
+        }
+    }
+    return joined;
+}
+
+/// "1 write", "2.5 writes", "120 writes"
+inline std::string
+CountText(double count, std::string_view noun)
+{
+    return fmt::format(
+        "{} {}{}", TrimmedNumber(count, count < 100 ? 1 : 0), noun, count == 1 ? "" : "s");
+}
+
+/// "3 to 5", or "3" if both are the same.
+inline std::string
+SpanText(const std::string& least, const std::string& most)
+{
+    return least == most ? least : least + " to " + most;
+}
+
+/// "2.5 ms", "450 ms": at most this many decimals.
+inline std::string
+MsText(Duration time, int decimals)
+{
+    return TrimmedNumber(Milliseconds(time), decimals) + " ms";
+}
+
+/// "450.0 ms": always one decimal, for latencies that are compared.
+inline std::string
+LatencyText(double milliseconds)
+{
+    return FixedNumber(milliseconds, 1) + " ms";
+}
+
+/// "1.6 s": at most this many decimals.
+inline std::string
+SecondsText(Duration time, int decimals)
+{
+    return TrimmedNumber(ToSeconds(time), decimals) + " s";
+}
+
+/// "45 s", "12 min", "2.5 h". @param decimals at most, of seconds
+inline std::string
+LongTimeText(double seconds, int decimals)
+{
+    constexpr double MINUTE = 60;
+    constexpr double HOUR = 3600;
+    return seconds < 2 * MINUTE ? TrimmedNumber(seconds, decimals) + " s"
+           : seconds < 2 * HOUR ? TrimmedNumber(seconds / MINUTE, 0) + " min"
+                                : TrimmedNumber(seconds / HOUR, 1) + " h";
+}
+
+/// A typed number, with a point for its decimal comma. Tables can tell that from a separator of
+/// thousands by their other cells: see TableDecimals.
+inline std::string
+WithDecimalPoint(std::string number)
+{
+    std::ranges::replace(number, ',', '.');
+    return number;
+}
+
+} // namespace etcdlab::output
