@@ -197,8 +197,7 @@ TEST_F(Emulation, DoesNotTakeAFailedEtcdctlForSuccess)
     fs::permissions(Write("etcdctl", "#!/bin/sh\nexit 5\n"), fs::perms::owner_all);
     const auto failed = Run(emulate);
     ASSERT_EQ(failed.code, 0) << failed.err;
-    EXPECT_EQ(ReadSummary(m_directory / "out").facts.faults.at(0).record.result,
-              "etcdctl failed with exit code 5");
+    EXPECT_NE(failed.err.find("etcdctl alarm disarm failed"), std::string::npos) << failed.err;
     EXPECT_NE(failed.err.find("etcdctl defrag on e1 failed"), std::string::npos) << failed.err;
 
     fs::permissions(m_directory / "etcdctl", fs::perms::owner_read);

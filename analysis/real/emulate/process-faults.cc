@@ -66,16 +66,26 @@ ProcessFaults::InBackground(std::function<std::string()> work, Answer done)
     }));
 }
 
+FaultSite::Answer
+ProcessFaults::NotingFailure(const std::string& command, const Answer& done)
+{
+    return [this, command, done](const std::string& result) {
+        if (result != "ok")
+        {
+            m_failures.push_back("etcdctl " + command + " failed: " + result);
+        }
+        if (done)
+        {
+            done(result);
+        }
+    };
+}
+
 void
 ProcessFaults::AskInBackground(const std::string& member, const std::vector<std::string>& command)
 {
     InBackground([this, member, command] { return ResultOf(m_cluster.Ask(member, command)); },
-                 [this, what = "etcdctl " + command.front() + " on " + member](const auto& result) {
-                     if (result != "ok")
-                     {
-                         m_failures.push_back(what + " failed: " + result);
-                     }
-                 });
+                 NotingFailure(command.front() + " on " + member));
 }
 
 std::vector<std::string>
@@ -243,7 +253,7 @@ ProcessFaults::Compact(Answer done)
                        ? ResultOf(m_cluster.Ask(leader, {"compact", found[1]}))
                        : ResultOf(status);
         },
-        std::move(done));
+        NotingFailure("compact", done));
 }
 
 void
@@ -255,7 +265,7 @@ ProcessFaults::DisarmAlarms(Answer done)
             return leader.empty() ? std::string("etcdserver: no leader")
                                   : ResultOf(m_cluster.Ask(leader, {"alarm", "disarm"}));
         },
-        std::move(done));
+        NotingFailure("alarm disarm", done));
 }
 
 Undo

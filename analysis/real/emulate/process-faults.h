@@ -66,6 +66,8 @@ class ProcessFaults : public FaultSite
     Undo HoldDown(const std::string& process);
     /// Run something that takes time in a thread of its own. @param done called by ns-3's thread
     void InBackground(std::function<std::string()> work, Answer done);
+    /// Records a failure for Finish, and then calls `done` if there is one.
+    Answer NotingFailure(const std::string& command, const Answer& done = {});
     void AskInBackground(const std::string& member, const std::vector<std::string>& command);
     std::string Change(const MemberRequest& request, Duration patience);
 
@@ -75,7 +77,7 @@ class ProcessFaults : public FaultSite
     std::map<std::string, std::set<int>> m_down;   //!< the faults that keep each process down
     std::map<std::string, std::set<int>> m_paused; //!< the same of those that pause it
     int m_next = 0;
-    std::vector<std::string> m_failures; //!< Of AskInBackground.
+    std::vector<std::string> m_failures;
     std::vector<std::future<void>> m_background;
 };
 
