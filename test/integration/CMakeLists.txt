@@ -13,7 +13,7 @@ endif()
 etcdlab_discover(etcdlab-test-integration integration EXCEPT Emulation.* Slurm.*)
 etcdlab_discover(etcdlab-test-integration integration ONLY Emulation.* EXCEPT *RealApiServer* PROPERTIES RUN_SERIAL ON)
 etcdlab_discover(etcdlab-test-integration kubernetes ONLY *RealApiServer* PROPERTIES RUN_SERIAL ON)
-etcdlab_discover(etcdlab-test-integration slurm ONLY Slurm.*)
+etcdlab_discover(etcdlab-test-integration slurm ONLY Slurm.* PROPERTIES RESOURCE_LOCK slurm-ports)
 etcdlab_script_test(TypedLines kubernetes ${CMAKE_CURRENT_SOURCE_DIR}/typed-lines.sh ${program})
 
 add_executable(netanim-reference netanim-reference.cc)

@@ -207,7 +207,7 @@ TEST_F(Slurm, JobsKeepTheirNames)
             continue; // sbatch refuses a script with DOS line breaks
         }
         std::ofstream(m_directory / (name + ".json")) << R"({"scenario": "lan",
-            "settings": {"workload.count": 1}, "metrics": {"ok": "/requests/ok"}})";
+            "axes": [{"grid": {"workload.count": [1]}}], "metrics": {"ok": "/requests/ok"}})";
         ASSERT_EQ(Run("'" ETCDLAB_PROGRAM "' sweep --engine slurm --shards 1 -j1 " +
                       etcdlab::ShellWord(name + ".json")),
                   0)
