@@ -103,8 +103,20 @@ class Emulation : public ProgramFixture
 // By hand (model/README.md): through e2 50 + 160 ms, e3 110 + 160 + 160, e1 250 + 300 + 160.
 TEST_F(Emulation, RealEtcdTakesWhatTheThesisLinksDemand)
 {
-    const Means byMember = {{"e1", 710}, {"e2", 210}, {"e3", 430}, {"all", 450}};
-    const Means byLeader = {{"all", 210}};
+    // A put also costs what this machine's disk and CPUs take: from 1 to 5 ms on virtual machines.
+    // That is measured on links that are a hundred times shorter, and take 2.1 ms.
+    const auto local =
+        Run("emulate optimised --set delay_factor=0.01 --set workload.think_time=50ms "
+            "--set workload.count=30 --tries 1 --out local --disk " +
+            Disk());
+    ASSERT_EQ(local.code, 0) << local.err;
+    const double own = ReadSummary(m_directory / "local").latency.at("put").at("all").p50 - 2.1;
+    ASSERT_GT(own, 0);
+    ASSERT_LT(own, 21) << "a tenth of the shortest put: this machine is too slow for the test";
+
+    const Means byMember = {
+        {"e1", 710 + own}, {"e2", 210 + own}, {"e3", 430 + own}, {"all", 450 + own}};
+    const Means byLeader = {{"all", 210 + own}};
     const auto baseline = Measure("baseline", byMember, " --compare");
     const auto optimised = Measure("optimised", byLeader);
     EXPECT_LE(Error(baseline, byMember), ALLOWED)
