@@ -64,10 +64,10 @@ std::string
 GnuplotField(std::string text)
 {
     std::ranges::replace_if(text, IsControlCharacter, ' ');
-    std::ranges::replace(text, '"', '\''); // gnuplot does not know CSV's doubled quotes
+    std::ranges::replace(text, '"', '\'');      // gnuplot does not know CSV's doubled quotes
+    text.erase(0, text.find_first_not_of(' ')); // it misreads quotes around spaces
     const auto field = CsvField(SpreadsheetText(text));
-    // Without quotes it would skip leading spaces, and take the rest for a comment if it starts with #.
-    return field.starts_with('#') || field.starts_with(' ') ? '"' + field + '"' : field;
+    return field.starts_with('#') ? '"' + field + '"' : field; // or the line would be a comment
 }
 
 std::string

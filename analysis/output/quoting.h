@@ -18,7 +18,7 @@ std::string GnuplotTicLabel(const std::string& text);
 std::string GnuplotFile(const std::string& name);
 
 /// A CSV field that gnuplot reads as one column of one line, and a spreadsheet as text. Control
-/// characters become spaces, and double quotes become single ones.
+/// characters become spaces, double quotes become single ones, and leading spaces are dropped.
 std::string GnuplotField(std::string text);
 
 /// The value of an option in an `#SBATCH` line. Control characters become underscores, because a

@@ -220,7 +220,7 @@ TEST_F(Slurm, JobsKeepTheirNames)
         EXPECT_NE(Text("out").find(shown + "\n"), std::string::npos) << Text("out");
         std::ranges::replace(shown, '\\', '_');
         EXPECT_TRUE(fs::exists(m_directory / "results" / (shown + ".1-of-1.log"))) << name;
-        EXPECT_TRUE(fs::exists(m_directory / "results" / (name + ".1-of-1.db"))) << name;
+        EXPECT_TRUE(fs::exists(m_directory / "results" / (name + ".db"))) << name;
     }
     EXPECT_FALSE(fs::exists(m_directory / "RAN"));
 }
