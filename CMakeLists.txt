@@ -22,7 +22,8 @@ set(ETCDLAB_SIMULATED_FOLDERS
     model/kubernetes model/kubernetes/api-server model/kubernetes/cluster model/kubernetes/release
     model/simulator model/client model/proxy model/monitoring helper analysis/run)
 set(ETCDLAB_STUDIES_FOLDERS
-    helper/schema analysis/output analysis/output/ladder analysis/real/import analysis/report
+    helper/schema analysis/output analysis/output/ladder analysis/real/import
+    analysis/report/run analysis/report/compare analysis/report/sweep
     analysis/study/batch analysis/study/advise analysis/study/change analysis/study/compare analysis/study/lab
     analysis/study/swarm analysis/study/sweep analysis/study/trust)
 set(ETCDLAB_ANALYSIS_FOLDERS analysis/study/simulator analysis/real/emulate analysis/app/server)
@@ -179,7 +180,7 @@ target_compile_options(etcdlab PRIVATE ${ETCDLAB_COMMAND_FLAGS})
 target_precompile_headers(etcdlab REUSE_FROM etcdlab-analysis)
 add_dependencies(etcdlab etcdlab-library) # so that `cmake --install` finds all
 
-etcdlab_join_by_folder(etcdlab-studies)
+etcdlab_join_by_folder(etcdlab-studies analysis/report)
 block()
     if(ETCDLAB_UNITY_BYTES) # Asio, Beast and CLI11 take half of the time that an edit may cost
         math(EXPR ETCDLAB_UNITY_BYTES "${ETCDLAB_UNITY_BYTES} / 2")

@@ -17,6 +17,7 @@ set(moved
     pure/lab.h                 study/lab/lab.h
     pure/scenario-form.h       closed-form/scenario-form.h
     pure/sweep-plan.h          study/sweep/plan.h
+    report/report.h            output/document.h
     sweep/plan.h               study/sweep/plan.h
     sweep/sweep-origin.h       study/sweep/sweep-tables.h
     trial/in-worlds.h          study/simulator/ns3-simulator.h
@@ -25,7 +26,7 @@ set(moved
     trial/simulate-run.h       study/sweep/sweep.h
     trust/fit.h                study/trust/fit.h)
 set(ETCDLAB_FORWARDING_HEADERS ${PROJECT_BINARY_DIR}/forwarding-headers)
-set(targets analysis/report/report.h) # this one has kept its path
+set(targets)
 while(moved)
     list(POP_FRONT moved old new)
     set(text "// This header has moved. Its old name stays for programs of earlier releases.\n#pragma once\n")

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab emulate: runs a scenario with real members on simulated links.
-#include "analysis/app/cli/commands.h"
 #include "analysis/real/emulate/emulate.h"
+
+#include "analysis/app/cli/commands.h"
 #include "analysis/real/emulate/isolated-process.h"
 #include "analysis/real/emulate/machine-costs.h"
 #include "analysis/real/emulate/real-programs.h"
 #include "analysis/real/emulate/side-by-side.h"
-#include "analysis/report/run-text.h"
+#include "analysis/report/run/run-text.h"
 #include "analysis/results/print-first.h"
 #include "analysis/results/summary.h"
 #include "analysis/results/text.h"

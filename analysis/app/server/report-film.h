@@ -2,7 +2,7 @@
 // The film in a report: a request or an election. web/report/film.ts plays it.
 #pragma once
 
-#include "analysis/report/report.h"
+#include "analysis/output/document.h"
 #include "analysis/results/summary.h"
 
 #include <optional>

@@ -6,7 +6,7 @@
 #include "analysis/app/server/request.h"
 #include "analysis/output/ladder/film.h"
 #include "analysis/output/text.h"
-#include "analysis/report/run-text.h"
+#include "analysis/report/run/run-text.h"
 #include "analysis/results/load-begin.h"
 #include "analysis/results/summary.h"
 #include "analysis/run/run-scenario.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/compare/comparison-headline.h"
 #include "helper/scenario/read-scenario.h"
-#include "test/analysis/report/made-run.h"
+#include "test/analysis/report/run/made-run.h"
 
 #include <gtest/gtest.h>
 

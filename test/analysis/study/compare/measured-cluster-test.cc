@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Every kind of sentence of a cluster's own figures.
-#include "analysis/report/measured-report.h"
+#include "analysis/report/compare/measured-report.h"
 #include "analysis/study/compare/measured-cluster.h"
 
 #include <gtest/gtest.h>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/report/sweep-report.h"
+#include "analysis/report/sweep/sweep-report.h"
 #include "analysis/study/sweep/reported-sweep.h"
 
 #include <gtest/gtest.h>

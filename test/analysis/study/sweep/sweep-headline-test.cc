@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Every kind of sentence of a sweep.
-#include "analysis/report/sweep-report.h"
+#include "analysis/report/sweep/sweep-report.h"
 #include "analysis/study/sweep/sweep-headline.h"
 
 #include <gtest/gtest.h>

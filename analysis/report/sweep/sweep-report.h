@@ -2,7 +2,7 @@
 // The report of a sweep.
 #pragma once
 
-#include "analysis/report/report.h"
+#include "analysis/output/document.h"
 #include "analysis/study/sweep/reported-sweep.h"
 
 #include <string>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/report/sweep-charts.h"
+#include "analysis/report/sweep/sweep-charts.h"
 
-#include "analysis/report/charts.h"
+#include "analysis/output/charts.h"
 #include "analysis/study/sweep/sweep-view.h"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/report/latency-parts.h"
-#include "analysis/report/run-details.h"
+#include "analysis/report/run/latency-parts.h"
+#include "analysis/report/run/run-details.h"
 
 #include <gtest/gtest.h>
 

@@ -2,7 +2,7 @@
 // The report of a run, of several seeds, or of a comparison.
 #pragma once
 
-#include "analysis/report/next-questions.h"
+#include "analysis/report/run/next-questions.h"
 
 #include <vector>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/report/sweep-report.h"
+#include "analysis/report/sweep/sweep-report.h"
 
 #include "analysis/output/text.h"
-#include "analysis/report/sweep-charts.h"
+#include "analysis/report/sweep/sweep-charts.h"
 #include "analysis/study/sweep/run-row.h"
 #include "analysis/study/sweep/sweep-headline.h"
 #include "analysis/study/sweep/sweep-view.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/report/run-headline.h"
-#include "test/analysis/report/made-run.h"
+#include "analysis/report/run/run-headline.h"
+#include "test/analysis/report/run/made-run.h"
 
 #include <gtest/gtest.h>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/report/measured-report.h"
+#include "analysis/report/compare/measured-report.h"
 
+#include "analysis/output/charts.h"
 #include "analysis/output/text.h"
-#include "analysis/report/charts.h"
 #include "analysis/study/sweep/run-row.h"
 
 #include <algorithm>

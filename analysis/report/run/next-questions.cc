@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/report/next-questions.h"
+#include "analysis/report/run/next-questions.h"
 
 #include "analysis/closed-form/scenario-form.h"
 #include "analysis/output/text.h"
-#include "analysis/report/course.h"
-#include "analysis/report/fault-words.h"
-#include "analysis/report/latency-parts.h"
-#include "analysis/report/run-headline.h"
+#include "analysis/report/run/course.h"
+#include "analysis/report/run/fault-words.h"
+#include "analysis/report/run/latency-parts.h"
+#include "analysis/report/run/run-headline.h"
 #include "analysis/results/load-begin.h"
 #include "analysis/study/sweep/run-row.h"
 #include "helper/scenario/read-scenario.h"

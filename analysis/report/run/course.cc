@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/report/course.h"
+#include "analysis/report/run/course.h"
 
-#include "analysis/report/fault-words.h"
-#include "analysis/report/run-headline.h"
+#include "analysis/report/run/fault-words.h"
+#include "analysis/report/run/run-headline.h"
 #include "analysis/study/compare/subject.h"
 #include "model/base/contains.h"
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/report/course.h"
-#include "analysis/report/latency-parts.h"
-#include "analysis/report/run-report.h"
+#include "analysis/report/run/course.h"
+#include "analysis/report/run/latency-parts.h"
+#include "analysis/report/run/run-report.h"
 #include "helper/scenario/read-scenario.h"
-#include "test/analysis/report/made-run.h"
+#include "test/analysis/report/run/made-run.h"
 
 #include <gtest/gtest.h>
 

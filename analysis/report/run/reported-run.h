@@ -2,7 +2,7 @@
 // What a report knows of a run.
 #pragma once
 
-#include "analysis/report/report.h"
+#include "analysis/output/document.h"
 #include "analysis/results/reference.h"
 #include "analysis/study/compare/sides.h"
 

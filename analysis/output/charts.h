@@ -3,7 +3,7 @@
 #pragma once
 
 #include "analysis/closed-form/closed-form.h"
-#include "analysis/report/report.h"
+#include "analysis/output/document.h"
 
 #include <optional>
 #include <string>

@@ -2,8 +2,8 @@
 // The folded details of a run's report.
 #pragma once
 
-#include "analysis/report/charts.h"
-#include "analysis/report/reported-run.h"
+#include "analysis/output/charts.h"
+#include "analysis/report/run/reported-run.h"
 
 #include <vector>
 

@@ -2,7 +2,7 @@
 // Runs that are made by hand, for the tests of sentences and reports.
 #pragma once
 
-#include "analysis/report/reported-run.h"
+#include "analysis/report/run/reported-run.h"
 
 #include <functional>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/report/run-text.h"
+#include "analysis/report/run/run-text.h"
 
-#include "analysis/report/run-headline.h"
+#include "analysis/report/run/run-headline.h"
 #include "analysis/results/load-begin.h"
 #include "analysis/results/text.h"
 #include "analysis/study/compare/comparison.h"

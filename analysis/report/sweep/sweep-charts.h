@@ -2,7 +2,7 @@
 // The charts and tables of a sweep's points.
 #pragma once
 
-#include "analysis/report/report.h"
+#include "analysis/output/document.h"
 #include "analysis/study/sweep/sweep-view.h"
 
 #include <vector>

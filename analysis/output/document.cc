@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/report/report.h"
+#include "analysis/output/document.h"
 
 #include "analysis/output/html-page.h"
 #include "analysis/output/report-assets.h"

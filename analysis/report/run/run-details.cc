@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/report/run-details.h"
+#include "analysis/report/run/run-details.h"
 
 #include "analysis/output/ladder/topology-drawing.h"
 #include "analysis/output/text.h"
-#include "analysis/report/latency-parts.h"
+#include "analysis/report/run/latency-parts.h"
 #include "model/storage/wal.h"
 
 #include <algorithm>

@@ -2,8 +2,8 @@
 // How long a run's requests took: their ways, a table, and their distribution.
 #pragma once
 
-#include "analysis/report/charts.h"
-#include "analysis/report/reported-run.h"
+#include "analysis/output/charts.h"
+#include "analysis/report/run/reported-run.h"
 #include "analysis/study/compare/subject.h"
 
 namespace etcdlab::report

@@ -2,7 +2,7 @@
 // The questions that a result raises, with their answers.
 #pragma once
 
-#include "analysis/report/reported-run.h"
+#include "analysis/report/run/reported-run.h"
 #include "analysis/study/batch/simulator.h"
 
 #include <functional>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/report/fault-words.h"
+#include "analysis/report/run/fault-words.h"
 
 #include "analysis/output/text.h"
 #include "model/base/contains.h"

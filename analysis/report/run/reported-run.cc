@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/report/reported-run.h"
+#include "analysis/report/run/reported-run.h"
 
 #include "analysis/results/json-node.h"
 #include "analysis/results/load-begin.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/report/charts.h"
+#include "analysis/output/charts.h"
 
 #include <algorithm>
 #include <array>

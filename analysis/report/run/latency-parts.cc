@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/report/latency-parts.h"
+#include "analysis/report/run/latency-parts.h"
 
 #include "analysis/closed-form/scenario-form.h"
 #include "analysis/output/text.h"

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/report/run-report.h"
+#include "analysis/report/run/run-report.h"
 
 #include "analysis/output/text.h"
-#include "analysis/report/course.h"
-#include "analysis/report/latency-parts.h"
-#include "analysis/report/run-details.h"
-#include "analysis/report/run-headline.h"
+#include "analysis/report/run/course.h"
+#include "analysis/report/run/latency-parts.h"
+#include "analysis/report/run/run-details.h"
+#include "analysis/report/run/run-headline.h"
 #include "analysis/study/compare/comparison-headline.h"
 #include "analysis/study/compare/paired-comparison.h"
 

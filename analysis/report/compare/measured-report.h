@@ -2,7 +2,7 @@
 // The report of a cluster's own figures beside the model's.
 #pragma once
 
-#include "analysis/report/report.h"
+#include "analysis/output/document.h"
 #include "analysis/study/compare/measured-cluster.h"
 
 namespace etcdlab::report

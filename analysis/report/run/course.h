@@ -2,7 +2,7 @@
 // The chart of a run: requests, outages, leaders and faults on one axis.
 #pragma once
 
-#include "analysis/report/reported-run.h"
+#include "analysis/report/run/reported-run.h"
 #include "analysis/study/compare/subject.h"
 
 #include <string>

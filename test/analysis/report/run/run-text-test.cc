@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/report/run-text.h"
+#include "analysis/report/run/run-text.h"
 #include "analysis/results/load-begin.h"
 
 #include <gtest/gtest.h>
