@@ -6,7 +6,7 @@
 #include <cstdio>
 #include <cstdlib>
 
-namespace etcdlab::report
+namespace etcdlab::output
 {
 
 namespace
@@ -21,10 +21,10 @@ Shortened(double value)
     return std::strtod(text.data(), nullptr);
 }
 
-ReportPart
+nlohmann::ordered_json
 BarJson(const Bar& bar)
 {
-    ReportPart json = {{"name", bar.name}, {"value", bar.value}};
+    nlohmann::ordered_json json = {{"name", bar.name}, {"value", bar.value}};
     if (!bar.shortName.empty())
     {
         json["short_name"] = bar.shortName;
@@ -66,7 +66,7 @@ Chart::Series(const std::string& name)
     return found != series.end() ? *found : series.emplace_back(ChartSeries{.name = name});
 }
 
-ReportPart
+Part
 ChartPart(const Chart& chart)
 {
     constexpr std::array<const char*, 4> KINDS = {"lines", "steps", "points", "areas"};
@@ -76,18 +76,18 @@ ChartPart(const Chart& chart)
     {
         return {};
     }
-    return {{"kind", KINDS.at(static_cast<std::size_t>(chart.kind))},
-            {"x", chart.x},
-            {"y", chart.y},
-            {"series", chart.series},
-            {"title", chart.title},
-            {"text", chart.text}};
+    return {Picture{{{"kind", KINDS.at(static_cast<std::size_t>(chart.kind))},
+                     {"x", chart.x},
+                     {"y", chart.y},
+                     {"series", chart.series},
+                     {"title", chart.title},
+                     {"text", chart.text}}}};
 }
 
-ReportPart
+Part
 BarsPart(const Bars& bars)
 {
-    ReportPart part = {{"kind", "bars"}, {"unit", bars.unit}, {"text", bars.text}};
+    nlohmann::ordered_json part = {{"kind", "bars"}, {"unit", bars.unit}, {"text", bars.text}};
     if (!bars.factor.empty())
     {
         part["factor"] = bars.factor;
@@ -96,8 +96,8 @@ BarsPart(const Bars& bars)
     bool any = false;
     for (const auto& group : bars.groups)
     {
-        ReportPart json = {
-            {"name", group.name}, {"says", group.says}, {"bars", ReportPart::array()}};
+        nlohmann::ordered_json json = {
+            {"name", group.name}, {"says", group.says}, {"bars", nlohmann::ordered_json::array()}};
         if (group.mean)
         {
             json["mean"] = *group.mean;
@@ -109,7 +109,7 @@ BarsPart(const Bars& bars)
         }
         part["groups"].push_back(json);
     }
-    return any ? part : ReportPart();
+    return any ? Part{Picture{std::move(part)}} : Part();
 }
 
-} // namespace etcdlab::report
+} // namespace etcdlab::output

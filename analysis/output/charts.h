@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The charts of reports: series over a number, and bars on one scale.
+// The charts of documents: series over a number, and bars on one scale.
 #pragma once
 
 #include "analysis/closed-form/closed-form.h"
@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-namespace etcdlab::report
+namespace etcdlab::output
 {
 
 struct ChartSeries
@@ -48,8 +48,8 @@ struct Chart
     ChartSeries& Series(const std::string& name);
 };
 
-/// Null without any point.
-ReportPart ChartPart(const Chart& chart);
+/// Empty without any point.
+Part ChartPart(const Chart& chart);
 
 struct Bar
 {
@@ -77,7 +77,7 @@ struct Bars
     std::string shortFactor = {}; //!< The same for narrow screens.
 };
 
-/// Null without any bar.
-ReportPart BarsPart(const Bars& bars);
+/// Empty without any bar.
+Part BarsPart(const Bars& bars);
 
-} // namespace etcdlab::report
+} // namespace etcdlab::output

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// What a report says. app/web/report draws it.
+// An answer for people, as data. renderers.h writes it for a terminal, as Markdown or as HTML.
 #pragma once
 
 #include "analysis/results/headline.h"
@@ -7,53 +7,103 @@
 #include <nlohmann/json.hpp>
 
 #include <string>
+#include <variant>
 #include <vector>
 
-namespace etcdlab::report
+namespace etcdlab::output
 {
 
-/// A `Part` of app/web/report/report.ts. Null is a part with nothing to show, and is left out.
-using ReportPart = nlohmann::ordered_json;
+using Rows = std::vector<std::vector<std::string>>;
+
+/// One or more lines.
+struct Paragraph
+{
+    std::string text;
+};
+
+/// A command for the reader to type.
+struct Command
+{
+    std::string text;
+};
+
+struct Table
+{
+    /// The first row names the columns. A cell is a text, a number with all its digits, or null.
+    nlohmann::ordered_json rows;
+    std::size_t left = 1;     //!< How many columns a terminal aligns to the left.
+    std::string caption = {}; //!< Of a searchable table: what its rows are called.
+    std::string notes = {};   //!< Lines directly below the table.
+
+    // Only HTML shows the rest.
+    nlohmann::ordered_json heat = {}; //!< For each cell below the first row: 0 (light) to 1 (dark).
+    bool searchable = false;          //!< Whether the reader can sort and filter it.
+};
+
+/// A chart, a drawing or an animation, as app/web/report/report.ts describes it. Only HTML shows it.
+struct Picture
+{
+    nlohmann::ordered_json data;
+};
+
+struct Part
+{
+    /// A part without content is left out.
+    std::variant<std::monostate, Paragraph, Command, Table, Picture> content = {};
+    bool screenOnly = false; //!< Whether a printed HTML page leaves it out.
+
+    bool IsEmpty() const
+    {
+        return std::holds_alternative<std::monostate>(content);
+    }
+};
+
+/// In HTML it is folded until the reader opens it, and left out if it has no parts.
+struct Section
+{
+    std::string title;
+    std::string gist = {}; //!< A few words beside the folded title.
+    std::vector<Part> parts = {};
+    bool subsection = false; //!< Whether Markdown puts it below the section before it.
+};
 
 struct NextQuestion
 {
     std::string question;
     std::string answer;
-    std::string command = {}; //!< shows more; empty: none
+    std::string command = {}; //!< Shows more; empty: none.
 };
 
-/// Is folded until the reader opens it. One without parts is left out.
-struct ReportDetail
-{
-    std::string title;
-    std::string gist;
-    std::vector<ReportPart> parts;
-};
-
-struct Report
+struct Document
 {
     static constexpr std::size_t MOST_QUESTIONS = 3;
 
-    std::string about; //!< "leader-crash, one run"
-    Headline headline;
-    ReportPart chart;
-    std::vector<NextQuestion> next; //!< the most pressing first
-    std::string nextOf;             //!< which of several runs they are about
-    std::vector<ReportDetail> details;
-    std::string foot;
+    Headline headline = {};
+    std::vector<std::string> remarks = {}; //!< Lines that the headline must not be read without.
+    std::vector<Part> parts = {};
+    std::vector<Section> sections = {};
+    std::string foot = {};
+
+    // Only HTML shows the rest.
+    std::string about = {};              //!< "leader-crash, one run"
+    std::vector<NextQuestion> next = {}; //!< The most pressing first.
+    std::string nextOf = {};             //!< Which of several runs they are about.
+
+    void Add(const std::vector<Part>& more)
+    {
+        parts.insert(parts.end(), more.begin(), more.end());
+    }
 };
 
-ReportPart TextPart(const std::string& text);
-ReportPart CommandPart(const std::string& command);
-ReportPart DrawingPart(const std::string& svg);
+// A part is empty if its text is, or if its table has no row below the header.
+Part TextPart(const std::string& text);
+Part CommandPart(const std::string& command);
+Part DrawingPart(const std::string& svg);
+Part TablePart(const nlohmann::ordered_json& rows, const std::string& caption = "");
 
-/// @param rows the first names the columns. A cell is a text, a number with all its digits, or null
-ReportPart TablePart(const nlohmann::ordered_json& rows, const std::string& caption = "");
+/// A table of formatted cells. @param left, notes see Table
+Part ColumnsPart(const Rows& rows, std::size_t left = 1, const std::string& notes = "");
 
-/// The same part, but not on paper.
-ReportPart ScreenOnly(ReportPart part);
+Part ScreenOnly(Part part);
 
-/// One page of HTML that needs no network. Its headline needs no script, so a mail's preview shows it.
-std::string ReportHtml(const Report& report);
-
-} // namespace etcdlab::report
+} // namespace etcdlab::output

@@ -3,6 +3,7 @@
 #include "analysis/app/cli/commands.h"
 #include "analysis/app/server/report-film.h"
 #include "analysis/output/charts.h"
+#include "analysis/output/renderers.h"
 #include "analysis/output/text.h"
 #include "analysis/report/compare/measured-report.h"
 #include "analysis/report/run/run-report.h"
@@ -34,7 +35,7 @@ struct ReportOptions
 };
 
 /// Results do not contain messages, so the run is repeated.
-report::ReportDetail
+output::Section
 LadderDetail(const report::ReportedRun& run, const std::string& which)
 {
     const auto refusal = run.summary.facts.scenario + ": --ladder makes the run again: ";
@@ -52,15 +53,15 @@ LadderDetail(const report::ReportedRun& run, const std::string& which)
     const auto request = study::ChooseRequest(requests, which, "--ladder");
     const auto ladder =
         output::MakeLadder(request, requests, run.scenario->Nodes(), logged.messages, logged.syncs);
-    const report::Bar hops{"all hops", Milliseconds(request.end - request.start), {}, ladder.hops};
+    const output::Bar hops{"all hops", Milliseconds(request.end - request.start), {}, ladder.hops};
     return {"A request, message by message",
             output::RequestName(request),
-            {report::DrawingPart(output::LadderSvg(ladder)),
-             report::BarsPart({"ms", "", {{"", "", {hops}}}})}};
+            {output::DrawingPart(output::LadderSvg(ladder)),
+             output::BarsPart({"ms", "", {{"", "", {hops}}}})}};
 }
 
 /// The film, or a word on why there is none.
-report::ReportDetail
+output::Section
 FilmOrWord(const report::ReportedRun& run, const std::string& which)
 {
     auto why = run.WhyNotRepeatable();
@@ -78,11 +79,11 @@ FilmOrWord(const report::ReportedRun& run, const std::string& which)
     }
     return {"No film",
             why,
-            {report::ScreenOnly(report::TextPart(
+            {output::ScreenOnly(output::TextPart(
                 "Results do not hold messages. A film needs the same run once more."))}};
 }
 
-report::Report
+output::Document
 ReportOfRuns(const ReportOptions& options)
 {
     constexpr std::size_t MOST_FILMS = 4;
@@ -116,7 +117,7 @@ IsSweep(const fs::path& result)
            begin == SQLITE;
 }
 
-report::Report
+output::Document
 ReportOf(const ReportOptions& options)
 {
     const auto& files = options.results;
@@ -151,7 +152,7 @@ WriteReport(const ReportOptions& options)
     TryPlace(options.file);
     const auto report = ReportOf(options);
     PrintThenWrite([&] { std::cout << report.headline.sentence << "\n"; },
-                   [&] { WriteFileAtomically(options.file, report::ReportHtml(report)); });
+                   [&] { WriteFileAtomically(options.file, output::HtmlPage(report)); });
     std::cout << "Report: " << options.file << "\n";
 }
 

@@ -301,7 +301,7 @@ AnimationKeysBefore(const std::vector<RequestRecord>& requests, Duration stop)
 }
 
 /// @param request the subject's, as the log has it
-report::ReportDetail
+output::Section
 AnimationHeading(const AnimationSubject& subject, const RequestRecord& request)
 {
     if (const auto& won = subject.election)
@@ -316,7 +316,7 @@ AnimationHeading(const AnimationSubject& subject, const RequestRecord& request)
             {}};
 }
 
-std::optional<report::ReportDetail>
+std::optional<output::Section>
 AnimationOfSubject(const Scenario& scenario,
                    const std::vector<RequestRecord>& requests,
                    const AnimationSubject& subject)
@@ -340,20 +340,20 @@ AnimationOfSubject(const Scenario& scenario,
         return subject.request && AnimationKeyOf(each.record) == AnimationKeyOf(*subject.request);
     });
     const auto request = found == run.requests.end() ? study::RequestFate{} : *found;
-    report::ReportPart film = {{"kind", "film"},
-                               {"of", subject.election ? "election" : "request"},
-                               {"request", request.record.number},
-                               {"zero", Milliseconds(subject.time.start)},
-                               {"cluster", ClusterForPage(scenario)}};
+    nlohmann::ordered_json film = {{"kind", "film"},
+                                   {"of", subject.election ? "election" : "request"},
+                                   {"request", request.record.number},
+                                   {"zero", Milliseconds(subject.time.start)},
+                                   {"cluster", ClusterForPage(scenario)}};
     film.update(CutAnimation(std::move(run), time, request, !subject.election));
     auto detail = AnimationHeading(subject, request.record);
-    detail.parts.push_back(report::ScreenOnly(std::move(film)));
+    detail.parts.push_back(output::ScreenOnly({output::Picture{std::move(film)}}));
     return detail;
 }
 
 } // namespace
 
-std::optional<report::ReportDetail>
+std::optional<output::Section>
 AnimationDetail(const Scenario& scenario,
                 const Summary& saved,
                 const std::vector<RequestRecord>& requests,
@@ -369,7 +369,7 @@ AnimationDetail(const Scenario& scenario,
                 return std::nullopt;
             }
             return whole.requests.empty()
-                       ? report::ReportDetail{}
+                       ? output::Section{}
                        : AnimationDetail(scenario, saved, whole.requests, chosen);
         }
         const auto outcomes = saved.facts.outcomes.value_or(Outcomes{});

@@ -18,9 +18,9 @@ namespace etcdlab::app
  *
  * @param requests those of requests.csv. Without them the whole run is simulated first
  */
-std::optional<report::ReportDetail> AnimationDetail(const Scenario& scenario,
-                                                    const Summary& saved,
-                                                    const std::vector<RequestRecord>& requests,
-                                                    const std::optional<RequestRecord>& chosen);
+std::optional<output::Section> AnimationDetail(const Scenario& scenario,
+                                               const Summary& saved,
+                                               const std::vector<RequestRecord>& requests,
+                                               const std::optional<RequestRecord>& chosen);
 
 } // namespace etcdlab::app

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/report/compare/measured-report.h"
 
-#include "analysis/output/charts.h"
 #include "analysis/output/text.h"
+#include "analysis/report/parts.h"
 #include "analysis/study/sweep/run-row.h"
 
 #include <algorithm>
@@ -15,7 +15,7 @@ namespace
 {
 
 /// Figures have different units, so each is drawn as a share of what was measured.
-ReportPart
+Part
 MeasuredBars(const std::vector<study::MeasuredPair>& pairs)
 {
     constexpr std::size_t MOST_PAIRS = 8; // seven members and the rate
@@ -84,10 +84,10 @@ MeasuredQuestions(const study::MeasuredCluster& cluster,
     return next;
 }
 
-ReportDetail
+Section
 MeasuredGroupDetail(const study::MeasuredCluster& cluster, const ReferenceGroup& group)
 {
-    auto rows = ReportPart::array();
+    auto rows = nlohmann::ordered_json::array();
     rows.push_back({"figure",
                     "unit",
                     "measured",
@@ -126,19 +126,19 @@ MeasuredGroupDetail(const study::MeasuredCluster& cluster, const ReferenceGroup&
 
 } // namespace
 
-Report
+Document
 MeasuredReport(const study::MeasuredCluster& cluster)
 {
     const auto pairs = cluster.Ranked();
-    Report report;
+    Document report;
     report.about =
         std::filesystem::path(cluster.reference.name).stem().string() + ", measured and simulated";
     report.headline = study::MeasuredHeadline(cluster);
-    report.chart = MeasuredBars(pairs);
+    report.parts = {MeasuredBars(pairs)};
     report.next = MeasuredQuestions(cluster, pairs);
     for (const auto& group : cluster.reference.groups)
     {
-        report.details.push_back(MeasuredGroupDetail(cluster, group));
+        report.sections.push_back(MeasuredGroupDetail(cluster, group));
     }
     report.foot = cluster.reference.description;
     return report;

@@ -2,12 +2,12 @@
 // The report of a cluster's own figures beside the model's.
 #pragma once
 
-#include "analysis/output/document.h"
+#include "analysis/report/parts.h"
 #include "analysis/study/compare/measured-cluster.h"
 
 namespace etcdlab::report
 {
 
-Report MeasuredReport(const study::MeasuredCluster& cluster);
+Document MeasuredReport(const study::MeasuredCluster& cluster);
 
 } // namespace etcdlab::report

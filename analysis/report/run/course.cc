@@ -30,10 +30,10 @@ DotStride(std::size_t requests)
 }
 
 /// Of each stride one request, and the slowest if it took twice as long. The one moves through the stride: else it might always be the same member's.
-ReportPart
+nlohmann::ordered_json
 DotsOf(const std::vector<Window>& requests)
 {
-    auto dots = ReportPart::array();
+    auto dots = nlohmann::ordered_json::array();
     const auto stride = DotStride(requests.size());
     for (std::size_t first = 0; first < requests.size(); first += stride)
     {
@@ -58,16 +58,16 @@ DotsOf(const std::vector<Window>& requests)
 class CourseLanes
 {
   public:
-    ReportPart& Lane(std::string_view name)
+    nlohmann::ordered_json& Lane(std::string_view name)
     {
         const auto found = std::find_if(m_lanes.begin(), m_lanes.end(), [name](const auto& lane) {
             return lane["name"] == std::string(name);
         });
-        return found != m_lanes.end()
-                   ? *found
-                   : m_lanes.emplace_back(ReportPart{{"name", name},
-                                                     {"spans", ReportPart::array()},
-                                                     {"marks", ReportPart::array()}});
+        return found != m_lanes.end() ? *found
+                                      : m_lanes.emplace_back(nlohmann::ordered_json{
+                                            {"name", name},
+                                            {"spans", nlohmann::ordered_json::array()},
+                                            {"marks", nlohmann::ordered_json::array()}});
     }
 
     void Span(std::string_view lane, Window time, std::string_view is, std::string_view says = "")
@@ -83,13 +83,13 @@ class CourseLanes
         Lane(lane)["marks"].push_back({{"at", CourseMs(at)}, {"is", is}, {"says", says}});
     }
 
-    ReportPart Json() const
+    nlohmann::ordered_json Json() const
     {
         return m_lanes;
     }
 
   private:
-    std::vector<ReportPart> m_lanes;
+    std::vector<nlohmann::ordered_json> m_lanes;
 };
 
 /// When a fault healed, or another one started its member again.
@@ -140,7 +140,7 @@ DrawFault(CourseLanes& lanes,
     }
 }
 
-ReportPart
+nlohmann::ordered_json
 CourseLanesOf(const ReportedRun& run, const std::string& noun)
 {
     constexpr std::size_t MOST_RELEASES = 6;
@@ -180,15 +180,9 @@ CourseLanesOf(const ReportedRun& run, const std::string& noun)
     return lanes.Json();
 }
 
-} // namespace
-
-ReportPart
-CoursePart(const ReportedRun& run, const std::string& name, const study::Subject& subject)
+nlohmann::ordered_json
+CourseOfRun(const ReportedRun& run, const std::string& name, const study::Subject& subject)
 {
-    if (run.requests.empty())
-    {
-        return {};
-    }
     const auto noun = subject.Noun();
     std::vector<Window> answered;
     std::vector<Window> failed;
@@ -199,22 +193,36 @@ CoursePart(const ReportedRun& run, const std::string& name, const study::Subject
             (request.outcome == "ok" ? answered : failed).push_back({request.start, request.end});
         }
     }
-    auto outages = ReportPart::array();
+    auto outages = nlohmann::ordered_json::array();
     for (const auto& outage : OutagesOf(run.summary).windows)
     {
         outages.push_back({{"from", CourseMs(outage.start)},
                            {"to", CourseMs(outage.end)},
                            {"says", SpokenTime(outage.Length()) + " without an answer"}});
     }
-    ReportPart part = {{"kind", "course"}, {"noun", noun}};
-    part["runs"].push_back({{"name", name},
-                            {"until", CourseMs(run.summary.facts.simulatedTime)},
-                            {"every", DotStride(answered.size())},
-                            {"answered", DotsOf(answered)},
-                            {"failed", DotsOf(failed)},
-                            {"outages", outages},
-                            {"lanes", CourseLanesOf(run, noun)}});
-    return part;
+    return {{"name", name},
+            {"until", CourseMs(run.summary.facts.simulatedTime)},
+            {"every", DotStride(answered.size())},
+            {"answered", DotsOf(answered)},
+            {"failed", DotsOf(failed)},
+            {"outages", outages},
+            {"lanes", CourseLanesOf(run, noun)}};
+}
+
+} // namespace
+
+Part
+CoursePart(const NamedRuns& runs, const study::Subject& subject)
+{
+    nlohmann::ordered_json course = {{"kind", "course"}, {"noun", subject.Noun()}};
+    for (const auto& [name, run] : runs)
+    {
+        if (!run->requests.empty())
+        {
+            course["runs"].push_back(CourseOfRun(*run, name, subject));
+        }
+    }
+    return course.contains("runs") ? Part{output::Picture{std::move(course)}} : Part();
 }
 
 std::vector<IdleReturn>

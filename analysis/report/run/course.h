@@ -11,11 +11,12 @@
 namespace etcdlab::report
 {
 
-/// A `Course` of app/web/report/report.ts. Of more than 4000 requests it has an even choice, and the slowest ones. Null without requests.
+using NamedRuns = std::vector<std::pair<std::string, const ReportedRun*>>;
+
+/// Runs below each other, on the same axes. Of more than 4000 requests it has an even choice, and
+/// the slowest ones. Runs without requests are left out.
 /// @param subject other requests are left out, unless they failed
-ReportPart CoursePart(const ReportedRun& run,
-                      const std::string& name,
-                      const study::Subject& subject);
+Part CoursePart(const NamedRuns& runs, const study::Subject& subject);
 
 /// A time in which a member was back, but only others were asked.
 struct IdleReturn

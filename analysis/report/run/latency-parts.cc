@@ -96,13 +96,13 @@ Shares(std::vector<Duration> samples)
     return points;
 }
 
-ReportPart
+Part
 LatencyTable(const ReportedRun& run)
 {
     const auto form = FormOf(run);
     const auto operations = study::OperationsOf({run.summary});
-    auto rows =
-        ReportPart::array({{"ms, through", "count", "mean", "median", "p90", "p99", "longest"}});
+    auto rows = nlohmann::ordered_json::array(
+        {{"ms, through", "count", "mean", "median", "p90", "p99", "longest"}});
     if (form)
     {
         rows[0].push_back("formula");
@@ -115,8 +115,9 @@ LatencyTable(const ReportedRun& run)
             if (form)
             {
                 const auto mean = MeanForm(*form, operation, member);
-                rows.back().push_back(mean.hops.empty() ? ReportPart()
-                                                        : ReportPart(Milliseconds(mean.Total())));
+                rows.back().push_back(mean.hops.empty()
+                                          ? nlohmann::ordered_json()
+                                          : nlohmann::ordered_json(Milliseconds(mean.Total())));
             }
         };
         for (const auto& member : study::MembersOf({run.summary}, operation))
@@ -178,12 +179,12 @@ LatencyDistribution(const ReportedRun& run, const study::Subject& subject)
     return chart;
 }
 
-ReportDetail
+Section
 LatencyDetail(const ReportedRun& run)
 {
     const auto& summary = run.summary;
     const auto subject = study::MainSubject({summary});
-    ReportDetail detail{
+    Section detail{
         "How long " + study::SubjectOf(run.requests).Noun() + "s took",
         "",
         {LatencyTable(run),

@@ -2,7 +2,7 @@
 // How long a run's requests took: their ways, a table, and their distribution.
 #pragma once
 
-#include "analysis/output/charts.h"
+#include "analysis/report/parts.h"
 #include "analysis/report/run/reported-run.h"
 #include "analysis/study/compare/subject.h"
 
@@ -18,7 +18,7 @@ BarGroup BarsByMember(const ReportedRun& run,
 Chart LatencyDistribution(const ReportedRun& run, const study::Subject& subject);
 
 /// Both, below a table by operation and member.
-ReportDetail LatencyDetail(const ReportedRun& run);
+Section LatencyDetail(const ReportedRun& run);
 
 /// The operation of this subject that was answered most often. Empty if none was.
 std::string MainOperation(const Summary& run, const study::Subject& subject);

@@ -346,7 +346,7 @@ NextQuestions(const ReportedRun& run, const study::Simulator& simulator)
                            &QuestionBuilder::LeaderDies,
                            &QuestionBuilder::BusiestOrigin})
     {
-        if (!run.scenario || questions.size() == Report::MOST_QUESTIONS)
+        if (!run.scenario || questions.size() == Document::MOST_QUESTIONS)
         {
             break;
         }

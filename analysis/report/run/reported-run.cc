@@ -23,7 +23,7 @@ namespace
 namespace fs = std::filesystem;
 
 /// Prometheus' page Targets, from targets.json.
-ReportPart
+Part
 ReadTargets(const fs::path& path)
 {
     nlohmann::ordered_json json;
@@ -35,10 +35,10 @@ ReadTargets(const fs::path& path)
     {
         throw FileError(path, error.what());
     }
-    auto rows = ReportPart::array(
+    auto rows = nlohmann::ordered_json::array(
         {{"endpoint", "state", "labels", "last scrape, s", "duration, s", "error"}});
     const auto number = [](const JsonNode& node) {
-        return node.IsNull() ? ReportPart() : ReportPart(node.Number());
+        return node.IsNull() ? nlohmann::ordered_json() : nlohmann::ordered_json(node.Number());
     };
     for (const auto& target : JsonNode(json, "", path).Elements())
     {

@@ -2,7 +2,7 @@
 // What a report knows of a run.
 #pragma once
 
-#include "analysis/output/document.h"
+#include "analysis/report/parts.h"
 #include "analysis/results/reference.h"
 #include "analysis/study/compare/sides.h"
 
@@ -23,10 +23,10 @@ struct ReportedRun
     std::string source;                     //!< names the scenario in a shell's command
     std::vector<RequestRecord> requests;    //!< by number
     std::vector<kube::PodCounts> pods;      //!< times count from the first request
-    ReportPart targets;                     //!< Prometheus' table
+    Part targets;                           //!< Prometheus' table
     std::vector<MemberSample> samples;      //!< by time
     std::vector<ReferenceGroup> references; //!< measurements of this scenario on real systems
-    std::vector<ReportDetail> replays; //!< film and ladder, from whoever simulated it once more
+    std::vector<Section> replays; //!< film and ladder, from whoever simulated it once more
 
     /// Why this program cannot simulate it again. Empty if it can.
     std::string WhyNotRepeatable() const;

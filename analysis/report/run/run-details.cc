@@ -72,7 +72,7 @@ InMegabytes(std::uint64_t bytes)
     return static_cast<double>(bytes) / 1e6;
 }
 
-ReportDetail
+Section
 ReleasesDetail(const ReportedRun& run)
 {
     if (!run.summary.kubernetes)
@@ -80,8 +80,9 @@ ReleasesDetail(const ReportedRun& run)
         return {};
     }
     const auto& cluster = *run.summary.kubernetes;
-    auto releases = ReportPart::array({{"release", "took, s", "requests", "outcome"}});
-    auto phases = ReportPart::array({{"release", "phase", "from, s", "took, s", "requests"}});
+    auto releases = nlohmann::ordered_json::array({{"release", "took, s", "requests", "outcome"}});
+    auto phases =
+        nlohmann::ordered_json::array({{"release", "phase", "from, s", "took, s", "requests"}});
     for (const auto& release : cluster.releases)
     {
         releases.push_back({release.release,
@@ -97,7 +98,8 @@ ReleasesDetail(const ReportedRun& run)
                               phase.requests});
         }
     }
-    auto origins = ReportPart::array({{"requests to etcd, by", "reads", "writes", "others"}});
+    auto origins =
+        nlohmann::ordered_json::array({{"requests to etcd, by", "reads", "writes", "others"}});
     for (const auto& [origin, traffic] : cluster.origins)
     {
         origins.push_back({origin, traffic.reads, traffic.writes, traffic.others});
@@ -112,23 +114,25 @@ ReleasesDetail(const ReportedRun& run)
              ScreenOnly(TablePart(phases))}};
 }
 
-ReportDetail
+Section
 LeadersDetail(const RunFacts& facts)
 {
     const auto outcomes = facts.outcomes.value_or(Outcomes{});
-    auto leaders = ReportPart::array({{"leader", "from, s", "to, s"}});
+    auto leaders = nlohmann::ordered_json::array({{"leader", "from, s", "to, s"}});
     for (const auto& [leader, time] : outcomes.reigns)
     {
         leaders.push_back({leader, ToSeconds(time.start), ToSeconds(time.end)});
     }
-    auto faults = ReportPart::array({{"fault", "from, s", "to, s"}});
+    auto faults = nlohmann::ordered_json::array({{"fault", "from, s", "to, s"}});
     for (const auto& fault : facts.faults)
     {
         const auto& [type, target, start, end, result] = fault.record;
         auto name = type + " " + (target.empty() ? "(struck nobody)" : target);
         name += result.empty() ? "" : ": " + result;
         faults.push_back(
-            {name, ToSeconds(start), end ? ReportPart(ToSeconds(*end)) : ReportPart()});
+            {name,
+             ToSeconds(start),
+             end ? nlohmann::ordered_json(ToSeconds(*end)) : nlohmann::ordered_json()});
     }
     return {facts.faults.empty() ? "Who led" : "Leaders and faults",
             outcomes.leaderless > Duration{0} ? "nobody led for " + SpokenTime(outcomes.leaderless)
@@ -138,11 +142,11 @@ LeadersDetail(const RunFacts& facts)
             {TablePart(leaders), TablePart(faults)}};
 }
 
-ReportDetail
+Section
 MembersDetail(const ReportedRun& run)
 {
-    auto members =
-        ReportPart::array({{"member", "log, MB", "syncs", "from clients, MB", "to clients, MB"}});
+    auto members = nlohmann::ordered_json::array(
+        {{"member", "log, MB", "syncs", "from clients, MB", "to clients, MB"}});
     for (const auto& member : run.summary.facts.members)
     {
         members.push_back({member.name + (member.site.empty() ? "" : ", " + member.site),
@@ -151,7 +155,8 @@ MembersDetail(const ReportedRun& run)
                            InMegabytes(member.clientReceivedBytes),
                            InMegabytes(member.clientSentBytes)});
     }
-    auto links = ReportPart::array({{"from", "to", "packets", "MB, with IP's headers"}});
+    auto links =
+        nlohmann::ordered_json::array({{"from", "to", "packets", "MB, with IP's headers"}});
     for (const auto& link : run.summary.facts.links)
     {
         links.push_back({link.from, link.to, link.packets, InMegabytes(link.ipBytes)});
@@ -164,21 +169,23 @@ MembersDetail(const ReportedRun& run)
              ScreenOnly(TablePart(links))}};
 }
 
-ReportDetail
+Section
 SitesDetail(const Traffic& traffic)
 {
     if (traffic.sites.empty())
     {
         return {}; // there are no sites, or the results are older than this figure
     }
-    auto rows = ReportPart::array({{"between", "and", "there, MB", "back, MB", "price, $"}});
+    auto rows =
+        nlohmann::ordered_json::array({{"between", "and", "there, MB", "back, MB", "price, $"}});
     for (const auto& [ends, pair] : traffic.sites)
     {
-        rows.push_back({ends.first,
-                        ends.second,
-                        InMegabytes(pair.bytesThere),
-                        InMegabytes(pair.bytesBack),
-                        pair.price ? ReportPart(*pair.price) : ReportPart()});
+        rows.push_back(
+            {ends.first,
+             ends.second,
+             InMegabytes(pair.bytesThere),
+             InMegabytes(pair.bytesBack),
+             pair.price ? nlohmann::ordered_json(*pair.price) : nlohmann::ordered_json()});
     }
     return {"Traffic between sites",
             ThreeDigits(1000 * InMegabytes(traffic.bytesBetweenSitesPerRequest)) + " kB a request" +
@@ -187,10 +194,10 @@ SitesDetail(const Traffic& traffic)
             {TablePart(rows)}};
 }
 
-ReportDetail
+Section
 MetricsDetail(const Summary& run)
 {
-    auto rows = ReportPart::array({{"metric", "of", "value"}});
+    auto rows = nlohmann::ordered_json::array({{"metric", "of", "value"}});
     std::vector<std::string> names;
     for (const auto& [metric, values] : run.metrics)
     {
@@ -203,18 +210,19 @@ MetricsDetail(const Summary& run)
     return {"Metrics", SpokenList(names), {TablePart(rows)}};
 }
 
-ReportDetail
+Section
 RealSystemsDetail(const ReportedRun& run)
 {
     const auto observed = nlohmann::json::parse(SummaryText(run.summary));
     const Observer observe = [&observed](const Observation&) -> const nlohmann::json& {
         return observed;
     };
-    ReportDetail detail{"Measured on real systems", "", {}};
+    Section detail{"Measured on real systems", "", {}};
     double worst = 0;
     for (const auto& group : run.references)
     {
-        auto rows = ReportPart::array({{"figure", "measured", "simulated", "off by, %"}});
+        auto rows =
+            nlohmann::ordered_json::array({{"figure", "measured", "simulated", "off by, %"}});
         for (const auto& figure : group.figures)
         {
             rows.push_back({figure.shows + (figure.unit.empty() ? "" : ", " + figure.unit) +
@@ -240,7 +248,7 @@ RealSystemsDetail(const ReportedRun& run)
     return detail;
 }
 
-ReportDetail
+Section
 AgainDetail(const ReportedRun& run)
 {
     if (!run.scenario)
@@ -312,7 +320,7 @@ PodsOverTime(const ReportedRun& run)
     return chart;
 }
 
-std::vector<ReportDetail>
+std::vector<Section>
 RunDetails(const ReportedRun& run)
 {
     const auto& summary = run.summary;

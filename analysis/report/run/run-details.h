@@ -2,7 +2,7 @@
 // The folded details of a run's report.
 #pragma once
 
-#include "analysis/output/charts.h"
+#include "analysis/report/parts.h"
 #include "analysis/report/run/reported-run.h"
 
 #include <vector>
@@ -20,6 +20,6 @@ Chart TrafficOverTime(const ReportedRun& run);
 Chart PodsOverTime(const ReportedRun& run);
 
 /// Releases, latencies, leaders and faults, members, traffic, what real systems needed, and how to run it again.
-std::vector<ReportDetail> RunDetails(const ReportedRun& run);
+std::vector<Section> RunDetails(const ReportedRun& run);
 
 } // namespace etcdlab::report

@@ -44,23 +44,23 @@ FootOf(const std::vector<study::Side>& sides)
     return origins == std::vector(origins.size(), origins.front()) ? origins.front() : named;
 }
 
-Report
+Document
 SingleReport(const ReportedRun& run)
 {
     const auto& name = run.summary.facts.scenario;
     const auto subject = study::MainSubject({run.summary});
-    Report report;
+    Document report;
     report.about = name + ", one run";
     report.headline = RunHeadline(run.summary, run.requests);
-    report.chart = run.requests.empty() ? BarsPart({"ms", "", {BarsByMember(run, name, subject)}})
-                                        : CoursePart(run, name, subject);
-    report.details = RunDetails(run);
-    report.details.insert(report.details.begin(), run.replays.begin(), run.replays.end());
+    report.parts = {run.requests.empty() ? BarsPart({"ms", "", {BarsByMember(run, name, subject)}})
+                                         : CoursePart({{name, &run}}, subject)};
+    report.sections = RunDetails(run);
+    report.sections.insert(report.sections.begin(), run.replays.begin(), run.replays.end());
     return report;
 }
 
 /// A bar for each seed.
-ReportPart
+Part
 SeedsChart(const study::Side& side, const study::Criterion& criterion)
 {
     constexpr std::size_t MOST_BARS = 10;
@@ -84,7 +84,7 @@ SeedsChart(const study::Side& side, const study::Criterion& criterion)
 }
 
 /// The ways of a request if the sentence is about its latency, else the runs over time.
-ReportPart
+Part
 ComparisonChart(const std::vector<ReportedRun>& runs,
                 const std::vector<study::Side>& sides,
                 const study::ComparisonAnswer& answer)
@@ -98,7 +98,7 @@ ComparisonChart(const std::vector<ReportedRun>& runs,
         ways.factor = answer.factor;
         ways.shortFactor = answer.shortFactor;
     }
-    ReportPart courses = {{"kind", "course"}, {"noun", subject.Noun()}};
+    NamedRuns courses;
     for (std::size_t i = 0; i < runs.size(); ++i)
     {
         ways.groups.push_back(BarsByMember(runs[i], study::SideName(sides, i), subject));
@@ -109,21 +109,20 @@ ComparisonChart(const std::vector<ReportedRun>& runs,
         }
         if (!latency && !runs[i].requests.empty() && (i < MOST_COURSES || i == answer.best))
         {
-            courses["runs"].push_back(
-                CoursePart(runs[i], study::SideName(sides, i), subject)["runs"][0]);
+            courses.emplace_back(study::SideName(sides, i), &runs[i]);
         }
     }
-    return courses.contains("runs") ? courses : BarsPart(ways);
+    return courses.empty() ? BarsPart(ways) : CoursePart(courses, subject);
 }
 
 /// Latencies, failures and traffic. With several seeds each figure has its interval beside it, and so has each difference of pairs.
-ReportDetail
+Section
 SideBySide(const std::vector<study::Side>& sides)
 {
     const bool intervals = sides.front().seeds.size() > 1;
     std::vector<std::vector<Summary>> seeds;
-    auto rows = ReportPart::array({ReportPart::array({"figure"})});
-    const auto add = [&](const ReportPart& value, const ReportPart& half) {
+    auto rows = nlohmann::ordered_json::array({nlohmann::ordered_json::array({"figure"})});
+    const auto add = [&](const nlohmann::ordered_json& value, const nlohmann::ordered_json& half) {
         rows.back().push_back(value);
         if (intervals)
         {
@@ -144,13 +143,13 @@ SideBySide(const std::vector<study::Side>& sides)
     {
         const std::string about = figure["about"];
         const std::string name = figure["figure"];
-        rows.push_back(ReportPart::array(
+        rows.push_back(nlohmann::ordered_json::array(
             {about == study::EACH_RUN ? name : (about + ", ").append(name).append(", ms")}));
         for (const auto* list : {"values", "first_minus_this"})
         {
             for (auto& value : figure[list])
             {
-                add(ReportPart(value["mean"]), ReportPart(value["half_width"]));
+                add(value["mean"], value["half_width"]);
             }
         }
     }
@@ -159,7 +158,7 @@ SideBySide(const std::vector<study::Side>& sides)
             {TablePart(rows)}};
 }
 
-ReportDetail
+Section
 ConfidenceText(const std::vector<ReportedRun>& runs, const std::vector<study::Side>& sides)
 {
     const auto seeds = sides.front().seeds.size();
@@ -185,7 +184,7 @@ ConfidenceText(const std::vector<ReportedRun>& runs, const std::vector<study::Si
                          : "")}};
 }
 
-ReportDetail
+Section
 WhatDiffers(const std::vector<study::Side>& sides)
 {
     auto rows = study::DifferentSettings(sides);
@@ -199,35 +198,34 @@ WhatDiffers(const std::vector<study::Side>& sides)
 }
 
 /// A run's own report as one detail. Paper has only its words.
-ReportDetail
-Folded(const std::string& title, const Report& report)
+Section
+Folded(const std::string& title, const Document& report)
 {
-    ReportDetail folded{
-        title, report.headline.sentence, {TextPart(report.headline.why), ScreenOnly(report.chart)}};
-    for (const auto& detail : report.details)
+    Section folded{title, report.headline.sentence, {TextPart(report.headline.why)}};
+    std::ranges::transform(report.parts, std::back_inserter(folded.parts), ScreenOnly);
+    for (const auto& detail : report.sections)
     {
-        std::transform(
-            detail.parts.begin(), detail.parts.end(), std::back_inserter(folded.parts), ScreenOnly);
+        std::ranges::transform(detail.parts, std::back_inserter(folded.parts), ScreenOnly);
     }
     return folded;
 }
 
-Report
+Document
 ComparisonReport(const std::vector<ReportedRun>& runs,
                  const std::vector<study::Side>& sides,
                  const study::ComparisonAnswer& answer)
 {
     const bool alone = sides.size() == 1;
-    Report report;
+    Document report;
     report.headline = answer.headline;
-    report.chart =
-        alone ? SeedsChart(sides[0], answer.criterion) : ComparisonChart(runs, sides, answer);
-    report.details = {SideBySide(sides), ConfidenceText(runs, sides), WhatDiffers(sides)};
+    report.parts = {alone ? SeedsChart(sides[0], answer.criterion)
+                          : ComparisonChart(runs, sides, answer)};
+    report.sections = {SideBySide(sides), ConfidenceText(runs, sides), WhatDiffers(sides)};
     std::vector<std::string> names;
     for (std::size_t i = 0; i < runs.size(); ++i)
     {
         names.push_back(study::SideName(sides, i));
-        report.details.push_back(
+        report.sections.push_back(
             Folded(alone ? "Seed " + std::to_string(runs[i].summary.facts.seed) : names.back(),
                    SingleReport(runs[i])));
     }
@@ -238,7 +236,7 @@ ComparisonReport(const std::vector<ReportedRun>& runs,
 
 } // namespace
 
-Report
+Document
 RunsReport(const std::vector<ReportedRun>& runs, const study::Simulator& simulator)
 {
     if (runs.empty())

@@ -11,6 +11,6 @@ namespace etcdlab::report
 
 /// The same results give the same report. @param runs as JoinReplications leaves them
 /// @throws std::invalid_argument if there is none
-Report RunsReport(const std::vector<ReportedRun>& runs, const study::Simulator& simulator);
+Document RunsReport(const std::vector<ReportedRun>& runs, const study::Simulator& simulator);
 
 } // namespace etcdlab::report

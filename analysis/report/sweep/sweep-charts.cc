@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/report/sweep/sweep-charts.h"
 
-#include "analysis/output/charts.h"
+#include "analysis/report/parts.h"
 #include "analysis/study/sweep/sweep-view.h"
 
 #include <algorithm>
@@ -112,7 +112,7 @@ SeedsChart(const study::SweepView& view)
 }
 
 /// A bar for each point. Those of a group differ in the parameter that matters most.
-ReportPart
+Part
 PointBars(const study::SweepView& view)
 {
     const auto first = study::ParametersByShare(view).front();
@@ -148,7 +148,7 @@ constexpr std::size_t MOST_HEAT_MAPS = 6;
 constexpr std::size_t MOST_HEAT = 25;
 
 /// A table of the metric with a parameter down and another one across. Larger values are darker.
-ReportPart
+Part
 HeatMap(const study::SweepView& view,
         const std::string& choice,
         const std::vector<const study::ReportedPoint*>& points)
@@ -178,10 +178,10 @@ HeatMap(const study::SweepView& view,
             shades.push_back(mean.count > 0 && span > 0 ? (mean.mean - least) / span : 0);
         }
     }
-    auto table =
-        TablePart(rows, view.sweep.metrics[view.metric] + (choice.empty() ? "" : ", " + choice));
-    table["heat"] = heat;
-    return table;
+    return {output::Table{.rows = rows,
+                          .caption = view.sweep.metrics[view.metric] +
+                                     (choice.empty() ? "" : ", " + choice),
+                          .heat = heat}};
 }
 
 /// Whether some point has at least so many runs with a metric.
@@ -242,7 +242,7 @@ AddMetricColumns(Json& rows, const study::ReportedSweep& sweep, std::size_t metr
 
 } // namespace
 
-ReportPart
+Part
 SweepChart(const study::SweepView& view)
 {
     const auto numbers = study::NumericParameters(view);
@@ -261,7 +261,7 @@ SweepChart(const study::SweepView& view)
     return ChartPart(chart);
 }
 
-ReportPart
+Part
 VarianceBars(const study::SweepView& view)
 {
     if (view.free.size() < 2 || view.least == view.most)
@@ -280,7 +280,7 @@ VarianceBars(const study::SweepView& view)
                      {group}});
 }
 
-std::vector<ReportPart>
+std::vector<Part>
 HeatMaps(const study::SweepView& view)
 {
     if (view.free.size() < 2 || study::DistinctValues(view.sweep, view.free[0]).size() > MOST_HEAT)
@@ -293,7 +293,7 @@ HeatMaps(const study::SweepView& view)
     {
         return {};
     }
-    std::vector<ReportPart> maps;
+    std::vector<Part> maps;
     for (const auto& [choice, points] : groups)
     {
         maps.push_back(HeatMap(view, choice, points));
@@ -301,7 +301,7 @@ HeatMaps(const study::SweepView& view)
     return maps;
 }
 
-ReportPart
+Part
 PointsTable(const study::ReportedSweep& sweep)
 {
     if (sweep.points.empty())
@@ -332,9 +332,7 @@ PointsTable(const study::ReportedSweep& sweep)
             addParameter(parameter);
         }
     }
-    auto table = TablePart(rows, "points");
-    table["searchable"] = true;
-    return table;
+    return {output::Table{.rows = rows, .caption = "points", .searchable = true}};
 }
 
 } // namespace etcdlab::report

@@ -109,7 +109,7 @@ AddMetricQuestions(const study::SweepView& view,
 }
 
 /// @param leads whether its chart stands below the sentence already
-ReportDetail
+Section
 MetricDetail(const study::SweepView& view, bool leads)
 {
     const study::MetricWords words(view);
@@ -117,23 +117,23 @@ MetricDetail(const study::SweepView& view, bool leads)
         return words.Amount(view.At(point).mean) + " at " +
                study::ChoiceText(view, *point, study::OtherParameters(view, {}));
     };
-    ReportDetail detail{view.sweep.metrics[view.metric],
-                        words.Span(view.At(view.least).mean, view.At(view.most).mean),
-                        {}};
+    Section detail{view.sweep.metrics[view.metric],
+                   words.Span(view.At(view.least).mean, view.At(view.most).mean),
+                   {}};
     detail.parts.push_back(
         TextPart(view.free.empty() || view.least == view.most
                      ? ""
                      : fmt::format("From {} to {}.", at(view.least), at(view.most))));
-    detail.parts.push_back(leads ? ReportPart() : SweepChart(view));
+    detail.parts.push_back(leads ? Part() : SweepChart(view));
     detail.parts.push_back(VarianceBars(view));
     std::ranges::copy(HeatMaps(view), std::back_inserter(detail.parts));
     return detail;
 }
 
-ReportDetail
+Section
 FailedRunsDetail(const study::ReportedSweep& sweep)
 {
-    auto rows = ReportPart::array();
+    auto rows = nlohmann::ordered_json::array();
     rows.push_back({"runs", "status", "message", "to repeat the first"});
     std::set<std::string> kinds;
     for (const auto& failure : sweep.failures)
@@ -141,24 +141,24 @@ FailedRunsDetail(const study::ReportedSweep& sweep)
         rows.push_back({std::stoul(failure[0]), failure[1], failure[2], failure[3]});
         kinds.insert(failure[1]);
     }
-    ReportDetail detail{"What went wrong", SpokenList({kinds.begin(), kinds.end()}), {}};
+    Section detail{"What went wrong", SpokenList({kinds.begin(), kinds.end()}), {}};
     detail.parts.push_back(TablePart(rows));
     return detail;
 }
 
 } // namespace
 
-Report
+Document
 SweepReport(const study::ReportedSweep& sweep, const std::string& file)
 {
-    Report report;
+    Document report;
     const auto points = SpokenCount(sweep.points.size(), "point");
     report.about = sweep.name + ", a sweep of " + points;
     report.headline = study::SweepHeadline(sweep);
     if (!sweep.failures.empty())
     {
         report.next.push_back(FailedRunsQuestion(sweep));
-        report.details.push_back(FailedRunsDetail(sweep));
+        report.sections.push_back(FailedRunsDetail(sweep));
     }
     if (sweep.points.size() < sweep.planned)
     {
@@ -170,18 +170,18 @@ SweepReport(const study::ReportedSweep& sweep, const std::string& file)
     }
     if (const auto leading = study::LeadingView(sweep))
     {
-        report.chart = SweepChart(*leading);
+        report.parts = {SweepChart(*leading)};
         AddMetricQuestions(*leading, file, report.next);
         for (std::size_t metric = 0; metric < sweep.metrics.size(); ++metric)
         {
             if (const auto view = study::ViewOfMetric(sweep, metric); view.least)
             {
-                report.details.push_back(MetricDetail(view, metric == leading->metric));
+                report.sections.push_back(MetricDetail(view, metric == leading->metric));
             }
         }
     }
     const auto tally = study::TallyOfSweep(sweep);
-    report.details.push_back(
+    report.sections.push_back(
         {"All points",
          points + ", " + SpokenCount(tally.runs, "run") + ", " +
              (tally.failed == 0 ? "all ok" : std::to_string(tally.failed) + " not ok"),

@@ -2,7 +2,7 @@
 // The report of a sweep.
 #pragma once
 
-#include "analysis/output/document.h"
+#include "analysis/report/parts.h"
 #include "analysis/study/sweep/reported-sweep.h"
 
 #include <string>
@@ -11,6 +11,6 @@ namespace etcdlab::report
 {
 
 /// @param file the sweep's, for commands
-Report SweepReport(const study::ReportedSweep& sweep, const std::string& file);
+Document SweepReport(const study::ReportedSweep& sweep, const std::string& file);
 
 } // namespace etcdlab::report

@@ -89,10 +89,10 @@ const questionsOf = (next: Report["next"], of: string) =>
     ),
   );
 
-const { about, chart, next, next_of, details, foot }: Report = JSON.parse(find("report").textContent ?? "");
+const { about, parts, next, next_of, details, foot }: Report = JSON.parse(find("report").textContent ?? "");
 
 // Colours must not depend on which detail is opened first.
-for (const part of [chart, ...details.flatMap(({ parts }) => parts)]) if (part && "series" in part) seriesOf(part);
+for (const part of [...parts, ...details.flatMap((detail) => detail.parts)]) if ("series" in part) seriesOf(part);
 
 const headline = [...document.querySelectorAll("h1, #why")];
 for (const line of headline) write(line, unbroken(line.textContent ?? ""));
@@ -112,7 +112,7 @@ document.body.replaceChildren(
     {},
     ...headline,
     svg("svg", { id: "patterns", "aria-hidden": "true" }, hatching()),
-    chart && partOf(chart),
+    ...parts.map((part) => partOf(part)),
     next.length > 0 && questionsOf(next, next_of),
     html("section", { id: "details", "aria-label": "Details" }, ...details.map(detailOf)),
   ),

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// What the program writes into a report (report.h). Times are ms since the run began. All texts are plain text.
+// What the program writes into a report (output/renderers.cc). Times are ms since the run began. All texts are plain text.
 import type { Film } from "./film";
 
 export interface Report {
   about: string; // "leader-crash, one run"
-  chart?: Part; // the one below the sentence
+  parts: Part[]; // below the sentence
   next: { question: string; answer: string; command: string }[]; // up to three; a command may be empty
   next_of: string; // which of several runs they are about; else empty
   details: { title: string; gist: string; parts: Part[] }[];

@@ -2,6 +2,7 @@
 // The film in a report. e2 leads, and a write takes 710, 210 and 430 ms through e1, e2 and e3.
 #include "analysis/app/server/page-scenario.h"
 #include "analysis/app/server/report-film.h"
+#include "analysis/output/renderers.h"
 #include "analysis/run/run-scenario.h"
 
 #include <gtest/gtest.h>
@@ -25,15 +26,15 @@ class ReportFilm : public testing::Test
         m_run = RunScenario(m_scenario);
     }
 
-    report::ReportDetail Film(const std::optional<RequestRecord>& chosen = {}) const
+    output::Section Film(const std::optional<RequestRecord>& chosen = {}) const
     {
         return AnimationDetail(m_scenario, MakeSummary(m_run), m_run.requests, chosen)
-            .value_or(report::ReportDetail{"none", "", {}});
+            .value_or(output::Section{"none", "", {}});
     }
 
-    static auto Count(const report::ReportDetail& film, const char* kind)
+    static auto Count(const output::Section& film, const char* kind)
     {
-        const auto& all = film.parts.at(0)["history"]["messages"];
+        const auto all = output::PartJson(film.parts.at(0))["history"]["messages"];
         return std::count_if(
             all.begin(), all.end(), [&](auto& each) { return each["kind"] == kind; });
     }
@@ -51,10 +52,9 @@ TEST_F(ReportFilm, ShowsTheMedianWriteAlsoWithoutSavedRequests)
     EXPECT_EQ(Count(film, "pass"), 1);
     EXPECT_EQ(Count(film, "copy"), 2);
     EXPECT_EQ(Count(film, "answer"), 1);
-    EXPECT_EQ(AnimationDetail(m_scenario, MakeSummary(m_run), {}, {})
-                  .value_or(report::ReportDetail{})
-                  .parts,
-              film.parts);
+    const auto again =
+        AnimationDetail(m_scenario, MakeSummary(m_run), {}, {}).value_or(output::Section{});
+    EXPECT_EQ(output::PartJson(again.parts.at(0)), output::PartJson(film.parts.at(0)));
 }
 
 TEST_F(ReportFilm, ShowsAChosenRequestOfTheWarmUp)
@@ -74,7 +74,7 @@ TEST_F(ReportFilm, ShowsTheElectionOfABusyClusterInLittleSpace)
     EXPECT_TRUE(film.gist.starts_with(m_run.facts.leader + " wins after "));
     EXPECT_EQ(Count(film, "yes"), 1);
     EXPECT_EQ(Count(film, "answer"), 1);
-    const auto& part = film.parts.at(0);
+    const auto part = output::PartJson(film.parts.at(0));
     EXPECT_EQ(part["history"]["faults"].at(0)["start"], 300); // three heartbeats
     EXPECT_EQ(part["thinned"], true);
     EXPECT_LT(part.dump().size(), 150'000U);

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/output/renderers.h"
 #include "analysis/report/run/course.h"
 #include "analysis/report/run/latency-parts.h"
 #include "analysis/report/run/run-report.h"
@@ -36,7 +37,7 @@ RunWithScenario(const MadeRun& made)
 TEST(RunsReport, KeepsNamesAsText)
 {
     const std::string name = "</script><b>";
-    const auto page = ReportHtml(
+    const auto page = output::HtmlPage(
         RunsReport({MadeRun().Strike({"crash", name, 5s, {}}).Reported(name)}, {NoWhatIf}));
     EXPECT_EQ(page.find(name), std::string::npos);
     EXPECT_NE(page.find("<h1>&lt;/script&gt;&lt;b&gt; died, and writes went on.</h1>"),
@@ -57,9 +58,9 @@ TEST(RunsReport, PairsRunsOfTheSameSeeds)
                         MadeRun().Reported("fast", 2)};
     auto report = RunsReport(JoinReplications(runs), {NoWhatIf});
     EXPECT_EQ(report.about, "slow and fast, compared");
-    EXPECT_EQ(report.chart["factor"], "2 times as fast");
-    EXPECT_EQ(report.details[0].parts[0]["rows"][1],
-              (ReportPart{"put, mean, ms", 8, 0, 4, 0, 4, 0}));
+    EXPECT_EQ(output::PartJson(report.parts.at(0))["factor"], "2 times as fast");
+    EXPECT_EQ(output::PartJson(report.sections[0].parts[0])["rows"][1],
+              (nlohmann::ordered_json{"put, mean, ms", 8, 0, 4, 0, 4, 0}));
     auto changed = runs;
     changed[2].scenario.emplace();
     EXPECT_EQ(JoinReplications(changed).size(), 4U);
@@ -67,13 +68,18 @@ TEST(RunsReport, PairsRunsOfTheSameSeeds)
     EXPECT_EQ(JoinReplications(runs).size(), 4U);
 }
 
+nlohmann::ordered_json
+CourseOfWrites(const ReportedRun& run)
+{
+    return output::PartJson(CoursePart({{"", &run}}, {study::Subject::WRITES}))["runs"][0];
+}
+
 TEST(Course, HasOutageLeaderAndFaultOnOneAxis)
 {
-    auto run = CoursePart(MadeRun().Strike({"crash", "e2", 5s, 8s}).Fail(50, 66, 2s).Reported(),
-                          "",
-                          {study::Subject::WRITES})["runs"][0];
+    auto run =
+        CourseOfWrites(MadeRun().Strike({"crash", "e2", 5s, 8s}).Fail(50, 66, 2s).Reported());
     EXPECT_EQ(run["answered"].size(), 84U);
-    EXPECT_EQ(run["failed"][0], (ReportPart{5000, 2000}));
+    EXPECT_EQ(run["failed"][0], (nlohmann::ordered_json{5000, 2000}));
     EXPECT_EQ(run["outages"].dump(),
               R"([{"from":5000.0,"to":6604.0,"says":"1.6 s without an answer"}])");
     EXPECT_EQ(run["lanes"][0]["spans"][0]["is"], "leads");
@@ -85,8 +91,7 @@ TEST(Course, HasOutageLeaderAndFaultOnOneAxis)
 TEST(Course, OfManyRequestsKeepsEachMemberTheSlowestAndRareFailures)
 {
     MadeRun made([](int i) { return i == 1 ? 99 : 4 + i % 3; }, 12'001);
-    auto run = CoursePart(
-        made.Fail(12'000, 12'001, 1s).Reported(), "", {study::Subject::WRITES})["runs"][0];
+    auto run = CourseOfWrites(made.Fail(12'000, 12'001, 1s).Reported());
     std::map<int, int> dots;
     for (const auto& dot : run["answered"])
     {
@@ -108,7 +113,8 @@ TEST(LatencyParts, HaveTheClosedFormBesideTheMean)
                                 {"commit notice", 10ms},
                                 {"client link back", 50ms}}));
     // 40, 60 and 140 ms
-    EXPECT_NEAR(LatencyDetail(run).parts[0]["rows"][1].back().get<double>(), 80, 1e-4);
+    EXPECT_NEAR(
+        output::PartJson(LatencyDetail(run).parts[0])["rows"][1].back().get<double>(), 80, 1e-4);
     run.scenario->faults.emplace_back().type = "crash"; // whose latencies the form does not know
     EXPECT_TRUE(BarsByMember(run, "", {study::Subject::WRITES}).bars.at(2).hops.empty());
 }

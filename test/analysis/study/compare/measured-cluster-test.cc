@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Every kind of sentence of a cluster's own figures.
+#include "analysis/output/renderers.h"
 #include "analysis/report/compare/measured-report.h"
 #include "analysis/study/compare/measured-cluster.h"
 
@@ -68,13 +69,13 @@ TEST(MeasuredReport, SetsBothSideBySide)
 {
     const auto report = report::MeasuredReport(ClusterSimulatedAs({50, 35, 75}));
     EXPECT_EQ(
-        report.chart.at("groups").at(0).at("bars").dump(),
+        output::PartJson(report.parts.at(0)).at("groups").at(0).at("bars").dump(),
         R"([{"name":"measured: 50 ms","value":100.0},{"name":"simulated: 75 ms","value":150.0}])");
     EXPECT_EQ(report.next.at(0).answer, "For b, your cluster has 50 ms and the model 35 ms.");
     EXPECT_EQ(report.next.at(1).command, "etcdlab run 'my cluster.json'");
-    EXPECT_EQ(report.details.at(0).gist, "1 of 3 figures within what is allowed");
-    EXPECT_EQ(report.details[0].parts.at(1).at("rows").at(3),
-              (report::ReportPart{"c", "ms", 50, 75, 50, 20, "a prediction"}));
+    EXPECT_EQ(report.sections.at(0).gist, "1 of 3 figures within what is allowed");
+    EXPECT_EQ(output::PartJson(report.sections[0].parts.at(1)).at("rows").at(3),
+              (nlohmann::ordered_json{"c", "ms", 50, 75, 50, 20, "a prediction"}));
 }
 
 } // namespace

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/output/renderers.h"
 #include "analysis/report/sweep/sweep-report.h"
 #include "analysis/study/sweep/reported-sweep.h"
 
@@ -64,9 +65,10 @@ TEST(ReportedSweep, WhatWasDerivedIsNotFree)
     EXPECT_EQ(FreeParameters(sweep), (std::vector<std::size_t>{0, 1}));
     EXPECT_EQ(ValueText(1e-7), "1e-07");
     EXPECT_EQ(ValueText(0.1 + 0.2), "0.3");
-    EXPECT_NE(
-        report::SweepReport(sweep, "").details[0].parts.back().dump().find(R"(["q \\ p","1e-07","2e-07"])"),
-        std::string::npos);
+    EXPECT_NE(output::PartJson(report::SweepReport(sweep, "").sections[0].parts.back())
+                  .dump()
+                  .find(R"(["q \\ p","1e-07","2e-07"])"),
+              std::string::npos);
 }
 
 TEST(ReportedSweep, ValuesAreSorted)
@@ -110,20 +112,23 @@ TEST(ReportedSweep, FewSamplesDoNotMakeEveryParameterExplainAll)
 TEST(SweepReport, HasLinesSharesAHeatMapAndAllPoints)
 {
     const auto report = report::SweepReport(Grid(), "my grid.db");
-    const auto& line = report.chart.at("series").at(0);
+    const auto line = output::PartJson(report.parts.at(0)).at("series").at(0);
     EXPECT_EQ(line.at("name"), "leader=e2");
-    EXPECT_EQ(line.at("points"), report::ReportPart::parse("[[10,20],[20,30],[30,40]]"));
+    EXPECT_EQ(line.at("points"), nlohmann::ordered_json::parse("[[10,20],[20,30],[30,40]]"));
     EXPECT_NEAR(line.at("half_widths").at(0).get<double>(), 12.706, 0.001);
-    const auto& parts = report.details.at(0).parts;
-    EXPECT_EQ(report.details[0].gist, "10 to 40");
-    EXPECT_EQ(parts.at(0).at("text"),
+    const auto& parts = report.sections.at(0).parts;
+    EXPECT_EQ(report.sections[0].gist, "10 to 40");
+    EXPECT_EQ(output::PartJson(parts.at(0)).at("text"),
               "From 10 at delay_ms=10, leader=e1 to 40 at delay_ms=30, leader=e2.");
-    EXPECT_NEAR(parts.at(2)["groups"][0]["bars"][0]["value"].get<double>(), 72.7, 0.05);
-    EXPECT_EQ(parts.at(3).at("rows").at(1), (report::ReportPart{"e2", 20, 30, 40}));
-    EXPECT_EQ(parts.at(3).at("heat").at(0), (report::ReportPart{0, 1.0 / 3, 2.0 / 3, 1}));
-    EXPECT_EQ(
-        report.details.at(1).parts.at(0).at("rows").at(0),
-        (report::ReportPart{"point", "delay_ms", "leader", "mean_ms", "+-", "ok", "twice_ms", "same"}));
+    EXPECT_NEAR(
+        output::PartJson(parts.at(2))["groups"][0]["bars"][0]["value"].get<double>(), 72.7, 0.05);
+    EXPECT_EQ(output::PartJson(parts.at(3)).at("rows").at(1),
+              (nlohmann::ordered_json{"e2", 20, 30, 40}));
+    EXPECT_EQ(output::PartJson(parts.at(3)).at("heat").at(0),
+              (nlohmann::ordered_json{0, 1.0 / 3, 2.0 / 3, 1}));
+    EXPECT_EQ(output::PartJson(report.sections.at(1).parts.at(0)).at("rows").at(0),
+              (nlohmann::ordered_json{
+                  "point", "delay_ms", "leader", "mean_ms", "+-", "ok", "twice_ms", "same"}));
     EXPECT_EQ(report.next.at(0).answer, "mean_ms is 10 at delay_ms=10, leader=e1.");
     EXPECT_EQ(report.next.at(2).command, "etcdlab export csv 'my grid.db'");
 }
@@ -133,7 +138,7 @@ TEST(SweepReport, HasAllDigitsAndNothingForWhatIsNotFinite)
     const ReportedSweep sweep{
         "wide", {"a"}, {"m"}, {{{1}, 2, 0, {{1e308, 0}}}, {{2}, 1, 0, {{0.123456789}}, {}, 7}}};
     const auto report = report::SweepReport(sweep, "");
-    const auto& rows = report.details.back().parts.at(0).at("rows");
+    const auto rows = output::PartJson(report.sections.back().parts.at(0)).at("rows");
     EXPECT_EQ(rows.at(1).dump(), "[0,1,5e+307,null,2]");
     EXPECT_EQ(rows.at(2).dump(), "[7,2,0.123456789,null,1]");
 }
@@ -146,9 +151,9 @@ TEST(SweepReport, ManyChoicesAreMarksOverWhatMattersMost)
         sweep.points.push_back({{double((i * 7) % 50), double(i)}, 1, 0, {{double(i)}}});
     }
     const auto report = report::SweepReport(sweep, "");
-    EXPECT_EQ(report.chart.at("kind"), "points");
-    EXPECT_EQ(report.chart.at("x"), "b");
-    EXPECT_FALSE(report.details.at(0).parts.back().contains("heat"));
+    EXPECT_EQ(output::PartJson(report.parts.at(0)).at("kind"), "points");
+    EXPECT_EQ(output::PartJson(report.parts.at(0)).at("x"), "b");
+    EXPECT_FALSE(output::PartJson(report.sections.at(0).parts.back()).contains("heat"));
 }
 
 TEST(SweepReport, OfNothingButFailuresSaysSo)
@@ -158,7 +163,7 @@ TEST(SweepReport, OfNothingButFailuresSaysSo)
     const auto report = report::SweepReport(sweep, "");
     EXPECT_EQ(report.headline.Text(), "2 of 2 runs came to no result.\n");
     EXPECT_EQ(report.next.at(0).command, "y");
-    EXPECT_NE(report::ReportHtml(report).find("took \\u003clong>"), std::string::npos);
+    EXPECT_NE(output::HtmlPage(report).find("took \\u003clong>"), std::string::npos);
 }
 
 } // namespace

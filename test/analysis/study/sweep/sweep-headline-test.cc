@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Every kind of sentence of a sweep.
+#include "analysis/output/renderers.h"
 #include "analysis/report/sweep/sweep-report.h"
 #include "analysis/study/sweep/sweep-headline.h"
 
@@ -60,7 +61,9 @@ TEST(SweepHeadline, SaysWhichVariantWins)
               "With route=proxy, writes are up to 4 times as fast as with direct.\n"
               "The factor is largest at rtt=1. The two tie in 1 of 2 cases. "
               "A write takes 10 to 40 ms.\n");
-    EXPECT_EQ(report::SweepReport(RouteSweep({{10}, {25}}), "").chart.at("kind"), "bars");
+    EXPECT_EQ(
+        output::PartJson(report::SweepReport(RouteSweep({{10}, {25}}), "").parts.at(0)).at("kind"),
+        "bars");
 }
 
 TEST(SweepHeadline, NamesNoWinnerThatLosesSomewhere)
