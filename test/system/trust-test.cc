@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Every measured figure against its simulation, and the page that tells of them: analysis/study/trust/how-far-to-trust-it.md holds
 // the tables that `etcdlab trust` prints. After a change of figures: test/renew.sh.
+#include "analysis/report/trust-page.h"
 #include "analysis/run/run-scenario.h"
 #include "analysis/study/simulator/ns3-simulator.h"
 #include "analysis/study/trust/observe.h"
-#include "analysis/study/trust/trust-page.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/world.h"
 #include "test/system/files.h"

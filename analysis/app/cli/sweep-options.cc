@@ -2,6 +2,7 @@
 #include "analysis/app/cli/sweep-options.h"
 
 #include "analysis/output/text.h"
+#include "analysis/report/sweep/sweep-table.h"
 #include "analysis/run/run-scenario.h"
 #include "analysis/study/batch/batch.h"
 #include "analysis/study/simulator/ns3-simulator.h"
@@ -9,7 +10,6 @@
 #include "analysis/study/sweep/schedule.h"
 #include "analysis/study/sweep/sweep-tables.h"
 #include "analysis/study/sweep/sweep.h"
-#include "analysis/study/sweep/table.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/file.h"
 

@@ -3,14 +3,14 @@
 #include "analysis/app/cli/commands.h"
 #include "analysis/app/cli/submit-sweep.h"
 #include "analysis/app/cli/sweep-options.h"
+#include "analysis/report/sweep/sweep-headline.h"
+#include "analysis/report/sweep/sweep-table.h"
 #include "analysis/run/run-scenario.h"
 #include "analysis/study/batch/batch.h"
 #include "analysis/study/simulator/ns3-simulator.h"
 #include "analysis/study/sweep/merge.h"
 #include "analysis/study/sweep/same-model.h"
-#include "analysis/study/sweep/sweep-headline.h"
 #include "analysis/study/sweep/sweep.h"
-#include "analysis/study/sweep/table.h"
 #include "model/base/file.h"
 
 #include <iostream>

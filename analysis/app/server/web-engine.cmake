@@ -59,7 +59,7 @@ add_library(utf8proc OBJECT ${utf8proc}/utf8proc.c)
 
 # Of what people do with results, the page needs this. Where it begins to need more, the linker names that.
 set(studies ${ETCDLAB_STUDIES} ${ETCDLAB_ANALYSIS})
-string(JOIN "|" needed "(advise|change|compare|lab|ladder|app/server)/.*" batch/task html-page report-assets run-text run-headline
+string(JOIN "|" needed "(advice|advise|change|compare|lab|ladder|app/server)/.*" batch/task html-page report-assets run-text run-headline
        fault-words run-logged "sweep/(expression|formula|plan-value)")
 list(FILTER studies INCLUDE REGEX "/(${needed})\\.cc$")
 string(JOIN "|" unused page-server built-page report-film # they serve, or read files

@@ -3,7 +3,7 @@
 
 #include "analysis/closed-form/scenario-form.h"
 #include "analysis/output/text.h"
-#include "analysis/study/compare/comparison.h"
+#include "analysis/report/compare/comparison-report.h"
 
 #include <algorithm>
 #include <stdexcept>

@@ -4,7 +4,7 @@
 
 #include "analysis/report/parts.h"
 #include "analysis/results/reference.h"
-#include "analysis/study/compare/sides.h"
+#include "analysis/study/compare/comparison.h"
 
 #include <filesystem>
 #include <optional>

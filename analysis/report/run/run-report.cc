@@ -2,12 +2,12 @@
 #include "analysis/report/run/run-report.h"
 
 #include "analysis/output/text.h"
+#include "analysis/report/compare/comparison-headline.h"
+#include "analysis/report/compare/paired-comparison.h"
 #include "analysis/report/run/course.h"
 #include "analysis/report/run/latency-parts.h"
 #include "analysis/report/run/run-details.h"
 #include "analysis/report/run/run-headline.h"
-#include "analysis/study/compare/comparison-headline.h"
-#include "analysis/study/compare/paired-comparison.h"
 
 #include <stdexcept>
 

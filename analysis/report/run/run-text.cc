@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/report/run/run-text.h"
 
+#include "analysis/report/compare/comparison-report.h"
 #include "analysis/report/run/run-headline.h"
 #include "analysis/results/load-begin.h"
 #include "analysis/results/text.h"
-#include "analysis/study/compare/comparison.h"
 
 #include <algorithm>
 #include <utility>

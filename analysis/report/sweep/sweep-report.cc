@@ -3,8 +3,8 @@
 
 #include "analysis/output/text.h"
 #include "analysis/report/sweep/sweep-charts.h"
+#include "analysis/report/sweep/sweep-headline.h"
 #include "analysis/study/sweep/run-row.h"
-#include "analysis/study/sweep/sweep-headline.h"
 #include "analysis/study/sweep/sweep-view.h"
 
 #include <algorithm>

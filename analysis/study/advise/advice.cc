@@ -2,8 +2,8 @@
 #include "analysis/study/advise/advice.h"
 
 #include "analysis/output/text.h"
+#include "analysis/report/advice/remarks.h"
 #include "analysis/results/mean-interval.h"
-#include "analysis/study/advise/remarks.h"
 
 #include <algorithm>
 #include <cmath>

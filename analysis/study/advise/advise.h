@@ -2,8 +2,8 @@
 // What `etcdlab advise` does, from the text of its input to the printed answer.
 #pragma once
 
-#include "analysis/study/advise/advise-timers.h"
 #include "analysis/study/advise/alternatives.h"
+#include "analysis/study/advise/timers.h"
 #include "analysis/study/batch/batch.h"
 #include "analysis/study/compare/simulate-clients.h"
 #include "analysis/study/sweep/plan.h"

@@ -2,7 +2,7 @@
 #include "analysis/study/advise/alternatives.h"
 
 #include "analysis/study/advise/placements.h"
-#include "analysis/study/compare/client-ways.h"
+#include "analysis/study/compare/clients.h"
 #include "helper/scenario/layers.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/contains.h"

@@ -2,9 +2,9 @@
 #include "analysis/study/advise/choice-trials.h"
 
 #include "analysis/output/text.h"
+#include "analysis/report/advice/verdicts.h"
 #include "analysis/results/ending-early.h"
 #include "analysis/results/summary.h"
-#include "analysis/study/advise/verdicts.h"
 #include "model/base/contains.h"
 #include "model/base/errors.h"
 

@@ -1,13 +1,23 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/advise/timers.h"
 
+#include "analysis/output/figure.h"
 #include "analysis/output/text.h"
 #include "analysis/results/mean-interval.h"
-#include "analysis/study/advise/shell-commands.h"
+#include "analysis/results/print-first.h"
+#include "analysis/study/advise/cluster.h"
+#include "analysis/study/batch/batch.h"
+#include "model/base/contains.h"
+#include "model/base/errors.h"
+#include "model/etcd/store/kv-store.h"
+#include "model/workload/workload.h"
 
 #include <algorithm>
-#include <cmath>
-#include <tuple>
+#include <iostream>
+#include <map>
+#include <random>
+#include <set>
+#include <variant>
 
 namespace etcdlab::study
 {
@@ -15,253 +25,353 @@ namespace etcdlab::study
 namespace
 {
 
-MeanInterval
-LeaderlessOf(const TimerChoice& choice)
-{
-    return IntervalOfMean(choice.leaderless, 0.95);
-}
+using namespace std::chrono_literals;
 
-std::string
-Ms(Duration time)
-{
-    return TrimmedNumber(Milliseconds(time), 0);
-}
+constexpr Duration WATCHED = 5000s;
+constexpr Duration LONGEST_TRIED = 10s; // half a minute without a leader is too long for anyone
+constexpr int LEAST_TICKS = 5;          // etcd accepts no less (embed/config.go: Validate)
+constexpr double GIVEN_UP = 30;         //!< seconds after which RunLeaderLoss gives up
 
-/// "0.031", "14", "none": two digits are as many as anyone knows.
-std::string
-Rate(double perMonth)
+nlohmann::ordered_json
+ToJson(const std::vector<SilenceWatch>& watches)
 {
-    if (perMonth < 1e-3)
+    auto json = nlohmann::ordered_json::array();
+    for (const auto& watch : watches)
     {
-        return perMonth == 0 ? "none" : "<0.001";
+        auto silences = nlohmann::ordered_json::array();
+        for (const auto& [length, weight] : watch.silences)
+        {
+            silences.push_back({length.count(), weight});
+        }
+        json.push_back({watch.observed.count(), silences});
     }
-    const auto digits = static_cast<int>(std::floor(std::log10(perMonth)));
-    const double unit = std::pow(10, digits - 1);
-    return TrimmedNumber(std::round(perMonth / unit) * unit, std::max(0, 1 - digits));
+    return json;
 }
 
-std::string
-Replaced(const TimerChoice& choice)
+std::vector<SilenceWatch>
+FromJson(const nlohmann::ordered_json& json)
 {
-    const auto leaderless = LeaderlessOf(choice);
-    return fmt::format("a leader that dies is replaced after {} s ({} to {})",
-                       FixedNumber(leaderless.mean, 1),
-                       FixedNumber(leaderless.mean - leaderless.halfWidth, 1),
-                       FixedNumber(leaderless.mean + leaderless.halfWidth, 1));
-}
-
-std::string
-Costs(const TimerChoice& choice)
-{
-    const auto& elections = choice.spuriousElections;
-    return Replaced(choice) + ", and false elections a month: " + Rate(elections.expected) +
-           (elections.atMost > 0 ? " (at most " + Rate(elections.atMost) + ")" : "") +
-           (elections.atFirst >= 1 ? ", " + Rate(elections.atFirst) + " of them in the first hour"
-                                   : "");
-}
-
-/// Whether nothing that was counted keeps a leader silent for long. Then all timers look the same.
-bool
-NothingSilences(const std::vector<TimerChoice>& choices)
-{
-    return std::all_of(choices.begin(), choices.end(), [](const TimerChoice& choice) {
-        return choice.spuriousElections.atMost == 0;
-    });
-}
-
-std::string
-Answer(const std::vector<TimerChoice>& choices, const TimerQuestion& question)
-{
-    const auto& best = BestTimers(choices, question);
-    const auto timers = fmt::format(
-        "--heartbeat-interval {} --election-timeout {}", Ms(best.heartbeat), Ms(best.election));
-    if (NothingSilences(choices))
+    std::vector<SilenceWatch> watches;
+    for (const auto& each : json)
     {
-        return fmt::format("{} for {}, by etcd's tuning guide (one round trip, and ten): {}. "
-                           "Nothing that was counted causes false elections.",
-                           timers,
-                           question.name,
-                           Replaced(best));
+        SilenceWatch watch{Duration(each[0].get<std::int64_t>()), {}};
+        for (const auto& silence : each[1])
+        {
+            watch.silences.push_back(
+                {Duration(silence[0].get<std::int64_t>()), silence[1].get<double>()});
+        }
+        watches.push_back(std::move(watch));
     }
-    auto text = fmt::format("{} is best for {}: {}.", timers, question.name, Costs(best));
-    if (best.spuriousElections.atMost > question.spuriousElections)
-    {
-        text += " No timers that were tried are sure to have fewer than " +
-                TrimmedNumber(question.spuriousElections, 3) + ".";
-    }
-    if (best.election < question.guideElection)
-    {
-        text +=
-            " etcd's tuning guide asks for more, ten round trips: " + Ms(question.guideElection) +
-            ".";
-    }
-    return text;
+    return watches;
 }
 
-/// What false elections are expected from, and how to add what is missing.
-std::string
-CountedText(const TimerQuestion& question)
+std::vector<Duration>
+Heartbeats(const Scenario& scenario)
 {
-    std::vector<std::string> counted;
-    std::vector<std::string> missing;
-    const auto add = [&](bool is, const std::string& what, const std::string& how) {
-        is ? counted.push_back(what) : missing.push_back(fmt::format("{} (--set {})", what, how));
-    };
-    add(question.counted.links, "loss and jitter of links", "default_link.loss=0.1%");
-    add(question.counted.disks, "slow syncs of disks", "member.disk=ssd");
-    add(question.counted.processors, "busy processors", "member.cpu=server");
-    return (counted.empty()
-                ? ""
-                : fmt::format("Counted: {}, at {} writes a second{}.\n",
-                              SpokenList(counted),
-                              TrimmedNumber(question.writes.value_or(ASSUMED_WRITES), 3),
-                              question.writes ? "" : ", as assumed")) +
-           (missing.empty() ? "" : "Not counted: " + SpokenList(missing) + ".\n");
+    const auto guide = TimersOf(scenario).heartbeat;
+    // etcd's flag takes whole milliseconds.
+    const Duration half = std::chrono::ceil<std::chrono::milliseconds>(guide / 2);
+    const std::set<Duration> all = {half, guide, 2 * guide, scenario.member.heartbeatInterval};
+    return {all.begin(), all.end()};
 }
 
-/// For how many seconds the log keeps what a member misses, whenever the last snapshot was.
-double
-LogReachesBack(const TimerQuestion& question)
+std::vector<TimerChoice>
+Choices(const Scenario& scenario)
 {
-    return static_cast<double>(question.catchUpEntries) / question.writes.value_or(0);
+    std::vector<TimerChoice> choices;
+    for (const auto heartbeat : Heartbeats(scenario))
+    {
+        std::set<Duration> elections;
+        for (const int ticks : {LEAST_TICKS, 7, 10, 15, 20, 30, 50})
+        {
+            elections.insert(ticks * heartbeat);
+        }
+        if (heartbeat == scenario.member.heartbeatInterval)
+        {
+            elections.insert(scenario.member.electionTimeout);
+        }
+        for (const auto election : elections)
+        {
+            if (election <= std::max(LONGEST_TRIED, scenario.member.electionTimeout))
+            {
+                choices.push_back({heartbeat, election, {}, {}});
+            }
+        }
+    }
+    return choices;
 }
 
-/// "100 s", "42 min", "2.8 h"
-std::string
-Long(double seconds)
+/// What is simulated, as numbered tasks, and what becomes of it.
+class TimerTasks
 {
-    return output::LongTimeText(seconds, seconds < 10 ? 2 : 0);
+  public:
+    TimerTasks(Scenario scenario, std::size_t trials, const Simulator& simulator)
+        : m_simulator(simulator),
+          m_scenario(std::move(scenario)),
+          m_trials(trials),
+          m_leaders(m_scenario.topology.members),
+          m_heartbeats(Heartbeats(m_scenario)),
+          m_links(HasLossOrJitter(m_scenario) ? m_heartbeats.size() * m_leaders.size() : 0),
+          m_choices(Choices(m_scenario)),
+          m_watches(m_heartbeats.size() * m_leaders.size(),
+                    {std::vector<SilenceWatch>(m_leaders.size() - 1, {WATCHED, {}}), {}})
+    {
+    }
+
+    std::size_t Count() const
+    {
+        return m_links + m_leaders.size() + m_choices.size() * m_trials;
+    }
+
+    nlohmann::ordered_json Do(std::size_t task) const
+    {
+        auto scenario = m_scenario;
+        if (task < m_links)
+        {
+            scenario.leader = m_leaders[task % m_leaders.size()];
+            SetTimers(
+                scenario, m_heartbeats[task / m_leaders.size()], scenario.member.electionTimeout);
+            return ToJson(m_simulator.watchLinks(scenario, WATCHED));
+        }
+        task -= m_links;
+        if (task < m_leaders.size())
+        {
+            scenario.leader = m_leaders[task];
+            SetTimers(scenario, m_heartbeats.front(), scenario.member.electionTimeout);
+            return ToJson({m_simulator.watchLeader(scenario)});
+        }
+        task -= m_leaders.size();
+        return SecondsWithoutLeader(m_choices[task / m_trials], task % m_trials);
+    }
+
+    void Take(std::size_t task, const nlohmann::ordered_json& figures)
+    {
+        if (task < m_links)
+        {
+            m_watches[task].links = FromJson(figures);
+            return;
+        }
+        task -= m_links;
+        if (task < m_leaders.size())
+        {
+            for (std::size_t i = task; i < m_watches.size(); i += m_leaders.size())
+            {
+                m_watches[i].leader = FromJson(figures).front();
+            }
+            return;
+        }
+        task -= m_leaders.size();
+        m_choices[task / m_trials].leaderless.push_back(figures.get<double>());
+    }
+
+    /// When all tasks are done.
+    std::vector<TimerChoice> Result()
+    {
+        for (auto& choice : m_choices)
+        {
+            const auto heartbeat = static_cast<std::size_t>(
+                std::find(m_heartbeats.begin(), m_heartbeats.end(), choice.heartbeat) -
+                m_heartbeats.begin());
+            for (std::size_t leader = 0; leader < m_leaders.size(); ++leader)
+            {
+                const auto expected =
+                    ExpectSpuriousElections(m_watches[heartbeat * m_leaders.size() + leader],
+                                            {.heartbeat = choice.heartbeat,
+                                             .election = choice.election,
+                                             .preVote = m_scenario.member.PreVote(),
+                                             .members = m_leaders.size()});
+                const auto share = 1.0 / static_cast<double>(m_leaders.size());
+                choice.spuriousElections.expected += expected.expected * share;
+                choice.spuriousElections.atMost += expected.atMost * share;
+                choice.spuriousElections.atFirst += expected.atFirst * share;
+            }
+        }
+        return std::move(m_choices);
+    }
+
+  private:
+    double SecondsWithoutLeader(const TimerChoice& choice, std::size_t trial) const
+    {
+        auto scenario = m_scenario;
+        scenario.transport = "message";
+        scenario.leader = m_leaders[trial % m_leaders.size()];
+        SetTimers(scenario, choice.heartbeat, choice.election);
+        try
+        {
+            return ToSeconds(m_simulator.killLeader(scenario, trial + 1).toLeader);
+        }
+        catch (const RunError&)
+        {
+            return GIVEN_UP; // elections hardly ever succeed
+        }
+    }
+
+    const Simulator& m_simulator;
+    Scenario m_scenario;
+    std::size_t m_trials;
+    std::vector<std::string> m_leaders; //!< all members, in turn
+    std::vector<Duration> m_heartbeats; //!< ascending
+    std::size_t m_links;                //!< how many of the tasks watch links
+    std::vector<TimerChoice> m_choices;
+    std::vector<WatchedLeader> m_watches; //!< by heartbeat interval, then leader
+};
+
+/// Each choice as a point: fewer false elections to the left, sooner a new leader below.
+output::SweepPlot
+TradeOff(const std::vector<TimerChoice>& choices)
+{
+    output::SweepPlot figure;
+    figure.choice.xLabel = "false elections a month";
+    figure.choice.yLabel = "without a leader after its death (s)";
+    figure.choice.logX = true;
+    figure.choice.logY = true;
+    figure.panels = {""};
+    for (const auto& choice : choices)
+    {
+        const auto line = "heartbeat " + output::MsText(choice.heartbeat, 0);
+        if (figure.lines.empty() || figure.lines.back() != line)
+        {
+            figure.lines.push_back(line);
+        }
+        const auto leaderless = IntervalOfMean(choice.leaderless, 0.95);
+        constexpr double LEAST = 1e-3; // fewer make no difference
+        figure.rows.push_back({"",
+                               line,
+                               TrimmedNumber(std::max(LEAST, choice.spuriousElections.expected), 9),
+                               leaderless.mean,
+                               leaderless.mean - leaderless.halfWidth,
+                               leaderless.mean + leaderless.halfWidth,
+                               choice.leaderless.size()});
+    }
+    return figure;
 }
 
-std::string
-AbsenceText(const TimerQuestion& question)
+/// Of all clients together, a second; nothing if the scenario does not say how many requests there are.
+std::optional<double>
+WritesOf(const Scenario& scenario)
 {
-    if (!question.writes)
+    const auto& config = scenario.workload;
+    std::mt19937 random;
+    const auto workload = WorkloadRegistry::Make(
+        config.type, {config, 0, [&random] { return random() / 4294967296.0; }});
+    if (config.rate == 0 || workload->GetScript() != nullptr)
     {
-        return "Say how many requests each API server makes (--set workload.rate=50/s): they "
-               "decide "
-               "how often a disk can be slow, and how\nlong a member may be away.\n";
+        return std::nullopt;
     }
-    if (question.writes == 0)
+    constexpr int DRAWN = 1000;
+    int writes = 0;
+    KvStore store; // what the workload asks for depends on the answers
+    for (std::uint64_t i = 0; i < config.keys + DRAWN; ++i)
     {
-        return "";
+        const auto request = workload->Next().request;
+        workload->OnResponse(request, store.Apply(request));
+        writes += i < config.keys || std::holds_alternative<RangeRequest>(request) ? 0 : 1;
     }
-    constexpr double HOUR = 3600;
-    const double reach = LogReachesBack(question);
-    const double entries = std::ceil(*question.writes * HOUR);
-    auto text = fmt::format(
-        "At {} writes a second, a member that was away for up to {} catches up from the log.\n"
-        "After a longer absence the leader sends it the whole database.",
-        TrimmedNumber(*question.writes, 3),
-        Long(reach));
-    if (reach < HOUR)
-    {
-        text +=
-            fmt::format(" --snapshot-catchup-entries {} (etcd 3.6) covers an hour,\n"
-                        "and takes {} MB of each member's memory.",
-                        TrimmedNumber(entries, 0),
-                        TrimmedNumber(entries * static_cast<double>(question.writeBytes) / 1e6, 0));
-    }
-    return text + "\n";
+    return config.rate * static_cast<double>(scenario.ClientNodes().size()) * writes / DRAWN;
 }
 
 } // namespace
 
-const TimerChoice&
-BestTimers(const std::vector<TimerChoice>& choices, const TimerQuestion& question)
+void
+SetTimers(Scenario& scenario, Duration heartbeat, Duration election)
 {
-    const auto guide = std::find_if(choices.begin(), choices.end(), [&](const TimerChoice& choice) {
-        return choice.heartbeat == question.guideHeartbeat &&
-               choice.election == question.guideElection;
-    });
-    if (guide != choices.end() && NothingSilences(choices))
-    {
-        return *guide;
-    }
-    const auto rank = [&](const TimerChoice& choice) {
-        const bool bold = !question.counted.links && (choice.heartbeat < question.guideHeartbeat ||
-                                                      choice.election < question.guideElection);
-        return std::make_tuple(
-            std::max(0.0, choice.spuriousElections.atMost - question.spuriousElections),
-            bold,
-            LeaderlessOf(choice).mean);
+    const auto set = [&](MemberConfig& member) {
+        member.heartbeatInterval = heartbeat;
+        member.electionTimeout = election;
     };
-    const auto& best = *std::min_element(
-        choices.begin(), choices.end(), [&](const TimerChoice& a, const TimerChoice& b) {
-            return rank(a) < rank(b);
+    set(scenario.member);
+    for (auto& [name, member] : scenario.memberOverrides)
+    {
+        set(member);
+    }
+}
+
+bool
+HasLossOrJitter(const Scenario& scenario)
+{
+    const auto links = scenario.AllLinks();
+    return std::any_of(links.begin(), links.end(), [](const auto& link) {
+        return link.second.loss.value > 0 || link.second.jitter > Duration{0};
+    });
+}
+
+std::vector<TimerChoice>
+SimulateTimers(Scenario scenario, std::size_t trials, std::size_t jobs, const Simulator& simulator)
+{
+    scenario.proxy.reset();
+    scenario.kubernetes.reset();
+    scenario.prometheus.reset();
+    scenario.faults.clear();
+    scenario.randomFaults.reset();
+    TimerTasks tasks(std::move(scenario), trials, simulator);
+    RunBatch(
+        tasks.Count(),
+        {.jobs = jobs},
+        [&](std::size_t task) { return tasks.Do(task); },
+        [&](std::size_t task, const TaskOutcome& run) {
+            run.ThrowFailure("timers");
+            tasks.Take(task, run.value);
+            return true;
         });
-    // Of heartbeats between which the trials see no difference, the guide's.
-    const auto usual = std::find_if(choices.begin(), choices.end(), [&](const TimerChoice& choice) {
-        const auto leaderless = LeaderlessOf(choice);
-        return choice.heartbeat == question.guideHeartbeat && choice.election == best.election &&
-               std::get<0>(rank(choice)) <= std::get<0>(rank(best)) &&
-               leaderless.mean - leaderless.halfWidth < LeaderlessOf(best).mean;
-    });
-    return usual == choices.end() ? best : *usual;
+    return tasks.Result();
 }
 
-std::string
-TimersAdviceText(const std::vector<TimerChoice>& choices, const TimerQuestion& question)
+void
+AdviseTimers(const std::string& name,
+             const Scenario& scenario,
+             const TimersOptions& options,
+             bool json,
+             std::size_t jobs,
+             const Simulator& simulator)
 {
-    auto text = Answer(choices, question) + "\n";
-    const auto own = std::find_if(choices.begin(), choices.end(), [&](const TimerChoice& choice) {
-        return choice.heartbeat == question.heartbeat && choice.election == question.election;
-    });
-    if (own != choices.end() && &*own != &BestTimers(choices, question))
+    const auto members = scenario.topology.members.size();
+    if (members < 3)
     {
-        text += fmt::format("With its own timers, {} and {}, {}.\n",
-                            Ms(own->heartbeat),
-                            Ms(own->election),
-                            Costs(*own));
+        throw InputError(fmt::format("{}: /topology/members: expected at least 3, so that a leader "
+                                     "can be replaced, found {}",
+                                     name,
+                                     members));
     }
-    std::vector<std::vector<std::string>> rows = {{"heartbeat, ms",
-                                                   "election timeout, ms",
-                                                   "without a leader, s",
-                                                   "false elections a month",
-                                                   "at most"}};
-    for (const auto& choice : choices)
+    const auto guide = TimersOf(scenario);
+    const auto writes = WritesOf(scenario);
+    const auto free = scenario.FreeOfCharge();
+    const TimerQuestion question{.spuriousElections = options.spuriousElections,
+                                 .heartbeat = scenario.member.heartbeatInterval,
+                                 .election = scenario.member.electionTimeout,
+                                 .name = name,
+                                 .guideHeartbeat = guide.heartbeat,
+                                 .guideElection = guide.election,
+                                 .writes = writes,
+                                 .writeBytes = scenario.workload.keySize.bytes +
+                                               scenario.workload.valueSize.bytes,
+                                 .catchUpEntries = scenario.member.snapshotCatchUpEntries,
+                                 .counted = {.links = HasLossOrJitter(scenario),
+                                             .disks = !Contains(free, "disks"),
+                                             .processors = !Contains(free, "processors")}};
+    auto loaded = scenario;
+    if (!writes)
     {
-        const auto leaderless = LeaderlessOf(choice);
-        rows.push_back(
-            {Ms(choice.heartbeat),
-             Ms(choice.election),
-             FixedNumber(leaderless.mean, 2) + " +- " + FixedNumber(leaderless.halfWidth, 2),
-             Rate(choice.spuriousElections.expected),
-             Rate(choice.spuriousElections.atMost)});
+        loaded.workload = {};
+        loaded.workload.rate = ASSUMED_WRITES / static_cast<double>(scenario.ClientNodes().size());
     }
-    const auto& best = BestTimers(choices, question);
-    return text + "\n" + AlignedColumns(rows, 0) + "\n" + CountedText(question) +
-           AbsenceText(question) + "\n" + ShellCommandsText(best.heartbeat, best.election);
-}
-
-nlohmann::ordered_json
-TimersAdviceJson(const std::vector<TimerChoice>& choices, const TimerQuestion& question)
-{
-    const auto entry = [](const TimerChoice& choice) -> nlohmann::ordered_json {
-        const auto leaderless = LeaderlessOf(choice);
-        return {{"heartbeat_interval_ms", Milliseconds(choice.heartbeat)},
-                {"election_timeout_ms", Milliseconds(choice.election)},
-                {"leaderless_s", {{"mean", leaderless.mean}, {"half_width", leaderless.halfWidth}}},
-                {"false_elections_per_month",
-                 {{"mean", choice.spuriousElections.expected},
-                  {"at_most", choice.spuriousElections.atMost},
-                  {"in_first_hour", choice.spuriousElections.atFirst}}}};
+    const auto choices = SimulateTimers(loaded, options.trials, jobs, simulator);
+    const auto print = [&] {
+        if (json)
+        {
+            PrintJson(TimersAdviceJson(choices, question));
+        }
+        else
+        {
+            std::cout << TimersAdviceText(choices, question);
+        }
     };
-    auto list = nlohmann::ordered_json::array();
-    for (const auto& choice : choices)
-    {
-        list.push_back(entry(choice));
-    }
-    return {{"answer", Answer(choices, question)},
-            {"best", entry(BestTimers(choices, question))},
-            {"choices", list},
-            {"counted",
-             {{"links", question.counted.links},
-              {"disks", question.counted.disks},
-              {"processors", question.counted.processors}}},
-            {"log_reaches_back_s",
-             question.writes.value_or(0) > 0 ? nlohmann::ordered_json(LogReachesBack(question))
-                                             : nullptr}};
+    PrintThenWrite(print, [&] {
+        if (!options.picture.empty())
+        {
+            const auto files = output::DrawPlot(TradeOff(choices), options.picture);
+            (json ? std::cerr : std::cout) << files;
+        }
+    });
 }
 
 } // namespace etcdlab::study

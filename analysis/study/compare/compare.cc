@@ -2,14 +2,14 @@
 #include "analysis/study/compare/compare.h"
 
 #include "analysis/output/text.h"
+#include "analysis/report/compare/comparison-headline.h"
+#include "analysis/report/compare/comparison-report.h"
+#include "analysis/report/compare/paired-comparison.h"
 #include "analysis/results/print-first.h"
 #include "analysis/results/replications.h"
 #include "analysis/results/save-run.h"
 #include "analysis/results/summary.h"
 #include "analysis/study/batch/batch.h"
-#include "analysis/study/compare/comparison-headline.h"
-#include "analysis/study/compare/comparison.h"
-#include "analysis/study/compare/paired-comparison.h"
 #include "helper/scenario/read-scenario.h"
 
 #include <iostream>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/compare/event-table.h"
 
+#include "analysis/report/compare/comparison-report.h"
 #include "analysis/results/text.h"
-#include "analysis/study/compare/comparison.h"
 
 #include <algorithm>
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "analysis/results/summary.h"
-#include "analysis/study/compare/paired-figures.h"
+#include "analysis/study/compare/figures.h"
 
 #include <string>
 #include <vector>

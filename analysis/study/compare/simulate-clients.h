@@ -3,7 +3,7 @@
 #pragma once
 
 #include "analysis/study/batch/simulator.h"
-#include "analysis/study/compare/client-ways.h"
+#include "analysis/study/compare/clients.h"
 
 #include <cstddef>
 #include <optional>

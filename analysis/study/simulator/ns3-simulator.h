@@ -2,8 +2,8 @@
 // The simulator that commands give to studies, and its experiments.
 #pragma once
 
+#include "analysis/report/swarm-report.h"
 #include "analysis/study/batch/simulator.h"
-#include "analysis/study/swarm/swarm-report.h"
 
 #include <cstdint>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/simulator/watch-silences.h"
 
-#include "analysis/study/advise/advise-timers.h"
 #include "analysis/study/advise/spurious-elections.h"
+#include "analysis/study/advise/timers.h"
 #include "helper/world.h"
 #include "model/simulator/clock.h"
 #include "model/transport/message/message-wan.h"

@@ -2,8 +2,8 @@
 // What `etcdlab swarm` does: judges many random worlds, each in a process.
 #pragma once
 
+#include "analysis/report/swarm-report.h"
 #include "analysis/study/batch/batch.h"
-#include "analysis/study/swarm/swarm-report.h"
 
 #include <algorithm>
 #include <string>

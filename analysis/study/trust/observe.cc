@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/trust/observe.h"
 
+#include "analysis/report/trust-page.h"
 #include "analysis/results/summary.h"
 #include "analysis/study/batch/progress.h"
-#include "analysis/study/trust/trust-page.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/scenario/shipped.h"
 #include "model/base/errors.h"

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Advice: who is simulated, and what follows from it.
-#include "analysis/study/advise/advice-json.h"
+#include "analysis/report/advice/advice-json.h"
+#include "analysis/report/advice/remarks.h"
 #include "analysis/study/advise/advice.h"
 #include "analysis/study/advise/advise.h"
 #include "analysis/study/advise/choice-trials.h"
 #include "analysis/study/advise/message-order.h"
-#include "analysis/study/advise/remarks.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/errors.h"
 

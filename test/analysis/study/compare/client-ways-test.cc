@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/study/compare/client-ways.h"
+#include "analysis/study/compare/clients.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/errors.h"
 

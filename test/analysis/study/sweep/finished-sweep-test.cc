@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // What a sweep has finished stays, whatever happens to the runs that come after it.
+#include "analysis/report/sweep/sweep-table.h"
 #include "analysis/study/sweep/merge.h"
 #include "analysis/study/sweep/sweep-tables.h"
-#include "analysis/study/sweep/table.h"
 #include "model/base/errors.h"
 #include "test/analysis/study/sweep/sweep-fixture.h"
 

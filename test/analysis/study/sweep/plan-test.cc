@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Plans of sweeps: which points they have, and what is wrong with those that have none.
+#include "analysis/report/sweep/sweep-table.h"
 #include "analysis/study/sweep/plan.h"
-#include "analysis/study/sweep/table.h"
 #include "helper/scenario/read-scenario.h"
 #include "test/thrown.h"
 

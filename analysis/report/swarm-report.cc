@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/study/swarm/swarm-report.h"
+#include "analysis/report/swarm-report.h"
 
 #include "analysis/results/text.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/study/sweep/sweep-headline.h"
+#include "analysis/report/sweep/sweep-headline.h"
 
 #include "analysis/output/text.h"
 #include "analysis/study/sweep/sweep-view.h"

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/study/advise/shell-commands.h"
+#include "analysis/report/advice/shell-commands.h"
 
 #include "analysis/output/text.h"
-#include "analysis/study/advise/remarks.h"
-#include "analysis/study/advise/verdicts.h"
+#include "analysis/report/advice/remarks.h"
+#include "analysis/report/advice/verdicts.h"
 #include "model/base/contains.h"
 
 #include <string_view>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/study/compare/comparison-headline.h"
+#include "analysis/report/compare/comparison-headline.h"
 
 #include "analysis/output/text.h"
 

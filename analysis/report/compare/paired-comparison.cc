@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/study/compare/paired-comparison.h"
+#include "analysis/report/compare/paired-comparison.h"
 
+#include "analysis/report/compare/comparison-report.h"
 #include "analysis/results/text.h"
-#include "analysis/study/compare/comparison.h"
 #include "analysis/study/compare/event-table.h"
-#include "analysis/study/compare/paired-figures.h"
+#include "analysis/study/compare/figures.h"
 
 #include <algorithm>
 #include <cmath>

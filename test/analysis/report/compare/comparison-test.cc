@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/study/compare/comparison.h"
+#include "analysis/report/compare/comparison-report.h"
 #include "analysis/study/compare/event-table.h"
 #include "test/analysis/seed-scenario.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/study/advise/timers.h"
+#include "analysis/report/advice/timers-report.h"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/study/compare/paired-figures.h"
+#include "analysis/study/compare/figures.h"
 
 #include "analysis/results/text.h"
 

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "analysis/results/headline.h"
-#include "analysis/study/compare/paired-figures.h"
-#include "analysis/study/compare/sides.h"
+#include "analysis/study/compare/comparison.h"
+#include "analysis/study/compare/figures.h"
 #include "analysis/study/compare/subject.h"
 
 #include <nlohmann/json.hpp>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/study/compare/client-ways.h"
+#include "analysis/study/compare/clients.h"
 
 #include "analysis/closed-form/scenario-form.h"
+#include "analysis/report/compare/comparison-report.h"
 #include "analysis/results/text.h"
-#include "analysis/study/compare/comparison.h"
 #include "model/base/errors.h"
 
 #include <algorithm>

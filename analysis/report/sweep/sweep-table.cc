@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/study/sweep/table.h"
+#include "analysis/report/sweep/sweep-table.h"
 
 #include "analysis/output/text.h"
 #include "analysis/results/mean-interval.h"

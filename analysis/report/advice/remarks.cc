@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/study/advise/remarks.h"
+#include "analysis/report/advice/remarks.h"
 
 #include "analysis/output/text.h"
+#include "analysis/report/advice/shell-commands.h"
+#include "analysis/report/advice/verdicts.h"
 #include "analysis/results/mean-interval.h"
-#include "analysis/study/advise/shell-commands.h"
-#include "analysis/study/advise/verdicts.h"
 
 #include <algorithm>
 #include <cmath>

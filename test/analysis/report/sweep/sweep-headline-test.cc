@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Every kind of sentence of a sweep.
 #include "analysis/output/renderers.h"
+#include "analysis/report/sweep/sweep-headline.h"
 #include "analysis/report/sweep/sweep-report.h"
-#include "analysis/study/sweep/sweep-headline.h"
 
 #include <gtest/gtest.h>
 

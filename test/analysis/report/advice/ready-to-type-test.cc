@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/study/advise/shell-commands.h"
+#include "analysis/report/advice/shell-commands.h"
 
 #include <gtest/gtest.h>
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/study/trust/trust-page.h"
+#include "analysis/report/trust-page.h"
 
+#include "analysis/report/compare/comparison-report.h"
 #include "analysis/results/statistics.h"
 #include "analysis/results/text.h"
-#include "analysis/study/compare/comparison.h"
 #include "helper/scenario/emulatable.h"
 #include "helper/scenario/read-scenario.h"
 

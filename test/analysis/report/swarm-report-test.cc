@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The swarm's worlds and their report.
+#include "analysis/report/swarm-report.h"
 #include "analysis/study/swarm/random-world.h"
-#include "analysis/study/swarm/swarm-report.h"
 #include "helper/scenario/read-scenario.h"
 
 #include <gtest/gtest.h>

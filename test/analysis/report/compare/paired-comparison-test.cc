@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/study/compare/paired-comparison.h"
+#include "analysis/report/compare/paired-comparison.h"
 
 #include <gtest/gtest.h>
 

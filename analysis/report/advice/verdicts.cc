@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/study/advise/verdicts.h"
+#include "analysis/report/advice/verdicts.h"
 
 #include "analysis/output/text.h"
 

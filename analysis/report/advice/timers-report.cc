@@ -1,0 +1,267 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/report/advice/timers-report.h"
+
+#include "analysis/output/text.h"
+#include "analysis/report/advice/shell-commands.h"
+#include "analysis/results/mean-interval.h"
+
+#include <algorithm>
+#include <cmath>
+#include <tuple>
+
+namespace etcdlab::study
+{
+
+namespace
+{
+
+MeanInterval
+LeaderlessOf(const TimerChoice& choice)
+{
+    return IntervalOfMean(choice.leaderless, 0.95);
+}
+
+std::string
+Ms(Duration time)
+{
+    return TrimmedNumber(Milliseconds(time), 0);
+}
+
+/// "0.031", "14", "none": two digits are as many as anyone knows.
+std::string
+Rate(double perMonth)
+{
+    if (perMonth < 1e-3)
+    {
+        return perMonth == 0 ? "none" : "<0.001";
+    }
+    const auto digits = static_cast<int>(std::floor(std::log10(perMonth)));
+    const double unit = std::pow(10, digits - 1);
+    return TrimmedNumber(std::round(perMonth / unit) * unit, std::max(0, 1 - digits));
+}
+
+std::string
+Replaced(const TimerChoice& choice)
+{
+    const auto leaderless = LeaderlessOf(choice);
+    return fmt::format("a leader that dies is replaced after {} s ({} to {})",
+                       FixedNumber(leaderless.mean, 1),
+                       FixedNumber(leaderless.mean - leaderless.halfWidth, 1),
+                       FixedNumber(leaderless.mean + leaderless.halfWidth, 1));
+}
+
+std::string
+Costs(const TimerChoice& choice)
+{
+    const auto& elections = choice.spuriousElections;
+    return Replaced(choice) + ", and false elections a month: " + Rate(elections.expected) +
+           (elections.atMost > 0 ? " (at most " + Rate(elections.atMost) + ")" : "") +
+           (elections.atFirst >= 1 ? ", " + Rate(elections.atFirst) + " of them in the first hour"
+                                   : "");
+}
+
+/// Whether nothing that was counted keeps a leader silent for long. Then all timers look the same.
+bool
+NothingSilences(const std::vector<TimerChoice>& choices)
+{
+    return std::all_of(choices.begin(), choices.end(), [](const TimerChoice& choice) {
+        return choice.spuriousElections.atMost == 0;
+    });
+}
+
+std::string
+Answer(const std::vector<TimerChoice>& choices, const TimerQuestion& question)
+{
+    const auto& best = BestTimers(choices, question);
+    const auto timers = fmt::format(
+        "--heartbeat-interval {} --election-timeout {}", Ms(best.heartbeat), Ms(best.election));
+    if (NothingSilences(choices))
+    {
+        return fmt::format("{} for {}, by etcd's tuning guide (one round trip, and ten): {}. "
+                           "Nothing that was counted causes false elections.",
+                           timers,
+                           question.name,
+                           Replaced(best));
+    }
+    auto text = fmt::format("{} is best for {}: {}.", timers, question.name, Costs(best));
+    if (best.spuriousElections.atMost > question.spuriousElections)
+    {
+        text += " No timers that were tried are sure to have fewer than " +
+                TrimmedNumber(question.spuriousElections, 3) + ".";
+    }
+    if (best.election < question.guideElection)
+    {
+        text +=
+            " etcd's tuning guide asks for more, ten round trips: " + Ms(question.guideElection) +
+            ".";
+    }
+    return text;
+}
+
+/// What false elections are expected from, and how to add what is missing.
+std::string
+CountedText(const TimerQuestion& question)
+{
+    std::vector<std::string> counted;
+    std::vector<std::string> missing;
+    const auto add = [&](bool is, const std::string& what, const std::string& how) {
+        is ? counted.push_back(what) : missing.push_back(fmt::format("{} (--set {})", what, how));
+    };
+    add(question.counted.links, "loss and jitter of links", "default_link.loss=0.1%");
+    add(question.counted.disks, "slow syncs of disks", "member.disk=ssd");
+    add(question.counted.processors, "busy processors", "member.cpu=server");
+    return (counted.empty()
+                ? ""
+                : fmt::format("Counted: {}, at {} writes a second{}.\n",
+                              SpokenList(counted),
+                              TrimmedNumber(question.writes.value_or(ASSUMED_WRITES), 3),
+                              question.writes ? "" : ", as assumed")) +
+           (missing.empty() ? "" : "Not counted: " + SpokenList(missing) + ".\n");
+}
+
+/// For how many seconds the log keeps what a member misses, whenever the last snapshot was.
+double
+LogReachesBack(const TimerQuestion& question)
+{
+    return static_cast<double>(question.catchUpEntries) / question.writes.value_or(0);
+}
+
+/// "100 s", "42 min", "2.8 h"
+std::string
+Long(double seconds)
+{
+    return output::LongTimeText(seconds, seconds < 10 ? 2 : 0);
+}
+
+std::string
+AbsenceText(const TimerQuestion& question)
+{
+    if (!question.writes)
+    {
+        return "Say how many requests each API server makes (--set workload.rate=50/s): they "
+               "decide "
+               "how often a disk can be slow, and how\nlong a member may be away.\n";
+    }
+    if (question.writes == 0)
+    {
+        return "";
+    }
+    constexpr double HOUR = 3600;
+    const double reach = LogReachesBack(question);
+    const double entries = std::ceil(*question.writes * HOUR);
+    auto text = fmt::format(
+        "At {} writes a second, a member that was away for up to {} catches up from the log.\n"
+        "After a longer absence the leader sends it the whole database.",
+        TrimmedNumber(*question.writes, 3),
+        Long(reach));
+    if (reach < HOUR)
+    {
+        text +=
+            fmt::format(" --snapshot-catchup-entries {} (etcd 3.6) covers an hour,\n"
+                        "and takes {} MB of each member's memory.",
+                        TrimmedNumber(entries, 0),
+                        TrimmedNumber(entries * static_cast<double>(question.writeBytes) / 1e6, 0));
+    }
+    return text + "\n";
+}
+
+} // namespace
+
+const TimerChoice&
+BestTimers(const std::vector<TimerChoice>& choices, const TimerQuestion& question)
+{
+    const auto guide = std::find_if(choices.begin(), choices.end(), [&](const TimerChoice& choice) {
+        return choice.heartbeat == question.guideHeartbeat &&
+               choice.election == question.guideElection;
+    });
+    if (guide != choices.end() && NothingSilences(choices))
+    {
+        return *guide;
+    }
+    const auto rank = [&](const TimerChoice& choice) {
+        const bool bold = !question.counted.links && (choice.heartbeat < question.guideHeartbeat ||
+                                                      choice.election < question.guideElection);
+        return std::make_tuple(
+            std::max(0.0, choice.spuriousElections.atMost - question.spuriousElections),
+            bold,
+            LeaderlessOf(choice).mean);
+    };
+    const auto& best = *std::min_element(
+        choices.begin(), choices.end(), [&](const TimerChoice& a, const TimerChoice& b) {
+            return rank(a) < rank(b);
+        });
+    // Of heartbeats between which the trials see no difference, the guide's.
+    const auto usual = std::find_if(choices.begin(), choices.end(), [&](const TimerChoice& choice) {
+        const auto leaderless = LeaderlessOf(choice);
+        return choice.heartbeat == question.guideHeartbeat && choice.election == best.election &&
+               std::get<0>(rank(choice)) <= std::get<0>(rank(best)) &&
+               leaderless.mean - leaderless.halfWidth < LeaderlessOf(best).mean;
+    });
+    return usual == choices.end() ? best : *usual;
+}
+
+std::string
+TimersAdviceText(const std::vector<TimerChoice>& choices, const TimerQuestion& question)
+{
+    auto text = Answer(choices, question) + "\n";
+    const auto own = std::find_if(choices.begin(), choices.end(), [&](const TimerChoice& choice) {
+        return choice.heartbeat == question.heartbeat && choice.election == question.election;
+    });
+    if (own != choices.end() && &*own != &BestTimers(choices, question))
+    {
+        text += fmt::format("With its own timers, {} and {}, {}.\n",
+                            Ms(own->heartbeat),
+                            Ms(own->election),
+                            Costs(*own));
+    }
+    std::vector<std::vector<std::string>> rows = {{"heartbeat, ms",
+                                                   "election timeout, ms",
+                                                   "without a leader, s",
+                                                   "false elections a month",
+                                                   "at most"}};
+    for (const auto& choice : choices)
+    {
+        const auto leaderless = LeaderlessOf(choice);
+        rows.push_back(
+            {Ms(choice.heartbeat),
+             Ms(choice.election),
+             FixedNumber(leaderless.mean, 2) + " +- " + FixedNumber(leaderless.halfWidth, 2),
+             Rate(choice.spuriousElections.expected),
+             Rate(choice.spuriousElections.atMost)});
+    }
+    const auto& best = BestTimers(choices, question);
+    return text + "\n" + AlignedColumns(rows, 0) + "\n" + CountedText(question) +
+           AbsenceText(question) + "\n" + ShellCommandsText(best.heartbeat, best.election);
+}
+
+nlohmann::ordered_json
+TimersAdviceJson(const std::vector<TimerChoice>& choices, const TimerQuestion& question)
+{
+    const auto entry = [](const TimerChoice& choice) -> nlohmann::ordered_json {
+        const auto leaderless = LeaderlessOf(choice);
+        return {{"heartbeat_interval_ms", Milliseconds(choice.heartbeat)},
+                {"election_timeout_ms", Milliseconds(choice.election)},
+                {"leaderless_s", {{"mean", leaderless.mean}, {"half_width", leaderless.halfWidth}}},
+                {"false_elections_per_month",
+                 {{"mean", choice.spuriousElections.expected},
+                  {"at_most", choice.spuriousElections.atMost},
+                  {"in_first_hour", choice.spuriousElections.atFirst}}}};
+    };
+    auto list = nlohmann::ordered_json::array();
+    for (const auto& choice : choices)
+    {
+        list.push_back(entry(choice));
+    }
+    return {{"answer", Answer(choices, question)},
+            {"best", entry(BestTimers(choices, question))},
+            {"choices", list},
+            {"counted",
+             {{"links", question.counted.links},
+              {"disks", question.counted.disks},
+              {"processors", question.counted.processors}}},
+            {"log_reaches_back_s",
+             question.writes.value_or(0) > 0 ? nlohmann::ordered_json(LogReachesBack(question))
+                                             : nullptr}};
+}
+
+} // namespace etcdlab::study
