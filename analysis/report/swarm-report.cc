@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/report/swarm-report.h"
 
-#include "analysis/results/text.h"
+#include "analysis/output/text.h"
 
 #include <algorithm>
-#include <charconv>
-#include <stdexcept>
 
-namespace etcdlab::study
+namespace etcdlab::report
 {
 
 namespace
@@ -28,24 +26,7 @@ Indented(const std::string& text)
     return result + (text.empty() || text.back() != '\n' ? "\n" : "");
 }
 
-/// @throws std::invalid_argument
-std::uint64_t
-ParseSeed(std::string_view text, std::string_view all)
-{
-    std::uint64_t seed = 0;
-    const auto* end = text.data() + text.size();
-    const auto [stop, error] = std::from_chars(text.data(), end, seed);
-    if (error != std::errc() || stop != end || text.empty())
-    {
-        throw std::invalid_argument(
-            "expected a seed or a range of seeds as in 17 or 1-500, found \"" + std::string(all) +
-            "\"");
-    }
-    return seed;
-}
-
-} // namespace
-
+/// The names of counted events without faults, in the order of the table.
 const std::vector<std::string>&
 CoverageNames()
 {
@@ -64,12 +45,14 @@ CoverageNames()
     return NAMES;
 }
 
-std::string
-Describe(const SwarmResult& result)
+} // namespace
+
+Part
+SwarmFindings(const study::SwarmResult& result)
 {
     if (result.Passed())
     {
-        return "";
+        return {};
     }
     std::string text;
     const auto seed = "seed " + std::to_string(result.seed) + ": ";
@@ -86,33 +69,17 @@ Describe(const SwarmResult& result)
         text += seed + "UNDECIDED: the search gave up on key " + key + "\n";
     }
     text += result.faults.empty() ? "" : Indented(result.faults);
-    return text + "    repeat: etcdlab swarm --seeds " + std::to_string(result.seed) + "\n";
+    return TextPart(text + "    repeat: etcdlab swarm --seeds " + std::to_string(result.seed));
 }
 
-void
-SwarmTotals::Add(const SwarmResult& result)
-{
-    ++worlds;
-    passed += result.Passed() ? 1 : 0;
-    violated += result.violations.empty() ? 0 : 1;
-    broken += result.broken.empty() ? 0 : 1;
-    undecided += result.undecided.empty() ? 0 : 1;
-    simulatedSeconds += result.simulatedSeconds;
-    for (const auto& [name, count] : result.coverage)
-    {
-        coverage[name] += count;
-        worldsWith[name] += count > 0 ? 1 : 0;
-    }
-}
-
-std::string
-Describe(const SwarmTotals& totals)
+Document
+SwarmDocument(const study::SwarmTotals& totals)
 {
     const auto number = [](const auto& map, const std::string& name) {
         const auto found = map.find(name);
         return std::to_string(found == map.end() ? 0 : found->second);
     };
-    std::vector<std::vector<std::string>> rows{{"what happened", "times", "in worlds"}};
+    Rows rows{{"what happened", "times", "in worlds"}};
     auto names = CoverageNames();
     for (const auto& [name, count] : totals.coverage)
     {
@@ -125,26 +92,15 @@ Describe(const SwarmTotals& totals)
     {
         rows.push_back({name, number(totals.coverage, name), number(totals.worldsWith, name)});
     }
-    return std::to_string(totals.worlds) + " worlds: " + std::to_string(totals.passed) +
-           " passed, " + std::to_string(totals.violated) + " with violations, " +
-           std::to_string(totals.undecided) + " undecided, " + std::to_string(totals.broken) +
-           " broken; " + TrimmedNumber(totals.simulatedSeconds, 0) + " s simulated\n\n" +
-           AlignedColumns(rows, 1);
+    return {.headline = {fmt::format(
+                "{} worlds: {} passed, {} with violations, {} undecided, {} broken; {} s simulated",
+                totals.worlds,
+                totals.passed,
+                totals.violated,
+                totals.undecided,
+                totals.broken,
+                TrimmedNumber(totals.simulatedSeconds, 0))},
+            .parts = {ColumnsPart(rows)}};
 }
 
-std::pair<std::uint64_t, std::uint64_t>
-ParseSeeds(std::string_view text)
-{
-    const auto dash = text.find('-');
-    const auto first = ParseSeed(text.substr(0, dash), text);
-    const auto last =
-        dash == std::string_view::npos ? first : ParseSeed(text.substr(dash + 1), text);
-    if (last < first)
-    {
-        throw std::invalid_argument("expected a range of seeds that ascends, found \"" +
-                                    std::string(text) + "\"");
-    }
-    return {first, last};
-}
-
-} // namespace etcdlab::study
+} // namespace etcdlab::report

@@ -1,44 +1,17 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// Collects and reports the results of the swarm's worlds.
+// What `etcdlab swarm` prints.
 #pragma once
 
-#include "analysis/check/judgement.h"
-#include "analysis/study/batch/simulator.h"
+#include "analysis/report/parts.h"
+#include "analysis/study/swarm/swarm.h"
 
-#include <cstdint>
-#include <map>
-#include <string>
-#include <string_view>
-#include <vector>
-
-namespace etcdlab::study
+namespace etcdlab::report
 {
 
-/// The names of counted events without faults, in the order of the report.
-const std::vector<std::string>& CoverageNames();
-
-/// The report on a world: the problem, the faults, and a command to repeat it; empty if it passed.
-std::string Describe(const SwarmResult& result);
-
-/// Totals over all worlds.
-struct SwarmTotals
-{
-    std::uint64_t worlds = 0;
-    std::uint64_t passed = 0;
-    std::uint64_t violated = 0;
-    std::uint64_t undecided = 0;
-    std::uint64_t broken = 0;
-    double simulatedSeconds = 0;
-    std::map<std::string, std::uint64_t> coverage;
-    std::map<std::string, std::uint64_t> worldsWith; //!< in how many worlds each event happened
-
-    void Add(const SwarmResult& result);
-};
+/// The problem of one scenario, its faults, and a command to repeat it. Empty if it passed.
+Part SwarmFindings(const study::SwarmResult& result);
 
 /// A line with the outcome, and a table of events that shows whether the swarm tested anything.
-std::string Describe(const SwarmTotals& totals);
+Document SwarmDocument(const study::SwarmTotals& totals);
 
-/// Parse "A-B" or "A" as a range of seeds. @throws std::invalid_argument with the expected format
-std::pair<std::uint64_t, std::uint64_t> ParseSeeds(std::string_view text);
-
-} // namespace etcdlab::study
+} // namespace etcdlab::report

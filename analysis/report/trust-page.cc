@@ -1,22 +1,21 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/report/trust-page.h"
 
-#include "analysis/report/compare/comparison-report.h"
+#include "analysis/output/text.h"
 #include "analysis/results/statistics.h"
-#include "analysis/results/text.h"
 #include "helper/scenario/emulatable.h"
 #include "helper/scenario/read-scenario.h"
+#include "helper/scenario/shipped.h"
 
 #include <algorithm>
 
-namespace etcdlab::study
+namespace etcdlab::report
 {
 
 namespace
 {
 
 using namespace std::chrono_literals;
-using Rows = std::vector<std::vector<std::string>>;
 
 std::string
 Seconds(double milliseconds)
@@ -27,10 +26,10 @@ Seconds(double milliseconds)
 /// Add a row with min, p5, p50, p90, p99 and max of some trials.
 void
 AddQuantiles(Rows& rows,
-             const std::vector<LeaderLoss>& trials,
+             const std::vector<study::LeaderLoss>& trials,
              const std::string& which,
              std::size_t ofAll,
-             Duration LeaderLoss::*time,
+             Duration study::LeaderLoss::*time,
              const std::string& name)
 {
     if (trials.empty())
@@ -54,7 +53,10 @@ AddQuantiles(Rows& rows,
 
 template <class Value>
 std::string
-Range(const std::vector<Leadership>& seeds, Value value, int decimals, const std::string& unit)
+Range(const std::vector<study::Leadership>& seeds,
+      Value value,
+      int decimals,
+      const std::string& unit)
 {
     std::vector<double> values;
     for (const auto& seed : seeds)
@@ -64,20 +66,18 @@ Range(const std::vector<Leadership>& seeds, Value value, int decimals, const std
     const auto [least, greatest] = std::minmax_element(values.begin(), values.end());
     const auto low = FixedNumber(*least, decimals);
     const auto high = FixedNumber(*greatest, decimals);
-    return (low == high ? low : low + " to " + high) + unit;
+    return output::SpanText(low, high) + unit;
 }
 
-const char* const HEAD = R"(# How far to trust it
-
+const char* const HEAD = R"(
 `etcdlab trust` simulates everything on this page and prints it; a test holds the page to what it prints. Each table
 of the first part sets figures that were measured on real systems beside the same figures simulated. A figure that a
 constant of the model was taken from shows little, and says so; all others are predictions. To add a figure, add a row
 to a file of [scenarios/reference](../../../scenarios/reference/README.md).
-
 )";
 
-const char* const LEADER_LOSS = R"(## Death of the leader
-Three members on a LAN (`scenarios/lan.json`) with default timers; 1000 seeded trials for each version, or as many
+const char* const LEADER_LOSS =
+    R"(Three members on a LAN (`scenarios/lan.json`) with default timers; 1000 seeded trials for each version, or as many
 as `--trials` says. The leader is killed (kill -9) at a random moment of its heartbeat interval, and the members tick in random phases. A client
 connected to one survivor puts every 10 ms, each put on its own, and "first write" is the end of the first put that
 succeeded among those made after the kill. A client with one request at a time would see something else: a put that
@@ -93,11 +93,10 @@ One election in ten fails at first: if the follower that ticks earlier drew the 
 one still trusts the dead leader when asked, and ignores the vote. In 3.4 the other one then stands in the same term,
 in which the first one has voted for itself, and both wait for another timeout. With 3.5's PreVote the first one has
 not voted yet, and the other one wins when it stands.
-
 )";
 
-const char* const ELECTION = R"(## Election timeout against round-trip time
-Three members equally far from each other, without clients, default timers (heartbeats every 100 ms, election timeout
+const char* const ELECTION =
+    R"(Three members equally far from each other, without clients, default timers (heartbeats every 100 ms, election timeout
 1 s), no loss and no jitter (`scenarios/election-rtt.json`); 300 s from the start of the members, three seeds. The
 cluster has a leader while a majority knows it; "changes" counts the leaders after the first.
 
@@ -116,11 +115,10 @@ s on a split vote in 3.4 may cost the first leader its term, for a member that s
 next timeout (1 s at least) before it hears of the victory, up to 2 R later. etcd's tuning guide asks for an election
 timeout of ten round trips, which leaves room for lost messages, slow disks and jitter. From 2 s on
 peers do not even get connected: etcd gives up dialling then.
-
 )";
 
-const char* const LIMITS = R"(## What is not modelled
-The model's [limits](../../../model/README.md#limits) stand beside the model. Two things concern this page alone:
+const char* const LIMITS =
+    R"(The model's [limits](../../../model/README.md#limits) stand beside the model. Two things concern this page alone:
 
 - Clients here are etcd clients, except in the thesis' experiment. The figures of the modelled API server stand in
   [model/kubernetes/README.md](../../../model/kubernetes/README.md#the-api-server).
@@ -149,11 +147,11 @@ TrustRoundTrips()
     return all;
 }
 
-std::string
-LeaderLossTable(const std::vector<LeaderLoss>& trials)
+Part
+LeaderLossTable(const std::vector<study::LeaderLoss>& trials)
 {
-    std::vector<LeaderLoss> first;
-    std::vector<LeaderLoss> later;
+    std::vector<study::LeaderLoss> first;
+    std::vector<study::LeaderLoss> later;
     for (const auto& trial : trials)
     {
         (trial.firstTry ? first : later).push_back(trial);
@@ -163,21 +161,21 @@ LeaderLossTable(const std::vector<LeaderLoss>& trials)
                                       {"first candidate won", &std::as_const(first)},
                                       {"ignored or split votes", &std::as_const(later)}})
     {
-        AddQuantiles(rows, *some, which, trials.size(), &LeaderLoss::toLeader, "new leader");
-        AddQuantiles(rows, *some, which, trials.size(), &LeaderLoss::toWrite, "first write");
+        AddQuantiles(rows, *some, which, trials.size(), &study::LeaderLoss::toLeader, "new leader");
+        AddQuantiles(rows, *some, which, trials.size(), &study::LeaderLoss::toWrite, "first write");
     }
-    return MarkdownTable(rows);
+    return ColumnsPart(rows);
 }
 
-std::string
-LeadershipTable(const std::vector<std::pair<Duration, std::vector<Leadership>>>& byRtt)
+Part
+LeadershipTable(const std::vector<std::pair<Duration, std::vector<study::Leadership>>>& byRtt)
 {
     Rows rows = {
         {"round trip", "time with a leader", "changes", "longest term", "first leader after"}};
     for (const auto& [rtt, seeds] : byRtt)
     {
         const auto seconds = [](Duration time) { return Milliseconds(time) / 1000; };
-        const bool any = std::any_of(seeds.begin(), seeds.end(), [](const Leadership& seed) {
+        const bool any = std::any_of(seeds.begin(), seeds.end(), [](const study::Leadership& seed) {
             return seed.first < seed.observed;
         });
         rows.push_back(
@@ -195,7 +193,7 @@ LeadershipTable(const std::vector<std::pair<Duration, std::vector<Leadership>>>&
                        seeds, [&](const auto& s) { return seconds(s.first); }, 1, " s")
                  : "never"});
     }
-    return MarkdownTable(rows);
+    return ColumnsPart(rows);
 }
 
 namespace
@@ -214,38 +212,70 @@ HowToMeasure(const Reference& reference)
         if (reason.empty())
         {
             return "To measure it again with real etcd: `etcdlab trust --measure " +
-                   reference.name + "`.\n\n";
+                   reference.name + "`.";
         }
     }
-    return "etcdlab cannot measure it again: " + reason + ".\n\n";
+    return "etcdlab cannot measure it again: " + reason + ".";
 }
 
 } // namespace
 
-std::string
+Document
 TrustPage(const std::vector<Reference>& references, const TrustTables& tables)
 {
-    std::string page = HEAD;
+    Document page{.headline = {"How far to trust it", HEAD}};
     for (const auto& reference : references)
     {
-        page += "## " + reference.name + "\n" + reference.description + "\n\n" + HowToMeasure(reference);
+        page.sections.push_back(
+            {reference.name,
+             "",
+             {TextPart(reference.description), TextPart(HowToMeasure(reference))}});
         for (const auto& group : reference.groups)
         {
-            page += "### " + group.title + "\n" + group.text + (group.text.empty() ? "" : "\n\n");
-            page += tables.reference(group) + "\n";
+            page.sections.push_back({.title = group.title,
+                                     .parts = {TextPart(group.text), tables.reference(group)},
+                                     .subsection = true});
         }
     }
-    page += LEADER_LOSS;
-    for (const auto& version : TRUST_VERSIONS)
-    {
-        page += "etcd " + version + ":\n\n" + tables.leaderLoss(version) + "\n";
-    }
-    page += ELECTION;
-    for (const auto& version : TRUST_VERSIONS)
-    {
-        page += "etcd " + version + ":\n\n" + tables.leadership(version) + "\n";
-    }
-    return page + LIMITS;
+    const auto byVersion = [](const char* title, const char* text, const auto& table) {
+        Section section{title, "", {TextPart(text)}};
+        for (const auto& version : TRUST_VERSIONS)
+        {
+            section.parts.push_back(TextPart("etcd " + version + ":"));
+            section.parts.push_back(table(version));
+        }
+        return section;
+    };
+    page.sections.push_back(byVersion("Death of the leader", LEADER_LOSS, tables.leaderLoss));
+    page.sections.push_back(
+        byVersion("Election timeout against round-trip time", ELECTION, tables.leadership));
+    page.sections.push_back({"What is not modelled", "", {TextPart(LIMITS)}});
+    return page;
 }
 
-} // namespace etcdlab::study
+Document
+ObservedTrustPage(study::Observatory observatory)
+{
+    const auto observe = [&](const Observation& what) -> const nlohmann::json& {
+        return observatory.Observe(what);
+    };
+    const auto references = ReadReferences(ShippedDirectory() / "reference");
+    return TrustPage(
+        references,
+        {.reference = [&](const auto& group) { return TextPart(ReferenceTable(group, observe)); },
+         .leaderLoss =
+             [&](const auto& version) {
+                 return LeaderLossTable(observatory.LeaderLosses(version));
+             },
+         .leadership =
+             [&](const auto& version) {
+                 std::vector<std::pair<Duration, std::vector<study::Leadership>>> byRtt;
+                 for (const auto rtt : TrustRoundTrips())
+                 {
+                     byRtt.emplace_back(rtt, observatory.Leaderships(version, rtt));
+                 }
+                 return LeadershipTable(byRtt);
+             }});
+}
+
+} // namespace etcdlab::report

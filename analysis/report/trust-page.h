@@ -2,15 +2,16 @@
 // Writes the page "How far to trust it" (analysis/study/trust/how-far-to-trust-it.md).
 #pragma once
 
+#include "analysis/report/parts.h"
 #include "analysis/results/reference.h"
-#include "analysis/study/batch/simulator.h"
+#include "analysis/study/trust/observe.h"
 
 #include <functional>
 #include <string>
 #include <utility>
 #include <vector>
 
-namespace etcdlab::study
+namespace etcdlab::report
 {
 
 /// The versions of etcd that the page compares.
@@ -23,19 +24,22 @@ const std::vector<Duration>& TrustRoundTrips();
  * Rows with the distributions of both times in the trials, in seconds: for all trials, for those in
  * which the first candidate won, and for the others.
  */
-std::string LeaderLossTable(const std::vector<LeaderLoss>& trials);
+Part LeaderLossTable(const std::vector<study::LeaderLoss>& trials);
 
 /// A row for each round-trip time. Each cell has the minimum and the maximum over the seeds.
-std::string LeadershipTable(const std::vector<std::pair<Duration, std::vector<Leadership>>>& byRtt);
+Part LeadershipTable(const std::vector<std::pair<Duration, std::vector<study::Leadership>>>& byRtt);
 
 /// Functions that make the page's tables. These contain all simulated numbers.
 struct TrustTables
 {
-    std::function<std::string(const ReferenceGroup&)> reference;
-    std::function<std::string(const std::string& version)> leaderLoss;
-    std::function<std::string(const std::string& version)> leadership;
+    std::function<Part(const ReferenceGroup&)> reference;
+    std::function<Part(const std::string& version)> leaderLoss;
+    std::function<Part(const std::string& version)> leadership;
 };
 
-std::string TrustPage(const std::vector<Reference>& references, const TrustTables& tables);
+Document TrustPage(const std::vector<Reference>& references, const TrustTables& tables);
 
-} // namespace etcdlab::study
+/// The page "How far to trust it", of the shipped reference files.
+Document ObservedTrustPage(study::Observatory observatory);
+
+} // namespace etcdlab::report

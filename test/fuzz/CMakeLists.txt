@@ -31,7 +31,7 @@ foreach(file
         analysis/closed-form/closed-form analysis/study/trust/fit analysis/closed-form/message-sizes analysis/results/summary-visitor
         analysis/results/make-summary analysis/results/outcomes analysis/results/outcomes-json analysis/results/stale-reads
         analysis/results/traffic analysis/results/reference analysis/results/run-figures analysis/results/result-tables analysis/results/result-files analysis/results/statistics analysis/results/summary
-        analysis/report/swarm-report analysis/results/targets analysis/results/text analysis/results/kubernetes-summary
+        analysis/study/swarm/random-world analysis/results/targets analysis/results/text analysis/results/kubernetes-summary
         analysis/results/name-key analysis/results/interruptions analysis/study/advise/placements analysis/study/advise/choose-sites
         analysis/study/sweep/axes analysis/study/sweep/columns analysis/study/sweep/expression analysis/study/sweep/formula
         analysis/study/sweep/plan analysis/study/sweep/plan-value analysis/study/sweep/points)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Quantities with units and ranges of seeds: a value or std::invalid_argument; and a value that was read is written
 // so that it reads as the same.
-#include "analysis/report/swarm-report.h"
+#include "analysis/study/swarm/random-world.h"
 #include "model/base/units.h"
 
 #include <cstdint>

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Runs with faults: they judge themselves, and say what became of requests.
-#include "analysis/report/compare/comparison-report.h"
+#include "analysis/report/compare/comparison-headline.h"
 #include "analysis/report/compare/paired-comparison.h"
 #include "analysis/report/run/run-text.h"
 #include "analysis/results/run-figures.h"
 #include "analysis/study/simulator/ns3-simulator.h"
 #include "analysis/study/swarm/random-world.h"
+#include "test/analysis/printed.h"
 #include "test/system/runs.h"
 
 #include <gtest/gtest.h>
@@ -44,7 +45,7 @@ TEST(Outcomes, OfALeadersCrashAreAnElectionAndATimeWithoutWrites)
     ASSERT_EQ(outcomes.elections.size(), 2U);
     EXPECT_EQ(outcomes.elections[0].leader, "e1");
     EXPECT_NE(outcomes.elections[1].leader, "e1");
-    EXPECT_EQ(study::SettingText(run.summary.facts), "leader e1") << "as the scenario says";
+    EXPECT_EQ(report::SettingText(run.summary.facts), "leader e1") << "as the scenario says";
     EXPECT_GT(outcomes.elections[1].term, outcomes.elections[0].term);
     // A follower stands 1 to 2 s after the last heartbeat, which was up to 100 ms before the crash.
     EXPECT_GT(outcomes.leaderless, 900ms);
@@ -110,8 +111,9 @@ TEST(Outcomes, OfALeadershipThatFlapsAreItsChanges)
     EXPECT_NEAR(static_cast<double>(outcomes.elections.size()), 60, 15);
     EXPECT_GT(outcomes.leaderChanges, 45U);
     EXPECT_GT(outcomes.leaderless, 30s);
-    EXPECT_NE(report::RunText(run.summary).find("\n  leaders: changed "), std::string::npos)
-        << report::RunText(run.summary);
+    EXPECT_NE(Printed(report::RunDocument(run.summary)).find("\n  leaders: changed "),
+              std::string::npos)
+        << Printed(report::RunDocument(run.summary));
 }
 
 /// A follower is cut off: of three connections of the client, one hangs.
@@ -236,9 +238,9 @@ RunsWith(const std::string& name, const std::string& fault)
 
 TEST(Outcomes, OfOneSideThatFailsAreADifference)
 {
-    const auto text =
-        study::CompareReplications({RunsWith("calm", R"("type": "crash", "target": "e2")"),
-                             RunsWith("rough", R"("type": "partition", "groups": [["e1"]])")});
+    const auto text = Printed(report::CompareReplications(
+        {RunsWith("calm", R"("type": "crash", "target": "e2")"),
+         RunsWith("rough", R"("type": "partition", "groups": [["e1"]])")}));
     EXPECT_NE(text.find("\nfailed requests: 0 of 800 with calm, "), std::string::npos) << text;
     EXPECT_NE(text.find("\nchanges of the leader: 1.00 +- 0.00 less with calm than with rough.\n"),
               std::string::npos)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Every measured figure against its simulation, and the page that tells of them: analysis/study/trust/how-far-to-trust-it.md holds
 // the tables that `etcdlab trust` prints. After a change of figures: test/renew.sh.
+#include "analysis/output/renderers.h"
 #include "analysis/report/trust-page.h"
 #include "analysis/run/run-scenario.h"
 #include "analysis/study/simulator/ns3-simulator.h"
@@ -167,7 +168,7 @@ TEST_P(LeaderLossTrials, AreDistributedAsTheTimersSay)
         EXPECT_GT(trial.toWrite, trial.toLeader);
         EXPECT_LT(trial.toWrite, trial.toLeader + 30ms);
     }
-    const auto table = study::LeaderLossTable(trials);
+    const auto table = output::MarkdownText({.parts = {report::LeaderLossTable(trials)}});
     EXPECT_NE(Page().find(table), std::string::npos) << "test/renew.sh writes it anew:\n" << table;
     for (const auto& reference : References())
     {
@@ -184,7 +185,7 @@ TEST_P(LeaderLossTrials, AreDistributedAsTheTimersSay)
 
 INSTANTIATE_TEST_SUITE_P(Versions,
                          LeaderLossTrials,
-                         testing::ValuesIn(study::TRUST_VERSIONS),
+                         testing::ValuesIn(report::TRUST_VERSIONS),
                          [](const auto& version) {
                              return version.param == "3.4" ? "Etcd34" : "Etcd35";
                          });
@@ -197,17 +198,17 @@ TEST_P(ElectionRtt, IsToldByThePage)
 {
     const study::Observatory observatory(TRIALS, study::Ns3Simulator());
     std::vector<std::pair<Duration, std::vector<study::Leadership>>> byRtt;
-    for (const auto rtt : study::TrustRoundTrips())
+    for (const auto rtt : report::TrustRoundTrips())
     {
         byRtt.emplace_back(rtt, observatory.Leaderships(GetParam(), rtt));
     }
-    const auto table = study::LeadershipTable(byRtt);
+    const auto table = output::MarkdownText({.parts = {report::LeadershipTable(byRtt)}});
     EXPECT_NE(Page().find(table), std::string::npos) << "test/renew.sh writes it anew:\n" << table;
 }
 
 INSTANTIATE_TEST_SUITE_P(Versions,
                          ElectionRtt,
-                         testing::ValuesIn(study::TRUST_VERSIONS),
+                         testing::ValuesIn(report::TRUST_VERSIONS),
                          [](const auto& version) {
                              return version.param == "3.4" ? "Etcd34" : "Etcd35";
                          });
@@ -326,8 +327,9 @@ Prose(const std::string& text)
 
 TEST(TrustPage, BesidesItsTablesIsTheOnePrinted)
 {
-    const auto none = [](const auto&) { return std::string(); };
-    EXPECT_EQ(Prose(Page()), study::TrustPage(References(), {none, none, none}))
+    const auto table = [](const auto&) { return output::ColumnsPart({{"header"}, {"cell"}}); };
+    EXPECT_EQ(Prose(Page()),
+              Prose(output::MarkdownText(report::TrustPage(References(), {table, table, table}))))
         << "test/renew.sh writes it anew";
 }
 

@@ -3,13 +3,22 @@
 #include "analysis/study/advise/advise.h"
 
 #include "analysis/app/cli/commands.h"
+#include "analysis/report/advice/advice-json.h"
+#include "analysis/report/advice/advice-report.h"
+#include "analysis/report/advice/remarks.h"
+#include "analysis/report/advice/timers-report.h"
+#include "analysis/report/compare/clients-report.h"
 #include "analysis/run/run-scenario.h"
 #include "analysis/study/simulator/ns3-simulator.h"
 #include "helper/scenario/document.h"
+#include "helper/scenario/read-scenario.h"
 #include "helper/scenario/shipped.h"
 #include "model/base/errors.h"
+#include "model/base/file.h"
 
+#include <iostream>
 #include <memory>
+#include <unistd.h>
 
 namespace etcdlab::app
 {
@@ -17,11 +26,20 @@ namespace etcdlab::app
 namespace
 {
 
+struct AdviseCommandOptions : study::AdviseOptions
+{
+    std::string output; //!< A file for the best choice's scenario; empty: none.
+    bool json = false;
+    bool asksForTimers = false;
+    study::TimersOptions timers;
+    std::string picture; //!< Files for the timers' trade-off, without an extension; empty: none.
+};
+
 /// Timers are for a scenario, or for a table. Everything else is for a plan or a table.
 std::filesystem::path
-InputFile(const study::AdviseOptions& options)
+InputFile(const AdviseCommandOptions& options)
 {
-    if (options.timers.asked)
+    if (options.asksForTimers)
     {
         try
         {
@@ -35,12 +53,124 @@ InputFile(const study::AdviseOptions& options)
     return FileCalled(options.label, "plan");
 }
 
+std::optional<study::RttMatrix>
+ReadTableAndWarn(const AdviseCommandOptions& options)
+{
+    auto matrix = study::TableToAdviseOn(options);
+    for (const auto& doubt : matrix ? matrix->doubts : std::vector<std::string>())
+    {
+        std::cerr << options.label << ": warning: " << doubt << "\n";
+    }
+    return matrix;
+}
+
+/// A firm answer by formula is the first line of the output. Another one is only for those who watch.
+/// @return the choice of the first line, if that is printed
+std::optional<study::Choice>
+PrintEarlyAnswer(const study::Advice& advice, const AdviseCommandOptions& options)
+{
+    const auto early = AnswerByFormula(advice);
+    if (!early)
+    {
+        return std::nullopt;
+    }
+    const auto answer = report::AdviceAnswer(early->best, options.question);
+    if (early->firm && !options.json)
+    {
+        Print({.headline = {answer}});
+        return early->best;
+    }
+    if (::isatty(STDERR_FILENO) != 0)
+    {
+        std::cerr << "By formula: " << answer << "\n";
+    }
+    return std::nullopt;
+}
+
+/// @param early what PrintEarlyAnswer returned
+void
+PrintAdvice(const study::Advice& advice,
+            const AdviseCommandOptions& options,
+            const std::optional<study::RttMatrix>& matrix,
+            const std::optional<study::Choice>& early)
+{
+    if (options.json)
+    {
+        auto json =
+            report::WholeAdviceJson(advice.choices, advice.finalists.clusters, options, matrix);
+        json["clients"] = report::ClientWaysJson(advice.clients);
+        if (!advice.warning.empty())
+        {
+            json["warnings"].push_back(advice.warning);
+        }
+        PrintJson(json);
+        return;
+    }
+    const auto all =
+        matrix ? CountPlacements(*matrix, options.placement) : advice.alternatives.count;
+    auto document = report::AdviceDocument(advice, options.question, all);
+    if (auto& sentence = document.headline.sentence; early)
+    {
+        sentence = report::AfterEarlyAnswer(sentence, *early, advice.choices.front());
+    }
+    Print(document);
+}
+
+void
+AdviseOnClusters(AdviseCommandOptions& options)
+{
+    const auto matrix = ReadTableAndWarn(options);
+    auto advice = AdviseByFormula(options, matrix);
+    TryPlace(options.output);
+    std::optional<study::Choice> early;
+    const auto simulate = [&] {
+        SimulateAdvice(advice, options, study::Ns3Simulator());
+        PrintAdvice(advice, options, matrix, early);
+        if (advice.choices.front().failure.empty() && !options.output.empty())
+        {
+            advice.scenario.name = std::filesystem::path(options.output).stem().string();
+            WriteFileAtomically(options.output, EffectiveScenario(advice.scenario));
+        }
+    };
+    // `head -1` does not cost the file.
+    PrintThenWrite([&] { early = PrintEarlyAnswer(advice, options); }, simulate);
+    advice.ThrowFailures();
+}
+
+void
+AdviseOnTimers(AdviseCommandOptions& options)
+{
+    if (!options.picture.empty())
+    {
+        TryPlace(options.picture + ".pdf", MissingDirectories::MADE);
+    }
+    const auto simulator = study::Ns3Simulator();
+    const auto cluster = ClusterForTimers(options, ReadTableAndWarn(options));
+    const auto advice =
+        AdviseTimers(cluster.name, cluster.scenario, options.timers, options.jobs, simulator);
+    const auto print = [&] {
+        options.json ? PrintJson(report::TimersAdviceJson(advice.choices, advice.question))
+                     : Print(report::TimersDocument(advice.choices, advice.question));
+    };
+    PrintThenWrite(print, [&] {
+        if (!options.picture.empty())
+        {
+            (options.json ? std::cerr : std::cout)
+                << output::DrawPlot(report::TimersPlot(advice.choices), options.picture);
+        }
+    });
+    if (const auto warning = MessageOrderWarning(cluster.scenario, simulator); !warning.empty())
+    {
+        std::cerr << options.label << ": warning: " << warning << "\n";
+    }
+}
+
 } // namespace
 
 void
 AddAdviseCommand(CLI::App& app)
 {
-    auto options = std::make_shared<study::AdviseOptions>();
+    auto options = std::make_shared<AdviseCommandOptions>();
     auto* command = app.add_subcommand(
         "advise", "Which cluster to build: what it survives, and what a write costs there");
     command
@@ -93,7 +223,7 @@ AddAdviseCommand(CLI::App& app)
                      "runs of each, with consecutive seeds [3]")
         ->check(CLI::Range(1, 10'000));
     auto* timers = command->add_flag("--timers",
-                                     options->timers.asked,
+                                     options->asksForTimers,
                                      "find heartbeat interval and election timeout instead, for a "
                                      "scenario or the best placement");
     command
@@ -104,7 +234,7 @@ AddAdviseCommand(CLI::App& app)
         ->needs(timers);
     command
         ->add_option("--picture",
-                     options->timers.picture,
+                     options->picture,
                      "of --timers: draw the trade-off, as NAME.pdf and NAME.svg")
         ->type_name("NAME")
         ->needs(timers);
@@ -128,8 +258,7 @@ AddAdviseCommand(CLI::App& app)
         options->label = InputFile(*options).string();
         options->content = ReadInputFile(options->label);
         PrepareRuns();
-        options->timers.asked ? study::AdviseOnTimers(*options, study::Ns3Simulator())
-                              : study::Advise(*options, study::Ns3Simulator());
+        options->asksForTimers ? AdviseOnTimers(*options) : AdviseOnClusters(*options);
     });
 }
 

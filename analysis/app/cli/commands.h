@@ -3,6 +3,7 @@
 // work and throws on errors; main turns these into a line and an exit code.
 #pragma once
 
+#include "analysis/output/document.h"
 #include "analysis/results/print-first.h"
 #include "model/base/units.h"
 
@@ -37,6 +38,14 @@ void AddMergeCommand(CLI::App& app);
 void AddVerifyCommand(CLI::App& app);
 void AddAdviseCommand(CLI::App& app);
 void AddLabCommand(CLI::App& app);
+
+/// Thrown if a lab's work lacks points. The output already says everything.
+struct PointsMissing
+{
+};
+
+/// Write a document to standard output, and flush it.
+void Print(const output::Document& document);
 
 /// Add the option --set, which all commands that read scenarios have.
 void AddSetOption(CLI::App& command, std::vector<std::string>& settings);

@@ -3,6 +3,10 @@
 #include "analysis/study/compare/compare.h"
 
 #include "analysis/app/cli/commands.h"
+#include "analysis/report/compare/clients-report.h"
+#include "analysis/report/compare/comparison-report.h"
+#include "analysis/report/compare/measured-report.h"
+#include "analysis/results/save-run.h"
 #include "analysis/study/simulator/ns3-simulator.h"
 #include "analysis/study/trust/observe.h"
 
@@ -15,29 +19,63 @@ namespace etcdlab::app
 namespace
 {
 
-/// Whether the only input is a file of measured figures, as `import` writes it.
-bool
-IsMeasured(const study::CompareOptions& options)
+struct CompareCommandOptions : study::CompareOptions
 {
-    return options.inputs.size() == 1 && options.inputs.front().ends_with(".measured.json");
+    bool json = false;
+    bool clients = false;
+    Duration proxyRestart = study::PROXY_RESTART;
+};
+
+void
+CompareRuns(const CompareCommandOptions& options)
+{
+    study::ComparedRuns runs(options);
+    PrintWarnings(runs.Scenarios());
+    const auto comparison = runs.Run(study::Ns3Simulator());
+    const auto print = [&] {
+        if (!comparison.sides.empty())
+        {
+            options.json ? PrintJson(report::ComparisonJson(comparison))
+                         : Print(report::ComparisonDocument(comparison));
+        }
+    };
+    PrintThenWrite(print, [&] { runs.Finish(); });
 }
 
 void
-CompareAsAsked(const study::CompareOptions& options)
+CompareClients(const CompareCommandOptions& options)
+{
+    const auto scenarios = study::ReadClientScenarios(options);
+    PrintWarnings(scenarios);
+    nlohmann::ordered_json json;
+    output::Document document;
+    for (const auto& scenario : scenarios)
+    {
+        const auto figures =
+            SimulateClients(scenario, options.proxyRestart, options.jobs, study::Ns3Simulator());
+        json[scenario.name] = report::ClientWaysJson(figures);
+        document.Add(report::ClientWaysParts(scenario.name, figures));
+    }
+    options.json ? PrintJson(json) : Print(document);
+}
+
+void
+CompareAsAsked(const CompareCommandOptions& options)
 {
     PrepareRuns();
+    const auto& first = options.inputs.front();
     if (options.clients)
     {
-        study::CompareClients(options, study::Ns3Simulator());
+        CompareClients(options);
     }
-    else if (IsMeasured(options))
+    else if (options.inputs.size() == 1 &&
+             first.ends_with(".measured.json")) // as `import` writes it
     {
-        std::cout << study::MeasuredClusterText(
-            study::SimulateMeasured(options.inputs.front(), study::Ns3Simulator()));
+        Print(report::MeasuredTables(study::SimulateMeasured(first, study::Ns3Simulator())));
     }
     else
     {
-        study::CompareRuns(options, study::Ns3Simulator());
+        CompareRuns(options);
     }
 }
 
@@ -46,7 +84,7 @@ CompareAsAsked(const study::CompareOptions& options)
 void
 AddCompareCommand(CLI::App& app)
 {
-    auto options = std::make_shared<study::CompareOptions>();
+    auto options = std::make_shared<CompareCommandOptions>();
     auto* command =
         app.add_subcommand("compare", "Put two or more scenarios or results side by side");
     command

@@ -86,7 +86,7 @@ Run(const EmulateOptions& options)
             PrintJson(SummaryJson(summary));
             return;
         }
-        std::cout << (costs ? "" : report::RunText(summary, result.requests));
+        Print(costs ? output::Document() : report::RunDocument(summary, result.requests));
     };
     PrintThenWrite(print, [&] { SaveRun(directory, scenario, result); });
     if (options.json)

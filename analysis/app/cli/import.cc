@@ -6,7 +6,7 @@
 #include "analysis/real/import/member-pages.h"
 #include "analysis/real/import/tool-output.h"
 #include "analysis/results/print-first.h"
-#include "analysis/study/advise/message-order.h"
+#include "analysis/study/advise/advise.h"
 #include "analysis/study/simulator/ns3-simulator.h"
 #include "helper/scenario/document.h"
 #include "helper/scenario/read-scenario.h"

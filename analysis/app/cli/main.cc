@@ -4,7 +4,6 @@
 #include "analysis/results/build-commit.h"
 #include "analysis/results/summary.h"
 #include "analysis/run/run-scenario.h"
-#include "analysis/study/lab/lab-directories.h"
 #include "helper/scenario/read-scenario.h"
 
 #include <iostream>
@@ -118,7 +117,7 @@ Execute(int argc, char** argv)
         std::cerr << error.what() << "\n"; // contains the file's name
         return WRONG_INPUT;
     }
-    catch (const study::PointsMissing&)
+    catch (const PointsMissing&)
     {
         return POINTS_MISSING;
     }

@@ -72,16 +72,17 @@ PrintRunAnswer(const RunResult& result, const Summary& summary, bool json)
         PrintJson(SummaryJson(summary));
         return;
     }
-    auto text = report::RunText(summary, result.requests);
+    auto document = report::RunDocument(summary, result.requests);
     if (summary.kubernetes)
     {
-        text += "\n" + ReleasesText(*summary.kubernetes);
+        document.Add({output::TextPart(ReleasesText(*summary.kubernetes))});
     }
     if (result.monitoring)
     {
-        text += "\nPrometheus' targets at the end:\n" + TargetsTable(result.monitoring->targets);
+        document.Add({output::TextPart("Prometheus' targets at the end:\n" +
+                                       TargetsTable(result.monitoring->targets))});
     }
-    std::cout << text;
+    Print(document);
 }
 
 /// What the run left, and commands that tell more of it.

@@ -2,11 +2,11 @@
 // etcdlab sensitivity: shows which parameters matter.
 #include "analysis/app/cli/commands.h"
 #include "analysis/app/cli/sweep-options.h"
+#include "analysis/output/text.h"
+#include "analysis/report/sweep/sweep-table.h"
 #include "analysis/run/run-scenario.h"
-#include "analysis/study/sweep/sobol-indices.h"
 #include "helper/scenario/read-scenario.h"
 
-#include <iostream>
 #include <memory>
 
 namespace etcdlab::app
@@ -65,18 +65,21 @@ Sensitivity(const SweepCommandOptions& options)
     {
         names.push_back(finished.sweep.plan.parameters[i].name);
     }
+    output::Document document;
     for (std::size_t i = 0; i < finished.sweep.plan.metrics.size(); ++i)
     {
         if (finished.sweep.plan.metrics[i].counts) // the plan did not ask for this column
         {
             continue;
         }
-        std::cout << Describe(study::EstimateSobolIndices(MeansByPoint(finished, i), dimensions),
-                              names,
-                              finished.sweep.plan.metrics[i].name)
-                  << "\n";
+        document.Add(
+            {report::SobolTable(study::EstimateSobolIndices(MeansByPoint(finished, i), dimensions),
+                                names,
+                                finished.sweep.plan.metrics[i].name)});
     }
-    std::cout << finished.counts.ended << " runs. Results: " << finished.file << ", table runs\n";
+    document.foot =
+        fmt::format("{} runs. Results: {}, table runs", finished.counts.ended, finished.file);
+    Print(document);
     ComplainOfFailures(finished);
 }
 

@@ -3,13 +3,41 @@
 #include "analysis/study/swarm/swarm.h"
 
 #include "analysis/app/cli/commands.h"
+#include "analysis/output/text.h"
+#include "analysis/report/swarm-report.h"
 #include "analysis/run/run-scenario.h"
 #include "analysis/study/simulator/ns3-simulator.h"
+#include "analysis/study/swarm/random-world.h"
 
+#include <chrono>
+#include <iostream>
 #include <memory>
 
 namespace etcdlab::app
 {
+namespace
+{
+
+void
+RunSwarm(const study::SwarmOptions& options)
+{
+    PrepareRuns();
+    const auto start = std::chrono::steady_clock::now();
+    const auto totals = Swarm(options, study::Ns3Simulator(), [](const study::SwarmResult& result) {
+        Print({.parts = {report::SwarmFindings(result)}});
+    });
+    Print(report::SwarmDocument(totals));
+    // On standard error, because it differs between identical runs.
+    const auto seconds = std::max(
+        1e-9, std::chrono::duration<double>(std::chrono::steady_clock::now() - start).count());
+    std::cerr << fmt::format("{:.2f} worlds/s, {:.0f} simulated seconds per second, {:.1f} s\n",
+                             static_cast<double>(totals.worlds) / seconds,
+                             totals.simulatedSeconds / seconds,
+                             seconds);
+    totals.ThrowFailures();
+}
+
+} // namespace
 
 void
 AddSwarmCommand(CLI::App& app)
@@ -51,10 +79,7 @@ AddSwarmCommand(CLI::App& app)
         "whatever the number of jobs.\n\n"
         "  etcdlab swarm --seeds 1-1000\n"
         "  etcdlab swarm --seeds 17        repeat one world");
-    command->callback([options] {
-        PrepareRuns();
-        study::Swarm(*options, study::Ns3Simulator());
-    });
+    command->callback([options] { RunSwarm(*options); });
 }
 
 } // namespace etcdlab::app

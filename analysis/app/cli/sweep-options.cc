@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/app/cli/sweep-options.h"
 
+#include "analysis/app/cli/commands.h"
 #include "analysis/output/text.h"
 #include "analysis/report/sweep/sweep-table.h"
 #include "analysis/run/run-scenario.h"
@@ -55,7 +56,7 @@ Left(const study::SweepSchedule& schedule)
 
 /// Time a run once more: without packets, or with them.
 void
-TimeOtherTransport(study::Sweep sweep, study::RunKey run, study::SweepEstimate& estimate)
+TimeOtherTransport(study::Sweep sweep, study::RunKey run, report::SweepEstimate& estimate)
 {
     const std::string other = sweep.ScenarioOf(run).transport == "message" ? "tcp" : "message";
     sweep.plan.points[run.point].settings.push_back("transport=" + other);
@@ -184,7 +185,7 @@ PrintDryRun(const SweepCommandOptions& options, const study::Sweep& sweep)
         }
     }
     sweep.CheckPoints();
-    study::SweepEstimate estimate;
+    report::SweepEstimate estimate;
     for (std::size_t point = 0; point < sweep.plan.points.size(); ++point)
     {
         estimate.points += ShardOf(options).Has(point) ? 1 : 0;
@@ -211,7 +212,7 @@ PrintDryRun(const SweepCommandOptions& options, const study::Sweep& sweep)
         estimate.bytesEach += content.size();
     }
     TimeOtherTransport(sweep, timed, estimate);
-    std::cout << Describe(estimate);
+    Print({.parts = {report::EstimatePart(estimate)}});
 }
 
 void

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab sweep, merge, verify: does the runs of a plan, merges files of results, and repeats them.
+#include "analysis/study/sweep/sweep.h"
+
 #include "analysis/app/cli/commands.h"
 #include "analysis/app/cli/submit-sweep.h"
 #include "analysis/app/cli/sweep-options.h"
+#include "analysis/output/text.h"
 #include "analysis/report/sweep/sweep-headline.h"
 #include "analysis/report/sweep/sweep-table.h"
 #include "analysis/run/run-scenario.h"
@@ -10,7 +13,6 @@
 #include "analysis/study/simulator/ns3-simulator.h"
 #include "analysis/study/sweep/merge.h"
 #include "analysis/study/sweep/same-model.h"
-#include "analysis/study/sweep/sweep.h"
 #include "model/base/file.h"
 
 #include <iostream>
@@ -41,15 +43,15 @@ RunSweepCommand(const SweepCommandOptions& options)
     }
     const auto finished = ExecuteSweep(options, std::move(sweep));
     const auto& plan = finished.sweep.plan;
-    std::cout << study::SweepHeadline(study::ReadReportedSweep(finished.file)).Text() << "\n";
-    if (!plan.description.empty())
-    {
-        std::cout << plan.description << "\n\n";
-    }
-    std::cout << study::DescribeSweep(plan, finished.rows) << "\n"
-              << finished.counts.ended << " runs, " << finished.counts.earlier
-              << " of them from before; +- is the half "
-              << "width of the 95 % interval\nResults: " << finished.file << ", table runs\n";
+    auto document = report::SweepTable(plan, finished.rows);
+    document.headline = report::SweepHeadline(study::ReadReportedSweep(finished.file));
+    document.parts.insert(document.parts.begin(), output::TextPart(plan.description));
+    document.foot = fmt::format("{} runs, {} of them from before; +- is the half width of the 95 % "
+                                "interval\nResults: {}, table runs",
+                                finished.counts.ended,
+                                finished.counts.earlier,
+                                finished.file);
+    Print(document);
     if (!options.allowFailed)
     {
         ComplainOfFailures(finished);
@@ -60,7 +62,8 @@ study::SweepOptions
 OnAllCores()
 {
     PrepareRuns();
-    return {.jobs = study::DefaultJobs(), .simulate = study::SimulationOfRuns(study::Ns3Simulator())};
+    return {.jobs = study::DefaultJobs(),
+            .simulate = study::SimulationOfRuns(study::Ns3Simulator())};
 }
 
 struct VerifyOptions
@@ -140,7 +143,8 @@ AddVerifyCommand(CLI::App& app)
                     "  etcdlab sweep leader-or-proxy\n"
                     "  etcdlab verify results/leader-or-proxy.db leader-or-proxy --runs 5");
     command->callback([options] {
-        std::cout << study::VerifySweep(options->file, options->plan, options->runs, OnAllCores()) << "\n";
+        std::cout << study::VerifySweep(options->file, options->plan, options->runs, OnAllCores())
+                  << "\n";
     });
 }
 

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab trust: compares all measured figures with simulated ones.
 #include "analysis/app/cli/commands.h"
+#include "analysis/output/renderers.h"
 #include "analysis/real/emulate/measure-again.h"
+#include "analysis/report/trust-page.h"
 #include "analysis/study/simulator/ns3-simulator.h"
-#include "analysis/study/trust/observe.h"
 #include "model/base/file.h"
 
 #include <iostream>
@@ -48,9 +49,9 @@ AddTrustCommand(CLI::App& app)
                     "  etcdlab trust --output analysis/study/trust/how-far-to-trust-it.md");
     command->callback([options] {
         TryPlace(options->output);
-        const auto page = options->measure.empty()
-                              ? study::ObservedTrustPage({options->trials, study::Ns3Simulator()})
-                              : real::MeasureShippedAgain(options->measure);
+        const auto page = options->measure.empty() ? output::MarkdownText(report::ObservedTrustPage(
+                                                         {options->trials, study::Ns3Simulator()}))
+                                                   : real::MeasureShippedAgain(options->measure);
         if (options->output.empty())
         {
             std::cout << page;

@@ -5,14 +5,15 @@
 #include "analysis/app/server/page-scenario.h"
 #include "analysis/app/server/request.h"
 #include "analysis/output/ladder/film.h"
+#include "analysis/output/renderers.h"
 #include "analysis/output/text.h"
 #include "analysis/report/advice/advice-json.h"
 #include "analysis/report/run/run-text.h"
 #include "analysis/results/load-begin.h"
 #include "analysis/results/summary.h"
 #include "analysis/run/run-scenario.h"
+#include "analysis/study/advise/alternatives.h"
 #include "analysis/study/advise/choice-trials.h"
-#include "analysis/study/advise/formula-choices.h"
 #include "analysis/study/lab/labs.h"
 #include "analysis/study/simulator/run-logged.h"
 #include "helper/scenario/document.h"
@@ -35,7 +36,8 @@ OrderedJson
 FiguresOf(const RunResult& result)
 {
     const auto summary = MakeSummary(result);
-    return {{"text", report::RunText(summary, result.requests)}, {"summary", SummaryJson(summary)}};
+    return {{"text", output::TerminalText(report::RunDocument(summary, result.requests))},
+            {"summary", SummaryJson(summary)}};
 }
 
 OrderedJson
@@ -264,7 +266,7 @@ AdviseAnswer(const nlohmann::json& question, PageWatch& watch)
     const auto clusters =
         study::FinalistsOf(study::AlternativesOfTable(matrix, input), input).clusters;
     auto choices = study::ChoicesByFormula(clusters, input.question);
-    const auto advice = [&] { return study::WholeAdviceJson(choices, clusters, input, matrix); };
+    const auto advice = [&] { return report::WholeAdviceJson(choices, clusters, input, matrix); };
     if (!FieldOf(question, "simulate", false))
     {
         return advice();

@@ -59,13 +59,14 @@ add_library(utf8proc OBJECT ${utf8proc}/utf8proc.c)
 
 # Of what people do with results, the page needs this. Where it begins to need more, the linker names that.
 set(studies ${ETCDLAB_STUDIES} ${ETCDLAB_ANALYSIS})
-string(JOIN "|" needed "(advice|advise|change|compare|lab|ladder|app/server)/.*" batch/task html-page report-assets run-text run-headline
-       fault-words run-logged "sweep/(expression|formula|plan-value)")
+string(JOIN "|" needed "(advice|advise|change|lab|ladder|app/server)/.*" "compare/(clients|figures)" batch/task
+       "output/(document|html-page|renderers)" report-assets run-text run-headline fault-words run-logged
+       "sweep/(expression|formula|plan-value)")
 list(FILTER studies INCLUDE REGEX "/(${needed})\\.cc$")
-string(JOIN "|" unused page-server built-page report-film # they serve, or read files
-       spurious-elections timers advise-timers            # the page does not ask that
-       lab-directories lab-mistakes submission            # for the directories of labs
-       advise compare class-grades simulate-clients message-order) # they start processes
+string(JOIN "|" unused page-server built-page report-film     # they serve, or read files
+       spurious-elections timers timers-report advice-report # the page does not ask that
+       lab-directories lab-mistakes submission               # for the directories of labs
+       advise class-grades)                                  # they start processes
 list(FILTER studies EXCLUDE REGEX "/(${unused})\\.cc$")
 
 list(FILTER ETCDLAB_PURE EXCLUDE REGEX "/(worker-pool|subprocess)\\.cc$") # a browser has no processes

@@ -6,14 +6,14 @@
 #include "analysis/report/advice/verdicts.h"
 #include "helper/scenario/short-scenario.h"
 
-namespace etcdlab::study
+namespace etcdlab::report
 {
 
 namespace
 {
 
 nlohmann::ordered_json
-LeaderFiguresJson(const std::vector<LeaderFigures>& leaders)
+LeaderFiguresJson(const std::vector<study::LeaderFigures>& leaders)
 {
     double voters = 0;
     for (const auto& leader : leaders)
@@ -31,7 +31,7 @@ LeaderFiguresJson(const std::vector<LeaderFigures>& leaders)
 }
 
 nlohmann::ordered_json
-LossFiguresJson(const Choice& choice, const LossFigures& loss)
+LossFiguresJson(const study::Choice& choice, const study::LossFigures& loss)
 {
     nlohmann::ordered_json json = {{"writes_go_on", loss.takes.empty()}};
     if (!loss.takes.empty())
@@ -51,7 +51,9 @@ LossFiguresJson(const Choice& choice, const LossFigures& loss)
 }
 
 void
-AddListsOfChoice(nlohmann::ordered_json& json, const Choice& choice, const AdviceQuestion& question)
+AddListsOfChoice(nlohmann::ordered_json& json,
+                 const study::Choice& choice,
+                 const study::AdviceQuestion& question)
 {
     for (const char* key : {"sites", "limits", "to_type"})
     {
@@ -82,7 +84,9 @@ AddListsOfChoice(nlohmann::ordered_json& json, const Choice& choice, const Advic
 }
 
 nlohmann::ordered_json
-RankedChoiceJson(const Choice& choice, const Choice& best, const AdviceQuestion& question)
+RankedChoiceJson(const study::Choice& choice,
+                 const study::Choice& best,
+                 const study::AdviceQuestion& question)
 {
     if (!choice.failure.empty())
     {
@@ -91,7 +95,7 @@ RankedChoiceJson(const Choice& choice, const Choice& best, const AdviceQuestion&
     nlohmann::ordered_json json = {{"name", choice.name},
                                    {"simulated", choice.simulated},
                                    {"mean_ms", choice.Mean()},
-                                   {"as_good", IsAsGood(choice, best)},
+                                   {"as_good", study::IsAsGood(choice, best)},
                                    {"reason", ReasonOfRank(choice, best)},
                                    {"endpoints", choice.endpoints},
                                    {"leaders", LeaderFiguresJson(choice.leaders)},
@@ -112,7 +116,7 @@ RankedChoiceJson(const Choice& choice, const Choice& best, const AdviceQuestion&
 }
 
 nlohmann::ordered_json
-ScenarioOfCluster(const Alternative& cluster)
+ScenarioOfCluster(const study::Alternative& cluster)
 {
     if (!cluster.text.empty())
     {
@@ -126,7 +130,7 @@ ScenarioOfCluster(const Alternative& cluster)
 } // namespace
 
 nlohmann::ordered_json
-AdviceJson(const std::vector<Choice>& choices, const AdviceQuestion& question)
+AdviceJson(const std::vector<study::Choice>& choices, const study::AdviceQuestion& question)
 {
     auto list = nlohmann::ordered_json::array();
     for (const auto& choice : choices)
@@ -139,7 +143,7 @@ AdviceJson(const std::vector<Choice>& choices, const AdviceQuestion& question)
 }
 
 nlohmann::ordered_json
-RttMatrixJson(const RttMatrix& matrix)
+RttMatrixJson(const study::RttMatrix& matrix)
 {
     auto rows = nlohmann::ordered_json::array();
     for (const auto& times : matrix.rtt)
@@ -147,20 +151,20 @@ RttMatrixJson(const RttMatrix& matrix)
         auto& row = rows.emplace_back();
         for (const auto rtt : times)
         {
-            row.push_back(rtt == UNKNOWN_RTT ? nlohmann::ordered_json()
-                                             : nlohmann::ordered_json(Milliseconds(rtt)));
+            row.push_back(rtt == study::UNKNOWN_RTT ? nlohmann::ordered_json()
+                                                    : nlohmann::ordered_json(Milliseconds(rtt)));
         }
     }
     return {{"sites", matrix.sites}, {"rtt_ms", std::move(rows)}, {"warnings", matrix.doubts}};
 }
 
 nlohmann::ordered_json
-WholeAdviceJson(std::vector<Choice> choices,
-                const std::vector<Alternative>& clusters,
-                const AdviceInput& input,
-                const std::optional<RttMatrix>& matrix)
+WholeAdviceJson(std::vector<study::Choice> choices,
+                const std::vector<study::Alternative>& clusters,
+                const study::AdviceInput& input,
+                const std::optional<study::RttMatrix>& matrix)
 {
-    Rank(choices);
+    study::Rank(choices);
     auto json = AdviceJson(choices, input.question);
     for (std::size_t i = 0; i < choices.size() && choices[i].failure.empty(); ++i)
     {
@@ -177,4 +181,4 @@ WholeAdviceJson(std::vector<Choice> choices,
     return json;
 }
 
-} // namespace etcdlab::study
+} // namespace etcdlab::report

@@ -8,22 +8,22 @@
 
 #include <nlohmann/json.hpp>
 
-namespace etcdlab::study
+namespace etcdlab::report
 {
 
 /// {"answer", "choices"}, without the choices' scenarios. @param choices ranked
-nlohmann::ordered_json AdviceJson(const std::vector<Choice>& choices,
-                                  const AdviceQuestion& question);
+nlohmann::ordered_json AdviceJson(const std::vector<study::Choice>& choices,
+                                  const study::AdviceQuestion& question);
 
 /// {"sites", "rtt_ms", "warnings"}
-nlohmann::ordered_json RttMatrixJson(const RttMatrix& matrix);
+nlohmann::ordered_json RttMatrixJson(const study::RttMatrix& matrix);
 
 /// What the page and `etcdlab advise --json` have in common.
 /// @param choices those of `clusters`, in any order
 /// @param matrix none for a plan
-nlohmann::ordered_json WholeAdviceJson(std::vector<Choice> choices,
-                                       const std::vector<Alternative>& clusters,
-                                       const AdviceInput& input,
-                                       const std::optional<RttMatrix>& matrix);
+nlohmann::ordered_json WholeAdviceJson(std::vector<study::Choice> choices,
+                                       const std::vector<study::Alternative>& clusters,
+                                       const study::AdviceInput& input,
+                                       const std::optional<study::RttMatrix>& matrix);
 
-} // namespace etcdlab::study
+} // namespace etcdlab::report

@@ -2,14 +2,13 @@
 #include "analysis/report/advice/remarks.h"
 
 #include "analysis/output/text.h"
-#include "analysis/report/advice/shell-commands.h"
 #include "analysis/report/advice/verdicts.h"
 #include "analysis/results/mean-interval.h"
 
 #include <algorithm>
 #include <cmath>
 
-namespace etcdlab::study
+namespace etcdlab::report
 {
 
 namespace
@@ -19,29 +18,26 @@ namespace
 constexpr double FAR_APART = 2;
 
 bool
-IsFaster(const LeaderFigures& a, const LeaderFigures& b)
+IsFaster(const study::LeaderFigures& a, const study::LeaderFigures& b)
 {
     return a.Mean() < b.Mean();
 }
 
 /// "3.0 ms while dc1 or dc2 leads (2 of 3"
 std::string
-LatencyWhileLeading(const std::vector<LeaderFigures>& leaders, double elections)
+LatencyWhileLeading(const std::vector<study::LeaderFigures>& leaders, double elections)
 {
     const auto [fastest, slowest] = std::minmax_element(leaders.begin(), leaders.end(), IsFaster);
     const auto least = FixedNumber(fastest->Mean(), 1);
     const auto most = FixedNumber(slowest->Mean(), 1);
-    std::string names;
     double won = 0;
     for (const auto& leader : leaders)
     {
-        names += (names.empty() ? "" : " or ") + leader.leader;
         won += leader.weight;
     }
-    return fmt::format("{}{} ms while {} leads ({} of {}",
-                       least == most ? "" : least + " to ",
-                       most,
-                       names,
+    return fmt::format("{} ms while {} leads ({} of {}",
+                       output::SpanText(least, most),
+                       output::Join(leaders, " or ", &study::LeaderFigures::leader),
                        FixedNumber(won, 0),
                        FixedNumber(elections, 0));
 }
@@ -62,7 +58,7 @@ SiteAsCell(const std::string& name)
 }
 
 std::string
-TableWithWitness(const RttMatrix& matrix, Duration away)
+TableWithWitness(const study::RttMatrix& matrix, Duration away)
 {
     std::string witness = "witness";
     while (matrix.SiteCalled(witness) < matrix.sites.size())
@@ -78,16 +74,43 @@ TableWithWitness(const RttMatrix& matrix, Duration away)
         lines += SiteAsCell(matrix.sites[i]);
         for (std::size_t j = 0; j < 2; ++j)
         {
-            lines += i == j && matrix.rtt[i][j] == SAME_SITE_RTT ? "," : cell(matrix.rtt[i][j]);
+            lines +=
+                i == j && matrix.rtt[i][j] == study::SAME_SITE_RTT ? "," : cell(matrix.rtt[i][j]);
         }
         lines += cell(away) + "\n";
     }
     return header + "," + witness + "\n" + lines + witness + cell(away) + cell(away) + ",\n";
 }
 
+/// Which members API servers are taken to use, and how to say the other. Nothing for a plan, whose
+/// scenario says it.
+std::string
+ApiServersText(const study::Choice& best, const study::AdviceQuestion& question)
+{
+    if (question.sites == 0 || best.endpoints == "proxy")
+    {
+        return "";
+    }
+    return best.endpoints == "local"
+               ? "API servers: each uses the member beside it, as kubeadm, k3s and rke2 set them "
+                 "up. With external etcd each uses all members: --topology external.\n"
+               : "API servers: each uses all members, as with external etcd. On members' nodes "
+                 "(kubeadm, k3s, rke2) each uses its own: --topology stacked.\n";
+}
+
+/// @param heartbeat that of the cluster at two sites
+std::string
+ThirdSiteText(Duration heartbeat)
+{
+    return "A third site changes that: one member, no API server, up to " +
+           output::MsText(heartbeat, 0) +
+           " away with the same timers. While the other two live and one of them leads, no "
+           "write waits for it.";
+}
+
 /// Whether pairs of runs show that one choice is slower than the other.
 bool
-Disambiguated(const Choice& slower, const Choice& faster)
+Disambiguated(const study::Choice& slower, const study::Choice& faster)
 {
     auto differences = slower.Means();
     const auto means = faster.Means();
@@ -95,13 +118,13 @@ Disambiguated(const Choice& slower, const Choice& faster)
     {
         differences[i] -= means[i];
     }
-    const auto interval = IntervalOfMean(differences, ADVICE_CONFIDENCE);
+    const auto interval = IntervalOfMean(differences, study::ADVICE_CONFIDENCE);
     return interval.mean > interval.halfWidth;
 }
 
 /// "writes go on when any one site is lost", or when which one is and when not.
 std::string
-Survival(const Choice& choice, const std::string& unit)
+Survival(const study::Choice& choice, const std::string& unit)
 {
     if (choice.Fatal() == 0)
     {
@@ -117,7 +140,7 @@ Survival(const Choice& choice, const std::string& unit)
 
 /// Whether too few members are left without one of the sites.
 bool
-CanLoseQuorum(const Choice& choice)
+CanLoseQuorum(const study::Choice& choice)
 {
     return std::any_of(choice.losses.begin(), choice.losses.end(), [](const auto& loss) {
         return loss.takesQuorum;
@@ -126,7 +149,7 @@ CanLoseQuorum(const Choice& choice)
 
 /// How to write again if the majority never comes back.
 std::string
-NewClusterRecovery(const Choice& best)
+NewClusterRecovery(const study::Choice& best)
 {
     std::string text;
     for (const auto& loss : best.losses)
@@ -138,7 +161,7 @@ NewClusterRecovery(const Choice& best)
 
 /// What would survive the loss of any site, if too few members are left without one of them.
 std::string
-RecoverySteps(const Choice& best, const AdviceQuestion& question)
+RecoverySteps(const study::Choice& best, const study::AdviceQuestion& question)
 {
     if (!CanLoseQuorum(best) || question.sites == 0)
     {
@@ -155,7 +178,7 @@ RecoverySteps(const Choice& best, const AdviceQuestion& question)
 }
 
 std::string
-Ties(const std::vector<Choice>& choices, const AdviceQuestion& question)
+Ties(const std::vector<study::Choice>& choices, const study::AdviceQuestion& question)
 {
     std::string ties;
     std::string unsure;
@@ -163,7 +186,7 @@ Ties(const std::vector<Choice>& choices, const AdviceQuestion& question)
     for (std::size_t i = 1; i < choices.size(); ++i)
     {
         const auto& other = choices[i];
-        if (IsAsGood(other, best))
+        if (study::IsAsGood(other, best))
         {
             ties += (ties.empty() ? "" : " | ") + other.name;
         }
@@ -173,7 +196,7 @@ Ties(const std::vector<Choice>& choices, const AdviceQuestion& question)
             unsure += (unsure.empty() ? "" : " | ") + other.name;
         }
     }
-    const auto within = FixedNumber(100 * AS_GOOD_WITHIN, 0);
+    const auto within = FixedNumber(100 * study::AS_GOOD_WITHIN, 0);
     const auto doubt = question.replications == 1
                            ? "With one run each, differences of latency may be chance.\n"
                            : fmt::format("Slower, but with {} runs that may be chance: {}.\n",
@@ -184,7 +207,7 @@ Ties(const std::vector<Choice>& choices, const AdviceQuestion& question)
 }
 
 std::string
-FreeText(const Choice& best)
+FreeText(const study::Choice& best)
 {
     if (best.freeOfCharge.empty())
     {
@@ -201,11 +224,11 @@ FreeText(const Choice& best)
 }
 
 std::string
-LeaderText(const Choice& best)
+LeaderText(const study::Choice& best)
 {
     const auto& fastest = best.FastestLeader();
     const auto& slowest = best.SlowestLeader();
-    const double gain = GainOfMoving(best);
+    const double gain = study::GainOfMoving(best);
     return gain == 0 ? ""
                      : fmt::format("Leader: whoever etcd elects, anew at every restart. {} if it "
                                    "is at {}, {} at {}: etcdctl move-leader gains up to {}.\n",
@@ -217,7 +240,7 @@ LeaderText(const Choice& best)
 }
 
 std::string
-TimersText(const Choice& best)
+TimersText(const study::Choice& best)
 {
     const auto& timers = best.timers;
     std::string text = fmt::format("Timers: --heartbeat-interval {} --election-timeout {}",
@@ -235,7 +258,7 @@ TimersText(const Choice& best)
 } // namespace
 
 std::string
-LatencyByLeader(const Choice& best)
+LatencyByLeader(const study::Choice& best)
 {
     auto sorted = best.leaders;
     std::stable_sort(sorted.begin(), sorted.end(), IsFaster);
@@ -250,7 +273,7 @@ LatencyByLeader(const Choice& best)
     auto fast = best.leaders;
     const auto slow = std::stable_partition(
         fast.begin(), fast.end(), [&](const auto& leader) { return !IsFaster(*last, leader); });
-    const std::vector<LeaderFigures> others(slow, fast.end());
+    const std::vector<study::LeaderFigures> others(slow, fast.end());
     fast.erase(slow, fast.end());
     return fmt::format("{} elections), {})",
                        LatencyWhileLeading(fast, best.Voters()),
@@ -258,11 +281,12 @@ LatencyByLeader(const Choice& best)
 }
 
 std::string
-LatencyAfter(const LossFigures& loss)
+LatencyAfter(const study::LossFigures& loss)
 {
     auto sorted = loss.leaders;
     std::stable_sort(sorted.begin(), sorted.end(), IsFaster);
-    if (sorted.empty() || sorted.back().Mean() <= (1 + AS_GOOD_WITHIN) * sorted.front().Mean())
+    if (sorted.empty() ||
+        sorted.back().Mean() <= (1 + study::AS_GOOD_WITHIN) * sorted.front().Mean())
     {
         return FixedNumber(loss.Mean(), 2);
     }
@@ -274,41 +298,10 @@ LatencyAfter(const LossFigures& loss)
                        sorted.back().leader);
 }
 
-double
-GainOfMoving(const Choice& choice)
-{
-    const double fastest = choice.FastestLeader().Mean();
-    const double gain = choice.SlowestLeader().Mean() - fastest;
-    return gain < 0.01 * fastest ? 0 : gain;
-}
-
-std::string
-ApiServersText(const Choice& best, const AdviceQuestion& question)
-{
-    if (question.sites == 0 || best.endpoints == "proxy")
-    {
-        return "";
-    }
-    return best.endpoints == "local"
-               ? "API servers: each uses the member beside it, as kubeadm, k3s and rke2 set them "
-                 "up. With external etcd each uses all members: --topology external.\n"
-               : "API servers: each uses all members, as with external etcd. On members' nodes "
-                 "(kubeadm, k3s, rke2) each uses its own: --topology stacked.\n";
-}
-
-std::string
-ThirdSiteText(Duration heartbeat)
-{
-    return "A third site changes that: one member, no API server, up to " +
-           output::MsText(heartbeat, 0) +
-           " away with the same timers. While the other two live and one of them leads, no "
-           "write waits for it.";
-}
-
 nlohmann::ordered_json
-ThirdSiteJson(const RttMatrix& matrix, std::size_t members)
+ThirdSiteJson(const study::RttMatrix& matrix, std::size_t members)
 {
-    const auto within = GuideHeartbeat(matrix.rtt[0][1]);
+    const auto within = study::GuideHeartbeat(matrix.rtt[0][1]);
     const auto away = std::max(WITNESS_AWAY, matrix.rtt[0][1]);
     std::vector<std::string> masters;
     for (const auto& site : matrix.sites)
@@ -323,7 +316,7 @@ ThirdSiteJson(const RttMatrix& matrix, std::size_t members)
 }
 
 std::string
-AdviceAnswer(const Choice& best, const AdviceQuestion& question)
+AdviceAnswer(const study::Choice& best, const study::AdviceQuestion& question)
 {
     return fmt::format("{}{}: a {} takes {}, and {}.",
                        question.with.empty() ? "Best is " : "With " + question.with + ", best is ",
@@ -334,53 +327,11 @@ AdviceAnswer(const Choice& best, const AdviceQuestion& question)
 }
 
 std::string
-AdviceRemarks(const std::vector<Choice>& choices, const AdviceQuestion& question)
+AdviceRemarks(const std::vector<study::Choice>& choices, const study::AdviceQuestion& question)
 {
     const auto& best = choices.front();
     return RecoverySteps(best, question) + NewClusterRecovery(best) + Ties(choices, question) +
            ApiServersText(best, question) + FreeText(best) + LeaderText(best) + TimersText(best);
 }
 
-std::string
-AdviceCommands(const Choice& best)
-{
-    const bool alone = best.timers.between.empty();
-    return alone || !best.failure.empty()
-               ? ""
-               : ShellCommandsText(best.timers.heartbeat,
-                                   best.timers.election,
-                                   GainOfMoving(best) == 0 ? "" : best.FastestLeader().leader);
-}
-
-std::optional<EarlyAnswer>
-AnswerByFormula(std::vector<Choice> choices, const std::vector<Alternative>& clusters)
-{
-    Rank(choices);
-    if (!choices.front().failure.empty())
-    {
-        return std::nullopt;
-    }
-    const auto hasChance = [](const auto& each) { return each.scenario.LeavesLatencyToChance(); };
-    return EarlyAnswer{choices.front(),
-                       choices.back().failure.empty() &&
-                           std::none_of(clusters.begin(), clusters.end(), hasChance)};
-}
-
-std::string
-AfterEarlyAnswer(const std::string& text, const Choice& early, const Choice& best)
-{
-    if (!best.failure.empty())
-    {
-        return "The simulation could not confirm this.\n" + text;
-    }
-    constexpr double SHOWN_MS = 0.05; // the answer has one decimal
-    const bool holds =
-        best.alternative == early.alternative &&
-        std::abs(best.Mean() - early.Mean()) <= std::max(SHOWN_MS, best.Mean() / 100);
-    return holds ? fmt::format("The simulation confirms this: {} ms.{}",
-                               FixedNumber(best.Mean(), 2),
-                               text.substr(text.find('\n')))
-                 : "The simulation corrects this. " + text;
-}
-
-} // namespace etcdlab::study
+} // namespace etcdlab::report

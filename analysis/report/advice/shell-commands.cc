@@ -2,13 +2,12 @@
 #include "analysis/report/advice/shell-commands.h"
 
 #include "analysis/output/text.h"
-#include "analysis/report/advice/remarks.h"
 #include "analysis/report/advice/verdicts.h"
 #include "model/base/contains.h"
 
 #include <string_view>
 
-namespace etcdlab::study
+namespace etcdlab::report
 {
 
 namespace
@@ -129,7 +128,7 @@ WitnessTopic(const ShellBlocks& blocks)
 }
 
 CommandRecipe
-TimersTopic(const TimerFacts& timers)
+TimersTopic(const study::TimerFacts& timers)
 {
     const auto typed = TimerFlagsOf(timers.heartbeat, timers.election);
     const auto way = LongestPathText(timers);
@@ -144,10 +143,10 @@ TimersTopic(const TimerFacts& timers)
 }
 
 CommandRecipe
-LeaderTopic(const Choice& choice, const ShellBlocks& blocks)
+LeaderTopic(const study::Choice& choice, const ShellBlocks& blocks)
 {
     const auto& best = choice.FastestLeader();
-    const bool matters = GainOfMoving(choice) > 0;
+    const bool matters = study::GainOfMoving(choice) > 0;
     return {"leader",
             "Choose the leader",
             matters ? fmt::format("etcd lets anybody lead, anew at every restart. {} is best: {} "
@@ -160,7 +159,9 @@ LeaderTopic(const Choice& choice, const ShellBlocks& blocks)
 }
 
 CommandRecipe
-RecoveryTopic(const Choice& choice, const LossFigures& loss, const ShellBlocks& blocks)
+RecoveryTopic(const study::Choice& choice,
+              const study::LossFigures& loss,
+              const ShellBlocks& blocks)
 {
     return {"way-out",
             "Go on without " + loss.site,
@@ -198,7 +199,7 @@ ShellCommandsText(Duration heartbeat, Duration election, const std::string& lead
            "  ETCDCTL_ENDPOINTS=ENDPOINT etcdctl move-leader ID\n";
 }
 
-ShellBlocks::ShellBlocks(const Choice& choice)
+ShellBlocks::ShellBlocks(const study::Choice& choice)
     : m_timers(choice.timers)
 {
     int number = 0;
@@ -357,7 +358,7 @@ ShellBlocks::Init(const std::string& etcd) const
 }
 
 std::vector<CommandRecipe>
-CommandRecipes(const Choice& choice, const AdviceQuestion& question)
+CommandRecipes(const study::Choice& choice, const study::AdviceQuestion& question)
 {
     if (question.sites == 0)
     {
@@ -381,4 +382,4 @@ CommandRecipes(const Choice& choice, const AdviceQuestion& question)
     return things;
 }
 
-} // namespace etcdlab::study
+} // namespace etcdlab::report

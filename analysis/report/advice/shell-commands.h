@@ -7,7 +7,7 @@
 
 #include <string>
 
-namespace etcdlab::study
+namespace etcdlab::report
 {
 
 /// The same timers as three programs take them, a line each.
@@ -46,7 +46,7 @@ class ShellBlocks
     };
 
     /// @param choice with a member at one of its sites
-    explicit ShellBlocks(const Choice& choice);
+    explicit ShellBlocks(const study::Choice& choice);
 
     bool IsStacked() const;
     /// The masters; before them etcd, if it is external.
@@ -70,7 +70,7 @@ class ShellBlocks
     std::vector<Machine> m_others;
     std::vector<std::string> m_apiSites; //!< one for each API server
     std::string m_atFirstMaster;         //!< a comment
-    TimerFacts m_timers;
+    study::TimerFacts m_timers;
 };
 
 /// What to type for a choice, and why.
@@ -84,6 +84,7 @@ struct CommandRecipe
 
 /// In the order in which they are needed. A plan's choice has only its timers: the other commands
 /// are for clusters as MakePlacements builds them.
-std::vector<CommandRecipe> CommandRecipes(const Choice& choice, const AdviceQuestion& question);
+std::vector<CommandRecipe> CommandRecipes(const study::Choice& choice,
+                                          const study::AdviceQuestion& question);
 
-} // namespace etcdlab::study
+} // namespace etcdlab::report

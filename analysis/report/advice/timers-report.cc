@@ -3,23 +3,16 @@
 
 #include "analysis/output/text.h"
 #include "analysis/report/advice/shell-commands.h"
-#include "analysis/results/mean-interval.h"
 
 #include <algorithm>
 #include <cmath>
 #include <tuple>
 
-namespace etcdlab::study
+namespace etcdlab::report
 {
 
 namespace
 {
-
-MeanInterval
-LeaderlessOf(const TimerChoice& choice)
-{
-    return IntervalOfMean(choice.leaderless, 0.95);
-}
 
 std::string
 Ms(Duration time)
@@ -41,9 +34,9 @@ Rate(double perMonth)
 }
 
 std::string
-Replaced(const TimerChoice& choice)
+Replaced(const study::TimerChoice& choice)
 {
-    const auto leaderless = LeaderlessOf(choice);
+    const auto leaderless = choice.FailoverTime();
     return fmt::format("a leader that dies is replaced after {} s ({} to {})",
                        FixedNumber(leaderless.mean, 1),
                        FixedNumber(leaderless.mean - leaderless.halfWidth, 1),
@@ -51,7 +44,7 @@ Replaced(const TimerChoice& choice)
 }
 
 std::string
-Costs(const TimerChoice& choice)
+Costs(const study::TimerChoice& choice)
 {
     const auto& elections = choice.spuriousElections;
     return Replaced(choice) + ", and false elections a month: " + Rate(elections.expected) +
@@ -60,22 +53,13 @@ Costs(const TimerChoice& choice)
                                    : "");
 }
 
-/// Whether nothing that was counted keeps a leader silent for long. Then all timers look the same.
-bool
-NothingSilences(const std::vector<TimerChoice>& choices)
-{
-    return std::all_of(choices.begin(), choices.end(), [](const TimerChoice& choice) {
-        return choice.spuriousElections.atMost == 0;
-    });
-}
-
 std::string
-Answer(const std::vector<TimerChoice>& choices, const TimerQuestion& question)
+Answer(const std::vector<study::TimerChoice>& choices, const study::TimerQuestion& question)
 {
-    const auto& best = BestTimers(choices, question);
+    const auto& best = study::BestTimers(choices, question);
     const auto timers = fmt::format(
         "--heartbeat-interval {} --election-timeout {}", Ms(best.heartbeat), Ms(best.election));
-    if (NothingSilences(choices))
+    if (study::NothingSilences(choices))
     {
         return fmt::format("{} for {}, by etcd's tuning guide (one round trip, and ten): {}. "
                            "Nothing that was counted causes false elections.",
@@ -100,7 +84,7 @@ Answer(const std::vector<TimerChoice>& choices, const TimerQuestion& question)
 
 /// What false elections are expected from, and how to add what is missing.
 std::string
-CountedText(const TimerQuestion& question)
+CountedText(const study::TimerQuestion& question)
 {
     std::vector<std::string> counted;
     std::vector<std::string> missing;
@@ -114,14 +98,14 @@ CountedText(const TimerQuestion& question)
                 ? ""
                 : fmt::format("Counted: {}, at {} writes a second{}.\n",
                               SpokenList(counted),
-                              TrimmedNumber(question.writes.value_or(ASSUMED_WRITES), 3),
+                              TrimmedNumber(question.writes.value_or(study::ASSUMED_WRITES), 3),
                               question.writes ? "" : ", as assumed")) +
            (missing.empty() ? "" : "Not counted: " + SpokenList(missing) + ".\n");
 }
 
 /// For how many seconds the log keeps what a member misses, whenever the last snapshot was.
 double
-LogReachesBack(const TimerQuestion& question)
+LogReachesBack(const study::TimerQuestion& question)
 {
     return static_cast<double>(question.catchUpEntries) / question.writes.value_or(0);
 }
@@ -134,7 +118,7 @@ Long(double seconds)
 }
 
 std::string
-AbsenceText(const TimerQuestion& question)
+AbsenceText(const study::TimerQuestion& question)
 {
     if (!question.writes)
     {
@@ -167,61 +151,29 @@ AbsenceText(const TimerQuestion& question)
 
 } // namespace
 
-const TimerChoice&
-BestTimers(const std::vector<TimerChoice>& choices, const TimerQuestion& question)
+Document
+TimersDocument(const std::vector<study::TimerChoice>& choices, const study::TimerQuestion& question)
 {
-    const auto guide = std::find_if(choices.begin(), choices.end(), [&](const TimerChoice& choice) {
-        return choice.heartbeat == question.guideHeartbeat &&
-               choice.election == question.guideElection;
-    });
-    if (guide != choices.end() && NothingSilences(choices))
-    {
-        return *guide;
-    }
-    const auto rank = [&](const TimerChoice& choice) {
-        const bool bold = !question.counted.links && (choice.heartbeat < question.guideHeartbeat ||
-                                                      choice.election < question.guideElection);
-        return std::make_tuple(
-            std::max(0.0, choice.spuriousElections.atMost - question.spuriousElections),
-            bold,
-            LeaderlessOf(choice).mean);
-    };
-    const auto& best = *std::min_element(
-        choices.begin(), choices.end(), [&](const TimerChoice& a, const TimerChoice& b) {
-            return rank(a) < rank(b);
+    Headline headline{Answer(choices, question)};
+    const auto own =
+        std::find_if(choices.begin(), choices.end(), [&](const study::TimerChoice& choice) {
+            return choice.heartbeat == question.heartbeat && choice.election == question.election;
         });
-    // Of heartbeats between which the trials see no difference, the guide's.
-    const auto usual = std::find_if(choices.begin(), choices.end(), [&](const TimerChoice& choice) {
-        const auto leaderless = LeaderlessOf(choice);
-        return choice.heartbeat == question.guideHeartbeat && choice.election == best.election &&
-               std::get<0>(rank(choice)) <= std::get<0>(rank(best)) &&
-               leaderless.mean - leaderless.halfWidth < LeaderlessOf(best).mean;
-    });
-    return usual == choices.end() ? best : *usual;
-}
-
-std::string
-TimersAdviceText(const std::vector<TimerChoice>& choices, const TimerQuestion& question)
-{
-    auto text = Answer(choices, question) + "\n";
-    const auto own = std::find_if(choices.begin(), choices.end(), [&](const TimerChoice& choice) {
-        return choice.heartbeat == question.heartbeat && choice.election == question.election;
-    });
-    if (own != choices.end() && &*own != &BestTimers(choices, question))
+    if (own != choices.end() && &*own != &study::BestTimers(choices, question))
     {
-        text += fmt::format("With its own timers, {} and {}, {}.\n",
-                            Ms(own->heartbeat),
-                            Ms(own->election),
-                            Costs(*own));
+        headline.why = fmt::format("With its own timers, {} and {}, {}.",
+                                   Ms(own->heartbeat),
+                                   Ms(own->election),
+                                   Costs(*own));
     }
-    std::vector<std::vector<std::string>> rows = {{"heartbeat, ms",
-                                                   "election timeout, ms",
-                                                   "without a leader, s",
-                                                   "false elections a month",
-                                                   "at most"}};
+    Rows rows = {{"heartbeat, ms",
+                  "election timeout, ms",
+                  "without a leader, s",
+                  "false elections a month",
+                  "at most"}};
     for (const auto& choice : choices)
     {
-        const auto leaderless = LeaderlessOf(choice);
+        const auto leaderless = choice.FailoverTime();
         rows.push_back(
             {Ms(choice.heartbeat),
              Ms(choice.election),
@@ -229,16 +181,19 @@ TimersAdviceText(const std::vector<TimerChoice>& choices, const TimerQuestion& q
              Rate(choice.spuriousElections.expected),
              Rate(choice.spuriousElections.atMost)});
     }
-    const auto& best = BestTimers(choices, question);
-    return text + "\n" + AlignedColumns(rows, 0) + "\n" + CountedText(question) +
-           AbsenceText(question) + "\n" + ShellCommandsText(best.heartbeat, best.election);
+    const auto& best = study::BestTimers(choices, question);
+    return {.headline = headline,
+            .parts = {ColumnsPart(rows, 0),
+                      TextPart(CountedText(question) + AbsenceText(question)),
+                      TextPart(ShellCommandsText(best.heartbeat, best.election))}};
 }
 
 nlohmann::ordered_json
-TimersAdviceJson(const std::vector<TimerChoice>& choices, const TimerQuestion& question)
+TimersAdviceJson(const std::vector<study::TimerChoice>& choices,
+                 const study::TimerQuestion& question)
 {
-    const auto entry = [](const TimerChoice& choice) -> nlohmann::ordered_json {
-        const auto leaderless = LeaderlessOf(choice);
+    const auto entry = [](const study::TimerChoice& choice) -> nlohmann::ordered_json {
+        const auto leaderless = choice.FailoverTime();
         return {{"heartbeat_interval_ms", Milliseconds(choice.heartbeat)},
                 {"election_timeout_ms", Milliseconds(choice.election)},
                 {"leaderless_s", {{"mean", leaderless.mean}, {"half_width", leaderless.halfWidth}}},
@@ -253,7 +208,7 @@ TimersAdviceJson(const std::vector<TimerChoice>& choices, const TimerQuestion& q
         list.push_back(entry(choice));
     }
     return {{"answer", Answer(choices, question)},
-            {"best", entry(BestTimers(choices, question))},
+            {"best", entry(study::BestTimers(choices, question))},
             {"choices", list},
             {"counted",
              {{"links", question.counted.links},
@@ -264,4 +219,33 @@ TimersAdviceJson(const std::vector<TimerChoice>& choices, const TimerQuestion& q
                                              : nullptr}};
 }
 
-} // namespace etcdlab::study
+output::SweepPlot
+TimersPlot(const std::vector<study::TimerChoice>& choices)
+{
+    output::SweepPlot figure;
+    figure.choice.xLabel = "false elections a month";
+    figure.choice.yLabel = "without a leader after its death (s)";
+    figure.choice.logX = true;
+    figure.choice.logY = true;
+    figure.panels = {""};
+    for (const auto& choice : choices)
+    {
+        const auto line = "heartbeat " + output::MsText(choice.heartbeat, 0);
+        if (figure.lines.empty() || figure.lines.back() != line)
+        {
+            figure.lines.push_back(line);
+        }
+        const auto leaderless = choice.FailoverTime();
+        constexpr double LEAST = 1e-3; // fewer make no difference
+        figure.rows.push_back({"",
+                               line,
+                               TrimmedNumber(std::max(LEAST, choice.spuriousElections.expected), 9),
+                               leaderless.mean,
+                               leaderless.mean - leaderless.halfWidth,
+                               leaderless.mean + leaderless.halfWidth,
+                               choice.leaderless.size()});
+    }
+    return figure;
+}
+
+} // namespace etcdlab::report

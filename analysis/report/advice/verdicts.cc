@@ -3,7 +3,7 @@
 
 #include "analysis/output/text.h"
 
-namespace etcdlab::study
+namespace etcdlab::report
 {
 
 namespace
@@ -21,18 +21,15 @@ TripInWords(Duration rtt)
 
 /// The sites whose loss stops writes: "dc1 and dc2".
 std::string
-VitalSites(const Choice& choice)
+VitalSites(const study::Choice& choice)
 {
-    std::string names;
-    for (const auto& loss : choice.losses)
-    {
-        names += loss.takes.empty() ? "" : (names.empty() ? "" : " and ") + loss.site;
-    }
-    return names;
+    return output::Join(choice.losses, " and ", [](const study::LossFigures& loss) {
+        return loss.takes.empty() ? "" : loss.site;
+    });
 }
 
 std::string
-WhySlower(const Choice& choice, const Choice& best)
+WhySlower(const study::Choice& choice, const study::Choice& best)
 {
     const auto& sites = choice.sites;
     const bool sameSites =
@@ -59,17 +56,10 @@ WhySlower(const Choice& choice, const Choice& best)
 
 } // namespace
 
-bool
-IsAsGood(const Choice& choice, const Choice& best)
-{
-    return choice.failure.empty() && choice.Fatal() <= best.Fatal() &&
-           choice.Mean() <= (1 + AS_GOOD_WITHIN) * best.Mean();
-}
-
 std::string
-ReasonOfRank(const Choice& choice, const Choice& best)
+ReasonOfRank(const study::Choice& choice, const study::Choice& best)
 {
-    const bool asGood = IsAsGood(choice, best);
+    const bool asGood = study::IsAsGood(choice, best);
     if (const auto vital = VitalSites(choice);
         !vital.empty() && (asGood || vital != VitalSites(best)))
     {
@@ -79,7 +69,7 @@ ReasonOfRank(const Choice& choice, const Choice& best)
 }
 
 std::vector<PassedLimit>
-LimitsPassedBy(const Choice& choice)
+LimitsPassedBy(const study::Choice& choice)
 {
     std::vector<PassedLimit> limits;
     for (const auto& trip : choice.trips)
@@ -100,20 +90,21 @@ LimitsPassedBy(const Choice& choice)
 }
 
 bool
-AreDefaults(const TimerFacts& timers)
+AreDefaults(const study::TimerFacts& timers)
 {
-    return timers.heartbeat == GuideHeartbeat({}) && timers.election == 10 * timers.heartbeat;
+    return timers.heartbeat == study::GuideHeartbeat({}) &&
+           timers.election == 10 * timers.heartbeat;
 }
 
 std::string
-LongestPathText(const TimerFacts& timers)
+LongestPathText(const study::TimerFacts& timers)
 {
     return timers.between.empty() ? "a single member"
                                   : TripInWords(timers.longestRtt) + " between " + timers.between;
 }
 
 std::string
-RecoveryAdvice(const Choice& choice, const LossFigures& loss)
+RecoveryAdvice(const study::Choice& choice, const study::LossFigures& loss)
 {
     const auto begin = "If " + loss.site + " never comes back, an operator ";
     if (!loss.takesQuorum)
@@ -130,4 +121,4 @@ RecoveryAdvice(const Choice& choice, const LossFigures& loss)
                 : begin + "restores a backup. All writes since then are lost.";
 }
 
-} // namespace etcdlab::study
+} // namespace etcdlab::report

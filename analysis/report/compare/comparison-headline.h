@@ -4,39 +4,27 @@
 
 #include "analysis/results/headline.h"
 #include "analysis/study/compare/comparison.h"
-#include "analysis/study/compare/figures.h"
-#include "analysis/study/compare/subject.h"
-
-#include <nlohmann/json.hpp>
 
 #include <string>
 #include <vector>
 
-namespace etcdlab::study
+namespace etcdlab::report
 {
 
-/// What sides are compared by. Less is better.
-struct Criterion
-{
-    enum class Kind
-    {
-        LOST,     //!< answered writes that are missing
-        RELEASES, //!< ms until the last release was done
-        OUTAGE,   //!< ms in which nobody was answered
-        FAILED,   //!< per cent of the requests
-        LATENCY   //!< the mean in ms, with requests that waited in vain
-    };
+/// The name of a run in tables: "[1]" for run 0.
+std::string RunLabel(std::size_t run);
 
-    Kind kind = Kind::LATENCY;
-    std::string noun; //!< "write", "the install"
-    RunFigure figure;
-    Subject subject = {Subject::WRITES}; //!< The requests that a chart of it shows.
-};
+/// The kind of a run: "the thesis' accounting, transport message, leader e2". What is ordinary is
+/// left out: etcd's accounting, transport tcp. The leader is the one that the measured load began with.
+std::string SettingText(const RunFacts& facts);
+
+/// The scenario's name. Where two sides have the same, their numbers stand before it: "[2] lan".
+std::string SideName(const std::vector<study::Side>& sides, std::size_t side);
 
 struct ComparisonAnswer
 {
     Headline headline;
-    Criterion criterion;
+    study::Criterion criterion;
     std::size_t best = 0;         //!< a side
     std::string factor = {};      //!< "2.14 times as fast"; empty if the sentence has none
     std::string shortFactor = {}; //!< "2.14 times"
@@ -47,13 +35,6 @@ struct ComparisonAnswer
  * sides against the first, and the best of more against the worst. With several seeds a difference
  * counts if its interval does not hold 0. Of a single side it tells the mean of its seeds.
  */
-ComparisonAnswer AnswerComparison(const std::vector<Side>& sides);
+ComparisonAnswer AnswerComparison(const std::vector<study::Side>& sides);
 
-/// How many times as fast each further side is as the first:
-/// `[{"scenario", "of": "writes", "factor", "half_width"}, …]`. What is unknown is null.
-nlohmann::ordered_json FactorsJson(const std::vector<Side>& sides);
-
-/// What a run's releases do: "the install", or "the work" if no phase speaks of one.
-std::string ReleasesNoun(const KubernetesSummary& cluster);
-
-} // namespace etcdlab::study
+} // namespace etcdlab::report

@@ -1,198 +1,97 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/report/compare/comparison-report.h"
 
-#include "analysis/closed-form/closed-form.h"
-#include "analysis/results/text.h"
-#include "analysis/study/compare/event-table.h"
+#include "analysis/output/text.h"
+#include "analysis/report/compare/comparison-headline.h"
+#include "analysis/report/compare/paired-comparison.h"
+#include "model/base/precondition.h"
 
 #include <algorithm>
 #include <map>
-#include <stdexcept>
+#include <utility>
 
-namespace etcdlab::study
+namespace etcdlab::report
 {
-
 namespace
 {
 
-using Rows = std::vector<std::vector<std::string>>;
-
-const LatencyStatistics*
-Find(const Summary& summary, const std::string& operation, const std::string& member)
-{
-    const auto byMember = summary.latency.find(operation);
-    if (byMember == summary.latency.end())
-    {
-        return nullptr;
-    }
-    const auto found = byMember->second.find(member);
-    return found == byMember->second.end() ? nullptr : &found->second;
-}
-
-/// All names, each once: first those of `order`, then the others in order of appearance.
-std::vector<std::string>
-Names(const std::vector<std::string>& order, const std::vector<std::string>& occurring)
-{
-    std::vector<std::string> names;
-    for (const auto* list : {&order, &occurring})
-    {
-        for (const std::string& name : *list)
-        {
-            const bool occurs =
-                std::find(occurring.begin(), occurring.end(), name) != occurring.end();
-            if (occurs && std::find(names.begin(), names.end(), name) == names.end())
-            {
-                names.push_back(name);
-            }
-        }
-    }
-    return names;
-}
-
 std::string
-RunLines(const std::vector<Summary>& summaries)
+SingleRunLines(const std::vector<Summary>& runs)
 {
     Rows rows;
-    for (std::size_t i = 0; i < summaries.size(); ++i)
+    for (std::size_t i = 0; i < runs.size(); ++i)
     {
-        const Summary& s = summaries[i];
-        rows.push_back({RunLabel(i) + " " + s.facts.scenario,
-                        SettingText(s.facts) + ", seed " + std::to_string(s.facts.seed) + ": " +
-                            std::to_string(s.ok) + " ok, " + std::to_string(s.failed) +
-                            " failed, " + FixedNumber(s.throughputPerSecond, 2) + "/s"});
-        if (s.failed > 0)
+        const Summary& run = runs[i];
+        rows.push_back({RunLabel(i) + " " + run.facts.scenario,
+                        fmt::format("{}, seed {}: {} ok, {} failed, {}/s",
+                                    SettingText(run.facts),
+                                    run.facts.seed,
+                                    run.ok,
+                                    run.failed,
+                                    FixedNumber(run.throughputPerSecond, 2))});
+        if (run.failed > 0)
         {
-            rows.push_back({"", "failed: " + FailuresText(s)});
+            rows.push_back({"", "failed: " + FailuresText(run)});
         }
     }
     return AlignedColumns(rows, 2);
 }
 
-/// The latencies of an operation with the requests that timed out. Empty if none did in any run.
-std::vector<std::string>
-TimeoutsRow(const std::vector<Summary>& summaries, const std::string& operation, bool first)
+/// Append each run's mean and p99, and how many times longer the first one takes.
+/// @param latencyOf gives a run's statistics; nullptr if it has none
+void
+AddLatencyCells(std::vector<std::string>& row,
+                const std::vector<Summary>& runs,
+                const auto& latencyOf)
 {
-    if (std::none_of(summaries.begin(), summaries.end(), [&operation](const Summary& run) {
-            return TimeoutsOf(run, operation) != nullptr;
-        }))
+    const LatencyStatistics* base = latencyOf(runs[0]);
+    for (std::size_t i = 0; i < runs.size(); ++i)
     {
-        return {};
-    }
-    std::vector<std::string> row = {first ? operation : "", "all, with timeouts"};
-    const auto base = MeanWithTimeouts(summaries[0], operation);
-    for (std::size_t i = 0; i < summaries.size(); ++i)
-    {
-        const auto* own = TimeoutsOf(summaries[i], operation);
-        own = own != nullptr ? own : Find(summaries[i], operation, ALL_MEMBERS);
-        row.push_back(own ? FixedNumber(own->mean, 2) : "-");
-        row.push_back(own ? FixedNumber(own->p99, 2) : "-");
+        const LatencyStatistics* own = latencyOf(runs[i]);
+        row.push_back(own != nullptr ? FixedNumber(own->mean, 2) : "-");
+        row.push_back(own != nullptr ? FixedNumber(own->p99, 2) : "-");
         if (i > 0)
         {
-            const bool both = base && own && own->mean > 0;
-            row.push_back(both ? FixedNumber(*base / own->mean, 2) : "-");
-        }
-    }
-    return row;
-}
-
-std::vector<std::string>
-LatencyRow(const std::vector<Summary>& summaries,
-           const std::string& operation,
-           const std::string& member,
-           bool first)
-{
-    std::vector<std::string> row = {first ? operation : "", member};
-    const LatencyStatistics* base = Find(summaries[0], operation, member);
-    for (std::size_t i = 0; i < summaries.size(); ++i)
-    {
-        const LatencyStatistics* own = Find(summaries[i], operation, member);
-        row.push_back(own ? FixedNumber(own->mean, 2) : "-");
-        row.push_back(own ? FixedNumber(own->p99, 2) : "-");
-        if (i > 0)
-        {
-            const bool both = base && own && own->mean > 0;
+            const bool both = base != nullptr && own != nullptr && own->mean > 0;
             row.push_back(both ? FixedNumber(base->mean / own->mean, 2) : "-");
         }
     }
-    return row;
 }
 
-} // namespace
-
-std::string
-RunLabel(std::size_t run)
+Rows
+LatencyRows(const std::vector<Summary>& runs)
 {
-    std::string label = "[";
-    label += std::to_string(run + 1);
-    return label += "]";
-}
-
-std::string
-SettingText(const RunFacts& facts)
-{
-    const auto& leader = facts.firstLeader ? *facts.firstLeader : facts.leader;
-    return (facts.accounting == Accounting::ETCD ? "" : "the thesis' accounting, ") +
-           (facts.transport == "tcp" ? "" : "transport " + facts.transport + ", ") + "leader " +
-           (leader.empty() ? "none" : leader);
-}
-
-const LatencyStatistics*
-TimeoutsOf(const Summary& run, const std::string& operation)
-{
-    const auto whole = run.latencyWithTimeouts.find(operation); // older results have none
-    const auto* answered = Find(run, operation, ALL_MEMBERS);
-    const bool more = whole != run.latencyWithTimeouts.end() &&
-                      (answered == nullptr || whole->second.count > answered->count);
-    return more ? &whole->second : nullptr;
-}
-
-std::optional<double>
-MeanWithTimeouts(const Summary& run, const std::string& operation)
-{
-    const auto* whole = TimeoutsOf(run, operation);
-    whole = whole != nullptr ? whole : Find(run, operation, ALL_MEMBERS);
-    return whole == nullptr ? std::nullopt : std::optional(whole->mean);
-}
-
-std::vector<std::string>
-OperationsOf(const std::vector<Summary>& summaries)
-{
-    std::vector<std::string> occurring;
-    for (const Summary& summary : summaries)
+    Rows rows = {{"latency in ms", "member"}};
+    for (std::size_t i = 0; i < runs.size(); ++i)
     {
-        for (const auto& [operation, byMember] : summary.latency)
+        rows[0].push_back(RunLabel(i) + " mean");
+        rows[0].push_back(RunLabel(i) + " p99");
+        if (i > 0)
         {
-            occurring.push_back(operation);
-        }
-        for (const auto& [operation, statistics] : summary.latencyWithTimeouts)
-        {
-            occurring.push_back(operation);
+            rows[0].push_back(RunLabel(0) + "/" + RunLabel(i));
         }
     }
-    return Names(OperationNames(), occurring);
-}
-
-std::vector<std::string>
-MembersOf(const std::vector<Summary>& summaries, const std::string& operation)
-{
-    std::vector<std::string> order = {ALL_MEMBERS};
-    std::vector<std::string> occurring;
-    for (const Summary& summary : summaries)
+    for (const std::string& operation : study::OperationsOf(runs))
     {
-        for (const MemberResult& member : summary.facts.members)
+        auto name = operation; // in its first row only
+        for (const std::string& member : study::MembersOf(runs, operation))
         {
-            order.push_back(member.name);
+            rows.push_back({std::exchange(name, ""), member});
+            AddLatencyCells(rows.back(), runs, [&](const Summary& run) {
+                return study::AnsweredLatency(run, operation, member);
+            });
         }
-        const auto byMember = summary.latency.find(operation);
-        if (byMember != summary.latency.end())
+        if (study::HasTimeouts(runs, operation))
         {
-            for (const auto& [member, statistics] : byMember->second)
-            {
-                occurring.push_back(member);
-            }
+            rows.push_back({name, "all, with timeouts"});
+            AddLatencyCells(rows.back(), runs, [&](const Summary& run) {
+                const auto* whole = study::TimeoutsOf(run, operation);
+                return whole != nullptr ? whole
+                                        : study::AnsweredLatency(run, operation, ALL_MEMBERS);
+            });
         }
     }
-    return Names(order, occurring);
+    return rows;
 }
 
 Rows
@@ -218,47 +117,109 @@ MetricsTable(const std::vector<Summary>& summaries)
         auto& row = rows.emplace_back(std::vector{name.first, name.second});
         row.insert(row.end(), figure.begin(), figure.end());
     }
-    return figures.empty() ? Rows{} : rows;
+    return rows;
 }
 
-std::string
+/// By side, then by seed.
+std::vector<std::vector<Summary>>
+SeedsOf(const study::Comparison& comparison)
+{
+    std::vector<std::vector<Summary>> runs;
+    std::ranges::transform(comparison.sides, std::back_inserter(runs), &study::Side::seeds);
+    return runs;
+}
+
+/// Of sides with one seed each. Empty if they have several.
+std::vector<Summary>
+SingleRunsOf(const study::Comparison& comparison)
+{
+    std::vector<Summary> runs;
+    for (const auto& side : comparison.sides)
+    {
+        if (side.seeds.size() == 1)
+        {
+            runs.push_back(side.seeds.front());
+        }
+    }
+    return runs;
+}
+
+} // namespace
+
+Document
+ComparisonDocument(const study::Comparison& comparison)
+{
+    const auto singles = SingleRunsOf(comparison);
+    return {.headline = AnswerComparison(comparison.sides).headline,
+            .parts = singles.empty() ? CompareReplications(SeedsOf(comparison), comparison.missing)
+                                     : CompareSummaries(singles)};
+}
+
+nlohmann::ordered_json
+ComparisonJson(const study::Comparison& comparison)
+{
+    const auto singles = SingleRunsOf(comparison);
+    auto json = singles.empty() ? ReplicationsJson(SeedsOf(comparison), comparison.missing)
+                                : nlohmann::ordered_json();
+    for (const auto& run : singles)
+    {
+        json["runs"].push_back(SummaryJson(run));
+    }
+    json["answer"] = AnswerComparison(comparison.sides).headline.sentence;
+    json["factors"] = FactorsJson(comparison.sides);
+    return json;
+}
+
+std::vector<Part>
 CompareSummaries(const std::vector<Summary>& summaries)
 {
-    if (summaries.empty())
-    {
-        throw std::invalid_argument("nothing to compare: no results");
-    }
-    Rows rows = {{"latency in ms", "member"}};
-    for (std::size_t i = 0; i < summaries.size(); ++i)
-    {
-        rows[0].push_back(RunLabel(i) + " mean");
-        rows[0].push_back(RunLabel(i) + " p99");
-        if (i > 0)
-        {
-            rows[0].push_back(RunLabel(0) + "/" + RunLabel(i));
-        }
-    }
-    for (const std::string& operation : OperationsOf(summaries))
-    {
-        bool first = true;
-        for (const std::string& member : MembersOf(summaries, operation))
-        {
-            rows.push_back(LatencyRow(summaries, operation, member, first));
-            first = false;
-        }
-        if (auto row = TimeoutsRow(summaries, operation, first); !row.empty())
-        {
-            rows.push_back(std::move(row));
-        }
-    }
-    const auto events = EventTable(summaries);
-    const auto metrics = MetricsTable(summaries);
-    return RunLines(summaries) + "\n" + AlignedColumns(rows, 2) +
-           (events.empty() ? "" : "\n" + AlignedColumns(events, 1)) +
-           (metrics.empty() ? "" : "\n" + AlignedColumns(metrics, 2)) +
-           (summaries.size() < 2 ? ""
-                                 : "\nThese are single runs, which also differ by chance. With "
-                                   "--replications 10 compare says what differs.\n");
+    Precondition(!summaries.empty(), "a comparison has a run");
+    return {TextPart(SingleRunLines(summaries)),
+            ColumnsPart(LatencyRows(summaries), 2),
+            ColumnsPart(EventTable(summaries)),
+            ColumnsPart(MetricsTable(summaries), 2),
+            TextPart(summaries.size() < 2 ? ""
+                                          : "These are single runs, which also differ by chance. "
+                                            "With --replications 10 compare says what differs.")};
 }
 
-} // namespace etcdlab::study
+Rows
+EventTable(const std::vector<Summary>& runs)
+{
+    Rows rows = {{"what happened"}};
+    for (std::size_t i = 0; i < runs.size(); ++i)
+    {
+        rows[0].push_back(RunLabel(i));
+    }
+    for (const auto& figure : study::EventFiguresOf(runs))
+    {
+        auto& row = rows.emplace_back(std::vector{figure.name});
+        for (const auto& run : runs)
+        {
+            const auto value = figure.of(run);
+            row.push_back(value ? TrimmedNumber(*value, 3) : "-");
+        }
+    }
+    return rows.size() > 1 ? rows : Rows{};
+}
+
+nlohmann::ordered_json
+FactorsJson(const std::vector<study::Side>& sides)
+{
+    const auto speed = study::RankSides(sides).criteria.back();
+    auto factors = nlohmann::ordered_json::array();
+    for (std::size_t i = 1; i < sides.size(); ++i)
+    {
+        const auto ratio = study::RatioOf(sides[0].seeds, sides[i].seeds, speed.figure);
+        const nlohmann::ordered_json unknown;
+        factors.push_back(
+            {{"scenario", sides[i].seeds.front().facts.scenario},
+             {"of", speed.kind == study::Criterion::Kind::RELEASES ? "releases" : speed.noun + "s"},
+             {"factor", ratio ? nlohmann::ordered_json(ratio->mean) : unknown},
+             {"half_width",
+              ratio && ratio->count > 1 ? nlohmann::ordered_json(ratio->halfWidth) : unknown}});
+    }
+    return factors;
+}
+
+} // namespace etcdlab::report

@@ -1,18 +1,25 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// Compares results in a table for terminals.
+// What `etcdlab compare` prints, for people and as JSON.
 #pragma once
 
-#include "analysis/results/summary.h"
+#include "analysis/report/parts.h"
+#include "analysis/study/compare/comparison.h"
 
-#include <optional>
-#include <string>
+#include <nlohmann/json.hpp>
+
 #include <vector>
 
-namespace etcdlab::study
+namespace etcdlab::report
 {
 
+/// The answer, then the sides next to each other: with intervals if they have several seeds.
+Document ComparisonDocument(const study::Comparison& comparison);
+
+/// {"runs": [SUMMARY, …]} or ReplicationsJson, with "answer" and "factors".
+nlohmann::ordered_json ComparisonJson(const study::Comparison& comparison);
+
 /**
- * Compare two or more runs. First there is a line about each run. Then a table shows, by operation
+ * The tables that compare single runs. First there is a line about each run. Then a table shows, by operation
  * and member, the mean and the 99th percentile in milliseconds. For every run but the first it also
  * shows how many times longer the first one takes, by the means.
  *
@@ -25,34 +32,18 @@ namespace etcdlab::study
  *
  * A dash means that a run has no such requests. If requests failed, a line "failed: " with
  * FailuresText follows the run's line. If some timed out, their operation has a row "all, with
- * timeouts". EventTable follows, and MetricsTable if the runs have metrics. The last line says that
+ * timeouts". EventTable follows, and the runs' metrics. The last line says that
  * single runs show no differences.
  *
- * @throws std::invalid_argument if there is no summary
+ * @param summaries at least one
  */
-std::string CompareSummaries(const std::vector<Summary>& summaries);
+std::vector<Part> CompareSummaries(const std::vector<Summary>& summaries);
 
-/// The runs' metrics: a header, then a row for each figure. Empty if there are none.
-std::vector<std::vector<std::string>> MetricsTable(const std::vector<Summary>& summaries);
+/// What happened besides latencies: a header, then a row for each figure. Empty if there are none.
+Rows EventTable(const std::vector<Summary>& runs);
 
-/// The name of a run in the table of CompareSummaries: "[1]" for run 0.
-std::string RunLabel(std::size_t run);
+/// How many times as fast each further side is as the first:
+/// `[{"scenario", "of": "writes", "factor", "half_width"}, …]`. What is unknown is null.
+nlohmann::ordered_json FactorsJson(const std::vector<study::Side>& sides);
 
-/// The kind of a run: "the thesis' accounting, transport message, leader e2". What is ordinary is
-/// left out: etcd's accounting, transport tcp. The leader is the one that the measured load began with.
-std::string SettingText(const RunFacts& facts);
-
-/// The latencies of an operation with the requests that timed out. nullptr if none did.
-const LatencyStatistics* TimeoutsOf(const Summary& run, const std::string& operation);
-
-/// The mean latency of an operation in ms, with requests that timed out. Empty without such requests.
-std::optional<double> MeanWithTimeouts(const Summary& run, const std::string& operation);
-
-/// All operations in the results, those of OperationNames() first.
-std::vector<std::string> OperationsOf(const std::vector<Summary>& summaries);
-
-/// The members that answered an operation: "all" first, then in the scenarios' order.
-std::vector<std::string> MembersOf(const std::vector<Summary>& summaries,
-                                   const std::string& operation);
-
-} // namespace etcdlab::study
+} // namespace etcdlab::report

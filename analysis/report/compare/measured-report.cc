@@ -14,6 +14,55 @@ namespace etcdlab::report
 namespace
 {
 
+std::string
+MeasuredSpan(const std::vector<double>& values, const std::string& unit)
+{
+    const auto [least, most] = std::ranges::minmax(values);
+    return ThreeDigits(least) + (least == most ? "" : " to " + ThreeDigits(most)) +
+           (unit.empty() || unit.starts_with('/') ? "" : " ") + unit;
+}
+
+/// "For syncs per entry, your cluster has 1.2 and the model 1.25."
+std::string
+PairSentence(const study::MeasuredPair& pair)
+{
+    const auto& [figure, compared] = pair;
+    return fmt::format("For {}, your cluster has {} and the model {}.",
+                       figure.shows,
+                       MeasuredSpan(figure.measured, figure.unit),
+                       MeasuredSpan(compared.simulated, figure.unit));
+}
+
+std::string
+MismatchSentence(const study::MeasuredPair& pair)
+{
+    const auto what = " your cluster's figure for " + pair.figure.shows + ".";
+    if (pair.figure.measured.size() > 1 || !std::isfinite(pair.compared.error))
+    {
+        return "The model misses" + what;
+    }
+    return "The model is " + ThreeDigits(100 * pair.Miss()) +
+           (pair.compared.simulated[0] > pair.figure.measured[0] ? " % above" : " % below") + what;
+}
+
+/// @param worst of so many predictions, which are all met
+std::string
+MatchSentence(const study::MeasuredPair& worst, std::size_t predictions)
+{
+    const auto what = " your cluster's " +
+                      (predictions == 1 ? "figure for " + worst.figure.shows
+                                        : SpokenCount(predictions, "figure")) +
+                      ".";
+    if (worst.figure.measured.size() > 1 || !std::isfinite(worst.Miss()))
+    {
+        return "The model agrees with" + what;
+    }
+    constexpr double ROUNDING = 1e-9; // 4 % may come out as 4.0000000000000036
+    return fmt::format("The model is within {} % of{}",
+                       ThreeDigits(std::max(1.0, std::ceil(100 * worst.Miss() - ROUNDING))),
+                       what);
+}
+
 /// Figures have different units, so each is drawn as a share of what was measured.
 Part
 MeasuredBars(const std::vector<study::MeasuredPair>& pairs)
@@ -63,7 +112,7 @@ MeasuredQuestions(const study::MeasuredCluster& cluster,
     const auto latency = std::ranges::find_if(
         pairs, [](const auto& pair) { return pair.figure.metric.starts_with("latency"); });
     next.push_back({"Are the model's latencies right?",
-                    latency != pairs.end() ? latency->Sentence()
+                    latency != pairs.end() ? PairSentence(*latency)
                                            : "These figures do not tell: none is a latency. "
                                              "Compare a run with what your clients see.",
                     ObservationCommand("run", latency != pairs.end() ? latency->figure.run : run)});
@@ -79,7 +128,7 @@ MeasuredQuestions(const study::MeasuredCluster& cluster,
     }
     if (pairs.size() > 1 && !pairs[1].compared.met)
     {
-        next.insert(next.begin(), {"What else is off?", pairs[1].Sentence()});
+        next.insert(next.begin(), {"What else is off?", PairSentence(pairs[1])});
     }
     return next;
 }
@@ -133,7 +182,7 @@ MeasuredReport(const study::MeasuredCluster& cluster)
     Document report;
     report.about =
         std::filesystem::path(cluster.reference.name).stem().string() + ", measured and simulated";
-    report.headline = study::MeasuredHeadline(cluster);
+    report.headline = MeasuredHeadline(cluster);
     report.parts = {MeasuredBars(pairs)};
     report.next = MeasuredQuestions(cluster, pairs);
     for (const auto& group : cluster.reference.groups)
@@ -142,6 +191,53 @@ MeasuredReport(const study::MeasuredCluster& cluster)
     }
     report.foot = cluster.reference.description;
     return report;
+}
+
+Headline
+MeasuredHeadline(const study::MeasuredCluster& cluster)
+{
+    const auto pairs = cluster.Ranked();
+    const auto& worst = pairs.at(0);
+    std::size_t missed = 0;
+    std::vector<std::string> fitted;
+    for (const auto& pair : pairs)
+    {
+        missed += pair.compared.met ? 0 : 1;
+        if (pair.compared.met && !pair.figure.fitted.empty())
+        {
+            fitted.push_back(pair.figure.shows);
+        }
+    }
+    const auto tests = pairs.size() - fitted.size();
+    Headline headline{"Your cluster's figures do not test the model."};
+    if (tests > 0)
+    {
+        headline = {missed > 0 ? MismatchSentence(worst) : MatchSentence(worst, tests),
+                    PairSentence(worst)};
+    }
+    if (tests > 1)
+    {
+        headline.Add(missed == 0 ? "No prediction is further off."
+                                 : fmt::format("It is further off than allowed in {} of {}.",
+                                               missed,
+                                               SpokenCount(tests, "figure")));
+    }
+    headline.Add(fitted.empty() ? ""
+                                : "The model was fitted to " + SpokenList(fitted) +
+                                      ", so agreement there proves nothing.");
+    return headline;
+}
+
+Document
+MeasuredTables(const study::MeasuredCluster& cluster)
+{
+    Document document{.headline = MeasuredHeadline(cluster)};
+    for (const auto& group : cluster.reference.groups)
+    {
+        document.sections.push_back(
+            {group.title, "", {TextPart(ReferenceTable(group, cluster.Observed()))}});
+    }
+    return document;
 }
 
 } // namespace etcdlab::report

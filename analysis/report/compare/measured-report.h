@@ -3,10 +3,16 @@
 #pragma once
 
 #include "analysis/report/parts.h"
-#include "analysis/study/compare/measured-cluster.h"
+#include "analysis/study/trust/observe.h"
 
 namespace etcdlab::report
 {
+
+/// A figure that was fitted counts only if the model misses it. There must be a figure.
+Headline MeasuredHeadline(const study::MeasuredCluster& cluster);
+
+/// The headline, and a table for each group: what `etcdlab compare` prints.
+Document MeasuredTables(const study::MeasuredCluster& cluster);
 
 Document MeasuredReport(const study::MeasuredCluster& cluster);
 

@@ -1,17 +1,16 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/report/compare/paired-comparison.h"
 
-#include "analysis/report/compare/comparison-report.h"
+#include "analysis/report/compare/comparison-headline.h"
 #include "analysis/results/text.h"
-#include "analysis/study/compare/event-table.h"
 #include "analysis/study/compare/figures.h"
+#include "model/base/precondition.h"
 
 #include <algorithm>
 #include <cmath>
 #include <optional>
-#include <stdexcept>
 
-namespace etcdlab::study
+namespace etcdlab::report
 {
 
 namespace
@@ -19,18 +18,23 @@ namespace
 
 using Replications = std::vector<Summary>;
 
-using Rows = std::vector<std::vector<std::string>>;
+/// "240.00 +- 0.10"
+std::string
+IntervalText(const MeanInterval& interval)
+{
+    return FixedNumber(interval.mean, 2) + " +- " + FixedNumber(interval.halfWidth, 2);
+}
 
 /// A row of the comparison.
 struct ComparedFigureRow
 {
     std::string about; //!< an operation, or EACH_RUN
     std::string name;
-    RunFigure figure;
+    study::RunFigure figure;
 };
 
 /// A figure of an operation's answered requests.
-RunFigure
+study::RunFigure
 LatencyOf(const std::string& operation, double LatencyStatistics::*value)
 {
     return [operation, value](const Summary& run) -> std::optional<double> {
@@ -42,15 +46,15 @@ LatencyOf(const std::string& operation, double LatencyStatistics::*value)
 }
 
 /// The mean of an operation, with the requests that timed out.
-RunFigure
+study::RunFigure
 WholeMeanOf(const std::string& operation)
 {
-    return [operation](const Summary& run) { return MeanWithTimeouts(run, operation); };
+    return [operation](const Summary& run) { return study::MeanWithTimeouts(run, operation); };
 }
 
 /// "seeds 1 to 10", or which part of them is compared.
 std::string
-SeedText(const Replications& runs, const std::vector<MissingSeed>& missing)
+SeedText(const Replications& runs, const std::vector<study::MissingSeed>& missing)
 {
     auto first = runs.front().facts.seed;
     auto last = runs.back().facts.seed;
@@ -67,14 +71,14 @@ SeedText(const Replications& runs, const std::vector<MissingSeed>& missing)
 
 /// Lines about missing seeds. Neighbours with the same reason share a line.
 std::string
-MissingLines(const std::vector<MissingSeed>& missing)
+MissingLines(const std::vector<study::MissingSeed>& missing)
 {
     std::string lines;
     for (std::size_t i = 0, end = 0; i < missing.size(); i = end)
     {
         const auto [first, why] = missing[i];
         for (end = i + 1;
-             end < missing.size() && missing[end] == MissingSeed{first + (end - i), why};)
+             end < missing.size() && missing[end] == study::MissingSeed{first + (end - i), why};)
         {
             ++end;
         }
@@ -86,7 +90,7 @@ MissingLines(const std::vector<MissingSeed>& missing)
 }
 
 std::string
-RunLines(const std::vector<Replications>& runs, const std::vector<MissingSeed>& missing)
+RunLines(const std::vector<Replications>& runs, const std::vector<study::MissingSeed>& missing)
 {
     Rows rows;
     for (std::size_t i = 0; i < runs.size(); ++i)
@@ -104,17 +108,8 @@ RunLines(const std::vector<Replications>& runs, const std::vector<MissingSeed>& 
                             (failed > 0 ? ": latencies are of those that were answered" : "")});
     }
     return AlignedColumns(rows, 2) + SeedText(runs[0], missing) + "; +- is half of a " +
-           TrimmedNumber(COMPARISON_CONFIDENCE * 100, 1) + " % interval (Student's t)\n" +
+           TrimmedNumber(study::COMPARISON_CONFIDENCE * 100, 1) + " % interval (Student's t)\n" +
            MissingLines(missing);
-}
-
-/// Whether requests of an operation timed out in any run.
-bool
-TimedOut(const std::vector<Summary>& runs, const std::string& operation)
-{
-    return std::any_of(runs.begin(), runs.end(), [&operation](const Summary& run) {
-        return TimeoutsOf(run, operation) != nullptr;
-    });
 }
 
 std::vector<Summary>
@@ -132,13 +127,13 @@ std::vector<ComparedFigureRow>
 FigureRows(const std::vector<Summary>& all)
 {
     std::vector<ComparedFigureRow> rows;
-    for (const auto& operation : OperationsOf(all))
+    for (const auto& operation : study::OperationsOf(all))
     {
         const auto add = [&](const char* name, double LatencyStatistics::*value) {
             rows.push_back({operation, name, LatencyOf(operation, value)});
         };
         add("mean", &LatencyStatistics::mean);
-        if (TimedOut(all, operation))
+        if (study::HasTimeouts(all, operation))
         {
             rows.push_back({operation, "mean, with timeouts", WholeMeanOf(operation)});
         }
@@ -146,7 +141,7 @@ FigureRows(const std::vector<Summary>& all)
         add("p90", &LatencyStatistics::p90);
         add("p99", &LatencyStatistics::p99);
     }
-    for (const auto& event : EventFiguresOf(all))
+    for (const auto& event : study::EventFiguresOf(all))
     {
         rows.push_back({EACH_RUN, event.name, event.of});
     }
@@ -217,9 +212,9 @@ std::string
 EventLines(const Replications& base, const Replications& other)
 {
     std::string lines;
-    for (const auto& event : EventFiguresOf(BothOf(base, other)))
+    for (const auto& event : study::EventFiguresOf(BothOf(base, other)))
     {
-        const auto difference = DifferenceOf(base, other, event.of);
+        const auto difference = study::DifferenceOf(base, other, event.of);
         if (event.isTrouble && difference && IsShown(*difference) &&
             std::abs(difference->mean) >= SMALLEST_SAID)
         {
@@ -235,8 +230,10 @@ EventLines(const Replications& base, const Replications& other)
 std::string
 LatencyLine(const Replications& base, const Replications& other, const std::string& operation)
 {
-    const auto mean = [&operation](const Summary& run) { return MeanWithTimeouts(run, operation); };
-    const auto difference = DifferenceOf(base, other, mean);
+    const auto mean = [&operation](const Summary& run) {
+        return study::MeanWithTimeouts(run, operation);
+    };
+    const auto difference = study::DifferenceOf(base, other, mean);
     if (!difference)
     {
         return "";
@@ -249,15 +246,13 @@ LatencyLine(const Replications& base, const Replications& other, const std::stri
                " is shown: " + IntervalText(*difference) +
                " ms holds 0. More seeds narrow the interval.\n";
     }
-    const auto ratio = RatioOf(base, other, mean);
+    const auto ratio = study::RatioOf(base, other, mean);
     return operation + ": " + first + " takes " + IntervalText(Positive(*difference)) + " ms " +
            (difference->mean > 0 ? "longer" : "less") + " than " + second + " on average" +
            (ratio ? ", " + IntervalText(*ratio) + " times as long.\n" : ".\n");
 }
 
-} // namespace
-
-std::vector<std::vector<std::string>>
+Rows
 ReplicationsTable(const std::vector<Replications>& runs)
 {
     Rows rows = {{"latency in ms", ""}};
@@ -275,19 +270,37 @@ ReplicationsTable(const std::vector<Replications>& runs)
         auto& row = rows.emplace_back(std::vector{about, name});
         for (std::size_t i = 0; i < runs.size(); ++i)
         {
-            row.push_back(IntervalCell(MeanOf(runs[i], figure)));
+            row.push_back(IntervalCell(study::MeanOf(runs[i], figure)));
             if (i > 0)
             {
-                row.push_back(IntervalCell(DifferenceOf(runs[0], runs[i], figure)));
-                row.push_back(IntervalCell(RatioOf(runs[0], runs[i], figure)));
+                row.push_back(IntervalCell(study::DifferenceOf(runs[0], runs[i], figure)));
+                row.push_back(IntervalCell(study::RatioOf(runs[0], runs[i], figure)));
             }
         }
     }
     return rows;
 }
 
+std::string
+ReplicationsConclusions(const std::vector<Replications>& runs)
+{
+    std::string conclusions;
+    for (std::size_t i = 1; i < runs.size(); ++i)
+    {
+        conclusions += FailuresLine(runs[0], runs[i]) + EventLines(runs[0], runs[i]);
+        for (const auto& operation : study::OperationsOf(BothOf(runs[0], runs[i])))
+        {
+            conclusions += LatencyLine(runs[0], runs[i], operation);
+        }
+    }
+    return conclusions;
+}
+
+} // namespace
+
 nlohmann::ordered_json
-ReplicationsJson(const std::vector<Replications>& runs, const std::vector<MissingSeed>& missing)
+ReplicationsJson(const std::vector<Replications>& runs,
+                 const std::vector<study::MissingSeed>& missing)
 {
     nlohmann::ordered_json json = {{"scenarios", nlohmann::ordered_json::array()},
                                    {"seeds", nlohmann::ordered_json::array()},
@@ -310,11 +323,11 @@ ReplicationsJson(const std::vector<Replications>& runs, const std::vector<Missin
         nlohmann::ordered_json row = {{"about", about}, {"figure", name}};
         for (std::size_t i = 0; i < runs.size(); ++i)
         {
-            row["values"].push_back(IntervalJson(MeanOf(runs[i], figure)));
+            row["values"].push_back(IntervalJson(study::MeanOf(runs[i], figure)));
             if (i > 0)
             {
                 row["first_minus_this"].push_back(
-                    IntervalJson(DifferenceOf(runs[0], runs[i], figure)));
+                    IntervalJson(study::DifferenceOf(runs[0], runs[i], figure)));
             }
         }
         json["figures"].push_back(std::move(row));
@@ -322,43 +335,23 @@ ReplicationsJson(const std::vector<Replications>& runs, const std::vector<Missin
     return json;
 }
 
-std::string
-CompareReplications(const std::vector<Replications>& runs, const std::vector<MissingSeed>& missing)
+std::vector<Part>
+CompareReplications(const std::vector<Replications>& runs,
+                    const std::vector<study::MissingSeed>& missing)
 {
-    if (runs.empty() || runs[0].size() < 2)
-    {
-        throw std::invalid_argument("intervals take a scenario and two seeds at least");
-    }
+    Precondition(!runs.empty() && runs[0].size() >= 2, "intervals need a scenario and two seeds");
     for (const auto& replications : runs)
     {
-        if (replications.size() != runs[0].size())
-        {
-            throw std::invalid_argument("pairs take as many seeds of each scenario");
-        }
+        Precondition(replications.size() == runs[0].size(), "all scenarios have as many seeds");
     }
     auto rows = ReplicationsTable(runs);
     for (std::size_t i = rows.size() - 1; i > 1; --i)
     {
         rows[i][0] = rows[i][0] == rows[i - 1][0] ? "" : rows[i][0]; // each name once
     }
-    const auto conclusions = ReplicationsConclusions(runs);
-    return RunLines(runs, missing) + "\n" + AlignedColumns(rows, 2) +
-           (conclusions.empty() ? "" : "\n" + conclusions);
+    return {TextPart(RunLines(runs, missing)),
+            ColumnsPart(rows, 2),
+            TextPart(ReplicationsConclusions(runs))};
 }
 
-std::string
-ReplicationsConclusions(const std::vector<Replications>& runs)
-{
-    std::string conclusions;
-    for (std::size_t i = 1; i < runs.size(); ++i)
-    {
-        conclusions += FailuresLine(runs[0], runs[i]) + EventLines(runs[0], runs[i]);
-        for (const auto& operation : OperationsOf(BothOf(runs[0], runs[i])))
-        {
-            conclusions += LatencyLine(runs[0], runs[i], operation);
-        }
-    }
-    return conclusions;
-}
-
-} // namespace etcdlab::study
+} // namespace etcdlab::report

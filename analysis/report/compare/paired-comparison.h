@@ -2,26 +2,19 @@
 // Compares scenarios over several seeds, with confidence intervals for their differences.
 #pragma once
 
-#include "analysis/results/summary.h"
+#include "analysis/report/parts.h"
+#include "analysis/study/compare/comparison.h"
 
 #include <nlohmann/json.hpp>
 
 #include <string>
 #include <vector>
 
-namespace etcdlab::study
+namespace etcdlab::report
 {
 
 /// The value of the JSON key `about` for what belongs to a whole run, not to an operation.
 inline constexpr const char* EACH_RUN = "each run";
-
-/// A seed that is not compared, because some scenario's run with it has no result.
-struct MissingSeed
-{
-    std::uint64_t seed = 0;
-    std::string why; //!< "optimised: the process took too long"
-    bool operator==(const MissingSeed&) const = default;
-};
 
 /**
  * Compare scenarios that ran with the same seeds. Runs with the same seed draw the same
@@ -46,19 +39,11 @@ struct MissingSeed
  *
  * If seeds are missing, the third line says so, and further lines say which and why.
  *
- * @param runs by scenario, then by seed, in the same order
+ * @param runs by scenario, then by seed, in the same order; at least two seeds
  * @param missing the missing seeds, in order
- * @throws std::invalid_argument with fewer than two seeds, or if a scenario lacks runs
  */
-std::string CompareReplications(const std::vector<std::vector<Summary>>& runs,
-                                const std::vector<MissingSeed>& missing = {});
-
-/// The table alone, with a header. A single scenario has no differences.
-std::vector<std::vector<std::string>> ReplicationsTable(
-    const std::vector<std::vector<Summary>>& runs);
-
-/// The last lines alone.
-std::string ReplicationsConclusions(const std::vector<std::vector<Summary>>& runs);
+std::vector<Part> CompareReplications(const std::vector<std::vector<Summary>>& runs,
+                                      const std::vector<study::MissingSeed>& missing = {});
 
 /// The same figures for programs:
 ///
@@ -69,6 +54,6 @@ std::string ReplicationsConclusions(const std::vector<std::vector<Summary>>& run
 ///
 /// `first_minus_this` has the differences to the second scenario, the third, and so on.
 nlohmann::ordered_json ReplicationsJson(const std::vector<std::vector<Summary>>& runs,
-                                        const std::vector<MissingSeed>& missing);
+                                        const std::vector<study::MissingSeed>& missing);
 
-} // namespace etcdlab::study
+} // namespace etcdlab::report

@@ -3,7 +3,7 @@
 
 #include "analysis/report/run/fault-words.h"
 #include "analysis/report/run/run-headline.h"
-#include "analysis/study/compare/subject.h"
+#include "analysis/study/compare/figures.h"
 #include "model/base/contains.h"
 
 #include <algorithm>

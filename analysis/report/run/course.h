@@ -3,7 +3,7 @@
 #pragma once
 
 #include "analysis/report/run/reported-run.h"
-#include "analysis/study/compare/subject.h"
+#include "analysis/study/compare/figures.h"
 
 #include <string>
 #include <vector>

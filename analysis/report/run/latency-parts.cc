@@ -3,7 +3,7 @@
 
 #include "analysis/closed-form/scenario-form.h"
 #include "analysis/output/text.h"
-#include "analysis/report/compare/comparison-report.h"
+#include "analysis/study/compare/figures.h"
 
 #include <algorithm>
 #include <stdexcept>

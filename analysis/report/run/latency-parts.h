@@ -4,7 +4,7 @@
 
 #include "analysis/report/parts.h"
 #include "analysis/report/run/reported-run.h"
-#include "analysis/study/compare/subject.h"
+#include "analysis/study/compare/figures.h"
 
 namespace etcdlab::report
 {

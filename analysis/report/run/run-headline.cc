@@ -2,9 +2,8 @@
 #include "analysis/report/run/run-headline.h"
 
 #include "analysis/output/text.h"
-#include "analysis/report/compare/comparison-headline.h"
 #include "analysis/report/run/fault-words.h"
-#include "analysis/study/compare/subject.h"
+#include "analysis/study/compare/figures.h"
 
 #include <algorithm>
 

@@ -8,8 +8,7 @@
 #include "analysis/report/run/latency-parts.h"
 #include "analysis/report/run/run-details.h"
 #include "analysis/report/run/run-headline.h"
-
-#include <stdexcept>
+#include "model/base/precondition.h"
 
 namespace etcdlab::report
 {
@@ -39,7 +38,7 @@ FootOf(const std::vector<study::Side>& sides)
         origin += facts.freeOfCharge.empty()
                       ? ""
                       : " " + Capitalized(SpokenList(facts.freeOfCharge)) + " cost no time here.";
-        named += (i > 0 ? " " : "") + study::SideName(sides, i) + ": " + origin;
+        named += (i > 0 ? " " : "") + SideName(sides, i) + ": " + origin;
     }
     return origins == std::vector(origins.size(), origins.front()) ? origins.front() : named;
 }
@@ -87,7 +86,7 @@ SeedsChart(const study::Side& side, const study::Criterion& criterion)
 Part
 ComparisonChart(const std::vector<ReportedRun>& runs,
                 const std::vector<study::Side>& sides,
-                const study::ComparisonAnswer& answer)
+                const ComparisonAnswer& answer)
 {
     constexpr std::size_t MOST_COURSES = 4;
     const bool latency = answer.criterion.kind == study::Criterion::Kind::LATENCY;
@@ -101,7 +100,7 @@ ComparisonChart(const std::vector<ReportedRun>& runs,
     NamedRuns courses;
     for (std::size_t i = 0; i < runs.size(); ++i)
     {
-        ways.groups.push_back(BarsByMember(runs[i], study::SideName(sides, i), subject));
+        ways.groups.push_back(BarsByMember(runs[i], SideName(sides, i), subject));
         if (const auto mean = study::MeanOf(sides[i].seeds, answer.criterion.figure);
             mean && latency)
         {
@@ -109,7 +108,7 @@ ComparisonChart(const std::vector<ReportedRun>& runs,
         }
         if (!latency && !runs[i].requests.empty() && (i < MOST_COURSES || i == answer.best))
         {
-            courses.emplace_back(study::SideName(sides, i), &runs[i]);
+            courses.emplace_back(SideName(sides, i), &runs[i]);
         }
     }
     return courses.empty() ? BarsPart(ways) : CoursePart(courses, subject);
@@ -132,19 +131,19 @@ SideBySide(const std::vector<study::Side>& sides)
     for (std::size_t i = 0; i < sides.size(); ++i)
     {
         seeds.push_back(sides[i].seeds);
-        add(study::SideName(sides, i), "±");
+        add(SideName(sides, i), "±");
     }
     for (std::size_t i = 1; i < sides.size(); ++i)
     {
-        add(sides.size() == 2 ? "difference" : "first less " + study::SideName(sides, i), "±");
+        add(sides.size() == 2 ? "difference" : "first less " + SideName(sides, i), "±");
     }
-    auto all = study::ReplicationsJson(seeds, {});
+    auto all = ReplicationsJson(seeds, {});
     for (auto& figure : all["figures"])
     {
         const std::string about = figure["about"];
         const std::string name = figure["figure"];
         rows.push_back(nlohmann::ordered_json::array(
-            {about == study::EACH_RUN ? name : (about + ", ").append(name).append(", ms")}));
+            {about == EACH_RUN ? name : (about + ", ").append(name).append(", ms")}));
         for (const auto* list : {"values", "first_minus_this"})
         {
             for (auto& value : figure[list])
@@ -168,7 +167,7 @@ ConfidenceText(const std::vector<ReportedRun>& runs, const std::vector<study::Si
     {
         command += " " + runs[i].source;
         const auto& facts = runs[i].summary.facts;
-        runsAgain = runsAgain && runs[i].scenario && study::SideName(sides, i) == facts.scenario &&
+        runsAgain = runsAgain && runs[i].scenario && SideName(sides, i) == facts.scenario &&
                     facts.seed == runs[0].summary.facts.seed;
     }
     return {
@@ -192,7 +191,7 @@ WhatDiffers(const std::vector<study::Side>& sides)
     rows.emplace(rows.begin(), 1, "setting");
     for (std::size_t i = 0; i < sides.size(); ++i)
     {
-        rows[0].push_back(study::SideName(sides, i));
+        rows[0].push_back(SideName(sides, i));
     }
     return {"What differs", gist, {TablePart(rows)}};
 }
@@ -213,7 +212,7 @@ Folded(const std::string& title, const Document& report)
 Document
 ComparisonReport(const std::vector<ReportedRun>& runs,
                  const std::vector<study::Side>& sides,
-                 const study::ComparisonAnswer& answer)
+                 const ComparisonAnswer& answer)
 {
     const bool alone = sides.size() == 1;
     Document report;
@@ -224,7 +223,7 @@ ComparisonReport(const std::vector<ReportedRun>& runs,
     std::vector<std::string> names;
     for (std::size_t i = 0; i < runs.size(); ++i)
     {
-        names.push_back(study::SideName(sides, i));
+        names.push_back(SideName(sides, i));
         report.sections.push_back(
             Folded(alone ? "Seed " + std::to_string(runs[i].summary.facts.seed) : names.back(),
                    SingleReport(runs[i])));
@@ -239,17 +238,14 @@ ComparisonReport(const std::vector<ReportedRun>& runs,
 Document
 RunsReport(const std::vector<ReportedRun>& runs, const study::Simulator& simulator)
 {
-    if (runs.empty())
-    {
-        throw std::invalid_argument("a report of no results");
-    }
+    Precondition(!runs.empty(), "a report has a run");
     const auto sides = SidesOf(runs);
-    const auto answer = study::AnswerComparison(sides);
+    const auto answer = AnswerComparison(sides);
     auto report = sides.size() == 1 && sides[0].seeds.size() == 1
                       ? SingleReport(runs[0])
                       : ComparisonReport(runs, sides, answer);
     report.next = NextQuestions(runs[answer.best], simulator);
-    report.nextOf = runs.size() > 1 ? study::SideName(sides, answer.best) : "";
+    report.nextOf = runs.size() > 1 ? SideName(sides, answer.best) : "";
     report.foot = FootOf(sides);
     return report;
 }

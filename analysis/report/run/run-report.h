@@ -9,8 +9,7 @@
 namespace etcdlab::report
 {
 
-/// The same results give the same report. @param runs as JoinReplications leaves them
-/// @throws std::invalid_argument if there is none
+/// The same results give the same report. @param runs as JoinReplications leaves them; at least one
 Document RunsReport(const std::vector<ReportedRun>& runs, const study::Simulator& simulator);
 
 } // namespace etcdlab::report

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/report/run/run-text.h"
 
-#include "analysis/report/compare/comparison-report.h"
 #include "analysis/report/run/run-headline.h"
 #include "analysis/results/load-begin.h"
 #include "analysis/results/text.h"
+#include "analysis/study/compare/figures.h"
 
 #include <algorithm>
 #include <utility>
@@ -15,7 +15,6 @@ namespace etcdlab::report
 namespace
 {
 
-using TextRows = std::vector<std::vector<std::string>>;
 
 /// Lists of what happened again and again show so many.
 constexpr std::size_t MOST_LISTED = 3;
@@ -155,10 +154,10 @@ TrafficLine(const Traffic& traffic)
     return line.empty() ? "" : line + "\n";
 }
 
-std::string
+Part
 Speed(const Summary& run)
 {
-    TextRows rows = {{"latency in ms", "through", "requests", "mean", "p50", "p99", "max"}};
+    Rows rows = {{"latency in ms", "through", "requests", "mean", "p50", "p99", "max"}};
     for (const auto& operation : study::OperationsOf({run}))
     {
         auto name = operation;
@@ -173,17 +172,13 @@ Speed(const Summary& run)
             rows.push_back(SpeedRow(name, "all, with timeouts", *whole));
         }
     }
-    if (rows.size() == 1)
-    {
-        return "";
-    }
     const auto& outcomes = run.facts.outcomes;
     const bool steady = outcomes && IsSteady(*outcomes) && !outcomes->reigns.empty();
-    return "\n" + AlignedColumns(rows, 2) + FixedNumber(run.throughputPerSecond, 2) +
-           " answers per second" + (outcomes ? SilencesText(*outcomes) : "") + "\n" +
-           TrafficLine(run.traffic) +
-           (outcomes ? StaleLines(*outcomes) + MemberChangeLines(*outcomes) : "") +
-           (steady ? outcomes->reigns.back().leader + " led all the time\n" : "");
+    const auto notes = FixedNumber(run.throughputPerSecond, 2) + " answers per second" +
+                       (outcomes ? SilencesText(*outcomes) : "") + "\n" + TrafficLine(run.traffic) +
+                       (outcomes ? StaleLines(*outcomes) + MemberChangeLines(*outcomes) : "") +
+                       (steady ? outcomes->reigns.back().leader + " led all the time\n" : "");
+    return ColumnsPart(rows, 2, notes);
 }
 
 /// "writes interrupted: 2 times, 2 s in all: from 5 to 6.5 s, 8 to 8.5 s"
@@ -242,18 +237,18 @@ Trouble(const Summary& run, const std::string& clock)
                           std::to_string(outcomes.undecided.size()) + " keys\n";
     }
     return text.empty() ? ""
-                        : "\nWhat went wrong, in s of simulated time" +
+                        : "What went wrong, in s of simulated time" +
                               (clock.empty() ? "" : " (" + clock + ")") + ":\n" + text;
 }
 
 } // namespace
 
-std::string
-RunText(const Summary& run, const std::vector<RequestRecord>& requests)
+Document
+RunDocument(const Summary& run, const std::vector<RequestRecord>& requests)
 {
-    return RunHeadline(run, requests).Text() + DefaultsLine(run.facts) +
-           FreeOfChargeLine(run.facts) + UntilLine(run.facts) + Speed(run) +
-           Trouble(run, LoadBeginText(requests));
+    return {.headline = RunHeadline(run, requests),
+            .remarks = {DefaultsLine(run.facts), FreeOfChargeLine(run.facts), UntilLine(run.facts)},
+            .parts = {Speed(run), TextPart(Trouble(run, LoadBeginText(requests)))}};
 }
 
 } // namespace etcdlab::report

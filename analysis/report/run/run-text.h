@@ -2,6 +2,7 @@
 // Tells a run as text, in the order in which a reader asks.
 #pragma once
 
+#include "analysis/report/parts.h"
 #include "analysis/results/summary.h"
 
 #include <string>
@@ -28,6 +29,6 @@ namespace etcdlab::report
  *
  * It begins with RunHeadline. What did not happen is left out.
  */
-std::string RunText(const Summary& run, const std::vector<RequestRecord>& requests = {});
+Document RunDocument(const Summary& run, const std::vector<RequestRecord>& requests = {});
 
 } // namespace etcdlab::report

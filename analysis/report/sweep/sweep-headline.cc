@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <cmath>
 
-namespace etcdlab::study
+namespace etcdlab::report
 {
 
 namespace
@@ -15,11 +15,11 @@ namespace
 
 /// The parameter that more than half of the variance goes with, if there is just one.
 std::optional<std::size_t>
-DecidingParameter(const SweepView& view)
+DecidingParameter(const study::SweepView& view)
 {
     // Of 8 samples, a squared rank correlation above a half is chance in 6 %; of fewer, more often.
     constexpr std::size_t FEWEST_SAMPLES = 9;
-    const auto order = ParametersByShare(view);
+    const auto order = study::ParametersByShare(view);
     if (order.size() == 1)
     {
         return order[0];
@@ -34,7 +34,7 @@ DecidingParameter(const SweepView& view)
 
 /// Whether every point with the metric has an interval, and they all share a value.
 bool
-AllIntervalsOverlap(const SweepView& view)
+AllIntervalsOverlap(const study::SweepView& view)
 {
     double low = -HUGE_VAL;
     double high = HUGE_VAL;
@@ -56,14 +56,14 @@ AllIntervalsOverlap(const SweepView& view)
 
 /// "A write takes 120 to 710 ms"
 std::string
-MetricRange(const SweepView& view)
+MetricRange(const study::SweepView& view)
 {
-    const MetricWords words(view);
+    const study::MetricWords words(view);
     return words.subject + " " + words.Span(view.At(view.least).mean, view.At(view.most).mean);
 }
 
 Headline
-OnePointHeadline(const SweepView& view)
+OnePointHeadline(const study::SweepView& view)
 {
     const auto mean = view.At(view.least);
     if (mean.count == 1)
@@ -72,20 +72,20 @@ OnePointHeadline(const SweepView& view)
     }
     return {fmt::format("{}, give or take {}.",
                         MetricRange(view),
-                        MetricWords(view).Amount(mean.halfWidth)),
+                        study::MetricWords(view).Amount(mean.halfWidth)),
             "That is the mean of " + SpokenCount(mean.count, "seed") + ", with its 95 % interval."};
 }
 
 /// Empty unless one variant is never beaten, and beats the worst one somewhere.
 std::optional<Headline>
-WinnerHeadline(const SweepView& view, const VariantContest& contest)
+WinnerHeadline(const study::SweepView& view, const study::VariantContest& contest)
 {
     const auto& best = contest.variants.front();
     const auto& worst = contest.variants.back();
-    std::multimap<double, const ReportedPoint*> wins; // by factor
+    std::multimap<double, const study::ReportedPoint*> wins; // by factor
     for (std::size_t i = 0; i < contest.cases; ++i)
     {
-        if (IsClearlyLess(view, best.points[i], worst.points[i]))
+        if (study::IsClearlyLess(view, best.points[i], worst.points[i]))
         {
             wins.emplace(view.At(worst.points[i]).mean / view.At(best.points[i]).mean,
                          best.points[i]);
@@ -102,19 +102,20 @@ WinnerHeadline(const SweepView& view, const VariantContest& contest)
     // A name of several words speaks for itself; "e1" does not.
     const auto winner = best.name.find(' ') != std::string::npos
                             ? best.name
-                            : ChoiceText(view, *best.points[0], {contest.parameter});
+                            : study::ChoiceText(view, *best.points[0], {contest.parameter});
     Headline headline{fmt::format("With {}, {} are {}{} times as fast as with {}.",
                                   winner,
-                                  MetricWords(view).requests,
+                                  study::MetricWords(view).requests,
                                   from,
                                   most,
                                   worst.name)};
     if (!from.empty())
     {
-        headline.Add(
-            "The factor is largest at " +
-            ChoiceText(view, *wins.rbegin()->second, OtherParameters(view, {contest.parameter})) +
-            ".");
+        headline.Add("The factor is largest at " +
+                     study::ChoiceText(view,
+                                       *wins.rbegin()->second,
+                                       study::OtherParameters(view, {contest.parameter})) +
+                     ".");
     }
     headline.Add(
         ties == 0
@@ -135,21 +136,22 @@ WinnerHeadline(const SweepView& view, const VariantContest& contest)
 
 /// "a and b", if more than half of the variance goes with these two, and far less with any other.
 std::string
-DecidingPair(const SweepView& view)
+DecidingPair(const study::SweepView& view)
 {
     constexpr std::size_t FEWEST_SAMPLES = 30; // chance gives each parameter a share of 1 / (n - 1)
-    const auto order = ParametersByShare(view);
+    const auto order = study::ParametersByShare(view);
     const auto share = [&](std::size_t place) { return view.shares.at(order[place]); };
     const bool few = !view.sweep.sampled.empty() && view.sweep.points.size() < FEWEST_SAMPLES;
     if (few || order.size() < 3 || share(0) + share(1) <= 0.5 || share(1) < 2 * share(2))
     {
         return "";
     }
-    return ParameterName(view.sweep, order[0]) + " and " + ParameterName(view.sweep, order[1]);
+    return study::ParameterName(view.sweep, order[0]) + " and " +
+           study::ParameterName(view.sweep, order[1]);
 }
 
 Headline
-RangeHeadline(const SweepView& view)
+RangeHeadline(const study::SweepView& view)
 {
     const auto deciding = DecidingParameter(view);
     Headline headline{MetricRange(view) + "."};
@@ -157,7 +159,7 @@ RangeHeadline(const SweepView& view)
     {
         headline.sentence = MetricRange(view) +
                             (view.free.size() > 1 ? ", depending mostly on " : ", depending on ") +
-                            ParameterName(view.sweep, *deciding) + ".";
+                            study::ParameterName(view.sweep, *deciding) + ".";
     }
     else if (const auto pair = DecidingPair(view); !pair.empty())
     {
@@ -173,20 +175,20 @@ RangeHeadline(const SweepView& view)
                      SpokenCount(view.sweep.points.size(), "sampled point") +
                      "; others may lie outside.");
     }
-    else if (const auto all = OtherParameters(view, {}); !all.empty())
+    else if (const auto all = study::OtherParameters(view, {}); !all.empty())
     {
         headline.Add(fmt::format("The least is at {}; the most at {}.",
-                                 ChoiceText(view, *view.least, all),
-                                 ChoiceText(view, *view.most, all)));
+                                 study::ChoiceText(view, *view.least, all),
+                                 study::ChoiceText(view, *view.most, all)));
     }
     return headline;
 }
 
 /// @param points how many have the metric
 Headline
-MetricHeadline(const SweepView& view, std::size_t points)
+MetricHeadline(const study::SweepView& view, std::size_t points)
 {
-    const MetricWords words(view);
+    const study::MetricWords words(view);
     if (points == 1)
     {
         return OnePointHeadline(view);
@@ -201,7 +203,7 @@ MetricHeadline(const SweepView& view, std::size_t points)
                 "More replications may show a difference."};
     }
     const auto deciding = DecidingParameter(view);
-    for (const auto& contest : VariantContests(view))
+    for (const auto& contest : study::VariantContests(view))
     {
         const auto winner = WinnerHeadline(view, contest);
         if (winner && !words.requests.empty() && (!deciding || *deciding == contest.parameter))
@@ -214,7 +216,7 @@ MetricHeadline(const SweepView& view, std::size_t points)
 
 /// What is wrong with the sweep itself, the worst first.
 std::vector<std::string>
-SweepFailures(const ReportedSweep& sweep)
+SweepFailures(const study::ReportedSweep& sweep)
 {
     const auto tally = TallyOfSweep(sweep);
     const auto ofAll = " of " + SpokenCount(tally.runs, "run");
@@ -240,7 +242,7 @@ SweepFailures(const ReportedSweep& sweep)
 } // namespace
 
 SweepTally
-TallyOfSweep(const ReportedSweep& sweep)
+TallyOfSweep(const study::ReportedSweep& sweep)
 {
     SweepTally tally;
     for (const auto& point : sweep.points)
@@ -256,10 +258,10 @@ TallyOfSweep(const ReportedSweep& sweep)
 }
 
 Headline
-SweepHeadline(const ReportedSweep& sweep)
+SweepHeadline(const study::ReportedSweep& sweep)
 {
     auto sentences = SweepFailures(sweep);
-    if (const auto view = LeadingView(sweep))
+    if (const auto view = study::LeadingView(sweep))
     {
         const auto has = [&](const auto& point) { return !point.metrics[view->metric].empty(); };
         const auto points = static_cast<std::size_t>(std::ranges::count_if(sweep.points, has));
@@ -284,4 +286,4 @@ SweepHeadline(const ReportedSweep& sweep)
     return headline;
 }
 
-} // namespace etcdlab::study
+} // namespace etcdlab::report

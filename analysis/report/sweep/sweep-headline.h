@@ -5,11 +5,11 @@
 #include "analysis/results/headline.h"
 #include "analysis/study/sweep/reported-sweep.h"
 
-namespace etcdlab::study
+namespace etcdlab::report
 {
 
 /// Broken promises come first, then failed runs, then missing points, then what the runs found.
-Headline SweepHeadline(const ReportedSweep& sweep);
+Headline SweepHeadline(const study::ReportedSweep& sweep);
 
 struct SweepTally
 {
@@ -18,6 +18,6 @@ struct SweepTally
     std::size_t violated = 0; //!< of those that failed
 };
 
-SweepTally TallyOfSweep(const ReportedSweep& sweep);
+SweepTally TallyOfSweep(const study::ReportedSweep& sweep);
 
-} // namespace etcdlab::study
+} // namespace etcdlab::report

@@ -154,7 +154,7 @@ SweepReport(const study::ReportedSweep& sweep, const std::string& file)
     Document report;
     const auto points = SpokenCount(sweep.points.size(), "point");
     report.about = sweep.name + ", a sweep of " + points;
-    report.headline = study::SweepHeadline(sweep);
+    report.headline = SweepHeadline(sweep);
     if (!sweep.failures.empty())
     {
         report.next.push_back(FailedRunsQuestion(sweep));
@@ -180,7 +180,7 @@ SweepReport(const study::ReportedSweep& sweep, const std::string& file)
             }
         }
     }
-    const auto tally = study::TallyOfSweep(sweep);
+    const auto tally = TallyOfSweep(sweep);
     report.sections.push_back(
         {"All points",
          points + ", " + SpokenCount(tally.runs, "run") + ", " +

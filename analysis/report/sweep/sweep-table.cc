@@ -8,9 +8,10 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <numeric>
 #include <utility>
 
-namespace etcdlab::study
+namespace etcdlab::report
 {
 
 namespace
@@ -19,11 +20,11 @@ namespace
 using Json = nlohmann::json;
 
 /// The rows of runs that are ok, by point.
-using OkRows = std::map<std::size_t, std::vector<const RunRow*>>;
+using OkRows = std::map<std::size_t, std::vector<const study::RunRow*>>;
 
 /// Of how many requests each run's quantiles are, and which of them are too few.
 std::string
-Quantiles(const SweepPlan& plan, const std::vector<RunRow>& rows)
+Quantiles(const study::SweepPlan& plan, const std::vector<study::RunRow>& rows)
 {
     std::string text;
     for (std::size_t i = 1; i < plan.metrics.size(); ++i)
@@ -35,7 +36,7 @@ Quantiles(const SweepPlan& plan, const std::vector<RunRow>& rows)
         std::vector<std::uint64_t> counts;
         for (const auto& row : rows)
         {
-            if (row.status == RunStatus::OK && row.metrics[i].is_number())
+            if (row.status == study::RunStatus::OK && row.metrics[i].is_number())
             {
                 counts.push_back(row.metrics[i].get<std::uint64_t>());
             }
@@ -48,7 +49,8 @@ Quantiles(const SweepPlan& plan, const std::vector<RunRow>& rows)
         const auto& quantile = plan.metrics[i - 1];
         const double share = QuantileShare(quantile.path.Quantile()).value();
         text += quantile.name + " is of " +
-                output::SpanText(std::to_string(*least), std::to_string(*most)) + " requests in each run";
+                output::SpanText(std::to_string(*least), std::to_string(*most)) +
+                " requests in each run";
         const double needed = std::ceil(1 / std::max(1 - share, 1e-9) - 1e-6);
         if (share < 1 && static_cast<double>(*least) < needed)
         {
@@ -57,12 +59,12 @@ Quantiles(const SweepPlan& plan, const std::vector<RunRow>& rows)
         }
         text += "\n";
     }
-    return text.empty() ? "" : "\n" + text;
+    return text;
 }
 
 /// Points whose interval is still longer than the stopping rule asks.
 std::string
-Unreached(const SweepPlan& plan, const OkRows& done)
+Unreached(const study::SweepPlan& plan, const OkRows& done)
 {
     std::size_t count = 0;
     for (const auto& [point, rows] : done)
@@ -70,7 +72,7 @@ Unreached(const SweepPlan& plan, const OkRows& done)
         std::vector<double> values;
         for (const auto* row : rows)
         {
-            if (const auto value = RuleMetric(plan, *row))
+            if (const auto value = study::RuleMetric(plan, *row))
             {
                 values.push_back(*value);
             }
@@ -79,45 +81,47 @@ Unreached(const SweepPlan& plan, const OkRows& done)
     }
     return count == 0
                ? ""
-               : "\nThe rule \"until\" is not met at " + std::to_string(count) + " of " +
-                     std::to_string(done.size()) + " points: they need more \"replications\".\n";
+               : fmt::format(
+                     R"(The rule "until" is not met at {} of {} points: they need more "replications".)",
+                     count,
+                     done.size());
 }
 
 /// Metrics that no run has, and why.
-std::string
-Lacking(const SweepPlan& plan, const std::vector<RunRow>& rows)
+std::vector<Part>
+Lacking(const study::SweepPlan& plan, const std::vector<study::RunRow>& rows)
 {
-    std::string text;
+    std::vector<Part> parts;
     for (std::size_t i = 0; i < plan.metrics.size(); ++i)
     {
-        const auto ok = [](const RunRow& row) { return row.status == RunStatus::OK; };
+        const auto ok = [](const study::RunRow& row) { return row.status == study::RunStatus::OK; };
         const auto first = std::find_if(rows.begin(), rows.end(), ok);
-        const bool none = std::all_of(first, rows.end(), [&](const RunRow& row) {
+        const bool none = std::all_of(first, rows.end(), [&](const study::RunRow& row) {
             return !ok(row) || row.metrics[i].is_null();
         });
         if (!plan.metrics[i].counts && first != rows.end() && none && first->empty.contains(i))
         {
-            text +=
-                "\nNo run has " + plan.metrics[i].name + ": " + first->empty.at(i).message + "\n";
+            parts.push_back(
+                TextPart("No run has " + plan.metrics[i].name + ": " + first->empty.at(i).message));
         }
     }
-    return text;
+    return parts;
 }
 
-/// The errors, grouped by status and message.
-std::string
-Failures(const SweepPlan& plan, const std::vector<RunRow>& rows)
+/// The errors, grouped by status and message, and how to repeat the first of each kind.
+std::vector<Part>
+Failures(const study::SweepPlan& plan, const std::vector<study::RunRow>& rows)
 {
-    std::map<std::pair<std::string, std::string>, std::vector<const RunRow*>> kinds;
+    std::map<std::pair<std::string, std::string>, std::vector<const study::RunRow*>> kinds;
     for (const auto& row : rows)
     {
-        if (row.status != RunStatus::OK)
+        if (row.status != study::RunStatus::OK)
         {
             kinds[{NameOf(row.status), row.message}].push_back(&row);
         }
         for (const auto& [metric, cell] : row.empty)
         {
-            if (cell.status != RunStatus::OK && !plan.metrics[metric].counts)
+            if (cell.status != study::RunStatus::OK && !plan.metrics[metric].counts)
             {
                 kinds[{NameOf(cell.status),
                        "repeated for " + plan.metrics[metric].name + ": " + cell.message}]
@@ -125,37 +129,34 @@ Failures(const SweepPlan& plan, const std::vector<RunRow>& rows)
             }
         }
     }
-    std::string text;
-    std::size_t shown = 0;
+    constexpr std::size_t MOST_KINDS = 10;
+    std::vector<Part> parts;
     for (const auto& [kind, all] : kinds)
     {
-        if (++shown > 10)
+        if (parts.size() == MOST_KINDS)
         {
-            text += "\n... and " + std::to_string(kinds.size() - 10) +
-                    " kinds of failure more: see column message\n";
+            parts.push_back(
+                TextPart(fmt::format("... and {} kinds of failure more: see column message",
+                                     kinds.size() - MOST_KINDS)));
             break;
         }
         const auto& first = *all.front();
-        text += "\n" + std::to_string(all.size()) + " " + kind.first + ": " + kind.second +
-                "\n  first at point " + std::to_string(first.key.point) + " (" +
-                plan.DescribePoint(first.key.point) + "); to repeat it:\n  " + first.command + "\n";
+        parts.push_back(
+            TextPart(fmt::format("{} {}: {}\n  first at point {} ({}); to repeat it:\n  {}",
+                                 all.size(),
+                                 kind.first,
+                                 kind.second,
+                                 first.key.point,
+                                 plan.DescribePoint(first.key.point),
+                                 first.command)));
     }
-    return text;
-}
-
-/// What to know of the figures: quantiles of few requests, intervals that are still too long, metrics
-/// that no run has. Then what went wrong, how often, and how to repeat the first of each kind.
-std::string
-TableNotes(const SweepPlan& plan, const std::vector<RunRow>& rows, const OkRows& done)
-{
-    return Quantiles(plan, rows) + Unreached(plan, done) + Lacking(plan, rows) +
-           Failures(plan, rows);
+    return parts;
 }
 
 constexpr std::size_t MOST_ROWS = 60;
 
 std::string
-CellText(const std::optional<PlanValue>& value)
+CellText(const std::optional<study::PlanValue>& value)
 {
     return value ? value->text : "-";
 }
@@ -170,9 +171,7 @@ MetricText(std::vector<Json> values)
     {
         return "-";
     }
-    const auto share = values.size() == runs ? ""
-                                             : " (" + std::to_string(values.size()) + " of " +
-                                                   std::to_string(runs) + ")";
+    const auto share = values.size() == runs ? "" : fmt::format(" ({} of {})", values.size(), runs);
     if (values.front().is_string())
     {
         const bool same = std::all_of(
@@ -191,10 +190,10 @@ MetricText(std::vector<Json> values)
            share;
 }
 
-std::string
-Table(const SweepPlan& plan, const OkRows& done)
+Part
+MeansTable(const study::SweepPlan& plan, const OkRows& done)
 {
-    std::vector<std::vector<std::string>> table = {{"point"}};
+    Rows table = {{"point"}};
     for (const auto& parameter : plan.parameters)
     {
         table.front().push_back(parameter.name);
@@ -234,38 +233,43 @@ Table(const SweepPlan& plan, const OkRows& done)
             line.push_back(MetricText(values));
         }
     }
-    std::string text = AlignedColumns(table, plan.parameters.size() + 1);
-    if (done.size() > MOST_ROWS)
-    {
-        text += "... and " + std::to_string(done.size() - MOST_ROWS) + " points more\n";
-    }
-    return text;
+    return ColumnsPart(table,
+                       plan.parameters.size() + 1,
+                       done.size() > MOST_ROWS
+                           ? fmt::format("... and {} points more", done.size() - MOST_ROWS)
+                           : "");
 }
 
 } // namespace
 
-std::string
-DescribeSweep(const SweepPlan& plan, const std::vector<RunRow>& rows)
+Document
+SweepTable(const study::SweepPlan& plan, const std::vector<study::RunRow>& rows)
 {
     OkRows done;
     for (const auto& row : rows)
     {
         auto& all = done[row.key.point]; // so that a point where every run failed has a line, too
-        if (row.status == RunStatus::OK)
+        if (row.status == study::RunStatus::OK)
         {
             all.push_back(&row);
         }
     }
-    return Table(plan, done) + TableNotes(plan, rows, done);
+    Document document{.parts = {MeansTable(plan, done),
+                                TextPart(Quantiles(plan, rows)),
+                                TextPart(Unreached(plan, done))}};
+    document.Add(Lacking(plan, rows));
+    document.Add(Failures(plan, rows));
+    return document;
 }
 
-std::string
-Describe(const SweepEstimate& e)
+Part
+EstimatePart(const SweepEstimate& e)
 {
     const auto time = [&](double secondsEach) {
         const auto of = [&](std::uint64_t runs) {
-            return output::LongTimeText(std::ceil(static_cast<double>(runs) / static_cast<double>(e.jobs)) *
-                         secondsEach, 1);
+            return output::LongTimeText(
+                std::ceil(static_cast<double>(runs) / static_cast<double>(e.jobs)) * secondsEach,
+                1);
         };
         return "about " + output::SpanText(of(e.fewest), of(e.most));
     };
@@ -276,11 +280,55 @@ Describe(const SweepEstimate& e)
     const auto size = [&](std::uint64_t runs) {
         return TrimmedNumber(static_cast<double>(runs * e.bytesEach) / 1e6, 2) + " MB";
     };
-    return "points:  " + std::to_string(e.points) +
-           "\nruns:    " + output::SpanText(std::to_string(e.fewest), std::to_string(e.most)) +
-           "\ntime:    " + time(e.secondsEach) + " with " + std::to_string(e.jobs) +
-           " at a time; one took " + TrimmedNumber(e.secondsEach, 3) + " s\n" + other +
-           "results: about " + output::SpanText(size(e.fewest), size(e.most)) + "\n";
+    return TextPart(fmt::format("points:  {}\nruns:    {}\ntime:    {} with {} at a time; one took "
+                                "{} s\n{}results: about {}",
+                                e.points,
+                                output::SpanText(std::to_string(e.fewest), std::to_string(e.most)),
+                                time(e.secondsEach),
+                                e.jobs,
+                                TrimmedNumber(e.secondsEach, 3),
+                                other,
+                                output::SpanText(size(e.fewest), size(e.most))));
 }
 
-} // namespace etcdlab::study
+Part
+SobolTable(const study::SobolIndices& indices,
+           const std::vector<std::string>& parameters,
+           const std::string& metric)
+{
+    if (indices.samples == 0)
+    {
+        return TextPart(metric + ": no sample is complete");
+    }
+    const auto caption = fmt::format(
+        "{}: mean {}, variance {}, {} samples{}",
+        metric,
+        TrimmedNumber(indices.mean, 4),
+        TrimmedNumber(indices.variance, 4),
+        indices.samples,
+        indices.lacking == 0 ? "" : fmt::format(", without {} that lack a value", indices.lacking));
+    if (indices.variance == 0)
+    {
+        return TextPart(caption + "\nIt is the same everywhere: none of the parameters matters.");
+    }
+    std::vector<std::size_t> order(parameters.size());
+    std::iota(order.begin(), order.end(), std::size_t{0});
+    std::stable_sort(order.begin(), order.end(), [&](auto a, auto b) {
+        return indices.total[a].value > indices.total[b].value;
+    });
+    const auto range = [](const study::IndexEstimate& e) {
+        return FixedNumber(e.low, 3) + " to " + FixedNumber(e.high, 3);
+    };
+    Rows table = {{"parameter", "first order", "95 %", "total", "95 %"}};
+    for (const auto i : order)
+    {
+        table.push_back({parameters[i],
+                         FixedNumber(indices.first[i].value, 3),
+                         range(indices.first[i]),
+                         FixedNumber(indices.total[i].value, 3),
+                         range(indices.total[i])});
+    }
+    return {output::Table{.rows = table, .caption = caption}};
+}
+
+} // namespace etcdlab::report

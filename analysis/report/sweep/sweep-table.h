@@ -1,20 +1,22 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// A sweep's results as text.
+// What `etcdlab sweep` and `etcdlab sensitivity` print.
 #pragma once
 
+#include "analysis/report/parts.h"
 #include "analysis/study/sweep/plan.h"
 #include "analysis/study/sweep/run-row.h"
+#include "analysis/study/sweep/sobol-indices.h"
 
 #include <string>
 #include <vector>
 
-namespace etcdlab::study
+namespace etcdlab::report
 {
 
 /// A table with a line for each point: its parameters, the number of ok replications, and each
 /// metric's mean with its 95 % interval. Errors follow: how often each occurred, and how to repeat
 /// the first. With more than 60 points, only the first ones are shown.
-std::string DescribeSweep(const SweepPlan& plan, const std::vector<RunRow>& rows);
+Document SweepTable(const study::SweepPlan& plan, const std::vector<study::RunRow>& rows);
 
 /// An estimate of the time and space for a sweep.
 struct SweepEstimate
@@ -29,6 +31,11 @@ struct SweepEstimate
     double otherSecondsEach = 0;
 };
 
-std::string Describe(const SweepEstimate& estimate);
+Part EstimatePart(const SweepEstimate& estimate);
 
-} // namespace etcdlab::study
+/// A table with a line for each parameter, the most important ones first.
+Part SobolTable(const study::SobolIndices& indices,
+                const std::vector<std::string>& parameters,
+                const std::string& metric);
+
+} // namespace etcdlab::report

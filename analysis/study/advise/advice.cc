@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/advise/advice.h"
 
-#include "analysis/output/text.h"
-#include "analysis/report/advice/remarks.h"
 #include "analysis/results/mean-interval.h"
 
 #include <algorithm>
@@ -33,69 +31,6 @@ bool
 Faster(const LeaderFigures& a, const LeaderFigures& b)
 {
     return InHundredths(a.Mean()) < InHundredths(b.Mean());
-}
-
-std::string
-ChoicesTable(const std::vector<Choice>& choices, const AdviceQuestion& question)
-{
-    std::vector<std::vector<std::string>> rows = {{"choice",
-                                                   question.unit + "s it can lose",
-                                                   question.operation + ", ms",
-                                                   "best leader",
-                                                   "worst leader"}};
-    if (question.priced)
-    {
-        rows[0].push_back("$ per million writes");
-    }
-    for (const auto& choice : choices)
-    {
-        if (!choice.failure.empty())
-        {
-            continue;
-        }
-        const auto interval = IntervalOfMean(choice.Means(), ADVICE_CONFIDENCE);
-        const auto& fastest = choice.FastestLeader();
-        const auto& slowest = choice.SlowestLeader();
-        rows.push_back(
-            {choice.name,
-             fmt::format("{} of {}", choice.losses.size() - choice.Fatal(), choice.losses.size()),
-             (choice.simulated ? "" : "~") + FixedNumber(interval.mean, 2) +
-                 (interval.count > 1 && interval.halfWidth >= 0.005
-                      ? " +- " + FixedNumber(interval.halfWidth, 2)
-                      : ""),
-             FixedNumber(fastest.Mean(), 2) + " " + fastest.leader,
-             FixedNumber(slowest.Mean(), 2) + " " + slowest.leader});
-        if (question.priced)
-        {
-            rows.back().push_back(FixedNumber(choice.dollarsPerMillion.value_or(NAN), 2));
-        }
-    }
-    return rows.size() == 1 ? "" : AlignedColumns(rows, 1);
-}
-
-std::string
-LossesTable(const std::vector<Choice>& choices, const AdviceQuestion& question)
-{
-    std::vector<std::vector<std::string>> rows = {
-        {"choice", "without", "writes", "after, s", "at most", question.operation + " then, ms"}};
-    for (const auto& choice : choices)
-    {
-        auto name = choice.name;
-        for (const auto& loss : choice.failure.empty() && choice.HasPauses()
-                                    ? choice.losses
-                                    : std::vector<LossFigures>())
-        {
-            const bool stop = !loss.takes.empty();
-            rows.push_back({name,
-                            loss.site,
-                            stop ? "stop: it has " + loss.takes : "go on",
-                            stop ? "-" : FixedNumber(loss.Pause(), 1),
-                            stop ? "-" : FixedNumber(loss.LongestPause(), 1),
-                            stop ? "-" : LatencyAfter(loss)});
-            name = "";
-        }
-    }
-    return rows.size() == 1 ? "" : AlignedColumns(rows, 3);
 }
 
 } // namespace
@@ -214,32 +149,19 @@ Rank(std::vector<Choice>& choices)
     });
 }
 
-std::string
-AdviceText(const std::vector<Choice>& choices, const AdviceQuestion& question, std::size_t all)
+bool
+IsAsGood(const Choice& choice, const Choice& best)
 {
-    std::string text;
-    if (!choices.empty() && choices.front().failure.empty())
-    {
-        text = AdviceAnswer(choices.front(), question) + "\n" + AdviceRemarks(choices, question) +
-               "\n" + ChoicesTable(choices, question) + "\n" + LossesTable(choices, question) +
-               "\n";
-    }
-    for (const auto& choice : choices)
-    {
-        text += choice.failure.empty()
-                    ? ""
-                    : fmt::format("Not judged: {}: {}\n", choice.name, choice.failure);
-    }
-    const auto simulated = std::count_if(
-        choices.begin(), choices.end(), [](const auto& choice) { return choice.simulated; });
-    return text + "Simulated: " + std::to_string(simulated) + " of " + std::to_string(all) +
-           " choices, those that survive most and are fastest by the closed form; up to " +
-           std::to_string(question.replications) + " x each leader, and each loss " +
-           std::to_string(LOSSES_SIMULATED) + " x.\n" +
-           (simulated == std::ssize(choices) ? "" : "~: by the closed form alone.\n") +
-           (question.all ? ""
-                         : "--all simulates every choice with its losses, and what a paused member "
-                           "does to clients.\n");
+    return choice.failure.empty() && choice.Fatal() <= best.Fatal() &&
+           choice.Mean() <= (1 + AS_GOOD_WITHIN) * best.Mean();
+}
+
+double
+GainOfMoving(const Choice& choice)
+{
+    const double fastest = choice.FastestLeader().Mean();
+    const double gain = choice.SlowestLeader().Mean() - fastest;
+    return gain < 0.01 * fastest ? 0 : gain;
 }
 
 } // namespace etcdlab::study

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// Ranks clusters by what they survive, then by latency, and says what follows.
+// The clusters to choose from, ranked by what they survive and then by latency.
 #pragma once
 
 #include "model/base/units.h"
@@ -146,18 +146,13 @@ std::vector<std::size_t> Shortlist(const std::vector<Estimate>& estimates, std::
 /// Latencies count as they are shown, to 0.01 ms, so that mirrored choices keep their order.
 void Rank(std::vector<Choice>& choices);
 
-/**
- * What to build and why, most important first: an answer to quote, what else to know, then a table
- * of the choices and one of what those survive whose losses were simulated.
- *
- * Choices share their seeds. Two are told apart if the 95 % interval (Student's t) of their
- * differences, seed by seed, does not contain 0. One seed says nothing about differences.
- *
- * @param choices ranked
- * @param all the number of choices before the shortlist
- */
-std::string AdviceText(const std::vector<Choice>& choices,
-                       const AdviceQuestion& question,
-                       std::size_t all);
+/// A choice that is slower by at most this share is a tie. The figure is our own convention.
+inline constexpr double AS_GOOD_WITHIN = 0.05;
+
+/// Whether a choice survives as much as the best one, and is about as fast.
+bool IsAsGood(const Choice& choice, const Choice& best);
+
+/// What it costs that etcd moves the leader, ms; 0 if that is less than one in a hundred.
+double GainOfMoving(const Choice& choice);
 
 } // namespace etcdlab::study

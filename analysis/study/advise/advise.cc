@@ -3,33 +3,96 @@
 
 #include "analysis/output/text.h"
 #include "analysis/process/progress-line.h"
-#include "analysis/report/advice/advice-json.h"
-#include "analysis/report/advice/remarks.h"
-#include "analysis/results/print-first.h"
-#include "analysis/study/advise/advice.h"
+#include "analysis/results/summary.h"
 #include "analysis/study/advise/choice-trials.h"
-#include "analysis/study/advise/cluster.h"
-#include "analysis/study/advise/formula-choices.h"
-#include "analysis/study/advise/message-order.h"
-#include "analysis/study/batch/simulator.h"
 #include "analysis/study/sweep/points.h"
 #include "helper/scenario/plan-reader.h"
 #include "helper/scenario/read-scenario.h"
+#include "helper/scenario/round-trips.h"
 #include "model/base/contains.h"
-#include "model/base/file.h"
 #include "model/base/nearest.h"
 #include "model/workload/request-record.h"
 
-#include <cstddef>
-#include <iostream>
-#include <unistd.h>
-#include <vector>
+#include <algorithm>
+#include <array>
 
 namespace etcdlab::study
 {
-
 namespace
 {
+
+using namespace std::chrono_literals;
+
+constexpr std::uint64_t AT_ONCE = 16;
+constexpr std::uint64_t WRITES = 1600;
+constexpr double SECONDS = 60; // at most, if the load has a rate
+/// The newest version that keeps the order.
+constexpr const char* ORDERLY = "3.6";
+/// What is less than both of these is next to nothing.
+constexpr double LEAST_MS = 3;
+constexpr double LEAST_SHARE = 0.05;
+/// A refused entry takes one more round trip to a majority. Below this, that is next to nothing.
+constexpr Duration LOCAL = 3ms;
+
+/// The scenario's cluster with puts alone.
+Scenario
+WithWrites(Scenario scenario)
+{
+    scenario.transport = "message";
+    scenario.kubernetes.reset();
+    scenario.prometheus.reset();
+    scenario.faults.clear();
+    scenario.randomFaults.reset();
+    scenario.metrics.clear();
+    auto& load = scenario.workload;
+    load.type = "mix";
+    load.watchers = 0;
+    load.leases = 0;
+    load.count = WRITES / scenario.ClientNodes().size() + 1;
+    if (load.rate > 0)
+    {
+        load.count = std::min(load.count, static_cast<std::uint64_t>(load.rate * SECONDS) + 1);
+    }
+    load.warmup = load.count / 10;
+    return scenario;
+}
+
+/// Many writes at the leader. What comes during a sync leaves together, so members have disks that take
+/// time, if theirs do not.
+Scenario
+WithManyWrites(const Scenario& scenario)
+{
+    auto busy = WithWrites(scenario);
+    if (busy.leader.empty())
+    {
+        busy.leader = busy.topology.members.front();
+    }
+    busy.proxy.reset();
+    busy.client.endpoints = "all";
+    busy.client.balancer = {"pinned", {{"pinned_endpoint", busy.leader}}};
+    if (Contains(scenario.FreeOfCharge(), "disks"))
+    {
+        busy.member.disk = MemberConfig().disk;
+        for (auto& [name, member] : busy.memberOverrides)
+        {
+            member.disk = MemberConfig().disk;
+        }
+    }
+    busy.workload.rate = 0;
+    busy.workload.concurrency = std::max<std::uint64_t>(1, AT_ONCE / busy.ClientNodes().size());
+    return busy;
+}
+
+Scenario
+InOrder(Scenario scenario)
+{
+    scenario.member.version = ORDERLY;
+    for (auto& [name, member] : scenario.memberOverrides)
+    {
+        member.version = ORDERLY;
+    }
+    return scenario;
+}
 
 /**
  * Simulate what NextSteps asks for, with the transport "message": clusters with every possible leader,
@@ -92,132 +155,6 @@ AlternativesOfPlan(const AdviseOptions& options)
             }};
 }
 
-/// The input's table, if it is one. Prints its doubts.
-std::optional<RttMatrix>
-TableToAdviseOn(const AdviseOptions& options)
-{
-    if (!IsRttTable(options.content))
-    {
-        if (!options.question.with.empty())
-        {
-            throw InputError("--with", Mismatch("a table of round-trip times", "JSON"));
-        }
-        return std::nullopt;
-    }
-    auto matrix = ReadRttMatrix(options.content, options.label);
-    for (const auto& doubt : matrix.doubts)
-    {
-        std::cerr << options.label << ": warning: " << doubt << "\n";
-    }
-    return matrix;
-}
-
-/// The cluster whose timers are asked for: a scenario, or what the closed form likes best of a table.
-Alternative
-ClusterForTimers(AdviseOptions& options)
-{
-    if (const auto matrix = TableToAdviseOn(options))
-    {
-        return BestByFormula(AlternativesOfTable(*matrix, options), options.question.operation);
-    }
-    auto scenario = ReadScenarioText(options.content, options.label, options.settings);
-    return {scenario.name, std::move(scenario)};
-}
-
-/// What is found out about the best choice only, with its best leader.
-struct BestChoiceDetails
-{
-    std::vector<ClientFigures> clients = {};
-    std::string warning = {};
-};
-
-/// Compare the best choice's clients.
-BestChoiceDetails
-AnalyzeBestChoice(const Choice& best,
-                  Scenario scenario,
-                  const AdviseOptions& options,
-                  const Simulator& simulator)
-{
-    if (!best.failure.empty())
-    {
-        return {};
-    }
-    scenario.leader = best.FastestLeader().member;
-    ProgressLine line("simulating");
-    line.Show("clients");
-    const auto troubles = options.question.all ? std::optional(options.proxyRestart) : std::nullopt;
-    return {SimulateClients(scenario, troubles, options.jobs, simulator),
-            MessageOrderWarning(scenario, simulator)};
-}
-
-nlohmann::ordered_json
-WithMore(nlohmann::ordered_json advice, const BestChoiceDetails& more)
-{
-    advice["clients"] = ClientWaysJson(more.clients);
-    if (!more.warning.empty())
-    {
-        advice["warnings"] = std::vector<std::string>{more.warning};
-    }
-    return advice;
-}
-
-std::string
-MoreText(const Choice& best, const BestChoiceDetails& more)
-{
-    const auto typed = AdviceCommands(best);
-    return (more.clients.empty() ? "" : "\n" + ClientWaysText(best.name, more.clients)) +
-           (typed.empty() ? "" : "\n" + typed) +
-           (more.warning.empty() ? "" : "\nWarning: " + more.warning + "\n");
-}
-
-/// Tell the answer by formula. A firm one is the first line of the text, another one is only for those
-/// who watch. @return the choice of the first line, if that is printed
-std::optional<Choice>
-PrintEarly(const std::optional<EarlyAnswer>& early, const AdviseOptions& options)
-{
-    if (!early)
-    {
-        return std::nullopt;
-    }
-    const auto answer = AdviceAnswer(early->best, options.question) + "\n";
-    if (early->firm && !options.json)
-    {
-        std::cout << answer << std::flush;
-        return early->best;
-    }
-    if (::isatty(STDERR_FILENO) != 0)
-    {
-        std::cerr << "By formula: " << answer;
-    }
-    return std::nullopt;
-}
-
-void
-SaveTheBest(const Choice& best, Scenario scenario, const std::filesystem::path& file)
-{
-    if (best.failure.empty() && !file.empty())
-    {
-        scenario.name = file.stem().string();
-        WriteFileAtomically(file, EffectiveScenario(scenario));
-    }
-}
-
-void
-ThrowFailuresOfChoices(const std::vector<Choice>& choices)
-{
-    if (std::any_of(
-            choices.begin(), choices.end(), [](const Choice& choice) { return choice.violated; }))
-    {
-        throw Violation("a choice broke a promise");
-    }
-    if (std::any_of(choices.begin(), choices.end(), [](const Choice& choice) {
-            return !choice.failure.empty();
-        }))
-    {
-        throw RunError("not every choice could be judged");
-    }
-}
-
 } // namespace
 
 SweepPlan
@@ -239,63 +176,144 @@ ReadAdvicePlan(std::string_view text, const std::string& label)
     return plan;
 }
 
+std::optional<RttMatrix>
+TableToAdviseOn(const AdviseOptions& options)
+{
+    if (!IsRttTable(options.content))
+    {
+        if (!options.question.with.empty())
+        {
+            throw InputError("--with", Mismatch("a table of round-trip times", "JSON"));
+        }
+        return std::nullopt;
+    }
+    return ReadRttMatrix(options.content, options.label);
+}
+
 void
-Advise(AdviseOptions& options, const Simulator& simulator)
+Advice::ThrowFailures() const
+{
+    if (std::ranges::any_of(choices, &Choice::violated))
+    {
+        throw Violation("a choice broke a promise");
+    }
+    if (std::ranges::any_of(choices, [](const Choice& choice) { return !choice.failure.empty(); }))
+    {
+        throw RunError("not every choice could be judged");
+    }
+}
+
+Advice
+AdviseByFormula(AdviseOptions& options, const std::optional<RttMatrix>& matrix)
 {
     if (const auto& names = OperationNames(); !Contains(names, options.question.operation))
     {
         throw InputError("--operation", UnknownName(options.question.operation, names));
     }
-    const auto matrix = TableToAdviseOn(options);
-    const auto alternatives =
+    Advice advice;
+    advice.alternatives =
         matrix ? AlternativesOfTable(*matrix, options) : AlternativesOfPlan(options);
-    TryPlace(options.output);
-    const auto finalists = FinalistsOf(alternatives, options);
-    auto choices = ChoicesByFormula(finalists.clusters, options.question);
-    std::optional<Choice> told;
-    const auto begin = [&] {
-        told = PrintEarly(AnswerByFormula(choices, finalists.clusters), options);
-    };
-    const auto goOn = [&] {
-        SimulateChoices(choices, finalists.clusters, options.question, options.jobs, simulator);
-        Rank(choices);
-        const auto& best = choices.front();
-        const auto scenario = alternatives.read(finalists.indices[best.alternative]).scenario;
-        const auto more = AnalyzeBestChoice(best, scenario, options, simulator);
-        if (options.json)
-        {
-            PrintJson(
-                WithMore(WholeAdviceJson(choices, finalists.clusters, options, matrix), more));
-        }
-        else
-        {
-            const auto all =
-                matrix ? CountPlacements(*matrix, options.placement) : alternatives.count;
-            const auto text = AdviceText(choices, options.question, all);
-            std::cout << (told ? AfterEarlyAnswer(text, *told, best) : text)
-                      << MoreText(best, more);
-        }
-        std::cout.flush();
-        SaveTheBest(best, scenario, options.output);
-    };
-    PrintThenWrite(begin, goOn); // `head -1` does not cost the file
-    ThrowFailuresOfChoices(choices);
+    advice.finalists = FinalistsOf(advice.alternatives, options);
+    advice.choices = ChoicesByFormula(advice.finalists.clusters, options.question);
+    return advice;
+}
+
+std::optional<EarlyAnswer>
+AnswerByFormula(const Advice& advice)
+{
+    auto choices = advice.choices;
+    Rank(choices);
+    if (!choices.front().failure.empty())
+    {
+        return std::nullopt;
+    }
+    const auto hasChance = [](const auto& each) { return each.scenario.LeavesLatencyToChance(); };
+    return EarlyAnswer{choices.front(),
+                       choices.back().failure.empty() &&
+                           std::ranges::none_of(advice.finalists.clusters, hasChance)};
 }
 
 void
-AdviseOnTimers(AdviseOptions& options, const Simulator& simulator)
+SimulateAdvice(Advice& advice, const AdviseOptions& options, const Simulator& simulator)
 {
-    if (!options.timers.picture.empty())
+    SimulateChoices(
+        advice.choices, advice.finalists.clusters, options.question, options.jobs, simulator);
+    Rank(advice.choices);
+    const auto& best = advice.choices.front();
+    if (!best.failure.empty())
     {
-        TryPlace(options.timers.picture + ".pdf", MissingDirectories::MADE);
+        return;
     }
-    const auto cluster = ClusterForTimers(options);
-    AdviseTimers(
-        cluster.name, cluster.scenario, options.timers, options.json, options.jobs, simulator);
-    if (const auto warning = MessageOrderWarning(cluster.scenario, simulator); !warning.empty())
+    advice.scenario = advice.alternatives.read(advice.finalists.indices[best.alternative]).scenario;
+    auto scenario = advice.scenario;
+    scenario.leader = best.FastestLeader().member;
+    ProgressLine line("simulating");
+    line.Show("clients");
+    const auto troubles = options.question.all ? std::optional(options.proxyRestart) : std::nullopt;
+    advice.clients = SimulateClients(scenario, troubles, options.jobs, simulator);
+    advice.warning = MessageOrderWarning(scenario, simulator);
+}
+
+Alternative
+ClusterForTimers(AdviseOptions& options, const std::optional<RttMatrix>& matrix)
+{
+    if (matrix)
     {
-        std::cerr << options.label << ": warning: " << warning << "\n";
+        return BestByFormula(AlternativesOfTable(*matrix, options), options.question.operation);
     }
+    auto scenario = ReadScenarioText(options.content, options.label, options.settings);
+    return {scenario.name, std::move(scenario)};
+}
+
+std::string
+MessageOrderWarning(const Scenario& scenario, const Simulator& simulator)
+{
+    const auto& members = scenario.topology.members;
+    const auto reverses = std::find_if(members.begin(), members.end(), [&](const auto& name) {
+        return scenario.Member(name).Version().reversesMessages;
+    });
+    const RoundTrips trips(scenario);
+    if (reverses == members.end() ||
+        std::all_of(members.begin(), members.end(), [&](const auto& name) {
+            return trips.ToMajority(name) < LOCAL;
+        }))
+    {
+        return "";
+    }
+    const auto own = WithWrites(scenario);
+    const auto busy = WithManyWrites(scenario);
+    const std::array runs = {own, InOrder(own), busy, InOrder(busy)};
+    std::array<double, 4> means{};
+    RunBatch(
+        runs.size(),
+        {.jobs = 2, .seconds = 60}, // only a warning depends on it
+        [&](std::size_t i) {
+            return MakeSummary(simulator.run(runs[i])).latency.at("put").at(ALL_MEMBERS).mean;
+        },
+        [&](std::size_t i, const TaskOutcome& run) {
+            if (run.status == RunStatus::VIOLATED)
+            {
+                run.ThrowFailure("a trial run of " + scenario.name);
+            }
+            means[i] = run.IsOk() ? run.value.get<double>() : 0;
+            return run.IsOk(); // what cannot run has other warnings
+        });
+    for (const std::size_t i : {0, 2})
+    {
+        const auto [with, without] = std::pair(means[i], means[i + 1]);
+        if (without > 0 && with - without > std::max(LEAST_MS, LEAST_SHARE * without))
+        {
+            return fmt::format(
+                "etcd {} sends Raft's messages in reverse order: a write takes {} ms instead of {} "
+                "with {}; {} keeps the order, and whether 3.7.2 and later do has to be looked up",
+                scenario.Member(*reverses).Version().release,
+                FixedNumber(with, 0),
+                FixedNumber(without, 0),
+                i == 0 ? "this load" : std::to_string(AT_ONCE) + " at once at the leader",
+                ORDERLY);
+        }
+    }
+    return "";
 }
 
 } // namespace etcdlab::study

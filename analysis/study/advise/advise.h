@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// What `etcdlab advise` does, from the text of its input to the printed answer.
+// Finds the best of several clusters: first by formula, then by simulation.
 #pragma once
 
 #include "analysis/study/advise/alternatives.h"
-#include "analysis/study/advise/timers.h"
 #include "analysis/study/batch/batch.h"
-#include "analysis/study/compare/simulate-clients.h"
+#include "analysis/study/compare/clients.h"
 #include "analysis/study/sweep/plan.h"
 
 #include <algorithm>
@@ -36,16 +35,56 @@ SweepPlan ReadAdvicePlan(std::string_view text, const std::string& label);
 struct AdviseOptions : AdviceInput
 {
     Duration proxyRestart = PROXY_RESTART;
-    std::string output; //!< a file for the best choice's scenario; empty: none
-    TimersOptions timers;
-    bool json = false;
     std::size_t jobs = DefaultJobs();
 };
 
-/// Which cluster to build. @throws InputError; Violation or RunError if a choice was not judged
-void Advise(AdviseOptions& options, const Simulator& simulator);
+/// The input's table of round-trip times, if it is one. @throws InputError
+std::optional<RttMatrix> TableToAdviseOn(const AdviseOptions& options);
 
-/// Which timers to set, for a scenario or a table's best placement. @throws InputError, RunError
-void AdviseOnTimers(AdviseOptions& options, const Simulator& simulator);
+struct Advice
+{
+    Alternatives alternatives;
+    Finalists finalists;
+    std::vector<Choice> choices; //!< Those of the finalists.
+
+    // SimulateAdvice ranks the choices, and finds out the rest about the best one.
+    Scenario scenario = {};
+    std::vector<ClientFigures> clients = {}; //!< With its best leader.
+    std::string warning = {};                //!< See MessageOrderWarning.
+
+    /// @throws Violation or RunError if a choice has no result
+    void ThrowFailures() const;
+};
+
+/// Completes `options` with what follows from the input. @param matrix none for a plan
+/// @throws InputError
+Advice AdviseByFormula(AdviseOptions& options, const std::optional<RttMatrix>& matrix);
+
+/// The answer by formula.
+struct EarlyAnswer
+{
+    Choice best;
+    /// Whether the simulation will most likely agree: all choices have a formula, and none leaves its
+    /// latency to chance.
+    bool firm = false;
+};
+
+/// @param advice not yet simulated @return none if no choice has a formula
+std::optional<EarlyAnswer> AnswerByFormula(const Advice& advice);
+
+void SimulateAdvice(Advice& advice, const AdviseOptions& options, const Simulator& simulator);
+
+/// The cluster whose timers are asked for: a scenario, or the best of a table by the closed form.
+Alternative ClusterForTimers(AdviseOptions& options, const std::optional<RttMatrix>& matrix);
+
+/**
+ * A warning if members have EtcdVersion::reversesMessages and writes take longer for it: the mean of
+ * two short simulations, with and without. They have the scenario's load, if that shows it, else 16
+ * writes at once.
+ *
+ * @return empty if there is nothing to warn of. Without such members, or on a LAN, nothing is
+ *         simulated
+ */
+std::string MessageOrderWarning(const Scenario& scenario, const Simulator& simulator);
 
 } // namespace etcdlab::study

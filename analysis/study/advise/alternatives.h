@@ -45,4 +45,9 @@ Finalists FinalistsOf(const Alternatives& alternatives, AdviceInput& input);
 /// The cluster that the closed form likes best. @throws InputError
 Alternative BestByFormula(const Alternatives& alternatives, const std::string& operation);
 
+/// All that can be said of each cluster without simulating it, in the same order. One without a
+/// closed form has a failure and no latencies.
+std::vector<Choice> ChoicesByFormula(const std::vector<Alternative>& alternatives,
+                                     const AdviceQuestion& question);
+
 } // namespace etcdlab::study

@@ -2,7 +2,6 @@
 #include "analysis/study/advise/choice-trials.h"
 
 #include "analysis/output/text.h"
-#include "analysis/report/advice/verdicts.h"
 #include "analysis/results/ending-early.h"
 #include "analysis/results/summary.h"
 #include "model/base/contains.h"

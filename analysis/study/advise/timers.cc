@@ -1,22 +1,20 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/advise/timers.h"
 
-#include "analysis/output/figure.h"
 #include "analysis/output/text.h"
-#include "analysis/results/mean-interval.h"
-#include "analysis/results/print-first.h"
 #include "analysis/study/advise/cluster.h"
 #include "analysis/study/batch/batch.h"
 #include "model/base/contains.h"
 #include "model/base/errors.h"
+#include "model/base/precondition.h"
 #include "model/etcd/store/kv-store.h"
 #include "model/workload/workload.h"
 
 #include <algorithm>
-#include <iostream>
 #include <map>
 #include <random>
 #include <set>
+#include <tuple>
 #include <variant>
 
 namespace etcdlab::study
@@ -99,6 +97,15 @@ Choices(const Scenario& scenario)
         }
     }
     return choices;
+}
+
+bool
+HasLossOrJitter(const Scenario& scenario)
+{
+    const auto links = scenario.AllLinks();
+    return std::any_of(links.begin(), links.end(), [](const auto& link) {
+        return link.second.loss.value > 0 || link.second.jitter > Duration{0};
+    });
 }
 
 /// What is simulated, as numbered tasks, and what becomes of it.
@@ -216,36 +223,6 @@ class TimerTasks
     std::vector<WatchedLeader> m_watches; //!< by heartbeat interval, then leader
 };
 
-/// Each choice as a point: fewer false elections to the left, sooner a new leader below.
-output::SweepPlot
-TradeOff(const std::vector<TimerChoice>& choices)
-{
-    output::SweepPlot figure;
-    figure.choice.xLabel = "false elections a month";
-    figure.choice.yLabel = "without a leader after its death (s)";
-    figure.choice.logX = true;
-    figure.choice.logY = true;
-    figure.panels = {""};
-    for (const auto& choice : choices)
-    {
-        const auto line = "heartbeat " + output::MsText(choice.heartbeat, 0);
-        if (figure.lines.empty() || figure.lines.back() != line)
-        {
-            figure.lines.push_back(line);
-        }
-        const auto leaderless = IntervalOfMean(choice.leaderless, 0.95);
-        constexpr double LEAST = 1e-3; // fewer make no difference
-        figure.rows.push_back({"",
-                               line,
-                               TrimmedNumber(std::max(LEAST, choice.spuriousElections.expected), 9),
-                               leaderless.mean,
-                               leaderless.mean - leaderless.halfWidth,
-                               leaderless.mean + leaderless.halfWidth,
-                               choice.leaderless.size()});
-    }
-    return figure;
-}
-
 /// Of all clients together, a second; nothing if the scenario does not say how many requests there are.
 std::optional<double>
 WritesOf(const Scenario& scenario)
@@ -270,31 +247,6 @@ WritesOf(const Scenario& scenario)
     return config.rate * static_cast<double>(scenario.ClientNodes().size()) * writes / DRAWN;
 }
 
-} // namespace
-
-void
-SetTimers(Scenario& scenario, Duration heartbeat, Duration election)
-{
-    const auto set = [&](MemberConfig& member) {
-        member.heartbeatInterval = heartbeat;
-        member.electionTimeout = election;
-    };
-    set(scenario.member);
-    for (auto& [name, member] : scenario.memberOverrides)
-    {
-        set(member);
-    }
-}
-
-bool
-HasLossOrJitter(const Scenario& scenario)
-{
-    const auto links = scenario.AllLinks();
-    return std::any_of(links.begin(), links.end(), [](const auto& link) {
-        return link.second.loss.value > 0 || link.second.jitter > Duration{0};
-    });
-}
-
 std::vector<TimerChoice>
 SimulateTimers(Scenario scenario, std::size_t trials, std::size_t jobs, const Simulator& simulator)
 {
@@ -316,11 +268,74 @@ SimulateTimers(Scenario scenario, std::size_t trials, std::size_t jobs, const Si
     return tasks.Result();
 }
 
+} // namespace
+
+MeanInterval
+TimerChoice::FailoverTime() const
+{
+    return IntervalOfMean(leaderless, ADVICE_CONFIDENCE);
+}
+
+bool
+NothingSilences(const std::vector<TimerChoice>& choices)
+{
+    return std::all_of(choices.begin(), choices.end(), [](const TimerChoice& choice) {
+        return choice.spuriousElections.atMost == 0;
+    });
+}
+
+const TimerChoice&
+BestTimers(const std::vector<TimerChoice>& choices, const TimerQuestion& question)
+{
+    Precondition(!choices.empty(), "some timers were tried");
+    const auto guide = std::find_if(choices.begin(), choices.end(), [&](const TimerChoice& choice) {
+        return choice.heartbeat == question.guideHeartbeat &&
+               choice.election == question.guideElection;
+    });
+    if (guide != choices.end() && NothingSilences(choices))
+    {
+        return *guide;
+    }
+    const auto rank = [&](const TimerChoice& choice) {
+        const bool bold = !question.counted.links && (choice.heartbeat < question.guideHeartbeat ||
+                                                      choice.election < question.guideElection);
+        return std::make_tuple(
+            std::max(0.0, choice.spuriousElections.atMost - question.spuriousElections),
+            bold,
+            choice.FailoverTime().mean);
+    };
+    const auto& best = *std::min_element(
+        choices.begin(), choices.end(), [&](const TimerChoice& a, const TimerChoice& b) {
+            return rank(a) < rank(b);
+        });
+    // Of heartbeats between which the trials see no difference, the guide's.
+    const auto usual = std::find_if(choices.begin(), choices.end(), [&](const TimerChoice& choice) {
+        const auto leaderless = choice.FailoverTime();
+        return choice.heartbeat == question.guideHeartbeat && choice.election == best.election &&
+               std::get<0>(rank(choice)) <= std::get<0>(rank(best)) &&
+               leaderless.mean - leaderless.halfWidth < best.FailoverTime().mean;
+    });
+    return usual == choices.end() ? best : *usual;
+}
+
 void
+SetTimers(Scenario& scenario, Duration heartbeat, Duration election)
+{
+    const auto set = [&](MemberConfig& member) {
+        member.heartbeatInterval = heartbeat;
+        member.electionTimeout = election;
+    };
+    set(scenario.member);
+    for (auto& [name, member] : scenario.memberOverrides)
+    {
+        set(member);
+    }
+}
+
+TimerAdvice
 AdviseTimers(const std::string& name,
              const Scenario& scenario,
              const TimersOptions& options,
-             bool json,
              std::size_t jobs,
              const Simulator& simulator)
 {
@@ -354,24 +369,7 @@ AdviseTimers(const std::string& name,
         loaded.workload = {};
         loaded.workload.rate = ASSUMED_WRITES / static_cast<double>(scenario.ClientNodes().size());
     }
-    const auto choices = SimulateTimers(loaded, options.trials, jobs, simulator);
-    const auto print = [&] {
-        if (json)
-        {
-            PrintJson(TimersAdviceJson(choices, question));
-        }
-        else
-        {
-            std::cout << TimersAdviceText(choices, question);
-        }
-    };
-    PrintThenWrite(print, [&] {
-        if (!options.picture.empty())
-        {
-            const auto files = output::DrawPlot(TradeOff(choices), options.picture);
-            (json ? std::cerr : std::cout) << files;
-        }
-    });
+    return {SimulateTimers(loaded, options.trials, jobs, simulator), question};
 }
 
 } // namespace etcdlab::study

@@ -2,52 +2,93 @@
 // Finds the heartbeat interval and election timeout of a cluster by simulation.
 #pragma once
 
-#include "analysis/report/advice/timers-report.h"
+#include "analysis/results/mean-interval.h"
 #include "analysis/study/advise/spurious-elections.h"
 #include "analysis/study/batch/simulator.h"
 #include "helper/scenario/scenario.h"
 
-#include <cstddef>
+#include <optional>
 #include <string>
 #include <vector>
 
 namespace etcdlab::study
 {
 
+/// Timers that were tried.
+struct TimerChoice
+{
+    Duration heartbeat{0};
+    Duration election{0};
+    std::vector<double> leaderless; //!< seconds from a leader's death to the next one, by trial
+    SpuriousElections spuriousElections; //!< the mean over the members as leaders
+
+    /// The mean of `leaderless`, with its 95 % interval.
+    MeanInterval FailoverTime() const;
+};
+
+/// What can keep a leader silent, as far as the scenario says it.
+struct SilenceCauses
+{
+    bool links = true;      //!< some lose packets, or have jitter
+    bool disks = true;      //!< syncs take time
+    bool processors = true; //!< work takes time
+};
+
+struct TimerQuestion
+{
+    double spuriousElections = 1; //!< a month that are allowed
+    Duration heartbeat{0};        //!< the scenario's own
+    Duration election{0};
+    std::string name = {};      //!< what the timers are for
+    Duration guideHeartbeat{0}; //!< what etcd's tuning guide asks for: one round trip
+    Duration guideElection{0};  //!< and ten
+    std::optional<double> writes = std::nullopt; //!< a second, if the scenario says so
+    std::uint64_t writeBytes = 0;                //!< of each, with its key
+    std::uint64_t catchUpEntries =
+        5000; //!< of the log that a snapshot leaves (snapshot-catchup-entries)
+    SilenceCauses counted = {};
+};
+
+/// A second, of all API servers together, if a scenario does not say how many there are.
+inline constexpr double ASSUMED_WRITES = 50;
+
+/// The shortest time without a leader among those with few enough false elections. If none has, the
+/// one with the fewest. If no leader was ever silent, those of etcd's tuning guide. Shorter ones than
+/// the guide's only if the scenario says what links lose. @param choices not empty
+const TimerChoice& BestTimers(const std::vector<TimerChoice>& choices,
+                              const TimerQuestion& question);
+
+/// Whether nothing that was counted keeps a leader silent for long. Then all timers look the same.
+bool NothingSilences(const std::vector<TimerChoice>& choices);
+
 /// Timers of all members.
 void SetTimers(Scenario& scenario, Duration heartbeat, Duration election);
 
-/// Whether any link has loss or jitter.
-bool HasLossOrJitter(const Scenario& scenario);
-
-/**
- * Try heartbeat intervals around the longest round trip, and for each one election timeouts from 5
- * to 50 intervals. The scenario's own timers are among them. All members lead in turn.
- *
- * @param scenario has at least three members, and a workload with a rate. Its faults are left out
- * @param trials how often a leader dies with each choice
- * @param jobs the number of simulations at a time
- */
-std::vector<TimerChoice> SimulateTimers(Scenario scenario,
-                                        std::size_t trials,
-                                        std::size_t jobs,
-                                        const Simulator& simulator);
-
-/// The part of `etcdlab advise` that finds timers.
 struct TimersOptions
 {
-    bool asked = false;
     double spuriousElections = 1; //!< a month that are allowed
-    std::string picture;          //!< files for the trade-off, without ending; empty: none
     std::size_t trials = 30;      //!< deaths of a leader, with each choice
 };
 
-/// Simulate, and print what to set. @param name what the timers are for
-void AdviseTimers(const std::string& name,
-                  const Scenario& scenario,
-                  const TimersOptions& options,
-                  bool json,
-                  std::size_t jobs,
-                  const Simulator& simulator);
+struct TimerAdvice
+{
+    std::vector<TimerChoice> choices;
+    TimerQuestion question;
+};
+
+/**
+ * Try heartbeat intervals around the longest round trip, and for each one election timeouts from 5
+ * to 50 intervals. The scenario's own timers are among them. All members lead in turn. The
+ * scenario's faults are left out.
+ *
+ * @param name what the timers are for
+ * @param jobs the number of simulations at a time
+ * @throws InputError with fewer than three members
+ */
+TimerAdvice AdviseTimers(const std::string& name,
+                         const Scenario& scenario,
+                         const TimersOptions& options,
+                         std::size_t jobs,
+                         const Simulator& simulator);
 
 } // namespace etcdlab::study

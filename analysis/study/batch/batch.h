@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// Runs many simulations in worker processes. Every study does it this way.
+// Runs many simulations in worker processes.
 #pragma once
 
 #include "analysis/study/batch/task.h"

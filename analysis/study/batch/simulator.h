@@ -63,7 +63,7 @@ struct SwarmResult
     std::string faults;                 //!< a table of the world's faults; empty if it has passed
     double simulatedSeconds = 0;
     std::map<std::string, std::uint64_t>
-        coverage; //!< how often each event happened: CoverageNames, and "fault: TYPE"
+        coverage; //!< how often each event happened, and each "fault: TYPE"
 
     bool Passed() const
     {

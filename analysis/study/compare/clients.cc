@@ -2,8 +2,7 @@
 #include "analysis/study/compare/clients.h"
 
 #include "analysis/closed-form/scenario-form.h"
-#include "analysis/report/compare/comparison-report.h"
-#include "analysis/results/text.h"
+#include "analysis/study/batch/batch.h"
 #include "model/base/errors.h"
 
 #include <algorithm>
@@ -15,8 +14,7 @@ namespace etcdlab::study
 namespace
 {
 
-/// Latencies that differ by less are called the same.
-constexpr double SAME = 0.01;
+using namespace std::chrono_literals;
 
 /// The member with which puts are fastest by the closed form; the scenario's if there is no form.
 std::string
@@ -30,7 +28,7 @@ BestLeader(const Scenario& scenario)
         auto best = scenario.leader;
         for (const auto& member : scenario.topology.members)
         {
-            best = mean(member) < mean(best) * (1 - SAME) ? member : best;
+            best = mean(member) < mean(best) * (1 - SAME_LATENCY) ? member : best;
         }
         return best;
     }
@@ -40,141 +38,127 @@ BestLeader(const Scenario& scenario)
     }
 }
 
-/// The operation by which ways are ranked: puts, or else the most frequent one.
+/// Clients of a leader-aware balancer have looked for the leader by then.
+constexpr Duration SETTLED = 5s;
+constexpr double RATE = 10;         // requests per second
+constexpr double TROUBLED_RATE = 5; // likewise
+/// How long requests go on after a trouble is over.
+constexpr Duration RECOVERY = 10s;
+/// What takes longer is late.
+constexpr Duration LATE = 1s;
+
+/// A simulation, and where its figures go.
+struct ClientTask
+{
+    std::size_t way = 0;
+    Scenario scenario;
+    std::function<void(ClientFigures&, const nlohmann::ordered_json&)> take;
+};
+
+/// A member that does not lead; empty if there is none.
 std::string
-MainOperation(const Summary& run)
+FollowerOf(const Scenario& scenario)
 {
-    const auto most =
-        std::max_element(run.latency.begin(), run.latency.end(), [](const auto& a, const auto& b) {
-            return a.second.at(ALL_MEMBERS).count < b.second.at(ALL_MEMBERS).count;
-        });
-    return run.latency.contains("put") || run.latency.empty() ? "put" : most->first;
+    const auto& members = scenario.topology.members;
+    const auto found = std::find_if(
+        members.begin(), members.end(), [&](const auto& each) { return each != scenario.leader; });
+    return found == members.end() ? "" : *found;
 }
 
-double
-MeanLatencyOf(const Summary& run, const std::string& operation)
+/// The scenario with a rate, and without the time in which clients have yet to find the leader.
+Scenario
+AtWork(Scenario scenario)
 {
-    const auto found = run.latency.find(operation);
-    return found == run.latency.end() ? 0 : found->second.at(ALL_MEMBERS).mean;
+    scenario.transport = "message";
+    auto& load = scenario.workload;
+    load.rate = load.rate > 0 ? load.rate : RATE;
+    load.warmup = static_cast<std::uint64_t>(load.rate * ToSeconds(SETTLED));
+    return scenario;
 }
 
-/// The share of requests that the leader itself took.
-double
-ShareOfLeader(const Summary& run)
+/// The same with puts alone, and a fault that strikes with the first of them.
+Scenario
+InTrouble(const Scenario& scenario, PolicyConfig fault)
 {
+    auto troubled = scenario;
+    auto& load = troubled.workload;
+    load.type = "mix";
+    load.rate = TROUBLED_RATE;
+    load.count = static_cast<std::uint64_t>(load.rate * ToSeconds(TROUBLE_LASTS + RECOVERY));
+    troubled = AtWork(troubled);
+    troubled.faults = {{0s, std::move(fault)}};
+    return troubled;
+}
+
+/// The share of late or failed requests among those of the first minute after the warm-up.
+double
+ShareLate(const std::vector<RequestRecord>& requests)
+{
+    const auto first = std::find_if(
+        requests.begin(), requests.end(), [](const auto& each) { return !each.warmup; });
     double all = 0;
-    double leader = 0;
-    for (const auto& [operation, members] : run.latency)
+    double late = 0;
+    for (auto each = first; each != requests.end() && each->start < first->start + TROUBLE_LASTS;
+         ++each)
     {
-        all += static_cast<double>(members.at(ALL_MEMBERS).count);
-        const auto own = members.find(run.facts.leader);
-        leader += own == members.end() ? 0 : static_cast<double>(own->second.count);
+        ++all;
+        late += each->outcome != "ok" || each->end - each->start > LATE ? 1 : 0;
     }
-    return all == 0 ? 0 : leader / all;
+    return late / all;
 }
 
-/// What a request sends between sites in kB; over all links if there are no sites.
-double
-KilobytesEach(const Summary& run)
-{
-    constexpr double KB = 1000;
-    const auto& traffic = run.traffic;
-    return traffic.sites.empty()
-               ? static_cast<double>(traffic.bytes) / static_cast<double>(run.ok + run.failed) / KB
-               : static_cast<double>(traffic.bytesBetweenSitesPerRequest) / KB;
-}
-
-std::string
-Percent(double share)
-{
-    return FixedNumber(100 * share, 0);
-}
-
-std::string
-CostsTable(const std::vector<ClientFigures>& figures)
-{
-    std::vector<Summary> runs;
-    for (const auto& each : figures)
-    {
-        runs.push_back(each.run);
-    }
-    const auto operations = OperationsOf(runs);
-    std::vector<std::vector<std::string>> rows = {{"clients"}};
-    for (const auto& operation : operations)
-    {
-        rows[0].push_back(operation + ", ms");
-    }
-    const auto& first = runs.front().traffic;
-    rows[0].push_back("at the leader, %");
-    rows[0].push_back(first.sites.empty() ? "kB each" : "kB between sites");
-    if (first.price)
-    {
-        rows[0].push_back("$ per million");
-    }
-    for (const auto& each : figures)
-    {
-        auto& row = rows.emplace_back();
-        row = {each.way};
-        for (const auto& operation : operations)
-        {
-            row.push_back(FixedNumber(MeanLatencyOf(each.run, operation), 1));
-        }
-        row.push_back(Percent(ShareOfLeader(each.run)));
-        row.push_back(FixedNumber(KilobytesEach(each.run), 1));
-        if (first.price)
-        {
-            row.push_back(FixedNumber(each.run.traffic.pricePerMillionRequests, 2));
-        }
-    }
-    return AlignedColumns(rows, 1);
-}
-
-std::string
-TroubleText(const std::optional<TroubledPuts>& puts)
-{
-    return puts ? Percent(puts->late) + " % late, " + FixedNumber(puts->noAnswerSeconds, 1) + " s"
-                : "-";
-}
-
-std::string
-TroublesTable(const std::vector<ClientFigures>& figures)
-{
-    std::vector<std::vector<std::string>> rows = {
-        {"clients", "follower paused", "leader paused", "leader moved", "proxy dies"}};
-    for (const auto& each : figures)
-    {
-        const auto& moved = each.leaderMoved;
-        rows.push_back(
-            {each.way,
-             TroubleText(each.followerPaused),
-             TroubleText(each.leaderPaused),
-             moved ? "to " + moved->to + ": " + FixedNumber(moved->mean, 1) + " ms" : "-",
-             TroubleText(each.proxyDies)});
-    }
-    return AlignedColumns(rows, 1) +
-           "late: of the puts in the minute that it lasts, those that take over a second or fail\n"
-           "s: the longest time in which an API server had no put answered\n"
-           "ms: a put in the minute after the leader was asked to hand over\n";
-}
-
-/// "e1", or "e1 (us-east)" if it stands in a site.
-std::string
-LeaderText(const RunFacts& facts)
-{
-    for (const auto& member : facts.members)
-    {
-        if (member.name == facts.leader && !member.site.empty())
-        {
-            return member.name + " (" + member.site + ")";
-        }
-    }
-    return facts.leader;
-}
-
+/// @return {"summary", "late", "no_answer_s"}, the last one of puts
 nlohmann::ordered_json
-TroubleJson(const TroubledPuts& puts)
+FiguresOfClients(const RunResult& result)
 {
-    return {{"late", puts.late}, {"no_answer_s", puts.noAnswerSeconds}};
+    Duration longest{0};
+    for (const auto& [client, silence] : result.facts.outcomes->silences)
+    {
+        longest = std::max(longest, silence.writes);
+    }
+    return {{"summary", SummaryJson(MakeSummary(result))},
+            {"late", ShareLate(result.requests)},
+            {"no_answer_s", ToSeconds(longest)}};
+}
+
+TroubledPuts
+PutsIn(const nlohmann::ordered_json& json)
+{
+    return {json["late"], json["no_answer_s"]};
+}
+
+/// Add the simulations of one way's troubles.
+void
+PlanTroubles(std::size_t way,
+             const Scenario& scenario,
+             Duration proxyRestart,
+             std::vector<ClientTask>& tasks)
+{
+    const auto pause = [&](const std::string& member) {
+        return InTrouble(scenario, {"pause", {{"target", member}, {"for", TROUBLE_LASTS}}});
+    };
+    tasks.push_back({way, pause(scenario.leader), [](ClientFigures& to, const auto& json) {
+                         to.leaderPaused = PutsIn(json);
+                     }});
+    if (const auto follower = FollowerOf(scenario); !follower.empty())
+    {
+        tasks.push_back({way, pause(follower), [](ClientFigures& to, const auto& json) {
+                             to.followerPaused = PutsIn(json);
+                         }});
+        tasks.push_back({way,
+                         InTrouble(scenario, {"move-leader", {{"target", follower}}}),
+                         [follower](ClientFigures& to, const auto& json) {
+                             const auto& puts = json["summary"]["latency_ms"]["put"];
+                             to.leaderMoved = {follower, puts[ALL_MEMBERS]["mean"]};
+                         }});
+    }
+    if (scenario.proxy)
+    {
+        const auto proxy = PROXY_PREFIX + scenario.ProxyNodes().front();
+        tasks.push_back({way,
+                         InTrouble(scenario, {"crash", {{"target", proxy}, {"for", proxyRestart}}}),
+                         [](ClientFigures& to, const auto& json) { to.proxyDies = PutsIn(json); }});
+    }
 }
 
 } // namespace
@@ -239,63 +223,37 @@ CheckClientWays(const Scenario& scenario, const std::string& label)
     }
 }
 
-std::string
-ClientWaysText(const std::string& scenario, const std::vector<ClientFigures>& figures)
+std::vector<ClientFigures>
+SimulateClients(const Scenario& scenario,
+                std::optional<Duration> proxyRestart,
+                std::size_t jobs,
+                const Simulator& simulator)
 {
-    const auto operation = MainOperation(figures.front().run);
-    const auto mean = [&](const ClientFigures& each) { return MeanLatencyOf(each.run, operation); };
-    const auto best =
-        std::min_element(figures.begin(), figures.end(), [&](const auto& a, const auto& b) {
-            return mean(a) < mean(b);
+    std::vector<ClientFigures> figures;
+    std::vector<ClientTask> tasks;
+    for (const auto& way : ClientWays(scenario))
+    {
+        tasks.push_back(
+            {figures.size(), AtWork(way.scenario), [](ClientFigures& to, const auto& json) {
+                 to.run = ParseSummary(json["summary"].dump(), to.way);
+             }});
+        if (proxyRestart)
+        {
+            PlanTroubles(figures.size(), way.scenario, *proxyRestart, tasks);
+        }
+        figures.push_back({.way = way.name});
+    }
+    RunBatch(
+        tasks.size(),
+        {.jobs = jobs},
+        [&](std::size_t i) { return FiguresOfClients(simulator.run(tasks[i].scenario)); },
+        [&](std::size_t i, const TaskOutcome& run) {
+            auto& way = figures[tasks[i].way];
+            run.ThrowFailure(scenario.name + ", " + way.way);
+            tasks[i].take(way, run.value);
+            return true;
         });
-    std::string fastest;
-    for (const auto& each : figures)
-    {
-        if (mean(each) <= mean(*best) * (1 + SAME))
-        {
-            fastest += (fastest.empty() ? "" : " | ") + each.way;
-        }
-    }
-    return scenario + ": a " + operation + " takes " + FixedNumber(mean(*best), 1) + " ms with " +
-           fastest + ", and " + FixedNumber(mean(figures.front()), 1) + " ms with " +
-           figures.front().way + " while " + LeaderText(figures.front().run.facts) + " leads.\n\n" +
-           CostsTable(figures) +
-           (figures.front().leaderPaused ? "\n" + TroublesTable(figures) : "");
-}
-
-nlohmann::ordered_json
-ClientWaysJson(const std::vector<ClientFigures>& figures)
-{
-    auto ways = nlohmann::ordered_json::array();
-    for (const auto& each : figures)
-    {
-        nlohmann::ordered_json latency;
-        for (const auto& operation : OperationsOf({each.run}))
-        {
-            latency[operation] = MeanLatencyOf(each.run, operation);
-        }
-        auto& way = ways.emplace_back();
-        way = {{"clients", each.way},
-               {"leader", each.run.facts.leader},
-               {"latency_ms", latency},
-               {"share_at_leader", ShareOfLeader(each.run)},
-               {"traffic", TrafficJson(each.run.traffic)}};
-        for (const auto& [name, puts] : {std::pair("follower_paused", &each.followerPaused),
-                                         std::pair("leader_paused", &each.leaderPaused),
-                                         std::pair("proxy_dies", &each.proxyDies)})
-        {
-            if (*puts)
-            {
-                way[name] = TroubleJson(**puts);
-            }
-        }
-        if (each.leaderMoved)
-        {
-            way["leader_moved"] = {{"to", each.leaderMoved->to},
-                                   {"put_ms", each.leaderMoved->mean}};
-        }
-    }
-    return ways;
+    return figures;
 }
 
 } // namespace etcdlab::study

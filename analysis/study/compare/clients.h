@@ -3,9 +3,8 @@
 #pragma once
 
 #include "analysis/results/summary.h"
+#include "analysis/study/batch/simulator.h"
 #include "helper/scenario/scenario.h"
-
-#include <nlohmann/json.hpp>
 
 #include <optional>
 #include <string>
@@ -13,6 +12,9 @@
 
 namespace etcdlab::study
 {
+
+/// Latencies that differ by a smaller share count as the same.
+inline constexpr double SAME_LATENCY = 0.01;
 
 /// A scenario whose API servers reach the members in a certain way.
 struct ClientWay
@@ -64,10 +66,23 @@ struct ClientFigures
 /// How long a member is paused.
 inline constexpr Duration TROUBLE_LASTS = std::chrono::minutes(1);
 
-/// What is fastest, a table of costs, and one of troubles if there were any. @param figures of at least one way
-std::string ClientWaysText(const std::string& scenario, const std::vector<ClientFigures>& figures);
+/// systemd's RestartSec, where a unit says nothing.
+inline constexpr Duration PROXY_RESTART{100'000'000};
 
-/// The same as data: [{"clients": "round-robin", "leader": "e2", "latency_ms": {"put": 450.03}, …}]
-nlohmann::ordered_json ClientWaysJson(const std::vector<ClientFigures>& figures);
+/**
+ * Simulate a scenario in each of ClientWays with the transport "message": once at work, once while
+ * a follower is paused for a minute, once while the leader is, once in which the leader hands over and
+ * lives, and once in which a leader proxy dies.
+ *
+ * Without a rate of its own, each API server makes 10 requests a second; in troubles 5 puts a second.
+ *
+ * @param proxyRestart how long a proxy that died stays away; none: no troubles at all
+ * @param jobs the number of simulations at a time
+ * @throws RunError if one comes to no result
+ */
+std::vector<ClientFigures> SimulateClients(const Scenario& scenario,
+                                           std::optional<Duration> proxyRestart,
+                                           std::size_t jobs,
+                                           const Simulator& simulator);
 
 } // namespace etcdlab::study

@@ -2,24 +2,16 @@
 #include "analysis/study/compare/compare.h"
 
 #include "analysis/output/text.h"
-#include "analysis/report/compare/comparison-headline.h"
-#include "analysis/report/compare/comparison-report.h"
-#include "analysis/report/compare/paired-comparison.h"
-#include "analysis/results/print-first.h"
 #include "analysis/results/replications.h"
 #include "analysis/results/save-run.h"
-#include "analysis/results/summary.h"
-#include "analysis/study/batch/batch.h"
 #include "helper/scenario/read-scenario.h"
 
-#include <iostream>
+#include <algorithm>
 #include <limits>
 #include <map>
-#include <optional>
 
 namespace etcdlab::study
 {
-
 namespace
 {
 
@@ -32,19 +24,10 @@ IsResult(const fs::path& input)
     return fs::is_directory(input) || input.filename() == "summary.json";
 }
 
-struct Input
-{
-    std::string path;                 //!< as the user gave it
-    std::optional<Scenario> scenario; //!< to be run; empty: the result exists
-    fs::path directory;               //!< of the result
-    Summary result = {};              //!< if it exists
-};
-
-/// Read all inputs before any run, so that an error in the last one appears immediately.
-std::vector<Input>
+std::vector<CompareInput>
 ReadInputs(const CompareOptions& options)
 {
-    std::vector<Input> inputs;
+    std::vector<CompareInput> inputs;
     for (const auto& path : options.inputs)
     {
         if (IsResult(path))
@@ -63,13 +46,13 @@ ReadInputs(const CompareOptions& options)
 
 /// Check that no run overwrites a result with which it is compared.
 void
-CheckDirectories(const std::vector<Input>& inputs)
+CheckDirectories(const std::vector<CompareInput>& inputs)
 {
-    std::map<fs::path, const Input*> taken;
+    std::map<fs::path, const CompareInput*> taken;
     for (const auto& input : inputs)
     {
         const auto [other, added] = taken.emplace(fs::weakly_canonical(input.directory), &input);
-        const Input& first = *other->second;
+        const CompareInput& first = *other->second;
         if (added || (!first.scenario && !input.scenario))
         {
             continue;
@@ -83,200 +66,17 @@ CheckDirectories(const std::vector<Input>& inputs)
                             input.path,
                             input.scenario->name));
         }
-        const Input& run = first.scenario ? first : input;
-        const Input& result = first.scenario ? input : first;
+        const CompareInput& run = first.scenario ? first : input;
+        const CompareInput& result = first.scenario ? input : first;
         throw InputError(result.path,
                          "the results of " + run.path +
                              " would go there; give another directory (--out), or a name");
     }
 }
 
-/// The scenario that was run, or that stands beside a result.
-std::optional<Scenario>
-ScenarioOfInput(const Input& input)
-{
-    const auto saved = input.directory / "scenario.json";
-    return input.scenario || !fs::exists(saved) ? input.scenario : ReadScenarioFile(saved);
-}
-
-/// Print the answer, then the runs side by side. @param runs by input, then by seed
-void
-PrintComparison(const std::vector<Input>& inputs,
-                const std::vector<std::vector<Summary>>& runs,
-                const std::vector<MissingSeed>& missing,
-                bool json)
-{
-    std::vector<Side> sides;
-    std::vector<Summary> firsts;
-    nlohmann::ordered_json all;
-    for (std::size_t i = 0; i < inputs.size(); ++i)
-    {
-        sides.push_back({ScenarioOfInput(inputs[i]), runs[i]});
-        firsts.push_back(runs[i].front());
-        all["runs"].push_back(SummaryJson(runs[i].front()));
-    }
-    const bool seeds = runs[0].size() > 1;
-    const auto headline = AnswerComparison(sides).headline;
-    if (!json)
-    {
-        std::cout << headline.Text() << "\n"
-                  << (seeds ? CompareReplications(runs, missing) : CompareSummaries(firsts))
-                  << std::flush;
-        return;
-    }
-    all = seeds ? ReplicationsJson(runs, missing) : all;
-    all["answer"] = headline.sentence;
-    all["factors"] = FactorsJson(sides);
-    PrintJson(all);
-}
-
-/// Run each scenario once, and compare them with the results that exist.
-void
-CompareSingleRuns(const std::vector<Input>& inputs, bool json, const Simulator& simulator)
-{
-    std::vector<std::vector<Summary>> runs;
-    std::vector<std::pair<const Input*, RunResult>> made;
-    for (const auto& input : inputs)
-    {
-        if (input.scenario)
-        {
-            made.emplace_back(&input, simulator.runWithSamples(*input.scenario));
-        }
-        runs.push_back({input.scenario ? MakeSummary(made.back().second) : input.result});
-    }
-    const auto save = [&made] {
-        for (const auto& [input, result] : made)
-        {
-            SaveRun(input->directory, *input->scenario, result);
-        }
-    };
-    PrintThenWrite([&] { PrintComparison(inputs, runs, {}, json); }, save);
-}
-
-/// Run a scenario and save its result, for a further seed inside the first's.
-nlohmann::ordered_json
-RunReplication(const Input& input, std::uint64_t replication, const Simulator& simulator)
-{
-    auto scenario = *input.scenario;
-    scenario.seed += replication;
-    const bool first = replication == 0;
-    const auto result = (first ? simulator.runWithSamples : simulator.run)(scenario);
-    nlohmann::ordered_json told = {{"summary", SummaryJson(MakeSummary(result))}};
-    try
-    {
-        SaveRun(first ? input.directory : ReplicationDirectory(input.directory, scenario.seed),
-                scenario,
-                result);
-    }
-    catch (const FileError& error)
-    {
-        told["unsaved"] = error.what(); // its figures still count
-    }
-    return told;
-}
-
-/// Collects runs of all scenarios with the same seeds, in any order.
-class PairedSeeds
-{
-  public:
-    PairedSeeds(const std::vector<Input>& inputs, std::uint64_t seeds)
-        : m_inputs(inputs),
-          m_seeds(seeds, Seed{std::vector<std::optional<Summary>>(inputs.size()), ""})
-    {
-    }
-
-    /// @param task counts the scenarios of the first seed, then those of the next
-    void Take(std::size_t task, const TaskOutcome& run)
-    {
-        auto& seed = m_seeds[task / m_inputs.size()];
-        const auto number = task % m_inputs.size();
-        const auto& scenario = m_inputs[number].scenario->name;
-        if (run.IsOk())
-        {
-            seed.runs[number] = ParseSummary(run.value.at("summary").dump(), scenario);
-            m_unsaved = run.value.value("unsaved", m_unsaved);
-            return;
-        }
-        m_violated = m_violated || run.status == RunStatus::VIOLATED;
-        seed.why += (seed.why.empty() ? "" : "; ") + scenario + ": " + run.Failure();
-    }
-
-    /// Print the comparison after all runs. @throws Violation, RunError if seeds are missing
-    void Print(bool json) const
-    {
-        std::vector<std::vector<Summary>> runs(m_inputs.size());
-        std::vector<MissingSeed> missing;
-        for (std::size_t i = 0; i < m_seeds.size(); ++i)
-        {
-            const auto& seed = m_seeds[i];
-            if (std::all_of(seed.runs.begin(), seed.runs.end(), [](const auto& run) {
-                    return run.has_value();
-                }))
-            {
-                for (std::size_t number = 0; number < runs.size(); ++number)
-                {
-                    runs[number].push_back(*seed.runs[number]);
-                }
-                continue;
-            }
-            missing.push_back(
-                {m_inputs[0].scenario->seed + i, seed.why.empty() ? "interrupted" : seed.why});
-        }
-        if (!runs[0].empty())
-        {
-            PrintComparison(m_inputs, runs, missing, json);
-        }
-        if (!missing.empty())
-        {
-            const auto what = fmt::format(
-                "{} of {} seeds came to a result; the first that is missing is seed {}: {}",
-                runs[0].size(),
-                m_seeds.size(),
-                missing[0].seed,
-                missing[0].why);
-            m_violated ? throw Violation(what) : throw RunError(what);
-        }
-        if (!m_unsaved.empty())
-        {
-            throw RunError(m_unsaved);
-        }
-    }
-
-  private:
-    struct Seed
-    {
-        std::vector<std::optional<Summary>> runs; //!< by scenario
-        std::string why;                          //!< why a run has no result
-    };
-
-    const std::vector<Input>& m_inputs;
-    std::vector<Seed> m_seeds;
-    bool m_violated = false;
-    std::string m_unsaved; //!< why the files of a run could not be written
-};
-
-void
-RunReplications(const std::vector<Input>& inputs,
-                const CompareOptions& options,
-                const Simulator& simulator)
-{
-    PairedSeeds replications(inputs, options.replications);
-    RunBatch(
-        inputs.size() * options.replications,
-        {.jobs = options.jobs, .title = "compare", .logsProgress = true, .interruptible = true},
-        [&](std::size_t task) {
-            return RunReplication(inputs[task % inputs.size()], task / inputs.size(), simulator);
-        },
-        [&](std::size_t task, const TaskOutcome& run) {
-            replications.Take(task, run);
-            return true;
-        });
-    replications.Print(options.json);
-}
-
 /// Check that all inputs are scenarios that can run with the same seeds.
 void
-CheckReplications(const std::vector<Input>& inputs, std::uint64_t replications)
+CheckReplications(const std::vector<CompareInput>& inputs, std::uint64_t replications)
 {
     for (const auto& input : inputs)
     {
@@ -305,44 +105,178 @@ CheckReplications(const std::vector<Input>& inputs, std::uint64_t replications)
     }
 }
 
+/// The scenario that was run, or that stands beside a result.
+std::optional<Scenario>
+ScenarioOfInput(const CompareInput& input)
+{
+    const auto saved = input.directory / "scenario.json";
+    return input.scenario || !fs::exists(saved) ? input.scenario : ReadScenarioFile(saved);
+}
+
+/// Run a scenario and save its result, for a further seed inside the first's.
+nlohmann::ordered_json
+RunReplication(const CompareInput& input, std::uint64_t replication, const Simulator& simulator)
+{
+    auto scenario = *input.scenario;
+    scenario.seed += replication;
+    const bool first = replication == 0;
+    const auto result = (first ? simulator.runWithSamples : simulator.run)(scenario);
+    nlohmann::ordered_json told = {{"summary", SummaryJson(MakeSummary(result))}};
+    try
+    {
+        SaveRun(first ? input.directory : ReplicationDirectory(input.directory, scenario.seed),
+                scenario,
+                result);
+    }
+    catch (const FileError& error)
+    {
+        told["unsaved"] = error.what(); // its figures still count
+    }
+    return told;
+}
+
 } // namespace
 
-void
-CompareRuns(const CompareOptions& options, const Simulator& simulator)
+ComparedRuns::ComparedRuns(const CompareOptions& options)
+    : m_options(options),
+      m_runs(options.inputs.size())
 {
     if (options.inputs.size() < 2 && options.replications < 2)
     {
-        throw InputError("compare: expected two scenarios or results or more, or one and --clients "
-                         "or --replications; "
-                         "found one: " +
-                         options.inputs.front());
+        throw InputError(
+            "compare",
+            Mismatch("two scenarios or results or more, or one and --clients or --replications",
+                     "one: " + options.inputs.front()));
     }
-    const auto inputs = ReadInputs(options);
-    CheckDirectories(inputs);
+    m_inputs = ReadInputs(options);
+    CheckDirectories(m_inputs);
     if (options.replications > 1)
     {
-        CheckReplications(inputs, options.replications);
+        CheckReplications(m_inputs, options.replications);
     }
-    std::vector<Scenario> scenarios;
-    for (const auto& input : inputs)
+    for (const auto& input : m_inputs)
     {
         if (input.scenario)
         {
             TryResultsPlace(input.directory);
+        }
+    }
+}
+
+std::vector<Scenario>
+ComparedRuns::Scenarios() const
+{
+    std::vector<Scenario> scenarios;
+    for (const auto& input : m_inputs)
+    {
+        if (input.scenario)
+        {
             scenarios.push_back(*input.scenario);
         }
     }
-    PrintWarnings(scenarios);
-    if (options.replications > 1)
+    return scenarios;
+}
+
+Comparison
+ComparedRuns::Run(const Simulator& simulator)
+{
+    m_options.replications > 1 ? RunSeeds(simulator) : RunOnce(simulator);
+    Comparison comparison{{}, m_missing};
+    for (std::size_t i = 0; i < m_inputs.size() && !m_runs[i].empty(); ++i)
     {
-        RunReplications(inputs, options, simulator);
-        return;
+        comparison.sides.push_back({ScenarioOfInput(m_inputs[i]), m_runs[i]});
     }
-    CompareSingleRuns(inputs, options.json, simulator);
+    return comparison;
 }
 
 void
-CompareClients(const CompareOptions& options, const Simulator& simulator)
+ComparedRuns::RunOnce(const Simulator& simulator)
+{
+    for (std::size_t i = 0; i < m_inputs.size(); ++i)
+    {
+        const auto& input = m_inputs[i];
+        if (input.scenario)
+        {
+            m_toSave.emplace_back(i, simulator.runWithSamples(*input.scenario));
+        }
+        m_runs[i] = {input.scenario ? MakeSummary(m_toSave.back().second) : input.result};
+    }
+}
+
+void
+ComparedRuns::RunSeeds(const Simulator& simulator)
+{
+    struct Seed
+    {
+        std::vector<Summary> runs;         //!< By input, if all have a result.
+        std::vector<std::string> failures; //!< Why runs have none.
+    };
+
+    std::vector<Seed> seeds(m_options.replications);
+    const auto count =
+        m_inputs.size(); // tasks count the inputs of one seed, then those of the next
+    RunBatch(
+        count * seeds.size(),
+        {.jobs = m_options.jobs, .title = "compare", .logsProgress = true, .interruptible = true},
+        [&](std::size_t task) {
+            return RunReplication(m_inputs[task % count], task / count, simulator);
+        },
+        [&](std::size_t task, const TaskOutcome& run) {
+            auto& seed = seeds[task / count];
+            const auto& name = m_inputs[task % count].scenario->name;
+            if (run.IsOk())
+            {
+                seed.runs.push_back(ParseSummary(run.value.at("summary").dump(), name));
+                m_saveError = run.value.value("unsaved", m_saveError);
+            }
+            else
+            {
+                seed.failures.push_back(name + ": " + run.Failure());
+                m_violated = m_violated || run.status == RunStatus::VIOLATED;
+            }
+            return true;
+        });
+    for (std::size_t i = 0; i < seeds.size(); ++i)
+    {
+        const auto& [runs, failures] = seeds[i];
+        if (runs.size() < count)
+        {
+            m_missing.push_back({m_inputs[0].scenario->seed + i,
+                                 failures.empty() ? "interrupted" : output::Join(failures, "; ")});
+            continue;
+        }
+        for (std::size_t input = 0; input < count; ++input)
+        {
+            m_runs[input].push_back(runs[input]);
+        }
+    }
+}
+
+void
+ComparedRuns::Finish() const
+{
+    for (const auto& [i, result] : m_toSave)
+    {
+        SaveRun(m_inputs[i].directory, *m_inputs[i].scenario, result);
+    }
+    if (!m_missing.empty())
+    {
+        const auto what =
+            fmt::format("{} of {} seeds came to a result; the first that is missing is seed {}: {}",
+                        m_runs[0].size(),
+                        m_options.replications,
+                        m_missing[0].seed,
+                        m_missing[0].why);
+        m_violated ? throw Violation(what) : throw RunError(what);
+    }
+    if (!m_saveError.empty())
+    {
+        throw RunError(m_saveError);
+    }
+}
+
+std::vector<Scenario>
+ReadClientScenarios(const CompareOptions& options)
 {
     std::vector<Scenario> scenarios;
     for (const auto& path : options.inputs)
@@ -363,22 +297,7 @@ CompareClients(const CompareOptions& options, const Simulator& simulator)
         }
         scenarios.push_back(std::move(scenario));
     }
-    PrintWarnings(scenarios);
-    nlohmann::ordered_json all;
-    std::string text;
-    for (const auto& scenario : scenarios)
-    {
-        const auto figures =
-            SimulateClients(scenario, options.proxyRestart, options.jobs, simulator);
-        all[scenario.name] = ClientWaysJson(figures);
-        text += (text.empty() ? "" : "\n") + ClientWaysText(scenario.name, figures);
-    }
-    if (options.json)
-    {
-        PrintJson(all);
-        return;
-    }
-    std::cout << text;
+    return scenarios;
 }
 
 } // namespace etcdlab::study

@@ -1,31 +1,67 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// What `etcdlab compare` does, from the names of its inputs to the printed answer.
+// Runs and reads what `etcdlab compare` compares.
 #pragma once
 
 #include "analysis/study/batch/batch.h"
-#include "analysis/study/compare/simulate-clients.h"
+#include "analysis/study/compare/clients.h"
+#include "analysis/study/compare/comparison.h"
 
-#include <algorithm>
+#include <filesystem>
+#include <optional>
+#include <string>
+#include <vector>
 
 namespace etcdlab::study
 {
 
 struct CompareOptions
 {
-    std::vector<std::string> inputs;
+    std::vector<std::string> inputs; //!< Scenarios, which are run, and results, which are read.
     std::vector<std::string> settings;
     std::string directory = "results";
     std::uint64_t replications = 1;
     std::size_t jobs = DefaultJobs();
-    bool json = false;
-    bool clients = false;
-    Duration proxyRestart = PROXY_RESTART;
 };
 
-/// Run the scenarios, save their results, and set them beside the results that were given.
-void CompareRuns(const CompareOptions& options, const Simulator& simulator);
+struct CompareInput
+{
+    std::string path;                 //!< As the user gave it.
+    std::optional<Scenario> scenario; //!< To be run; empty: the result exists.
+    std::filesystem::path directory;  //!< Of the result.
+    Summary result = {};              //!< If it exists.
+};
 
-/// Compare the ways in which each scenario's API servers may reach the members.
-void CompareClients(const CompareOptions& options, const Simulator& simulator);
+/// Call Run, show its result, and then call Finish: a full disk must not cost the answer.
+class ComparedRuns
+{
+  public:
+    /// Reads and checks all inputs, so that an error in the last one appears before any run.
+    /// @throws InputError
+    explicit ComparedRuns(const CompareOptions& options);
+
+    /// Those that will be run.
+    std::vector<Scenario> Scenarios() const;
+
+    Comparison Run(const Simulator& simulator);
+
+    /// Save what has not been saved yet.
+    /// @throws Violation, RunError if a seed has no result, or could not be saved
+    void Finish() const;
+
+  private:
+    void RunOnce(const Simulator& simulator);
+    void RunSeeds(const Simulator& simulator);
+
+    CompareOptions m_options;
+    std::vector<CompareInput> m_inputs;
+    std::vector<std::vector<Summary>> m_runs; //!< By input, then by seed.
+    std::vector<MissingSeed> m_missing;
+    std::vector<std::pair<std::size_t, RunResult>> m_toSave; //!< With the number of the input.
+    bool m_violated = false;
+    std::string m_saveError; //!< Why a worker process could not write its files.
+};
+
+/// The inputs of a comparison of clients. @throws InputError
+std::vector<Scenario> ReadClientScenarios(const CompareOptions& options);
 
 } // namespace etcdlab::study

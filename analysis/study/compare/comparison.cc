@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/compare/comparison.h"
 
-#include "analysis/output/text.h"
-#include "analysis/report/compare/comparison-report.h"
 #include "helper/scenario/read-scenario.h"
+#include "model/base/precondition.h"
 
 #include <algorithm>
+#include <cmath>
+#include <tuple>
 
 namespace etcdlab::study
 {
@@ -60,17 +61,82 @@ AddDifferences(const std::string& path,
     }
 }
 
-} // namespace
-
-std::string
-SideName(const std::vector<Side>& sides, std::size_t side)
+/// All that apply, the most important first.
+std::vector<Criterion>
+CriteriaOf(const std::vector<Side>& sides)
 {
-    const auto& name = sides[side].seeds.front().facts.scenario;
-    const auto same = std::count_if(sides.begin(), sides.end(), [&name](const auto& each) {
-        return each.seeds.front().facts.scenario == name;
-    });
-    return same > 1 ? RunLabel(side) + " " + name : name;
+    std::vector<Summary> all;
+    for (const auto& side : sides)
+    {
+        all.insert(all.end(), side.seeds.begin(), side.seeds.end());
+    }
+    const auto subject = MainSubject(all);
+    const auto lost = [](const Summary& run) {
+        return run.facts.outcomes ? static_cast<double>(run.facts.outcomes->lost) : 0;
+    };
+    const auto wall = [](const Summary& run) {
+        return run.kubernetes->wall ? std::optional(Milliseconds(*run.kubernetes->wall))
+                                    : std::nullopt;
+    };
+    const auto outage = [writes = subject.kind == Subject::WRITES](const Summary& run) {
+        const auto& outcomes = run.facts.outcomes;
+        return outcomes ? Milliseconds((writes ? outcomes->writes : outcomes->all).Total()) : 0;
+    };
+    const auto failed = [](const Summary& run) {
+        return 100 * static_cast<double>(run.failed) /
+               std::max(1.0, static_cast<double>(run.ok + run.failed));
+    };
+    std::vector<Criterion> criteria = {{Criterion::Kind::LOST, "write", lost}};
+    if (std::all_of(all.begin(), all.end(), [](const auto& run) {
+            return run.kubernetes && !run.kubernetes->releases.empty();
+        }))
+    {
+        criteria.push_back(
+            {Criterion::Kind::RELEASES, ReleasesNoun(*all.front().kubernetes), wall});
+        return criteria;
+    }
+    criteria.push_back({Criterion::Kind::OUTAGE, subject.Noun(), outage, subject});
+    criteria.push_back({Criterion::Kind::FAILED, "request", failed, {Subject::REQUESTS}});
+    criteria.push_back({Criterion::Kind::LATENCY,
+                        subject.Noun(),
+                        [subject](const Summary& run) {
+                            return run.ok > 0 ? subject.WholeMean(run) : std::nullopt;
+                        },
+                        subject});
+    return criteria;
 }
+
+/// Whether a difference matters: 1 % of a speed, else a fifth, and of failures one request in a hundred.
+bool
+DifferBy(const Criterion& criterion, const Side& one, const Side& other)
+{
+    const auto a = MeanOf(one.seeds, criterion.figure);
+    const auto b = MeanOf(other.seeds, criterion.figure);
+    if (!a || !b)
+    {
+        return a || b;
+    }
+    const auto chance =
+        a->count > 1 ? DifferenceOf(one.seeds, other.seeds, criterion.figure)->halfWidth : 0;
+    const auto least = std::max(a->mean, b->mean) * (criterion.IsSpeed() ? 0.01 : 0.2);
+    return std::abs(a->mean - b->mean) >
+           std::max({chance, least, criterion.kind == Criterion::Kind::FAILED ? 1.0 : 0.0});
+}
+
+std::pair<std::size_t, std::size_t>
+BestAndWorst(const std::vector<Side>& sides, const Criterion& criterion)
+{
+    std::vector<double> means;
+    for (const auto& side : sides)
+    {
+        const auto mean = MeanOf(side.seeds, criterion.figure);
+        means.push_back(mean ? mean->mean : HUGE_VAL);
+    }
+    const auto [best, worst] = std::minmax_element(means.begin(), means.end());
+    return {best - means.begin(), worst - means.begin()};
+}
+
+} // namespace
 
 std::vector<std::vector<std::string>>
 DifferentSettings(const std::vector<Side>& sides)
@@ -100,31 +166,27 @@ OnlyAddsProxy(const std::vector<Side>& sides, std::size_t side, std::size_t othe
            !sides[other].scenario->proxy;
 }
 
-std::string
-SideMark(const std::vector<Side>& sides, std::size_t side, std::size_t other)
+Ranking
+RankSides(const std::vector<Side>& sides)
 {
-    constexpr std::size_t LONGEST_VALUE = 24;
-    const auto rows = DifferentSettings({sides[side], sides[other]});
-    auto name = "with " + SideName(sides, side);
-    if (rows.empty() || sides.size() > 2)
+    Precondition(!sides.empty(), "a comparison has a side");
+    Ranking ranking{CriteriaOf(sides)};
+    auto& criteria = ranking.criteria;
+    std::erase_if(criteria, [&sides](const Criterion& criterion) {
+        return !criterion.IsSpeed() &&
+               MeanOf(sides[BestAndWorst(sides, criterion).second].seeds, criterion.figure)->mean ==
+                   0;
+    });
+    for (std::size_t i = 0; i < criteria.size() && !ranking.decisive; ++i)
     {
-        return name;
+        const auto [best, worst] = BestAndWorst(sides, criteria[i]);
+        if (sides.size() == 1 || DifferBy(criteria[i], sides[best], sides[worst]))
+        {
+            ranking.decisive = i;
+        }
     }
-    // A disk's or processor's profile sets the rest of its block.
-    auto path = rows.front()[0];
-    const auto& value = rows.front()[1];
-    path = path.ends_with(".profile") ? path.substr(0, path.rfind('.')) : path;
-    if (rows.size() > 1 && !rows.back()[0].starts_with(path + "."))
-    {
-        return name;
-    }
-    if (path == "proxy")
-    {
-        return value == "none" ? "without the proxy" : "with the proxy";
-    }
-    return value == "none" || value == "set" || value.size() > LONGEST_VALUE
-               ? name
-               : fmt::format("with {} {}", path, value);
+    std::tie(ranking.best, ranking.worst) = BestAndWorst(sides, ranking.Main());
+    return ranking;
 }
 
 } // namespace etcdlab::study

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The sides of a comparison, and the settings in which they differ.
+// A comparison of scenarios: its sides, the settings in which they differ, and which one is best.
 #pragma once
 
-#include "analysis/results/summary.h"
+#include "analysis/study/compare/figures.h"
 
 #include <optional>
 #include <string>
@@ -18,8 +18,19 @@ struct Side
     std::vector<Summary> seeds;
 };
 
-/// The scenario's name. Where two sides have the same, their numbers stand before it: "[2] lan".
-std::string SideName(const std::vector<Side>& sides, std::size_t side);
+/// A seed that is not compared, because some scenario's run with it has no result.
+struct MissingSeed
+{
+    std::uint64_t seed = 0;
+    std::string why; //!< "optimised: the process took too long"
+    bool operator==(const MissingSeed&) const = default;
+};
+
+struct Comparison
+{
+    std::vector<Side> sides; //!< Empty if no seed has a result on all sides.
+    std::vector<MissingSeed> missing = {};
+};
 
 /// A row for each setting that differs: its path, then its value on each side. A whole block is
 /// "none" or "set". Empty if a scenario is unknown.
@@ -28,7 +39,46 @@ std::vector<std::vector<std::string>> DifferentSettings(const std::vector<Side>&
 /// Whether there are two sides, and `side` differs from `other` only in having a proxy.
 bool OnlyAddsProxy(const std::vector<Side>& sides, std::size_t side, std::size_t other);
 
-/// What sets one side apart from another: "with the proxy", "with member.disk hdd", or else its name: "with optimised".
-std::string SideMark(const std::vector<Side>& sides, std::size_t side, std::size_t other);
+/// What sides are compared by. Less is better.
+struct Criterion
+{
+    enum class Kind
+    {
+        LOST,     //!< answered writes that are missing
+        RELEASES, //!< ms until the last release was done
+        OUTAGE,   //!< ms in which nobody was answered
+        FAILED,   //!< per cent of the requests
+        LATENCY   //!< the mean in ms, with requests that waited in vain
+    };
+
+    Kind kind = Kind::LATENCY;
+    std::string noun; //!< "write", "the install"
+    RunFigure figure;
+    Subject subject = {Subject::WRITES}; //!< The requests that a chart of it shows.
+
+    /// Whether it is a time that every run has, rather than a kind of trouble.
+    bool IsSpeed() const
+    {
+        return kind == Kind::RELEASES || kind == Kind::LATENCY;
+    }
+};
+
+struct Ranking
+{
+    /// The most important first, without troubles that no side had. The last one is a speed.
+    std::vector<Criterion> criteria;
+    /// The first criterion by which the sides differ; of a single side, simply the first.
+    std::optional<std::size_t> decisive = {};
+    std::size_t best = 0; //!< A side, by the main criterion.
+    std::size_t worst = 0;
+
+    const Criterion& Main() const
+    {
+        return decisive ? criteria[*decisive] : criteria.back();
+    }
+};
+
+/// With several seeds a difference counts if its interval does not contain 0.
+Ranking RankSides(const std::vector<Side>& sides);
 
 } // namespace etcdlab::study

@@ -11,7 +11,6 @@
 #include "model/base/file.h"
 
 #include <algorithm>
-#include <iostream>
 #include <numeric>
 
 namespace etcdlab::study
@@ -19,18 +18,6 @@ namespace etcdlab::study
 
 namespace
 {
-
-unsigned
-PointsOf(const ClassRow& row)
-{
-    return std::accumulate(row.points.begin(), row.points.end(), 0U);
-}
-
-std::string
-TextCell(const std::string& text)
-{
-    return CsvField(SpreadsheetText(text));
-}
 
 /// What most of a class has. So no student chooses how he is marked.
 template <class Property>
@@ -161,46 +148,23 @@ RowOf(const LabOptions& options, const Lab& lab, const Submission& work, bool by
     return row;
 }
 
-} // namespace
-
-ClassTable::ClassTable(const Lab& lab, const std::vector<ClassRow>& rows)
-    : m_lab(lab)
-{
-    for (const auto& row : rows)
-    {
-        Add(row);
-    }
-    for (auto& row : m_rows)
-    {
-        std::string sources;
-        for (const auto& other : m_rows)
-        {
-            sources += HasCopied(row, other) ? (sources.empty() ? "" : " or ") + other.student : "";
-        }
-        if (!sources.empty())
-        {
-            row.notes.push_back("has the answers of " + sources + ", whose task they fit");
-        }
-    }
-}
-
 void
-ClassTable::Add(ClassRow row)
+AddRow(std::vector<ClassRow>& rows, ClassRow row)
 {
-    const auto twin = std::find_if(m_rows.begin(), m_rows.end(), [&](const ClassRow& other) {
+    const auto twin = std::find_if(rows.begin(), rows.end(), [&](const ClassRow& other) {
         return NameKey(other.student) == NameKey(row.student);
     });
     const auto worth = [](const ClassRow& each) {
-        return std::pair(!each.answers.empty(), PointsOf(each));
+        return std::pair(!each.answers.empty(), each.Points());
     };
-    if (twin == m_rows.end())
+    if (twin == rows.end())
     {
-        m_rows.push_back(row);
+        rows.push_back(row);
     }
     else if (!twin->answers.empty() && !row.answers.empty())
     {
         row.notes.emplace_back("is in the table twice");
-        m_rows.push_back(row);
+        rows.push_back(row);
     }
     else if (worth(row) > worth(*twin))
     {
@@ -210,12 +174,12 @@ ClassTable::Add(ClassRow row)
 
 /// Whether all numbers of a student are another one's, and one of them is right only there.
 bool
-ClassTable::HasCopied(const ClassRow& row, const ClassRow& from) const
+HasCopied(const Lab& lab, const ClassRow& row, const ClassRow& from)
 {
     bool fitsOnlyThere = false;
-    for (std::size_t i = 0; i < m_lab.marks.size(); ++i)
+    for (std::size_t i = 0; i < lab.marks.size(); ++i)
     {
-        const auto& mark = m_lab.marks[i];
+        const auto& mark = lab.marks[i];
         const auto own = row.answers.find(mark.answer);
         if (own == row.answers.end() || !AreSameNumber(mark, own->second, own->second))
         {
@@ -231,59 +195,30 @@ ClassTable::HasCopied(const ClassRow& row, const ClassRow& from) const
     return fitsOnlyThere;
 }
 
-std::string
-ClassTable::Text() const
-{
-    std::vector<std::vector<std::string>> table = {{"student"}};
-    std::string marks;
-    for (std::size_t i = 0; i < m_lab.marks.size(); ++i)
-    {
-        table.front().push_back(std::to_string(i + 1));
-        marks += fmt::format("{}: {} ({})\n", i + 1, m_lab.marks[i].what, m_lab.marks[i].points);
-    }
-    table.front().emplace_back("points");
-    std::string notes;
-    for (const auto& row : m_rows)
-    {
-        auto& cells = table.emplace_back(std::vector{row.student});
-        for (const auto points : row.points)
-        {
-            cells.push_back(std::to_string(points));
-        }
-        cells.push_back(std::to_string(PointsOf(row)));
-        notes += row.notes.empty() ? "" : row.student + ": " + output::Join(row.notes, "; ") + "\n";
-    }
-    return m_lab.title + "\n" + AlignedColumns(table, 1) + notes + "\n" + marks;
-}
-
-std::string
-ClassTable::Csv() const
-{
-    std::string csv = "student";
-    unsigned all = 0;
-    for (const auto& mark : m_lab.marks)
-    {
-        csv += "," + TextCell(mark.what);
-        all += mark.points;
-    }
-    csv += ",points,of,note,reasons\n";
-    for (const auto& row : m_rows)
-    {
-        csv += TextCell(row.student);
-        for (const auto points : row.points)
-        {
-            csv += "," + std::to_string(points);
-        }
-        csv += fmt::format(",{},{},{},{}\n",
-                           PointsOf(row),
-                           all,
-                           TextCell(output::Join(row.notes, "; ")),
-                           TextCell(output::Join(row.reasons, "; ")));
-    }
-    return csv;
-}
-
 void
+NoteCopies(ClassGrades& grades)
+{
+    for (auto& row : grades.rows)
+    {
+        const auto sources = output::Join(grades.rows, " or ", [&](const ClassRow& other) {
+            return HasCopied(grades.lab, row, other) ? other.student : "";
+        });
+        if (!sources.empty())
+        {
+            row.notes.push_back("has the answers of " + sources + ", whose task they fit");
+        }
+    }
+}
+
+} // namespace
+
+unsigned
+ClassRow::Points() const
+{
+    return std::accumulate(points.begin(), points.end(), 0U);
+}
+
+ClassGrades
 GradeClass(const LabOptions& options, const Lab& today)
 {
     const auto all = std::filesystem::is_directory(options.all) ? Submission::AllIn(options.all)
@@ -298,7 +233,7 @@ GradeClass(const LabOptions& options, const Lab& today)
     const bool byName =
         MostOf(all, [](const Submission& work) { return !OwnerOrNobody(work).student.empty(); });
     TryPlace(options.csv);
-    std::vector<ClassRow> rows;
+    ClassGrades grades{lab};
     RunBatch(
         all.size(),
         {.jobs = DefaultJobs(), .seconds = 300}, // a student's scenario must not hold up the class
@@ -306,20 +241,16 @@ GradeClass(const LabOptions& options, const Lab& today)
             return nlohmann::ordered_json(nlohmann::json(RowOf(options, lab, all[number], byName)));
         },
         [&](std::size_t number, const TaskOutcome& run) {
-            rows.push_back(run.IsOk() ? nlohmann::json(run.value).get<ClassRow>()
-                                      : ClassRow{.student = "",
-                                                 .points = std::vector<unsigned>(lab.marks.size()),
-                                                 .notes = {"could not be marked: " + run.reason}});
-            rows.back().student = all[number].Name(); // JSON cannot carry a name that is no UTF-8
+            auto row = run.IsOk() ? nlohmann::json(run.value).get<ClassRow>()
+                                  : ClassRow{.student = "",
+                                             .points = std::vector<unsigned>(lab.marks.size()),
+                                             .notes = {"could not be marked: " + run.reason}};
+            row.student = all[number].Name(); // JSON cannot carry a name that is no UTF-8
+            AddRow(grades.rows, std::move(row));
             return true;
         });
-    const ClassTable table(lab, rows);
-    std::cout << table.Text();
-    if (!options.csv.empty())
-    {
-        WriteFileAtomically(options.csv, table.Csv());
-        std::cout << "Table with the reasons: " << options.csv << "\n";
-    }
+    NoteCopies(grades);
+    return grades;
 }
 
 } // namespace etcdlab::study

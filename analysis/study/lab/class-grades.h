@@ -15,30 +15,20 @@ struct ClassRow
     std::vector<unsigned> points = {};     //!< by mark
     std::vector<std::string> reasons = {}; //!< for those that are missing
     std::vector<std::string> notes = {};
+
+    unsigned Points() const;
 };
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ClassRow, student, answers, points, reasons, notes)
 
-class ClassTable
+struct ClassGrades
 {
-  public:
-    /// Of two rows of a student, one without answers is left out. @param lab must outlive this
-    ClassTable(const Lab& lab, const std::vector<ClassRow>& rows);
-
-    std::string Text() const;
-
-    /// With the reasons.
-    std::string Csv() const;
-
-  private:
-    void Add(ClassRow row);
-    bool HasCopied(const ClassRow& row, const ClassRow& from) const;
-
-    const Lab& m_lab;
-    std::vector<ClassRow> m_rows;
+    Lab lab; //!< As it was handed out.
+    std::vector<ClassRow> rows = {};
 };
 
-/// Print the table of all work in `options.all`. @throws InputError if the word is missing or wrong
-void GradeClass(const LabOptions& options, const Lab& today);
+/// Grade all work in `options.all`. Of two rows of a student, one without answers is left out.
+/// @throws InputError if the word is missing or wrong
+ClassGrades GradeClass(const LabOptions& options, const Lab& today);
 
 } // namespace etcdlab::study

@@ -3,7 +3,6 @@
 
 #include "analysis/output/text.h"
 #include "analysis/results/name-key.h"
-#include "analysis/study/lab/class-grades.h"
 #include "analysis/study/lab/lab-mistakes.h"
 #include "analysis/study/lab/labs.h"
 #include "analysis/study/lab/submission.h"
@@ -19,7 +18,6 @@
 #include <algorithm>
 #include <cerrno>
 #include <fstream>
-#include <iostream>
 #include <map>
 
 namespace etcdlab::study
@@ -61,16 +59,10 @@ ColumnsOfNames(const TableRow& header)
 std::string
 NameInRow(const TableRow& row, const std::vector<std::size_t>& columns)
 {
-    std::string name;
-    for (std::size_t i = 0; i < row.cells.size(); ++i)
-    {
-        if ((columns.empty() || std::count(columns.begin(), columns.end(), i) > 0) &&
-            !row.cells[i].empty())
-        {
-            name += (name.empty() ? "" : " ") + row.cells[i];
-        }
-    }
-    return name;
+    return columns.empty() ? output::Join(row.cells, " ")
+                           : output::Join(columns, " ", [&](std::size_t i) {
+                                 return i < row.cells.size() ? row.cells[i] : "";
+                             });
 }
 
 /// On Linux, macOS and Windows. Browsers change other names when they save a file.
@@ -122,7 +114,7 @@ AssignLab(const LabOptions& options, const Lab& lab)
 }
 
 /// Directories with work in them stay, so the list may grow.
-void
+Assignment
 AssignLabToClass(const LabOptions& options, const Lab& lab)
 {
     const auto names = ReadStudentNames(options.names);
@@ -141,22 +133,24 @@ AssignLabToClass(const LabOptions& options, const Lab& lab)
     }
     auto check = options;
     check.directory.clear();
-    std::cout << lab.title << "\n"
-              << made << " of " << names.size() << " students have a new directory in "
-              << all.string() << (made < names.size() ? "; the others keep theirs" : "")
-              << "\nTo mark them: " << check.Command("check", lab) << " --all " << ShellWord(all)
-              << (options.word.empty() ? "" : " --word YOUR-WORD") << "\n";
+    return {lab.title,
+            all,
+            names.size(),
+            made,
+            fmt::format("{} --all {}{}",
+                        check.Command("check", lab),
+                        ShellWord(all),
+                        options.word.empty() ? "" : " --word YOUR-WORD")};
 }
 
-/// In an exam: what is there, and not whether it is right.
-void
-PrintWhatToSubmit(const LabOptions& options, const Lab& lab, const Submission& work)
+ExamReceipt
+ReceiptFor(const LabOptions& options, const Lab& lab, const Submission& work)
 {
+    ExamReceipt receipt{.questions = lab.questions.size(), .hasScenario = lab.wantsScenario};
     if (!lab.questions.empty())
     {
         auto answers = ReadAnswers(lab, work.Answers(lab), "answers.json");
         StudentsLab plain(lab, "", options.simulator);
-        std::string flaws;
         for (const auto& mark : lab.marks)
         {
             const auto answer = answers.find(mark.answer);
@@ -164,19 +158,17 @@ PrintWhatToSubmit(const LabOptions& options, const Lab& lab, const Submission& w
                 answer == answers.end() ? "" : FlawOfAnswer(mark, answer->second, plain.Values());
             if (!flaw.empty())
             {
-                flaws += fmt::format("  {}: {}\n", mark.answer, flaw);
+                receipt.flaws.emplace_back(mark.answer, flaw);
                 answers.erase(answer);
             }
         }
-        std::cout << answers.size() << " of " << lab.questions.size() << " questions are answered\n"
-                  << flaws;
+        receipt.answered = answers.size();
     }
     if (lab.wantsScenario)
     {
-        work.OwnScenario(lab);
-        std::cout << "scenario.json can be read\n";
+        work.OwnScenario(lab); // throws if it cannot be read
     }
-    std::cout << "This is an exam: the marks come later\n";
+    return receipt;
 }
 
 /// Whether a student is asked this mark's question for the first time. A file in his directory
@@ -194,52 +186,6 @@ IsFirstTry(const fs::path& directory, const std::string& what)
         }
     }
     return static_cast<bool>(std::ofstream(file, std::ios::app) << what << "\n");
-}
-
-void
-CheckOne(const LabOptions& options, const Lab& today)
-{
-    const auto path = options.WorkDirectory(today);
-    if (!fs::exists(path))
-    {
-        throw InputError(path.string(),
-                         "expected the directory with what is handed in, found none; " +
-                             options.Command("start", today) + " makes one");
-    }
-    const Submission work(path);
-    const auto lab = LabOfRelease(options.labs, today, work.Release());
-    const auto owner = work.GivenTo();
-    if (!options.word.empty() && ChecksumOf(lab, owner.student, options.word) != owner.seal)
-    {
-        throw InputError("--word", path.string() + " was not given out with this word");
-    }
-    std::cout << lab.title << "\n";
-    if (options.word.empty() && (owner.exam || !owner.seal.empty()))
-    {
-        PrintWhatToSubmit(options, lab, work);
-        return;
-    }
-    const auto student = options.student.empty() ? owner.student : options.student;
-    StudentsLab own(lab, DrawnFrom(student, options.word), options.simulator);
-    unsigned earned = 0;
-    unsigned of = 0;
-    bool asked = false;
-    for (const auto& line : work.GradedBy(own, lab))
-    {
-        const bool asks = !options.why && !owner.exam && !line.verdict.asks.empty() &&
-                          IsFirstTry(path, line.what);
-        std::cout << "  " << line.verdict.points << "/" << line.of << "  " << line.what << ": "
-                  << (asks ? line.verdict.asks : line.verdict.says) << "\n";
-        earned += line.verdict.points;
-        of += line.of;
-        asked = asked || asks;
-    }
-    std::cout << (asked ? "Try again. The next check tells the reasons.\n" : "") << earned << " of "
-              << of << " points\n";
-    if (earned < of)
-    {
-        throw PointsMissing();
-    }
 }
 
 } // namespace
@@ -330,7 +276,7 @@ ReadStudentNames(const std::filesystem::path& file)
     return names;
 }
 
-void
+Assignment
 StartLab(const LabOptions& options)
 {
     const auto labs = ReadLabs(options.labs);
@@ -340,14 +286,9 @@ StartLab(const LabOptions& options)
     {
         lab.hints.clear();
     }
-    if (options.exam && options.word.empty())
-    {
-        std::cerr << "etcdlab: warning: without --word, students can mark this exam themselves\n";
-    }
     if (!options.names.empty())
     {
-        AssignLabToClass(options, lab);
-        return;
+        return AssignLabToClass(options, lab);
     }
     const auto directory = options.WorkDirectory(lab);
     if (HasWork(directory))
@@ -356,8 +297,7 @@ StartLab(const LabOptions& options)
                          Mismatch("a new or an empty directory", "one with work in it"));
     }
     AssignLab(options, lab);
-    std::cout << lab.title << "\nThe task is in "
-              << (directory / (options.page ? "lab.html" : "README.md")).string() << "\n";
+    return {lab.title, directory};
 }
 
 fs::path
@@ -374,23 +314,43 @@ LabOptions::Command(const char* what, const Lab& of) const
            (directory.empty() ? "" : " " + ShellWord(directory));
 }
 
-void
-ListLabs(const LabOptions& options)
+CheckedWork
+CheckWork(const LabOptions& options, const Lab& today)
 {
-    for (const auto& lab : ReadLabs(options.labs))
+    const auto path = options.WorkDirectory(today);
+    if (!fs::exists(path))
     {
-        const auto minutes = lab.minutes > 0 ? fmt::format(" ({} minutes)", lab.minutes) : "";
-        std::cout << lab.name << "\n    " << lab.title << "\n"
-                  << (lab.goal.empty() ? "" : fmt::format("    {}{}\n", lab.goal, minutes));
+        throw InputError(path.string(),
+                         "expected the directory with what is handed in, found none; " +
+                             options.Command("start", today) + " makes one");
     }
-}
-
-void
-CheckLab(const LabOptions& options)
-{
-    const auto labs = ReadLabs(options.labs);
-    const auto& lab = FindLab(labs, options.lab);
-    options.all.empty() ? CheckOne(options, lab) : GradeClass(options, lab);
+    const Submission work(path);
+    const auto lab = LabOfRelease(options.labs, today, work.Release());
+    const auto owner = work.GivenTo();
+    if (!options.word.empty() && ChecksumOf(lab, owner.student, options.word) != owner.seal)
+    {
+        throw InputError("--word", path.string() + " was not given out with this word");
+    }
+    if (options.word.empty() && (owner.exam || !owner.seal.empty()))
+    {
+        return {lab.title, ReceiptFor(options, lab, work)};
+    }
+    const auto student = options.student.empty() ? owner.student : options.student;
+    StudentsLab own(lab, DrawnFrom(student, options.word), options.simulator);
+    CheckedWork checked{lab.title};
+    for (const auto& line : work.GradedBy(own, lab))
+    {
+        const bool asks = !options.why && !owner.exam && !line.verdict.asks.empty() &&
+                          IsFirstTry(path, line.what);
+        checked.lines.push_back({line.verdict.points,
+                                 line.of,
+                                 line.what,
+                                 asks ? line.verdict.asks : line.verdict.says});
+        checked.points += line.verdict.points;
+        checked.of += line.of;
+        checked.asked = checked.asked || asks;
+    }
+    return checked;
 }
 
 } // namespace etcdlab::study

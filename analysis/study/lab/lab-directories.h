@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// What `etcdlab lab` does: assigns labs, and grades the work of one student or of a class.
+// Assigns labs as directories, and grades one student's work.
 #pragma once
 
 #include "analysis/study/batch/simulator.h"
@@ -55,17 +55,47 @@ struct LabOptions
     std::string Command(const char* what, const Lab& of) const;
 };
 
-/// Thrown if a lab's work lacks points. The output already says everything.
-struct PointsMissing
+struct Assignment
 {
+    std::string title;
+    std::filesystem::path directory;
+    std::size_t students = 0;      //!< In the list of names; 0 without one.
+    std::size_t made = 0;          //!< How many of them have a new directory.
+    std::string checkCommand = {}; //!< Grades them all.
 };
 
-void ListLabs(const LabOptions& options);
-
 /// Make the directory with a lab's task, or one for each name. @throws InputError if there is work in it
-void StartLab(const LabOptions& options);
+Assignment StartLab(const LabOptions& options);
 
-/// Print the marks. @throws PointsMissing, but not for a class
-void CheckLab(const LabOptions& options);
+/// What a student learns in an exam: what is there, and not whether it is right.
+struct ExamReceipt
+{
+    std::size_t questions = 0;
+    std::size_t answered = 0;
+    std::vector<std::pair<std::string, std::string>> flaws =
+        {}; //!< Answers, and why they cannot be read.
+    bool hasScenario = false;
+};
+
+struct CheckedWork
+{
+    struct Line
+    {
+        unsigned points = 0;
+        unsigned of = 0;
+        std::string what;
+        std::string says; //!< The reason, or a question that leads to it.
+    };
+
+    std::string title;
+    std::optional<ExamReceipt> exam = {}; //!< If it is set, the rest is not.
+    std::vector<Line> lines = {};
+    unsigned points = 0;
+    unsigned of = 0;
+    bool asked = false; //!< Whether a line has a question instead of its reason.
+};
+
+/// Grade one student's work. @throws InputError
+CheckedWork CheckWork(const LabOptions& options, const Lab& today);
 
 } // namespace etcdlab::study

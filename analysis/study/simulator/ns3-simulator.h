@@ -2,7 +2,6 @@
 // The simulator that commands give to studies, and its experiments.
 #pragma once
 
-#include "analysis/report/swarm-report.h"
 #include "analysis/study/batch/simulator.h"
 
 #include <cstdint>

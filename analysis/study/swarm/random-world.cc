@@ -5,6 +5,7 @@
 #include "model/fault/random-faults.h"
 
 #include <algorithm>
+#include <charconv>
 #include <random>
 
 namespace etcdlab::study
@@ -367,12 +368,43 @@ class WorldMaker
     Scenario m_scenario;
 };
 
+/// @throws std::invalid_argument
+std::uint64_t
+ParseSeed(std::string_view text, std::string_view all)
+{
+    std::uint64_t seed = 0;
+    const auto* end = text.data() + text.size();
+    const auto [stop, error] = std::from_chars(text.data(), end, seed);
+    if (error != std::errc() || stop != end || text.empty())
+    {
+        throw std::invalid_argument(
+            "expected a seed or a range of seeds as in 17 or 1-500, found \"" + std::string(all) +
+            "\"");
+    }
+    return seed;
+}
+
 } // namespace
 
 Scenario
 RandomScenario(std::uint64_t seed)
 {
     return WorldMaker(seed).Make();
+}
+
+std::pair<std::uint64_t, std::uint64_t>
+ParseSeeds(std::string_view text)
+{
+    const auto dash = text.find('-');
+    const auto first = ParseSeed(text.substr(0, dash), text);
+    const auto last =
+        dash == std::string_view::npos ? first : ParseSeed(text.substr(dash + 1), text);
+    if (last < first)
+    {
+        throw std::invalid_argument("expected a range of seeds that ascends, found \"" +
+                                    std::string(text) + "\"");
+    }
+    return {first, last};
 }
 
 } // namespace etcdlab::study

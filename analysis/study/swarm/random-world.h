@@ -5,6 +5,8 @@
 #include "helper/scenario/scenario.h"
 
 #include <cstdint>
+#include <string_view>
+#include <utility>
 
 namespace etcdlab::study
 {
@@ -23,5 +25,8 @@ namespace etcdlab::study
  * The load suits the search for an order: a few dozen requests a second, few keys, half a minute.
  */
 Scenario RandomScenario(std::uint64_t seed);
+
+/// Parse "A-B" or "A" as a range of seeds. @throws std::invalid_argument with the expected format
+std::pair<std::uint64_t, std::uint64_t> ParseSeeds(std::string_view text);
 
 } // namespace etcdlab::study

@@ -7,10 +7,6 @@
 #include "helper/scenario/read-scenario.h"
 #include "model/base/file.h"
 
-#include <chrono>
-#include <cstdio>
-#include <iostream>
-
 namespace etcdlab::check
 {
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Finding, rule, what)
@@ -39,19 +35,6 @@ ResultOf(std::uint64_t seed, const TaskOutcome& task)
     return result;
 }
 
-/// On standard error, because it differs between identical runs.
-void
-PrintThroughput(const SwarmTotals& totals, std::chrono::steady_clock::time_point start)
-{
-    const auto elapsed = std::chrono::steady_clock::now() - start;
-    const auto seconds = std::max(1e-9, std::chrono::duration<double>(elapsed).count());
-    std::fprintf(stderr,
-                 "%.2f worlds/s, %.0f simulated seconds per second, %.1f s\n",
-                 static_cast<double>(totals.worlds) / seconds,
-                 totals.simulatedSeconds / seconds,
-                 seconds);
-}
-
 /// Save a world as a scenario, so that it can be run, read and shortened.
 void
 Save(const std::filesystem::path& directory, std::uint64_t seed)
@@ -64,11 +47,42 @@ Save(const std::filesystem::path& directory, std::uint64_t seed)
 } // namespace
 
 void
-Swarm(const SwarmOptions& options, const Simulator& simulator)
+SwarmTotals::Add(const SwarmResult& result)
+{
+    ++worlds;
+    passed += result.Passed() ? 1 : 0;
+    violated += result.violations.empty() ? 0 : 1;
+    broken += result.broken.empty() ? 0 : 1;
+    undecided += result.undecided.empty() ? 0 : 1;
+    simulatedSeconds += result.simulatedSeconds;
+    for (const auto& [name, count] : result.coverage)
+    {
+        coverage[name] += count;
+        worldsWith[name] += count > 0 ? 1 : 0;
+    }
+}
+
+void
+SwarmTotals::ThrowFailures() const
+{
+    if (violated > 0)
+    {
+        throw Violation(fmt::format("{} of {} worlds broke a promise", violated, worlds));
+    }
+    if (passed < worlds)
+    {
+        throw RunError(fmt::format(
+            "not every world could be judged: {} undecided, {} broken", undecided, broken));
+    }
+}
+
+SwarmTotals
+Swarm(const SwarmOptions& options,
+      const Simulator& simulator,
+      const std::function<void(const SwarmResult&)>& take)
 {
     const auto [firstSeed, lastSeed] = ParseSeeds(options.seeds);
     const auto seed = [first = firstSeed](std::size_t task) { return first + task; };
-    const auto start = std::chrono::steady_clock::now();
     if (!options.directory.empty())
     {
         TryPlace(std::filesystem::path(options.directory) /
@@ -86,26 +100,14 @@ Swarm(const SwarmOptions& options, const Simulator& simulator)
         [&](std::size_t task, const TaskOutcome& done) {
             const auto result = ResultOf(seed(task), done);
             totals.Add(result);
-            std::cout << Describe(result) << std::flush;
+            take(result);
             if (!result.Passed() && !options.directory.empty())
             {
                 Save(options.directory, result.seed);
             }
             return result.Passed() || !options.first;
         });
-    std::cout << Describe(totals) << std::flush;
-    PrintThroughput(totals, start);
-    if (totals.violated > 0)
-    {
-        throw Violation(
-            fmt::format("{} of {} worlds broke a promise", totals.violated, totals.worlds));
-    }
-    if (totals.passed < totals.worlds)
-    {
-        throw RunError(fmt::format("not every world could be judged: {} undecided, {} broken",
-                                   totals.undecided,
-                                   totals.broken));
-    }
+    return totals;
 }
 
 } // namespace etcdlab::study

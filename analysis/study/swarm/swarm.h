@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// What `etcdlab swarm` does: judges many random worlds, each in a process.
+// Checks many random scenarios, each in a process.
 #pragma once
 
-#include "analysis/report/swarm-report.h"
 #include "analysis/study/batch/batch.h"
+#include "analysis/study/batch/simulator.h"
 
 #include <algorithm>
 #include <string>
@@ -20,8 +20,27 @@ struct SwarmOptions
     std::string directory;
 };
 
-/// Print each world's result, then the totals.
-/// @throws Violation if a world broke a promise, RunError if one could not be judged
-void Swarm(const SwarmOptions& options, const Simulator& simulator);
+/// Totals over all worlds.
+struct SwarmTotals
+{
+    std::uint64_t worlds = 0;
+    std::uint64_t passed = 0;
+    std::uint64_t violated = 0;
+    std::uint64_t undecided = 0;
+    std::uint64_t broken = 0;
+    double simulatedSeconds = 0;
+    std::map<std::string, std::uint64_t> coverage;
+    std::map<std::string, std::uint64_t> worldsWith; //!< in how many worlds each event happened
+
+    void Add(const SwarmResult& result);
+
+    /// @throws Violation if a scenario violated an invariant, RunError if one could not be checked
+    void ThrowFailures() const;
+};
+
+/// @param take called with each result, in the order of the seeds
+SwarmTotals Swarm(const SwarmOptions& options,
+                  const Simulator& simulator,
+                  const std::function<void(const SwarmResult&)>& take);
 
 } // namespace etcdlab::study

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/sweep/sobol-indices.h"
 
-#include "analysis/results/text.h"
-
 #include <boost/random/mersenne_twister.hpp>
 #include <boost/random/uniform_int_distribution.hpp>
 
@@ -148,47 +146,6 @@ EstimateSobolIndices(const std::vector<std::optional<double>>& values, std::size
         indices.total.push_back(WithInterval(estimate.total[d], total[d]));
     }
     return indices;
-}
-
-std::string
-Describe(const SobolIndices& indices,
-         const std::vector<std::string>& parameters,
-         const std::string& metric)
-{
-    if (indices.samples == 0)
-    {
-        return metric + ": no sample is complete\n";
-    }
-    std::string text = metric + ": mean " + TrimmedNumber(indices.mean, 4) + ", variance " +
-                       TrimmedNumber(indices.variance, 4) + ", " + std::to_string(indices.samples) +
-                       " samples" +
-                       (indices.lacking == 0 ? ""
-                                             : ", without " + std::to_string(indices.lacking) +
-                                                   " that lack a value") +
-                       "\n";
-    if (indices.variance == 0)
-    {
-        return text + "It is the same everywhere: none of the parameters matters.\n";
-    }
-    std::vector<std::size_t> order(parameters.size());
-    std::iota(order.begin(), order.end(), std::size_t{0});
-    std::stable_sort(order.begin(), order.end(), [&](auto a, auto b) {
-        return indices.total[a].value > indices.total[b].value;
-    });
-    const auto range = [](const IndexEstimate& e) {
-        return FixedNumber(e.low, 3) + " to " + FixedNumber(e.high, 3);
-    };
-    std::vector<std::vector<std::string>> table = {
-        {"parameter", "first order", "95 %", "total", "95 %"}};
-    for (const auto i : order)
-    {
-        table.push_back({parameters[i],
-                         FixedNumber(indices.first[i].value, 3),
-                         range(indices.first[i]),
-                         FixedNumber(indices.total[i].value, 3),
-                         range(indices.total[i])});
-    }
-    return text + AlignedColumns(table, 1);
 }
 
 } // namespace etcdlab::study

@@ -5,7 +5,6 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
-#include <string>
 #include <vector>
 
 namespace etcdlab::study
@@ -41,10 +40,5 @@ struct SobolIndices
  */
 SobolIndices EstimateSobolIndices(const std::vector<std::optional<double>>& values,
                                   std::size_t dimensions);
-
-/// A table with a line for each parameter, the most important ones first.
-std::string Describe(const SobolIndices& indices,
-                     const std::vector<std::string>& parameters,
-                     const std::string& metric);
 
 } // namespace etcdlab::study

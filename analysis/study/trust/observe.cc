@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/trust/observe.h"
 
-#include "analysis/report/trust-page.h"
 #include "analysis/results/summary.h"
-#include "analysis/study/batch/progress.h"
+#include "analysis/study/batch/batch.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/scenario/shipped.h"
 #include "model/base/errors.h"
 
+#include <algorithm>
+#include <cmath>
 #include <stdexcept>
+#include <tuple>
 #include <utility>
 
 namespace etcdlab::study
@@ -88,12 +90,21 @@ Observatory::LeaderLosses(const Scenario& scenario)
 {
     return m_losses.Get(scenario, [this](const Scenario& each) {
         std::vector<LeaderLoss> losses;
-        BatchProgress progress("killing leaders", 0, "trials", false);
-        for (std::uint64_t seed = 1; seed <= m_trials; ++seed)
-        {
-            losses.push_back(m_simulator.killLeader(each, seed));
-            progress.Show(seed, m_trials, 0);
-        }
+        RunBatch(
+            m_trials,
+            {.jobs = DefaultJobs(), .title = "killing leaders"},
+            [&](std::size_t trial) {
+                const auto loss = m_simulator.killLeader(each, trial + 1);
+                return nlohmann::ordered_json{
+                    loss.toLeader.count(), loss.toWrite.count(), loss.firstTry};
+            },
+            [&](std::size_t, const TaskOutcome& run) {
+                run.ThrowFailure(each.name);
+                losses.push_back({Duration(run.value[0].get<Duration::rep>()),
+                                  Duration(run.value[1].get<Duration::rep>()),
+                                  run.value[2].get<bool>()});
+                return true;
+            });
         return losses;
     });
 }
@@ -120,29 +131,46 @@ Observatory::Leaderships(const std::string& version, Duration rtt) const
     return all;
 }
 
-std::string
-ObservedTrustPage(Observatory observatory)
+double
+MeasuredPair::Miss() const
 {
-    const auto observe = [&](const Observation& what) -> const nlohmann::json& {
-        return observatory.Observe(what);
-    };
-    const auto references = ReadReferences(ShippedDirectory() / "reference");
-    return TrustPage(
-        references,
-        {.reference = [&](const auto& group) { return ReferenceTable(group, observe); },
-         .leaderLoss =
-             [&](const auto& version) {
-                 return LeaderLossTable(observatory.LeaderLosses(version));
-             },
-         .leadership =
-             [&](const auto& version) {
-                 std::vector<std::pair<Duration, std::vector<Leadership>>> byRtt;
-                 for (const auto rtt : TrustRoundTrips())
-                 {
-                     byRtt.emplace_back(rtt, observatory.Leaderships(version, rtt));
-                 }
-                 return LeadershipTable(byRtt);
-             }});
+    if (figure.measured.size() > 1 || std::isnan(compared.error))
+    {
+        return compared.met ? 0 : 1;
+    }
+    return std::abs(compared.error);
+}
+
+Observer
+MeasuredCluster::Observed() const
+{
+    return [this](const Observation& each) -> const nlohmann::json& { return observed.at(each); };
+}
+
+std::vector<MeasuredPair>
+MeasuredCluster::Pairs(const ReferenceGroup& group) const
+{
+    std::vector<MeasuredPair> pairs;
+    for (const auto& figure : group.figures)
+    {
+        pairs.push_back({figure, CompareFigure(figure, Observed())});
+    }
+    return pairs;
+}
+
+std::vector<MeasuredPair>
+MeasuredCluster::Ranked() const
+{
+    std::vector<MeasuredPair> all;
+    for (const auto& group : reference.groups)
+    {
+        std::ranges::copy(Pairs(group), std::back_inserter(all));
+    }
+    std::ranges::stable_sort(all, {}, [](const MeasuredPair& pair) {
+        const bool met = pair.compared.met;
+        return std::tuple(met, met && !pair.figure.fitted.empty(), -pair.Miss());
+    });
+    return all;
 }
 
 MeasuredCluster

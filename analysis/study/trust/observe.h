@@ -5,10 +5,10 @@
 #include "analysis/results/reference.h"
 #include "analysis/study/batch/run-cache.h"
 #include "analysis/study/batch/simulator.h"
-#include "analysis/study/compare/measured-cluster.h"
 
 #include <cstdint>
 #include <filesystem>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -49,8 +49,30 @@ class Observatory
     RunCache<nlohmann::json> m_failovers; //!< The statistics of m_losses.
 };
 
-/// The page "How far to trust it", of the shipped reference files.
-std::string ObservedTrustPage(Observatory observatory);
+struct MeasuredPair
+{
+    ReferenceFigure figure;
+    ComparedFigure compared;
+
+    /// The size of the error, as a share. Of several measured values: 0 if they are met, else 1.
+    double Miss() const;
+};
+
+/// A cluster's own figures beside the model's.
+struct MeasuredCluster
+{
+    Reference reference;
+    std::map<Observation, nlohmann::json> observed = {}; //!< all that its figures need
+
+    /// Looks in `observed`. It must not outlive this.
+    Observer Observed() const;
+
+    /// @throws std::out_of_range as CompareFigure
+    std::vector<MeasuredPair> Pairs(const ReferenceGroup& group) const;
+
+    /// All pairs: those that are not met, then predictions, then fitted ones; each the worst first.
+    std::vector<MeasuredPair> Ranked() const;
+};
 
 /// @param path CLUSTER.measured.json, as `import` writes it
 /// @throws InputError, RunError

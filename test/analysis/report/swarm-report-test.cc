@@ -3,6 +3,7 @@
 #include "analysis/report/swarm-report.h"
 #include "analysis/study/swarm/random-world.h"
 #include "helper/scenario/read-scenario.h"
+#include "test/analysis/printed.h"
 
 #include <gtest/gtest.h>
 
@@ -77,7 +78,7 @@ Bad()
 
 TEST(SwarmReport, SaysWhatWasFoundInWhichFaultsAndHowToRepeatIt)
 {
-    EXPECT_EQ(Describe(Bad()),
+    EXPECT_EQ(Printed(report::SwarmFindings(Bad())),
               "seed 17: VIOLATION of linearizability:\n"
               "    A read was stale\n"
               "    client  saw\n"
@@ -85,7 +86,7 @@ TEST(SwarmReport, SaysWhatWasFoundInWhichFaultsAndHowToRepeatIt)
               "    fault  target\n"
               "    crash  e1\n"
               "    repeat: etcdlab swarm --seeds 17\n");
-    EXPECT_EQ(Describe(SwarmResult()), "");
+    EXPECT_EQ(Printed(report::SwarmFindings(SwarmResult())), "");
 }
 
 TEST(SwarmReport, TotalsSayHowOftenAndInHowManyWorlds)
@@ -93,7 +94,7 @@ TEST(SwarmReport, TotalsSayHowOftenAndInHowManyWorlds)
     SwarmTotals totals;
     totals.Add(Bad());
     totals.Add(SwarmResult());
-    const auto text = Describe(totals);
+    const auto text = Printed(report::SwarmDocument(totals));
     EXPECT_EQ(text.substr(0, text.find('\n')),
               "2 worlds: 1 passed, 1 with violations, 1 undecided, 0 broken; 40 s simulated");
     EXPECT_NE(text.find("fault: crash                           3          1\n"), std::string::npos)

@@ -13,7 +13,7 @@ using namespace std::chrono_literals;
 
 TEST(ReadyToType, IsWhatEtcdKubeadmAndK3sTake)
 {
-    EXPECT_EQ(ShellCommandsText(180ms, 1800ms, "fra"),
+    EXPECT_EQ(report::ShellCommandsText(180ms, 1800ms, "fra"),
               R"(To set these timers on every member:
   etcd       --heartbeat-interval=180 --election-timeout=1800
   kubeadm    etcd: {local: {extraArgs: [{name: heartbeat-interval, value: "180"}, {name: election-timeout, value: "1800"}]}}

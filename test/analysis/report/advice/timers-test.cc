@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/report/advice/timers-report.h"
+#include "test/analysis/printed.h"
 
 #include <gtest/gtest.h>
 
@@ -27,7 +28,7 @@ TEST(TimersAdvice, TakesTheSoonestNewLeaderThatIsRarelyReplacedForNothing)
     EXPECT_EQ(BestTimers(choices, {.spuriousElections = 5}).election, 1s);
     EXPECT_EQ(BestTimers(choices, {.spuriousElections = 0.001}).election, 3s) << "the fewest";
 
-    const auto text = TimersAdviceText(choices, {1, 100ms, 1s, "three cities"});
+    const auto text = Printed(report::TimersDocument(choices, {1, 100ms, 1s, "three cities"}));
     EXPECT_EQ(
         text.substr(0, text.find("\n\n")),
         "--heartbeat-interval 100 --election-timeout 2000 is best for three cities: a leader that "
@@ -41,7 +42,7 @@ TEST(TimersAdvice, SaysHowLongAMemberMayBeAway)
 {
     const std::vector<TimerChoice> choices = {Tried(1s, 1.5, 0)};
     const auto lastLines = [&](const TimerQuestion& question) {
-        const auto text = TimersAdviceText(choices, question);
+        const auto text = Printed(report::TimersDocument(choices, question));
         const auto begin = text.find("a second.\n") + 10;
         return text.substr(begin, text.find("\nTo set these timers") - begin);
     };
@@ -54,8 +55,8 @@ TEST(TimersAdvice, SaysHowLongAMemberMayBeAway)
         lastLines({.writes = 0.5}),
         "At 0.5 writes a second, a member that was away for up to 2.8 h catches up from the log.\n"
         "After a longer absence the leader sends it the whole database.\n");
-    EXPECT_EQ(TimersAdviceJson(choices, {.writes = 50})["log_reaches_back_s"], 100);
-    EXPECT_TRUE(TimersAdviceJson(choices, {})["log_reaches_back_s"].is_null());
+    EXPECT_EQ(report::TimersAdviceJson(choices, {.writes = 50})["log_reaches_back_s"], 100);
+    EXPECT_TRUE(report::TimersAdviceJson(choices, {})["log_reaches_back_s"].is_null());
     EXPECT_EQ(lastLines({.writes = 0}), "") << "nothing is missed";
 }
 
@@ -66,7 +67,7 @@ TEST(TimersAdvice, IsTheTuningGuideIfNothingSilencesALeader)
     const TimerQuestion question{.name = "x", .guideHeartbeat = 100ms, .guideElection = 1s};
     EXPECT_EQ(BestTimers(choices, question).election, 1s);
     EXPECT_TRUE(
-        TimersAdviceText(choices, question)
+        Printed(report::TimersDocument(choices, question))
             .starts_with("--heartbeat-interval 100 --election-timeout 1000 for x, by etcd's "
                          "tuning guide"));
 }
@@ -75,14 +76,14 @@ TEST(TimersAdvice, SaysWhatWasCountedAndWhatWasNot)
 {
     const std::vector<TimerChoice> choices = {Tried(500ms, 0.9, 0), Tried(1s, 1.5, 0)};
     TimerQuestion question{.name = "x", .guideHeartbeat = 100ms, .guideElection = 1s, .writes = 20};
-    const auto all = TimersAdviceText(choices, question);
+    const auto all = Printed(report::TimersDocument(choices, question));
     EXPECT_NE(all.find("Counted: loss and jitter of links, slow syncs of disks and busy "
                        "processors, at 20 writes a second.\n"),
               std::string::npos)
         << all;
     EXPECT_EQ(all.find("Not counted"), std::string::npos);
     question.counted = {.links = false, .disks = false};
-    const auto some = TimersAdviceText(choices, question);
+    const auto some = Printed(report::TimersDocument(choices, question));
     EXPECT_NE(some.find("Not counted: loss and jitter of links (--set default_link.loss=0.1%) and "
                         "slow syncs of disks (--set member.disk=ssd).\n"),
               std::string::npos)

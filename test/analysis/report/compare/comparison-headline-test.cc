@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/report/compare/comparison-headline.h"
+#include "analysis/report/compare/comparison-report.h"
 #include "helper/scenario/read-scenario.h"
 #include "test/analysis/report/run/made-run.h"
 
@@ -31,7 +32,7 @@ SideTaking(const std::string& name,
 std::string
 SentenceOfSides(const std::vector<Side>& sides)
 {
-    return AnswerComparison(sides).headline.sentence;
+    return report::AnswerComparison(sides).headline.sentence;
 }
 
 TEST(ComparisonHeadline, NamesTheOneSettingThatDiffers)
@@ -50,7 +51,7 @@ TEST(ComparisonHeadline, NamesTheOneSettingThatDiffers)
 TEST(ComparisonHeadline, ExplainsTheProxyByTheSettingsAndNotByAName)
 {
     const auto why = [](const Side& second) {
-        return AnswerComparison({SideTaking("a", {450}), second}).headline.why;
+        return report::AnswerComparison({SideTaking("a", {450}), second}).headline.why;
     };
     const std::string plain = "210 ms instead of 450 ms on average.";
     EXPECT_EQ(why(SideTaking("the proxy", {210})), plain);
@@ -70,13 +71,13 @@ TEST(ComparisonHeadline, HasTheIntervalOfThePairs)
     // Ratios 1.9, 2 and 2.1: t(2) = 4.303, times 0.1, over the root of 3.
     const std::vector sides = {SideTaking("a", {190, 200, 210}), SideTaking("b", {100, 100, 100})};
     EXPECT_EQ(SentenceOfSides(sides), "With b, writes are 2 ± 0.25 times as fast.");
-    EXPECT_NEAR(FactorsJson(sides)[0]["factor"].get<double>(), 2, 1e-9);
-    EXPECT_NEAR(FactorsJson(sides)[0]["half_width"].get<double>(), 0.2484, 1e-4);
+    EXPECT_NEAR(report::FactorsJson(sides)[0]["factor"].get<double>(), 2, 1e-9);
+    EXPECT_NEAR(report::FactorsJson(sides)[0]["half_width"].get<double>(), 0.2484, 1e-4);
     EXPECT_EQ(SentenceOfSides({sides[0]}), "A write takes 200 ± 25 ms on average.");
     EXPECT_EQ(SentenceOfSides({sides[0], SideTaking("b", {190, 190, 190})}),
               "No clear difference shows between a and b.");
-    EXPECT_TRUE(
-        FactorsJson({SideTaking("a", {2}), SideTaking("b", {1})})[0]["half_width"].is_null());
+    EXPECT_TRUE(report::FactorsJson({SideTaking("a", {2}), SideTaking("b", {1})})[0]["half_width"]
+                    .is_null());
 }
 
 TEST(ComparisonHeadline, PutsTroubleBeforeSpeed)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/report/compare/comparison-report.h"
-#include "analysis/study/compare/event-table.h"
+#include "analysis/study/compare/figures.h"
+#include "test/analysis/printed.h"
 #include "test/analysis/seed-scenario.h"
 
 #include <gtest/gtest.h>
@@ -50,7 +51,7 @@ TEST(Comparison, RunsSideBySide)
                  {"linearizable_range", {{"all", Mean(450, 710)}}}});
     const Summary second =
         MakeRun("optimised", {{"put", {{"all", Mean(210, 215.5)}, {"e2", Mean(210, 215.5)}}}});
-    EXPECT_EQ(CompareSummaries({first, second}),
+    EXPECT_EQ(Printed(report::CompareSummaries({first, second})),
               "[1] baseline   leader e2, seed 1: 300 ok, 0 failed, 2.22/s\n"
               "[2] optimised  leader e2, seed 1: 300 ok, 0 failed, 2.22/s\n"
               "\n"
@@ -68,7 +69,7 @@ TEST(Comparison, ARunThatFailedSaysWhy)
     first.failed = 4;
     first.failures = {{"etcdserver: request timed out", 3}, {"unavailable", 1}};
     const Summary second = MakeRun("optimised", {{"put", {{"all", Mean(210, 215.5)}}}});
-    EXPECT_EQ(CompareSummaries({first, second}),
+    EXPECT_EQ(Printed(report::CompareSummaries({first, second})),
               "[1] baseline   leader e2, seed 1: 300 ok, 4 failed, 2.22/s\n"
               "               failed: 3 x etcdserver: request timed out, 1 x unavailable\n"
               "[2] optimised  leader e2, seed 1: 300 ok, 0 failed, 2.22/s\n"
@@ -86,7 +87,7 @@ TEST(Comparison, ThreeRunsAreAllComparedWithTheFirst)
     const auto run = [](double mean) {
         return MakeRun("x", {{"put", {{"all", Mean(mean, mean)}}}});
     };
-    const std::string text = CompareSummaries({run(400), run(200), run(100)});
+    const std::string text = Printed(report::CompareSummaries({run(400), run(200), run(100)}));
     EXPECT_NE(text.find("[1]/[2]  [3] mean  [3] p99  [1]/[3]\n"), std::string::npos) << text;
     EXPECT_NE(text.find("2.00    100.00   100.00     4.00\n"), std::string::npos) << text;
 }
@@ -98,7 +99,7 @@ TEST(Comparison, RequestsThatTimedOutHaveARowOfTheirOwn)
     auto second = first;
     second.latencyWithTimeouts["put"] = Mean(1000, 7000);
     second.latencyWithTimeouts["put"].count = 2;
-    const auto text = CompareSummaries({first, second});
+    const auto text = Printed(report::CompareSummaries({first, second}));
     EXPECT_NE(
         text.find("put            all                     5.00     6.00      5.00     6.00     "
                   "1.00\n"
@@ -121,25 +122,27 @@ TEST(Comparison, WhatHappenedIsSetSideBySide)
     auto old = calm;
     old.facts.version = "0.1.0";
     old.facts.outcomes.reset();
-    EXPECT_EQ(EventTable({old, rough}).at(1).at(1), "-") << "without faults it wrote no outcomes";
+    EXPECT_EQ(report::EventTable({old, rough}).at(1).at(1), "-")
+        << "without faults it wrote no outcomes";
     old.facts.outcomes.emplace();
-    EXPECT_EQ(EventTable({old, rough}).at(1).at(1), "0");
-    EXPECT_EQ(EventTable({old, rough}).at(3).at(1), "-") << "it counted no changes of the leader";
+    EXPECT_EQ(report::EventTable({old, rough}).at(1).at(1), "0");
+    EXPECT_EQ(report::EventTable({old, rough}).at(3).at(1), "-")
+        << "it counted no changes of the leader";
     calm.facts.outcomes.emplace();
     EXPECT_EQ(
-        EventTable({calm, rough}),
+        report::EventTable({calm, rough}),
         (std::vector<std::vector<std::string>>{{"what happened", "[1]", "[2]"},
                                                {"writes interrupted, s", "0", "1.7"},
                                                {"longest interruption of writes, s", "0", "1.5"},
                                                {"changes of the leader", "0", "2"},
                                                {"without a leader, s", "0", "0.9"},
                                                {"traffic with clients, MB", "0", "2.5"}}));
-    EXPECT_TRUE(EventTable({calm, calm}).empty());
+    EXPECT_TRUE(report::EventTable({calm, calm}).empty());
 }
 
 TEST(Comparison, OfNothingIsRefused)
 {
-    EXPECT_THROW(CompareSummaries({}), std::invalid_argument);
+    EXPECT_THROW(Printed(report::CompareSummaries({})), std::logic_error);
 }
 
 } // namespace

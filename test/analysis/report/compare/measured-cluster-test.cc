@@ -2,7 +2,7 @@
 // Every kind of sentence of a cluster's own figures.
 #include "analysis/output/renderers.h"
 #include "analysis/report/compare/measured-report.h"
-#include "analysis/study/compare/measured-cluster.h"
+#include "analysis/study/trust/observe.h"
 
 #include <gtest/gtest.h>
 
@@ -34,21 +34,21 @@ ClusterSimulatedAs(const std::vector<double>& simulated)
 
 TEST(MeasuredHeadline, CountsOnlyPredictionsAndRoundsUp)
 {
-    EXPECT_EQ(MeasuredHeadline(ClusterSimulatedAs({55, 51, 48})).Text(),
+    EXPECT_EQ(report::MeasuredHeadline(ClusterSimulatedAs({55, 51, 48})).Text(),
               "The model is within 4 % of your cluster's 2 figures.\n"
               "For c, your cluster has 50 ms and the model 48 ms. No prediction is further off. "
               "The model was fitted to a, so agreement there proves nothing.\n");
-    EXPECT_EQ(MeasuredHeadline(ClusterSimulatedAs({50, 52.1})).sentence,
+    EXPECT_EQ(report::MeasuredHeadline(ClusterSimulatedAs({50, 52.1})).sentence,
               "The model is within 5 % of your cluster's figure for b.");
-    EXPECT_EQ(MeasuredHeadline(ClusterSimulatedAs({50})).sentence,
+    EXPECT_EQ(report::MeasuredHeadline(ClusterSimulatedAs({50})).sentence,
               "Your cluster's figures do not test the model.");
 }
 
 TEST(MeasuredHeadline, SaysWhatIsOffMost)
 {
-    EXPECT_EQ(MeasuredHeadline(ClusterSimulatedAs({50, 35, 75})).sentence,
+    EXPECT_EQ(report::MeasuredHeadline(ClusterSimulatedAs({50, 35, 75})).sentence,
               "The model is 50 % above your cluster's figure for c.");
-    EXPECT_EQ(MeasuredHeadline(ClusterSimulatedAs({20, 50})).sentence,
+    EXPECT_EQ(report::MeasuredHeadline(ClusterSimulatedAs({20, 50})).sentence,
               "The model is 60 % below your cluster's figure for a.");
 }
 

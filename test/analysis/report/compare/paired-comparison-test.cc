@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/report/compare/paired-comparison.h"
+#include "test/analysis/printed.h"
 
 #include <gtest/gtest.h>
 
@@ -32,7 +33,7 @@ Runs(const std::string& scenario, const std::vector<double>& means)
 // of that. Differences 2 and 3: 2.5 +- half of it. Ratios 1.25 and 1.3333: 1.2917 +- 12.706 / 24.
 TEST(PairedComparison, AnIntervalThatHoldsZeroShowsNoDifference)
 {
-    EXPECT_EQ(CompareReplications({Runs("a", {10, 12}), Runs("b", {8, 9})}),
+    EXPECT_EQ(Printed(report::CompareReplications({Runs("a", {10, 12}), Runs("b", {8, 9})})),
               "[1] a  leader none: 600 ok, 0 failed\n"
               "[2] b  leader none: 600 ok, 0 failed\n"
               "seeds 1 to 2; +- is half of a 95 % interval (Student's t)\n"
@@ -51,14 +52,15 @@ TEST(PairedComparison, AnIntervalThatHoldsZeroShowsNoDifference)
 // 10 and 20 against 8 and 18: alone each is known to +- 63.5 only, the pairs' difference exactly.
 TEST(PairedComparison, PairsShowWhatSingleRunsDoNot)
 {
-    const auto text = CompareReplications({Runs("a", {10, 20}), Runs("b", {8, 18})});
+    const auto text =
+        Printed(report::CompareReplications({Runs("a", {10, 20}), Runs("b", {8, 18})}));
     EXPECT_NE(text.find("15.00 +- 63.53"), std::string::npos) << text;
     EXPECT_NE(
         text.find(
             "put: a takes 2.00 +- 0.00 ms longer than b on average, 1.18 +- 0.88 times as long.\n"),
         std::string::npos)
         << text;
-    EXPECT_NE(CompareReplications({Runs("b", {8, 18}), Runs("a", {10, 20})})
+    EXPECT_NE(Printed(report::CompareReplications({Runs("b", {8, 18}), Runs("a", {10, 20})}))
                   .find("put: b takes 2.00 +- 0.00 ms less than a on average"),
               std::string::npos);
 }
@@ -68,7 +70,7 @@ TEST(PairedComparison, WhatOneLacksIsADash)
     auto others = Runs("b", {8, 9});
     others[1].latency.clear();
     others[1].failed = 300;
-    const auto text = CompareReplications({Runs("a", {10, 12}), others});
+    const auto text = Printed(report::CompareReplications({Runs("a", {10, 12}), others}));
     EXPECT_NE(text.find("[2] b  leader none: 600 ok, 300 failed: latencies are of "
                         "those that were answered\n"),
               std::string::npos)
@@ -89,7 +91,7 @@ TEST(PairedComparison, ASideWithoutFailuresAndOneWithSomeDiffer)
     auto others = Runs("b", {10, 12});
     others[0].failed = 4;
     others[1].failed = 250;
-    const auto text = CompareReplications({Runs("a", {10, 12}), others});
+    const auto text = Printed(report::CompareReplications({Runs("a", {10, 12}), others}));
     EXPECT_NE(text.find("\nfailed requests: 0 of 600 with a, 254 of 854 with b.\n"),
               std::string::npos)
         << text;
@@ -105,7 +107,7 @@ TEST(PairedComparison, RequestsThatTimedOutCountAsLatency)
         whole.mean += 500;
         whole.count += 1;
     }
-    const auto text = CompareReplications({Runs("a", {10, 12}), others});
+    const auto text = Printed(report::CompareReplications({Runs("a", {10, 12}), others}));
     EXPECT_NE(text.find("put: a takes 500.00 +- 0.00 ms less than b on average"), std::string::npos)
         << text;
     EXPECT_NE(text.find("mean, with timeouts"), std::string::npos) << text;
@@ -121,16 +123,17 @@ TEST(PairedComparison, TroubleThatDiffersIsSaid)
             {Duration{0}, std::chrono::milliseconds(1500)}};
     }
     auto runs = std::vector{Runs("a", {10, 12}), others};
-    EXPECT_EQ(CompareReplications(runs).find("less with a"), std::string::npos) << "it is unknown";
+    EXPECT_EQ(Printed(report::CompareReplications(runs)).find("less with a"), std::string::npos)
+        << "it is unknown";
     for (auto& run : runs[0])
     {
         run.facts.outcomes.emplace();
     }
-    EXPECT_NE(CompareReplications(runs).find(
-                  "\nwrites interrupted, s: 1.50 +- 0.00 less with a than with b.\n"),
+    EXPECT_NE(Printed(report::CompareReplications(runs))
+                  .find("\nwrites interrupted, s: 1.50 +- 0.00 less with a than with b.\n"),
               std::string::npos)
-        << CompareReplications(runs);
-    const auto json = ReplicationsJson(runs, {});
+        << Printed(report::CompareReplications(runs));
+    const auto json = report::ReplicationsJson(runs, {});
     EXPECT_EQ(json.at("seeds").dump(), "[1,2]");
     EXPECT_EQ(json.at("figures").at(4).dump(),
               R"({"about":"each run","figure":"writes interrupted, s","values":)"
@@ -140,9 +143,9 @@ TEST(PairedComparison, TroubleThatDiffersIsSaid)
 
 TEST(PairedComparison, SaysWhenItIsPartOfWhatWasAskedFor)
 {
-    const auto text = CompareReplications(
+    const auto text = Printed(report::CompareReplications(
         {Runs("a", {10, 12}), Runs("b", {8, 9})},
-        {{3, "b: the process took too long"}, {4, "interrupted"}, {5, "interrupted"}});
+        {{3, "b: the process took too long"}, {4, "interrupted"}, {5, "interrupted"}}));
     EXPECT_NE(
         text.find(
             "\nPARTIAL: 2 of the 5 seeds 1 to 5; +- is half of a 95 % interval (Student's t)\n"
@@ -154,9 +157,11 @@ TEST(PairedComparison, SaysWhenItIsPartOfWhatWasAskedFor)
 
 TEST(PairedComparison, TakesPairs)
 {
-    EXPECT_THROW(CompareReplications({}), std::invalid_argument);
-    EXPECT_THROW(CompareReplications({Runs("a", {1}), Runs("b", {1})}), std::invalid_argument);
-    EXPECT_THROW(CompareReplications({Runs("a", {1, 2}), Runs("b", {1})}), std::invalid_argument);
+    EXPECT_THROW(Printed(report::CompareReplications({})), std::logic_error);
+    EXPECT_THROW(Printed(report::CompareReplications({Runs("a", {1}), Runs("b", {1})})),
+                 std::logic_error);
+    EXPECT_THROW(Printed(report::CompareReplications({Runs("a", {1, 2}), Runs("b", {1})})),
+                 std::logic_error);
 }
 
 } // namespace

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/report/run/run-text.h"
 #include "analysis/results/load-begin.h"
+#include "test/analysis/printed.h"
 
 #include <gtest/gtest.h>
 
@@ -30,7 +31,7 @@ Answered(std::uint64_t ok)
 
 TEST(RunText, OfARunWithoutTroubleIsTheAnswerAndHowFastItWas)
 {
-    EXPECT_EQ(RunText(Answered(300)),
+    EXPECT_EQ(Printed(RunDocument(Answered(300))),
               "A write took 4.5 ms on average.\n"
               "All 300 requests were answered. That is 2.5 a second.\n"
               "\n"
@@ -52,7 +53,7 @@ TEST(RunText, SaysWhatWentWrong)
     outcomes.leaderChanges = 1;
     outcomes.leaderless = 1s;
     outcomes.serializable = {{ALL_MEMBERS, {50, 20, 30s, 150}}, {"e3", {20, 20, 30s, 150}}};
-    const auto text = RunText(run);
+    const auto text = Printed(RunDocument(run));
     EXPECT_TRUE(
         text.starts_with("Writes stopped twice, for 2 s in all.\n10 of 300 requests failed. "))
         << text;
@@ -68,7 +69,7 @@ TEST(RunText, SaysWhatWentWrong)
     second.start = 2104ms;
     second.warmup = false;
     EXPECT_EQ(LoadBeginText({first}), "");
-    EXPECT_NE(RunText(run, {first, second})
+    EXPECT_NE(Printed(RunDocument(run, {first, second}))
                   .find("\nWhat went wrong, in s of simulated time (the measured load began at "
                         "2.104 s, and faults count from there):\n"),
               std::string::npos);
@@ -85,8 +86,9 @@ TEST(RunText, SaysWhereMembersStand)
 {
     auto run = Answered(300);
     run.facts.members.push_back({.name = "e1", .site = "fra"});
-    EXPECT_NE(RunText(run).find("\n               e1 (fra)       300  "), std::string::npos)
-        << RunText(run);
+    EXPECT_NE(Printed(RunDocument(run)).find("\n               e1 (fra)       300  "),
+              std::string::npos)
+        << Printed(RunDocument(run));
     EXPECT_EQ(ParseSummary(SummaryText(run), "s").facts.members, run.facts.members);
 }
 
@@ -96,17 +98,19 @@ TEST(RunText, SaysWhatBecameOfChangesOfMembers)
     auto& outcomes = run.facts.outcomes.emplace();
     outcomes.memberChanges = {{"add-member", "e4", 5s, 5100ms, "etcdserver: unhealthy cluster"},
                               {"promote-member", "e4", 9s, std::nullopt, ""}};
-    EXPECT_NE(RunText(run).find("\nadd-member e4: etcdserver: unhealthy cluster, after 0.1 s\n"
-                                "promote-member e4: not done at the end\n"),
+    EXPECT_NE(Printed(RunDocument(run))
+                  .find("\nadd-member e4: etcdserver: unhealthy cluster, after 0.1 s\n"
+                        "promote-member e4: not done at the end\n"),
               std::string::npos)
-        << RunText(run);
+        << Printed(RunDocument(run));
 }
 
 TEST(RunText, SaysWhoLed)
 {
     auto run = Answered(300);
     run.facts.outcomes.emplace().reigns = {{"e1", {1s, 5s}}};
-    EXPECT_TRUE(RunText(run).ends_with("\ne1 led all the time\n")) << RunText(run);
+    EXPECT_TRUE(Printed(RunDocument(run)).ends_with("\ne1 led all the time\n"))
+        << Printed(RunDocument(run));
 }
 
 TEST(RunText, SaysWhatTrafficCosts)
@@ -114,21 +118,23 @@ TEST(RunText, SaysWhatTrafficCosts)
     auto run = Answered(300);
     run.traffic.bytesBetweenSitesPerRequest = 139'210;
     run.traffic.sites[{"ams", "fra"}] = {};
-    EXPECT_TRUE(RunText(run).ends_with("\nBetween sites: 139 kB per request\n")) << RunText(run);
+    EXPECT_TRUE(Printed(RunDocument(run)).ends_with("\nBetween sites: 139 kB per request\n"))
+        << Printed(RunDocument(run));
     run.traffic.price = 0.1;
     run.traffic.pricePerMillionRequests = 2.784;
-    EXPECT_TRUE(
-        RunText(run).ends_with("\nBetween sites: 139 kB per request, $2.78 per million requests\n"))
-        << RunText(run);
+    EXPECT_TRUE(Printed(RunDocument(run))
+                    .ends_with("\nBetween sites: 139 kB per request, $2.78 per million requests\n"))
+        << Printed(RunDocument(run));
     run.traffic.sites.clear();
-    EXPECT_TRUE(RunText(run).ends_with("\nTraffic: $2.78 per million requests\n")) << RunText(run);
+    EXPECT_TRUE(Printed(RunDocument(run)).ends_with("\nTraffic: $2.78 per million requests\n"))
+        << Printed(RunDocument(run));
 }
 
 TEST(RunText, WithoutAnAnswerSaysSo)
 {
     auto run = Answered(0);
     run.failed = 3;
-    EXPECT_TRUE(RunText(run).starts_with("None of 3 requests was answered.\n"));
+    EXPECT_TRUE(Printed(RunDocument(run)).starts_with("None of 3 requests was answered.\n"));
 }
 
 } // namespace

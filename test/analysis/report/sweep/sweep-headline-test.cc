@@ -28,12 +28,12 @@ RouteSweep(const std::vector<std::vector<double>>& runs)
 std::string
 RouteSentence(const std::vector<std::vector<double>>& runs)
 {
-    return SweepHeadline(RouteSweep(runs)).sentence;
+    return report::SweepHeadline(RouteSweep(runs)).sentence;
 }
 
 TEST(SweepHeadline, SaysTheRangeAndWhatDecides)
 {
-    EXPECT_EQ(SweepHeadline(RouteSweep({{120}, {130}, {700}, {710}})).Text(),
+    EXPECT_EQ(report::SweepHeadline(RouteSweep({{120}, {130}, {700}, {710}})).Text(),
               "A write takes 120 to 710 ms, depending mostly on rtt.\n"
               "The least is at rtt=1, route=proxy; the most at rtt=2, route=direct.\n");
 }
@@ -48,7 +48,7 @@ TEST(SweepHeadline, NamesTwoThatDecideTogether)
         const int b = i / 2 % 2;
         sweep.points.push_back({{a, b, i % 2}, 1, 0, {{4.0 * (a + b) + i % 2}}});
     }
-    EXPECT_EQ(SweepHeadline(sweep).sentence, "m is 0 to 9, depending mostly on a and b.");
+    EXPECT_EQ(report::SweepHeadline(sweep).sentence, "m is 0 to 9, depending mostly on a and b.");
 }
 
 TEST(SweepHeadline, SaysWhichVariantWins)
@@ -57,7 +57,7 @@ TEST(SweepHeadline, SaysWhichVariantWins)
               "With route=proxy, writes are 2.5 times as fast as with direct.");
     EXPECT_EQ(RouteSentence({{30}, {10}, {40}, {20}}),
               "With route=direct, writes are 2 to 3 times as fast as with proxy.");
-    EXPECT_EQ(SweepHeadline(RouteSweep({{10}, {40}, {30.1}, {30}})).Text(),
+    EXPECT_EQ(report::SweepHeadline(RouteSweep({{10}, {40}, {30.1}, {30}})).Text(),
               "With route=proxy, writes are up to 4 times as fast as with direct.\n"
               "The factor is largest at rtt=1. The two tie in 1 of 2 cases. "
               "A write takes 10 to 40 ms.\n");
@@ -93,7 +93,7 @@ TEST(SweepHeadline, PutsTroubleFirst)
     sweep.planned = 4;
     sweep.points[1].failed = 3;
     sweep.failures = {{"2", "timeout", "", "slow"}, {"1", "violated", "", "wrong"}};
-    EXPECT_EQ(SweepHeadline(sweep).Text(),
+    EXPECT_EQ(report::SweepHeadline(sweep).Text(),
               "1 of 4 runs broke a promise.\n2 of 4 runs came to no result. "
               "The sweep is unfinished: this file has 2 of 4 points. "
               "A write takes 20 ms. That is one run. The figure is missing at 1 point.\n");
@@ -106,10 +106,10 @@ TEST(SweepHeadline, CallsOnlyLatenciesFast)
 {
     auto sweep = RouteSweep({{10}, {25}});
     sweep.paths = {"/throughput_per_s"};
-    EXPECT_EQ(SweepHeadline(sweep).sentence,
+    EXPECT_EQ(report::SweepHeadline(sweep).sentence,
               "The cluster answers 10 to 25 requests a second, depending on route.");
     sweep.paths = {"/latency_ms/put/all/count"};
-    EXPECT_EQ(SweepHeadline(sweep).sentence, "m is 10 to 25, depending on route.");
+    EXPECT_EQ(report::SweepHeadline(sweep).sentence, "m is 10 to 25, depending on route.");
 }
 
 TEST(SweepHeadline, FindsASampledChoiceThatDecides)
@@ -121,7 +121,7 @@ TEST(SweepHeadline, FindsASampledChoiceThatDecides)
     {
         sweep.points.push_back({{i, i % 2 == 0 ? "proxy" : "direct"}, 1, 0, {{1.0 + i % 2}}});
     }
-    EXPECT_EQ(SweepHeadline(sweep).Text(),
+    EXPECT_EQ(report::SweepHeadline(sweep).Text(),
               "99 % of reads are done within 1 to 2 ms, depending mostly on route.\n"
               "That is the range of 10 sampled points; others may lie outside.\n");
 }

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Advice: who is simulated, and what follows from it.
 #include "analysis/report/advice/advice-json.h"
-#include "analysis/report/advice/remarks.h"
+#include "analysis/report/advice/advice-report.h"
 #include "analysis/study/advise/advice.h"
 #include "analysis/study/advise/advise.h"
 #include "analysis/study/advise/choice-trials.h"
-#include "analysis/study/advise/message-order.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/errors.h"
+#include "test/analysis/printed.h"
 
 #include <gtest/gtest.h>
 
@@ -77,14 +77,14 @@ TEST(Advice, WhatCouldChangeTheAnswerIsSimulatedBestFirst)
 TEST(Advice, TheSimulationConfirmsOrCorrectsTheFormula)
 {
     const auto early = MakeChoice("a", {10});
-    const std::string text = "Best is it.\nMore.\n";
-    EXPECT_EQ(AfterEarlyAnswer(text, early, MakeChoice("a", {10.02})),
-              "The simulation confirms this: 10.02 ms.\nMore.\n");
+    const std::string text = "Best is it.";
+    EXPECT_EQ(report::AfterEarlyAnswer(text, early, MakeChoice("a", {10.02})),
+              "The simulation confirms this: 10.02 ms.");
     const auto corrected = "The simulation corrects this. " + text;
-    EXPECT_EQ(AfterEarlyAnswer(text, early, MakeChoice("a", {10.2})), corrected);
+    EXPECT_EQ(report::AfterEarlyAnswer(text, early, MakeChoice("a", {10.2})), corrected);
     auto other = MakeChoice("b", {10});
     other.alternative = 1;
-    EXPECT_EQ(AfterEarlyAnswer(text, early, other), corrected);
+    EXPECT_EQ(report::AfterEarlyAnswer(text, early, other), corrected);
 }
 
 TEST(Advice, SurvivalCountsBeforeLatency)
@@ -97,7 +97,7 @@ TEST(Advice, SurvivalCountsBeforeLatency)
     Rank(choices);
     EXPECT_EQ(choices[0].name, "safe");
     EXPECT_EQ(choices[2].name, "broken");
-    const auto text = AdviceText(choices, {.replications = 2}, 3);
+    const auto text = Printed(report::ChoicesDocument(choices, {.replications = 2}, 3));
     EXPECT_EQ(FirstLine(text),
               "Best is safe: a put takes 11.0 ms, and writes go on when any one site is lost.");
     EXPECT_EQ(text.find("As good"), std::string::npos) << "less survives with fast: no tie";
@@ -106,8 +106,8 @@ TEST(Advice, SurvivalCountsBeforeLatency)
 
 TEST(Advice, TwoSitesAreToldWhatAThirdWouldChange)
 {
-    const auto text = AdviceText(
-        {MakeChoice("a x2, b", {9, 9}, "2 of 3 members")}, {.sites = 2, .replications = 2}, 1);
+    const auto text = Printed(report::ChoicesDocument(
+        {MakeChoice("a x2, b", {9, 9}, "2 of 3 members")}, {.sites = 2, .replications = 2}, 1));
     EXPECT_EQ(
         FirstLine(text),
         "Best is a x2, b: a put takes 9.0 ms, and writes stop while a is lost, which has 2 of "
@@ -126,14 +126,14 @@ TEST(Advice, TiesAreSaidToBeTiesAndOneSeedSaysNothing)
                                      MakeChoice("tie", {10.5, 12.5}),
                                      MakeChoice("slow", {10.6, 12.6}),
                                      MakeChoice("unsure", {10, 14})};
-    EXPECT_NE(AdviceText(two, {.replications = 2}, 4)
+    EXPECT_NE(Printed(report::ChoicesDocument(two, {.replications = 2}, 4))
                   .find("As good, within 5 %: tie.\n"
                         "Slower, but with 2 runs that may be chance: unsure.\n"),
               std::string::npos);
-    EXPECT_EQ(AdviceJson(two, {})["choices"][1]["as_good"], true);
-    EXPECT_EQ(AdviceJson(two, {})["choices"][2]["as_good"], false);
+    EXPECT_EQ(report::AdviceJson(two, {})["choices"][1]["as_good"], true);
+    EXPECT_EQ(report::AdviceJson(two, {})["choices"][2]["as_good"], false);
     const std::vector<Choice> one = {MakeChoice("best", {1}), MakeChoice("slow", {17.9})};
-    EXPECT_NE(AdviceText(one, {.replications = 1}, 2)
+    EXPECT_NE(Printed(report::ChoicesDocument(one, {.replications = 1}, 2))
                   .find("With one run each, differences of latency may be chance.\n"),
               std::string::npos);
 }
@@ -144,7 +144,7 @@ TEST(Advice, TheLeadersShareIsSaidAndSoAreTimersBeyondPublishedLimits)
     choice.leaders.push_back({"c", {14}});
     choice.timers = {150ms, 1500ms, 149'500us, "a and c"};
     choice.trips = {{"a", "c", 149'500us}};
-    const auto text = AdviceText({choice}, {.replications = 1}, 1);
+    const auto text = Printed(report::ChoicesDocument({choice}, {.replications = 1}, 1));
     EXPECT_NE(
         text.find("10.0 ms if it is at a, 14.0 ms at c: etcdctl move-leader gains up to 4.0 ms."),
         std::string::npos)
@@ -169,29 +169,34 @@ TEST(Advice, SaysHowLongWithWhomIfAMeanSaysNothing)
 {
     auto choice = MakeChoice("dc1, dc2, w", {3});
     choice.leaders = {{"dc1", {3}}, {"w", {81}}, {"dc2", {3.5}}};
-    EXPECT_EQ(FirstLine(AdviceText({choice}, {}, 1)),
+    EXPECT_EQ(FirstLine(Printed(report::ChoicesDocument({choice}, {}, 1))),
               "Best is dc1, dc2, w: a put takes 3.0 to 3.5 ms while dc1 or dc2 leads (2 of 3 "
               "elections), 81.0 ms while w leads (1 of 3), and writes go on when any one site is "
               "lost.");
-    EXPECT_DOUBLE_EQ(AdviceJson({choice}, {})["choices"][0]["leaders"]["w"]["share_of_elections"],
-                     1 / 3.0);
+    EXPECT_DOUBLE_EQ(
+        report::AdviceJson({choice}, {})["choices"][0]["leaders"]["w"]["share_of_elections"],
+        1 / 3.0);
 }
 
 TEST(Advice, SaysWhichMembersApiServersAreTakenToUse)
 {
     auto choice = MakeChoice("a, b", {3});
     choice.endpoints = "local";
-    const auto text = AdviceText({choice}, {.sites = 3}, 1);
+    const auto text = Printed(report::ChoicesDocument({choice}, {.sites = 3}, 1));
     EXPECT_NE(text.find("each uses the member beside it"), std::string::npos) << text;
     EXPECT_NE(text.find("--topology external"), std::string::npos) << text;
     choice.endpoints = "all";
-    EXPECT_NE(AdviceText({choice}, {.sites = 3}, 1).find("--topology stacked"), std::string::npos);
-    EXPECT_EQ(AdviceText({choice}, {}, 1).find("--topology"), std::string::npos) << "of a plan";
+    EXPECT_NE(
+        Printed(report::ChoicesDocument({choice}, {.sites = 3}, 1)).find("--topology stacked"),
+        std::string::npos);
+    EXPECT_EQ(Printed(report::ChoicesDocument({choice}, {}, 1)).find("--topology"),
+              std::string::npos)
+        << "of a plan";
 }
 
 TEST(Advice, IsDataToo)
 {
-    const auto json = AdviceJson({MakeChoice("a, b", {2.5}, "2 of 3 members")}, {});
+    const auto json = report::AdviceJson({MakeChoice("a, b", {2.5}, "2 of 3 members")}, {});
     EXPECT_EQ(json["choices"][0]["mean_ms"], 2.5);
     EXPECT_EQ(json["choices"][0]["losses"]["a"]["writes_go_on"], false);
     EXPECT_EQ(json["choices"][0]["losses"]["a"]["takes"], "2 of 3 members");

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/report/compare/clients-report.h"
 #include "analysis/study/compare/clients.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/errors.h"
+#include "test/analysis/printed.h"
 
 #include <gtest/gtest.h>
 
@@ -109,7 +111,8 @@ TEST(ClientWays, BeginWithWhatIsFastest)
     robin.leaderPaused = TroubledPuts{0.25, 3.5};
     robin.leaderMoved = MovedLeader{"e1", 450};
     EXPECT_EQ(
-        ClientWaysText("baseline", {robin, proxy, Figures("leader-aware", 210, 100)}),
+        Printed(
+            report::ClientWaysParts("baseline", {robin, proxy, Figures("leader-aware", 210, 100)})),
         R"(baseline: a put takes 210.0 ms with leader proxy | leader-aware, and 450.0 ms with round-robin while e2 leads.
 
 clients       put, ms  at the leader, %  kB each

@@ -4,6 +4,7 @@
 #include "analysis/study/sweep/merge.h"
 #include "analysis/study/sweep/sweep-tables.h"
 #include "model/base/errors.h"
+#include "test/analysis/printed.h"
 #include "test/analysis/study/sweep/sweep-fixture.h"
 
 #include <csignal>
@@ -123,7 +124,7 @@ TEST_F(FinishedSweepTest, RunsThatFailWhenRepeatedForANewerMetricLoseNothing)
     EXPECT_EQ(Ask("a.db", rows), before);
     {
         const SweepStore store(Path("a.db"), sweep.plan, sweep.scenario);
-        const auto text = DescribeSweep(sweep.plan, store.Rows());
+        const auto text = Printed(report::SweepTable(sweep.plan, store.Rows()));
         EXPECT_NE(text.find("1 timeout: repeated for newer: took longer than 1 s\n  first at "
                             "point 3 (workload.count=4)"),
                   std::string::npos)
@@ -164,14 +165,14 @@ TEST_F(FinishedSweepTest, AMeanSaysOfHowManyRunsItIs)
         rows.back().key = {0, replication};
     }
     rows[1].metrics[1] = nullptr;
-    auto text = DescribeSweep(sweep.plan, rows);
+    auto text = Printed(report::SweepTable(sweep.plan, rows));
     EXPECT_NE(text.find("7 +- 0 (2 of 3)\n"), std::string::npos) << text;
     for (auto& row : rows)
     {
         row.metrics[1] = nullptr;
         row.empty[1] = {RunStatus::OK, "summary.json has no /newer"};
     }
-    text = DescribeSweep(sweep.plan, rows);
+    text = Printed(report::SweepTable(sweep.plan, rows));
     EXPECT_NE(text.find("\nNo run has newer: summary.json has no /newer\n"), std::string::npos)
         << text;
 }

@@ -3,6 +3,7 @@
 #include "analysis/report/sweep/sweep-table.h"
 #include "analysis/study/sweep/plan.h"
 #include "helper/scenario/read-scenario.h"
+#include "test/analysis/printed.h"
 #include "test/thrown.h"
 
 #include <gtest/gtest.h>
@@ -79,13 +80,13 @@ TEST(SweepPlan, AQuantileBringsTheNumberOfItsRequests)
     RunRow row;
     row.status = RunStatus::OK;
     row.metrics = {5, 19, 9};
-    const auto text = DescribeSweep(plan, {row});
+    const auto text = Printed(report::SweepTable(plan, {row}));
     EXPECT_EQ(text.find("p_requests"), std::string::npos) << "a table has no column for it";
     EXPECT_NE(text.find("p is of 19 requests in each run. Too few: of less than 20"),
               std::string::npos)
         << text;
     row.metrics = {5, 20, 9};
-    EXPECT_EQ(DescribeSweep(plan, {row}).find("Too few"), std::string::npos);
+    EXPECT_EQ(Printed(report::SweepTable(plan, {row})).find("Too few"), std::string::npos);
 }
 
 TEST(SweepPlan, ARangeIsCutEvenlyOrByFactors)
@@ -459,9 +460,10 @@ TEST(SweepReport, SaysWhereTheStoppingRuleIsNotMet)
         rows.push_back({{0, rows.size()}, rows.size(), {value}, RunStatus::OK, "", "", 1, "h"});
     }
     const std::string remark = "The rule \"until\" is not met at 1 of 1 points";
-    EXPECT_NE(DescribeSweep(plan, rows).find(remark), std::string::npos); // it is 4.968, see below
+    EXPECT_NE(Printed(report::SweepTable(plan, rows)).find(remark),
+              std::string::npos); // it is 4.968, see below
     plan.until->halfWidth = 5;
-    EXPECT_EQ(DescribeSweep(plan, rows).find(remark), std::string::npos);
+    EXPECT_EQ(Printed(report::SweepTable(plan, rows)).find(remark), std::string::npos);
 }
 
 TEST(SweepReport, ShowsMeansWithTheirIntervalsAndWhatFailed)
@@ -489,7 +491,7 @@ TEST(SweepReport, ShowsMeansWithTheirIntervalsAndWhatFailed)
                     "etcdlab run b.json",
                     1,
                     "h"});
-    EXPECT_EQ(DescribeSweep(plan, rows),
+    EXPECT_EQ(Printed(report::SweepTable(plan, rows)),
               "point  a    ok        mean\n"
               "0      1ms   3  4 +- 4.968\n" // by hand: 4.30265 * 2 / sqrt(3)
               "1      2ms   0           -\n"

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Sobol indices against functions whose indices are known.
+#include "analysis/report/sweep/sweep-table.h"
 #include "analysis/study/sweep/axes.h"
 #include "analysis/study/sweep/sobol-indices.h"
+#include "test/analysis/printed.h"
 
 #include <gtest/gtest.h>
 
@@ -90,7 +92,7 @@ TEST(SobolIndices, OfAConstantSayNothing)
 {
     const auto indices = EstimateSobolIndices(Evaluate(31, 2, [](const auto&) { return 4.0; }), 2);
     EXPECT_EQ(indices.variance, 0);
-    EXPECT_EQ(Describe(indices, {"a", "b"}, "m"),
+    EXPECT_EQ(Printed(report::SobolTable(indices, {"a", "b"}, "m")),
               "m: mean 4, variance 0, 31 samples\nIt is the same everywhere: none of the "
               "parameters matters.\n");
 }
@@ -103,7 +105,7 @@ TEST(SobolIndices, AreDescribedWithTheMostImportantFirst)
     indices.variance = 2;
     indices.first = {{0.1, 0.05, 0.15}, {0.8, 0.75, 0.85}};
     indices.total = {{0.2, 0.1, 0.3}, {0.9, 0.8, 1}};
-    EXPECT_EQ(Describe(indices, {"a", "b"}, "m"),
+    EXPECT_EQ(Printed(report::SobolTable(indices, {"a", "b"}, "m")),
               "m: mean 1.5, variance 2, 7 samples\n"
               "parameter  first order            95 %  total            95 %\n"
               "b                0.800  0.750 to 0.850  0.900  0.800 to 1.000\n"

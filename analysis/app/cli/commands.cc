@@ -1,9 +1,19 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/app/cli/commands.h"
+
+#include "analysis/output/renderers.h"
 #include "model/base/errors.h"
+
+#include <iostream>
 
 namespace etcdlab::app
 {
+
+void
+Print(const output::Document& document)
+{
+    std::cout << output::TerminalText(document) << std::flush;
+}
 
 void
 AddSetOption(CLI::App& command, std::vector<std::string>& settings)

@@ -1,0 +1,165 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/report/advice/advice-report.h"
+
+#include "analysis/output/text.h"
+#include "analysis/report/advice/remarks.h"
+#include "analysis/report/advice/shell-commands.h"
+#include "analysis/report/compare/clients-report.h"
+#include "analysis/results/mean-interval.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace etcdlab::report
+{
+namespace
+{
+
+Part
+ChoicesTable(const std::vector<study::Choice>& choices, const study::AdviceQuestion& question)
+{
+    Rows rows = {{"choice",
+                  question.unit + "s it can lose",
+                  question.operation + ", ms",
+                  "best leader",
+                  "worst leader"}};
+    if (question.priced)
+    {
+        rows[0].push_back("$ per million writes");
+    }
+    for (const auto& choice : choices)
+    {
+        if (!choice.failure.empty())
+        {
+            continue;
+        }
+        const auto interval = IntervalOfMean(choice.Means(), study::ADVICE_CONFIDENCE);
+        const auto& fastest = choice.FastestLeader();
+        const auto& slowest = choice.SlowestLeader();
+        rows.push_back(
+            {choice.name,
+             fmt::format("{} of {}", choice.losses.size() - choice.Fatal(), choice.losses.size()),
+             (choice.simulated ? "" : "~") + FixedNumber(interval.mean, 2) +
+                 (interval.count > 1 && interval.halfWidth >= 0.005
+                      ? " +- " + FixedNumber(interval.halfWidth, 2)
+                      : ""),
+             FixedNumber(fastest.Mean(), 2) + " " + fastest.leader,
+             FixedNumber(slowest.Mean(), 2) + " " + slowest.leader});
+        if (question.priced)
+        {
+            rows.back().push_back(FixedNumber(choice.dollarsPerMillion.value_or(NAN), 2));
+        }
+    }
+    return ColumnsPart(rows, 1);
+}
+
+Part
+LossesTable(const std::vector<study::Choice>& choices, const study::AdviceQuestion& question)
+{
+    Rows rows = {
+        {"choice", "without", "writes", "after, s", "at most", question.operation + " then, ms"}};
+    for (const auto& choice : choices)
+    {
+        auto name = choice.name;
+        for (const auto& loss : choice.failure.empty() && choice.HasPauses()
+                                    ? choice.losses
+                                    : std::vector<study::LossFigures>())
+        {
+            const bool stop = !loss.takes.empty();
+            rows.push_back({name,
+                            loss.site,
+                            stop ? "stop: it has " + loss.takes : "go on",
+                            stop ? "-" : FixedNumber(loss.Pause(), 1),
+                            stop ? "-" : FixedNumber(loss.LongestPause(), 1),
+                            stop ? "-" : LatencyAfter(loss)});
+            name = "";
+        }
+    }
+    return ColumnsPart(rows, 3);
+}
+
+/// Which choices have no result, and how the others came to theirs.
+std::string
+MethodText(const std::vector<study::Choice>& choices,
+           const study::AdviceQuestion& question,
+           std::size_t all)
+{
+    auto text = output::Join(choices, "", [](const study::Choice& choice) {
+        return choice.failure.empty()
+                   ? ""
+                   : fmt::format("Not judged: {}: {}\n", choice.name, choice.failure);
+    });
+    const auto simulated = std::ranges::count_if(choices, &study::Choice::simulated);
+    text += fmt::format("Simulated: {} of {} choices, those that survive most and are fastest by "
+                        "the closed form; up to {} x each leader, and each loss {} x.\n",
+                        simulated,
+                        all,
+                        question.replications,
+                        study::LOSSES_SIMULATED);
+    text += simulated == std::ssize(choices) ? "" : "~: by the closed form alone.\n";
+    return text + (question.all ? ""
+                                : "--all simulates every choice with its losses, and what a paused "
+                                  "member does to clients.\n");
+}
+
+/// The timers of the best cluster and the way to its best leader. Nothing for a single member.
+std::string
+AdviceCommands(const study::Choice& best)
+{
+    const bool alone = best.timers.between.empty();
+    return alone || !best.failure.empty()
+               ? ""
+               : ShellCommandsText(best.timers.heartbeat,
+                                   best.timers.election,
+                                   study::GainOfMoving(best) == 0 ? ""
+                                                                  : best.FastestLeader().leader);
+}
+
+} // namespace
+
+Document
+ChoicesDocument(const std::vector<study::Choice>& choices,
+                const study::AdviceQuestion& question,
+                std::size_t all)
+{
+    Document document;
+    if (!choices.empty() && choices.front().failure.empty())
+    {
+        document.headline = {AdviceAnswer(choices.front(), question)};
+        document.remarks = {AdviceRemarks(choices, question)};
+        document.parts = {ChoicesTable(choices, question), LossesTable(choices, question)};
+    }
+    document.Add({TextPart(MethodText(choices, question, all))});
+    return document;
+}
+
+Document
+AdviceDocument(const study::Advice& advice, const study::AdviceQuestion& question, std::size_t all)
+{
+    auto document = ChoicesDocument(advice.choices, question, all);
+    const auto& best = advice.choices.front();
+    if (!advice.clients.empty())
+    {
+        document.Add(ClientWaysParts(best.name, advice.clients));
+    }
+    document.Add({TextPart(AdviceCommands(best)),
+                  TextPart(advice.warning.empty() ? "" : "Warning: " + advice.warning)});
+    return document;
+}
+
+std::string
+AfterEarlyAnswer(const std::string& answer, const study::Choice& early, const study::Choice& best)
+{
+    if (!best.failure.empty())
+    {
+        return "The simulation could not confirm this.";
+    }
+    constexpr double SHOWN_MS = 0.05; // the answer has one decimal
+    const bool holds =
+        best.alternative == early.alternative &&
+        std::abs(best.Mean() - early.Mean()) <= std::max(SHOWN_MS, best.Mean() / 100);
+    return holds ? fmt::format("The simulation confirms this: {} ms.", FixedNumber(best.Mean(), 2))
+                 : "The simulation corrects this. " + answer;
+}
+
+} // namespace etcdlab::report
