@@ -57,10 +57,17 @@ CompareText(Scenario scenario, const RunResult& real, const real::MachineCosts& 
 }
 
 void
+PrintWarning(const std::string& warning)
+{
+    std::cerr << "etcdlab: warning: " << warning << "\n";
+}
+
+void
 Run(const EmulateOptions& options)
 {
     const auto programs = real::FindPrograms(options.etcd, options.apiServer);
-    const auto scenario = real::ReadForPrograms(options.file, options.settings, programs);
+    const auto scenario =
+        real::ReadForPrograms(options.file, options.settings, programs, PrintWarning);
     if (const auto reason = WhyNotEmulated(scenario, !programs.apiServer.empty()); !reason.empty())
     {
         throw InputError(options.file, reason);
@@ -75,10 +82,11 @@ Run(const EmulateOptions& options)
     std::optional<real::MachineCosts> costs;
     if (options.compare)
     {
-        costs = real::MeasureMachine(scenario, {programs, place / "idle", {}, options.tries});
+        costs = real::MeasureMachine(
+            scenario, {programs, PrintWarning, place / "idle", {}, options.tries});
     }
-    const auto result =
-        real::Emulate(scenario, {programs, place / "run", options.capture, options.tries});
+    const auto result = real::Emulate(
+        scenario, {programs, PrintWarning, place / "run", options.capture, options.tries});
     const auto summary = MakeSummary(result);
     const auto print = [&] {
         if (options.json)

@@ -120,9 +120,12 @@ Explore(const ExploreOptions& options)
         // address has been printed.
         std::ignore = RunProgram({"/bin/sh", "-c", "xdg-open \"$0\" >/dev/null 2>&1 &", address});
     }
-    server.Serve([&explorer](const PageRequest& request, const SendPartial& tell) {
+    const auto answer = [&explorer](const PageRequest& request, const SendPartial& tell) {
         return request.path.starts_with("engine.") ? EnginePart(request.path)
                                                    : explorer.Answer(request, tell);
+    };
+    server.Serve(answer, [](const std::string& message) {
+        std::cerr << "etcdlab: cannot answer a request: " << message << "\n";
     });
 }
 

@@ -16,7 +16,6 @@
 #include <cstdlib>
 #include <exception>
 #include <fcntl.h>
-#include <iostream>
 #include <netinet/tcp.h>
 #include <poll.h>
 #include <random>
@@ -238,9 +237,12 @@ class Lines
     bool m_begun = false;
 };
 
-/// The answer, or status 500 if making it fails. That failure also goes to standard error.
+/// The answer, or status 500 if making it fails. That failure also goes to `onFailure`.
 PageAnswer
-AnswerOrFailure(const PageServer::Answerer& answer, const PageRequest& request, Lines& lines)
+AnswerOrFailure(const PageServer::Answerer& answer,
+                const PageServer::FailureHandler& onFailure,
+                const PageRequest& request,
+                Lines& lines)
 {
     try
     {
@@ -252,13 +254,16 @@ AnswerOrFailure(const PageServer::Answerer& answer, const PageRequest& request, 
     }
     catch (const std::exception& error)
     {
-        std::cerr << "etcdlab: cannot answer a request: " << error.what() << "\n";
+        onFailure(error.what());
         return {500, "text/plain", error.what() + std::string("\n")};
     }
 }
 
 void
-Answer(tcp::socket& socket, const std::string& token, const PageServer::Answerer& answer)
+Answer(tcp::socket& socket,
+       const std::string& token,
+       const PageServer::Answerer& answer,
+       const PageServer::FailureHandler& onFailure)
 {
     boost::beast::flat_buffer buffer;
     http::request_parser<http::string_body> parser; // takes at most 1 MB
@@ -290,7 +295,7 @@ Answer(tcp::socket& socket, const std::string& token, const PageServer::Answerer
     const auto path = Words(request.target()).substr(token.size() + 2);
     Lines lines(socket);
     const auto answered = AnswerOrFailure(
-        answer, {request.method() == http::verb::post, path, request.body()}, lines);
+        answer, onFailure, {request.method() == http::verb::post, path, request.body()}, lines);
     if (lines.HaveBegun())
     {
         lines.Send(answered.body);
@@ -349,7 +354,7 @@ PageServer::Address() const
 }
 
 void
-PageServer::Serve(const Answerer& answer)
+PageServer::Serve(const Answerer& answer, const FailureHandler& onFailure)
 {
     const Interruption interruption;
     int running = 0;
@@ -378,7 +383,7 @@ PageServer::Serve(const Answerer& answer)
             try
             {
                 m_socket->acceptor.close();
-                Answer(socket, m_token, answer);
+                Answer(socket, m_token, answer, onFailure);
             }
             catch (const boost::system::system_error&)
             {

@@ -38,9 +38,11 @@ class PageServer
     std::string Address() const;
 
     using Answerer = std::function<PageAnswer(const PageRequest&, const SendPartial&)>;
+    using FailureHandler = std::function<void(const std::string& message)>;
 
-    /// Answer requests until Ctrl-C. @param answer called in the request's process
-    void Serve(const Answerer& answer);
+    /// Answer requests until Ctrl-C. Both functions are called in the request's process.
+    /// @param onFailure receives the message of an exception that `answer` throws
+    void Serve(const Answerer& answer, const FailureHandler& onFailure);
 
   private:
     struct Socket;

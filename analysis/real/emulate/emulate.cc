@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/real/emulate/emulate.h"
 
+#include "analysis/output/text.h"
 #include "analysis/real/emulate/emulated-result.h"
 #include "analysis/real/emulate/process-faults.h"
 #include "analysis/real/emulate/real-api-client.h"
@@ -9,7 +10,6 @@
 #include "analysis/real/emulate/real-proxies.h"
 #include "analysis/real/emulate/stall-watch.h"
 #include "analysis/real/import/http-get.h"
-#include "analysis/results/text.h"
 #include "analysis/run/link-traffic.h"
 #include "analysis/run/logged-faults.h"
 #include "helper/fault-injector.h"
@@ -24,7 +24,6 @@
 
 #include <atomic>
 #include <future>
-#include <iostream>
 #include <sys/prctl.h>
 #include <sys/utsname.h>
 
@@ -121,7 +120,7 @@ class Emulation
         {
             for (const auto& failure : m_faultSite->Finish())
             {
-                std::cerr << "etcdlab: warning: " << failure << "\n";
+                m_options.warn(failure);
             }
             m_record.faults = m_faults->GetLog();
             m_record.struck = LoggedFaults(m_scenario, m_faults.get());
@@ -181,8 +180,7 @@ class Emulation
         }
         catch (const HttpError& error)
         {
-            std::cerr << "etcdlab: warning: the metrics of " << member
-                      << " are missing: " << error.what() << "\n";
+            m_options.warn(fmt::format("the metrics of {} are missing: {}", member, error.what()));
         }
     }
 
@@ -309,11 +307,12 @@ Emulate(const Scenario& scenario, const EmulationOptions& options)
             return result;
         }
         const bool last = tries >= options.tries;
-        std::cerr << "etcdlab: warning: this machine was too busy for " << scenario.name
-                  << ": it stood still for " << FixedNumber(100 * facts.stalled, 1)
-                  << " % of the time, and one packet in a hundred was "
-                  << FixedNumber(Milliseconds(facts.lateP99), 1) << " ms late or more. "
-                  << (last ? "The result is of no use.\n" : "The run is repeated.\n");
+        options.warn(fmt::format("this machine was too busy for {}: it stood still for {} % of the "
+                                 "time, and one packet in a hundred was {} ms late or more. {}",
+                                 scenario.name,
+                                 FixedNumber(100 * facts.stalled, 1),
+                                 FixedNumber(Milliseconds(facts.lateP99), 1),
+                                 last ? "The result is of no use." : "The run is repeated."));
         if (last)
         {
             return result;

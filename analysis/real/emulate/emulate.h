@@ -2,7 +2,7 @@
 // Runs a scenario with real etcd members on simulated links.
 #pragma once
 
-#include "analysis/real/emulate/real-cluster.h"
+#include "analysis/real/emulate/real-programs.h"
 #include "analysis/results/run-result.h"
 
 #include <filesystem>
@@ -13,6 +13,7 @@ namespace etcdlab::real
 struct EmulationOptions
 {
     RealPrograms programs;
+    Warn warn;                          //!< Required. It may be called from another thread.
     std::filesystem::path directory;    //!< for data and logs: see GoOnIsolated
     std::filesystem::path capture = {}; //!< for the packets of each link; empty: none
     int tries = 3;                      //!< at most, until the machine keeps time

@@ -13,7 +13,7 @@
 #include "model/base/errors.h"
 #include "model/base/nearest.h"
 
-#include <map>
+#include <iostream>
 
 namespace etcdlab::real
 {
@@ -55,7 +55,7 @@ class Measurements
   private:
     Scenario Read(const Observation& what) const
     {
-        return ReadForPrograms(what.scenario, what.settings, m_options.programs);
+        return ReadForPrograms(what.scenario, what.settings, m_options.programs, m_options.warn);
     }
 
     static nlohmann::json SummaryOf(const RunResult& result)
@@ -124,7 +124,7 @@ MeasureAgain(const Reference& reference, const EmulationOptions& options, const 
 }
 
 std::string
-MeasureShippedAgain(const std::string& which)
+MeasureShippedAgain(const std::string& which, const Warn& warn)
 {
     const auto references = ReadReferences(ShippedDirectory() / "reference");
     std::vector<std::string> names;
@@ -138,17 +138,24 @@ MeasureShippedAgain(const std::string& which)
     }
     const auto programs = FindPrograms("");
     const auto place = GoOnIsolated("/var/tmp");
-    const auto costs =
-        MeasureMachine(ReadForPrograms("baseline", {}, programs), {programs, place / "idle"});
+    const auto costs = MeasureMachine(ReadForPrograms("baseline", {}, programs, warn),
+                                      {programs, warn, place / "idle"});
     std::string page = CostsText(costs) + "\n";
     for (const auto& reference : references)
     {
         if (which == "all" || which == reference.name)
         {
-            page += MeasureAgain(reference, {programs, place / "run"}, costs);
+            page += MeasureAgain(reference, {programs, warn, place / "run"}, costs);
         }
     }
     return page;
+}
+
+std::string
+MeasureShippedAgain(const std::string& which)
+{
+    return MeasureShippedAgain(
+        which, [](const auto& warning) { std::cerr << "etcdlab: warning: " << warning << "\n"; });
 }
 
 } // namespace etcdlab::real

@@ -22,6 +22,9 @@ std::string MeasureAgain(const Reference& reference,
                          const MachineCosts& costs);
 
 /// MeasureAgain for a shipped reference file, with this machine's etcd. @param which its name, or "all"
+std::string MeasureShippedAgain(const std::string& which, const Warn& warn);
+
+/// The same, with warnings on standard error.
 std::string MeasureShippedAgain(const std::string& which);
 
 } // namespace etcdlab::real

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/real/emulate/real-programs.h"
 
+#include "analysis/output/text.h"
 #include "analysis/process/subprocess.h"
 #include "analysis/real/emulate/member-flags.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/errors.h"
 
-#include <iostream>
 #include <regex>
 #include <set>
 
@@ -73,16 +73,11 @@ FindKubernetes(const std::string& apiServer, RealPrograms& programs)
     }
 }
 
-std::ostream&
-Warning()
-{
-    return std::cerr << "etcdlab: warning: ";
-}
-
 void
 AddKubernetes(const std::string& file,
               std::vector<std::string>& settings,
-              const RealPrograms& programs)
+              const RealPrograms& programs,
+              const Warn& warn)
 {
     if (!ReadScenarioFile(file).kubernetes)
     {
@@ -94,7 +89,7 @@ AddKubernetes(const std::string& file,
         NearestVersion(programs.kubernetes, VersionNames(kube::KUBERNETES_VERSIONS)).value_or("");
     if (!programs.kubernetes.starts_with(version + "."))
     {
-        Warning() << "Kubernetes " << programs.kubernetes << " is simulated as " << version << "\n";
+        warn(fmt::format("Kubernetes {} is simulated as {}", programs.kubernetes, version));
     }
     if (programs.components.empty())
     {
@@ -151,18 +146,20 @@ FindPrograms(const std::string& etcd, const std::string& apiServer)
 Scenario
 ReadForPrograms(const std::string& file,
                 std::vector<std::string> settings,
-                const RealPrograms& programs)
+                const RealPrograms& programs,
+                const Warn& warn)
 {
     if (!programs.apiServer.empty())
     {
-        AddKubernetes(file, settings, programs);
+        AddKubernetes(file, settings, programs, warn);
     }
     const auto asked = ReadScenarioFile(file, settings).member.version;
     const auto version = NearestEtcdVersion(programs.version).value_or(asked);
     if (asked != version && asked != FindEtcdVersion(version).name)
     {
-        Warning() << "the scenario has etcd " << asked << ", and this machine " << programs.version
-                  << ": --etcd names another\n";
+        warn(fmt::format("the scenario has etcd {}, and this machine {}: --etcd names another",
+                         asked,
+                         programs.version));
     }
     settings.push_back("member.version=" + version);
     auto scenario = ReadScenarioFile(file, settings);
@@ -178,8 +175,9 @@ ReadForPrograms(const std::string& file,
     }
     for (const auto& setting : without)
     {
-        Warning() << "etcd " << programs.version << " has no flag for member." << setting
-                  << ": the real members keep their default\n";
+        warn(fmt::format("etcd {} has no flag for member.{}: the real members keep their default",
+                         programs.version,
+                         setting));
     }
     return scenario;
 }

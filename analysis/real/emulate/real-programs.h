@@ -4,11 +4,15 @@
 
 #include "analysis/real/emulate/real-cluster.h"
 
+#include <functional>
 #include <string>
 #include <vector>
 
 namespace etcdlab::real
 {
+
+/// Receives a warning for the user, without a prefix or a line break.
+using Warn = std::function<void(const std::string&)>;
 
 /**
  * Members get the version of the real etcd. With a real API server the scenario gets its version,
@@ -17,6 +21,7 @@ namespace etcdlab::real
  */
 Scenario ReadForPrograms(const std::string& file,
                          std::vector<std::string> settings,
-                         const RealPrograms& programs);
+                         const RealPrograms& programs,
+                         const Warn& warn);
 
 } // namespace etcdlab::real

@@ -35,9 +35,10 @@ class PageServerTest : public testing::Test
         if (m_process == 0)
         {
             ::close(m_stays[0]);
-            server.Serve([this](const PageRequest& request, const SendPartial& tell) {
+            const auto answer = [this](const PageRequest& request, const SendPartial& tell) {
                 return Answer(request, tell);
-            });
+            };
+            server.Serve(answer, [](const std::string&) {});
             ::_exit(0);
         }
     }
