@@ -124,6 +124,7 @@ class Emulation
             }
             m_record.faults = m_faults->GetLog();
             m_record.struck = LoggedFaults(m_scenario, m_faults.get());
+            m_faultSite->AddErrorsTo(m_record.struck);
         }
         return MakeResult(m_scenario, m_record, m_cluster, m_wan);
     }

@@ -81,6 +81,17 @@ ProcessFaults::NotingFailure(const std::string& command, const Answer& done)
     };
 }
 
+FaultSite::Answer
+ProcessFaults::KeepingError(const std::string& type, const Answer& done)
+{
+    const auto number = m_errors[type].size();
+    m_errors[type].emplace_back();
+    return [this, type, number, done](const std::string& result) {
+        m_errors[type][number] = result == "ok" ? "" : result;
+        done(result);
+    };
+}
+
 void
 ProcessFaults::AskInBackground(const std::string& member, const std::vector<std::string>& command)
 {
@@ -96,6 +107,22 @@ ProcessFaults::Finish()
         work.get();
     }
     return m_failures;
+}
+
+void
+ProcessFaults::AddErrorsTo(std::vector<LoggedFault>& faults) const
+{
+    for (const auto& [type, errors] : m_errors)
+    {
+        std::size_t number = 0;
+        for (auto& fault : faults)
+        {
+            if (fault.record.type == type)
+            {
+                fault.record.result = errors.at(number++);
+            }
+        }
+    }
 }
 
 std::string
@@ -253,7 +280,7 @@ ProcessFaults::Compact(Answer done)
                        ? ResultOf(m_cluster.Ask(leader, {"compact", found[1]}))
                        : ResultOf(status);
         },
-        NotingFailure("compact", done));
+        NotingFailure("compact", KeepingError("compact", done)));
 }
 
 void
@@ -265,7 +292,7 @@ ProcessFaults::DisarmAlarms(Answer done)
             return leader.empty() ? std::string("etcdserver: no leader")
                                   : ResultOf(m_cluster.Ask(leader, {"alarm", "disarm"}));
         },
-        NotingFailure("alarm disarm", done));
+        NotingFailure("alarm disarm", KeepingError("disarm-alarm", done)));
 }
 
 Undo

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "analysis/real/emulate/real-cluster.h"
+#include "analysis/results/run-course.h"
 #include "helper/link-faults.h"
 
 #include <functional>
@@ -39,6 +40,10 @@ class ProcessFaults : public FaultSite
     /// @throws RunError if etcdctl or a new member could not be started
     std::vector<std::string> Finish();
 
+    /// Give each failed `compact` and `disarm-alarm` its error as the result. These fault types do
+    /// not log one themselves. @param faults all that were injected, in order
+    void AddErrorsTo(std::vector<LoggedFault>& faults) const;
+
     std::string Leader() const override;
     bool Exists(const std::string& process) const override;
     void ChangeMembers(const MemberRequest& request, Duration patience, Answer done) override;
@@ -68,6 +73,8 @@ class ProcessFaults : public FaultSite
     void InBackground(std::function<std::string()> work, Answer done);
     /// Records a failure for Finish, and then calls `done` if there is one.
     Answer NotingFailure(const std::string& command, const Answer& done = {});
+    /// Records the error of a fault of this type for AddErrorsTo, and then calls `done`.
+    Answer KeepingError(const std::string& type, const Answer& done);
     void AskInBackground(const std::string& member, const std::vector<std::string>& command);
     std::string Change(const MemberRequest& request, Duration patience);
 
@@ -78,6 +85,8 @@ class ProcessFaults : public FaultSite
     std::map<std::string, std::set<int>> m_paused; //!< the same of those that pause it
     int m_next = 0;
     std::vector<std::string> m_failures;
+    /// By fault type, one for each fault in order. Empty: it has not failed.
+    std::map<std::string, std::vector<std::string>> m_errors;
     std::vector<std::future<void>> m_background;
 };
 
