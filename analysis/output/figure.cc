@@ -198,14 +198,18 @@ PlotCsv(const SweepPlot& figure)
     std::string text = "panel,line,x,mean,low,high,runs,requests,series,place\n";
     for (const auto& row : figure.rows)
     {
-        const auto word =
-            std::find(figure.words.begin(), figure.words.end(), row.x) - figure.words.begin();
-        text += GnuplotField(row.panel) + "," + GnuplotField(row.line) + "," +
-                (figure.words.empty() ? row.x : GnuplotField(row.x)) + "," +
-                TrimmedNumber(row.mean, DECIMALS) + "," + TrimmedNumber(row.low, DECIMALS) + "," +
-                TrimmedNumber(row.high, DECIMALS) + "," + std::to_string(row.runs) + "," +
-                std::to_string(row.requests) + "," + SeriesOf(row.panel, row.line) + "," +
-                (figure.words.empty() ? row.x : std::to_string(word + 1)) + "\n";
+        const auto word = std::ranges::find(figure.words, row.x) - figure.words.begin();
+        text += fmt::format("{},{},{},{},{},{},{},{},{},{}\n",
+                            GnuplotField(row.panel),
+                            GnuplotField(row.line),
+                            figure.words.empty() ? row.x : GnuplotField(row.x),
+                            TrimmedNumber(row.mean, DECIMALS),
+                            TrimmedNumber(row.low, DECIMALS),
+                            TrimmedNumber(row.high, DECIMALS),
+                            row.runs,
+                            row.requests,
+                            SeriesOf(row.panel, row.line),
+                            figure.words.empty() ? row.x : std::to_string(word + 1));
     }
     return text;
 }
@@ -236,25 +240,28 @@ GnuplotScript(const SweepPlot& figure, const std::string& name)
     text += "set xlabel " + GnuplotString(x) + "\n";
     if (!figure.words.empty())
     {
-        std::string tics;
-        for (std::size_t i = 0; i < figure.words.size(); ++i)
-        {
-            tics +=
-                fmt::format("{}{} {}", i == 0 ? "" : ", ", GnuplotTicLabel(figure.words[i]), i + 1);
-        }
-        text += "set xtics (" + tics + ")\n";
+        int place = 0;
+        const auto tic = [&place](const auto& word) {
+            return fmt::format("{} {}", GnuplotTicLabel(word), ++place);
+        };
+        text += "set xtics (" + Join(figure.words, ", ", tic) + ")\n";
     }
     // Not by their names: gnuplot's strcol ends at a comma, also in quotes.
-    text += "# A column of the rows that have this number in the column series.\n"
-            "of(series, number) = column(9) == series ? column(number) : NaN\n" +
-            std::string("set multiplot layout ") + std::to_string(layout.rows) + "," +
-            std::to_string(layout.columns) + " margins " + share(11, choice.width) + "," +
-            share(choice.width - 2, choice.width) + "," + share(layout.bottom, layout.height) +
-            "," + share(layout.height - 4, layout.height) + " spacing " + share(12, choice.width) +
-            "," + share(13, layout.height) + "\n" +
-            "set key at screen 0.5,0.01 center bottom horizontal maxcols " +
-            std::to_string(layout.keyColumns) + " samplen 2.5\n" +
-            (figure.lines.size() == 1 ? "unset key\n" : "");
+    text += fmt::format(
+        "# A column of the rows that have this number in the column series.\n"
+        "of(series, number) = column(9) == series ? column(number) : NaN\n"
+        "set multiplot layout {},{} margins {},{},{},{} spacing {},{}\n"
+        "set key at screen 0.5,0.01 center bottom horizontal maxcols {} samplen 2.5\n{}",
+        layout.rows,
+        layout.columns,
+        share(11, choice.width),
+        share(choice.width - 2, choice.width),
+        share(layout.bottom, layout.height),
+        share(layout.height - 4, layout.height),
+        share(12, choice.width),
+        share(13, layout.height),
+        layout.keyColumns,
+        figure.lines.size() == 1 ? "unset key\n" : "");
     for (const auto& panel : figure.panels)
     {
         text += panel.empty() ? "" : "set title " + GnuplotString(panel) + " offset 0,-0.7\n";
@@ -268,12 +275,19 @@ GnuplotScript(const SweepPlot& figure, const std::string& name)
             const auto value = [&](const char* column) {
                 return fmt::format("(of({}, {}))", SeriesOf(panel, figure.lines[i]), column);
             };
-            text += std::string(i == 0 ? " " : ", \\\n     ") + GnuplotFile(name + ".csv") +
-                    " skip 1 using " + value("10") + ":" + value("4") + ":" + value("5") + ":" +
-                    value("6") + (figure.joined ? " with yerrorlines" : " with yerrorbars") +
-                    " lc rgb '" + COLOURS[i % COLOURS.size()] + "' dt " +
-                    std::to_string(i % DASHES + 1) + " pt " + std::to_string(i % MARKS + 4) +
-                    " ps 0.4 title " + GnuplotString(figure.lines[i]);
+            text += fmt::format(
+                "{}{} skip 1 using {}:{}:{}:{} with {} lc rgb '{}' dt {} pt {} ps 0.4 title {}",
+                i == 0 ? " " : ", \\\n     ",
+                GnuplotFile(name + ".csv"),
+                value("10"),
+                value("4"),
+                value("5"),
+                value("6"),
+                figure.joined ? "yerrorlines" : "yerrorbars",
+                COLOURS[i % COLOURS.size()],
+                i % DASHES + 1,
+                i % MARKS + 4,
+                GnuplotString(figure.lines[i]));
         }
         text += "\nunset key\n";
     }

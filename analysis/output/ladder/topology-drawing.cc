@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/output/ladder/topology-drawing.h"
 
+#include "analysis/output/text.h"
 #include "analysis/results/html.h"
-#include "analysis/results/text.h"
 #include "model/base/contains.h"
 
 #include <algorithm>
@@ -56,15 +56,14 @@ TopologySvg(const Scenario& scenario,
     const auto proxies = scenario.ProxyNodes();
     const auto places = NodeSpots(scenario);
     std::string lines;
-    std::string words;
+    std::vector<std::string> words;
     for (const auto& [pair, link] : links)
     {
         const auto a = places.at(pair.first);
         const auto b = places.at(pair.second);
         lines += "<path class=\"link\" d=\"M" + Coordinate(a.x) + " " + Coordinate(a.y) + "L" +
                  Coordinate(b.x) + " " + Coordinate(b.y) + "\"/>";
-        words += (words.empty() ? "" : ", ") + pair.first + " to " + pair.second + " " +
-                 DelayLabel(link) + " ms";
+        words.push_back(fmt::format("{} to {} {} ms", pair.first, pair.second, DelayLabel(link)));
         if (links.size() <= MOST_LABELS)
         {
             // Not in the middle, where lines cross.
@@ -81,15 +80,16 @@ TopologySvg(const Scenario& scenario,
         circles += "<circle class=\"" + std::string(leads ? "leader" : "node") +
                    "\" r=\"24\" cx=\"" + Coordinate(at.x) + "\" cy=\"" + Coordinate(at.y) + "\"/>" +
                    Label({at.x, at.y + 5}, node, leads ? "leads" : "name");
-        std::string role = scenario.topology.SiteOf(node);
-        role += leads ? (role.empty() ? "" : ", ") + std::string("leader") : "";
-        role += Contains(proxies, node) ? (role.empty() ? "" : ", ") + std::string("proxy") : "";
+        const std::vector<std::string> roles = {scenario.topology.SiteOf(node),
+                                                leads ? "leader" : "",
+                                                Contains(proxies, node) ? "proxy" : ""};
+        const auto role = Join(roles, ", ");
         circles += role.empty() ? "" : Label({at.x, at.y + 42}, role, "role");
     }
     return "<svg " + attributes +
            "role=\"img\" class=\"topology\" viewBox=\"0 0 820 410\" "
            "aria-label=\"" +
-           EscapedHtml("Topology; round-trip times: " + words +
+           EscapedHtml("Topology; round-trip times: " + Join(words, ", ") +
                        (leader.empty() ? "" : "; leader: " + leader)) +
            "\">" + first + lines + circles + "</svg>";
 }

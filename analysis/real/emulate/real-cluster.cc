@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/real/emulate/real-cluster.h"
 
+#include "analysis/output/text.h"
 #include "analysis/real/emulate/member-flags.h"
 #include "analysis/real/import/http-get.h"
 #include "model/base/errors.h"
@@ -114,12 +115,9 @@ RealCluster::Command(const std::string& name, const std::string& existing) const
 {
     const auto& config = m_scenario.Member(name);
     const auto& address = HostOf(name).Address();
-    auto cluster = existing;
-    for (const auto& member :
-         existing.empty() ? m_scenario.topology.members : std::vector<std::string>{})
-    {
-        cluster += (cluster.empty() ? "" : ",") + member + "=" + PeerUrl(member);
-    }
+    const auto peer = [this](const auto& member) { return member + "=" + PeerUrl(member); };
+    const auto cluster =
+        existing.empty() ? output::Join(m_scenario.topology.members, ",", peer) : existing;
     std::vector<std::string> command = {
         m_programs.etcd,
         "--name=" + name,

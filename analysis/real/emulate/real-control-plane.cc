@@ -85,15 +85,14 @@ RealControlPlane::WriteFiles() const
 std::vector<std::string>
 RealControlPlane::ApiServerCommand(const std::string& node, const std::string& certificate) const
 {
-    std::string servers;
-    for (const auto& [name, port] : EndpointsOf(m_scenario, node))
-    {
-        servers += fmt::format("{}{}{}:{}",
-                               servers.empty() ? "" : ",",
-                               certificate.empty() ? "http://" : "https://",
+    const auto servers =
+        output::Join(EndpointsOf(m_scenario, node), ",", [&](const auto& endpoint) {
+            const auto& [name, port] = endpoint;
+            return fmt::format("{}://{}:{}",
+                               certificate.empty() ? "http" : "https",
                                m_hosts.at(name)->Address(),
                                port);
-    }
+        });
     const auto& config = m_scenario.kubernetes->apiServer;
     const auto ns = [](Duration time) { return std::to_string(time.count()) + "ns"; };
     return {m_programs.apiServer,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/sweep/plan.h"
 
+#include "analysis/output/text.h"
 #include "analysis/study/sweep/columns.h"
 #include "analysis/study/sweep/points.h"
 #include "helper/scenario/plan-reader.h"
@@ -276,15 +277,15 @@ SweepPlan::SeedOf(std::size_t point, std::uint64_t replication) const
 std::string
 SweepPlan::DescribePoint(std::size_t point) const
 {
-    std::string words;
+    std::vector<std::string> words;
     for (std::size_t i = 0; i < parameters.size(); ++i)
     {
         if (const auto& value = points[point].values[i])
         {
-            words += (words.empty() ? "" : ", ") + parameters[i].name + "=" + value->text;
+            words.push_back(parameters[i].name + "=" + value->text);
         }
     }
-    return words.empty() ? "the scenario as it is" : words;
+    return words.empty() ? "the scenario as it is" : output::Join(words, ", ");
 }
 
 } // namespace etcdlab::study

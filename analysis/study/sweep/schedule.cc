@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/sweep/schedule.h"
 
+#include "analysis/output/text.h"
 #include "analysis/results/mean-interval.h"
 #include "helper/scenario/document.h"
 
@@ -78,16 +79,15 @@ FromEnvironment(std::optional<std::uint64_t> count, const Environment& environme
         if (number < first || number - first >= all)
         {
             throw std::invalid_argument(
-                std::string("expected ") + source.number + " to be from " + std::to_string(first) +
-                " to " + std::to_string(first + all - 1) + ", found " + std::to_string(number));
+                fmt::format("expected {} to be from {} to {}, found {}",
+                            source.number,
+                            first,
+                            first + all - 1,
+                            number));
         }
         return {number - first, all};
     }
-    std::string known;
-    for (const auto& source : SOURCES)
-    {
-        known += (known.empty() ? "" : ", ") + std::string(source.number);
-    }
+    const auto known = output::Join(SOURCES, ", ", [](const auto& each) { return each.number; });
     throw std::invalid_argument(
         "expected one of these environment variables to say which shard this is: " + known);
 }

@@ -2,7 +2,7 @@
 #include "analysis/study/sweep/slurm.h"
 
 #include "analysis/output/quoting.h"
-#include "analysis/results/text.h"
+#include "analysis/output/text.h"
 
 namespace etcdlab::study
 {
@@ -10,21 +10,25 @@ namespace etcdlab::study
 std::string
 SlurmScript(const SlurmArray& array)
 {
-    std::string shards;
-    for (const auto shard : array.shards)
-    {
-        shards += (shards.empty() ? "" : ",") + std::to_string(shard);
-    }
+    const auto shards = output::Join(array.shards, ",", [](auto n) { return std::to_string(n); });
     // If Slurm ends or requeues a task, its results are kept, and it continues from there.
-    return "#!/bin/sh\n"
-           "#SBATCH --job-name=" +
-           output::SbatchValue(array.name) + "\n#SBATCH --array=" + shards +
-           "\n#SBATCH --cpus-per-task=" + std::to_string(array.jobs) +
-           "\n#SBATCH --output=" + output::SbatchValue(array.logs) +
-           "\n#SBATCH --open-mode=append\n#SBATCH --requeue\nexec " + ShellWord(array.program) +
-           " sweep " + ShellWord(array.plan) + " --shard \"$SLURM_ARRAY_TASK_ID/" +
-           std::to_string(array.count) + "\" --jobs " + std::to_string(array.jobs) +
-           (array.retryFailed ? " --retry-failed" : "") + "\n";
+    return fmt::format("#!/bin/sh\n"
+                       "#SBATCH --job-name={}\n"
+                       "#SBATCH --array={}\n"
+                       "#SBATCH --cpus-per-task={}\n"
+                       "#SBATCH --output={}\n"
+                       "#SBATCH --open-mode=append\n"
+                       "#SBATCH --requeue\n"
+                       "exec {} sweep {} --shard \"$SLURM_ARRAY_TASK_ID/{}\" --jobs {}{}\n",
+                       output::SbatchValue(array.name),
+                       shards,
+                       array.jobs,
+                       output::SbatchValue(array.logs),
+                       ShellWord(array.program),
+                       ShellWord(array.plan),
+                       array.count,
+                       array.jobs,
+                       array.retryFailed ? " --retry-failed" : "");
 }
 
 } // namespace etcdlab::study

@@ -2,6 +2,7 @@
 #include "analysis/study/sweep/sweep-tables.h"
 
 #include "analysis/output/checksum.h"
+#include "analysis/output/text.h"
 #include "analysis/results/build-commit.h"
 #include "analysis/study/sweep/columns.h"
 #include "analysis/study/sweep/run-row.h"
@@ -94,16 +95,14 @@ MigrateSweepTables(const Database& database)
 std::string
 Listed(const std::vector<std::string>& names, const std::string& text)
 {
-    std::string list;
-    for (const auto& name : names)
-    {
-        list += list.empty() ? "" : ", ";
+    return output::Join(names, ", ", [&text](const auto& name) {
+        std::string item;
         for (const char c : text)
         {
-            list += c == '$' ? SqlName(name) : std::string(1, c);
+            item += c == '$' ? SqlName(name) : std::string(1, c);
         }
-    }
-    return list;
+        return item;
+    });
 }
 
 std::string
