@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "model/raft/progress.h"
 
+#include "model/base/precondition.h"
+
 namespace etcdlab::raft
 {
 
 void
 Inflights::Add(Index index)
 {
+    Precondition(!Full(), "the window of inflight messages has room");
     if (m_count == m_ring.size())
     {
         // Rotate the oldest to the front before growing, so that the new places follow the newest.

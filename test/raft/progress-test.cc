@@ -3,6 +3,7 @@
 #include "test/raft/cluster.h"
 
 #include <gtest/gtest.h>
+#include <stdexcept>
 
 namespace etcdlab::raft::test
 {
@@ -35,6 +36,17 @@ TEST(Inflights, IsAWindowOverARing)
     EXPECT_EQ(window.Count(), 0u);
     window.FreeOldest();
     EXPECT_EQ(window.Count(), 0u);
+}
+
+TEST(Inflights, RefusesToAddToAFullWindow)
+{
+    Inflights window(2);
+    window.Add(1);
+    window.Add(2);
+    EXPECT_THROW(window.Add(3), std::logic_error);
+    // The oldest entry has not been overwritten.
+    window.FreeUpTo(1);
+    EXPECT_EQ(window.Count(), 1u);
 }
 
 TEST(Progress, ProbesOneAtATime)

@@ -3,6 +3,7 @@
 
 #include "analysis/results/text.h"
 #include "analysis/run/run-outcomes.h"
+#include "model/base/precondition.h"
 
 #include <algorithm>
 #include <cmath>
@@ -127,6 +128,7 @@ ComparedSummary(RunResult run)
 std::vector<FigurePair>
 PairFigures(const Summary& emulated, const std::vector<Summary>& simulated)
 {
+    Precondition(!simulated.empty(), "an emulation is compared with at least one simulation");
     std::vector<FigurePair> figures;
     const auto add = [&](const std::string& what, const std::string& unit, const Read& read) {
         if (const auto pair = Pair(what, unit, emulated, simulated, read))
