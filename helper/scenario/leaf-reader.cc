@@ -3,8 +3,6 @@
 
 #include "model/base/contains.h"
 #include "model/base/cpu-profile.h"
-#include "model/etcd/versions.h"
-#include "model/kubernetes/versions.h"
 #include "model/storage/disk-profile.h"
 
 #include <algorithm>
@@ -165,29 +163,6 @@ ReadQuantity(const Document& document,
                 knob.max < 1e18 ? FormatBound(value, knob.max) : "");
 }
 
-/// Whether this is one of the releases that AllowedNames does not list.
-bool
-IsRelease(const std::string& name, const Knob& knob)
-{
-    return knob.kind == "version of etcd" && EtcdVersions().contains(name);
-}
-
-std::string
-UnknownOf(const Knob& knob, const std::string& value, const std::vector<std::string>& names)
-{
-    if (knob.kind == "version of etcd")
-    {
-        // A minor version is the nearest if that of the value is not known.
-        const auto nearest = NearestEtcdVersion(value);
-        if (nearest && !Contains(names, *nearest))
-        {
-            return "unknown version of etcd " + Quoted(value) + ": the nearest known one is \"" +
-                   *nearest + "\"";
-        }
-    }
-    return Unknown(knob.kind.empty() ? "value" : std::string(knob.kind), value, names);
-}
-
 /// A number as people write it: no needless decimals, and an exponent only if it is long.
 std::string
 Plain(double number)
@@ -196,58 +171,6 @@ Plain(double number)
 }
 
 } // namespace
-
-std::vector<std::string>
-AllowedNames(const Knob& knob)
-{
-    std::vector<std::string> names(knob.choices.begin(), knob.choices.end());
-    if (knob.kind == "disk")
-    {
-        for (const auto& profile : DiskProfiles())
-        {
-            names.push_back(profile.name);
-        }
-    }
-    else if (knob.kind == "cpu")
-    {
-        for (const auto& profile : CpuProfiles())
-        {
-            names.push_back(profile.name);
-        }
-    }
-    else if (knob.kind == "version of etcd")
-    {
-        names = VersionNames(ETCD_VERSIONS);
-    }
-    else if (knob.kind == "version of Kubernetes")
-    {
-        names = VersionNames(kube::KUBERNETES_VERSIONS);
-    }
-    else if (knob.kind == "verb")
-    {
-        names = kube::StepVerbs();
-    }
-    for (const auto& [name, entry] : PoliciesOf(knob.kind))
-    {
-        names.push_back(name);
-    }
-    return names;
-}
-
-std::string
-AllowedPattern(const Knob& knob)
-{
-    if (knob.kind != "version of etcd")
-    {
-        return "";
-    }
-    std::string minors;
-    for (const auto& version : ETCD_VERSIONS)
-    {
-        minors += (minors.empty() ? "" : "|") + std::to_string(version.release.minor);
-    }
-    return "^3\\.(" + minors + ")\\.[0-9]+$";
-}
 
 void
 LeafReader::Read(const json& j, const std::string& at, std::string& value, const Knob& knob) const
@@ -269,11 +192,7 @@ LeafReader::Read(const json& j, const std::string& at, std::string& value, const
     {
         document.Fail(at, Mismatch("a text in quotes", Found(j), InputProblem::Kind::NOT_A_STRING));
     }
-    const auto names = AllowedNames(knob);
-    if (!names.empty() && !Contains(names, value) && !IsRelease(value, knob))
-    {
-        document.Fail(at, UnknownOf(knob, value, names));
-    }
+    CheckAllowedName(document, at, value, knob);
 }
 
 void

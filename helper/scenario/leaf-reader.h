@@ -2,6 +2,7 @@
 // Reads single JSON values into the fields of configuration structs.
 #pragma once
 
+#include "helper/scenario/check-names.h"
 #include "helper/scenario/document.h"
 
 namespace etcdlab
@@ -9,12 +10,6 @@ namespace etcdlab
 
 /// A delay is half a round trip, in whole nanoseconds.
 inline constexpr double RTT_STEP = 2;
-
-/// The values that a text may have: the knob's choices, or its kind's registered names. Empty: any.
-std::vector<std::string> AllowedNames(const Knob& knob);
-
-/// A regular expression for names that are allowed, too, but too many to list; empty: there are none.
-std::string AllowedPattern(const Knob& knob);
 
 /// Reads a JSON value and checks it against its knob. Throws InputError with the value's place.
 struct LeafReader
