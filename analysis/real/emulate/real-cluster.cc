@@ -2,7 +2,6 @@
 #include "analysis/real/emulate/real-cluster.h"
 
 #include "analysis/output/text.h"
-#include "analysis/real/emulate/member-flags.h"
 #include "analysis/real/import/http-get.h"
 #include "model/base/errors.h"
 

@@ -4,6 +4,7 @@
 
 #include "analysis/real/emulate/host.h"
 #include "analysis/real/emulate/member-log.h"
+#include "analysis/real/emulate/real-programs.h"
 #include "analysis/real/import/scraped-page.h"
 #include "analysis/results/outcomes.h"
 #include "helper/scenario/scenario.h"
@@ -19,25 +20,6 @@
 
 namespace etcdlab::real
 {
-
-/// The programs that emulation runs.
-struct RealPrograms
-{
-    std::string etcd = "etcd";
-    std::string etcdctl = "etcdctl"; //!< beside `etcd` if that has a path
-    std::string version;             //!< etcd's own, as "3.4.23"
-    std::string client;              //!< etcdlab-client, with its path
-    std::string apiServer = {};      //!< kube-apiserver; empty: none is wanted
-    std::string kubernetes = {};     //!< its version, as "1.34.3"
-    /// kube-controller-manager and kube-scheduler, if both are beside it.
-    std::vector<std::string> components = {};
-};
-
-/// Find them, and ask for their versions. @param etcd a path or a name; empty: "etcd"
-/// @param apiServer a path or a name; empty: none
-/// @throws RunError if this etcdlab was built without the client
-/// @throws InputError if one of them is missing, or etcd is older or newer than 3.4 to 3.7
-RealPrograms FindPrograms(const std::string& etcd, const std::string& apiServer = "");
 
 /**
  * The members of a scenario as real processes, with its flags. All functions may be called by any

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/real/emulate/member-flags.h"
+#include "analysis/real/emulate/real-programs.h"
 #include "model/base/contains.h"
 
 #include <gtest/gtest.h>
