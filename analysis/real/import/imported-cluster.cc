@@ -3,7 +3,6 @@
 
 #include "analysis/output/text.h"
 #include "analysis/real/import/peer-links.h"
-#include "analysis/real/import/three-digits.h"
 #include "analysis/real/import/tool-output.h"
 #include "model/etcd/versions.h"
 #include "model/fault/fault-type.h"

@@ -2,7 +2,7 @@
 #include "analysis/real/import/peer-links.h"
 
 #include "analysis/output/text.h"
-#include "analysis/real/import/three-digits.h"
+#include "analysis/real/import/tool-output.h"
 
 #include <algorithm>
 #include <array>

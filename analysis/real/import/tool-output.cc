@@ -2,7 +2,6 @@
 #include "analysis/real/import/tool-output.h"
 
 #include "analysis/output/text.h"
-#include "analysis/real/import/three-digits.h"
 #include "helper/scenario/document.h"
 #include "model/storage/sync-times.h"
 
@@ -233,6 +232,22 @@ LinkOfPing(const PingResult& ping)
         link["loss"] = Format(Share{std::round((1 - std::sqrt(1 - loss)) * DIGITS) / DIGITS});
     }
     return link;
+}
+
+std::string
+RoundedTime(double seconds)
+{
+    constexpr double LONGEST = 3600;
+    seconds = std::min(std::max(0.0, seconds), LONGEST);
+    constexpr double NS = 1e9;
+    std::int64_t step = 1000;
+    constexpr std::int64_t STEPS = 1000;
+    while (seconds * NS >= static_cast<double>(step * STEPS))
+    {
+        step *= 10;
+    }
+    const auto steps = std::llround(seconds * NS / static_cast<double>(step));
+    return Format(Duration(std::max(steps, 1LL) * step));
 }
 
 } // namespace etcdlab::real

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// What fio and ping print, for machines and links that are only planned.
+// Turns measurements into the settings of a scenario. For machines and links that are only
+// planned, these are what fio and ping print.
 #pragma once
 
 #include "model/base/units.h"
@@ -41,5 +42,8 @@ PingResult ReadPing(std::string_view text, const std::string& origin);
  * packets each, the later of which counts: they take 4/3 j more on average, with a deviation of j/3.
  */
 nlohmann::ordered_json LinkOfPing(const PingResult& ping);
+
+/// Three digits of a duration, at least 1 us: the pages tell no more.
+std::string RoundedTime(double seconds);
 
 } // namespace etcdlab::real
