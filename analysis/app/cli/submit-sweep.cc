@@ -7,7 +7,7 @@
 #include "analysis/results/summary.h"
 #include "analysis/study/sweep/run-row.h"
 #include "analysis/study/sweep/same-model.h"
-#include "analysis/study/sweep/slurm.h"
+#include "analysis/study/sweep/shards.h"
 #include "model/base/errors.h"
 
 #include <iostream>

@@ -3,15 +3,13 @@
 #pragma once
 
 #include "analysis/study/sweep/plan.h"
+#include "analysis/study/sweep/shards.h"
 
 #include <compare>
 #include <cstdint>
-#include <functional>
 #include <map>
 #include <optional>
 #include <set>
-#include <string>
-#include <string_view>
 #include <vector>
 
 namespace etcdlab::study
@@ -23,18 +21,6 @@ struct RunKey
     std::size_t point = 0;
     std::uint64_t replication = 0;
     auto operator<=>(const RunKey&) const = default;
-};
-
-/// A part of a sweep: every `count`-th point. Shard 0 of 1 is the whole sweep.
-struct Shard
-{
-    std::uint64_t number = 0;
-    std::uint64_t count = 1;
-
-    bool Has(std::size_t point) const
-    {
-        return point % count == number;
-    }
 };
 
 /**
@@ -101,28 +87,5 @@ class SweepSchedule
     std::uint64_t m_ended = 0;
     std::uint64_t m_known = 0;
 };
-
-/// Returns an environment variable's value, or nullptr.
-using Environment = std::function<const char*(const char*)>;
-
-/**
- * Parse a shard: "3/16" is the third of 16. "auto" takes both numbers from the environment, and
- * "auto/16" only the first:
- *
- * | of | number | count |
- * |---|---|---|
- * | a Slurm array | SLURM_ARRAY_TASK_ID, less SLURM_ARRAY_TASK_MIN | SLURM_ARRAY_TASK_COUNT |
- * | a Kubernetes Job with completionMode Indexed | JOB_COMPLETION_INDEX | - |
- * | Open MPI | OMPI_COMM_WORLD_RANK | OMPI_COMM_WORLD_SIZE |
- * | MPICH, Intel MPI | PMI_RANK | PMI_SIZE |
- * | srun | SLURM_PROCID | SLURM_NTASKS |
- * | GNU parallel | PARALLEL_SEQ, less 1 | - |
- *
- * @throws std::invalid_argument
- */
-Shard ParseShard(std::string_view text, const Environment& environment);
-
-/// "3/16"
-std::string ShardText(Shard shard);
 
 } // namespace etcdlab::study

@@ -4,7 +4,7 @@
 #include "analysis/output/quoting.h"
 #include "analysis/process/subprocess.h"
 #include "analysis/results/text.h"
-#include "analysis/study/sweep/slurm.h"
+#include "analysis/study/sweep/shards.h"
 #include "model/base/file.h"
 #include "test/hostile-text.h"
 #include "test/system/files.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/study/sweep/slurm.h"
+#include "analysis/study/sweep/shards.h"
 
 #include <gtest/gtest.h>
 
