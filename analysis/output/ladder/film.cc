@@ -103,10 +103,8 @@ LeaderLossLadder(const std::vector<RequestRecord>& requests,
     auto whole = *write;
     whole.start = std::min(whole.start, reigns[0].time.end);
     auto ladder = MakeLadder(whole, requests, lanes, messages, syncs, true);
-    // Of what would also be sent without requests only the votes.
-    std::erase_if(ladder.messages, [](const auto& message) {
-        return message.background && message.name.find("Vote") == std::string::npos;
-    });
+    // Votes stay: a batch of Raft messages is background only if it has nothing but heartbeats.
+    std::erase_if(ladder.messages, [](const auto& message) { return message.background; });
     return ladder;
 }
 

@@ -2,7 +2,7 @@
 // What a request costs at the moment on screen: the headline, its bars, and what is pinned beside them.
 import { find, html, press, refill, write, zoom } from "../../shared/dom";
 import type { Pinned } from "../link/situation";
-import { ailmentOf } from "../../shared/map/node";
+import { ailmentsOf } from "../../shared/map/node";
 import { latest, momentOf, votersOf } from "../../shared/run/members";
 import { meanOf, type Operation, waysAt } from "../../shared/run/run";
 import type { Session } from "../core/session";
@@ -129,7 +129,7 @@ export const showAnswer = (session: Session): void => {
         const member = moment.get(name);
         bar.draw(
           request && member?.up ? now - request.start : undefined,
-          member ? ailmentOf(moment, member).split(",")[0] : "",
+          member ? (ailmentsOf(moment, member)[0] ?? "") : "",
         );
       }
     },

@@ -10,10 +10,14 @@ export type Said = [headline: string, why: string, says: string];
 /** Two digits are enough to choose by. */
 export const rough = (value: number): string => String(value < 9.95 ? Number(value.toPrecision(2)) : Math.round(value));
 
-/** The best and the worst that leaders make of a write: "11 to 14 ms". */
-export const spread = (leaders: Record<string, Leader> | undefined, between: string): string => {
+/**
+ * The best and the worst that leaders make of a write: "11 to 14 ms".
+ * @param between joins two values
+ * @param range joins the first and the last of more than two
+ */
+export const spread = (leaders: Record<string, Leader> | undefined, between: string, range = between): string => {
   const figures = [...new Set(byCost(leaders).map(([, cost]) => rough(cost)))];
-  return `${figures.length < 3 ? figures.join(between) : `${figures[0]}${between.replace("or", "to")}${figures.at(-1)}`}\u00a0ms`;
+  return `${figures.length < 3 ? figures.join(between) : `${figures[0]}${range}${figures.at(-1)}`}\u00a0ms`;
 };
 
 export const counted = ({ sites }: Choice): string[] =>
@@ -93,7 +97,7 @@ const withoutPower = (run: Run, choice: Choice, cut: PowerCut, t: number): Said 
   if (answered === undefined) {
     const led =
       usual && cut.site.members.length > 0
-        ? `Had it led: ${usual} on average, then ${spread(loss.leaders, " or ")}.`
+        ? `Had it led: ${usual} on average, then ${spread(loss.leaders, " or ", " to ")}.`
         : "";
     return [
       "Writes go on.",

@@ -30,7 +30,7 @@ const showPower = (decisions: Decisions) =>
               ? ["writes stop"]
               : [
                   pause_s && members.length > 0 ? seconds(1000 * pause_s) : "go on",
-                  html("span", {}, `, then ${spread(leaders, " or ")}`),
+                  html("span", {}, `, then ${spread(leaders, " or ", " to ")}`),
                 ];
           return html(
             "button",

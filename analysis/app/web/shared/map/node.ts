@@ -15,17 +15,15 @@ export interface NodeView {
 const ROLES = { leader: "leads", follower: "follows", "pre-candidate": "asks around", candidate: "asks for votes" };
 
 /** What is wrong with a member; empty: nothing. */
-export const ailmentOf = (moment: Moment, member: Member): string => {
-  if (member.seat === "none") return "no member";
-  if (!member.up) return "dead";
+export const ailmentsOf = (moment: Moment, member: Member): string[] => {
+  if (member.seat === "none") return ["no member"];
+  if (!member.up) return ["dead"];
   const near = votersOf(moment).filter((name) => !member.apart.includes(name));
   return [
     member.paused && "paused",
     near.length < majorityOf(moment) && "cut off",
     member.stuck ? "stuck disk" : member.slow > 0 && "slow disk",
-  ]
-    .filter(Boolean)
-    .join(", ");
+  ].filter((ailment) => typeof ailment === "string");
 };
 
 const votesOf = ({ history }: Run, name: string, { term }: Member, now: number) =>
@@ -64,7 +62,7 @@ const memberView = ({ name, api, proxy, site }: ClusterNode, element: HTMLElemen
     const left = clamp(due - now, 0, patience);
     const silent = waits && patience - left > 3.5 * run.cluster.heartbeat_ms;
     const syncing = syncs.some(([who, begin, end]) => begin <= now && now < end && who === name);
-    const ailment = ailmentOf(moment, member);
+    const ailment = ailmentsOf(moment, member).join(", ");
     const is =
       seat === "learner"
         ? "learns"
