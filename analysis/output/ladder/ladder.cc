@@ -3,8 +3,8 @@
 
 #include "analysis/closed-form/explain.h"
 #include "analysis/output/ladder/request-path.h"
+#include "analysis/output/text.h"
 #include "analysis/results/html.h"
-#include "analysis/results/text.h"
 
 #include <algorithm>
 #include <cmath>
@@ -81,11 +81,12 @@ LadderTitle(const Ladder& ladder)
 std::string
 OthersText(const Ladder& ladder)
 {
-    return ladder.others == 0 ? ""
-                              : std::to_string(ladder.others) + " other request" +
-                                    (ladder.others == 1 ? " was" : "s were") +
-                                    " under way meanwhile; their messages are " +
-                                    (ladder.all ? "among these" : "left out");
+    return ladder.others == 0
+               ? ""
+               : fmt::format("{} other {} under way meanwhile; their messages are {}",
+                             ladder.others,
+                             ladder.others == 1 ? "request was" : "requests were",
+                             ladder.all ? "among these" : "left out");
 }
 
 /// Round to microseconds, so that the printed hops still add up.

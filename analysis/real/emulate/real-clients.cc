@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/real/emulate/real-clients.h"
 
+#include "analysis/output/text.h"
 #include "model/base/contains.h"
 #include "model/base/errors.h"
 #include "model/base/file.h"
@@ -48,8 +49,8 @@ RealClients::RealClients(const Scenario& scenario,
             program, (directory / "scenario.json").string(), std::to_string(m_clients.size())};
         for (const auto& [name, port] : EndpointsOf(scenario, node))
         {
-            command.push_back(name + "=" + hosts.at(name)->Address() + ":" + std::to_string(port) +
-                              "=" + certificate);
+            command.push_back(
+                fmt::format("{}={}:{}={}", name, hosts.at(name)->Address(), port, certificate));
         }
         auto process = hosts.at(node)->Start(command, m_log);
         FILE* output = fdopen(dup(process.Output()), "r");

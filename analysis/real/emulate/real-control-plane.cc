@@ -65,21 +65,19 @@ RealControlPlane::WriteFiles() const
                             "current-context: c\n");
     WriteFileAtomically(
         FileCalled("gateway.cfg"),
-        "listen api\n"
-        "    mode http\n"
-        "    timeout connect 10s\n"
-        "    timeout client 1h\n"
-        "    timeout server 1h\n"
-        "    http-reuse always\n"
-        "    option http-no-delay\n" // else it holds a watch's event back for 200 ms
-        "    bind 127.0.0.1:" +
-            std::to_string(API_GATEWAY_PORT) +
-            "\n"
-            "    http-request set-header Authorization 'Bearer " +
-            API_TOKEN +
-            "'\n"
-            "    server api 127.0.0.1:" +
-            API_PORT + " ssl verify none\n");
+        fmt::format("listen api\n"
+                    "    mode http\n"
+                    "    timeout connect 10s\n"
+                    "    timeout client 1h\n"
+                    "    timeout server 1h\n"
+                    "    http-reuse always\n"
+                    "    option http-no-delay\n" // else it holds a watch's event back for 200 ms
+                    "    bind 127.0.0.1:{}\n"
+                    "    http-request set-header Authorization 'Bearer {}'\n"
+                    "    server api 127.0.0.1:{} ssl verify none\n",
+                    API_GATEWAY_PORT,
+                    API_TOKEN,
+                    API_PORT));
 }
 
 std::vector<std::string>

@@ -4,6 +4,7 @@
 #include "analysis/output/text.h"
 #include "analysis/process/subprocess.h"
 #include "helper/scenario/read-scenario.h"
+#include "model/base/contains.h"
 #include "model/base/errors.h"
 
 #include <regex>
@@ -131,7 +132,7 @@ FindPrograms(const std::string& etcd, const std::string& apiServer)
     }
     programs.version = found[1].str() + found[2].str();
     const auto names = VersionNames(ETCD_VERSIONS);
-    if (std::find(names.begin(), names.end(), found[1].str()) == names.end())
+    if (!Contains(names, found[1].str()))
     {
         throw InputError("--etcd", Mismatch("an etcd of 3.4 to 3.7", programs.version));
     }

@@ -2,6 +2,7 @@
 #include "analysis/study/lab/lab.h"
 #include "analysis/study/sweep/plan-value.h"
 #include "helper/scenario/plan-reader.h"
+#include "model/base/contains.h"
 #include "model/base/from-chars.h"
 
 #include <algorithm>
@@ -178,7 +179,7 @@ ReadAnswer(const PlanReader& reader, const Lab& lab, LabMark& mark)
 {
     mark.answer = reader.Text("answer");
     const auto keys = lab.QuestionKeys();
-    if (std::find(keys.begin(), keys.end(), mark.answer) == keys.end())
+    if (!Contains(keys, mark.answer))
     {
         reader.Fail("answer", Unknown("answer", mark.answer, keys));
     }

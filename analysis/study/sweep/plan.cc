@@ -116,7 +116,7 @@ ReadUntil(const PlanReader& reader, const SweepPlan& plan)
     {
         names.push_back(metric.name);
     }
-    if (std::find(names.begin(), names.end(), rule.metric) == names.end())
+    if (!Contains(names, rule.metric))
     {
         reader.Fail("metric", Unknown("metric", rule.metric, names));
     }

@@ -7,6 +7,7 @@
 #include "analysis/study/sweep/store.h"
 #include "analysis/study/sweep/sweep-tables.h"
 #include "helper/scenario/read-scenario.h"
+#include "model/base/contains.h"
 #include "model/base/errors.h"
 #include "model/base/file.h"
 
@@ -117,7 +118,7 @@ ReadPoints(const Database& database, const fs::path& path)
         }
         (metrics.contains(query.Name(i)) ? sweep.metrics : sweep.parameters)
             .push_back(query.Name(i));
-        if (std::find(derived.begin(), derived.end(), query.Name(i)) != derived.end())
+        if (Contains(derived, query.Name(i)))
         {
             sweep.derived.insert(static_cast<std::size_t>(i - first));
         }
