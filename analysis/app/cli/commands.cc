@@ -54,4 +54,10 @@ AddProxyRestartOption(CLI::App& command, Duration& restart)
         ->type_name("DURATION");
 }
 
+void
+PrintWarning(const std::string& warning)
+{
+    std::cerr << "etcdlab: warning: " << warning << "\n";
+}
+
 } // namespace etcdlab::app

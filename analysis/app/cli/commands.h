@@ -47,6 +47,9 @@ struct PointsMissing
 /// Write a document to standard output, and flush it.
 void Print(const output::Document& document);
 
+/// Write a warning to standard error.
+void PrintWarning(const std::string& warning);
+
 /// Add the option --set, which all commands that read scenarios have.
 void AddSetOption(CLI::App& command, std::vector<std::string>& settings);
 

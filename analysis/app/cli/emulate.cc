@@ -7,6 +7,7 @@
 #include "analysis/real/emulate/machine-costs.h"
 #include "analysis/real/emulate/real-programs.h"
 #include "analysis/real/emulate/side-by-side.h"
+#include "analysis/report/emulation-report.h"
 #include "analysis/report/run/run-text.h"
 #include "analysis/results/print-first.h"
 #include "analysis/results/summary.h"
@@ -43,8 +44,8 @@ struct EmulateOptions
 /// How many seeds the simulation beside an emulation has.
 constexpr std::uint64_t SEEDS = 20;
 
-std::string
-CompareText(Scenario scenario, const RunResult& real, const real::MachineCosts& costs)
+output::Document
+CompareWithSimulation(Scenario scenario, const RunResult& real, const real::MachineCosts& costs)
 {
     const auto emulated = real::ComparedSummary(real);
     std::vector<Summary> simulated;
@@ -53,13 +54,9 @@ CompareText(Scenario scenario, const RunResult& real, const real::MachineCosts& 
     {
         simulated.push_back(real::ComparedSummary(RunScenario(scenario)));
     }
-    return real::SideBySideText(emulated, real::PairFigures(emulated, simulated)) + "\n" + real::CostsText(costs);
-}
-
-void
-PrintWarning(const std::string& warning)
-{
-    std::cerr << "etcdlab: warning: " << warning << "\n";
+    auto document = report::SideBySideDocument(emulated, real::PairFigures(emulated, simulated));
+    document.foot = report::CostsText(costs);
+    return document;
 }
 
 void
@@ -102,8 +99,11 @@ Run(const EmulateOptions& options)
         return;
     }
     // The simulations come last: if one fails, what was measured is kept.
-    std::cout << (costs ? CompareText(scenario, result, *costs) : "") << "\nResults: " << directory
-              << "/{summary.json,requests.csv,scenario.json}\n";
+    if (costs)
+    {
+        Print(CompareWithSimulation(scenario, result, *costs));
+    }
+    std::cout << "\nResults: " << directory << "/{summary.json,requests.csv,scenario.json}\n";
 }
 
 } // namespace

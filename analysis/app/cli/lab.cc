@@ -24,7 +24,7 @@ StartLabCommand(const study::LabOptions& options)
     const auto assignment = StartLab(options);
     if (options.exam && options.word.empty())
     {
-        std::cerr << "etcdlab: warning: without --word, students can mark this exam themselves\n";
+        PrintWarning("without --word, students can mark this exam themselves");
     }
     Print(report::AssignmentDocument(assignment, options.page != nullptr));
 }

@@ -3,6 +3,7 @@
 #include "analysis/app/cli/commands.h"
 #include "analysis/output/renderers.h"
 #include "analysis/real/emulate/measure-again.h"
+#include "analysis/report/emulation-report.h"
 #include "analysis/report/trust-page.h"
 #include "analysis/study/simulator/ns3-simulator.h"
 #include "model/base/file.h"
@@ -49,9 +50,11 @@ AddTrustCommand(CLI::App& app)
                     "  etcdlab trust --output analysis/study/trust/how-far-to-trust-it.md");
     command->callback([options] {
         TryPlace(options->output);
-        const auto page = options->measure.empty() ? output::MarkdownText(report::ObservedTrustPage(
-                                                         {options->trials, study::Ns3Simulator()}))
-                                                   : real::MeasureShippedAgain(options->measure);
+        const auto page = output::MarkdownText(
+            options->measure.empty()
+                ? report::ObservedTrustPage({options->trials, study::Ns3Simulator()})
+                : report::RemeasuredDocument(
+                      real::MeasureShippedAgain(options->measure, PrintWarning)));
         if (options->output.empty())
         {
             std::cout << page;

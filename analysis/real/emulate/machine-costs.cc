@@ -125,16 +125,6 @@ MeasureMachine(const Scenario& scenario, const EmulationOptions& options)
     return costs;
 }
 
-std::string
-CostsText(const MachineCosts& costs)
-{
-    const auto ms = [](Duration time) { return TrimmedNumber(Milliseconds(time), 2) + " ms"; };
-    return "Measured before, on links without delay: a sync of the log takes " +
-           ms(costs.syncs[1].second) + "; a request " + ms(costs.requestWakeup) +
-           " more than an ordinary server's work, a message between members " +
-           ms(costs.messageWakeup) + " more.\n";
-}
-
 Scenario
 OnThisMachine(Scenario scenario, const MachineCosts& costs)
 {

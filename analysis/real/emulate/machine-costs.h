@@ -25,9 +25,6 @@ struct MachineCosts
  */
 MachineCosts MeasureMachine(const Scenario& scenario, const EmulationOptions& options);
 
-/// "syncs p50 0.2ms, ...; 0.3 ms more for a request ...": what was measured, in a sentence.
-std::string CostsText(const MachineCosts& costs);
-
 /// The scenario on this machine. Each member has all of its cores, and a disk of its own: the machine is
 /// to be idle enough for the links' sake, and a disk syncs several files at a time.
 Scenario OnThisMachine(Scenario scenario, const MachineCosts& costs);

@@ -4,7 +4,6 @@
 #include "analysis/real/emulate/isolated-process.h"
 #include "analysis/real/emulate/real-programs.h"
 #include "analysis/results/summary.h"
-#include "analysis/results/text.h"
 #include "analysis/run/run-scenario.h"
 #include "analysis/study/batch/run-cache.h"
 #include "helper/scenario/emulatable.h"
@@ -12,8 +11,6 @@
 #include "model/base/contains.h"
 #include "model/base/errors.h"
 #include "model/base/nearest.h"
-
-#include <iostream>
 
 namespace etcdlab::real
 {
@@ -82,48 +79,34 @@ WhyNot(const ReferenceGroup& group, const Measurements& measurements)
     return "";
 }
 
-} // namespace
-
-std::string
-MeasureAgain(const Reference& reference, const EmulationOptions& options, const MachineCosts& costs)
+RemeasuredGroup
+MeasureAgain(const ReferenceGroup& group, Measurements& measurements)
 {
-    Measurements measurements(options, costs);
-    std::string text = "## " + reference.name + "\n";
-    for (const auto& group : reference.groups)
+    RemeasuredGroup again{group.title, WhyNot(group, measurements)};
+    if (!again.whyNot.empty())
     {
-        text += "### " + group.title + "\n";
-        if (const auto reason = WhyNot(group, measurements); !reason.empty())
-        {
-            text += "Not measured: " + reason + ".\n\n";
-            continue;
-        }
-        std::vector<std::vector<std::string>> rows = {
-            {"figure", "recorded", "real etcd here", "simulated", "", "error"}};
-        for (auto figure : group.figures)
-        {
-            const auto recorded = figure.measured.front();
-            figure.measured.resize(1);
-            const auto value = [&](const Observer& observe) {
-                return CompareFigure(figure, observe).simulated.front();
-            };
-            const double real = value(
-                [&](const auto& what) -> const nlohmann::json& { return measurements.Real(what); });
-            const double simulated = value([&](const auto& what) -> const nlohmann::json& {
-                return measurements.Simulated(what);
-            });
-            rows.push_back({figure.shows,
-                            FixedNumber(recorded, 2),
-                            FixedNumber(real, 2),
-                            FixedNumber(simulated, 2),
-                            figure.unit,
-                            FixedNumber(100 * (simulated / real - 1), 1) + " %"});
-        }
-        text += MarkdownTable(rows) + "\n";
+        return again;
     }
-    return text;
+    for (auto figure : group.figures)
+    {
+        figure.measured.resize(1);
+        const auto value = [&](const Observer& observe) {
+            return CompareFigure(figure, observe).simulated.front();
+        };
+        again.figures.push_back({figure,
+                                 value([&](const auto& what) -> const nlohmann::json& {
+                                     return measurements.Real(what);
+                                 }),
+                                 value([&](const auto& what) -> const nlohmann::json& {
+                                     return measurements.Simulated(what);
+                                 })});
+    }
+    return again;
 }
 
-std::string
+} // namespace
+
+Remeasured
 MeasureShippedAgain(const std::string& which, const Warn& warn)
 {
     const auto references = ReadReferences(ShippedDirectory() / "reference");
@@ -140,22 +123,21 @@ MeasureShippedAgain(const std::string& which, const Warn& warn)
     const auto place = GoOnIsolated("/var/tmp");
     const auto costs = MeasureMachine(ReadForPrograms("baseline", {}, programs, warn),
                                       {programs, warn, place / "idle"});
-    std::string page = CostsText(costs) + "\n";
+    const EmulationOptions options{programs, warn, place / "run"};
+    Remeasured all{costs};
     for (const auto& reference : references)
     {
         if (which == "all" || which == reference.name)
         {
-            page += MeasureAgain(reference, {programs, warn, place / "run"}, costs);
+            Measurements measurements(options, costs);
+            all.files.push_back({reference.name, {}});
+            for (const auto& group : reference.groups)
+            {
+                all.files.back().second.push_back(MeasureAgain(group, measurements));
+            }
         }
     }
-    return page;
-}
-
-std::string
-MeasureShippedAgain(const std::string& which)
-{
-    return MeasureShippedAgain(
-        which, [](const auto& warning) { std::cerr << "etcdlab: warning: " << warning << "\n"; });
+    return all;
 }
 
 } // namespace etcdlab::real

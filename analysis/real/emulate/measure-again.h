@@ -6,25 +6,33 @@
 #include "analysis/results/reference.h"
 
 #include <string>
+#include <vector>
 
 namespace etcdlab::real
 {
 
-/**
- * A table for each group of a reference file: each figure as it was recorded, as real etcd gives it here,
- * and as it is simulated for this machine. A group that etcd alone cannot show says so instead.
- *
- * @param reference that has been read from the shipped files
- * @param options for all emulations; their directory is used again and again
- */
-std::string MeasureAgain(const Reference& reference,
-                         const EmulationOptions& options,
-                         const MachineCosts& costs);
+struct RemeasuredFigure
+{
+    ReferenceFigure recorded;
+    double real = 0;      //!< With real etcd on this machine.
+    double simulated = 0; //!< For this machine.
+};
 
-/// MeasureAgain for a shipped reference file, with this machine's etcd. @param which its name, or "all"
-std::string MeasureShippedAgain(const std::string& which, const Warn& warn);
+struct RemeasuredGroup
+{
+    std::string title;
+    std::string whyNot; //!< Why etcd alone cannot show its figures; empty: it can.
+    std::vector<RemeasuredFigure> figures = {};
+};
 
-/// The same, with warnings on standard error.
-std::string MeasureShippedAgain(const std::string& which);
+struct Remeasured
+{
+    MachineCosts costs;
+    std::vector<std::pair<std::string, std::vector<RemeasuredGroup>>> files =
+        {}; //!< With their names.
+};
+
+/// Measure a built-in reference file with this machine's etcd. @param which its name, or "all"
+Remeasured MeasureShippedAgain(const std::string& which, const Warn& warn);
 
 } // namespace etcdlab::real

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/real/emulate/side-by-side.h"
 
-#include "analysis/results/text.h"
 #include "analysis/run/run-outcomes.h"
 #include "model/base/precondition.h"
 
@@ -68,20 +67,6 @@ LongestInterruption(const Summary& run)
 {
     const auto longest = run.facts.outcomes->all.Longest();
     return longest == Duration(0) ? std::nullopt : std::optional(ToSeconds(longest));
-}
-
-/// Half a millisecond is what a thread of a busy machine may wait for a core.
-bool
-IsTiny(const FigurePair& figure)
-{
-    constexpr double WAIT = 0.5;
-    return figure.unit == "ms" && std::abs(figure.simulated - figure.emulated) < WAIT;
-}
-
-std::string
-Percent(double share)
-{
-    return (share > 0 ? "+" : "") + FixedNumber(100 * share, 1) + " %";
 }
 
 Read
@@ -186,45 +171,6 @@ PairFigures(const Summary& emulated, const std::vector<Summary>& simulated)
     }
     add("longest interruption", "s", LongestInterruption);
     return figures;
-}
-
-std::string
-SideBySideText(const Summary& emulated, const std::vector<FigurePair>& figures)
-{
-    const auto& name = emulated.facts.scenario;
-    const FigurePair* worst = nullptr;
-    for (const auto& figure : figures)
-    {
-        const bool explained = figure.InRange() || IsTiny(figure);
-        if (!explained && (worst == nullptr || std::abs(figure.Error()) > std::abs(worst->Error())))
-        {
-            worst = &figure;
-        }
-    }
-    const std::string real = emulated.kubernetes ? "real Kubernetes" : "real etcd";
-    auto text = name + (worst == nullptr ? ": the simulation agrees with " + real + ".\n\n"
-                                         : ": the simulation is off by " + Percent(worst->Error()) +
-                                               " at most: " + worst->what + ".\n\n");
-    std::vector<std::vector<std::string>> rows = {
-        {"", real, "simulated", "its range", "", "error"}};
-    for (const auto& figure : figures)
-    {
-        rows.push_back({figure.what,
-                        FixedNumber(figure.emulated, 2),
-                        FixedNumber(figure.simulated, 2),
-                        FixedNumber(figure.least, 2) + " to " + FixedNumber(figure.greatest, 2),
-                        figure.unit,
-                        Percent(figure.Error())});
-    }
-    text += AlignedColumns(rows, 1);
-    constexpr double MUCH = 0.03;
-    if (worst != nullptr && std::abs(worst->Error()) > MUCH)
-    {
-        text += "\nTo see why: `etcdlab ladder " + ShellWord(name) +
-                " --request slowest` shows the simulated messages; `--pcap`\n"
-                "of `run` and of `emulate` keeps the packets of both.\n";
-    }
-    return text;
 }
 
 } // namespace etcdlab::real

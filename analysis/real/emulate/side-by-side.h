@@ -41,8 +41,4 @@ Summary ComparedSummary(RunResult run);
 /// @param simulated the same scenario with several seeds; not empty
 std::vector<FigurePair> PairFigures(const Summary& emulated, const std::vector<Summary>& simulated);
 
-/// The answer in a sentence: the largest error that neither chance nor half a millisecond explains. Then
-/// the table, and where to look if the error is large.
-std::string SideBySideText(const Summary& emulated, const std::vector<FigurePair>& figures);
-
 } // namespace etcdlab::real

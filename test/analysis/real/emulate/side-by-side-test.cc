@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/real/emulate/side-by-side.h"
+#include "analysis/report/emulation-report.h"
+#include "test/analysis/printed.h"
 
 #include <gtest/gtest.h>
 
@@ -32,10 +34,12 @@ TEST(SideBySide, AFigureHasTheMeanOfAllSeedsAndTheirRange)
 TEST(SideBySide, TheAnswerIsTheLargestErrorThatChanceDoesNotExplain)
 {
     const auto within = WithMean(104);
-    const auto text = SideBySideText(within, PairFigures(within, {WithMean(90), WithMean(110)}));
+    const auto text = Printed(
+        report::SideBySideDocument(within, PairFigures(within, {WithMean(90), WithMean(110)})));
     EXPECT_EQ(text.substr(0, text.find('\n')), "s: the simulation agrees with real etcd.");
     const auto outside = WithMean(125);
-    const auto other = SideBySideText(outside, PairFigures(outside, {WithMean(90), WithMean(110)}));
+    const auto other = Printed(
+        report::SideBySideDocument(outside, PairFigures(outside, {WithMean(90), WithMean(110)})));
     EXPECT_EQ(other.substr(0, other.find('\n')),
               "s: the simulation is off by -20.0 % at most: put, mean.");
 }
