@@ -17,7 +17,9 @@ namespace etcdlab
 
 struct Hop
 {
-    std::string name;  //!< "client link", "forward", "quorum", …
+    /// "client link", "forward", "quorum", … An identifier: `explain --json` has it, and the web app
+    /// chooses colours by it.
+    std::string name;
     Duration duration; //!< never negative, and never zero in a closed form
     /// The follower that completes the quorum, or the member whose disk one waits for; else empty.
     std::string node = {};

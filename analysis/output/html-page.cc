@@ -19,7 +19,7 @@ PageFrame(const std::string& title,
     html += "</style></head><body>\n" + body;
     for (const auto script : scripts)
     {
-        html += (&script == &scripts.front() ? "<script>" : "\n<script>");
+        html += "\n<script>";
         html += script;
         html += "</script>";
     }

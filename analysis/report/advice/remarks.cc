@@ -4,6 +4,7 @@
 #include "analysis/output/text.h"
 #include "analysis/report/advice/verdicts.h"
 #include "analysis/results/mean-interval.h"
+#include "model/base/precondition.h"
 
 #include <algorithm>
 #include <cmath>
@@ -180,20 +181,20 @@ RecoverySteps(const study::Choice& best, const study::AdviceQuestion& question)
 std::string
 Ties(const std::vector<study::Choice>& choices, const study::AdviceQuestion& question)
 {
-    std::string ties;
-    std::string unsure;
+    std::vector<std::string> ties;
+    std::vector<std::string> unsure;
     const auto& best = choices.front();
     for (std::size_t i = 1; i < choices.size(); ++i)
     {
         const auto& other = choices[i];
         if (study::IsAsGood(other, best))
         {
-            ties += (ties.empty() ? "" : " | ") + other.name;
+            ties.push_back(other.name);
         }
         else if (other.simulated && other.failure.empty() && other.Fatal() == best.Fatal() &&
                  !Disambiguated(other, best))
         {
-            unsure += (unsure.empty() ? "" : " | ") + other.name;
+            unsure.push_back(other.name);
         }
     }
     const auto within = FixedNumber(100 * study::AS_GOOD_WITHIN, 0);
@@ -201,8 +202,10 @@ Ties(const std::vector<study::Choice>& choices, const study::AdviceQuestion& que
                            ? "With one run each, differences of latency may be chance.\n"
                            : fmt::format("Slower, but with {} runs that may be chance: {}.\n",
                                          question.replications,
-                                         unsure);
-    return (ties.empty() ? "" : fmt::format("As good, within {} %: {}.\n", within, ties)) +
+                                         output::Join(unsure, " | "));
+    return (ties.empty()
+                ? ""
+                : fmt::format("As good, within {} %: {}.\n", within, output::Join(ties, " | "))) +
            (unsure.empty() ? "" : doubt);
 }
 
@@ -301,6 +304,7 @@ LatencyAfter(const study::LossFigures& loss)
 nlohmann::ordered_json
 ThirdSiteJson(const study::RttMatrix& matrix, std::size_t members)
 {
+    Precondition(matrix.sites.size() == 2, "there are two sites");
     const auto within = study::GuideHeartbeat(matrix.rtt[0][1]);
     const auto away = std::max(WITNESS_AWAY, matrix.rtt[0][1]);
     std::vector<std::string> masters;
@@ -329,6 +333,7 @@ AdviceAnswer(const study::Choice& best, const study::AdviceQuestion& question)
 std::string
 AdviceRemarks(const std::vector<study::Choice>& choices, const study::AdviceQuestion& question)
 {
+    Precondition(!choices.empty() && choices.front().failure.empty(), "there is a best choice");
     const auto& best = choices.front();
     return RecoverySteps(best, question) + NewClusterRecovery(best) + Ties(choices, question) +
            ApiServersText(best, question) + FreeText(best) + LeaderText(best) + TimersText(best);

@@ -244,12 +244,13 @@ ShellBlocks::Build() const
 ShellBlocks::Blocks
 ShellBlocks::BuildExternal() const
 {
-    std::string members;
+    const auto members = output::Join(m_others, ",", [](const Machine& machine) {
+        return ForMachine(machine, "e%=https://$E%:2380");
+    });
     std::string copies;
     std::string endpoints;
     for (const auto& machine : m_others)
     {
-        members += (members.empty() ? "" : ",") + ForMachine(machine, "e%=https://$E%:2380");
         copies +=
             ForMachine(machine, std::string("\necho $MEMBERS > e%/etcd/members") + ETCD_COPY_FILES);
         endpoints += ForMachine(machine, "    - https://$E%:2379\n");

@@ -4,6 +4,7 @@
 #include "analysis/output/text.h"
 #include "analysis/report/parts.h"
 #include "analysis/study/sweep/run-row.h"
+#include "model/base/precondition.h"
 
 #include <algorithm>
 #include <cmath>
@@ -197,7 +198,8 @@ Headline
 MeasuredHeadline(const study::MeasuredCluster& cluster)
 {
     const auto pairs = cluster.Ranked();
-    const auto& worst = pairs.at(0);
+    Precondition(!pairs.empty(), "there is a measured figure");
+    const auto& worst = pairs.front();
     std::size_t missed = 0;
     std::vector<std::string> fitted;
     for (const auto& pair : pairs)

@@ -252,7 +252,7 @@ TallyOfSweep(const study::ReportedSweep& sweep)
     }
     for (const auto& failure : sweep.failures)
     {
-        tally.violated += failure[1] == "violated" ? std::stoul(failure[0]) : 0;
+        tally.violated += failure.status == study::RunStatus::VIOLATED ? failure.runs : 0;
     }
     return tally;
 }

@@ -20,13 +20,14 @@ NextQuestion
 FailedRunsQuestion(const study::ReportedSweep& sweep)
 {
     const auto worst = std::ranges::max(sweep.failures, {}, [](const auto& failure) {
-        return std::pair(failure[1] == "violated", std::stoul(failure[0]));
+        return std::pair(failure.status == study::RunStatus::VIOLATED, failure.runs);
     });
-    return {
-        "What went wrong?",
-        fmt::format(
-            "{} ended as \"{}\": {}", SpokenCount(std::stoul(worst[0]), "run"), worst[1], worst[2]),
-        worst[3]};
+    return {"What went wrong?",
+            fmt::format("{} ended as \"{}\": {}",
+                        SpokenCount(worst.runs, "run"),
+                        NameOf(worst.status),
+                        worst.message),
+            worst.command};
 }
 
 NextQuestion
@@ -138,8 +139,8 @@ FailedRunsDetail(const study::ReportedSweep& sweep)
     std::set<std::string> kinds;
     for (const auto& failure : sweep.failures)
     {
-        rows.push_back({std::stoul(failure[0]), failure[1], failure[2], failure[3]});
-        kinds.insert(failure[1]);
+        rows.push_back({failure.runs, NameOf(failure.status), failure.message, failure.command});
+        kinds.insert(NameOf(failure.status));
     }
     Section detail{"What went wrong", SpokenList({kinds.begin(), kinds.end()}), {}};
     detail.parts.push_back(TablePart(rows));

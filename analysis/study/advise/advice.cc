@@ -2,6 +2,7 @@
 #include "analysis/study/advise/advice.h"
 
 #include "analysis/results/mean-interval.h"
+#include "model/base/precondition.h"
 
 #include <algorithm>
 #include <cmath>
@@ -50,6 +51,7 @@ LossFigures::Pause() const
 double
 LossFigures::LongestPause() const
 {
+    Precondition(!pauses.empty(), "the loss was simulated");
     return *std::max_element(pauses.begin(), pauses.end());
 }
 
@@ -62,6 +64,7 @@ LossFigures::Mean() const
 std::vector<double>
 Choice::Means() const
 {
+    Precondition(!leaders.empty(), "a leader was tried");
     std::vector<double> means(leaders.front().means.size());
     const auto all = Voters();
     for (const auto& leader : leaders)
@@ -94,12 +97,14 @@ Choice::Mean() const
 const LeaderFigures&
 Choice::FastestLeader() const
 {
+    Precondition(!leaders.empty(), "a leader was tried");
     return *std::min_element(leaders.begin(), leaders.end(), Faster);
 }
 
 const LeaderFigures&
 Choice::SlowestLeader() const
 {
+    Precondition(!leaders.empty(), "a leader was tried");
     return *std::max_element(leaders.begin(), leaders.end(), Faster);
 }
 

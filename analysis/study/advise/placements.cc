@@ -59,16 +59,15 @@ AllowedPartOf(const std::string& name)
 std::string
 NameOf(const RttMatrix& matrix, const std::vector<std::size_t>& chosen)
 {
-    std::string name;
+    std::vector<std::string> sites;
     for (std::size_t i = 0; i < chosen.size();)
     {
         const auto count =
             static_cast<std::size_t>(std::count(chosen.begin(), chosen.end(), chosen[i]));
-        name += (i == 0 ? "" : ", ") + matrix.sites[chosen[i]] +
-                (count > 1 ? " x" + std::to_string(count) : "");
+        sites.push_back(matrix.sites[chosen[i]] + (count > 1 ? " x" + std::to_string(count) : ""));
         i += count;
     }
-    return name;
+    return output::Join(sites, ", ");
 }
 
 /// Names for nodes, other than those of the sites: links may name both.

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "analysis/results/mean-interval.h"
+#include "analysis/study/batch/task.h"
 
 #include <nlohmann/json.hpp>
 
@@ -30,6 +31,15 @@ struct ReportedPoint
     std::vector<std::string> texts = {}; //!< its values as the plan has them, "0.5%"; may be empty
 };
 
+/// Runs that ended in the same way without a result.
+struct ReportedFailure
+{
+    std::size_t runs = 0;
+    RunStatus status = RunStatus::FAILED;
+    std::string message;
+    std::string command; //!< Repeats the first of them.
+};
+
 struct ReportedSweep
 {
     std::string name;
@@ -37,8 +47,7 @@ struct ReportedSweep
     std::vector<std::string> metrics;
     std::vector<ReportedPoint> points;
     std::set<std::size_t> derived = {}; //!< parameters that were calculated from others
-    std::vector<std::vector<std::string>> failures =
-        {}; //!< number, status, message, and a command that repeats the first run
+    std::vector<ReportedFailure> failures = {};
     std::vector<std::string> paths = {}; //!< of the metrics; may be empty
     std::vector<std::string> names = {}; //!< of the parameters in the plan; may be empty
     std::set<std::size_t> sampled = {};  //!< parameters whose values were drawn

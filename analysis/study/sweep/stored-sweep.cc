@@ -87,8 +87,8 @@ AddFailedRepetitions(const Database& database, const Json& metrics, ReportedSwee
         if (!metrics.contains(CountedMetric(metric)))
         {
             sweep.failures.push_back(
-                {query.Value(0).dump(),
-                 query.Value(1),
+                {query.Value(0).get<std::size_t>(),
+                 query.Value(1).get<RunStatus>(),
                  fmt::format("repeated for {}: {}", metric, query.Value(3).get<std::string>()),
                  query.Value(4)});
         }
@@ -182,7 +182,7 @@ ReadPoints(const Database& database, const fs::path& path)
     for (const auto& [kind, found] : failures)
     {
         sweep.failures.push_back(
-            {std::to_string(found.first), kind.first, kind.second, found.second});
+            {found.first, Json(kind.first).get<RunStatus>(), kind.second, found.second});
     }
     AddFailedRepetitions(database, metrics, sweep);
     return sweep;

@@ -92,7 +92,7 @@ TEST(SweepHeadline, PutsTroubleFirst)
     auto sweep = RouteSweep({{20}, {}});
     sweep.planned = 4;
     sweep.points[1].failed = 3;
-    sweep.failures = {{"2", "timeout", "", "slow"}, {"1", "violated", "", "wrong"}};
+    sweep.failures = {{2, RunStatus::TIMEOUT, "", "slow"}, {1, RunStatus::VIOLATED, "", "wrong"}};
     EXPECT_EQ(report::SweepHeadline(sweep).Text(),
               "1 of 4 runs broke a promise.\n2 of 4 runs came to no result. "
               "The sweep is unfinished: this file has 2 of 4 points. "

@@ -159,7 +159,7 @@ TEST(SweepReport, ManyChoicesAreMarksOverWhatMattersMost)
 TEST(SweepReport, OfNothingButFailuresSaysSo)
 {
     const ReportedSweep sweep{
-        "none", {"a"}, {"m"}, {{{1}, 0, 2, {{}}}}, {}, {{"2", "crashed", "took <long>", "y"}}};
+        "none", {"a"}, {"m"}, {{{1}, 0, 2, {{}}}}, {}, {{2, RunStatus::CRASHED, "took <long>", "y"}}};
     const auto report = report::SweepReport(sweep, "");
     EXPECT_EQ(report.headline.Text(), "2 of 2 runs came to no result.\n");
     EXPECT_EQ(report.next.at(0).command, "y");
