@@ -46,7 +46,7 @@ TEST(RunsReport, KeepsNamesAsText)
 
 TEST(RunsReport, OfNothingIsRefused)
 {
-    EXPECT_THROW(RunsReport({}, {NoWhatIf}), std::invalid_argument);
+    EXPECT_THROW(RunsReport({}, {NoWhatIf}), std::logic_error);
 }
 
 TEST(RunsReport, PairsRunsOfTheSameSeeds)
