@@ -32,23 +32,23 @@ namespace
 
 using OrderedJson = nlohmann::ordered_json;
 
+/// @param instead takes the place of the headline, unless it is empty
 OrderedJson
-FiguresOf(const RunResult& result)
+FiguresOf(const RunResult& result, const std::string& instead = "")
 {
     const auto summary = MakeSummary(result);
-    return {{"text", output::TerminalText(report::RunDocument(summary, result.requests))},
-            {"summary", SummaryJson(summary)}};
+    auto document = report::RunDocument(summary, result.requests);
+    if (!instead.empty())
+    {
+        document = {.headline = {instead}, .parts = document.parts};
+    }
+    return {{"text", output::TerminalText(document)}, {"summary", SummaryJson(summary)}};
 }
 
 OrderedJson
 MetricsSoFar(const RunSoFar& run, const RunResult& result)
 {
-    auto figures = FiguresOf(result);
-    const auto text = figures["text"].get<std::string>();
-    figures["text"] = fmt::format("So far, {}.{}",
-                                  ProgressSummary(run),
-                                  text.substr(std::min(text.find("\n\n"), text.size())));
-    return figures;
+    return FiguresOf(result, fmt::format("So far, {}.", ProgressSummary(run)));
 }
 
 /// A question's `from`. The window cannot begin before the load: nobody knows then when that is.

@@ -303,7 +303,7 @@ MoveAll(const Database& database, OldRuns& old, const Before& before, Mover& mov
 
 /// Rename the tables to `old_…`, and make empty ones.
 void
-RestartAsNewCluster(const Database& database, const SweepPlan& columns)
+RecreateTables(const Database& database, const SweepPlan& columns)
 {
     for (const char* table : {"runs", "kept", "empty_cells"})
     {
@@ -371,7 +371,7 @@ Regrow(const Database& database,
         RunsColumns(columns, MetricNames(columns)) != StoredColumns(database))
     {
         const auto before = samePoints ? Before() : BeforeOf(database, path, plan, scenario);
-        RestartAsNewCluster(database, columns);
+        RecreateTables(database, columns);
         OldRuns old(database, oldMetrics);
         NewRuns grown(database, plan, columns.metrics);
         if (samePoints)
