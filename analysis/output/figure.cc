@@ -294,7 +294,7 @@ GnuplotScript(const SweepPlot& figure, const std::string& name)
     return text + "unset multiplot\n";
 }
 
-std::string
+DrawnPlot
 DrawPlot(const SweepPlot& figure, const fs::path& stem)
 {
     const auto name = stem.filename().string();
@@ -306,13 +306,14 @@ DrawPlot(const SweepPlot& figure, const fs::path& stem)
     auto warnings = RunTool(directory, "gnuplot-nox", {"gnuplot", file + ".gp"});
     warnings +=
         RunTool(directory, "poppler-utils", {"pdftocairo", "-svg", file + ".pdf", file + ".svg"});
-    return fmt::format(
-        "Figure: {}.pdf and .svg\nIts data: {}.csv. What draws it, to be changed: {}.gp\n{}{}",
-        stem.string(),
-        stem.string(),
-        stem.string(),
-        remark,
-        warnings);
+    return {
+        fmt::format(
+            "Figure: {}.pdf and .svg\nIts data: {}.csv. What draws it, to be changed: {}.gp\n{}",
+            stem.string(),
+            stem.string(),
+            stem.string(),
+            remark),
+        warnings};
 }
 
 } // namespace etcdlab::output

@@ -60,13 +60,18 @@ std::string PlotCsv(const SweepPlot& figure);
 /// A script for gnuplot that draws NAME.csv into NAME.pdf. @param name without a directory
 std::string GnuplotScript(const SweepPlot& figure, const std::string& name);
 
+struct DrawnPlot
+{
+    std::string files;    //!< Lines that say where they are.
+    std::string warnings; //!< What gnuplot and pdftocairo printed.
+};
+
 /**
  * Draw a figure as STEM.pdf and STEM.svg, and keep its data and gnuplot's script beside them. A script
  * that somebody has changed stays, and draws.
  *
- * @return where the files are, to print
  * @throws RunError if gnuplot or pdftocairo is missing, or fails. Data and script are there then
  */
-std::string DrawPlot(const SweepPlot& figure, const std::filesystem::path& stem);
+DrawnPlot DrawPlot(const SweepPlot& figure, const std::filesystem::path& stem);
 
 } // namespace etcdlab::output

@@ -155,8 +155,10 @@ AdviseOnTimers(AdviseCommandOptions& options)
     PrintThenWrite(print, [&] {
         if (!options.picture.empty())
         {
-            (options.json ? std::cerr : std::cout)
-                << output::DrawPlot(report::TimersPlot(advice.choices), options.picture);
+            const auto drawn =
+                output::DrawPlot(report::TimersPlot(advice.choices), options.picture);
+            std::cerr << drawn.warnings;
+            (options.json ? std::cerr : std::cout) << drawn.files;
         }
     });
     if (const auto warning = MessageOrderWarning(cluster.scenario, simulator); !warning.empty())

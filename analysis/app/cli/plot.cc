@@ -46,7 +46,9 @@ Plot(PlotOptions& options)
     const auto stem = options.out.empty() ? fs::path(options.sweep).replace_extension()
                                           : fs::path(options.out).replace_extension();
     TryPlace(stem.string() + ".pdf", MissingDirectories::MADE);
-    std::cout << output::DrawPlot(figure, stem);
+    const auto drawn = output::DrawPlot(figure, stem);
+    std::cerr << drawn.warnings;
+    std::cout << drawn.files;
 }
 
 } // namespace
