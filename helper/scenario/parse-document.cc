@@ -330,6 +330,8 @@ class Builder : public nlohmann::json_sax<json>
 
     std::string Expected(std::string expected, std::string found) const
     {
+        // Both are the JSON library's names of tokens.
+        const bool trailing = expected == "string literal" && found == "'}'";
         if (expected == "'}'" || expected == "']'")
         {
             expected = "a comma or " + expected;
@@ -346,10 +348,10 @@ class Builder : public nlohmann::json_sax<json>
         {
             expected = "a value";
         }
-        found = found == "string literal" || found == "number literal" ? "a " + found : found;
-        found = found.ends_with(" literal") ? found.substr(0, found.size() - 8) : found;
-        found = found == "a string" ? "a text in quotes" : found;
-        const bool trailing = expected == "a key in quotes" && found == "'}'";
+        found = found == "string literal"     ? "a text in quotes"
+                : found == "number literal"   ? "a number"
+                : found.ends_with(" literal") ? found.substr(0, found.size() - 8)
+                                              : found;
         return "expected " + expected + ", found " + found + (trailing ? " after a comma" : "");
     }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Adds faults, changes their times, and makes the run long enough to show them.
-#include "analysis/output/text.h"
 #include "analysis/closed-form/explain.h"
+#include "analysis/output/text.h"
 #include "analysis/study/change/rules.h"
 #include "model/base/contains.h"
 
