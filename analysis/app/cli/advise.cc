@@ -144,7 +144,7 @@ AdviseOnTimers(AdviseCommandOptions& options)
     {
         TryPlace(options.picture + ".pdf", MissingDirectories::MADE);
     }
-    const auto simulator = study::Ns3Simulator();
+    const auto& simulator = study::Ns3Simulator();
     const auto cluster = ClusterForTimers(options, ReadTableAndWarn(options));
     const auto advice =
         AdviseTimers(cluster.name, cluster.scenario, options.timers, options.jobs, simulator);
