@@ -42,7 +42,8 @@ class PageServer
 
     /// Answer requests until Ctrl-C. Both functions are called in the request's process.
     /// @param onFailure receives the message of an exception that `answer` throws
-    void Serve(const Answerer& answer, const FailureHandler& onFailure);
+    void Serve(
+        const Answerer& answer, const FailureHandler& onFailure = [](const std::string&) {});
 
   private:
     struct Socket;

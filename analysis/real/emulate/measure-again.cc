@@ -71,7 +71,7 @@ WhyNot(const ReferenceGroup& group, const Measurements& measurements)
 {
     for (const auto& figure : group.figures)
     {
-        if (const auto reason = measurements.WhyNot(figure.run); !reason.empty())
+        if (auto reason = measurements.WhyNot(figure.run); !reason.empty())
         {
             return reason;
         }
