@@ -17,7 +17,7 @@ set(moved
     pure/lab.h                 study/lab/lab.h
     pure/scenario-form.h       closed-form/scenario-form.h
     pure/sweep-plan.h          study/sweep/plan.h
-    report/report.h            output/document.h
+    report/report.h            output/renderers.h
     sweep/plan.h               study/sweep/plan.h
     sweep/sweep-origin.h       study/sweep/sweep-tables.h
     trial/in-worlds.h          study/simulator/ns3-simulator.h
@@ -31,11 +31,19 @@ while(moved)
     list(POP_FRONT moved old new)
     set(text "// This header has moved. Its old name stays for programs of earlier releases.\n#pragma once\n")
     string(APPEND text "#include \"analysis/${new}\"\n")
-    if(new MATCHES "^(app|output|real|report|study)/") # its names were in the namespace etcdlab itself
+    if(old STREQUAL report/report.h) # name by name, because the library has a Document of its own
+        string(APPEND text [[
+namespace etcdlab
+{
+using Report = output::Document;
+using ReportDetail = output::Section;
+using ReportPart = output::Part;
+using output::CommandPart, output::DrawingPart, output::NextQuestion, output::ScreenOnly, output::TablePart, output::TextPart;
+inline std::string ReportHtml(const Report& report) { return output::HtmlPage(report); }
+}
+]])
+    elseif(new MATCHES "^(app|real|study)/") # its names were in the namespace etcdlab itself
         string(APPEND text "namespace etcdlab { using namespace ${CMAKE_MATCH_1}; }\n")
-    endif()
-    if(old STREQUAL report/report.h)
-        string(APPEND text "namespace etcdlab { using Report = Document; using ReportDetail = Section; using ReportPart = Part; }\n")
     endif()
     file(CONFIGURE OUTPUT ${ETCDLAB_FORWARDING_HEADERS}/analysis/${old} CONTENT "${text}")
     list(APPEND targets analysis/${new})
