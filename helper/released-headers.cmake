@@ -17,7 +17,6 @@ set(moved
     pure/lab.h                 study/lab/lab.h
     pure/scenario-form.h       closed-form/scenario-form.h
     pure/sweep-plan.h          study/sweep/plan.h
-    report/report.h            output/renderers.h
     sweep/plan.h               study/sweep/plan.h
     sweep/sweep-origin.h       study/sweep/sweep-tables.h
     trial/in-worlds.h          study/simulator/ns3-simulator.h
@@ -31,23 +30,45 @@ while(moved)
     list(POP_FRONT moved old new)
     set(text "// This header has moved. Its old name stays for programs of earlier releases.\n#pragma once\n")
     string(APPEND text "#include \"analysis/${new}\"\n")
-    if(old STREQUAL report/report.h) # name by name, because the library has a Document of its own
-        string(APPEND text [[
-namespace etcdlab
-{
-using Report = output::Document;
-using ReportDetail = output::Section;
-using ReportPart = output::Part;
-using output::CommandPart, output::DrawingPart, output::NextQuestion, output::ScreenOnly, output::TablePart, output::TextPart;
-inline std::string ReportHtml(const Report& report) { return output::HtmlPage(report); }
-}
-]])
-    elseif(new MATCHES "^(app|real|study)/") # its names were in the namespace etcdlab itself
+    if(new MATCHES "^(app|real|study)/") # its names were in the namespace etcdlab itself
         string(APPEND text "namespace etcdlab { using namespace ${CMAKE_MATCH_1}; }\n")
     endif()
     file(CONFIGURE OUTPUT ${ETCDLAB_FORWARDING_HEADERS}/analysis/${old} CONTENT "${text}")
     list(APPEND targets analysis/${new})
 endwhile()
+
+# output/document.h has other fields than this header, so it cannot forward. The library has never defined its functions.
+file(CONFIGURE OUTPUT ${ETCDLAB_FORWARDING_HEADERS}/analysis/report/report.h CONTENT [[
+// For programs of earlier releases.
+#pragma once
+#include "analysis/results/headline.h"
+#include <nlohmann/json.hpp>
+#include <string>
+#include <vector>
+namespace etcdlab
+{
+using ReportPart = nlohmann::ordered_json;
+struct NextQuestion { std::string question, answer, command = {}; };
+struct ReportDetail { std::string title, gist; std::vector<ReportPart> parts; };
+struct Report
+{
+    static constexpr std::size_t MOST_QUESTIONS = 3;
+    std::string about;
+    Headline headline;
+    ReportPart chart;
+    std::vector<NextQuestion> next;
+    std::string nextOf;
+    std::vector<ReportDetail> details;
+    std::string foot;
+};
+ReportPart TextPart(const std::string& text);
+ReportPart CommandPart(const std::string& command);
+ReportPart DrawingPart(const std::string& svg);
+ReportPart TablePart(const nlohmann::ordered_json& rows, const std::string& caption = "");
+ReportPart ScreenOnly(ReportPart part);
+std::string ReportHtml(const Report& report);
+}
+]])
 
 # What is installed: the library's headers, and all that the forwarding headers lead to.
 file(GLOB_RECURSE ETCDLAB_INSTALLED_HEADERS CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR} model/*.h helper/*.h analysis/*.h)
