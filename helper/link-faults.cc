@@ -59,6 +59,7 @@ LinkFaults::Apply(const std::string& from, const std::string& to)
     const std::size_t direction = link.ends.first == from ? 0 : 1;
     const auto& holds = m_directions[{from, to}];
     auto now = link.config;
+    now.delay = now.DelayFrom(direction == 0);
     for (const auto& [holder, change] : holds.changes)
     {
         now.delay = change.delay.value_or(now.delay);
