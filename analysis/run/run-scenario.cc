@@ -294,6 +294,7 @@ RunAndJudge(World& world, const RunWatch& watch, RunRecorder* recorder, RunResul
         }
         judge->Complete(*result.facts.outcomes, judgement);
     }
+    world.GetWan().EndCapture();
 }
 
 } // namespace

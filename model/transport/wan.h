@@ -109,6 +109,10 @@ class Wan
      */
     virtual void Capture(const std::filesystem::path& directory) = 0;
 
+    /// Close the files of Capture, after the simulation.
+    /// @throws std::filesystem::filesystem_error if one is incomplete, as on a full disk
+    virtual void EndCapture() {}
+
     const std::vector<std::string>& Nodes() const; //!< in the order they were added
     const std::map<NodePair, std::unique_ptr<Link>>& Links() const;
 

@@ -19,6 +19,7 @@
 #include <ns3/ppp-header.h>
 #include <ns3/queue-size.h>
 #include <ns3/simulator.h>
+#include <ns3/trace-helper.h>
 
 #include <algorithm>
 #include <cerrno>
@@ -417,8 +418,27 @@ WanBuilder::Capture(const std::filesystem::path& directory)
             throw std::filesystem::filesystem_error(
                 "cannot write", path, std::error_code(errno, std::generic_category()));
         }
-        PointToPointHelper().EnablePcap(
-            path.string(), GetLink(ends.first, ends.second).devices[0], false, true);
+        // As PointToPointHelper::EnablePcap, which keeps the file to itself.
+        ns3::PcapHelper pcap;
+        const auto file = pcap.CreateFile(path.string(), std::ios::out, ns3::PcapHelper::DLT_PPP);
+        pcap.HookDefaultSink<ns3::NetDevice>(
+            GetLink(ends.first, ends.second).devices[0], "PromiscSniffer", file);
+        m_captures[path] = file;
+    }
+}
+
+void
+WanBuilder::EndCapture()
+{
+    for (const auto& [path, file] : std::exchange(m_captures, {}))
+    {
+        errno = EIO;
+        file->Close(); // tries the write that failed again
+        if (file->Fail())
+        {
+            throw std::filesystem::filesystem_error(
+                "cannot write", path, std::error_code(errno, std::generic_category()));
+        }
     }
 }
 

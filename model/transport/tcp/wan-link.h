@@ -10,6 +10,7 @@
 #include <ns3/ipv4-address.h>
 #include <ns3/log.h>
 #include <ns3/node.h>
+#include <ns3/pcap-file-wrapper.h>
 #include <ns3/point-to-point-channel.h>
 #include <ns3/point-to-point-net-device.h>
 
@@ -135,6 +136,7 @@ class WanBuilder : public Wan
     void Block(const std::string& from, const std::string& to) override;
     void Unblock(const std::string& from, const std::string& to) override;
     void Capture(const std::filesystem::path& directory) override;
+    void EndCapture() override;
 
   protected:
     std::unique_ptr<Link> MakeLink(const NodePair& ends, const LinkConfig& config) override;
@@ -146,6 +148,7 @@ class WanBuilder : public Wan
     std::uint32_t InterfaceTo(const std::string& from, const std::string& neighbour) const;
 
     std::map<std::string, ns3::Ipv4Address> m_addresses;
+    std::map<std::filesystem::path, ns3::Ptr<ns3::PcapFileWrapper>> m_captures;
     std::shared_ptr<BlockedPairs> m_blocked = std::make_shared<BlockedPairs>();
 };
 
