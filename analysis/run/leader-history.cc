@@ -27,6 +27,7 @@ LeaderHistory::~LeaderHistory()
 void
 LeaderHistory::Follow(const ns3::Ptr<EtcdMember>& member)
 {
+    m_joined[member->GetName()] = Now();
     const std::function<void(std::string)> hear =
         m_life.Guard([this, self = ns3::PeekPointer(member)](const std::string& leader) {
             OnNews(*self, leader);
@@ -104,7 +105,10 @@ LeaderHistory::EndOfReign() const
         const auto* info = leader.GetMembers().Find(member->GetMemberId());
         if (info != nullptr && !info->learner)
         {
-            heard.push_back(member->GetName() == m_leader ? Now() : member->GetLastHeard());
+            // The reign did not depend on a member before it joined.
+            heard.push_back(member->GetName() == m_leader
+                                ? Now()
+                                : std::max(member->GetLastHeard(), m_joined.at(member->GetName())));
         }
     }
     const auto majority = heard.begin() + static_cast<std::ptrdiff_t>(heard.size() / 2);

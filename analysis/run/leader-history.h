@@ -6,6 +6,7 @@
 #include "helper/world.h"
 #include "model/base/lifetime.h"
 
+#include <map>
 #include <memory>
 #include <string>
 #include <vector>
@@ -42,6 +43,7 @@ class LeaderHistory
     World& m_world;
     std::vector<Election> m_elections;
     std::vector<Reign> m_reigns;
+    std::map<std::string, Duration> m_joined; //!< When each member did.
     std::string m_leader; //!< that a majority follows now; empty: none
     Lifetime m_life;      //!< tells members' callbacks that this object still exists
 };
