@@ -335,12 +335,16 @@ TimeOf(const RequestRecord& request,
     {
         const auto& message = *one->message;
         answered = answered || message.call.answer;
-        if (!answered || one->hop.empty() || message.to != node || message.received > time)
+        // A proxy forwards the first segment of a call before the last one has arrived.
+        const auto received = message.call.request != 0
+                                  ? std::min(message.received, std::max(message.sent, time))
+                                  : message.received;
+        if (!answered || one->hop.empty() || message.to != node || received > time)
         {
             continue;
         }
-        wait(message.received);
-        hops.Add(one->hop, one->node, message.received - message.sent);
+        wait(received);
+        hops.Add(one->hop, one->node, received - message.sent);
         node = message.from;
         time = message.sent;
     }
