@@ -178,7 +178,13 @@ RunJudge::AddStores(std::vector<check::ClusterLog>& clusters) const
         }
         const auto* belongs = Furthest().GetMembers().Find(member->GetMemberId());
         auto& cluster = clusters[member->GetCluster()];
-        cluster.stores.push_back(check::StoreOf(member->GetName(), member->GetStore()));
+        // Without a leader, a member never learns that the entries in its log are committed.
+        const bool waits = member->IsRunning() && member->GetLeader().empty() &&
+                           member->GetCluster() == Furthest().GetCluster() &&
+                           member->GetAppliedIndex() < Furthest().GetAppliedIndex() &&
+                           member->GetRaft().GetLog().LastIndex() >= Furthest().GetAppliedIndex();
+        cluster.stores.push_back(
+            check::StoreOf(member->GetName(), waits ? Furthest().GetStore() : member->GetStore()));
         cluster.stores.back().votes = belongs != nullptr && !belongs->learner;
     }
 }
