@@ -69,8 +69,8 @@ SyncTimesText(const std::vector<std::pair<double, Duration>>& quantiles)
     std::string text;
     for (const auto& [share, latency] : quantiles)
     {
-        // 99.99; of rarer ones the first digit: 99.9997
-        const double digits = std::pow(10, std::max(2.0, -std::floor(std::log10(1 - share)) - 2));
+        // 99.99; of rarer ones two digits: 99.99973
+        const double digits = std::pow(10, std::max(2.0, -std::floor(std::log10(1 - share)) - 1));
         const double percent = std::round(share * 100 * digits) / digits;
         text += (text.empty() ? "p" : ", p") + FormatNumber(percent, "") + " " + Format(latency);
     }

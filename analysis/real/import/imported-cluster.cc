@@ -271,6 +271,12 @@ class Importer
             if (const auto text = syncs.count > 0 ? FsyncTimesOf(syncs) : ""; !text.empty())
             {
                 overrides[member.name] = {{"disk", {{"sync_times", text}}}};
+                NoteSlowestFsyncs(member.name, syncs);
+            }
+            else
+            {
+                m_result.assumed.push_back("an ordinary SSD for " + member.name +
+                                           ": its page shows no fsync latencies");
             }
         }
         if (overrides.is_null())
@@ -284,6 +290,20 @@ class Importer
         }
         m_result.taken.push_back("disks: how long the members' syncs took");
         m_result.assumed.push_back("500 MB/s for the disks' bandwidth, and a disk for each member");
+    }
+
+    void NoteSlowestFsyncs(const std::string& member, const ScrapedHistogram& syncs)
+    {
+        if (const auto& [bound, count] = syncs.buckets.back(); std::isinf(bound) && count > 0)
+        {
+            const auto last = std::next(syncs.buckets.rbegin())->first;
+            m_result.assumed.push_back(fmt::format(
+                "at most {} s for the {} of {} above the histogram's last bucket ({} s)",
+                TrimmedNumber(2 * last, 3),
+                output::CountText(count, "fsync"),
+                member,
+                TrimmedNumber(last, 3)));
+        }
     }
 
     void AddLoad()
@@ -314,10 +334,16 @@ class Importer
         {
             if (rate > 0 || operation == "put") // whose default is not zero
             {
-                load[operation] = std::round(rate / m_rate * 1000) / 1000;
+                load[operation] =
+                    std::max(std::round(rate / m_rate * 1000) / 1000, rate > 0 ? 0.001 : 0);
             }
         }
-        load["rate"] = TrimmedNumber(m_rate, m_rate < 10 ? 3 : m_rate < 100 ? 1 : 0) + "/s";
+        load["rate"] = (m_rate < 0.1 ? ThreeDigits(m_rate)
+                                     : TrimmedNumber(m_rate,
+                                                     m_rate < 10    ? 3
+                                                     : m_rate < 100 ? 1
+                                                                    : 0)) +
+                       "/s"; // 0/s would mean full speed
         constexpr double SPAN = 60;
         load["count"] = static_cast<std::uint64_t>(std::clamp(m_rate * SPAN, 100.0, 20'000.0));
         const auto& first = m_evidence.members.front();
@@ -339,6 +365,14 @@ class Importer
                 m_result.assumed.push_back(
                     fmt::format("{} had run for {}, until the date of its page's file: if that is "
                                 "a copy, give --seconds",
+                                member.name,
+                                Span(member.seconds)));
+            }
+            if (member.isAtLeast)
+            {
+                m_result.assumed.push_back(
+                    fmt::format("{} had run for {}, until its last garbage collection; it may be "
+                                "two minutes more, which would lower the rate: give --seconds",
                                 member.name,
                                 Span(member.seconds)));
             }
@@ -395,16 +429,24 @@ FsyncTimesOf(const ScrapedHistogram& histogram)
     }
     std::vector<std::pair<double, Duration>> quantiles;
     const auto at = [](double seconds) { return Duration(std::llround(seconds * NS)); };
-    double below = 0;
+    double counted = 0;
+    double afterGap = 0; // the lower bound of a bucket that follows an empty one
     for (const auto& [bound, count] : histogram.buckets)
     {
-        below += count / total;
+        // Stalls lie far from the other fsyncs, and need a quantile where they begin.
+        const double begin = 1 - 0.9 * (1 - counted / total);
+        counted += count;
+        const double below = counted / total;
+        if (afterGap > 0 && !quantiles.empty() && begin < below)
+        {
+            quantiles.emplace_back(begin, at(afterGap));
+        }
+        afterGap = count == 0 ? bound : 0;
         const double last = quantiles.empty() ? 0 : quantiles.back().first;
-        // The rarest syncs are the longest, and decide about elections.
+        // The rarest syncs are the longest, and decide about elections: every bucket of the tail stays.
         constexpr double LEAST = 0.001;
-        constexpr double RAREST = 1e-6;
-        const bool isFurther = below > last + LEAST || 1 - below < (1 - last) / 2;
-        if (isFurther && 1 - below > RAREST)
+        const bool isFurther = below > last + LEAST || 1 - below < 0.9 * (1 - last);
+        if (isFurther && counted < total)
         {
             quantiles.emplace_back(below, at(bound));
         }

@@ -32,6 +32,7 @@ struct ClusterEvidence
         ScrapedPage during; //!< counters of the last `seconds`
         double seconds = 0;
         bool isByFileDate = false; //!< whether `seconds` end with the date of the page's file
+        bool isAtLeast = false;    //!< or with the last garbage collection before the page
     };
 
     std::vector<Member> members;

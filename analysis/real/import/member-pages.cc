@@ -24,6 +24,9 @@ namespace fs = std::filesystem;
 const std::string STARTED = "process_start_time_seconds";
 const std::string COLLECTED = "go_memstats_last_gc_time_seconds";
 
+constexpr double UNSURE = 130; //!< Seconds. Go's runtime/proc.go: forcegcperiod is two minutes.
+constexpr double FEWEST_SECONDS = 10; //!< Fewer seconds give no rate.
+
 /// By the signs of life on streams from other members, of which each has two (rafthttp/stream.go:
 /// linkHeartbeatMessage, in which no sender is set).
 double
@@ -139,10 +142,8 @@ CoveredSeconds(const ScrapedPage& now, const ScrapedPage& during, const ScrapedP
     {
         return std::nullopt;
     }
-    constexpr double UNSURE = 130; // runtime/proc.go: forcegcperiod is two minutes
-    constexpr double SHORTEST = 10;
     const double byStreams = SecondsOfStreams(now, during);
-    if (byStreams >= SHORTEST && std::abs(byStreams - (collected - from)) <= UNSURE)
+    if (byStreams >= FEWEST_SECONDS && std::abs(byStreams - (collected - from)) <= UNSURE)
     {
         return byStreams;
     }
@@ -156,7 +157,10 @@ SecondsUntilSaved(const ScrapedPage& page, const std::filesystem::path& file)
     const auto date = std::chrono::file_clock::to_sys(std::filesystem::last_write_time(file));
     const double saved = std::chrono::duration<double>(date.time_since_epoch()).count();
     const double started = page.Sum(STARTED);
-    return started > 0 && saved > started ? std::optional(saved - started) : std::nullopt;
+    const double collected = page.Sum(COLLECTED);
+    const bool isCopy = collected > 0 && (saved > collected + UNSURE || saved < collected - 1);
+    return started > 0 && saved > started && !isCopy ? std::optional(saved - started)
+                                                     : std::nullopt;
 }
 
 std::string
@@ -193,7 +197,9 @@ ReadMetricsDumps(const std::vector<std::string>& files, double seconds)
             seconds > 0 ? std::optional(seconds) : CoveredSeconds(now, during, earlier);
         const auto byFile =
             covered || earlier != nullptr ? std::nullopt : SecondsUntilSaved(now, pages[0].path);
-        if (!covered && !byFile)
+        const double atLeast =
+            earlier == nullptr && now.Sum(STARTED) > 0 ? now.Sum(COLLECTED) - now.Sum(STARTED) : 0;
+        if (!covered && !byFile && atLeast < FEWEST_SECONDS)
         {
             throw InputError(
                 pages.back().path.string(),
@@ -202,7 +208,12 @@ ReadMetricsDumps(const std::vector<std::string>& files, double seconds)
                      : "the page does not tell how long the member had run: expected --seconds, or "
                        "a second page of each member and --seconds between them"));
         }
-        read.push_back({names[i], now, during, covered ? *covered : *byFile, !covered});
+        read.push_back({names[i],
+                        now,
+                        during,
+                        covered.value_or(byFile.value_or(atLeast)),
+                        byFile.has_value(),
+                        !covered && !byFile});
     }
     return read;
 }

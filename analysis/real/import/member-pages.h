@@ -29,7 +29,7 @@ std::optional<double> CoveredSeconds(const ScrapedPage& now,
                                      const ScrapedPage* earlier);
 
 /// The seconds from the start of a process to the date of its page's file. A copy has another date,
-/// so this is a guess. @return nothing if the page tells no start before that date
+/// so this is a guess. @return nothing if the page contradicts that date
 std::optional<double> SecondsUntilSaved(const ScrapedPage& page, const std::filesystem::path& file);
 
 /// A name that scenarios take, out of any text.

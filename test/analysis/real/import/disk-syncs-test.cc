@@ -24,6 +24,14 @@ TEST(DiskSyncs, KeepTheRareLongOnes)
     EXPECT_EQ(FsyncTimesOf(syncs), "p90 4ms, p99.99 8ms, p99.997 1.024s");
 }
 
+TEST(DiskSyncs, KeepStallsThatAreFarFromTheOthers)
+{
+    // The model's last quantile reaches to twice its value, which is the end of that bucket.
+    ScrapedHistogram syncs;
+    syncs.buckets = {{0.001, 0}, {0.004, 990}, {2.048, 0}, {4.096, 10}};
+    EXPECT_EQ(FsyncTimesOf(syncs), "p99 4ms, p99.1 2.048s");
+}
+
 } // namespace
 
 } // namespace etcdlab::real
