@@ -45,10 +45,14 @@ ChangeScenarioFile(const ChangeOptions& options)
 {
     auto scenario = ReadScenarioFile(options.file);
     TryPlace(options.out);
+    std::vector<std::string> assumed;
     const auto text = study::ChangedScenario(LoadLayers(options.file),
                                              std::move(scenario),
                                              study::ChangesInWords(options.words),
-                                             study::NamingFiles::ALLOWED);
+                                             study::NamingFiles::ALLOWED,
+                                             &assumed);
+    assumed.erase(std::unique(assumed.begin(), assumed.end()), assumed.end());
+    std::ranges::for_each(assumed, PrintWarning);
     if (options.out.empty())
     {
         std::cout << text;

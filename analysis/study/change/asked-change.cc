@@ -4,6 +4,7 @@
 #include "analysis/output/text.h"
 #include "helper/scenario/document.h"
 #include "model/base/contains.h"
+#include "model/base/table-numbers.h"
 
 #include <algorithm>
 
@@ -21,9 +22,9 @@ TypedText(const nlohmann::json& value)
 }
 
 Duration
-TypedTime(const nlohmann::json& value)
+TypedTime(const ChangeRequest& change, const nlohmann::json& value)
 {
-    auto text = TypedQuantity(TypedText(value), "ms");
+    auto text = change.Quantity(TypedText(value), "ms");
     // A time that a program has calculated may have decimals below a nanosecond.
     if (const auto dot = text.find('.'); dot != std::string::npos && text.ends_with("ms"))
     {
@@ -63,20 +64,38 @@ TypedName(const nlohmann::json& value,
 } // namespace
 
 std::string
-TypedQuantity(std::string text, const std::string& unit)
+ChangeRequest::Quantity(std::string text, const std::string& unit) const
 {
     std::erase(text, ' ');
+    const auto number = text.substr(0, text.find_first_not_of("0123456789,"));
+    if (const auto comma = number.find(',');
+        comma != std::string::npos && MaySeparateThousands(number))
+    {
+        const auto rest = text.substr(comma + 1);
+        throw InputError(fmt::format(
+            "is the comma in {} a decimal one, or does it separate thousands? Write {}.{} or {}{}",
+            Quoted(text),
+            number.substr(0, comma),
+            rest,
+            number.substr(0, comma),
+            rest));
+    }
     text = output::WithDecimalPoint(text);
     if (text.starts_with('.'))
     {
         text.insert(0, "0");
     }
     const bool bare = !text.empty() && text.find_first_not_of("0123456789.") == std::string::npos;
+    if (bare && m_assumed != nullptr && text.find_first_not_of("0.") != std::string::npos)
+    {
+        m_assumed->push_back(fmt::format("{} has no unit, and is taken as {}{}", text, text, unit));
+    }
     return bare ? text + unit : text;
 }
 
-ChangeRequest::ChangeRequest(const nlohmann::json& fields)
-    : m_fields(fields)
+ChangeRequest::ChangeRequest(const nlohmann::json& fields, std::vector<std::string>* assumed)
+    : m_fields(fields),
+      m_assumed(assumed)
 {
     if (!Has("do"))
     {
@@ -118,7 +137,7 @@ ChangeRequest::OneOf(const std::string& key,
 Duration
 ChangeRequest::Time(const std::string& key) const
 {
-    return TypedTime(Field(key));
+    return TypedTime(*this, Field(key));
 }
 
 NodePair
@@ -145,7 +164,7 @@ ChangeRequest::RttTo(const std::string& node) const
     {
         throw InputError(Mismatch("round trips by the names of nodes", Found(all)));
     }
-    return all.contains(node) ? std::optional(TypedTime(all.at(node))) : std::nullopt;
+    return all.contains(node) ? std::optional(TypedTime(*this, all.at(node))) : std::nullopt;
 }
 
 } // namespace etcdlab::study

@@ -13,15 +13,14 @@
 namespace etcdlab::study
 {
 
-/// A quantity as scenarios write it: "0,5" and "0.5 ms" become "0.5ms". @param unit for a bare number
-std::string TypedQuantity(std::string text, const std::string& unit);
-
 /// One change. Each function throws InputError if its field is missing or wrong.
 class ChangeRequest
 {
   public:
     /// @param fields must live as long as this object
-    explicit ChangeRequest(const nlohmann::json& fields);
+    /// @param assumed gets a clause for each unit that is assumed; may be nullptr
+    explicit ChangeRequest(const nlohmann::json& fields,
+                           std::vector<std::string>* assumed = nullptr);
 
     bool Has(const std::string& key) const;
     std::string Text(const std::string& key) const;
@@ -29,6 +28,9 @@ class ChangeRequest
     std::string OneOf(const std::string& key,
                       const std::string& kind,
                       const std::vector<std::string>& known) const;
+    /// A quantity as scenarios write it: "0,5" and "0.5 ms" become "0.5ms". @param unit for a bare number
+    std::string Quantity(std::string text, const std::string& unit) const;
+
     /// A time. A bare number is milliseconds.
     Duration Time(const std::string& key) const;
     /// The two different nodes in "ends".
@@ -40,6 +42,7 @@ class ChangeRequest
     const nlohmann::json& Field(const std::string& key) const;
 
     const nlohmann::json& m_fields;
+    std::vector<std::string>* m_assumed;
 };
 
 } // namespace etcdlab::study

@@ -168,7 +168,8 @@ std::string
 ChangedScenario(const Document& layers,
                 Scenario scenario,
                 const nlohmann::json& changes,
-                NamingFiles files)
+                NamingFiles files,
+                std::vector<std::string>* assumed)
 {
     if (!changes.is_array())
     {
@@ -177,7 +178,7 @@ ChangedScenario(const Document& layers,
     ScenarioDraft draft(layers, std::move(scenario), files);
     for (const auto& fields : changes)
     {
-        const ChangeRequest change(fields);
+        const ChangeRequest change(fields, assumed);
         const auto kind = change.Text("do");
         const auto& rule = ChangeRuleCalled(kind);
         for (const auto& [key, value] : fields.items())

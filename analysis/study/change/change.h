@@ -23,13 +23,15 @@ enum class NamingFiles
  * @param layers a valid scenario, as LoadLayers gives it
  * @param scenario what was read of these layers
  * @param changes a list of objects such as `{"do": "crash", "member": "e2", "at": "5s"}`
+ * @param assumed gets a clause for each number whose unit is assumed
  * @return the text of a valid scenario. It extends nothing, and has no comments
  * @throws InputError with the reason, which names no place in a text
  */
 std::string ChangedScenario(const Document& layers,
                             Scenario scenario,
                             const nlohmann::json& changes,
-                            NamingFiles files);
+                            NamingFiles files,
+                            std::vector<std::string>* assumed = nullptr);
 
 /// The list of changes in a command line's words: `crash member=e2 at=5s remove node=e3`.
 /// @throws InputError if the first word is not the name of a change

@@ -18,7 +18,9 @@ namespace
 
 /// A setting's value as --set takes it. An empty one means the default.
 std::string
-WithObviousUnit(const std::vector<std::string>& keys, const std::string& value)
+WithObviousUnit(const ChangeRequest& change,
+                const std::vector<std::string>& keys,
+                const std::string& value)
 {
     static const std::map<std::string, std::string> units = {{"heartbeat_interval", "ms"},
                                                              {"election_timeout", "ms"},
@@ -38,11 +40,12 @@ WithObviousUnit(const std::vector<std::string>& keys, const std::string& value)
     }
     if (keys.front() == "workload" && keys.back() == "rate")
     {
-        return TypedQuantity(value, "/s");
+        return change.Quantity(value, "/s");
     }
     const auto unit = units.find(keys.back());
-    return unit == units.end() || keys.front() == "kubernetes" ? value
-                                                               : TypedQuantity(value, unit->second);
+    return unit == units.end() || keys.front() == "kubernetes"
+               ? value
+               : change.Quantity(value, unit->second);
 }
 
 void
@@ -219,7 +222,7 @@ ChangeSetting(ScenarioDraft& draft, const ChangeRequest& change)
     {
         throw InputError(Mismatch("a setting's path such as member.disk", Quoted(path)));
     }
-    const auto value = WithObviousUnit(keys, change.Text("value"));
+    const auto value = WithObviousUnit(change, keys, change.Text("value"));
     RemoveConflicts(draft, keys, value);
     WriteOneSetting(draft, path, value);
     // Only the reader knows that the version 3.5 is a text, and which keys there are. Other problems
