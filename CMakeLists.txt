@@ -24,7 +24,7 @@ set(ETCDLAB_SIMULATED_FOLDERS
 set(ETCDLAB_STUDIES_FOLDERS
     helper/schema analysis/output analysis/output/ladder analysis/real/import
     analysis/report analysis/report/advice analysis/report/compare analysis/report/run analysis/report/sweep
-    analysis/study/batch analysis/study/advise analysis/study/change analysis/study/compare analysis/study/lab
+    analysis/study/batch analysis/study/advise analysis/study/capacity analysis/study/change analysis/study/compare analysis/study/lab
     analysis/study/swarm analysis/study/sweep analysis/study/trust)
 set(ETCDLAB_ANALYSIS_FOLDERS analysis/study/simulator analysis/real/emulate analysis/app/server)
 

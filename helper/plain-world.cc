@@ -251,7 +251,7 @@ PlainWorld::ReportProgress(const Progress& progress)
     m_progressInterval = took < PROGRESS_INTERVAL
                              ? std::min(2 * m_progressInterval, LONGEST_PROGRESS_INTERVAL)
                              : std::max(m_progressInterval / 2, Duration(1us));
-    progress(RequestsEnded(), total);
+    progress(RequestsEnded(), m_scenario.workload.duration > Duration{0} ? 0 : total);
     m_progressed = std::chrono::steady_clock::now();
     ns3::Simulator::Schedule(
         ToTime(m_progressInterval), &PlainWorld::ReportProgress, this, progress);
@@ -297,6 +297,17 @@ PlainWorld::Run(const Progress& progress)
                        " of simulated time no other one did: without client.timeout, requests "
                        "may wait for ever");
     }
+}
+
+void
+PlainWorld::Abandon(Duration end)
+{
+    for (const auto& client : m_clients)
+    {
+        client->Abandon(end);
+    }
+    End();
+    m_end = end;
 }
 
 void

@@ -57,6 +57,9 @@ class PlainWorld
      */
     void Run(const Progress& progress = {});
 
+    /// During Run: end it as of an earlier time, because requests wait for ever. See KvClient::Abandon.
+    void Abandon(Duration end);
+
     /// After Run: simulate for this long without new requests, so that unfinished work can settle.
     void RunOn(Duration time);
 

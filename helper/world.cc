@@ -151,12 +151,16 @@ World::FollowPower(const FaultRecord& fault)
     {
         return;
     }
+    const auto lasts = [&fault](const FaultRecord& other) {
+        return other.type == fault.type && other.target == fault.target && !other.end;
+    };
+    const bool power = fault.end && std::none_of(GetFaultLog().begin(), GetFaultLog().end(), lasts);
     const auto nodes = m_scenario.ClientNodes();
     for (std::size_t i = 0; i < m_clients.size(); ++i)
     {
         if (m_scenario.topology.SiteOf(nodes[i]) == fault.target)
         {
-            m_clients[i]->SetPower(fault.end.has_value());
+            m_clients[i]->SetPower(power);
         }
     }
 }

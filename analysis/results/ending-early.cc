@@ -18,6 +18,10 @@ RequestsInRound(const Scenario& scenario)
 Scenario
 EndingEarly(Scenario scenario)
 {
+    if (scenario.automatic)
+    {
+        scenario.automatic->count = false; // it would also wait for the p99
+    }
     if (!scenario.until && !scenario.kubernetes && scenario.faults.empty() &&
         !scenario.randomFaults && !scenario.LeavesLatencyToChance() &&
         scenario.workload.count % RequestsInRound(scenario) == 0)

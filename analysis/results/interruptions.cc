@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <set>
 #include <utility>
 
@@ -153,14 +154,47 @@ AnswerTimes(const Requests& requests)
     return times;
 }
 
+/// How a gap between responses ends.
+enum class Ending
+{
+    RESPONSE,
+    SILENCE,    //!< The run ends, and no request has been overtaken.
+    STRAGGLERS, //!< The run ends with requests that hung while later ones succeeded.
+};
+
+/// Of the gap after the last response.
+Ending
+EndingOfRun(const Requests& requests, const Window& gap, Duration threshold)
+{
+    std::map<std::string_view, Duration> newest; // by client, the last start of one that succeeded
+    for (const auto* request : requests)
+    {
+        if (IsAnswered(request) && request->end == gap.end)
+        {
+            return Ending::RESPONSE;
+        }
+        auto& own = newest[request->client];
+        own = IsAnswered(request) ? std::max(own, request->start) : own;
+    }
+    return std::ranges::any_of(requests,
+                               [&](const auto* request) {
+                                   return request->end > gap.start &&
+                                          request->start + threshold < newest.at(request->client);
+                               })
+               ? Ending::STRAGGLERS
+               : Ending::SILENCE;
+}
+
 /// Whether requests that waited in a gap between answers show that nobody was served. The last
 /// step at FindUnavailability has the reasons.
 bool
-ShowInterruption(const Requests& waiting, Duration gapEnd, const Ordinary& ordinary)
+ShowInterruption(const Requests& waiting, Duration gapEnd, const Ordinary& ordinary, Ending ending)
 {
     std::map<std::string, std::size_t> byClient;
     return std::any_of(waiting.begin(), waiting.end(), [&](const RequestRecord* late) {
-        const bool over = late->end < gapEnd || (IsAnswered(late) && late->end == gapEnd);
+        const bool over = ending == Ending::RESPONSE
+                              ? late->end < gapEnd || (IsAnswered(late) && late->end == gapEnd)
+                              : ending == Ending::SILENCE;
         return (over && ordinary.IsLong(late)) || ++byClient[late->client] >= ENOUGH;
     });
 }
@@ -197,6 +231,63 @@ LongestGap(const Requests& requests)
         }
     }
     return longest;
+}
+
+/// By member, the p10 of its latencies. An outage may have delayed most of the others.
+std::map<std::string, Duration>
+UsualLatencies(const Requests& requests)
+{
+    std::map<std::string, std::vector<Duration>> latencies;
+    for (const auto* request : requests)
+    {
+        if (IsAnswered(request))
+        {
+            latencies[request->member].push_back(LatencyOf(request));
+        }
+    }
+    std::map<std::string, Duration> usualByMember;
+    for (auto& [member, all] : latencies)
+    {
+        std::ranges::sort(all);
+        usualByMember[member] = all[all.size() / 10];
+    }
+    return usualByMember;
+}
+
+/// The outage that a cause explains, if there is one. @param times see AnswerTimes
+std::optional<Window>
+OutageBy(Window cause,
+         bool leaderless,
+         const Requests& requests,
+         const std::vector<Duration>& times,
+         const std::map<std::string, Duration>& usualByMember)
+{
+    const auto after = std::upper_bound(times.begin(), times.end(), cause.end);
+    if (after == times.begin() || after == times.end() ||
+        *after - *(after - 1) < cause.Length() / 2)
+    {
+        return std::nullopt;
+    }
+    const Window gap{*(after - 1), *after};
+    std::optional<Duration> first;
+    for (const auto* request : requests)
+    {
+        if (request->start >= cause.end || request->end <= std::max(gap.start, cause.start))
+        {
+            continue;
+        }
+        // Without a leader no write can succeed. Of another fault, only a doubled latency shows that.
+        const auto usual = IsAnswered(request) ? usualByMember.at(request->member) : Duration{0};
+        const auto delay = LatencyOf(request) - usual;
+        if (IsAnswered(request)
+                ? delay > (leaderless ? (cause.end - std::max(cause.start, request->start)) / 2
+                                      : std::max(cause.Length() / 2, usual))
+                : leaderless)
+        {
+            first = std::min(first.value_or(cause.start), request->start);
+        }
+    }
+    return first ? std::optional(Window{std::max(gap.start, *first), gap.end}) : std::nullopt;
 }
 
 } // namespace
@@ -238,6 +329,7 @@ FindUnavailability(const std::vector<RequestRecord>& requests,
     const Ordinary ordinary(late);
     const auto threshold = ordinary.Threshold();
     const auto times = AnswerTimes(late);
+    const auto ending = EndingOfRun(late, {times[times.size() - 2], times.back()}, threshold);
     std::erase_if(late, [&ordinary](const auto* request) { return !ordinary.IsLate(request); });
     std::sort(
         late.begin(), late.end(), [](const auto* a, const auto* b) { return a->start < b->start; });
@@ -255,12 +347,51 @@ FindUnavailability(const std::vector<RequestRecord>& requests,
             continue;
         }
         const Window window{std::max(gap.start, waiting.front()->start), gap.end};
-        if (window.Length() > threshold && ShowInterruption(waiting, gap.end, ordinary))
+        if (window.Length() > threshold &&
+            ShowInterruption(
+                waiting, gap.end, ordinary, i + 1 == times.size() ? ending : Ending::RESPONSE))
         {
             result.windows.push_back(window);
         }
     }
     return result;
+}
+
+Unavailability
+FindOutages(const std::vector<RequestRecord>& requests,
+            const std::function<bool(const RequestRecord&)>& counts,
+            const std::vector<Window>& leaderless,
+            const std::vector<Window>& faults)
+{
+    auto outages = FindUnavailability(requests, counts);
+    Requests all;
+    for (const auto& request : requests)
+    {
+        if (leaderless.size() + faults.size() > 0 && counts(request))
+        {
+            all.push_back(&request);
+        }
+    }
+    if (all.empty())
+    {
+        return outages;
+    }
+    const auto times = AnswerTimes(all);
+    const auto usualByMember = UsualLatencies(all);
+    auto& windows = outages.windows;
+    for (const auto* causes : {&leaderless, &faults})
+    {
+        for (const auto& cause : *causes)
+        {
+            const auto outage = OutageBy(cause, causes == &leaderless, all, times, usualByMember);
+            if (outage && std::ranges::find(windows, outage->end, &Window::end) == windows.end())
+            {
+                windows.push_back(*outage);
+            }
+        }
+    }
+    std::ranges::sort(windows, {}, &Window::start);
+    return outages;
 }
 
 std::map<std::string, Silence>

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Sums a run up.
+#include "analysis/results/steady-state.h"
 #include "analysis/results/summary.h"
 
 #include <algorithm>
@@ -12,36 +13,18 @@ namespace etcdlab
 namespace
 {
 
-/// A shorter measurement has no meaningful throughput.
-constexpr Duration SHORTEST_MEASUREMENT = std::chrono::microseconds(1);
-
-/// Six decimals. Rounded only once, so that a summary that is read back equals the written one.
-double
-Rounded(double value)
-{
-    return std::round(value * 1e6) / 1e6;
-}
-
 LatencyStatistics
 Rounded(LatencyStatistics s)
 {
     for (auto* value : {&s.mean, &s.p50, &s.p90, &s.p99, &s.min, &s.max})
     {
-        *value = Rounded(*value);
+        *value = SixDecimals(*value);
     }
     for (auto& [name, value] : s.quantiles)
     {
-        value = Rounded(value);
+        value = SixDecimals(value);
     }
     return s;
-}
-
-/// Whether a request waited until its deadline, or until etcd's own limit.
-bool
-IsTimeout(const std::string& outcome)
-{
-    return outcome.find("timed out") != std::string::npos ||
-           outcome.find("deadline") != std::string::npos;
 }
 
 /// A request that fails sooner, although nothing was answered, was refused.
@@ -108,8 +91,6 @@ AddRequests(const std::vector<RequestRecord>& requests,
             Summary& summary)
 {
     std::map<std::string, Waits> waits;
-    Duration first = Duration::max();
-    Duration last{0};
     for (const RequestRecord& request : requests)
     {
         const bool ok = request.outcome == "ok";
@@ -119,8 +100,6 @@ AddRequests(const std::vector<RequestRecord>& requests,
             summary.warmupFailed += ok ? 0 : 1;
             continue;
         }
-        first = std::min(first, request.start);
-        last = std::max(last, request.end);
         const auto latency = request.end - request.start;
         if (ok)
         {
@@ -135,11 +114,6 @@ AddRequests(const std::vector<RequestRecord>& requests,
         auto& waited = waits[request.operation];
         (IsTimeout(request.outcome) ? waited.timedOut : waited.failed).push_back(latency);
     }
-    if (summary.ok > 0 && last - first >= SHORTEST_MEASUREMENT)
-    {
-        summary.throughputPerSecond =
-            Rounded(static_cast<double>(summary.ok) * 1000 / Milliseconds(last - first));
-    }
     AddLatencies(std::move(waits), quantiles, summary);
 }
 
@@ -151,6 +125,8 @@ MakeSummary(const RunResult& result, const std::vector<std::string>& quantiles)
     Summary summary;
     summary.facts = result.facts;
     AddRequests(result.requests, quantiles, summary);
+    summary.throughputPerSecond =
+        SixDecimals(result.throughput ? *result.throughput : CompletionRate(result.requests));
     for (const auto& [client, delays] : result.watchDelays)
     {
         summary.watchDelay[client] = Rounded(MakeStatistics(delays, quantiles));
@@ -165,7 +141,7 @@ MakeSummary(const RunResult& result, const std::vector<std::string>& quantiles)
     {
         for (auto& [of, value] : values)
         {
-            value = Rounded(value);
+            value = SixDecimals(value);
         }
     }
     return summary;

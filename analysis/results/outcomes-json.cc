@@ -36,6 +36,30 @@ Describe(SummaryVisitor& v, Reign& r)
 }
 
 void
+Describe(SummaryVisitor& v, Outage& o)
+{
+    Describe(v, o.time);
+    v.Derived({"length_ms", "ms", "how long it lasted"}, o.time.Length());
+    v.Field({"recovered", "", "false if it lasted to the end of the run"}, o.recovered);
+    v.Field({"leaderless_ms", "ms", "how much of it the cluster had no leader"}, o.leaderless);
+    v.Field(
+        {"reason",
+         "",
+         "`no-leader`, `client-timeout`, `etcd-timeout`, `dead-endpoint`, `partition` or `other`"},
+        o.reason);
+}
+
+void
+Describe(SummaryVisitor& v, ApiServerOutcome& a)
+{
+    v.Field({"ok", "", "its measured requests that succeeded"}, a.ok);
+    v.Field({"failed", "", "those that failed"}, a.failed);
+    v.Derived({"longest_outage_ms", "ms", "its longest outage; 0 if it had none"},
+              a.longestOutage ? a.longestOutage->time.Length() : Duration{0});
+    v.Field({"longest_outage", "", "of its writes, or of all its requests"}, a.longestOutage);
+}
+
+void
 Describe(SummaryVisitor& v, Election& e)
 {
     v.Field({"time_ms", "ms", "when it was won"}, e.time);
@@ -119,6 +143,13 @@ Describe(SummaryVisitor& v, Outcomes& o)
              "ms",
              "from the first request to the last, how long no leader was followed by a majority"},
             o.leaderless);
+    v.Derived({"failover_ms", "ms", "the longest time without a leader"},
+              o.failover.value_or(Window{}).Length());
+    v.Field({"failover", "", "when that was"}, o.failover);
+    v.Map("api_servers",
+          {"<node>", "", "what each API server went through"},
+          o.apiServers,
+          OnlyIf(!o.apiServers.empty()));
     v.Map("serializable_reads", {MEMBER_OR_ALL}, o.serializable, OnlyIf(!o.serializable.empty()));
     DescribeJudgement(v, o);
 }

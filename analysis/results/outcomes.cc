@@ -36,4 +36,30 @@ LeaderlessTime(const std::vector<Reign>& reigns, Window within)
     return leaderless;
 }
 
+std::vector<Window>
+LeaderlessWindows(const std::vector<Reign>& reigns, Window within)
+{
+    std::vector<Window> windows;
+    for (const auto& reign : reigns)
+    {
+        if (const auto end = std::min(reign.time.start, within.end); end > within.start)
+        {
+            windows.push_back({within.start, end});
+        }
+        within.start = std::max(within.start, reign.time.end);
+    }
+    if (within.end > within.start)
+    {
+        windows.push_back(within);
+    }
+    return windows;
+}
+
+bool
+IsTimeout(const std::string& outcome)
+{
+    return outcome.find("timed out") != std::string::npos ||
+           outcome.find("deadline") != std::string::npos || outcome == NEVER_COMPLETED;
+}
+
 } // namespace etcdlab

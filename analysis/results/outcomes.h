@@ -67,8 +67,21 @@ struct Unavailability
 Unavailability FindUnavailability(const std::vector<RequestRecord>& requests,
                                   const std::function<bool(const RequestRecord&)>& counts);
 
+/**
+ * FindUnavailability, and also the shorter outages that have a known cause: the gap between responses
+ * in which a time without a leader, or a fault, ends. It counts if it is at least half as long as
+ * its cause, and if that cause held up a request.
+ */
+Unavailability FindOutages(const std::vector<RequestRecord>& requests,
+                           const std::function<bool(const RequestRecord&)>& counts,
+                           const std::vector<Window>& leaderless,
+                           const std::vector<Window>& faults);
+
 /// Whether a request is a put, a deletion or a transaction (also Kubernetes' "Txn-create" etc.).
 bool IsWrite(const RequestRecord& request);
+
+/// Whether a request waited until its deadline, or until etcd's own limit.
+bool IsTimeout(const std::string& outcome);
 
 /// The longest times in which a client had no answer, whether it asked or not. They count from its
 /// first request to the end of its last one.
@@ -106,6 +119,36 @@ std::string LeaderAt(const std::vector<Reign>& reigns, Duration time);
 /// How long no leader was followed by a majority, within a window. @param reigns ordered by time
 Duration LeaderlessTime(const std::vector<Reign>& reigns, Window within);
 
+/// The spans that LeaderlessTime adds up.
+std::vector<Window> LeaderlessWindows(const std::vector<Reign>& reigns, Window within);
+
+/// A time in which an API server waited for writes, or else for reads, and completed none.
+struct Outage
+{
+    // The values of `reason`.
+    static constexpr const char* NO_LEADER = "no-leader";
+    static constexpr const char* CLIENT_TIMEOUT = "client-timeout"; //!< It waited for its deadline.
+    static constexpr const char* ETCD_TIMEOUT = "etcd-timeout";     //!< Or for etcd's.
+    static constexpr const char* DEAD_ENDPOINT = "dead-endpoint";
+    static constexpr const char* PARTITION = "partition";
+    static constexpr const char* OTHER = "other";
+
+    Window time;
+    bool recovered = true;   //!< False if it lasted to the end of the run.
+    Duration leaderless{0};  //!< How much of it the cluster had no leader.
+    std::string reason = {}; //!< For the larger part of it.
+    bool operator==(const Outage&) const = default;
+};
+
+/// What the measured requests of one API server went through.
+struct ApiServerOutcome
+{
+    std::uint64_t ok = 0;
+    std::uint64_t failed = 0;
+    std::optional<Outage> longestOutage = {};
+    bool operator==(const ApiServerOutcome&) const = default;
+};
+
 /// A requested change of the cluster's members, and its result.
 struct MemberChange
 {
@@ -142,6 +185,10 @@ struct Outcomes
     std::uint64_t lost = 0;                  //!< acknowledged writes that are missing
     std::uint64_t duplicated = 0;            //!< writes that took effect more than once
     std::vector<MemberChange> memberChanges; //!< ordered by start
+
+    // Older results lack these.
+    std::optional<Window> failover = {}; //!< The longest time without a leader.
+    std::map<std::string, ApiServerOutcome> apiServers = {};
     bool operator==(const Outcomes&) const = default;
 };
 

@@ -213,8 +213,8 @@ RunFigures::OfFiles(std::map<std::string, std::string> files,
         RunResult result;
         result.requests = ParseRequests(requests->second, "requests.csv");
         const Json fresh = SummaryJson(MakeSummary(result, quantiles));
-        for (const char* key :
-             {"requests", "failures", "throughput_per_s", "latency_ms", "latency_with_timeouts_ms"})
+        // The throughput also depends on the scenario, so it is not among them.
+        for (const char* key : {"requests", "failures", "latency_ms", "latency_with_timeouts_ms"})
         {
             figures.summary[key] = fresh.at(key);
         }

@@ -7,6 +7,7 @@
 #include "analysis/results/traffic.h"
 #include "helper/scenario/scenario.h"
 #include "model/base/units.h"
+#include "model/base/warning.h"
 #include "model/kubernetes/api/lost-lock.h"
 #include "model/kubernetes/api/request-log.h"
 #include "model/kubernetes/profile/pod-counts.h"
@@ -108,6 +109,44 @@ struct UntilFacts
     bool operator==(const UntilFacts&) const = default;
 };
 
+/// A 95 % confidence interval.
+struct Bounds
+{
+    double low = 0;
+    double high = 0;
+    bool operator==(const Bounds&) const = default;
+};
+
+/// In milliseconds.
+struct LatencyBounds
+{
+    Bounds mean;
+    Bounds p99;
+    bool operator==(const LatencyBounds&) const = default;
+};
+
+/// Where a much longer run would find the statistics of this one.
+struct Intervals
+{
+    Bounds throughput;
+    std::map<std::string, LatencyBounds> latency; //!< By operation, over all members.
+    bool operator==(const Intervals&) const = default;
+};
+
+/// How busy a part of the cluster was.
+struct Utilization
+{
+    static constexpr const char* CPU = "cpu";
+    static constexpr const char* DISK = "disk";
+    static constexpr const char* LINK = "link";
+    static constexpr const char* WINDOW = "window"; //!< Of flow control: without place and share.
+
+    std::string resource;
+    std::string at;   //!< A node, or the direction of a link: "api to e1".
+    double share = 0; //!< Of its capacity.
+    bool operator==(const Utilization&) const = default;
+};
+
 /// Facts about the whole run.
 struct RunFacts
 {
@@ -130,6 +169,10 @@ struct RunFacts
     std::vector<LoggedFault> faults = {};         //!< as they stood when the load ended, by start
     std::string defaults = {}; //!< the release whose defaults the scenario names, if any
     std::optional<UntilFacts> until = {};
+    std::optional<double> offeredPerSecond = {}; //!< By all API servers, if there is a rate.
+    std::optional<Intervals> intervals = {};    //!< Older results have none.
+    std::optional<Utilization> bottleneck = {}; //!< Only if the cluster was overloaded.
+    std::vector<Warning> warnings = {};
     bool operator==(const RunFacts&) const = default;
 };
 
@@ -173,6 +216,11 @@ struct RunResult
     std::vector<LinkLoad> load;                 //!< by link
     std::optional<KubernetesResult> kubernetes;
     std::map<std::string, MetricValues> metrics; //!< by the metric's name
+    std::optional<double> throughput = {}; //!< In the steady state, if there is one. See Summary.
+    std::vector<Utilization> utilization = {}; //!< Only if the workload has a rate.
+    /// A disk that was in fsync nearly all the time, each for longer than an RTT. With group commit
+    /// that happens long before it limits anything, so it is not in `utilization`.
+    std::optional<Utilization> fsyncBound = {};
 };
 
 } // namespace etcdlab

@@ -98,4 +98,10 @@ QuantileOfNumbers(const std::vector<double>& ascending, double p)
     return QuantileOf(ascending, p);
 }
 
+double
+SixDecimals(double value)
+{
+    return std::round(value * 1e6) / 1e6;
+}
+
 } // namespace etcdlab

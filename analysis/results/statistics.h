@@ -48,4 +48,7 @@ double Quantile(const std::vector<Duration>& ascending, double p);
 /// The same of any numbers, in their unit.
 double QuantileOfNumbers(const std::vector<double>& ascending, double p);
 
+/// Six decimals. Rounded only once, so that a summary that is read back equals the written one.
+double SixDecimals(double value);
+
 } // namespace etcdlab

@@ -49,8 +49,45 @@ Describe(SummaryVisitor& v, UntilFacts& u)
 {
     v.Field({"metric", "", "as in the scenario"}, u.metric);
     v.Field({"within", "", "as in the scenario, as a share"}, u.within);
-    v.Field({"met", "", "whether it is known so well; else `workload.count` ended the run"}, u.met);
+    v.Field({"met", "", "whether it is known so well; if not, a warning says why"}, u.met);
     v.Field({"requests", "", "measured requests that each API server's node made"}, u.requests);
+}
+
+void
+Describe(SummaryVisitor& v, Bounds& b)
+{
+    v.Field({"low", "", "the lower end of its 95 % confidence interval"}, b.low);
+    v.Field({"high", "", "the upper end"}, b.high);
+}
+
+void
+Describe(SummaryVisitor& v, LatencyBounds& l)
+{
+    v.Field({"mean", "ms", "of the mean"}, l.mean);
+    v.Field({"p99", "ms", "of the p99"}, l.p99);
+}
+
+void
+Describe(SummaryVisitor& v, Intervals& i)
+{
+    v.Field({"throughput_per_s", "1/s", "of the throughput"}, i.throughput);
+    v.Map("latency_ms", {"<operation>", "", "over all members"}, i.latency);
+}
+
+void
+Describe(SummaryVisitor& v, Utilization& u)
+{
+    v.Field({"resource", "", "`cpu`, `disk`, `link`, or `window` if none of these is saturated"},
+            u.resource);
+    v.Field({"at", "", "a node, or the direction of a link"}, u.at);
+    v.Field({"utilization", "", "the share of its capacity that was used"}, u.share);
+}
+
+void
+Describe(SummaryVisitor& v, Warning& w)
+{
+    v.Field({"code", "", "stable, for programs"}, w.code);
+    v.Field({"message", "", "for people; its wording may change"}, w.message);
 }
 
 void
@@ -131,9 +168,11 @@ DescribeRequests(SummaryVisitor& v, Summary& s)
     v.Map("failures", {"<outcome>", "", "measured requests with this error"}, s.failures);
     v.Field({"throughput_per_s",
              "1/s",
-             "answered measured requests, from the first start to the last end; 0 if that is less "
-             "than 1 µs"},
+             "successful requests of all API servers, [without ramp-up and "
+             "drain](README.md#steady-state)"},
             s.throughputPerSecond);
+    v.Field({"offered_per_s", "1/s", "the rate of all API servers together, if there is one"},
+            s.facts.offeredPerSecond);
     std::vector<std::string> members = {ALL_MEMBERS};
     for (const auto& member : s.facts.members)
     {
@@ -182,7 +221,12 @@ Describe(SummaryVisitor& v, Summary& s)
     v.Field({"transport", "", "as in the scenario"}, f.transport, InFile::NEWER);
     v.Field({"simulated_time_s", "s", "when the last request ended"}, f.simulatedTime);
     v.Field({"leader", "", "who led at the end; empty if nobody did"}, f.leader);
+    v.Field({"warnings", "", "[doubts](README.md#warnings) about the scenario or the result"},
+            f.warnings,
+            InFile::NEWER);
     DescribeRequests(v, s);
+    v.Field({"intervals", "", "how precise the statistics are"}, f.intervals);
+    v.Field({"bottleneck", "", "only if the cluster was overloaded"}, f.bottleneck);
     v.Field({"until", "", "only if the scenario has `until`"}, f.until);
     v.Field({"free_of_charge", "", "`disks`, `processors`: what cost the members no time"},
             f.freeOfCharge,

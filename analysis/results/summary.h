@@ -29,8 +29,7 @@ struct Summary
     std::uint64_t warmupFailed = 0; //!< requests of the warm-up that failed
     /// Measured requests that failed, by outcome.
     std::map<std::string, std::uint64_t> failures;
-    /// Successful measured requests per second, from the first measured start to the last measured
-    /// end. 0 if that is less than a microsecond.
+    /// Successful requests of all clients per second, without ramp-up and drain: see steady-state.h.
     double throughputPerSecond = 0;
     /// Latencies of successful measured requests, by operation, then by member or ALL_MEMBERS.
     std::map<std::string, std::map<std::string, LatencyStatistics>> latency;

@@ -5,12 +5,16 @@
 #include "analysis/results/build-commit.h"
 #include "analysis/results/fault-table.h"
 #include "analysis/results/kubernetes-summary.h"
+#include "analysis/results/outages.h"
+#include "analysis/results/run-length.h"
 #include "analysis/results/summary.h"
+#include "analysis/results/warnings.h"
 #include "analysis/run/link-traffic.h"
 #include "analysis/run/logged-faults.h"
 #include "analysis/run/member-sampler.h"
 #include "analysis/run/run-judge.h"
 #include "analysis/run/run-metrics.h"
+#include "analysis/run/run-monitors.h"
 #include "analysis/run/run-outcomes.h"
 #include "analysis/run/run-recorder.h"
 #include "analysis/run/run-until.h"
@@ -235,6 +239,12 @@ RunAndJudge(World& world, const RunWatch& watch, RunRecorder* recorder, RunResul
     {
         until.emplace(world);
     }
+    StallMonitor stalls(world);
+    std::optional<UtilizationMonitor> utilization;
+    if (scenario.workload.rate > 0 && !scenario.kubernetes)
+    {
+        utilization.emplace(world);
+    }
     std::vector<LinkLoad> warmup;
     world.OnLoad([&] { warmup = CollectLoad(scenario, world.GetWan()); });
     try
@@ -260,8 +270,18 @@ RunAndJudge(World& world, const RunWatch& watch, RunRecorder* recorder, RunResul
             result.samples = sampler->Finish();
         }
         result.requests = CollectRequests(world.GetClients());
+        if (utilization)
+        {
+            utilization->Finish(result);
+        }
         CollectKubernetes(world, result);
         result.facts.outcomes = outcomes.Finish(result.requests);
+        if (const auto followed = LeaderAt(result.facts.outcomes->reigns, world.GetEnd());
+            !followed.empty())
+        {
+            result.facts.leader = followed; // a paused former leader also takes itself for one
+        }
+        AddOutages(result);
         result.facts.firstLeader = FirstLeader(result);
         result.metrics = metrics.Finish(result.requests);
         for (std::size_t i = 0; i < world.GetWatchDelays().size(); ++i)
@@ -297,10 +317,8 @@ RunAndJudge(World& world, const RunWatch& watch, RunRecorder* recorder, RunResul
     world.GetWan().EndCapture();
 }
 
-} // namespace
-
 RunResult
-RunScenario(const Scenario& scenario, const RunWatch& watch)
+RunOnce(const Scenario& scenario, const RunWatch& watch)
 {
     World world(scenario, watch.log ? &watch.log->messages : nullptr);
     RunResult result;
@@ -321,6 +339,29 @@ RunScenario(const Scenario& scenario, const RunWatch& watch)
     }
     recorder.Update();
     return result;
+}
+
+} // namespace
+
+RunResult
+RunScenario(const Scenario& scenario, const RunWatch& watch)
+{
+    for (RunLength length(scenario);;)
+    {
+        auto result = RunOnce(length.Attempt(), watch);
+        const auto state = AnalyzeSteadyState(length.Attempt(), result);
+        if (!length.Extend(state, result))
+        {
+            AddSteadyState(length.Attempt(), state, result);
+            return result;
+        }
+        if (watch.log != nullptr)
+        {
+            RunLog empty;
+            empty.limit = watch.log->limit;
+            *watch.log = std::move(empty);
+        }
+    }
 }
 
 RunResult

@@ -39,9 +39,8 @@ RunUntil::RunUntil(World& world)
              world.GetScenario().LeavesLatencyToChance())
 {
     const auto& scenario = world.GetScenario();
-    m_facts = {.metric = scenario.until->metric,
-               .within = scenario.until->within.value,
-               .requests = scenario.workload.count};
+    m_facts = {
+        .metric = scenario.until->metric, .within = scenario.until->within.value, .requests = 0};
     std::map<std::string, KnownLatency> awaited; // also rare ones
     for (const auto& operation : MixedOperations(scenario.workload))
     {
@@ -56,6 +55,7 @@ RunUntil::RunUntil(World& world)
 void
 RunUntil::Take(std::size_t client, const RequestRecord& record)
 {
+    m_facts.requests = std::max(m_facts.requests, m_world.GetClients()[client]->GetMeasuredSoFar());
     m_failed = m_failed || record.outcome != "ok";
     if (record.warmup || m_failed || m_facts.met)
     {
@@ -89,10 +89,10 @@ RunUntil::End()
         most = std::max(most, client->GetMeasuredSoFar());
     }
     m_facts.met = true;
-    m_facts.requests = std::min(m_facts.requests, (most + m_round - 1) / m_round * m_round);
+    const auto rounds = (most + m_round - 1) / m_round * m_round;
     for (const auto& client : m_world.GetClients())
     {
-        client->EndAfter(m_facts.requests);
+        client->EndAfter(rounds);
     }
 }
 

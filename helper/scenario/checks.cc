@@ -430,6 +430,17 @@ class Checker
         {
             const auto made =
                 WorkloadRegistry::Make(workload.type, {workload, 0, [] { return 0.0; }});
+            if (made->GetScript() && workload.duration > Duration{0})
+            {
+                throw SettingError("duration",
+                                   "expected none: the log decides how long the load lasts");
+            }
+            if (workload.rate * ToSeconds(workload.duration) > WorkloadConfig::MOST_REQUESTS)
+            {
+                throw SettingError("duration",
+                                   "expected at most 100 million requests at this rate, found " +
+                                       Format(workload.duration));
+            }
             if (!made->GetScript() && workload.rate > 0 && workload.concurrency != 1)
             {
                 throw SettingError("concurrency",

@@ -32,6 +32,13 @@ class JsonWriter
     template <class T>
     void Field(const char* name, const T& value, const Knob& knob)
     {
+        if constexpr (std::is_same_v<T, Duration>)
+        {
+            if (knob.unwrittenIfUnset && value == Duration{0})
+            {
+                return;
+            }
+        }
         m_object[name] = Leaf(value, knob);
     }
 

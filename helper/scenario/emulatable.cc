@@ -76,6 +76,10 @@ WhyNotEmulated(const Scenario& scenario, bool apiServer)
     {
         return "Prometheus is only simulated: expected \"prometheus\": null";
     }
+    if (scenario.workload.duration > Duration{0})
+    {
+        return "workload.duration is only simulated: expected workload.count";
+    }
     if (scenario.until)
     {
         return "only simulated runs end early: expected \"until\": null";

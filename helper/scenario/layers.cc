@@ -100,6 +100,10 @@ class Merger
             {
                 target.erase("concurrency");
             }
+            if (pointer == "/workload" && Gives(patch, "count"))
+            {
+                target.erase("duration");
+            }
             if (IsLink(keys) && Gives(patch, "delay") != Gives(patch, "rtt"))
             {
                 target.erase(Gives(patch, "delay") ? "rtt" : "delay");

@@ -44,6 +44,13 @@ OlderDefaults()
     return defaults;
 }
 
+std::optional<Release>
+NamedRelease(const nlohmann::json& scenario)
+{
+    const auto named = scenario.value("defaults", nlohmann::json());
+    return ReleaseIn(named.is_string() ? named.get<std::string>() : "");
+}
+
 /// The objects that a scenario has at a place.
 std::vector<nlohmann::json*>
 BlocksAt(nlohmann::json& scenario, const char* pointer)
@@ -89,8 +96,7 @@ GiveUnlessGiven(nlohmann::json& block, const OlderDefault& older)
 void
 AddOlderDefaults(Document& document)
 {
-    const auto named = document.value.value("defaults", nlohmann::json());
-    const auto release = ReleaseIn(named.is_string() ? named.get<std::string>() : "");
+    const auto release = NamedRelease(document.value);
     for (const auto& older : OlderDefaults())
     {
         if (release && *release < older.changedIn)
@@ -101,6 +107,13 @@ AddOlderDefaults(Document& document)
             }
         }
     }
+}
+
+bool
+HasAutomaticLengths(const nlohmann::json& scenario)
+{
+    const auto release = NamedRelease(scenario);
+    return !release || *release > Release{0, 5, 0};
 }
 
 std::vector<std::string>

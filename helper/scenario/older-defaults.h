@@ -11,6 +11,9 @@ namespace etcdlab
 /// the document gives stays. Mistakes in it stay, too, for the reader to name.
 void AddOlderDefaults(Document& document);
 
+/// Whether a scenario's release chooses the lengths that its workload does not give.
+bool HasAutomaticLengths(const nlohmann::json& scenario);
+
 /// The settings with which to read what a release wrote: none if its defaults are today's.
 std::vector<std::string> SettingsOfRelease(const std::string& version);
 

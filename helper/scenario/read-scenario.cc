@@ -12,6 +12,18 @@ namespace etcdlab
 namespace
 {
 
+/// Whether a length of the workload is left to etcdlab. Removes "auto" from the document.
+bool
+TakeAutomatic(nlohmann::json& document, const char* key)
+{
+    const auto workload = document.find("workload");
+    if (workload == document.end() || !workload->contains(key) || (*workload)[key].is_null())
+    {
+        return HasAutomaticLengths(document) && !document.contains("automatic");
+    }
+    return (*workload)[key] == "auto" && workload->erase(key) > 0;
+}
+
 Scenario
 Read(Document document, const std::string& label, const std::vector<std::string>& settings)
 {
@@ -26,10 +38,16 @@ Read(Document document, const std::string& label, const std::vector<std::string>
     {
         scenario.workload.warmup = WARMUP_UNTIL;
     }
+    const AutomaticConfig automatic{TakeAutomatic(document.value, "count"),
+                                    TakeAutomatic(document.value, "warmup")};
     const LeafReader leaf{document};
     JsonReader reader(leaf, document.value, "", scenario);
     Describe(reader, scenario);
     reader.Finish();
+    const auto saved = scenario.automatic.value_or(AutomaticConfig());
+    scenario.automatic = {automatic.count || saved.count, automatic.warmup || saved.warmup};
+    const auto applies = scenario.AutomaticLengths();
+    scenario.automatic = applies == AutomaticConfig() ? std::nullopt : std::optional(applies);
     scenario.Complete();
     CheckScenario(scenario, document);
     return scenario;

@@ -4,6 +4,7 @@
 
 #include "helper/scenario/scenario.h"
 #include "model/base/errors.h"
+#include "model/base/warning.h"
 
 #include <filesystem>
 #include <stdexcept>
@@ -42,5 +43,8 @@ std::string ScenarioSchema();
 /// Warnings about what is allowed but probably not meant: an even number of members, for example.
 /// @param ofTimeouts whether to warn about election timeouts that do not suit the links
 std::vector<std::string> ScenarioWarnings(const Scenario& scenario, bool ofTimeouts = true);
+
+/// The same with their codes.
+std::vector<Warning> CodedScenarioWarnings(const Scenario& scenario, bool ofTimeouts = true);
 
 } // namespace etcdlab

@@ -53,6 +53,25 @@ Scenario::Complete()
 }
 
 bool
+Scenario::HasSteadyState() const
+{
+    return !kubernetes && faults.empty() && !randomFaults && workload.type.name != "replay";
+}
+
+AutomaticConfig
+Scenario::AutomaticLengths() const
+{
+    if (!automatic || !HasSteadyState())
+    {
+        return {};
+    }
+    const WorkloadConfig fresh;
+    return {automatic->count && workload.count == fresh.count && workload.duration == Duration{0} &&
+                !until,
+            automatic->warmup && workload.warmup == (until ? WARMUP_UNTIL : fresh.warmup)};
+}
+
+bool
 Scenario::LeavesLatencyToChance() const
 {
     const auto all = AllLinks();

@@ -56,6 +56,7 @@ struct Scenario
     std::optional<RandomFaultsConfig> randomFaults;
     std::vector<PolicyConfig> metrics; //!< registered metrics that this run also computes
     std::optional<UntilConfig> until = {}; //!< RunScenario applies it, as it does `metrics`
+    std::optional<AutomaticConfig> automatic = {}; //!< Likewise. The reader sets it.
 
     bool operator==(const Scenario&) const = default;
 
@@ -65,6 +66,12 @@ struct Scenario
     std::vector<std::string> FreeOfCharge() const;
     /// Whether latencies depend on random numbers, or on disks and processors, whose work comes in bursts.
     bool LeavesLatencyToChance() const;
+    /// Whether its load goes on as it begins: it has no faults, Kubernetes cluster or logged requests.
+    bool HasSteadyState() const;
+
+    /// What of `automatic` applies. A length that a program has changed is fixed.
+    AutomaticConfig AutomaticLengths() const;
+
     /// The names of all nodes: API servers, members, then the proxies' and Prometheus' own nodes.
     std::vector<std::string> Nodes() const;
     /// The names of the initial members and of those that may join.
@@ -149,6 +156,11 @@ Describe(Visitor& v, Scenario& c)
                {.help =
                     "the run ends when latencies are known well enough, at the latest after "
                     "workload.count; workload.warmup is then 6 unless given; null: at that count",
+                .unwrittenIfUnset = true});
+    v.Optional("automatic",
+               c.automatic,
+               {.help = "records in a saved scenario that workload.count or workload.warmup was "
+                        "not given; null: both are fixed",
                 .unwrittenIfUnset = true});
     v.Optional(
         "kubernetes",

@@ -15,6 +15,23 @@ namespace
 
 using OrderedJson = nlohmann::ordered_json;
 
+/// The effective scenario without the lengths that are automatic, which is how one asks for that.
+OrderedJson
+SettingsOf(const Scenario& scenario)
+{
+    auto settings = OrderedJson::parse(EffectiveScenario(scenario));
+    const auto automatic = settings.value("automatic", OrderedJson::object());
+    for (const auto& [length, isAutomatic] : automatic.items())
+    {
+        if (isAutomatic.get<bool>())
+        {
+            settings["workload"].erase(length);
+        }
+    }
+    settings.erase("automatic");
+    return settings;
+}
+
 /// What `whole` has otherwise than `defaults`.
 OrderedJson
 Difference(const OrderedJson& whole, const OrderedJson& defaults)
@@ -41,11 +58,15 @@ std::string
 ShortScenario(const Scenario& scenario)
 {
     auto effective = EffectiveScenario(scenario);
-    auto defaults = OrderedJson::parse(
-        EffectiveScenario(ReadScenarioText(R"({"default_link": {"rtt": "1ms"}})", "scenario")));
+    auto plain = ReadScenarioText(R"({"default_link": {"rtt": "1ms"}})", "scenario");
+    if (!scenario.HasSteadyState())
+    {
+        plain.automatic.reset();
+    }
+    auto defaults = SettingsOf(plain);
     auto linkDefaults = std::exchange(defaults["default_link"], nullptr);
     linkDefaults.erase("delay"); // each link says its own
-    auto difference = Difference(OrderedJson::parse(effective), defaults);
+    auto difference = Difference(SettingsOf(scenario), defaults);
     for (auto& [key, value] : difference.items())
     {
         if (key == "default_link")

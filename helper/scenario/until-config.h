@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The settings by which a run ends before its last request.
+// The settings by which a run finds its own length.
 #pragma once
 
 #include "model/base/knob.h"
@@ -40,6 +40,25 @@ Describe(Visitor& v, UntilConfig& c)
     v.Field("at_least",
             c.atLeast,
             {.help = "measured requests of each API server's node in any case", .max = 1e8});
+}
+
+/// Which of a workload's lengths RunScenario raises until the statistics are stable.
+struct AutomaticConfig
+{
+    bool count = false;
+    bool warmup = false;
+    bool operator==(const AutomaticConfig&) const = default;
+};
+
+template <class Visitor>
+void
+Describe(Visitor& v, AutomaticConfig& c)
+{
+    v.Field(
+        "count",
+        c.count,
+        {.help = "workload.count is only the first attempt, unless it differs from its default"});
+    v.Field("warmup", c.warmup, {.help = "likewise workload.warmup"});
 }
 
 } // namespace etcdlab

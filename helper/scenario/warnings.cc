@@ -17,19 +17,22 @@ void
 WarnOfTimeouts(const MemberConfig& member,
                const std::string& of,
                const RoundTrip& largest,
-               std::vector<std::string>& warnings)
+               std::vector<Warning>& warnings)
 {
     const auto timeout = "the election timeout" + of + " (" + Format(member.electionTimeout) + ")";
     if (member.electionTimeout < 10 * largest.rtt)
     {
-        warnings.push_back(timeout + " is below 10 round trips between " + largest.first + " and " +
-                           largest.second + " (" + Format(largest.rtt) +
-                           " each): etcd's tuning guide asks for more");
+        warnings.push_back({"short-election-timeout",
+                            timeout + " is below 10 round trips between " + largest.first +
+                                " and " + largest.second + " (" + Format(largest.rtt) +
+                                " each): etcd's tuning guide asks for more"});
     }
     if (member.electionTimeout % member.heartbeatInterval != Duration::zero())
     {
-        warnings.push_back(timeout + " is no multiple of the heartbeat interval (" +
-                           Format(member.heartbeatInterval) + "): etcd rounds it down to one");
+        warnings.push_back({"rounded-election-timeout",
+                            timeout + " is no multiple of the heartbeat interval (" +
+                                Format(member.heartbeatInterval) +
+                                "): etcd rounds it down to one"});
     }
 }
 
@@ -38,9 +41,7 @@ WarnOfTimeouts(const MemberConfig& member,
 /// election. If all members are too far apart, answers come too late. test/system/trust-test.cc,
 /// ElectionThreshold, tests this.
 void
-WarnOfNoLeader(const Scenario& scenario,
-               const RoundTrips& trips,
-               std::vector<std::string>& warnings)
+WarnOfNoLeader(const Scenario& scenario, const RoundTrips& trips, std::vector<Warning>& warnings)
 {
     auto least = Duration::max();
     for (const auto& name : scenario.topology.members)
@@ -52,14 +53,15 @@ WarnOfNoLeader(const Scenario& scenario,
             return;
         }
     }
-    warnings.push_back(
-        "no leader may last: it steps down if no majority answers it within an election timeout (" +
-        Format(scenario.member.electionTimeout) + "), and every member is " + Format(least) +
-        " or more, there and back, from a majority");
+    warnings.push_back({"no-stable-leader",
+                        "no leader may last: it steps down if no majority answers it within an "
+                        "election timeout (" +
+                            Format(scenario.member.electionTimeout) + "), and every member is " +
+                            Format(least) + " or more, there and back, from a majority"});
 }
 
 void
-WarnOfAllTimeouts(const Scenario& scenario, std::vector<std::string>& warnings)
+WarnOfAllTimeouts(const Scenario& scenario, std::vector<Warning>& warnings)
 {
     const RoundTrips trips(scenario);
     const auto largest = trips.Largest();
@@ -77,46 +79,50 @@ WarnOfAllTimeouts(const Scenario& scenario, std::vector<std::string>& warnings)
 /// Warn about lost messages: here a follower's forward counts as an acknowledgement of an entry
 /// that it does not have yet.
 void
-WarnOfAccounting(const Scenario& scenario, std::vector<std::string>& warnings)
+WarnOfAccounting(const Scenario& scenario, std::vector<Warning>& warnings)
 {
     const auto links = scenario.AllLinks();
     const bool loses = std::any_of(
         links.begin(), links.end(), [](const auto& link) { return link.second.loss.value > 0; });
     if (scenario.accounting == Accounting::THESIS && loses)
     {
-        warnings.push_back("the thesis' accounting gives up safety: a lost message may lose a "
-                           "committed entry, and the run then stops");
+        warnings.push_back({"unsafe-accounting",
+                            "the thesis' accounting gives up safety: a lost message may lose a "
+                            "committed entry, and the run then stops"});
     }
 }
 
 void
-WarnOfProxy(const Scenario& scenario, const ProxyConfig& proxy, std::vector<std::string>& warnings)
+WarnOfProxy(const Scenario& scenario, const ProxyConfig& proxy, std::vector<Warning>& warnings)
 {
     if (scenario.Endpoints() != "proxy")
     {
-        warnings.push_back("no client uses the proxy: client.endpoints is \"" +
-                           scenario.Endpoints() + "\"");
+        warnings.push_back(
+            {"unused-proxy",
+             "no client uses the proxy: client.endpoints is \"" + scenario.Endpoints() + "\""});
     }
     const auto& targets = proxy.targets;
     if (proxy.targetPolicy.name == "leader" && !scenario.leader.empty() && !targets.empty() &&
         std::find(targets.begin(), targets.end(), scenario.leader) == targets.end())
     {
-        warnings.push_back("the leader " + scenario.leader + " is not among the proxy's targets");
+        warnings.push_back({"leader-not-a-target",
+                            "the leader " + scenario.leader + " is not among the proxy's targets"});
     }
 }
 
 } // namespace
 
-std::vector<std::string>
-ScenarioWarnings(const Scenario& scenario, bool ofTimeouts)
+std::vector<Warning>
+CodedScenarioWarnings(const Scenario& scenario, bool ofTimeouts)
 {
-    std::vector<std::string> warnings;
+    std::vector<Warning> warnings;
     const auto& members = scenario.topology.members;
     if (members.size() % 2 == 0)
     {
-        warnings.push_back(std::to_string(members.size()) +
-                           " members survive no more failures than " +
-                           std::to_string(members.size() - 1) + ": etcd recommends an odd number");
+        warnings.push_back(
+            {"even-members",
+             std::to_string(members.size()) + " members survive no more failures than " +
+                 std::to_string(members.size() - 1) + ": etcd recommends an odd number"});
     }
     if (ofTimeouts)
     {
@@ -127,9 +133,22 @@ ScenarioWarnings(const Scenario& scenario, bool ofTimeouts)
     {
         WarnOfProxy(scenario, *scenario.proxy, warnings);
     }
-    const auto lost = LostEndpoints(scenario);
-    warnings.insert(warnings.end(), lost.begin(), lost.end());
+    for (const auto& message : LostEndpoints(scenario))
+    {
+        warnings.push_back({"lost-endpoints", message});
+    }
     return warnings;
+}
+
+std::vector<std::string>
+ScenarioWarnings(const Scenario& scenario, bool ofTimeouts)
+{
+    std::vector<std::string> messages;
+    for (const auto& warning : CodedScenarioWarnings(scenario, ofTimeouts))
+    {
+        messages.push_back(warning.message);
+    }
+    return messages;
 }
 
 } // namespace etcdlab

@@ -102,6 +102,11 @@ ValueSchema(std::uint64_t fresh, const Knob& knob)
     schema["maximum"] = HasMaximum(knob) ? static_cast<std::uint64_t>(knob.max)
                                          : std::numeric_limits<std::uint64_t>::max();
     schema["default"] = fresh;
+    if (knob.allowsAuto)
+    {
+        schema["type"] = {"integer", "string", "null"};
+        schema["pattern"] = "^auto$";
+    }
     return schema;
 }
 

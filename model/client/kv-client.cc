@@ -275,6 +275,7 @@ void
 KvClient::StopApplication()
 {
     m_next.Cancel();
+    m_last.Cancel();
     if (m_watches)
     {
         m_watches->Stop();
@@ -323,11 +324,26 @@ KvClient::EndAfter(std::uint64_t count)
 }
 
 void
+KvClient::Abandon(Duration end)
+{
+    m_abandoned = end;
+    EndAfter(GetMeasuredSoFar());
+    EndProcess();
+}
+
+void
 KvClient::Begin(std::function<void()> done)
 {
     m_done = std::move(done);
     m_begin = Now();
-    m_records.reserve(GetTotal());
+    if (m_workloadConfig.duration > Duration{0})
+    {
+        m_workloadConfig.count = static_cast<std::uint64_t>(WorkloadConfig::MOST_REQUESTS);
+    }
+    else
+    {
+        m_records.reserve(GetTotal());
+    }
     if (m_workload->GetScript())
     {
         NextOfScript(0);
@@ -362,6 +378,11 @@ KvClient::IssueAtRate()
 void
 KvClient::Issue(std::uint64_t number, std::uint64_t chain)
 {
+    if (number == m_workloadConfig.warmup && m_workloadConfig.duration > Duration{0})
+    {
+        m_last = ns3::Simulator::Schedule(ToTime(m_workloadConfig.duration),
+                                          [this] { EndAfter(GetMeasuredSoFar()); });
+    }
     Send(m_workload->Next(), number < m_workloadConfig.warmup, chain);
 }
 
@@ -410,7 +431,7 @@ KvClient::Ended(RequestRecord record,
                 const RpcResult& result,
                 std::uint64_t chain)
 {
-    record.end = Now();
+    record.end = m_abandoned.value_or(Now());
     record.responseBytes = result.response.bytes;
     const auto* reply = dynamic_cast<const KvReply*>(result.response.body.get());
     if (reply != nullptr)
@@ -421,7 +442,8 @@ KvClient::Ended(RequestRecord record,
     else
     {
         record.member = call.sentTo;
-        record.outcome = result.response.error.empty()
+        record.outcome = m_abandoned ? NEVER_COMPLETED
+                         : result.response.error.empty()
                              ? std::string(GrpcCodeName(result.response.code))
                              : result.response.error;
     }

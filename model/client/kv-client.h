@@ -107,6 +107,9 @@ class KvClient : public Application
     /// While it runs: end as if `count` had been at most this. @param count at least GetMeasuredSoFar
     void EndAfter(std::uint64_t count);
 
+    /// Make no more requests, and record those that wait as NEVER_COMPLETED at `end`.
+    void Abandon(Duration end);
+
     /// @return the number of streams used: the workload's, the retries', and a backoff for each connection
     std::int64_t AssignStreams(std::int64_t stream) override;
 
@@ -164,6 +167,8 @@ class KvClient : public Application
     std::function<void(const RequestRecord&)> m_begun;
     EndedHandler m_ended;
     ns3::EventId m_next;
+    ns3::EventId m_last; //!< Ends the workload's `duration`.
+    std::optional<Duration> m_abandoned;
     std::int64_t m_streams = 0; //!< the first of its random streams
 
     ns3::TracedCallback<const RequestRecord&> m_requestTrace;

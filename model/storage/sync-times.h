@@ -27,6 +27,12 @@ class SyncTimes
     /// @param share 0 to 1
     Duration At(double share) const;
 
+    /// The last quantile that was given, such as 0.99. What lies above it is an assumption.
+    double KnownShare() const
+    {
+        return m_points[m_points.size() - 2].first;
+    }
+
   private:
     std::vector<std::pair<double, double>> m_points; //!< share and logarithm of nanoseconds
 };

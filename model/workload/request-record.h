@@ -34,6 +34,9 @@ struct RequestRecord
     const void* call = nullptr;
 };
 
+/// The outcome of a request that would have waited for ever.
+inline constexpr const char* NEVER_COMPLETED = "never completed";
+
 /// The operations of workload "mix", in the order in which results list them.
 inline const std::vector<std::string>&
 OperationNames()

@@ -31,6 +31,9 @@ struct WorkloadConfig
     double keySkew = 0;                //!< the exponent of Zipf's law
     std::string valueDistribution = "constant"; //!< around valueSize
     std::uint64_t connections = 1;              //!< to each endpoint
+    Duration duration{0}; //!< Of the measured load, instead of `count`; 0: none.
+
+    static constexpr double MOST_REQUESTS = 1e8;
     bool operator==(const WorkloadConfig&) const = default;
 };
 
@@ -41,9 +44,22 @@ Describe(Visitor& v, WorkloadConfig& c)
     v.Policy("type", c.type, {.help = "what makes the requests", .kind = "workload"});
     v.Field("count",
             c.count,
-            {.help = "measured requests of each API server's node", .min = 1, .max = 1e8});
-    v.Field(
-        "warmup", c.warmup, {.help = "requests before those, not in the statistics", .max = 1e8});
+            {.help = "measured requests of each API server; if it is not given, or `auto`, as many "
+                     "as stable statistics need, from 300 on",
+             .min = 1,
+             .max = WorkloadConfig::MOST_REQUESTS,
+             .allowsAuto = true});
+    v.Field("duration",
+            c.duration,
+            {.help = "how long the measured load lasts, instead of count; 0s: count decides",
+             .max = 86'400e9 * 30,
+             .unwrittenIfUnset = true});
+    v.Field("warmup",
+            c.warmup,
+            {.help = "requests before the measured ones; if it is not given, or `auto`, as many as "
+                     "the start-up transient takes, from 30 on",
+             .max = WorkloadConfig::MOST_REQUESTS,
+             .allowsAuto = true});
     v.Field("concurrency",
             c.concurrency,
             {.help = "requests in flight at most, if no rate is given", .min = 1, .max = 1e5});

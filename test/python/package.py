@@ -10,6 +10,7 @@ import sqlite3
 import subprocess
 import tempfile
 import unittest
+import warnings
 
 import etcdlab
 
@@ -49,6 +50,18 @@ class Package(InEmptyDirectory):
         self.assertAlmostEqual(result.requests.query("member == 'e1'").latency_ms.median(), 480, delta=0.1)
         self.assertEqual((result["seed"], os.listdir()), (7, []))
         self.assertIn(f"(commit {result['commit']})", self.etcdlab("--version"))
+
+    def test_warnings_are_pythons(self):
+        def codes(call):
+            with warnings.catch_warnings(record=True) as caught:
+                warnings.simplefilter("always")
+                call()
+            return [each.message.code for each in caught if each.category is etcdlab.EtcdlabWarning]
+        overload = {"transport": "message", "workload.rate": "100000/s", "workload.count": 3000}
+        self.assertEqual(codes(lambda: etcdlab.run("lan", overload)), ["overloaded"])
+        self.assertEqual(codes(lambda: etcdlab.sweep("lan", {"leader": ["e1"]}, {"mean": MEAN}, overload)),
+                         ["overloaded"])
+        self.assertEqual(codes(lambda: etcdlab.run("lan", {"transport": "message"})), [])
 
     def test_wrong_input_is_told(self):
         with self.assertRaisesRegex(etcdlab.EtcdlabError, 'did you mean "leader"') as raised:

@@ -95,13 +95,13 @@ std::vector<Malformed> MalformedTexts() { return {
   "seed": 2
 })", R"(bad.json:4: /seed: given twice, before in line 2)"},
     // keys and types
-    {"UnknownKey", In(R"("leeder": "e1")"), R"(bad.json:3: /leeder: unknown key "leeder": did you mean "leader"? Known: extends, $schema, name, description, defaults, seed, accounting, transport, topology, prometheus, proxy, links, default_link, delay_factor, leader, member, member_overrides, client, workload, until, kubernetes, faults, random_faults, metrics)"},
-    {"UnknownKeyWithNull", In(R"("leeder": null)"), R"(bad.json:3: /leeder: unknown key "leeder": did you mean "leader"? Known: extends, $schema, name, description, defaults, seed, accounting, transport, topology, prometheus, proxy, links, default_link, delay_factor, leader, member, member_overrides, client, workload, until, kubernetes, faults, random_faults, metrics)"},
+    {"UnknownKey", In(R"("leeder": "e1")"), R"(bad.json:3: /leeder: unknown key "leeder": did you mean "leader"? Known: extends, $schema, name, description, defaults, seed, accounting, transport, topology, prometheus, proxy, links, default_link, delay_factor, leader, member, member_overrides, client, workload, until, automatic, kubernetes, faults, random_faults, metrics)"},
+    {"UnknownKeyWithNull", In(R"("leeder": null)"), R"(bad.json:3: /leeder: unknown key "leeder": did you mean "leader"? Known: extends, $schema, name, description, defaults, seed, accounting, transport, topology, prometheus, proxy, links, default_link, delay_factor, leader, member, member_overrides, client, workload, until, automatic, kubernetes, faults, random_faults, metrics)"},
     {"UnknownNestedKey", In(R"("member": {"cpu": {"request_time": "1ms"}})"), R"(bad.json:3: /member/cpu/request_time: unknown key "request_time". Known: profile, cores, request, message, apply, request_wakeup, message_wakeup, sync, scrape)"},
     {"UnknownLinkKey", R"({
   "default_link": {"rtt": "1ms", "qeue": "10p"}
 })", R"(bad.json:2: /default_link/qeue: unknown key "qeue": did you mean "queue"? Known: delay, return_delay, rate, queue, loss, loss_burst, jitter, jitter_distribution, price_per_gb, delay_factor, rtt)"},
-    {"KeyWithControlCharacter", In(R"("see\nd": 1)"), R"(bad.json:3: /see?d: unknown key "see\nd": did you mean "seed"? Known: extends, $schema, name, description, defaults, seed, accounting, transport, topology, prometheus, proxy, links, default_link, delay_factor, leader, member, member_overrides, client, workload, until, kubernetes, faults, random_faults, metrics)"},
+    {"KeyWithControlCharacter", In(R"("see\nd": 1)"), R"(bad.json:3: /see?d: unknown key "see\nd": did you mean "seed"? Known: extends, $schema, name, description, defaults, seed, accounting, transport, topology, prometheus, proxy, links, default_link, delay_factor, leader, member, member_overrides, client, workload, until, automatic, kubernetes, faults, random_faults, metrics)"},
     {"WrongTypeText", In(R"("leader": 2)"), R"(bad.json:3: /leader: expected a text in quotes, found the number 2)"},
     {"WrongTypeBool", In(R"("proxy": {"nagle": "yes"})"), R"(bad.json:3: /proxy/nagle: expected true or false, found "yes")"},
     {"WrongTypeObject", In(R"("proxy": true)"), R"(bad.json:3: /proxy: expected an object {...}, found true)"},

@@ -50,6 +50,7 @@ TEST(Scenario, WhatIsNotGivenHasItsDefault)
     Scenario expected;
     expected.name = "small";
     expected.defaultLink = LinkConfig{.delay = 500us};
+    expected.automatic = {.count = true, .warmup = true};
     expected.Complete();
     EXPECT_EQ(scenario, expected);
 }

@@ -362,8 +362,9 @@ TEST(Schema, KeysAreThoseOfTheEffectiveScenario)
         }
     };
     walk(walk, Complete(), "");
-    const auto until =
-        ReadScenarioText(R"({"default_link": {"rtt": "1ms"}, "until": {}})", "x.json");
+    const auto until = ReadScenarioText(
+        R"({"default_link": {"rtt": "1ms"}, "until": {}, "workload": {"duration": "1s"}})",
+        "x.json");
     walk(walk, json::parse(EffectiveScenario(until)), ""); // it goes with no faults
     for (const auto& [kind, key] : {std::pair{"balancer", "client.balancer="},
                                     {"target policy", "proxy.target_policy="},

@@ -72,8 +72,8 @@ class SweepProgram : public testing::Test
         std::string rows;
         for (std::string line; std::getline(lines, line);)
         {
-            const auto wall = line.rfind(',', line.rfind(',', line.rfind(',') - 1) - 1);
-            rows += line.substr(0, wall) + line.substr(line.find(',', wall + 1)) + "\n";
+            const auto version = std::min(line.rfind("," ETCDLAB_VERSION ","), line.size());
+            rows += line.substr(0, line.rfind(',', version - 1)) + line.substr(version) + "\n";
         }
         return rows;
     }
@@ -132,8 +132,7 @@ TEST_F(SweepProgram, ReplicationsDifferAndAreRepeatedByTheirCommand)
     std::getline(lines, line);
     EXPECT_EQ(line,
               "point,replication,seed,default_link_rtt_ms,leader,put_mean_ms,leads,status,message,"
-              "command,wall_s,version,"
-              "scenario");
+              "command,wall_s,version,scenario,warnings");
     std::getline(lines, line);
     const auto mean = [](const std::string& row) { return row.substr(row.find(",e1,") + 4, 6); };
     const auto first = mean(line);

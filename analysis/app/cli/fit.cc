@@ -41,7 +41,9 @@ Figure(const RunResult& result, const study::FitStep& step)
 Scenario
 Read(const study::FitStep& step, const std::vector<std::string>& settings)
 {
-    return ReadScenarioFile(step.scenario, settings);
+    auto scenario = ReadScenarioFile(step.scenario, settings);
+    scenario.automatic.reset(); // the search needs the same requests at every value
+    return scenario;
 }
 
 std::vector<std::string>

@@ -114,13 +114,6 @@ Run(const RunOptions& options)
     TryResultsPlace(directory);
     const auto result =
         RunOrKeepEvidence(scenario, directory, {.capture = options.capture, .samples = true});
-    if (result.facts.outcomes && !result.facts.outcomes->undecided.empty())
-    {
-        std::cerr << "etcdlab: warning: " << scenario.name
-                  << ": undecided whether the history is linearizable: the search for an order "
-                     "gave up on "
-                  << result.facts.outcomes->undecided.size() << " keys\n";
-    }
     const auto summary = MakeSummary(result);
     PrintThenWrite([&] { PrintRunAnswer(result, summary, options.json); },
                    [&] { SaveRun(directory, scenario, result); });

@@ -3,6 +3,7 @@
 #include "analysis/app/cli/commands.h"
 #include "analysis/app/cli/sweep-options.h"
 #include "analysis/output/text.h"
+#include "analysis/report/sweep/sweep-headline.h"
 #include "analysis/report/sweep/sweep-table.h"
 #include "analysis/run/run-scenario.h"
 #include "helper/scenario/read-scenario.h"
@@ -65,7 +66,8 @@ Sensitivity(const SweepCommandOptions& options)
     {
         names.push_back(finished.sweep.plan.parameters[i].name);
     }
-    output::Document document;
+    output::Document document{
+        .foot = output::Join(report::SweepWarnings(study::ReadReportedSweep(finished.file)), "\n")};
     for (std::size_t i = 0; i < finished.sweep.plan.metrics.size(); ++i)
     {
         if (finished.sweep.plan.metrics[i].counts) // the plan did not ask for this column
@@ -77,8 +79,10 @@ Sensitivity(const SweepCommandOptions& options)
                                 names,
                                 finished.sweep.plan.metrics[i].name)});
     }
-    document.foot =
-        fmt::format("{} runs. Results: {}, table runs", finished.counts.ended, finished.file);
+    document.foot += fmt::format("{}{} runs. Results: {}, table runs",
+                                 document.foot.empty() ? "" : "\n",
+                                 finished.counts.ended,
+                                 finished.file);
     Print(document);
     ComplainOfFailures(finished);
 }

@@ -44,7 +44,9 @@ RunSweepCommand(const SweepCommandOptions& options)
     const auto finished = ExecuteSweep(options, std::move(sweep));
     const auto& plan = finished.sweep.plan;
     auto document = report::SweepTable(plan, finished.rows);
-    document.headline = report::SweepHeadline(study::ReadReportedSweep(finished.file));
+    const auto reported = study::ReadReportedSweep(finished.file);
+    document.headline = report::SweepHeadline(reported);
+    document.remarks = report::SweepWarnings(reported);
     document.parts.insert(document.parts.begin(), output::TextPart(plan.description));
     document.foot = fmt::format("{} runs, {} of them from before; +- is the half width of the 95 % "
                                 "interval\nResults: {}, table runs",

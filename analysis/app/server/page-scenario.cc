@@ -68,7 +68,10 @@ ScenarioOf(const nlohmann::json& question)
                               Found(document.value.at(at)) + ": this page reads no files");
         }
     }
-    return ReadScenarioText(text, "scenario");
+    auto scenario = ReadScenarioText(text, "scenario");
+    // The web app plays a run while it goes on, so it cannot begin again.
+    scenario.automatic.reset();
+    return scenario;
 }
 
 void

@@ -60,7 +60,7 @@ add_library(utf8proc OBJECT ${utf8proc}/utf8proc.c)
 # Of what people do with results, the page needs this. Where it begins to need more, the linker names that.
 set(studies ${ETCDLAB_STUDIES} ${ETCDLAB_ANALYSIS})
 string(JOIN "|" needed "(advice|advise|change|lab|ladder|app/server)/.*" "compare/(clients|figures)" batch/task
-       "output/(document|html-page|renderers)" report-assets run-text run-headline fault-words run-logged
+       "output/(document|html-page|renderers)" report-assets run-text run-headline fault-words outage-words warning-words run-logged
        "sweep/(expression|formula|plan-value)")
 list(FILTER studies INCLUDE REGEX "/(${needed})\\.cc$")
 string(JOIN "|" unused page-server built-page report-film     # they serve, or read files

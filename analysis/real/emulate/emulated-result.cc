@@ -4,6 +4,8 @@
 #include "analysis/real/emulate/member-log.h"
 #include "analysis/results/build-commit.h"
 #include "analysis/results/kubernetes-summary.h"
+#include "analysis/results/outages.h"
+#include "analysis/results/warnings.h"
 #include "analysis/run/link-traffic.h"
 #include "analysis/run/run-outcomes.h"
 #include "helper/scenario/round-trips.h"
@@ -178,6 +180,8 @@ MakeResult(const Scenario& scenario,
     facts.outcomes->memberChanges = MemberChangesOf(record.faults);
     facts.faults = record.struck;
     facts.firstLeader = FirstLeader(result);
+    AddOutages(result);
+    AddSteadyState(scenario, AnalyzeSteadyState(scenario, result), result);
     const auto late = wan.GetLateness();
     facts.emulation = record.facts;
     facts.emulation->packets = late.packets;

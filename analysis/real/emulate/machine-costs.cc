@@ -128,6 +128,7 @@ MeasureMachine(const Scenario& scenario, const EmulationOptions& options)
 Scenario
 OnThisMachine(Scenario scenario, const MachineCosts& costs)
 {
+    scenario.automatic.reset(); // an emulation has the lengths as they are written
     const auto change = [&costs](MemberConfig& member) {
         member.disk.syncTimes = SyncTimesText(costs.syncs);
         member.cpu = {};

@@ -41,6 +41,18 @@ SideMark(const std::vector<study::Side>& sides, std::size_t side, std::size_t ot
                : fmt::format("with {} {}", path, value);
 }
 
+/// Whether an API server was still down at the end, with every seed. Its outage is then as long as the run allows.
+bool
+NeverRecovers(const study::Side& side)
+{
+    return std::ranges::all_of(side.seeds, [](const Summary& run) {
+        return run.facts.outcomes &&
+               std::ranges::any_of(run.facts.outcomes->apiServers, [](const auto& server) {
+                   return !server.second.longestOutage.value_or(Outage{}).recovered;
+               });
+    });
+}
+
 class ComparisonWords
 {
   public:
@@ -116,7 +128,10 @@ class ComparisonWords
         case CriterionKind::RELEASES:
             return criterion.noun + (value ? " takes " + amount : " fails");
         case CriterionKind::OUTAGE:
-            return criterion.noun + (none ? "s never stop" : "s stop for " + amount);
+            return criterion.noun + (none ? "s never stop"
+                                     : NeverRecovers(m_sides[side])
+                                         ? "s stop for the rest of the run (" + amount + ")"
+                                         : "s stop for " + amount);
         case CriterionKind::FAILED:
             return none ? "no request fails" : amount + " of the requests fail";
         default:
@@ -160,7 +175,8 @@ class ComparisonWords
                     "The proxy hands each request to the leader, so no member has to pass it on.");
             }
         }
-        else if (ratio && criterion.kind == CriterionKind::OUTAGE && m_sides.size() == 2)
+        else if (ratio && criterion.kind == CriterionKind::OUTAGE && m_sides.size() == 2 &&
+                 !NeverRecovers(m_sides[m_against]))
         {
             answer.headline = {With(m_told,
                                     Statement(criterion, m_told) + " instead of " +
@@ -249,7 +265,23 @@ SideName(const std::vector<study::Side>& sides, std::size_t side)
 ComparisonAnswer
 AnswerComparison(const std::vector<study::Side>& sides)
 {
-    return ComparisonWords(sides).Answer();
+    auto answer = ComparisonWords(sides).Answer();
+    const auto overloads = output::Join(sides, "; ", [&sides](const study::Side& side) {
+        const auto& run = side.seeds.front();
+        return !run.facts.bottleneck
+                   ? ""
+                   : fmt::format("{} completed {} of {} requests per second",
+                                 SideName(sides, static_cast<std::size_t>(&side - sides.data())),
+                                 ThreeDigits(run.throughputPerSecond),
+                                 ThreeDigits(run.facts.offeredPerSecond.value_or(0)));
+    });
+    if (!overloads.empty())
+    {
+        answer.headline = {
+            "Overloaded: " + overloads + ".",
+            "Latency then grows with the length of the run, so it cannot be compared."};
+    }
+    return answer;
 }
 
 } // namespace etcdlab::report

@@ -4,6 +4,7 @@
 #include "analysis/output/text.h"
 #include "analysis/report/compare/comparison-headline.h"
 #include "analysis/report/compare/paired-comparison.h"
+#include "analysis/report/warning-words.h"
 #include "model/base/precondition.h"
 
 #include <algorithm>
@@ -150,7 +151,14 @@ Document
 ComparisonDocument(const study::Comparison& comparison)
 {
     const auto singles = SingleRunsOf(comparison);
+    std::vector<std::string> warnings;
+    for (std::size_t i = 0; i < comparison.sides.size(); ++i)
+    {
+        warnings.push_back(
+            WarningLinesOfSeeds(comparison.sides[i].seeds, SideName(comparison.sides, i)));
+    }
     return {.headline = AnswerComparison(comparison.sides).headline,
+            .remarks = warnings,
             .parts = singles.empty() ? CompareReplications(SeedsOf(comparison), comparison.missing)
                                      : CompareSummaries(singles)};
 }

@@ -4,6 +4,7 @@
 #include "analysis/output/ladder/topology-drawing.h"
 #include "analysis/output/text.h"
 #include "analysis/report/run/latency-parts.h"
+#include "analysis/report/run/outage-words.h"
 #include "model/storage/wal.h"
 
 #include <algorithm>
@@ -326,6 +327,7 @@ RunDetails(const ReportedRun& run)
     const auto& summary = run.summary;
     return {ReleasesDetail(run),
             LatencyDetail(run),
+            {"Outages by API server", "", {ApiServerTable(summary)}},
             LeadersDetail(summary.facts),
             MembersDetail(run),
             SitesDetail(summary.traffic),

@@ -3,7 +3,10 @@
 
 #include "analysis/output/text.h"
 #include "analysis/report/run/fault-words.h"
+#include "analysis/report/run/outage-words.h"
+#include "analysis/results/warnings.h"
 #include "analysis/study/compare/figures.h"
+#include "model/base/contains.h"
 
 #include <algorithm>
 
@@ -22,6 +25,7 @@ class HeadlineBuilder
           m_requests(requests),
           m_outcomes(run.facts.outcomes.value_or(Outcomes{})),
           m_outages(OutagesOf(run)),
+          m_worst(WorstOutageOf(run)),
           m_faults(InjectedFaults(run)),
           m_subject(study::MainSubject({run})),
           m_all(study::SubjectOf(requests))
@@ -30,6 +34,10 @@ class HeadlineBuilder
 
     Headline Tell() const
     {
+        if (m_run.facts.bottleneck)
+        {
+            return OverloadHeadline();
+        }
         std::vector<std::string> effects = {Lost(),
                                             Unanswered(),
                                             Locks("kube-controller-manager", "controller manager"),
@@ -43,10 +51,12 @@ class HeadlineBuilder
         const bool calm = effects.empty() && m_faults.empty();
         const auto first = !effects.empty() ? effects.front()
                            : calm           ? Speed()
-                                            : m_all.Noun() + "s went on";
+                           : GoesOn()       ? m_all.Noun() + "s went on"
+                                            : "no " + m_all.Noun() + " was made afterwards";
         const auto cause = FaultsClause(m_run, first == Stopped() ? CausesOfOutages() : m_faults);
         Headline headline{(cause.empty() ? Capitalized(first) : cause + ", and " + first) + "."};
         headline.Add(Rescue());
+        headline.Add(OutageExplanation(m_run));
         for (std::size_t i = 1; i < effects.size(); ++i)
         {
             headline.Add(Capitalized(effects[i]) + ".");
@@ -63,7 +73,7 @@ class HeadlineBuilder
                              ? "No answered write was lost."
                              : "");
         }
-        else if (m_run.failed > 0)
+        if (m_run.failed > 0 && (m_run.ok == 0 || m_faults.empty()))
         {
             headline.Add("The errors: " + FailuresText(m_run) + ".");
         }
@@ -71,6 +81,32 @@ class HeadlineBuilder
     }
 
   private:
+    Headline OverloadHeadline() const
+    {
+        const auto& facts = m_run.facts;
+        Headline headline{fmt::format(
+            "Overloaded: the cluster completed {} of {} {}s per second, and the bottleneck is {}.",
+            ThreeDigits(m_run.throughputPerSecond),
+            ThreeDigits(facts.offeredPerSecond.value_or(0)),
+            m_all.Noun(),
+            BottleneckText(*facts.bottleneck, facts.leader))};
+        headline.Add(m_outcomes.lost > 0 ? Capitalized(Lost()) + "." : "");
+        headline.Add(Failed().empty() ? "" : Capitalized(Failed()) + ".");
+        headline.Add(m_faults.empty()
+                         ? ""
+                         : "The overload began before the first fault, so this run does not "
+                           "show what the faults cost.");
+        headline.Add("Latency grows with the length of the run, so the values below hold only for "
+                     "this one [overloaded].");
+        return headline;
+    }
+
+    /// Whether a request began after the last fault. If all API servers have lost power, none does.
+    bool GoesOn() const
+    {
+        return m_requests.empty() || m_requests.back().start >= m_faults.back().record.start;
+    }
+
     /// Of the measured requests that fit.
     template <class Fits>
     LatencyStatistics Latencies(Fits fits) const
@@ -90,10 +126,15 @@ class HeadlineBuilder
     std::vector<LoggedFault> CausesOfOutages() const
     {
         std::vector<LoggedFault> causes;
-        for (const auto& outage : m_outages.windows)
+        for (const auto& outage : m_worst ? std::vector{m_worst->outage.time} : m_outages.windows)
         {
-            const auto around =
-                FaultsAround(m_run, {outage.start, outage.start + m_outages.threshold});
+            auto around = FaultsAround(m_run, {outage.start, outage.start + m_outages.threshold});
+            // What only slows the cluster down did not stop it, if another fault came later.
+            const auto latest = around.empty() ? Duration{0} : around.back().record.start;
+            std::erase_if(around, [latest](const LoggedFault& fault) {
+                return fault.record.start < latest &&
+                       Contains({"slow-disk", "link-change", "clock-drift"}, fault.record.type);
+            });
             std::copy_if(around.begin(),
                          around.end(),
                          std::back_inserter(causes),
@@ -189,6 +230,10 @@ class HeadlineBuilder
 
     std::string Stopped() const
     {
+        if (m_worst && m_run.ok > 0)
+        {
+            return WorstOutageClause(*m_worst, m_subject.Noun());
+        }
         const auto& windows = m_outages.windows;
         if (windows.empty() || m_run.ok == 0)
         {
@@ -207,10 +252,11 @@ class HeadlineBuilder
                (!resumed ? "for the rest of the run"
                 : windows.size() == 1
                     ? "for " + total
-                    : fmt::format("{}, for {} in all",
+                    : fmt::format("{}, for {} in all and {} at the longest",
                                   windows.size() == 2 ? "twice"
                                                       : SpokenCount(windows.size(), "time"),
-                                  total));
+                                  total,
+                                  SpokenTime(m_outages.Longest())));
     }
 
     std::string Failed() const
@@ -228,8 +274,8 @@ class HeadlineBuilder
                            alike ? ", after " + SpokenMs(waits.max) + " each" : "");
     }
 
-    /// Without faults: whether each third of the run was much slower than the one before. Only the
-    /// last request's client counts: clients that are nearer to their members finish earlier.
+    /// For results of 0.5.0 and before: whether each third of the run was much slower than the one
+    /// before. Only the last request's client counts: clients that are nearer to their members finish earlier.
     std::string Overloaded() const
     {
         const auto third = [this](std::size_t which) {
@@ -256,7 +302,7 @@ class HeadlineBuilder
     {
         if (m_faults.empty())
         {
-            return m_run.kubernetes ? "" : Overloaded();
+            return m_run.kubernetes || m_run.facts.intervals ? "" : Overloaded();
         }
         Window time{m_faults.front().record.start, Duration{0}};
         for (const auto& fault : m_faults)
@@ -276,7 +322,8 @@ class HeadlineBuilder
         });
         const bool some = before.count > 0 && then.count > 0;
         const bool peaks = then.max > 3 * std::max(before.max, then.p50) &&
-                           then.max > 1.5 * Milliseconds(m_outages.Longest());
+                           then.max > 1.5 * Milliseconds(m_worst ? m_worst->outage.time.Length()
+                                                                 : m_outages.Longest());
         const bool shifts = m_outages.windows.empty() &&
                             (then.mean > 1.2 * before.mean || before.mean > 1.2 * then.mean);
         return !some    ? ""
@@ -347,6 +394,7 @@ class HeadlineBuilder
     const std::vector<RequestRecord>& m_requests;
     Outcomes m_outcomes;
     Unavailability m_outages;
+    std::optional<WorstOutage> m_worst;
     std::vector<LoggedFault> m_faults;
     study::Subject m_subject; //!< whose speed is told
     study::Subject m_all;     //!< Of all requests.

@@ -8,6 +8,7 @@
 #include "analysis/report/run/latency-parts.h"
 #include "analysis/report/run/run-details.h"
 #include "analysis/report/run/run-headline.h"
+#include "analysis/report/warning-words.h"
 #include "model/base/precondition.h"
 
 namespace etcdlab::report
@@ -53,7 +54,9 @@ SingleReport(const ReportedRun& run)
     report.headline = RunHeadline(run.summary, run.requests);
     report.parts = {run.requests.empty() ? BarsPart({"ms", "", {BarsByMember(run, name, subject)}})
                                          : CoursePart({{name, &run}}, subject)};
+    report.remarks = {WarningLines(run.summary.facts.warnings)};
     report.sections = RunDetails(run);
+    report.sections.push_back(ScenarioWarningsSection(run.summary.facts));
     report.sections.insert(report.sections.begin(), run.replays.begin(), run.replays.end());
     return report;
 }
@@ -224,6 +227,7 @@ ComparisonReport(const std::vector<ReportedRun>& runs,
     for (std::size_t i = 0; i < runs.size(); ++i)
     {
         names.push_back(SideName(sides, i));
+        report.remarks.push_back(WarningLinesOfSeeds(sides[i].seeds, names.back()));
         report.sections.push_back(
             Folded(alone ? "Seed " + std::to_string(runs[i].summary.facts.seed) : names.back(),
                    SingleReport(runs[i])));

@@ -1,12 +1,17 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/report/run/run-text.h"
 
+#include "analysis/output/text.h"
+#include "analysis/report/run/outage-words.h"
 #include "analysis/report/run/run-headline.h"
+#include "analysis/report/warning-words.h"
 #include "analysis/results/load-begin.h"
+#include "analysis/results/measured-requests.h"
 #include "analysis/results/text.h"
 #include "analysis/study/compare/figures.h"
 
 #include <algorithm>
+#include <cmath>
 #include <utility>
 
 namespace etcdlab::report
@@ -14,7 +19,6 @@ namespace etcdlab::report
 
 namespace
 {
-
 
 /// Lists of what happened again and again show so many.
 constexpr std::size_t MOST_LISTED = 3;
@@ -57,15 +61,91 @@ FreeOfChargeLine(const RunFacts& facts)
 std::string
 UntilLine(const RunFacts& facts)
 {
-    if (!facts.until)
+    if (!facts.until || !facts.until->met) // then a warning says so
     {
         return "";
     }
     const auto& [metric, within, met, requests] = *facts.until;
-    return SpokenCount(requests, "request") + " of each API server " +
-           (met ? "told" : "did not tell") + " the " + metric + " within " +
-           TrimmedNumber(100 * within, 4) + " %" +
-           (met ? ".\n" : ": workload.count allows no more.\n");
+    return fmt::format("{} of each API server told the {} within {} %.\n",
+                       SpokenCount(requests, "request"),
+                       metric,
+                       TrimmedNumber(100 * within, 4));
+}
+
+/// In a closed loop with a `count`, the API servers that are nearest to the leader finish first.
+std::string
+FullLoadLine(const Summary& run, const std::vector<RequestRecord>& requests)
+{
+    const auto clients = MeasuredByClient(requests);
+    if (clients.size() < 2 || run.facts.offeredPerSecond || run.kubernetes ||
+        !run.facts.faults.empty() || run.failed > 0)
+    {
+        return "";
+    }
+    const auto subject = study::MainSubject({run});
+    auto allActive = Duration::max();
+    for (const auto& own : clients)
+    {
+        allActive = std::min(allActive, own.back()->start);
+    }
+    const auto begin = ArrivalWindow(requests).start; // slower ones may still be warming up
+    std::vector<Duration> latencies;
+    for (const auto& request : requests)
+    {
+        if (request.start >= begin && request.start <= allActive && subject.Has(request.operation))
+        {
+            latencies.push_back(request.end - request.start);
+        }
+    }
+    const auto together = MakeStatistics(std::move(latencies));
+    constexpr double NOTICEABLE = 0.1;
+    return together.count == 0 || std::abs(subject.Mean(run).value_or(0) - together.mean) <=
+                                      NOTICEABLE * together.mean
+               ? ""
+               : fmt::format("Each API server made the same number of requests, so the faster ones "
+                             "finished early. While all were active, the mean was {}; "
+                             "workload.duration keeps them so.\n",
+                             SpokenMs(together.mean));
+}
+
+/// "95 % intervals: put mean 54.2 to 55.8 ms, p99 88 to 93.1 ms; throughput 1490 to 1510/s"
+std::string
+IntervalsLine(const RunFacts& facts)
+{
+    constexpr std::size_t MOST_OPERATIONS = 3;
+    if (!facts.intervals || facts.intervals->latency.empty() || facts.bottleneck ||
+        std::ranges::any_of(facts.warnings,
+                            [](const Warning& each) {
+                                return each.code == "no-steady-state" ||
+                                       each.code == "never-completed";
+                            }) ||
+        facts.intervals->latency.size() > MOST_OPERATIONS)
+    {
+        return "";
+    }
+    const auto span = [](const Bounds& bounds) {
+        return output::SpanText(ThreeDigits(bounds.low), ThreeDigits(bounds.high));
+    };
+    const auto latencies = output::Join(facts.intervals->latency, "; ", [&](const auto& operation) {
+        return fmt::format("{} mean {} ms, p99 {} ms",
+                           operation.first,
+                           span(operation.second.mean),
+                           span(operation.second.p99));
+    });
+    return fmt::format(
+        "95 % intervals: {}; throughput {}/s\n", latencies, span(facts.intervals->throughput));
+}
+
+std::string
+OfferedText(const RunFacts& facts)
+{
+    const auto servers = facts.outcomes ? facts.outcomes->apiServers.size() : 0;
+    return !facts.offeredPerSecond
+               ? ""
+               : fmt::format(", of {} offered{}",
+                             ThreeDigits(*facts.offeredPerSecond),
+                             servers > 1 ? fmt::format(" by {} API servers together", servers)
+                                         : "");
 }
 
 std::vector<std::string>
@@ -175,7 +255,8 @@ Speed(const Summary& run)
     const auto& outcomes = run.facts.outcomes;
     const bool steady = outcomes && IsSteady(*outcomes) && !outcomes->reigns.empty();
     const auto notes = FixedNumber(run.throughputPerSecond, 2) + " answers per second" +
-                       (outcomes ? SilencesText(*outcomes) : "") + "\n" + TrafficLine(run.traffic) +
+                       OfferedText(run.facts) + (outcomes ? SilencesText(*outcomes) : "") + "\n" +
+                       IntervalsLine(run.facts) + TrafficLine(run.traffic) +
                        (outcomes ? StaleLines(*outcomes) + MemberChangeLines(*outcomes) : "") +
                        (steady ? outcomes->reigns.back().leader + " led all the time\n" : "");
     return ColumnsPart(rows, 2, notes);
@@ -247,8 +328,13 @@ Document
 RunDocument(const Summary& run, const std::vector<RequestRecord>& requests)
 {
     return {.headline = RunHeadline(run, requests),
-            .remarks = {DefaultsLine(run.facts), FreeOfChargeLine(run.facts), UntilLine(run.facts)},
-            .parts = {Speed(run), TextPart(Trouble(run, LoadBeginText(requests)))}};
+            .remarks = {DefaultsLine(run.facts),
+                        FreeOfChargeLine(run.facts),
+                        UntilLine(run.facts),
+                        FullLoadLine(run, requests),
+                        WarningLines(run.facts.warnings)},
+            .parts = {
+                Speed(run), ApiServerTable(run), TextPart(Trouble(run, LoadBeginText(requests)))}};
 }
 
 } // namespace etcdlab::report

@@ -2,6 +2,7 @@
 #include "analysis/report/sweep/sweep-headline.h"
 
 #include "analysis/output/text.h"
+#include "analysis/results/warnings.h"
 #include "analysis/study/sweep/sweep-view.h"
 
 #include <algorithm>
@@ -239,6 +240,27 @@ SweepFailures(const study::ReportedSweep& sweep)
     return troubles;
 }
 
+/// Where only some runs of a point have a metric, they may be the lucky ones.
+std::string
+SurvivorsSentence(const study::SweepView& view)
+{
+    std::size_t runs = 0;
+    std::size_t lacking = 0;
+    for (const auto& point : view.sweep.points)
+    {
+        const auto having = point.metrics[view.metric].size();
+        runs += having > 0 ? point.ok : 0;
+        lacking += having > 0 ? point.ok - having : 0;
+    }
+    return lacking == 0 ? ""
+                        : fmt::format("{} of {} {} no {}, so the means are only those of the "
+                                      "others and may be too low.",
+                                      lacking,
+                                      SpokenCount(runs, "run"),
+                                      lacking == 1 ? "has" : "have",
+                                      view.sweep.metrics[view.metric]);
+}
+
 } // namespace
 
 SweepTally
@@ -261,8 +283,20 @@ Headline
 SweepHeadline(const study::ReportedSweep& sweep)
 {
     auto sentences = SweepFailures(sweep);
+    if (const auto overloaded = sweep.warnings.find("overloaded");
+        overloaded != sweep.warnings.end())
+    {
+        sentences.push_back(fmt::format(
+            "The cluster was overloaded in {} of {}, whose latencies depend on their length.",
+            overloaded->second,
+            SpokenCount(TallyOfSweep(sweep).runs, "run")));
+    }
     if (const auto view = study::LeadingView(sweep))
     {
+        if (const auto survivors = SurvivorsSentence(*view); !survivors.empty())
+        {
+            sentences.push_back(survivors);
+        }
         const auto has = [&](const auto& point) { return !point.metrics[view->metric].empty(); };
         const auto points = static_cast<std::size_t>(std::ranges::count_if(sweep.points, has));
         const auto found = MetricHeadline(*view, points);
@@ -284,6 +318,24 @@ SweepHeadline(const study::ReportedSweep& sweep)
     std::for_each(
         sentences.begin() + 1, sentences.end(), [&](const auto& more) { headline.Add(more); });
     return headline;
+}
+
+std::vector<std::string>
+SweepWarnings(const study::ReportedSweep& sweep)
+{
+    std::vector<std::string> lines;
+    for (const auto& [code, runs] : sweep.warnings)
+    {
+        if (const auto kind = KindOfWarning(code); !kind.ofScenario)
+        {
+            lines.push_back(fmt::format("Warning for {} of {}: {} [{}].",
+                                        runs,
+                                        SpokenCount(TallyOfSweep(sweep).runs, "run"),
+                                        kind.meaning,
+                                        code));
+        }
+    }
+    return lines;
 }
 
 } // namespace etcdlab::report

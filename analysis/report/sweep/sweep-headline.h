@@ -11,6 +11,9 @@ namespace etcdlab::report
 /// Broken promises come first, then failed runs, then missing points, then what the runs found.
 Headline SweepHeadline(const study::ReportedSweep& sweep);
 
+/// A line for each kind of warning about the results of its runs.
+std::vector<std::string> SweepWarnings(const study::ReportedSweep& sweep);
+
 struct SweepTally
 {
     std::size_t runs = 0;

@@ -156,6 +156,7 @@ SweepReport(const study::ReportedSweep& sweep, const std::string& file)
     const auto points = SpokenCount(sweep.points.size(), "point");
     report.about = sweep.name + ", a sweep of " + points;
     report.headline = SweepHeadline(sweep);
+    report.remarks = SweepWarnings(sweep);
     if (!sweep.failures.empty())
     {
         report.next.push_back(FailedRunsQuestion(sweep));

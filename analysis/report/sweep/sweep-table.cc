@@ -4,11 +4,13 @@
 #include "analysis/output/text.h"
 #include "analysis/results/mean-interval.h"
 #include "analysis/results/statistics.h"
+#include "analysis/results/warnings.h"
 
 #include <algorithm>
 #include <cmath>
 #include <map>
 #include <numeric>
+#include <set>
 #include <utility>
 
 namespace etcdlab::report
@@ -190,6 +192,21 @@ MetricText(std::vector<Json> values)
            share;
 }
 
+/// The codes of a point's warnings, without those about its scenario.
+std::string
+WarningsCell(const std::vector<const study::RunRow*>& rows)
+{
+    std::set<std::string> codes;
+    for (const auto* row : rows)
+    {
+        std::ranges::copy_if(
+            study::WarningCodesIn(row->warnings),
+            std::inserter(codes, codes.end()),
+            [](const std::string& code) { return !KindOfWarning(code).ofScenario; });
+    }
+    return output::Join(codes, ",");
+}
+
 Part
 MeansTable(const study::SweepPlan& plan, const OkRows& done)
 {
@@ -205,6 +222,12 @@ MeansTable(const study::SweepPlan& plan, const OkRows& done)
         {
             table.front().push_back(metric.name);
         }
+    }
+    const bool warns = std::ranges::any_of(
+        done, [](const auto& point) { return !WarningsCell(point.second).empty(); });
+    if (warns)
+    {
+        table.front().emplace_back("warnings");
     }
     for (const auto& [point, rows] : done)
     {
@@ -231,6 +254,10 @@ MeansTable(const study::SweepPlan& plan, const OkRows& done)
                 values.push_back(row->metrics[i]);
             }
             line.push_back(MetricText(values));
+        }
+        if (warns)
+        {
+            line.push_back(WarningsCell(rows));
         }
     }
     return ColumnsPart(table,

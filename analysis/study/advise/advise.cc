@@ -280,8 +280,10 @@ MessageOrderWarning(const Scenario& scenario, const Simulator& simulator)
     {
         return "";
     }
-    const auto own = WithWrites(scenario);
-    const auto busy = WithManyWrites(scenario);
+    auto own = WithWrites(scenario);
+    auto busy = WithManyWrites(scenario);
+    own.automatic = busy.automatic = std::nullopt; // a rough mean is enough
+    busy.workload.duration = {};
     const std::array runs = {own, InOrder(own), busy, InOrder(busy)};
     std::array<double, 4> means{};
     RunBatch(

@@ -72,6 +72,7 @@ WithLoss(Scenario scenario,
     scenario.workload.rate = 1 / ToSeconds(PERIOD);
     scenario.workload.count =
         static_cast<std::uint64_t>((times.before + times.felt + times.afterwards) / PERIOD);
+    scenario.workload.duration = {};
     scenario.workload.warmup = 0;
     scenario.faults = {{times.before, PolicyConfig("site-loss", {{"target", trial.lostSite}})}};
     return scenario;

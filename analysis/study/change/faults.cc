@@ -92,6 +92,11 @@ ExtendRunPast(nlohmann::json& written, const Scenario& scenario, Duration moment
     {
         return; // its log says how long it takes
     }
+    if (const auto duration = scenario.workload.duration; duration > Duration{0})
+    {
+        written["workload"]["duration"] = Format(std::max<Duration>(duration, moment + AFTERWARDS));
+        return;
+    }
     const auto clients = static_cast<double>(scenario.ClientNodes().size());
     const double rate = ExpectedRequestRate(scenario);
     // A closed loop waits for an election by itself. An open one must go on during it.

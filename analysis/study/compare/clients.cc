@@ -70,6 +70,7 @@ Scenario
 AtWork(Scenario scenario)
 {
     scenario.transport = "message";
+    scenario.automatic.reset(); // only means are compared
     auto& load = scenario.workload;
     load.rate = load.rate > 0 ? load.rate : RATE;
     load.warmup = static_cast<std::uint64_t>(load.rate * ToSeconds(SETTLED));
@@ -84,6 +85,7 @@ InTrouble(const Scenario& scenario, PolicyConfig fault)
     auto& load = troubled.workload;
     load.type = "mix";
     load.rate = TROUBLED_RATE;
+    load.duration = {};
     load.count = static_cast<std::uint64_t>(load.rate * ToSeconds(TROUBLE_LASTS + RECOVERY));
     troubled = AtWork(troubled);
     troubled.faults = {{0s, std::move(fault)}};

@@ -149,6 +149,10 @@ ComparedRuns::ComparedRuns(const CompareOptions& options)
                      "one: " + options.inputs.front()));
     }
     m_inputs = ReadInputs(options);
+    if (!options.settings.empty() && Scenarios().empty())
+    {
+        throw InputError("--set", Mismatch("a scenario to change", "only results"));
+    }
     CheckDirectories(m_inputs);
     if (options.replications > 1)
     {

@@ -80,7 +80,13 @@ CriteriaOf(const std::vector<Side>& sides)
     };
     const auto outage = [writes = subject.kind == Subject::WRITES](const Summary& run) {
         const auto& outcomes = run.facts.outcomes;
-        return outcomes ? Milliseconds((writes ? outcomes->writes : outcomes->all).Total()) : 0;
+        auto longest = outcomes ? (writes ? outcomes->writes : outcomes->all).Total() : Duration{0};
+        const auto servers = outcomes ? outcomes->apiServers : decltype(outcomes->apiServers)();
+        for (const auto& [name, server] : servers)
+        {
+            longest = std::max(longest, server.longestOutage.value_or(Outage{}).time.Length());
+        }
+        return Milliseconds(longest);
     };
     const auto failed = [](const Summary& run) {
         return 100 * static_cast<double>(run.failed) /

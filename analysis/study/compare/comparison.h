@@ -46,7 +46,7 @@ struct Criterion
     {
         LOST,     //!< answered writes that are missing
         RELEASES, //!< ms until the last release was done
-        OUTAGE,   //!< ms in which nobody was answered
+        OUTAGE,   //!< ms in which all API servers stood still, or the longest outage of one
         FAILED,   //!< per cent of the requests
         LATENCY   //!< the mean in ms, with requests that waited in vain
     };

@@ -232,7 +232,7 @@ LabOfRelease(const std::filesystem::path& labs, const Lab& lab, const std::strin
     const auto edition = editions.lower_bound(handedOutBy);
     auto handedOut =
         edition == editions.end() ? lab : ReadLab(ReadInputFile(edition->second), edition->second);
-    handedOut.settings = SettingsOfRelease(release);
+    std::ranges::copy(SettingsOfRelease(release), std::back_inserter(handedOut.settings));
     handedOut.countsFailures = handedOutBy >= Release{0, 4, 0};
     return handedOut;
 }

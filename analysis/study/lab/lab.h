@@ -101,7 +101,9 @@ struct Lab
     std::vector<LabText> text;
     std::vector<LabText> hints;         //!< each one says more than the one before
     std::filesystem::path scenario;     //!< the scenario to start from
-    std::vector<std::string> settings;  //!< for each of its scenarios: an older release's defaults
+    /// For each of its scenarios: fixed lengths, so that answers do not depend on how a release
+    /// chooses them, and an older release's defaults.
+    std::vector<std::string> settings = {"automatic=null"};
     bool countsFailures = true;         //!< whether failed requests count in latencies (LabSummary)
     bool wantsScenario = false;         //!< whether a scenario must be handed in
     std::vector<std::string> mayChange; //!< paths that may be changed, with all below them

@@ -132,6 +132,7 @@ MakeOrdinary(Scenario& scenario)
     }
     const double rate = scenario.workload.rate;
     const auto clients = static_cast<double>(scenario.ClientNodes().size());
+    scenario.workload.duration = {};
     scenario.workload.warmup = 0;
     scenario.workload.count = static_cast<std::uint64_t>(
         std::ceil(std::min(rate * ToSeconds(LOADED), MOST_REQUESTS / clients)));

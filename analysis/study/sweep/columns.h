@@ -16,7 +16,10 @@ inline const std::vector<std::string> FIRST_COLUMNS = {"point", "replication", "
 inline const std::vector<std::string> LAST_COLUMNS = {
     "status", "message", "command", "wall_s", "version", "scenario"};
 
-/// Both together.
+/// The very last one. Files of 0.5.0 lack it, and their plans may use the name: it then gets a number.
+inline const std::string WARNINGS_COLUMN = "warnings";
+
+/// The first and the last columns together. No plan may use their names.
 std::vector<std::string> RunColumns();
 
 /// For comparing column names: SQL ignores their case.

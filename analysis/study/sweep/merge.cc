@@ -191,7 +191,7 @@ bool
 MayDiffer(const std::string& column)
 {
     return column == "wall_s" || column == "command" || column == "message" ||
-           column == "version" || column == "scenario";
+           column == "version" || column == "scenario" || column == "warnings";
 }
 
 /// Whether two rows of a run say the same, as far as both say it: a metric that was added later may

@@ -69,6 +69,10 @@ class OldRuns
             (metric == m_paths.end() ? run["cells"][m_runs.Name(i)]
                                      : run["figures"][metric->second]) = m_runs.Value(i);
         }
+        if (const int last = m_runs.Columns() - 1; m_runs.Name(last) != LAST_COLUMNS.back())
+        {
+            run["warnings"] = m_runs.Value(last);
+        }
         const std::vector<Json> key = {m_runs.Value(0), m_runs.Value(1)};
         for (m_kept.Bind(key); m_kept.Step();)
         {
@@ -134,6 +138,7 @@ class NewRuns
         {
             cells.push_back(run.at("cells").at(column));
         }
+        cells.push_back(run.value("warnings", Json()));
         m_run.Bind(cells).Step();
         for (const auto& [file, content] : run.at("kept").items())
         {

@@ -8,6 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include <cstddef>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -53,6 +54,7 @@ struct ReportedSweep
     std::set<std::size_t> sampled = {};  //!< parameters whose values were drawn
     std::size_t planned = 0;             //!< the plan's points, with runs or not; 0: not known
     std::string version = {};            //!< that made the runs
+    std::map<std::string, std::size_t> warnings = {}; //!< By code, how many runs have it.
 };
 
 /// The mean of a metric at a point, with its 95 % interval. If no run has the metric, count is 0.

@@ -4,6 +4,7 @@
 #include "helper/scenario/document.h"
 
 #include <algorithm>
+#include <sstream>
 
 namespace etcdlab::study
 {
@@ -103,6 +104,18 @@ TakeMetrics(const std::vector<SweepMetric>& metrics, const RunFigures& figures, 
             row.empty[i] = {RunStatus::OK, error.what()};
         }
     }
+}
+
+std::vector<std::string>
+WarningCodesIn(const Json& cell)
+{
+    std::vector<std::string> codes;
+    std::istringstream text(cell.is_string() ? cell.get<std::string>() : "");
+    for (std::string code; std::getline(text, code, ',');)
+    {
+        codes.push_back(code);
+    }
+    return codes;
 }
 
 } // namespace etcdlab::study

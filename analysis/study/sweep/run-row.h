@@ -38,6 +38,7 @@ struct RunRow
     std::string scenario;                         //!< a hash of the effective scenario
     std::map<std::string, std::string> kept = {}; //!< result files, by name
     std::map<std::size_t, EmptyCell> empty = {};  //!< by metric of the plan, of ok runs
+    std::string warnings = {};                    //!< Their codes, with commas between them.
 };
 
 /// How the run ended, or else the repetition that was to complete its row.
@@ -59,5 +60,8 @@ std::vector<std::string> QuantilesOf(const std::vector<SweepMetric>& metrics);
 /// Fill the cells that are empty without a reason: with numbers, texts, true or false, or with the
 /// reason why the run has none.
 void TakeMetrics(const std::vector<SweepMetric>& metrics, const RunFigures& figures, RunRow& row);
+
+/// The codes in a cell of the column `warnings`. Rows of earlier releases have null there.
+std::vector<std::string> WarningCodesIn(const nlohmann::json& cell);
 
 } // namespace etcdlab::study

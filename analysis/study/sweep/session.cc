@@ -33,7 +33,8 @@ Packed(const RunRow& row)
             {"metrics", nlohmann::ordered_json(Json(row.metrics))},
             {"lacks", lacks},
             {"kept", row.kept},
-            {"scenario", row.scenario}};
+            {"scenario", row.scenario},
+            {"warnings", row.warnings}};
 }
 
 RunRow
@@ -49,6 +50,7 @@ RowOf(const Sweep& sweep, RunKey run, const TaskOutcome& outcome)
         row.metrics = Json(packed.at("metrics")).get<std::vector<Json>>();
         row.kept = packed.at("kept").get<std::map<std::string, std::string>>();
         row.scenario = packed.at("scenario");
+        row.warnings = packed.at("warnings");
         for (const auto& lack : packed.at("lacks"))
         {
             row.empty[lack.at(0)] = {RunStatus::OK, lack.at(1)};

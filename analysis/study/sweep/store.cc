@@ -250,7 +250,8 @@ SweepStore::Put(const RunRow& row)
                              Json(row.command),
                              Json(row.wall),
                              Json(ETCDLAB_VERSION),
-                             Json(row.scenario)})
+                             Json(row.scenario),
+                             Json(row.warnings)})
     {
         values.push_back(last);
     }

@@ -105,7 +105,10 @@ ReadPoints(const Database& database, const fs::path& path)
     ReportedSweep sweep;
     sweep.name = path.stem().string();
     const auto first = static_cast<int>(FIRST_COLUMNS.size());
-    const int last = query.Columns() - static_cast<int>(LAST_COLUMNS.size());
+    const auto columns = StoredColumns(database);
+    const auto last =
+        static_cast<int>(std::ranges::find(columns, LAST_COLUMNS.front()) - columns.begin());
+    const bool hasWarnings = columns.back() != LAST_COLUMNS.back();
     std::map<int, std::size_t> quantileOf; //!< by column that counts the values of a quantile
     for (int i = first; i < last; ++i)
     {
@@ -153,6 +156,11 @@ ReadPoints(const Database& database, const fs::path& path)
                     .first->second;
             ++count;
             continue;
+        }
+        for (const auto& code :
+             WarningCodesIn(hasWarnings ? query.Value(query.Columns() - 1) : Json()))
+        {
+            ++sweep.warnings[code];
         }
         if (++point.ok == 1)
         {
@@ -272,6 +280,7 @@ ReadRunRows(const Database& database, const SweepPlan& plan, const std::optional
         row.command = query.Value(last + 2).get<std::string>();
         row.wall = query.Value(last + 3).get<double>();
         row.scenario = query.Value(last + 5).get<std::string>();
+        row.warnings = output::Join(WarningCodesIn(query.Value(last + 6)), ",");
     }
     auto cells = database.Prepare(
         "SELECT point, replication, metric, status, message FROM empty_cells" + which);

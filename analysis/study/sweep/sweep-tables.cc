@@ -33,6 +33,7 @@ RunsColumns(const SweepPlan& plan, const std::vector<std::string>& metrics)
     }
     columns.insert(columns.end(), metrics.begin(), metrics.end());
     columns.insert(columns.end(), LAST_COLUMNS.begin(), LAST_COLUMNS.end());
+    TakeColumn(WARNINGS_COLUMN, columns);
     return columns;
 }
 

@@ -52,6 +52,10 @@ SimulateRun(const Sweep& sweep, RunKey run, const Simulator& simulator)
         {
             throw RunError("no request succeeded");
         }
+        std::vector<std::string> codes;
+        std::ranges::transform(summary.facts.warnings, std::back_inserter(codes), &Warning::code);
+        codes.erase(std::unique(codes.begin(), codes.end()), codes.end());
+        row.warnings = output::Join(codes, ",");
         const auto files = ResultFiles(result);
         const RunFigures figures{SummaryJson(summary), files};
         TakeMetrics(sweep.plan.metrics, figures, row);

@@ -52,10 +52,12 @@ Observatory::Observatory(std::uint64_t trials, Simulator simulator)
 Scenario
 Observatory::Read(const Observation& observation) const
 {
-    return ReadScenarioFile(observation.scenario.ends_with(".json")
-                                ? std::filesystem::path(observation.scenario)
-                                : ShippedDirectory() / (observation.scenario + ".json"),
-                            observation.settings);
+    auto scenario = ReadScenarioFile(observation.scenario.ends_with(".json")
+                                         ? std::filesystem::path(observation.scenario)
+                                         : ShippedDirectory() / (observation.scenario + ".json"),
+                                     observation.settings);
+    scenario.automatic.reset(); // values were fitted at the lengths that are written
+    return scenario;
 }
 
 const nlohmann::json&

@@ -69,7 +69,8 @@ TEST(Summary, LeavesWarmUpAndFailuresOutOfTheLatencies)
     EXPECT_EQ(s.warmupFailed, 0u);
     EXPECT_EQ(s.failures,
               (std::map<std::string, std::uint64_t>{{"etcdserver: request timed out", 1}}));
-    EXPECT_EQ(s.throughputPerSecond, 1); // four from 1000 ms to 5000 ms
+    EXPECT_NEAR(
+        s.throughputPerSecond, 3 / 3.5, 1e-6); // three while requests began, from 1 to 4.5 s
     EXPECT_EQ(s.latency.at("put").at("e1").count, 1u);
     EXPECT_EQ(s.latency.at("put").at("e1").mean, 550);
     EXPECT_EQ(s.latency.at("put").at("e2").count, 2u);
@@ -130,6 +131,7 @@ TEST(Summary, TextIsDocumentedAndStable)
   "transport": "tcp",
   "simulated_time_s": 8.123456789,
   "leader": "e2",
+  "warnings": [],
   "requests": {
     "ok": 4,
     "failed": 1,
@@ -139,7 +141,7 @@ TEST(Summary, TextIsDocumentedAndStable)
   "failures": {
     "etcdserver: request timed out": 1
   },
-  "throughput_per_s": 1.0,
+  "throughput_per_s": 0.857143,
   "latency_ms": {
     "put": {
       "all": {

@@ -67,7 +67,8 @@ TEST(Watch, AtAFollowerAnEventComesWhenThatFollowerHasAppliedIt)
 
 TEST(Watch, EveryWatcherGetsEveryEvent)
 {
-    const auto run = RunShipped("lan", {"workload.watchers=5", "workload.count=200"});
+    const auto run =
+        RunShipped("lan", {"workload.watchers=5", "workload.count=200", "workload.warmup=30"});
     // The run ends with the last answer; events of the last puts may still be on their way from other members.
     EXPECT_NEAR(static_cast<double>(run.summary.watchDelay.at("api").count), 5 * (230 - 8), 5 * 8);
     EXPECT_EQ(run.summary.failed, 0U);

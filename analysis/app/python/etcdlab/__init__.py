@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """Runs and sweeps of etcdlab, the simulator of etcd clusters. This calls the program, and reads its files."""
-from .program import EtcdlabError
+from .program import EtcdlabError, EtcdlabWarning
 from .result import Result, run
 from .sweeps import load, sweep
 
-__all__ = ["EtcdlabError", "Result", "load", "run", "sweep"]
+__all__ = ["EtcdlabError", "EtcdlabWarning", "Result", "load", "run", "sweep"]

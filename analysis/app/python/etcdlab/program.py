@@ -22,6 +22,14 @@ class EtcdlabError(RuntimeError):
         self.code = code
 
 
+class EtcdlabWarning(UserWarning):
+    """A doubt about a scenario or a result. `code` is stable, as in summary.json: "too-short"."""
+
+    def __init__(self, code: str, message: str) -> None:
+        super().__init__(f"{message} [{code}]")
+        self.code = code
+
+
 def call(words: Sequence[str], meanwhile: Callable[[], None] = lambda: None) -> str:
     """Run the program, and return what it has said on standard error. Call `meanwhile` twice a second."""
     program = shutil.which(os.environ.get("ETCDLAB", "etcdlab"))

@@ -5,12 +5,13 @@ import io
 import json
 import os
 import pathlib
+import warnings
 from collections.abc import Iterator, Mapping
 from typing import Any
 
 import pandas
 
-from .program import EtcdlabError, Scenario, as_json, call, scenario_file, scratch
+from .program import EtcdlabError, EtcdlabWarning, Scenario, as_json, call, scenario_file, scratch
 
 # Names and errors stay texts, even "NA" or "1".
 TEXT_COLUMNS = dict.fromkeys(["operation", "client", "member", "leader", "outcome"], str)
@@ -68,4 +69,7 @@ def run(scenario: Scenario, settings: Mapping[str, Any] | None = None, *, seed: 
         results = pathlib.Path(out or pathlib.Path(directory) / "results")
         call(["run", scenario_file(scenario, pathlib.Path(directory)), *sets, f"--out={results}"])
         files = [file for file in results.iterdir() if file.suffix in (".json", ".csv")]
-        return Result({file.name: file.read_text(encoding="utf-8") for file in files})
+        result = Result({file.name: file.read_text(encoding="utf-8") for file in files})
+    for warning in result.get("warnings", []):
+        warnings.warn(EtcdlabWarning(warning["code"], warning["message"]), stacklevel=2)
+    return result

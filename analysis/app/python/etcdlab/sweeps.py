@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """Sweeps as tables. The program's file of a sweep is all that is kept, so nothing is simulated twice."""
+import collections
 import contextlib
 import itertools
 import json
@@ -14,7 +15,7 @@ from typing import Any
 
 import pandas
 
-from .program import EtcdlabError, Scenario, as_json, call, scenario_file, scratch
+from .program import EtcdlabError, EtcdlabWarning, Scenario, as_json, call, scenario_file, scratch
 from .result import Result
 
 Metric = str | Callable[[Result], Any]
@@ -57,6 +58,8 @@ def _read(file: str | os.PathLike[str], functions: Mapping[str, Callable[[Result
             rows = database.execute("SELECT * FROM runs WHERE replication < ? ORDER BY point, replication",
                                     (replications,))
             runs = pandas.DataFrame(rows.fetchall(), columns=[column[0] for column in rows.description])
+            if "warnings" in functions and runs.columns[-1] == "warnings":
+                runs = runs.rename(columns={"warnings": "warnings_2"})
             if functions:
                 runs = runs.drop(columns=list(functions.keys() & json.loads(facts["metrics"]).keys()))
                 _add_figures(runs, database, functions)
@@ -66,13 +69,21 @@ def _read(file: str | os.PathLike[str], functions: Mapping[str, Callable[[Result
     return runs
 
 
+def _warn_of(runs: pandas.DataFrame) -> None:
+    cells = runs.iloc[:, -1].dropna() if runs.columns[-1] != "scenario" else []  # files of 0.5.0 end there
+    for code, count in collections.Counter(code for cell in cells for code in cell.split(",") if code).items():
+        warnings.warn(EtcdlabWarning(code, f"{count} of {len(runs)} runs have this warning"), stacklevel=3)
+
+
 def load(file: str | os.PathLike[str],
          metrics: Mapping[str, Callable[[Result], Any]] | None = None) -> pandas.DataFrame:
     """The runs of a sweep's file, a row each. `attrs` has its plan, its scenario, the version and the commit.
 
     metrics: further columns, from what the file has kept of each run
     """
-    return _read(file, metrics or {})
+    runs = _read(file, metrics or {})
+    _warn_of(runs)
+    return runs
 
 
 def _progress(file: pathlib.Path, total: int, replications: int) -> Callable[[], None]:
@@ -128,4 +139,5 @@ def sweep(scenario: Scenario, grid: Mapping[str, Iterable[Any]], metrics: Mappin
     failed = runs[runs["status"] != "ok"]
     if len(failed) > 0:
         warnings.warn(f"{len(failed)} of {len(runs)} runs are not ok: {failed['message'].iloc[0]}", stacklevel=2)
+    _warn_of(runs)
     return runs

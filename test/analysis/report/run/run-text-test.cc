@@ -54,8 +54,8 @@ TEST(RunText, SaysWhatWentWrong)
     outcomes.leaderless = 1s;
     outcomes.serializable = {{ALL_MEMBERS, {50, 20, 30s, 150}}, {"e3", {20, 20, 30s, 150}}};
     const auto text = Printed(RunDocument(run));
-    EXPECT_TRUE(
-        text.starts_with("Writes stopped twice, for 2 s in all.\n10 of 300 requests failed. "))
+    EXPECT_TRUE(text.starts_with("Writes stopped twice, for 2 s in all and 1.5 s at the "
+                                 "longest.\n10 of 300 requests failed. "))
         << text;
     EXPECT_TRUE(text.ends_with(
         "\nWhat went wrong, in s of simulated time:\n"

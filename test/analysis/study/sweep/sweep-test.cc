@@ -389,10 +389,11 @@ TEST_F(SweepTest, CsvHasTheTable)
     const auto sweep = MakeSweep("", R"([{"grid": {"member.disk": ["a,b"]}}])");
     SweepStore store(m_directory.Path() / "a.db", sweep.plan, sweep.scenario);
     store.Put({{0, 0}, 1, {1.5}, RunStatus::FAILED, "said \"no\"", "etcdlab run", 0.25, "h"});
-    EXPECT_EQ(
-        SweepCsv(OpenSweep(m_directory.Path() / "a.db")),
-        "point,replication,seed,member_disk,value,status,message,command,wall_s,version,scenario\n"
-        "0,0,1,\"a,b\",1.5,failed,\"said \"\"no\"\"\",etcdlab run,0.25," ETCDLAB_VERSION ",h\n");
+    EXPECT_EQ(SweepCsv(OpenSweep(m_directory.Path() / "a.db")),
+              "point,replication,seed,member_disk,value,status,message,command,wall_s,version,"
+              "scenario,warnings\n"
+              "0,0,1,\"a,b\",1.5,failed,\"said \"\"no\"\"\",etcdlab run,0.25," ETCDLAB_VERSION
+              ",h,\n");
 }
 
 TEST(BatchProgress, SaysRateAndTimeLeftOfThisSession)

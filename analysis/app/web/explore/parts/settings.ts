@@ -106,7 +106,9 @@ export const showSettings = (session: Session): void => {
   watchRun(
     () => [],
     ({ run }) => {
-      write(find("warnings"), run.cluster.warnings.map((warning) => `Mind: ${warning}.`).join("\n"));
+      const ofResult = run.summary?.warnings?.map(({ message }) => message) ?? [];
+      const warnings = [...new Set([...run.cluster.warnings, ...ofResult])];
+      write(find("warnings"), warnings.map((warning) => `Mind: ${warning}.`).join("\n"));
       write(find("figures"), run.text ?? run.trouble ?? "");
     },
   );

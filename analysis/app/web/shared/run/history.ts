@@ -103,6 +103,10 @@ export interface History {
 export interface Told {
   history: History;
   text?: string; // as `etcdlab run` prints it
-  summary?: { latency_ms?: Record<string, Record<string, { mean: number } | undefined> | undefined> }; // summary.json
+  // summary.json
+  summary?: {
+    latency_ms?: Record<string, Record<string, { mean: number } | undefined> | undefined>;
+    warnings?: { code: string; message: string }[];
+  };
   trouble?: string; // why there are no such results
 }

@@ -1,0 +1,209 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/report/run/outage-words.h"
+
+#include "analysis/output/text.h"
+#include "analysis/report/run/fault-words.h"
+#include "model/base/contains.h"
+
+#include <algorithm>
+#include <map>
+
+namespace etcdlab::report
+{
+namespace
+{
+
+/// Outages that differ by a smaller factor are about as long.
+constexpr double ALIKE = 1.25;
+
+bool
+IsClearlyLonger(Duration one, Duration other)
+{
+    return ToSeconds(one) > ALIKE * ToSeconds(other);
+}
+
+/// To a tenth of a second, which tells an outage from the timeout that caused it.
+std::string
+OutageTime(Duration time)
+{
+    using namespace std::chrono_literals;
+    return time >= 10s && time < 100s ? output::SecondsText(time, 1) : SpokenTime(time);
+}
+
+/// Those that never ended come first.
+std::optional<Outage>
+LongestOutageOf(const Outcomes& outcomes)
+{
+    std::optional<Outage> longest;
+    const auto rank = [](const Outage& outage) {
+        return std::pair(!outage.recovered, outage.time.Length());
+    };
+    for (const auto& [name, server] : outcomes.apiServers)
+    {
+        if (server.longestOutage && (!longest || rank(*server.longestOutage) > rank(*longest)))
+        {
+            longest = server.longestOutage;
+        }
+    }
+    return longest;
+}
+
+std::string
+OtherServersSentence(const Outcomes& outcomes, const WorstOutage& worst)
+{
+    std::size_t others = 0;
+    Duration longest{0};
+    for (const auto& [name, server] : outcomes.apiServers)
+    {
+        if (!Contains(worst.servers, name) && server.longestOutage)
+        {
+            ++others;
+            longest = std::max(longest, server.longestOutage->time.Length());
+        }
+    }
+    return others == 0   ? ""
+           : others == 1 ? "Another API server was unavailable for " + OutageTime(longest) + "."
+                         : fmt::format("{} other API servers were unavailable for up to {}.",
+                                       others,
+                                       OutageTime(longest));
+}
+
+/// "after link-down n1-n3 ended", if the end of a fault set the failover off.
+std::string
+AfterWhichFault(const Summary& run, const Window& failover)
+{
+    std::string cause;
+    Duration latest{0};
+    for (const auto& fault : InjectedFaults(run))
+    {
+        const auto& record = fault.record;
+        const bool ended =
+            record.end && *record.end <= failover.start && *record.end > record.start;
+        if (const auto time = ended ? *record.end : record.start;
+            time <= failover.end && time >= latest)
+        {
+            latest = time;
+            cause = ended
+                        ? fmt::format(", after the {} of {} had ended", record.type, record.target)
+                        : "";
+        }
+    }
+    return cause;
+}
+
+std::string
+FailoverSentence(const Summary& run)
+{
+    const auto& failover = run.facts.outcomes->failover;
+    if (!failover)
+    {
+        return "";
+    }
+    return failover->end >= run.facts.simulatedTime
+               ? "The cluster had no leader for the last " + SpokenTime(failover->Length()) +
+                     " of the run."
+               : fmt::format("The cluster had no leader for {}{}{}.",
+                             run.facts.outcomes->leaderless > failover->Length() ? "up to " : "",
+                             SpokenTime(failover->Length()),
+                             AfterWhichFault(run, *failover));
+}
+
+std::string
+ReasonSentence(const Outage& outage)
+{
+    static const std::map<std::string, std::string> reasons = {
+        {Outage::CLIENT_TIMEOUT, "a request that was in flight waited for the client's timeout"},
+        {Outage::ETCD_TIMEOUT, "a request that was in flight waited for etcd's request timeout"},
+        {Outage::DEAD_ENDPOINT, "the API server's etcd endpoint was down or stalled"},
+        {Outage::PARTITION, "the API server or its etcd member was cut off from the leader"}};
+    const auto reason = reasons.find(outage.reason);
+    return reason == reasons.end() ? ""
+           : outage.leaderless > Duration{0}
+               ? "The outage was longer than the failover because " + reason->second + "."
+               : "During the longest outage the cluster had a leader, but " + reason->second + ".";
+}
+
+} // namespace
+
+std::optional<WorstOutage>
+WorstOutageOf(const Summary& run)
+{
+    const auto& outcomes = run.facts.outcomes;
+    const auto longest =
+        outcomes && outcomes->apiServers.size() > 1 ? LongestOutageOf(*outcomes) : std::nullopt;
+    if (!longest)
+    {
+        return std::nullopt;
+    }
+    const auto& common = outcomes->writes.windows.empty() ? outcomes->all : outcomes->writes;
+    // API servers recover within a few requests of each other.
+    if (longest->time.Length() <= common.Longest() * 11 / 10 + std::chrono::milliseconds(100))
+    {
+        return std::nullopt;
+    }
+    WorstOutage worst{{}, *longest};
+    for (const auto& [name, server] : outcomes->apiServers)
+    {
+        const auto& own = server.longestOutage;
+        if (own && own->recovered == longest->recovered &&
+            !IsClearlyLonger(longest->time.Length(), own->time.Length()))
+        {
+            worst.servers.push_back(name);
+        }
+    }
+    return worst;
+}
+
+std::string
+WorstOutageClause(const WorstOutage& worst, const std::string& noun)
+{
+    const bool several = worst.servers.size() > 1;
+    return fmt::format("the API server{} {} completed no {} for {}",
+                       several ? "s" : "",
+                       SpokenList(worst.servers),
+                       noun,
+                       !worst.outage.recovered
+                           ? "the rest of the run"
+                           : (several ? "up to " : "") + OutageTime(worst.outage.time.Length()));
+}
+
+std::string
+OutageExplanation(const Summary& run)
+{
+    if (!run.facts.outcomes)
+    {
+        return "";
+    }
+    const auto worst = WorstOutageOf(run);
+    const auto longest = LongestOutageOf(*run.facts.outcomes);
+    return output::Join(std::vector{worst ? OtherServersSentence(*run.facts.outcomes, *worst) : "",
+                                    FailoverSentence(run),
+                                    longest ? ReasonSentence(*longest) : ""},
+                        " ");
+}
+
+Part
+ApiServerTable(const Summary& run)
+{
+    const auto& outcomes = run.facts.outcomes;
+    if (!outcomes || outcomes->apiServers.size() < 2 || !LongestOutageOf(*outcomes))
+    {
+        return {};
+    }
+    Rows rows = {{"API server", "succeeded", "failed", "longest outage", "from", "reason"}};
+    for (const auto& [name, server] : outcomes->apiServers)
+    {
+        const auto& outage = server.longestOutage;
+        rows.push_back({name,
+                        std::to_string(server.ok),
+                        std::to_string(server.failed),
+                        !outage             ? "-"
+                        : outage->recovered ? OutageTime(outage->time.Length())
+                                            : "to the end",
+                        outage ? output::SecondsText(outage->time.start, 1) : "-",
+                        outage ? outage->reason : "-"});
+    }
+    return ColumnsPart(rows);
+}
+
+} // namespace etcdlab::report

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// Words a run's outages: the worst one, the others, and the failover.
+#pragma once
+
+#include "analysis/report/parts.h"
+#include "analysis/results/summary.h"
+
+#include <optional>
+#include <string>
+
+namespace etcdlab::report
+{
+
+/// The longest outage of an API server, if it is longer than any time in which all stood still.
+struct WorstOutage
+{
+    std::vector<std::string> servers; //!< All whose outages were about as long.
+    Outage outage;
+};
+
+std::optional<WorstOutage> WorstOutageOf(const Summary& run);
+
+/// "the API server n1 completed no write for 362 s" @param noun "write" or "read"
+std::string WorstOutageClause(const WorstOutage& worst, const std::string& noun);
+
+/// Sentences on the other API servers, on the failover, and on why the longest outage was longer.
+std::string OutageExplanation(const Summary& run);
+
+/// Each API server's requests and longest outage. Empty with only one, or without an outage.
+Part ApiServerTable(const Summary& run);
+
+} // namespace etcdlab::report

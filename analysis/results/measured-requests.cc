@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/results/measured-requests.h"
+
+#include <algorithm>
+#include <map>
+
+namespace etcdlab
+{
+
+std::vector<RequestList>
+MeasuredByClient(const std::vector<RequestRecord>& requests)
+{
+    std::map<std::string_view, RequestList> byName;
+    for (const auto& request : requests)
+    {
+        if (!request.warmup)
+        {
+            byName[request.client].push_back(&request);
+        }
+    }
+    std::vector<RequestList> clients;
+    clients.reserve(byName.size());
+    for (auto& [name, own] : byName)
+    {
+        clients.push_back(std::move(own));
+    }
+    return clients;
+}
+
+Window
+ArrivalWindow(const std::vector<RequestRecord>& requests)
+{
+    Window window{Duration::max(), Duration::min()};
+    for (const auto& request : requests)
+    {
+        if (!request.warmup)
+        {
+            window = {std::min(window.start, request.start), std::max(window.end, request.start)};
+        }
+    }
+    return window.start > window.end ? Window{} : window;
+}
+
+Duration
+UnloadedLatency(const std::vector<RequestRecord>& requests)
+{
+    std::map<std::string_view, Duration> shortest;
+    for (const auto& request : requests)
+    {
+        if (Succeeded(&request))
+        {
+            auto& own = shortest.try_emplace(request.client, Duration::max()).first->second;
+            own = std::min(own, request.end - request.start);
+        }
+    }
+    Duration longest{0};
+    for (const auto& [client, latency] : shortest)
+    {
+        longest = std::max(longest, latency);
+    }
+    return longest;
+}
+
+} // namespace etcdlab

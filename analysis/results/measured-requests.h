@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// What the analyses of a run ask about its requests.
+#pragma once
+
+#include "analysis/results/outcomes.h"
+#include "analysis/results/statistics.h"
+
+#include <vector>
+
+namespace etcdlab
+{
+
+using RequestList = std::vector<const RequestRecord*>;
+
+inline bool
+Succeeded(const RequestRecord* request)
+{
+    return request->outcome == "ok";
+}
+
+inline double
+LatencyMs(const RequestRecord* request)
+{
+    return Milliseconds(request->end - request->start);
+}
+
+/// The measured requests of each client, in their order.
+std::vector<RequestList> MeasuredByClient(const std::vector<RequestRecord>& requests);
+
+/// From the first start of a measured request to the last.
+Window ArrivalWindow(const std::vector<RequestRecord>& requests);
+
+/// The longest of the clients' shortest latencies, with the warm-up: about an RTT to a quorum.
+Duration UnloadedLatency(const std::vector<RequestRecord>& requests);
+
+} // namespace etcdlab

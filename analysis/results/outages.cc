@@ -1,0 +1,176 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/results/outages.h"
+
+#include "analysis/results/measured-requests.h"
+#include "model/base/contains.h"
+
+#include <algorithm>
+#include <map>
+
+namespace etcdlab
+{
+namespace
+{
+
+/// Whether a member serves nothing while a fault lasts.
+bool
+TakesAway(const LoggedFault& fault)
+{
+    return Contains({"crash",
+                     "pause",
+                     "graceful-stop",
+                     "upgrade",
+                     "restart",
+                     "site-loss",
+                     "full-disk",
+                     "stuck-disk",
+                     "defrag",
+                     "remove-member"},
+                    fault.record.type);
+}
+
+/// Why a client that kept trying had no success. @param member that its requests went to; empty: none
+const char*
+ReasonByFaults(const RunFacts& facts, Duration time, const std::string& member)
+{
+    const char* reason =
+        member.empty() ? Outage::DEAD_ENDPOINT : Outage::OTHER; // it had no connection
+    for (const auto& fault : facts.faults)
+    {
+        const auto& record = fault.record;
+        if (record.start > time ||
+            (record.type != "remove-member" && record.end.value_or(time) < time))
+        {
+            continue;
+        }
+        if (TakesAway(fault) && Contains(fault.members, member))
+        {
+            return Outage::DEAD_ENDPOINT;
+        }
+        reason =
+            record.type == "partition" || record.type == "link-down" ? Outage::PARTITION : reason;
+    }
+    return reason;
+}
+
+/// @param requests of the client, by start
+const char*
+ReasonOf(const Outage& outage, const RequestList& requests, const RunFacts& facts)
+{
+    const auto& time = outage.time;
+    if (outage.leaderless * 4 >= time.Length() * 3)
+    {
+        return Outage::NO_LEADER;
+    }
+    // The middle of the part that the failover does not explain, if that came first.
+    const auto middle = time.end - (time.Length() - outage.leaderless) / 2;
+    const RequestRecord* last = nullptr; // that began before
+    for (const auto* request : requests)
+    {
+        last = request->start <= middle && request->end > time.start ? request : last;
+    }
+    if (last == nullptr)
+    {
+        return Outage::OTHER;
+    }
+    const bool blocked =
+        last->start < time.start + time.Length() / 4 && last->end > middle && outage.recovered;
+    if (blocked && last->outcome != "ok")
+    {
+        return last->outcome.starts_with("etcdserver:") ? Outage::ETCD_TIMEOUT
+                                                        : Outage::CLIENT_TIMEOUT;
+    }
+    const auto* reason = ReasonByFaults(facts, middle, last->member);
+    return reason == std::string_view(Outage::OTHER) && outage.leaderless * 2 >= time.Length()
+               ? Outage::NO_LEADER
+               : reason;
+}
+
+Outage
+OutageIn(Window window, const RequestList& requests, const RunFacts& facts)
+{
+    Outage outage{window};
+    outage.recovered = std::ranges::any_of(requests, [&](const RequestRecord* request) {
+        return request->outcome == "ok" && request->end >= window.end;
+    });
+    outage.leaderless = LeaderlessTime(facts.outcomes->reigns, window);
+    outage.reason = ReasonOf(outage, requests, facts);
+    return outage;
+}
+
+} // namespace
+
+void
+AddOutages(RunResult& result)
+{
+    const auto& facts = result.facts;
+    const auto& requests = result.requests;
+    auto& outcomes = result.facts.outcomes.value();
+    if (requests.empty())
+    {
+        return;
+    }
+    const auto leaderless =
+        LeaderlessWindows(outcomes.reigns, {requests.front().start, facts.simulatedTime});
+    std::vector<Window> faults;
+    for (const auto& fault : facts.faults)
+    {
+        if (fault.record.end && !fault.record.target.empty())
+        {
+            faults.push_back({fault.record.start, *fault.record.end});
+        }
+    }
+    if (!leaderless.empty())
+    {
+        outcomes.failover = std::ranges::max(leaderless, {}, &Window::Length);
+    }
+    if (leaderless.size() + faults.size() > 0)
+    {
+        outcomes.all = FindOutages(
+            requests, [](const auto&) { return true; }, leaderless, faults);
+        outcomes.writes = FindOutages(requests, IsWrite, leaderless, faults);
+    }
+    // With a leader, a gap in the warm-up is TCP's slow start.
+    const auto isStartUp = [&, begin = ArrivalWindow(requests).start](const Window& gap) {
+        return gap.end <= begin && LeaderlessTime(outcomes.reigns, gap) == Duration{0};
+    };
+    std::erase_if(outcomes.all.windows, isStartUp);
+    std::erase_if(outcomes.writes.windows, isStartUp);
+
+    std::map<std::string, RequestList> clients;
+    for (const auto& request : requests)
+    {
+        clients[request.client].push_back(&request);
+        auto& server = outcomes.apiServers[request.client];
+        (request.outcome == "ok" ? server.ok : server.failed) += request.warmup ? 0 : 1;
+    }
+    for (const auto& [name, own] : clients)
+    {
+        // In a closed loop, a read that waits also holds up the writes.
+        auto& longest = outcomes.apiServers[name].longestOutage;
+        for (const bool onlyWrites : {true, false})
+        {
+            const auto counts = [onlyWrites, &client = name](const RequestRecord& request) {
+                return request.client == client && (!onlyWrites || IsWrite(request));
+            };
+            auto counted = own;
+            std::erase_if(counted, [&](const auto* request) { return !counts(*request); });
+            const auto windows = clients.size() > 1
+                                     ? FindOutages(requests, counts, leaderless, faults).windows
+                                     : (onlyWrites ? outcomes.writes : outcomes.all).windows;
+            for (const auto& window : windows)
+            {
+                if (!isStartUp(window) && (!longest || window.Length() > longest->time.Length()))
+                {
+                    longest = OutageIn(window, counted, facts);
+                }
+            }
+            if (counted.size() == own.size())
+            {
+                break;
+            }
+        }
+    }
+}
+
+} // namespace etcdlab

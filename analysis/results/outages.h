@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// Finds what each API server went through, and why its outage was longer than the failover.
+#pragma once
+
+#include "analysis/results/run-result.h"
+
+namespace etcdlab
+{
+
+/// Complete a result's outcomes: the short outages, the failover, and the API servers.
+/// @param result with its requests, faults and reigns
+void AddOutages(RunResult& result);
+
+} // namespace etcdlab

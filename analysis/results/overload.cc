@@ -1,0 +1,213 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/results/overload.h"
+
+#include "analysis/results/measured-requests.h"
+
+#include <algorithm>
+#include <cmath>
+#include <span>
+
+namespace etcdlab
+{
+namespace
+{
+
+// Our own conventions. test/properties checks them against longer runs.
+
+/// After so many, a window has grown from ten segments beyond any buffer, and no backlog grows because of it.
+constexpr int WINDOW_GROWTH_RTTS = 12;
+/// A resource that is busier is saturated.
+constexpr double SATURATED = 0.85;
+/// With so much more work than it can do, chance does not explain that.
+constexpr double EXCESS = 1.1;
+/// With so much more, larger batches will not let it catch up.
+constexpr double HOPELESS = 2;
+
+bool
+WasShed(const RequestRecord* request)
+{
+    return IsTimeout(request->outcome) || request->outcome == "etcdserver: too many requests";
+}
+
+/// The work that arrived for a resource, as a share of the time in which it arrived.
+double
+Demand(const Utilization& use, const RunResult& result)
+{
+    const auto first = result.requests.front().start;
+    return use.share * ToSeconds(result.facts.simulatedTime - first) /
+           ToSeconds(result.requests.back().start - first);
+}
+
+/// Whether a client's backlog grew to the end of the run.
+bool
+FallsBehind(const RequestList& requests)
+{
+    constexpr std::size_t FEWEST = 40;
+    constexpr double SHORTFALL = 0.01; // seconds of latency that are added in each second
+    if (requests.size() < FEWEST)
+    {
+        return false;
+    }
+    const auto size = requests.size() / 4;
+    const auto latency = [&](std::size_t quarter, double share) {
+        std::vector<double> all;
+        std::ranges::transform(
+            std::span(requests).subspan(quarter * size, size), std::back_inserter(all), LatencyMs);
+        std::ranges::sort(all);
+        return QuantileOfNumbers(all, share);
+    };
+    const double least =
+        SHORTFALL * Milliseconds(requests.back()->start - requests.front()->start) / 4;
+    return latency(2, 0.5) - latency(1, 0.5) > least && latency(3, 0.5) - latency(2, 0.5) > least &&
+           latency(3, 0.5) > latency(1, 0.75);
+}
+
+/// Whether a client's backlog is so long that its requests time out, or that etcd refuses them.
+bool
+IsShed(const RequestList& requests)
+{
+    const auto last = std::span(requests).last(requests.size() / 4);
+    const auto shed = std::ranges::count_if(last, WasShed);
+    return shed > std::ssize(last) / 20;
+}
+
+/// Whether clearly fewer requests were dealt with than arrived, in each half of a time.
+bool
+BacklogGrows(const std::vector<RequestRecord>& requests, Window time, double burst)
+{
+    const auto middle = time.start + time.Length() / 2;
+    return std::ranges::all_of(
+        std::vector<Window>{{time.start, middle}, {middle, time.end}}, [&](const Window& half) {
+            const auto within = [&half](Duration moment) {
+                return moment > half.start && moment <= half.end;
+            };
+            double arrived = 0;
+            double left = 0;
+            for (const auto& request : requests)
+            {
+                arrived += within(request.start) ? 1 : 0;
+                left += within(request.end) && !WasShed(&request) ? 1 : 0;
+            }
+            return arrived > EXCESS * left && arrived - left > 3 * std::sqrt(burst * arrived);
+        });
+}
+
+/// The rate while requests both arrived and completed. Large requests share a connection and all
+/// complete late, so it is at least the average of the whole run, unless requests failed.
+double
+ThroughputUnderLoad(const RunResult& result, Window arrivals)
+{
+    const auto& all = result.requests;
+    const auto rateIn = [&all](const Window& time) {
+        const auto completed = std::ranges::count_if(all, [&time](const auto& request) {
+            return Succeeded(&request) && request.end > time.start && request.end <= time.end;
+        });
+        return static_cast<double>(completed) / ToSeconds(time.Length());
+    };
+    const double average = rateIn({all.front().start, result.facts.simulatedTime});
+    const auto first = std::ranges::min(all, {}, &RequestRecord::end).end;
+    const Window afterRampUp{std::max(arrivals.start, first + (arrivals.end - first) / 4),
+                             arrivals.end};
+    if (3 * afterRampUp.Length() <= arrivals.Length())
+    {
+        return average;
+    }
+    const bool allOk =
+        std::ranges::all_of(all, [](const auto& request) { return Succeeded(&request); });
+    return std::max(rateIn(afterRampUp), allOk ? average : 0);
+}
+
+} // namespace
+
+std::optional<Overload>
+FindOverload(const Scenario& scenario, const RunResult& result)
+{
+    const auto& workload = scenario.workload;
+    const auto& requests = result.requests;
+    const auto& facts = result.facts;
+    const auto clients = MeasuredByClient(requests);
+    if (workload.rate == 0 || scenario.kubernetes || workload.type.name == "replay" ||
+        clients.empty())
+    {
+        return std::nullopt;
+    }
+    auto arrivals = ArrivalWindow(requests);
+    arrivals.end = facts.faults.empty() ? arrivals.end
+                                        : std::min(arrivals.end, facts.faults.front().record.start);
+    const auto busiest = result.utilization.empty()
+                             ? Utilization{}
+                             : std::ranges::max(result.utilization, {}, &Utilization::share);
+    const double demand = facts.faults.empty() && clients.front().size() >= 100 * workload.burst
+                              ? Demand(busiest, result)
+                              : 0;
+    const bool saturated = busiest.share >= SATURATED || demand > 1;
+    const bool hadLeader =
+        !facts.outcomes || LeaderlessTime(facts.outcomes->reigns,
+                                          {requests.front().start, arrivals.end}) == Duration{0};
+    // Until then, a growing backlog may be that of slow start.
+    const auto grown = requests.front().start + WINDOW_GROWTH_RTTS * UnloadedLatency(requests);
+    const Window late{std::max(arrivals.start, grown), arrivals.end};
+
+    bool overloaded =
+        hadLeader && BacklogGrows(requests, late, static_cast<double>(workload.burst));
+    if (facts.faults.empty())
+    {
+        overloaded =
+            overloaded || demand > EXCESS ||
+            (std::ranges::any_of(clients, FallsBehind) && (saturated || arrivals.end > grown)) ||
+            (std::ranges::any_of(clients, IsShed) && (saturated || hadLeader));
+    }
+    if (!overloaded)
+    {
+        return std::nullopt;
+    }
+    const bool mayGrow = scenario.automatic.value_or(AutomaticConfig()).count;
+    return Overload{ThroughputUnderLoad(result, arrivals), demand > (mayGrow ? HOPELESS : 1)};
+}
+
+Utilization
+BottleneckOf(const RunResult& result)
+{
+    const auto busiest = std::ranges::max_element(result.utilization, {}, &Utilization::share);
+    // A short run also has a time in which its load builds up, so its utilization is lower.
+    if (busiest == result.utilization.end() || Demand(*busiest, result) < SATURATED)
+    {
+        return result.fsyncBound.value_or(Utilization{Utilization::WINDOW, ""});
+    }
+    // Round robin keeps all members about equally busy, but only the leader cannot be left behind.
+    const auto leader = std::ranges::find_if(result.utilization, [&](const Utilization& each) {
+        return each.resource == busiest->resource && each.at == result.facts.leader &&
+               each.share > 0.9 * busiest->share;
+    });
+    return leader == result.utilization.end() ? *busiest : *leader;
+}
+
+std::vector<std::string>
+LaggingMembers(const RunResult& result)
+{
+    constexpr double MOST_BEHIND = 0.1; // of all entries
+    constexpr double MOST_SECONDS = 1;  // longer than any RTT on earth
+    std::vector<std::string> lagging;
+    const auto& facts = result.facts;
+    if (result.requests.empty())
+    {
+        return lagging;
+    }
+    std::vector<std::uint64_t> applied;
+    std::ranges::transform(facts.members, std::back_inserter(applied), &MemberResult::appliedIndex);
+    std::erase(applied, 0); // these have not joined
+    std::ranges::sort(applied, std::greater());
+    const auto ofQuorum = static_cast<double>(applied.empty() ? 1 : applied[applied.size() / 2]);
+    const double seconds = ToSeconds(facts.simulatedTime - result.requests.front().start);
+    for (const auto& member : facts.members)
+    {
+        const double behind = 1 - static_cast<double>(member.appliedIndex) / ofQuorum;
+        if (member.appliedIndex > 0 && behind > MOST_BEHIND && behind * seconds > MOST_SECONDS)
+        {
+            lagging.push_back(member.name);
+        }
+    }
+    return lagging;
+}
+
+} // namespace etcdlab

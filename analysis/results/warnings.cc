@@ -1,0 +1,290 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/results/warnings.h"
+
+#include "analysis/results/headline.h"
+#include "analysis/results/statistics.h"
+#include "analysis/results/text.h"
+#include "helper/scenario/read-scenario.h"
+#include "model/storage/sync-times.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+
+namespace etcdlab
+{
+namespace
+{
+
+constexpr auto WARNING_KINDS = std::to_array<WarningKind>({
+    {"overloaded",
+     "the cluster completed less than it was offered, so latency grows with the length of the run"},
+    {"start-up", "the measured requests include the start-up transient"},
+    {"drift", "latency was still changing at the end of the run"},
+    {"too-short", "the run is too short for its mean, p99 or throughput"},
+    {"rare-events",
+     "the run is too short to meet slow fsyncs or packet losses that the scenario describes"},
+    {"until-not-met", "the run ended before its `until` was met"},
+    {"no-steady-state",
+     "the statistics of a run with faults, Kubernetes or logged requests vary over time"},
+    {"assumed-disk-tail", "the result depends on fsync latencies above the last given percentile"},
+    {"ideal-resources", "a capacity is only an upper bound, because disks or CPUs cost no time"},
+    {"flat-curve",
+     "a capacity is imprecise, because p99 is close to its target over a wide range of rates"},
+    {"lagging-member",
+     "a member fell ever further behind, so the cluster tolerates one failure fewer"},
+    {"fault-not-reached", "the run ended before one of its faults began"},
+    {"never-completed", "some requests would have waited for ever"},
+    {"release-failed", "a Helm release failed, so the run has no install time"},
+    {"undecided", "the linearizability check gave up on some keys"},
+    {"even-members",
+     "an even number of members tolerates no more failures than one member fewer",
+     true},
+    {"short-election-timeout", "the election timeout is below 10 RTTs", true},
+    {"rounded-election-timeout",
+     "the election timeout is not a multiple of the heartbeat interval",
+     true},
+    {"no-stable-leader", "no member reaches a quorum within the election timeout", true},
+    {"unsafe-accounting",
+     "the thesis' model of a forwarded write is unsafe with packet loss",
+     true},
+    {"unused-proxy", "no client uses the proxy", true},
+    {"leader-not-a-target", "the leader is not among the proxy's targets", true},
+    {"lost-endpoints",
+     "an API server is left without a running member, or with members of two clusters",
+     true},
+});
+
+std::string
+PercentText(double share)
+{
+    return TrimmedNumber(100 * share, share < 0.1 ? 1 : 0) + " %";
+}
+
+/// "about 4 times as long"
+std::string
+LongerText(double factor)
+{
+    return "a run about " + TrimmedNumber(std::ceil(factor), 0) +
+           " times as long (workload.count or workload.duration)";
+}
+
+/// The first reason why the statistics are not those of a steady state.
+std::optional<Warning>
+ObstacleWarning(const SteadyState& state, const RunResult& result)
+{
+    if (const auto& facts = result.facts; state.overload && facts.bottleneck)
+    {
+        return Warning{"overloaded",
+                       "the cluster completed " + ThreeDigits(state.overload->throughput) + " of " +
+                           ThreeDigits(facts.offeredPerSecond.value_or(0)) +
+                           " requests per second, so latency grows with the length of the run; the "
+                           "bottleneck is " +
+                           BottleneckText(*facts.bottleneck, facts.leader)};
+    }
+    if (state.turnoverFactor > 1)
+    {
+        return Warning{"too-short",
+                       "too many of the requests were in flight at the same time for a steady "
+                       "state, which needs " +
+                           LongerText(state.turnoverFactor)};
+    }
+    if (state.transient > 0 && state.drift <= 0)
+    {
+        return Warning{"start-up",
+                       "the first " + std::to_string(state.transient) +
+                           " measured requests of an API server belong to the start-up transient: "
+                           "raise workload.warmup, or set it to auto"};
+    }
+    if (state.drift != 0)
+    {
+        return Warning{"drift",
+                       std::string("latency ") + (state.drift > 0 ? "rose" : "fell") + " by " +
+                           PercentText(std::abs(state.drift)) +
+                           " during the run, so a longer run gives other results"};
+    }
+    if (!state.unsampled.empty())
+    {
+        return Warning{"rare-events",
+                       "the result may miss " + state.unsampled +
+                           "; meeting enough of that needs " + LongerText(state.unsampledFactor)};
+    }
+    return std::nullopt;
+}
+
+std::optional<Warning>
+PrecisionWarning(const Scenario& scenario, const Imprecision& widest)
+{
+    if (widest.Factor() <= 1)
+    {
+        return std::nullopt;
+    }
+    if (!scenario.HasSteadyState())
+    {
+        return Warning{"no-steady-state",
+                       "latency and throughput vary during this run, so their statistics depend on "
+                       "its length and its seed"};
+    }
+    return Warning{"too-short",
+                   "the " + widest.statistic + " is only known within " +
+                       PercentText(widest.share) + "; " + PercentText(widest.within) + " needs " +
+                       LongerText(widest.Factor())};
+}
+
+/// If fewer than one request in a thousand can meet the assumed tail, the p99 does not depend on it.
+std::optional<Warning>
+DiskTailWarning(const Scenario& scenario, const SteadyState& state)
+{
+    for (const auto& member : scenario.topology.members)
+    {
+        const auto& quantiles = scenario.Member(member).disk.syncTimes;
+        if (quantiles.empty())
+        {
+            continue;
+        }
+        const SyncTimes times(quantiles);
+        const auto last = times.At(times.KnownShare());
+        const bool matters =
+            std::ranges::any_of(state.intervals.latency, [&](const auto& operation) {
+                return Milliseconds(last) > P99_WITHIN * operation.second.p99.low;
+            });
+        if (times.KnownShare() < 0.9985 && matters)
+        {
+            return Warning{"assumed-disk-tail",
+                           "the fsync latency of " + member + " is only given up to p" +
+                               TrimmedNumber(100 * times.KnownShare(), 2) + " (" +
+                               SpokenTime(last) +
+                               "), and slower fsyncs are assumed to take at most twice as long; "
+                               "measure p99.9 with fio and add it to disk.sync_times"};
+        }
+    }
+    return std::nullopt;
+}
+
+void
+AddOutcomeWarnings(const Scenario& scenario,
+                   const RunResult& result,
+                   std::vector<Warning>& warnings)
+{
+    const auto begun = static_cast<std::size_t>(std::ranges::count_if(
+        result.facts.faults, [](const LoggedFault& fault) { return fault.index.has_value(); }));
+    if (begun < scenario.faults.size())
+    {
+        warnings.push_back(
+            {"fault-not-reached",
+             "the run ended before " + SpokenCount(scenario.faults.size() - begun, "fault") +
+                 " of the scenario began; raise workload.duration or workload.count"});
+    }
+    for (const auto& member :
+         result.facts.faults.empty() ? LaggingMembers(result) : std::vector<std::string>())
+    {
+        warnings.push_back(
+            {"lagging-member",
+             member + " cannot keep up with the writes and falls ever further behind, so the "
+                      "cluster would slow down or stop if another member failed"});
+    }
+    if (const auto stuck = std::ranges::count(
+            result.requests, std::string_view(NEVER_COMPLETED), &RequestRecord::outcome);
+        stuck > 0)
+    {
+        warnings.push_back(
+            {"never-completed",
+             SpokenCount(static_cast<std::uint64_t>(stuck), "request") +
+                 " would have waited for ever, and count as failed at the end of the run; the "
+                 "throughput only covers the time until the last request was sent"});
+    }
+    for (const auto& release : result.kubernetes ? std::span(result.kubernetes->releases)
+                                                 : std::span<const kube::ReleaseResult>())
+    {
+        if (!release.error.empty())
+        {
+            warnings.push_back(
+                {"release-failed",
+                 "the Helm release " + release.release + " failed: " + release.error});
+        }
+    }
+    if (const auto& outcomes = result.facts.outcomes; outcomes && !outcomes->undecided.empty())
+    {
+        warnings.push_back({"undecided",
+                            "it is undecided whether the history is linearizable: the search for "
+                            "an order gave up on " +
+                                SpokenCount(outcomes->undecided.size(), "key")});
+    }
+}
+
+} // namespace
+
+std::span<const WarningKind>
+WarningKinds()
+{
+    return WARNING_KINDS;
+}
+
+WarningKind
+KindOfWarning(std::string_view code)
+{
+    const auto found = std::ranges::find(WarningKinds(), code, &WarningKind::code);
+    return found == WarningKinds().end() ? WarningKind{code, ""} : *found;
+}
+
+std::string
+BottleneckText(const Utilization& bottleneck, const std::string& leader)
+{
+    const auto& [resource, at, share] = bottleneck;
+    const auto busy = PercentText(share) + " busy)";
+    if (resource == Utilization::WINDOW)
+    {
+        return "probably a flow-control window (TCP, HTTP/2 or Raft's in-flight limit), because no "
+               "CPU, disk or link is saturated";
+    }
+    if (resource == Utilization::LINK)
+    {
+        return "the link from " + at + " (" + busy;
+    }
+    const std::string part = resource == Utilization::CPU ? "CPU" : "disk";
+    return at == leader ? "the leader's " + part + " (" + at + ", " + busy
+                        : "the " + part + " of " + at + " (" + busy;
+}
+
+void
+AddSteadyState(const Scenario& scenario, const SteadyState& state, RunResult& result)
+{
+    auto& facts = result.facts;
+    result.throughput = state.throughput;
+    facts.intervals = state.intervals;
+    if (!scenario.kubernetes && scenario.workload.type.name != "replay" &&
+        scenario.workload.rate > 0)
+    {
+        facts.offeredPerSecond = SixDecimals(scenario.workload.rate *
+                                             static_cast<double>(scenario.ClientNodes().size()));
+    }
+    if (state.overload)
+    {
+        facts.bottleneck = BottleneckOf(result);
+    }
+    const auto obstacle = ObstacleWarning(state, result);
+    for (const auto& warning : {obstacle ? obstacle : PrecisionWarning(scenario, state.widest),
+                                DiskTailWarning(scenario, state)})
+    {
+        if (warning)
+        {
+            facts.warnings.push_back(*warning);
+        }
+    }
+    if (auto& until = facts.until)
+    {
+        until->met = until->met && !obstacle && state.ofUntil.Factor() <= 1;
+        if (!until->met)
+        {
+            facts.warnings.push_back({"until-not-met",
+                                      "the " + until->metric + " is not known within " +
+                                          TrimmedNumber(100 * until->within, 4) + " % after " +
+                                          SpokenCount(until->requests, "request") +
+                                          " of each API server; workload.count sets the limit"});
+        }
+    }
+    AddOutcomeWarnings(scenario, result, facts.warnings);
+    std::ranges::copy(CodedScenarioWarnings(scenario), std::back_inserter(facts.warnings));
+}
+
+} // namespace etcdlab

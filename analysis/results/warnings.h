@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// The warnings about a result, and what their codes mean.
+#pragma once
+
+#include "analysis/results/steady-state.h"
+
+#include <span>
+#include <string>
+#include <string_view>
+
+namespace etcdlab
+{
+
+struct WarningKind
+{
+    std::string_view code;
+    std::string_view meaning;
+    bool ofScenario = false; //!< Whether it is known before a run, so that commands print it first.
+};
+
+/// All that this release has. README.md lists them, too.
+std::span<const WarningKind> WarningKinds();
+
+/// A code of a later release has no meaning.
+WarningKind KindOfWarning(std::string_view code);
+
+/// "the leader's CPU (e1, 99 % busy)"
+std::string BottleneckText(const Utilization& bottleneck, const std::string& leader);
+
+/// Give a result its throughput, intervals, bottleneck and warnings, and correct `until.met`.
+void AddSteadyState(const Scenario& scenario, const SteadyState& state, RunResult& result);
+
+} // namespace etcdlab

@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/run/run-monitors.h"
+
+#include "analysis/results/fault-table.h"
+#include "analysis/results/overload.h"
+#include "analysis/results/statistics.h"
+#include "helper/scenario/round-trips.h"
+#include "model/base/contains.h"
+#include "model/simulator/clock.h"
+
+#include <algorithm>
+
+namespace etcdlab
+{
+namespace
+{
+
+constexpr Duration STALL_POLL = std::chrono::seconds(30);
+/// Requests that never complete are recorded as waiting for at least this long. That is more than
+/// the 7 s after which etcd gives a request up (MemberConfig::RequestTimeout).
+constexpr Duration SHOWN_WAIT = std::chrono::seconds(10);
+/// After the client's own timeouts, TCP may be silent for this long (Linux: TCP_RTO_MAX), and gRPC
+/// between two attempts to connect (its maximum backoff). Twice that is safe.
+constexpr Duration LONGEST_BACKOFF = std::chrono::seconds(240);
+/// Without faults, only a slow link keeps a request so long. PlainWorld gives up a little later.
+constexpr Duration PATIENCE_WITHOUT_FAULTS = std::chrono::seconds(3500);
+
+Utilization
+Busy(const char* resource, const std::string& at, double seconds, Duration of)
+{
+    return {
+        resource, at, of > Duration{0} ? SixDecimals(std::min(1.0, seconds / ToSeconds(of))) : 0};
+}
+
+} // namespace
+
+UtilizationMonitor::UtilizationMonitor(World& world)
+    : m_world(world)
+{
+    world.OnCpuWork([this](const std::string& node, const CpuWork& work) {
+        const auto time = m_world.GetBegin() ? work.end - work.begin : Duration{0};
+        m_cpu[node] += time;
+        m_applying[node] += work.what == std::string_view("apply") ? time : Duration{0};
+    });
+    world.OnSync([this](const std::string& member, Duration takes, const auto&) {
+        m_fsyncs[member] += m_world.GetBegin() ? takes : Duration{0};
+    });
+}
+
+void
+UtilizationMonitor::Finish(RunResult& result) const
+{
+    const auto& scenario = m_world.GetScenario();
+    const auto end = m_world.GetEnd();
+    const auto time = end - m_world.GetBegin().value_or(end);
+    const auto members = scenario.AllMembers();
+    const auto lagging = LaggingMembers(result);
+    auto& all = result.utilization;
+    for (const auto& [node, spent] : m_cpu)
+    {
+        const bool isMember = std::ranges::count(members, node) > 0;
+        const auto cores = isMember ? scenario.Member(node).cpu.cores
+                                    : scenario.proxy.value_or(ProxyConfig()).cores;
+        // etcd applies entries on one core, however many there are.
+        all.push_back(Busy(
+            Utilization::CPU,
+            node,
+            std::max(ToSeconds(spent) / static_cast<double>(cores), ToSeconds(m_applying.at(node))),
+            time));
+    }
+    const auto links = scenario.AllLinks();
+    for (const auto& link : result.load)
+    {
+        const auto& [first, second] = link.ends;
+        if (Contains(lagging, first) || Contains(lagging, second))
+        {
+            continue;
+        }
+        const auto rate = static_cast<double>(links.at(link.ends).rate.bitsPerSecond);
+        const auto measured = end - m_world.GetLoadBegin().value_or(end);
+        all.push_back(Busy(Utilization::LINK,
+                           first + " to " + second,
+                           8 * static_cast<double>(link.bytes[0]) / rate,
+                           measured));
+        all.push_back(Busy(Utilization::LINK,
+                           second + " to " + first,
+                           8 * static_cast<double>(link.bytes[1]) / rate,
+                           measured));
+    }
+    const auto rtt = RoundTrips(scenario).Largest().rtt;
+    for (const auto& member : m_world.GetMembers())
+    {
+        const auto& name = member->GetName();
+        const auto bandwidth =
+            static_cast<double>(scenario.Member(name).disk.bandwidth.bitsPerSecond);
+        const double writing =
+            bandwidth > 0 ? 8 * static_cast<double>(member->GetDisk().BytesWritten()) / bandwidth
+                          : 0;
+        all.push_back(Busy(Utilization::DISK, name, writing, time));
+        const auto fsyncs = m_fsyncs.contains(name) ? m_fsyncs.at(name) : Duration{0};
+        const auto inFsync = Busy(Utilization::DISK, name, ToSeconds(fsyncs), time);
+        constexpr double NEARLY_ALWAYS = 0.9;
+        if (!Contains(lagging, name) &&
+            inFsync.share > result.fsyncBound.value_or(Utilization{"", "", NEARLY_ALWAYS}).share &&
+            fsyncs > rtt * static_cast<std::int64_t>(member->GetWalSyncs()))
+        {
+            result.fsyncBound = inFsync;
+        }
+    }
+    std::erase_if(all, [&lagging](const Utilization& each) { return Contains(lagging, each.at); });
+}
+
+StallMonitor::StallMonitor(World& world)
+    : m_world(world)
+{
+    world.OnRequestBegun([this](const auto&) {
+        ++m_waiting;
+        m_lastStart = Now();
+    });
+    world.OnRequestEnded([this](auto, const auto&, const auto&, const auto*) {
+        --m_waiting;
+        m_lastEnd = Now();
+    });
+    RunAt(STALL_POLL, [this] { Check(); });
+}
+
+void
+StallMonitor::Check()
+{
+    const auto& scenario = m_world.GetScenario();
+    const auto& client = scenario.client;
+    const auto patience =
+        m_world.GetFaultLog().empty()
+            ? PATIENCE_WITHOUT_FAULTS
+            : client.timeout + client.KeepaliveTime() + client.keepaliveTimeout + LONGEST_BACKOFF;
+    const auto lastFault =
+        m_world.GetLoadBegin().value_or(m_world.GetBegin().value_or(Now())) + LastFault(scenario);
+    const bool arriving = scenario.workload.rate > 0 &&
+                          std::ranges::any_of(m_world.GetClients(), [this](const auto& each) {
+                              return each->GetCompleted() + m_waiting < each->GetTotal();
+                          });
+    if (m_waiting > 0 && !arriving &&
+        Now() > std::max({m_lastStart, m_lastEnd, lastFault}) + patience)
+    {
+        m_world.Abandon(std::max({m_lastEnd, std::max(m_lastStart, lastFault) + SHOWN_WAIT}));
+        return;
+    }
+    RunAt(Now() + STALL_POLL, [this] { Check(); });
+}
+
+} // namespace etcdlab

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// Watches a run for saturated resources, and for requests that wait for ever.
+#pragma once
+
+#include "analysis/results/run-result.h"
+#include "helper/world.h"
+
+#include <map>
+#include <string>
+#include <vector>
+
+namespace etcdlab
+{
+
+/// Measures how busy CPUs, disks and links are. Make it before the world runs.
+class UtilizationMonitor
+{
+  public:
+    explicit UtilizationMonitor(World& world);
+
+    /// Call after World::Run. @param result with its facts, its requests and the load of the links
+    void Finish(RunResult& result) const;
+
+  private:
+    World& m_world;
+    std::map<std::string, Duration> m_cpu;      //!< By node, since the clients began.
+    std::map<std::string, Duration> m_applying; //!< The part of it that applied entries.
+    std::map<std::string, Duration> m_fsyncs;   //!< Likewise, of the WAL.
+};
+
+/// Ends a run when requests wait, and nothing is to come that could help them. Make it before the
+/// world runs.
+class StallMonitor
+{
+  public:
+    explicit StallMonitor(World& world);
+
+  private:
+    void Check();
+
+    World& m_world;
+    std::uint64_t m_waiting = 0;
+    Duration m_lastStart{0};
+    Duration m_lastEnd{0};
+};
+
+} // namespace etcdlab
