@@ -3,6 +3,7 @@
 
 #include "analysis/output/text.h"
 #include "analysis/report/advice/shell-commands.h"
+#include "model/base/warning.h"
 
 #include <algorithm>
 #include <cmath>
@@ -43,11 +44,46 @@ Replaced(const study::TimerChoice& choice)
                        FixedNumber(leaderless.mean + leaderless.halfWidth, 1));
 }
 
+/// What the forecast assumes of the disks, and what to measure. Nothing if it does not depend on that.
+std::optional<Warning>
+TailWarning(const study::TimerQuestion& question)
+{
+    const auto& known = question.fsyncs;
+    if (!known || !known->LeavesTailOpen(question.writes.value_or(study::ASSUMED_WRITES)))
+    {
+        return std::nullopt;
+    }
+    const auto given =
+        known->share > 0
+            ? fmt::format("nothing is known of the fsync latency of {} above p{} ({})",
+                          known->member,
+                          TrimmedNumber(100 * known->share, 6),
+                          SpokenTime(known->atShare))
+            : fmt::format("the disk of {} is a range of latencies, not a measured tail",
+                          known->member);
+    return Warning{
+        "assumed-disk-tail",
+        fmt::format("{}, and the forecast assumes that no fsync takes longer than {}. One that is "
+                    "longer than the election timeout causes an election. Measure "
+                    "etcd_disk_wal_fsync_duration_seconds for a week or more, and pass it to "
+                    "etcdlab import",
+                    given,
+                    SpokenTime(known->longest))};
+}
+
+/// A rate of 0 is no finding if the tail that decides it is assumed.
 std::string
-Costs(const study::TimerChoice& choice)
+Forecast(double perMonth, const study::TimerQuestion& question)
+{
+    return perMonth == 0 && TailWarning(question) ? "unknown" : Rate(perMonth);
+}
+
+std::string
+Costs(const study::TimerChoice& choice, const study::TimerQuestion& question)
 {
     const auto& elections = choice.spuriousElections;
-    return Replaced(choice) + ", and false elections a month: " + Rate(elections.expected) +
+    return Replaced(choice) +
+           ", and false elections a month: " + Forecast(elections.expected, question) +
            (elections.atMost > 0 ? " (at most " + Rate(elections.atMost) + ")" : "") +
            (elections.atFirst >= 1 ? ", " + Rate(elections.atFirst) + " of them in the first hour"
                                    : "");
@@ -62,12 +98,16 @@ Answer(const std::vector<study::TimerChoice>& choices, const study::TimerQuestio
     if (study::NothingSilences(choices))
     {
         return fmt::format("{} for {}, by etcd's tuning guide (one round trip, and ten): {}. "
-                           "Nothing that was counted causes false elections.",
+                           "{}",
                            timers,
                            question.name,
-                           Replaced(best));
+                           Replaced(best),
+                           TailWarning(question)
+                               ? "Spurious elections cannot be forecast, because the disks' "
+                                 "slowest fsyncs decide them."
+                               : "Nothing that was counted causes false elections.");
     }
-    auto text = fmt::format("{} is best for {}: {}.", timers, question.name, Costs(best));
+    auto text = fmt::format("{} is best for {}: {}.", timers, question.name, Costs(best, question));
     if (best.spuriousElections.atMost > question.spuriousElections)
     {
         text += " No timers that were tried are sure to have fewer than " +
@@ -164,7 +204,7 @@ TimersDocument(const std::vector<study::TimerChoice>& choices, const study::Time
         headline.why = fmt::format("With its own timers, {} and {}, {}.",
                                    Ms(own->heartbeat),
                                    Ms(own->election),
-                                   Costs(*own));
+                                   Costs(*own, question));
     }
     Rows rows = {{"heartbeat, ms",
                   "election timeout, ms",
@@ -178,11 +218,13 @@ TimersDocument(const std::vector<study::TimerChoice>& choices, const study::Time
             {Ms(choice.heartbeat),
              Ms(choice.election),
              FixedNumber(leaderless.mean, 2) + " +- " + FixedNumber(leaderless.halfWidth, 2),
-             Rate(choice.spuriousElections.expected),
-             Rate(choice.spuriousElections.atMost)});
+             Forecast(choice.spuriousElections.expected, question),
+             Forecast(choice.spuriousElections.atMost, question)});
     }
     const auto& best = study::BestTimers(choices, question);
+    const auto tail = TailWarning(question);
     return {.headline = headline,
+            .remarks = {tail ? fmt::format("Warning: {} [{}].", tail->message, tail->code) : ""},
             .parts = {ColumnsPart(rows, 0),
                       TextPart(CountedText(question) + AbsenceText(question)),
                       TextPart(ShellCommandsText(best.heartbeat, best.election))}};
@@ -207,7 +249,13 @@ TimersAdviceJson(const std::vector<study::TimerChoice>& choices,
     {
         list.push_back(entry(choice));
     }
+    auto warnings = nlohmann::ordered_json::array();
+    if (const auto tail = TailWarning(question))
+    {
+        warnings.push_back({{"code", tail->code}, {"message", tail->message}});
+    }
     return {{"answer", Answer(choices, question)},
+            {"warnings", warnings},
             {"best", entry(study::BestTimers(choices, question))},
             {"choices", list},
             {"counted",

@@ -8,6 +8,7 @@
 #include "model/base/errors.h"
 #include "model/base/precondition.h"
 #include "model/etcd/store/kv-store.h"
+#include "model/storage/sync-times.h"
 #include "model/workload/workload.h"
 
 #include <algorithm>
@@ -268,6 +269,29 @@ SimulateTimers(Scenario scenario, std::size_t trials, std::size_t jobs, const Si
     return tasks.Result();
 }
 
+std::optional<KnownFsyncs>
+KnownFsyncsOf(const Scenario& scenario)
+{
+    std::optional<KnownFsyncs> least;
+    Duration longest{0};
+    for (const auto& member : scenario.topology.members)
+    {
+        const auto& disk = scenario.Member(member).disk;
+        const double share = disk.syncTimes.empty() ? 0 : SyncTimes(disk.syncTimes).KnownShare();
+        const auto most = disk.syncTimes.empty() ? disk.syncMax : SyncTimes(disk.syncTimes).At(1);
+        longest = std::max(longest, most);
+        if (most > Duration{0} && (!least || share < least->share))
+        {
+            least = {member, share, FsyncTimeOf(disk, share)};
+        }
+    }
+    if (least)
+    {
+        least->longest = longest;
+    }
+    return least;
+}
+
 } // namespace
 
 MeanInterval
@@ -362,7 +386,8 @@ AdviseTimers(const std::string& name,
                                  .catchUpEntries = scenario.member.snapshotCatchUpEntries,
                                  .counted = {.links = HasLossOrJitter(scenario),
                                              .disks = !Contains(free, "disks"),
-                                             .processors = !Contains(free, "processors")}};
+                                             .processors = !Contains(free, "processors")},
+                                 .fsyncs = KnownFsyncsOf(scenario)};
     auto loaded = scenario;
     if (!writes)
     {

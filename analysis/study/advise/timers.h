@@ -34,6 +34,21 @@ struct SilenceCauses
     bool processors = true; //!< work takes time
 };
 
+/// How much of the disks' fsync latency a scenario gives. The forecast assumes the rest.
+struct KnownFsyncs
+{
+    std::string member;  //!< With the least that is known.
+    double share = 0;    //!< The last quantile that is given; 0: there is only a range.
+    Duration atShare{0}; //!< The latency there.
+    Duration longest{0}; //!< The longest fsync of any member that the model draws.
+
+    /// Whether an unknown fsync is to be expected in a month, with one fsync for each write.
+    bool LeavesTailOpen(double writesPerSecond) const
+    {
+        return (1 - share) * writesPerSecond * ToSeconds(std::chrono::days(30)) >= 1;
+    }
+};
+
 struct TimerQuestion
 {
     double spuriousElections = 1; //!< a month that are allowed
@@ -47,6 +62,7 @@ struct TimerQuestion
     std::uint64_t catchUpEntries =
         5000; //!< of the log that a snapshot leaves (snapshot-catchup-entries)
     SilenceCauses counted = {};
+    std::optional<KnownFsyncs> fsyncs = {}; //!< None if disks take no time.
 };
 
 /// A second, of all API servers together, if a scenario does not say how many there are.
