@@ -16,6 +16,7 @@ namespace etcdlab::app
 
 void AddRunCommand(CLI::App& app);
 void AddCompareCommand(CLI::App& app);
+void AddCapacityCommand(CLI::App& app);
 void AddReportCommand(CLI::App& app);
 void AddLadderCommand(CLI::App& app);
 void AddExplainCommand(CLI::App& app);

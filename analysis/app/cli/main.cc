@@ -80,6 +80,7 @@ Execute(int argc, char** argv)
     AddExploreCommand(app);
     AddEmulateCommand(app);
     AddCompareCommand(app);
+    AddCapacityCommand(app);
     AddImportCommand(app);
     AddAdviseCommand(app);
     AddReportCommand(app);

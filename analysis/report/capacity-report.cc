@@ -1,0 +1,220 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/report/capacity-report.h"
+
+#include "analysis/output/text.h"
+#include "analysis/report/warning-words.h"
+#include "analysis/results/warnings.h"
+
+namespace etcdlab::report
+{
+namespace
+{
+
+/// how-far-to-trust-it.md has the measurements.
+constexpr const char* VALIDATION =
+    "Validation: the model's throughput at saturation is within 20 % of two real LAN "
+    "clusters, after its CPU costs were fitted to\n"
+    "them. Your CPUs may differ more. Limits by a link, a disk or a flow-control window have not "
+    "been validated at saturation.";
+
+/// How much the p99 of a run typically varies between seeds, as a share.
+constexpr double NOISE_OF_P99 = 0.05;
+
+/// A target can also be missed because of RTTs or slow fsyncs alone.
+bool
+HasBottleneck(const study::Capacity& capacity)
+{
+    return capacity.limit && (!capacity.limit->sustained || capacity.bottleneck.share >= 0.5);
+}
+
+Headline
+CapacityHeadline(const study::Capacity& capacity)
+{
+    const auto& [scenario, servers, target, curve, best, limit, confirmed, bottleneck, free] =
+        capacity;
+    const auto within = target ? " with p99 at most " + SpokenTime(*target) : "";
+    if (!best)
+    {
+        return {limit->sustained
+                    ? fmt::format("{} meets the target at no rate: at {}/s, p99 is already {}.",
+                                  scenario,
+                                  ThreeDigits(limit->offered),
+                                  SpokenMs(limit->latency.p99))
+                    : fmt::format("{} sustains no rate that was tried, down to {}/s.",
+                                  scenario,
+                                  ThreeDigits(limit->offered))};
+    }
+    Headline headline{fmt::format(
+        "{} sustains {}{} requests per second{}{}.",
+        scenario,
+        limit && limit->offered <= best->offered * (1 + study::CAPACITY_WITHIN) ? "" : "at least ",
+        ThreeDigits(best->offered),
+        servers > 1 ? fmt::format(" from {} API servers together", servers) : "",
+        within)};
+    headline.Add(fmt::format("At that rate, latency is {} on average and {} at p99.",
+                             SpokenMs(best->latency.mean),
+                             SpokenMs(best->latency.p99)));
+    if (!limit)
+    {
+        headline.Add("A higher rate needs a longer simulation than this command makes.");
+    }
+    else if (limit->sustained)
+    {
+        headline.Add(fmt::format(
+            "At {}/s, p99 is {}.", ThreeDigits(limit->offered), SpokenMs(limit->latency.p99)));
+        headline.Add(HasBottleneck(capacity)
+                         ? "The busiest resource is then " +
+                               BottleneckText(bottleneck, limit->leader) + "."
+                         : "No CPU, disk or link is close to saturation at that rate.");
+    }
+    else
+    {
+        headline.Add(fmt::format("At {}/s it is overloaded, and the bottleneck is {}.",
+                                 ThreeDigits(limit->offered),
+                                 BottleneckText(bottleneck, limit->leader)));
+    }
+    return headline;
+}
+
+std::vector<Warning>
+CapacityWarnings(const study::Capacity& capacity)
+{
+    std::vector<Warning> warnings;
+    if (capacity.best && capacity.limit && !capacity.confirmed)
+    {
+        warnings.push_back({"too-short",
+                            "the search ended before it could confirm this rate in a long run, so "
+                            "the capacity may be lower"});
+    }
+    for (const auto& point : {capacity.best, capacity.limit})
+    {
+        if (point && point->sustained && !point->settled)
+        {
+            warnings.push_back(
+                {"drift",
+                 "latency had not settled at " + ThreeDigits(point->offered) +
+                     "/s, so its mean and p99 are rough; `etcdlab run` gives intervals"});
+        }
+    }
+    const auto near = std::ranges::find_if(capacity.curve, [&](const study::LoadPoint& point) {
+        return capacity.target &&
+               point.latency.p99 > (1 - NOISE_OF_P99) * Milliseconds(*capacity.target);
+    });
+    if (capacity.best && near != capacity.curve.end() &&
+        near->offered < (1 - 2 * study::CAPACITY_WITHIN) * capacity.best->offered)
+    {
+        warnings.push_back({"flat-curve",
+                            "p99 is already close to the target at " + ThreeDigits(near->offered) +
+                                "/s, so another seed can give a very different rate"});
+    }
+    // The other warnings of a run are about its length, which the search chose.
+    std::ranges::copy_if((capacity.best ? capacity.best : capacity.limit)->warnings,
+                         std::back_inserter(warnings),
+                         [](const Warning& each) {
+                             return each.code == "assumed-disk-tail" ||
+                                    each.code == "lagging-member";
+                         });
+    if (!capacity.freeOfCharge.empty())
+    {
+        warnings.push_back({"ideal-resources",
+                            SpokenList(capacity.freeOfCharge) +
+                                " cost no time in this scenario, so a real cluster saturates "
+                                "earlier (--set member.cpu=server --set member.disk=ssd)"});
+    }
+    return warnings;
+}
+
+Part
+CurveChart(const study::Capacity& capacity)
+{
+    Chart chart{.title = "Latency by throughput",
+                .x = "requests per second",
+                .y = "ms",
+                .series = {},
+                .text = "Only the rates that the cluster sustained."};
+    for (const auto& point : capacity.curve)
+    {
+        if (point.sustained)
+        {
+            chart.Series("mean").points.emplace_back(point.throughput, point.latency.mean);
+            chart.Series("p99").points.emplace_back(point.throughput, point.latency.p99);
+        }
+    }
+    return ChartPart(chart);
+}
+
+Part
+CurveTable(const study::Capacity& capacity)
+{
+    Rows rows = {{"offered/s", "completed/s", "mean ms", "p99 ms", "busiest", ""}};
+    for (const auto& point : capacity.curve)
+    {
+        const auto& [resource, at, share] = point.busiest;
+        rows.push_back({ThreeDigits(point.offered),
+                        ThreeDigits(point.throughput),
+                        point.sustained ? ThreeDigits(point.latency.mean) : "-",
+                        point.sustained ? ThreeDigits(point.latency.p99) : "-",
+                        at.empty()
+                            ? resource
+                            : fmt::format("{} {} {} %", resource, at, FixedNumber(100 * share, 0)),
+                        !point.sustained     ? "overloaded"
+                        : !point.meetsTarget ? "too slow"
+                        : point.settled      ? ""
+                                             : "not settled"});
+    }
+    return ColumnsPart(rows, 0);
+}
+
+nlohmann::ordered_json
+UtilizationJson(const Utilization& utilization)
+{
+    return {{"resource", utilization.resource},
+            {"at", utilization.at},
+            {"utilization", utilization.share}};
+}
+
+} // namespace
+
+Document
+CapacityDocument(const study::Capacity& capacity)
+{
+    return {.headline = CapacityHeadline(capacity),
+            .remarks = {WarningLines(CapacityWarnings(capacity))},
+            .parts = {CurveChart(capacity), CurveTable(capacity)},
+            .foot = VALIDATION,
+            .about = capacity.scenario + ", capacity"};
+}
+
+nlohmann::ordered_json
+CapacityJson(const study::Capacity& capacity)
+{
+    using Json = nlohmann::ordered_json;
+    auto curve = Json::array();
+    for (const auto& point : capacity.curve)
+    {
+        curve.push_back({{"offered_per_s", point.offered},
+                         {"throughput_per_s", SixDecimals(point.throughput)},
+                         {"mean_ms", SixDecimals(point.latency.mean)},
+                         {"p99_ms", SixDecimals(point.latency.p99)},
+                         {"sustained", point.sustained},
+                         {"meets_target", point.meetsTarget},
+                         {"settled", point.settled},
+                         {"busiest", UtilizationJson(point.busiest)}});
+    }
+    auto warnings = Json::array();
+    for (const auto& [code, message] : CapacityWarnings(capacity))
+    {
+        warnings.push_back({{"code", code}, {"message", message}});
+    }
+    return {{"scenario", capacity.scenario},
+            {"answer", CapacityHeadline(capacity).sentence},
+            {"target_p99_ms", capacity.target ? Json(Milliseconds(*capacity.target)) : Json()},
+            {"capacity_per_s", capacity.best ? Json(capacity.best->offered) : Json()},
+            {"limit_per_s", capacity.limit ? Json(capacity.limit->offered) : Json()},
+            {"bottleneck", HasBottleneck(capacity) ? UtilizationJson(capacity.bottleneck) : Json()},
+            {"free_of_charge", capacity.freeOfCharge},
+            {"warnings", warnings},
+            {"curve", curve}};
+}
+
+} // namespace etcdlab::report

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// What `etcdlab capacity` prints, for people and as JSON.
+#pragma once
+
+#include "analysis/report/parts.h"
+#include "analysis/study/capacity/capacity.h"
+
+#include <nlohmann/json.hpp>
+
+namespace etcdlab::report
+{
+
+/// The capacity and its bottleneck, then the latency-throughput curve as a chart and a table.
+Document CapacityDocument(const study::Capacity& capacity);
+
+/// analysis/study/capacity/README.md lists the keys.
+nlohmann::ordered_json CapacityJson(const study::Capacity& capacity);
+
+} // namespace etcdlab::report

@@ -1,0 +1,220 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/study/capacity/capacity.h"
+
+#include "analysis/output/text.h"
+#include "analysis/results/overload.h"
+#include "model/base/errors.h"
+
+#include <algorithm>
+#include <cmath>
+#include <numeric>
+#include <set>
+
+namespace etcdlab::study
+{
+namespace
+{
+
+constexpr double FIRST_RATE = 10;         //!< Per second and API server.
+constexpr double LOWEST_RATE = 0.1;       //!< Likewise.
+constexpr double HIGHEST_RATE = 1e6;      //!< Likewise: the limit of workload.rate.
+constexpr double LARGEST_STEP = 8;        //!< From one rate to the next.
+constexpr double FEWEST_REQUESTS = 2000;  //!< Of all API servers in a run: 20 are above its p99.
+constexpr double MOST_REQUESTS = 750'000; //!< Of all runs together: about 15 s of CPU time.
+constexpr double VALUE_BYTES = 40e6;      //!< Runs with large values have fewer requests.
+constexpr std::size_t MOST_POINTS = 16;
+
+// The lengths of a run, in latencies of a request. The warm-up covers TCP's slow start.
+constexpr double WARMUP_LATENCIES = 5;
+constexpr double MEASURED_LATENCIES = 5;
+
+constexpr double SHORTEST_SECONDS = 1; //!< Ten commits of the backend, which stall a member.
+
+// Close to its limit, a cluster keeps up for a while. So once a rate has missed, runs are longer.
+constexpr double TIMES_AS_LONG = 8;
+constexpr double LONGEST_RUN = 160'000; //!< Requests, unless the shorter run has more.
+
+/// Whether the two halves of a run have about the same mean latency.
+bool
+HasSettled(const std::vector<Duration>& latencies)
+{
+    constexpr double ALIKE = 0.1;
+    const auto half = std::ssize(latencies) / 2;
+    const auto first = std::accumulate(latencies.begin(), latencies.begin() + half, Duration{0});
+    const auto second = std::accumulate(latencies.end() - half, latencies.end(), Duration{0});
+    return std::abs(ToSeconds(second - first)) <= ALIKE * ToSeconds(second);
+}
+
+class Search
+{
+  public:
+    Search(const Scenario& scenario, std::optional<Duration> target, const Simulator& simulator)
+        : m_scenario(scenario),
+          m_simulator(simulator),
+          m_clients(static_cast<double>(scenario.ClientNodes().size())),
+          m_capacity{.scenario = scenario.name,
+                     .apiServers = scenario.ClientNodes().size(),
+                     .target = target,
+                     .freeOfCharge = scenario.FreeOfCharge()}
+    {
+        m_scenario.until.reset();
+        m_scenario.automatic.reset();
+        m_scenario.workload.concurrency = 1;
+        m_scenario.workload.duration = {};
+    }
+
+    Capacity Run()
+    {
+        auto& curve = m_capacity.curve;
+        for (std::optional<double> rate = FIRST_RATE * m_clients;
+             rate && curve.size() < MOST_POINTS;
+             rate = NextRate())
+        {
+            const auto point = Simulate(*rate);
+            std::erase_if(curve, [&](const LoadPoint& each) { return each.offered == *rate; });
+            curve.insert(std::ranges::upper_bound(curve, *rate, {}, &LoadPoint::offered), point);
+            const auto miss = std::ranges::find(curve, false, &LoadPoint::meetsTarget);
+            m_capacity.limit = miss == curve.end() ? std::nullopt : std::optional(*miss);
+            m_capacity.best = miss == curve.begin() ? std::nullopt : std::optional(*(miss - 1));
+            m_capacity.confirmed = m_capacity.best && m_long.contains(m_capacity.best->offered);
+        }
+        m_capacity.bottleneck = (m_capacity.limit ? m_capacity.limit : m_capacity.best)->busiest;
+        return m_capacity;
+    }
+
+  private:
+    struct Length
+    {
+        double warmup; //!< Requests of all API servers.
+        double measured;
+    };
+
+    Length LengthAt(double rate) const
+    {
+        const auto bytes = static_cast<double>(m_scenario.workload.valueSize.bytes + 1);
+        const double least = std::clamp(VALUE_BYTES / bytes, 200.0, FEWEST_REQUESTS) /
+                             (m_capacity.curve.empty() ? 4 : 1);
+        const double inFlight = rate * m_latencySeconds;
+        const double warmup = std::max(least / 4, inFlight * WARMUP_LATENCIES);
+        const double measured = std::max(
+            {least, inFlight * MEASURED_LATENCIES, std::min(rate * SHORTEST_SECONDS, 10 * least)});
+        const double longest = LONGEST_RUN * least / FEWEST_REQUESTS;
+        const double times =
+            m_capacity.limit ? std::clamp(longest / (warmup + measured), 1.0, TIMES_AS_LONG) : 1;
+        return {times * warmup, times * measured};
+    }
+
+    LoadPoint Simulate(double rate)
+    {
+        const auto length = LengthAt(rate);
+        if (m_capacity.limit || length.warmup + length.measured >= LONGEST_RUN)
+        {
+            m_long.insert(rate);
+        }
+        auto& workload = m_scenario.workload;
+        workload.rate = rate / m_clients;
+        workload.warmup = static_cast<std::uint64_t>(std::ceil(length.warmup / m_clients));
+        workload.count = static_cast<std::uint64_t>(std::ceil(length.measured / m_clients));
+        const auto result = m_simulator.run(m_scenario);
+
+        m_requests += static_cast<double>(result.requests.size());
+        std::vector<Duration> latencies;
+        bool failed = false;
+        for (const auto& request : result.requests)
+        {
+            failed = failed || request.outcome != "ok";
+            if (!request.warmup && request.outcome == "ok")
+            {
+                latencies.push_back(request.end - request.start);
+            }
+        }
+        const auto& facts = result.facts;
+        const bool settled = HasSettled(latencies);
+        LoadPoint point{.offered = rate,
+                        .throughput = result.throughput.value_or(0),
+                        .latency = MakeStatistics(std::move(latencies)),
+                        .sustained = !failed && !facts.bottleneck,
+                        .settled = settled,
+                        .leader = facts.leader,
+                        .warnings = facts.warnings};
+        point.meetsTarget =
+            point.sustained &&
+            (!m_capacity.target || point.latency.p99 <= Milliseconds(*m_capacity.target));
+        point.busiest = !point.sustained || result.utilization.empty()
+                            ? BottleneckOf(result)
+                            : std::ranges::max(result.utilization, {}, &Utilization::share);
+        if (point.sustained)
+        {
+            m_latencySeconds = point.latency.p90 / 1000;
+        }
+        return point;
+    }
+
+    std::optional<double> NextRate() const
+    {
+        const auto& best = m_capacity.best;
+        const auto& limit = m_capacity.limit;
+        double rate = 0;
+        if (!limit)
+        {
+            // A link saturates where its share says. Batching lets a CPU go further.
+            rate = best->offered *
+                   std::clamp(0.95 / std::max(best->busiest.share, 1e-3), 1.12, LARGEST_STEP);
+        }
+        else if (!best)
+        {
+            rate =
+                limit->sustained ? 0 : limit->offered / LARGEST_STEP; // a lower rate is no faster
+        }
+        else if (limit->offered > best->offered * (1 + CAPACITY_WITHIN))
+        {
+            // An overloaded cluster shows about what it can do. Try just below that, then just above.
+            const double middle = std::sqrt(best->offered * limit->offered);
+            const double shown = limit->sustained
+                                     ? middle
+                                     : std::max(limit->throughput * 0.975, best->offered * 1.05);
+            rate = shown < limit->offered / 1.02 &&
+                           (m_capacity.curve.size() < MOST_POINTS - 5 || shown > middle)
+                       ? shown
+                       : middle;
+        }
+        else if (!m_capacity.confirmed)
+        {
+            rate = best->offered;
+        }
+        const auto length = LengthAt(rate);
+        const bool possible = rate >= LOWEST_RATE * m_clients && rate <= HIGHEST_RATE * m_clients &&
+                              m_requests + length.warmup + length.measured <= MOST_REQUESTS;
+        return possible ? std::optional(std::stod(ThreeDigits(rate))) : std::nullopt;
+    }
+
+    Scenario m_scenario;
+    const Simulator& m_simulator;
+    double m_clients;
+    double m_latencySeconds = 0; //!< The p90 of the last rate that was sustained.
+    double m_requests = 0;       //!< Simulated so far.
+    std::set<double> m_long;     //!< The rates that had a long run.
+    Capacity m_capacity;
+};
+
+} // namespace
+
+Capacity
+FindCapacity(const Scenario& scenario,
+             const std::string& label,
+             std::optional<Duration> target,
+             const Simulator& simulator)
+{
+    if (!scenario.HasSteadyState())
+    {
+        throw InputError(label,
+                         Mismatch("a workload whose rate can be raised, without faults",
+                                  scenario.kubernetes ? "a Kubernetes cluster"
+                                  : scenario.faults.empty() && !scenario.randomFaults
+                                      ? "logged requests"
+                                      : "faults (--set faults=null removes them)"));
+    }
+    return Search(scenario, target, simulator).Run();
+}
+
+} // namespace etcdlab::study
