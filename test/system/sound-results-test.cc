@@ -1,0 +1,462 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// Ordinary questions whose results are easy to get wrong. Most tests have a second input of the same class.
+#include "analysis/results/warnings.h"
+#include "test/system/program-fixture.h"
+#include "test/system/runs.h"
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+
+namespace etcdlab
+{
+namespace
+{
+
+using namespace std::chrono_literals;
+
+const std::string CASES = ETCDLAB_SOURCE_DIR "/test/system/cases/";
+
+Summary
+RunCase(const std::string& name, std::vector<std::string> settings = {})
+{
+    settings.insert(settings.begin(), "transport=message");
+    return RunShipped(name.ends_with(".json") ? CASES + name : name, settings).summary;
+}
+
+bool
+Warns(const Summary& run, const std::string& code)
+{
+    return std::ranges::count(run.facts.warnings, code, &Warning::code) > 0;
+}
+
+const LatencyStatistics&
+Puts(const Summary& run)
+{
+    return run.latency.at("put").at(ALL_MEMBERS);
+}
+
+Outage
+OutageAt(const Summary& run, const std::string& server)
+{
+    return run.facts.outcomes->apiServers.at(server).longestOutage.value();
+}
+
+TEST(SteadyState, LeavesOutSlowStart)
+{
+    // Through nyc: 72 ms to the leader, 14 ms to its quorum, and a few fsyncs of 0.8 to 2.5 ms.
+    for (const double rate : {500, 1500})
+    {
+        const auto run =
+            RunCase("three-cities.json", {"workload.rate=" + FormatNumber(rate, "/s")});
+        EXPECT_NEAR(Puts(run).p99, 100, 10) << rate;
+        EXPECT_EQ(run.facts.offeredPerSecond, 3 * rate);
+        EXPECT_NEAR(run.throughputPerSecond, 3 * rate, 1e-3);
+        EXPECT_TRUE(run.facts.warnings.empty()) << run.facts.warnings.front().message;
+    }
+}
+
+TEST(SteadyState, KeepsAGivenLengthAndWarns)
+{
+    const auto run = RunCase("three-cities.json",
+                             {"workload.rate=500/s", "workload.count=300", "workload.warmup=30"});
+    EXPECT_EQ(run.ok + run.warmup, 3 * 330U);
+    EXPECT_TRUE(Warns(run, "too-short"));
+    EXPECT_EQ(RunCase("three-cities.json", {"workload.rate=500/s", "defaults=0.5.0"}).latency,
+              run.latency);
+}
+
+TEST(SteadyState, NeedsALostRetransmission)
+{
+    // 1000 puts meet five losses on each link, which fast retransmit hides. The rarer timeouts of 200 ms decide the p99.
+    for (const auto* rtt : {"default_link.rtt=1ms", "default_link.rtt=4ms"})
+    {
+        EXPECT_TRUE(Warns(
+            RunCase("lan",
+                    {rtt, "default_link.loss=0.5%", "workload.rate=1500/s", "workload.count=1000"}),
+            "rare-events"));
+    }
+}
+
+TEST(SteadyState, IsFoundAgainFromTheSavedScenario)
+{
+    const auto scenario = ReadScenarioFile("lan", {"transport=message", "workload.count=auto"});
+    const auto saved = ReadScenarioText(EffectiveScenario(scenario), "saved");
+    EXPECT_EQ(saved, scenario);
+    EXPECT_TRUE(saved.AutomaticLengths().count);
+    auto changed = scenario;
+    changed.workload.count = 50;
+    EXPECT_EQ(RunChecked(changed).summary.ok, 50U) << "what a program sets is fixed";
+}
+
+TEST(SteadyState, LastsForADuration)
+{
+    EXPECT_EQ(RunCase("lan", {"workload.rate=200/s", "workload.duration=2.5s"}).ok, 500U);
+    // Rounds of 710, 210 and 430 ms: ten fit, and the next request begins in time.
+    EXPECT_EQ(RunCase("baseline", {"workload.duration=13.6s"}).ok, 31U);
+}
+
+TEST(SteadyState, ThroughputHasNoRampUpOrDrain)
+{
+    const auto closed =
+        RunCase("reference-benchmark",
+                {"workload.concurrency=1000", "workload.count=3000", "workload.warmup=3000"});
+    EXPECT_NEAR(closed.throughputPerSecond, 47'600, 47'600 * 0.03);
+    const auto open =
+        RunCase("lan", {"default_link.rtt=100ms", "workload.rate=100/s", "until.within=1%"});
+    EXPECT_NEAR(open.throughputPerSecond, 100, 1e-3);
+}
+
+TEST(Overload, IsNamedWithItsBottleneck)
+{
+    const auto cpu = RunCase("lan", {"workload.rate=50000/s"});
+    EXPECT_NEAR(cpu.throughputPerSecond, 27'000, 27'000 * 0.15);
+    EXPECT_EQ(cpu.facts.bottleneck.value().resource, Utilization::CPU);
+    EXPECT_TRUE(Warns(cpu, "overloaded"));
+
+    const auto apply = RunCase("lan", {"workload.rate=600/s", "member.cpu.apply=2ms"});
+    EXPECT_EQ(apply.facts.bottleneck.value().resource, Utilization::CPU)
+        << "one core applies 500/s";
+
+    // 1 Mbit/s carries about 107 puts of 1 KiB a second.
+    const auto link =
+        RunCase("until-saturated.json", {"workload.rate=150/s", "workload.count=1000"});
+    EXPECT_NEAR(link.throughputPerSecond, 107, 5);
+    EXPECT_EQ(link.facts.bottleneck.value().at, "api to e1");
+    EXPECT_FALSE(RunCase("until-saturated.json", {"workload.rate=90/s", "workload.count=1000"})
+                     .facts.bottleneck);
+}
+
+TEST(Overload, OfAWindowIsFound)
+{
+    // At most 4 MiB are in flight for an RTT of 200 ms, which is 320 puts of 64 KiB a second.
+    const auto run = RunCase("lan",
+                             {"links.api-e1.rtt=200ms",
+                              "client.balancer=pinned",
+                              "client.tls=true",
+                              "workload.value_size=64KiB",
+                              "workload.rate=400/s",
+                              "workload.count=auto"});
+    EXPECT_EQ(run.facts.bottleneck.value().resource, Utilization::WINDOW);
+    EXPECT_LT(run.throughputPerSecond, 320);
+    EXPECT_TRUE(run.facts.outcomes->writes.windows.empty()) << "slow start is no outage";
+}
+
+/// 10 Mbit/s carry about 280 puts of 4 KiB a second.
+Summary
+RunWithSlowFollowers(std::vector<std::string> settings)
+{
+    settings.insert(settings.begin(),
+                    {"links.e1-e2.rate=10Mbps",
+                     "links.e1-e3.rate=5Mbps",
+                     "leader=e1",
+                     "client.balancer=pinned",
+                     "workload.value_size=4KiB",
+                     "workload.count=2000"});
+    return RunCase("lan", settings);
+}
+
+TEST(Overload, IsThatOfTheQuorum)
+{
+    EXPECT_EQ(RunWithSlowFollowers({"workload.rate=400/s"}).facts.bottleneck.value().at,
+              "e1 to e2");
+    const auto run = RunWithSlowFollowers({"workload.rate=250/s"});
+    EXPECT_FALSE(run.facts.bottleneck);
+    EXPECT_TRUE(Warns(run, "lagging-member"));
+}
+
+TEST(Overload, IsNotBlamedOnAFault)
+{
+    const std::string crash = R"(faults=[{"at":"4s","type":"crash","target":"e3","for":"1s"}])";
+    EXPECT_TRUE(Warns(RunWithSlowFollowers({"workload.rate=400/s", crash}), "overloaded"));
+    EXPECT_FALSE(Warns(RunWithSlowFollowers({"workload.rate=100/s", crash}), "overloaded"));
+}
+
+TEST(Warnings, NameAFaultThatWasNotReached)
+{
+    EXPECT_TRUE(Warns(RunCase("leader-crash", {"workload.count=5"}), "fault-not-reached"));
+    EXPECT_FALSE(Warns(RunCase("leader-crash"), "fault-not-reached"));
+}
+
+TEST(Until, IsNotMetInATransient)
+{
+    // Two RTTs of 30 ms, and the fsyncs.
+    for (const auto* clients : {"workload.concurrency=256", "workload.concurrency=128"})
+    {
+        EXPECT_NEAR(Puts(RunCase("until-quantile.json", {"until.metric=p50", clients})).p50, 65, 2);
+    }
+}
+
+TEST(Until, IsNotMetWhileLatencyDrifts)
+{
+    for (const auto* rate : {"workload.rate=107/s", "workload.rate=107.5/s"})
+    {
+        const auto run = RunCase("until-saturated.json", {"until.within=1%", rate});
+        EXPECT_FALSE(run.facts.until->met) << rate;
+        EXPECT_TRUE(Warns(run, "until-not-met"));
+    }
+}
+
+TEST(Until, WaitsForTheTailThatTheScenarioDescribes)
+{
+    for (const auto* seed : {"seed=1", "seed=7"})
+    {
+        EXPECT_NEAR(Puts(RunCase("until-disk-tail.json", {"until.within=1%", seed})).mean, 60, 2);
+    }
+}
+
+TEST(Outages, AreThoseOfEachApiServer)
+{
+    const auto run = RunCase("one-link-down.json");
+    EXPECT_NEAR(ToSeconds(OutageAt(run, "n1").time.Length()), 362, 1);
+    EXPECT_EQ(OutageAt(run, "n1").reason, Outage::PARTITION);
+    EXPECT_LT(OutageAt(run, "n2").time.Length(), 2s);
+    EXPECT_EQ(OutageAt(run, "n2").reason, Outage::NO_LEADER);
+}
+
+TEST(Outages, TellTheFailoverFromTheClientsTimeout)
+{
+    const auto run =
+        RunCase("three-regions", {R"(faults=[{"at":"5s","type":"site-loss","target":"us-east"}])"});
+    EXPECT_NEAR(ToSeconds(run.facts.outcomes->failover->Length()), 2, 0.5);
+    for (const auto* server : {"api2", "api3"})
+    {
+        EXPECT_NEAR(ToSeconds(OutageAt(run, server).time.Length()), 10.3, 0.1);
+        EXPECT_EQ(OutageAt(run, server).reason, Outage::CLIENT_TIMEOUT);
+    }
+    EXPECT_FALSE(run.facts.outcomes->apiServers.at("api1").longestOutage) << "it has no power";
+}
+
+TEST(Outages, TellTheFailoverFromEtcdsTimeout)
+{
+    for (const auto* seed : {"seed=1", "seed=2"})
+    {
+        const auto run =
+            RunCase("three-cities.json",
+                    {seed, R"(faults=[{"at":"5s","type":"crash","target":"leader","for":"20s"}])"});
+        EXPECT_LT(run.facts.outcomes->failover->Length(), 2s);
+        EXPECT_NEAR(ToSeconds(OutageAt(run, "nyc").time.Length()), 7.1, 0.15);
+        EXPECT_EQ(OutageAt(run, "nyc").reason, Outage::ETCD_TIMEOUT);
+    }
+}
+
+TEST(Outages, HaveNoThreshold)
+{
+    const auto crash = RunCase("leader-crash",
+                               {"member.election_timeout=250ms",
+                                "member.heartbeat_interval=50ms",
+                                "workload.count=150",
+                                R"(faults=[{"at":"1s","type":"crash","target":"leader"}])"});
+    EXPECT_GE(crash.facts.outcomes->writes.Longest(), crash.facts.outcomes->leaderless - 20ms);
+    const auto pause =
+        RunCase("leader-crash",
+                {"workload.count=150",
+                 R"(faults=[{"at":"1s","type":"pause","target":"leader","for":"200ms"}])"});
+    EXPECT_NEAR(Milliseconds(pause.facts.outcomes->writes.Longest()), 200, 25);
+}
+
+TEST(Outages, DoNotCountTheTimeBeforeAMemberJoined)
+{
+    for (const auto* count : {"workload.warmup=30", "workload.warmup=300"})
+    {
+        EXPECT_NEAR(
+            ToSeconds(RunCase("leaderless-time.json", {count}).facts.outcomes->leaderless), 11, 1);
+    }
+}
+
+TEST(Outages, ThatNeverEndHaveAResult)
+{
+    const auto run = RunCase("stacked-member-lost.json");
+    EXPECT_TRUE(Warns(run, "never-completed"));
+    EXPECT_FALSE(OutageAt(run, "e2").recovered);
+    EXPECT_EQ(OutageAt(run, "e2").reason, Outage::DEAD_ENDPOINT);
+    EXPECT_NEAR(ToSeconds(OutageAt(run, "e1").time.Length()), 1.4, 0.2);
+
+    const auto alone =
+        RunCase("return-delay.json",
+                {"workload.rate=0/s", R"(faults=[{"at":"1s","type":"crash","target":"e1"}])"});
+    EXPECT_FALSE(OutageAt(alone, "api").recovered);
+}
+
+TEST(Outages, ThatDelayMostRequestsAreFound)
+{
+    const auto run = RunCase("return-delay.json",
+                             {"workload.rate=20/s",
+                              "workload.count=200",
+                              R"(faults=[{"at":"2s","type":"crash","target":"e1","for":"12s"}])"});
+    EXPECT_GE(run.facts.outcomes->writes.Longest(), 12s);
+}
+
+TEST(Durability, CountsEntriesThatNoLeaderCanCommitAgain)
+{
+    // e1 restarts with the last write in its log, but is cut off from e3, which applied it.
+    for (const auto* seed : {"seed=1", "seed=2", "seed=3"})
+    {
+        const auto run = RunCase(
+            "lan",
+            {seed,
+             "workload.rate=10/s",
+             "workload.count=100",
+             "leader=e3",
+             R"(faults=[{"at":"1s","type":"crash","target":"e2"}, {"at":"3s","type":"crash","target":"e1","for":"2s"}, {"at":"4s","type":"partition","groups":[["e1"]]}])"});
+        EXPECT_EQ(run.facts.outcomes->lost, 0U);
+    }
+}
+
+TEST(LinkFaults, KeepTheReturnDelay)
+{
+    EXPECT_NEAR(Puts(RunCase("return-delay.json")).min, 100, 0.1);
+    EXPECT_NEAR(
+        Puts(RunCase("return-delay.json",
+                     {R"(faults=[{"at":"1s","type":"link-down","link":"e1-api","for":"1us"}])"}))
+            .min,
+        100,
+        0.1);
+}
+
+TEST(Warnings, AreAllInTheManual)
+{
+    const auto manual = Contents(ETCDLAB_SOURCE_DIR "/analysis/results/README.md");
+    for (const auto& kind : WarningKinds())
+    {
+        const auto row = "| `" + std::string(kind.code) + "` | " + std::string(kind.meaning) + " |";
+        EXPECT_NE(manual.find(row), std::string::npos) << row;
+    }
+}
+
+class SoundProgram : public ProgramFixture
+{
+  protected:
+    static void ExpectIn(const std::string& text, const std::string& part)
+    {
+        EXPECT_NE(text.find(part), std::string::npos) << part << " is not in:\n" << text;
+    }
+};
+
+TEST_F(SoundProgram, ASweepHasItsWarningsInAColumn)
+{
+    ExpectIn(Run("sweep " + CASES + "until-unmet-plan.json -o a.db").out, "[until-not-met]");
+    const auto csv = Run("export csv a.db").out;
+    ExpectIn(csv, ",scenario,warnings\n");
+    ExpectIn(csv, "until-not-met");
+}
+
+TEST_F(SoundProgram, APlanMayHaveAMetricCalledWarnings)
+{
+    const auto sweep = [this](const std::string& members) {
+        Write(
+            "plan.json",
+            R"({"scenario": "lan", "settings": {"transport": "message", "workload.count": 20}, "metrics": {"warnings": "/requests/failed"}, "axes": [{"grid": {"topology.members": )" +
+                members + "}}]}");
+        return Run("sweep plan.json -o a.db").out;
+    };
+    ExpectIn(sweep("[3]"), "Warning for 1 of 1 run");
+    ExpectIn(sweep("[5, 3]"), "Warning for 2 of 2 runs");
+    const auto csv = Run("export csv a.db").out;
+    ExpectIn(csv, ",warnings,status,");
+    ExpectIn(csv, ",scenario,warnings_2\n");
+}
+
+TEST_F(SoundProgram, ASweepSaysThatAMeanIsOfTheSurvivors)
+{
+    const auto text = Run("sweep " + CASES + "failed-install-plan.json -o a.db").out;
+    EXPECT_TRUE(text.starts_with("1 of 3 runs has no install_s")) << text;
+    ExpectIn(text, "[release-failed]");
+}
+
+TEST_F(SoundProgram, ChangeAsksAboutACommaAndNamesAnAssumedUnit)
+{
+    for (const auto* change :
+         {"crash member=e1 at=1,500", "set path=default_link.rtt value=2,000ms"})
+    {
+        const auto asked = Run(std::string("change lan ") + change);
+        EXPECT_EQ(asked.code, 2);
+        ExpectIn(asked.err, "comma");
+    }
+    ExpectIn(Run("change lan crash member=e1 at=10").err, "taken as 10ms");
+    EXPECT_EQ(Run("change lan crash member=e1 at=1,5s").err, "");
+}
+
+TEST_F(SoundProgram, TimersDoNotTakeAnUnknownTailForAHarmlessOne)
+{
+    for (const auto* more : {"", " --set member_overrides.m1.disk=ssd"})
+    {
+        const auto advice = Run("advise " + CASES + "only-p99-known.json --timers" + more).out;
+        ExpectIn(advice, "unknown");
+        ExpectIn(advice, "[assumed-disk-tail]");
+    }
+}
+
+TEST_F(SoundProgram, ImportKeepsTheRarestFsyncs)
+{
+    ASSERT_EQ(Shell("for i in 1 2 3; do sed s/a1/a$i/ '" + CASES + "long-tail.txt' >m$i.txt; done"),
+              0);
+    ExpectIn(Run("import m?.txt --seconds 604800 -o t.json").out, "the 9 fsyncs of m1 above");
+    const auto advice =
+        nlohmann::json::parse(Run("advise t.json --timers --json --set workload.rate=30/s").out);
+    const auto choice = std::ranges::find_if(
+        advice["choices"], [](const auto& each) { return each["election_timeout_ms"] == 4000; });
+    ASSERT_NE(choice, advice["choices"].end());
+    // 28 fsyncs of the leader in a week exceed 4.096 s, which is 120 in a month.
+    EXPECT_NEAR((*choice)["false_elections_per_month"]["mean"].get<double>(), 120, 40);
+}
+
+TEST_F(SoundProgram, AClosedLoopSaysWhatItsMeanIsOf)
+{
+    // One request in flight from each, of 2 and 20 ms: 10 of 11 requests are of the first.
+    const std::string run = "run baseline --set transport=message --set links=null --set "
+                            "default_link.rtt=2ms --set topology.members=1 --set "
+                            "topology.api_servers=2 --set leader=e1 --set links.api2-e1.rtt=20ms";
+    ExpectIn(Run(run).out, "While all were active, the mean was 3.");
+    EXPECT_TRUE(Run(run + " --set workload.duration=1s").out.starts_with("A write took 3."));
+}
+
+TEST_F(SoundProgram, ImportNeverTurnsALowRateIntoFullSpeed)
+{
+    const auto rate = [&](const std::string& more) {
+        EXPECT_EQ(Run("import " + CASES + "young-member.txt -o o.json" + more).code, 0);
+        return ReadScenarioFile((m_directory / "o.json").string()).workload.rate;
+    };
+    // 2288 requests, and 132.6 s from the start to the last garbage collection.
+    EXPECT_NEAR(rate(""), 17.3, 0.1);
+    EXPECT_NEAR(rate(" --seconds 22880000"), 1e-4, 1e-6);
+}
+
+TEST_F(SoundProgram, AnIncompleteCaptureIsAnError)
+{
+    ASSERT_EQ(Shell("mkdir packets && ln -s /dev/full packets/api.e1.pcap"), 0);
+    const auto run = Run("run lan --set workload.count=50 --pcap packets");
+    EXPECT_EQ(run.code, 1);
+    ExpectIn(run.err, "No space left on device");
+}
+
+TEST_F(SoundProgram, CapacityIsThatOfTheSlowestLink)
+{
+    const auto json = nlohmann::json::parse(
+        Run("capacity " + CASES + "until-saturated.json --json -o c.html").out);
+    EXPECT_NEAR(json["capacity_per_s"].get<double>(), 105, 5);
+    EXPECT_EQ(json["bottleneck"]["at"], "api to e1");
+    ExpectIn(Contents(m_directory / "c.html"), "Latency by throughput");
+
+    const auto none = nlohmann::json::parse(
+        Run("capacity " + CASES + "until-saturated.json --json --p99 50ms").out);
+    EXPECT_TRUE(none["capacity_per_s"].is_null()) << "two RTTs are 200 ms";
+    EXPECT_EQ(Run("capacity leader-crash").code, 2);
+}
+
+TEST_F(SoundProgram, ACapacityHoldsInALongerRun)
+{
+    const std::string slow = " lan --set transport=message --set member.cpu.cores=1 --set "
+                             "member.cpu.request=2ms --set member.cpu.message=1ms";
+    const auto json = nlohmann::json::parse(Run("capacity --json" + slow).out);
+    const auto at = [&](const char* key) {
+        return Run("run" + slow +
+                   " --set workload.count=20000 --set workload.rate=" + json[key].dump() + "/s")
+            .out;
+    };
+    ExpectIn(at("capacity_per_s"), "All 20000 writes");
+    EXPECT_TRUE(at("limit_per_s").starts_with("Overloaded"));
+}
+
+} // namespace
+} // namespace etcdlab
