@@ -101,6 +101,10 @@ foreach(shard ${shards})
     set_tests_properties(Swarm.${first}-${last} PROPERTIES COST 50)
 endforeach()
 
+# Checks of results that share no code with the product.
+etcdlab_script_test(Properties.Results system ${tests}/properties/results.py ${program} --seeds 1-30)
+etcdlab_script_test(Properties.SteadyState slow ${tests}/properties/steady-state.py ${program} --seeds 1-7)
+
 add_subdirectory(integration)
 add_subdirectory(page)
 

@@ -1,0 +1,296 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-2.0-only
+"""Checks the results of small random scenarios against requests.csv, general laws and metamorphic relations."""
+import json
+import random
+import re
+import sys
+from collections import Counter
+from itertools import pairwise
+from statistics import fmean, median, quantiles
+
+from harness import Failure, estimates, for_each_seed, half_widths, print_failure, run
+from scenarios import random_scenario, renamed, with_load, with_null_fault
+
+EPSILON = 0.001  # ms
+
+
+def differs(what, reported, expected, tolerance=EPSILON):
+    if abs(reported - expected) > tolerance:
+        yield f"{what} is {reported:.8g}, expected {expected:.8g}"
+
+
+def measured(rows, **attributes):
+    return [r for r in rows if r.measured and all(getattr(r, key) == value for key, value in attributes.items())]
+
+
+def leaderless(result):
+    """The times without a leader between the first request and the end of the run."""
+    first, last = result.rows[0].start, 1000 * result.summary["simulated_time_s"]
+    edges = [first, *(t[key] for t in result.summary["outcomes"]["leaders"] for key in ("start_ms", "end_ms")), last]
+    spans = [(max(a, first), min(b, last)) for a, b in zip(edges[::2], edges[1::2])]
+    return [(a, b) for a, b in spans if b > a]
+
+
+def stalls(rows):
+    """The long stretches in which requests were waiting or failing, with pauses below 1 s, and none succeeded.
+
+    A few requests that all outlast the next success only hang on a broken connection, and are not a stall.
+    """
+    ends = sorted(r.end for r in rows if r.ok)
+    long = max(2000, 6 * median([r.latency for r in rows if r.ok] or [0]))
+    found = []
+    for a, b in pairwise([0, *ends, max(r.end for r in rows)]):
+        if b - a <= long:
+            continue
+        waiting, stretches = [r for r in rows if a <= r.start < b and (not r.ok or r.latency > 500)], []
+        newest = {r.client: r.start for r in rows if r.ok}
+        stragglers = ends[-1:] == [a] and any(r.end > a and r.start + 500 < newest.get(r.client, 0) for r in rows)
+        few = max(Counter(r.client for r in waiting).values(), default=0) < 6
+        if few and (stragglers or all(r.end > b for r in waiting)):
+            continue
+        for r in waiting:
+            if not stretches or r.start > stretches[-1][1] + 1000:
+                stretches.append([r.start, r.start])
+            stretches[-1][1] = max(stretches[-1][1], min(r.end, b))
+        found += [(start, end) for start, end in stretches if end - start > long]
+    return found
+
+
+def check_statistics(scenario, result):
+    """Counts, latencies and throughput follow from the rows, and an overloaded run is named as one."""
+    summary, rows = result.summary, result.rows
+    good, servers = measured(rows, ok=True), scenario["topology"]["api_servers"]
+    for name, counts in [(None, summary["requests"]), *summary["outcomes"]["api_servers"].items()]:
+        own = [r for r in rows if name in (None, r.client)]
+        for key in ("ok", "failed"):
+            yield from differs(f"{key} of {name or 'all'}", counts[key], len(measured(own, ok=key == "ok")))
+    for operation in {r.operation for r in good}:
+        latencies = [r.latency for r in good if r.operation == operation]
+        p99 = quantiles(latencies, n=100, method="inclusive")[98] if len(latencies) > 1 else latencies[0]
+        for key, value in {"count": len(latencies), "mean": fmean(latencies), "p99": p99}.items():
+            yield from differs(f"{operation} {key}", summary["latency_ms"][operation]["all"][key], value)
+    for key, (value, low, high) in estimates(summary).items():
+        if not low - EPSILON <= value <= high + EPSILON:
+            yield f"{key} is {value}, outside its own interval from {low} to {high}"
+    throughput, starts = summary["throughput_per_s"], [r.start for r in measured(rows)]
+    offered = float(scenario["workload"].get("rate", "0/s")[:-2]) * len(servers)
+    yield from differs("offered_per_s", summary.get("offered_per_s", 0), offered)
+    if "overloaded" in result.warnings:
+        begin = max(starts[0], 0.75 * min(r.end for r in rows) + 0.25 * starts[-1])
+        if 2 * begin < starts[0] + starts[-1] and not summary.get("faults"):
+            completed = sum(r.ok and begin < r.end <= starts[-1] for r in rows)
+            average = all(r.ok for r in rows) * len(rows) / (max(r.end for r in rows) - rows[0].start)
+            expected = 1000 * max(completed / (starts[-1] - begin), average)
+            yield from differs("throughput", throughput, expected, throughput / 100)
+        if not result.headline.startswith("Overloaded") or re.search(r"All \d+", result.headline):
+            yield "the headline hides the overload"
+    elif summary.get("faults") or summary["requests"]["failed"]:
+        counts = [sum(starts[0] <= r.end <= starts[-1] for r in some if r.ok) for some in (good, rows)]
+        low, high = (1000 * count / (starts[-1] - starts[0]) for count in (counts[0] - 1, counts[1] + 1))
+        if not low <= throughput <= high:
+            yield f"throughput is {throughput}, expected {low:.6g} to {high:.6g}"
+    elif not scenario.get("faults"):
+        # Little's law, while all API servers are active: requests in flight = throughput x latency.
+        a = max(measured(rows, client=name)[0].start for name in servers)
+        b = min(measured(rows, client=name)[-1].start for name in servers)
+        inside = [r.latency for r in rows if a <= r.start < b]
+        cycle = (b - a) * scenario["workload"].get("concurrency", 1) * len(servers) / max(1, len(inside))
+        if len(inside) > 100 and b - a > 20 * max(fmean(inside), cycle):
+            flying = sum(max(0, min(r.end, b) - max(r.start, a)) for r in rows) / (b - a)
+            tolerance = 0.05 + 3 * (scenario["workload"].get("arrivals") == "poisson") / len(inside) ** 0.5
+            yield from differs("throughput x latency", throughput * fmean(inside) / 1000, flying, tolerance * flying)
+    if offered and not scenario.get("faults") and "overloaded" not in result.warnings:
+        completed = sum(r.ok and r.end <= starts[-1] for r in rows if r.end >= starts[0])
+        backlog = sum(r.start <= starts[-1] < r.end for r in rows)
+        if completed < 0.7 * len(starts) and backlog > 0.3 * len(starts):
+            yield f"{completed} requests succeeded while {len(starts)} arrived, but no overload is reported"
+
+
+def check_laws(scenario, result):
+    """No link exceeds its rate, and the times with and without a leader make up the run."""
+    summary, outcomes = result.summary, result.summary["outcomes"]
+    for name, link in scenario["links"].items():
+        for a, b in (name.split("-"), name.split("-")[::-1]):
+            rate = 8e-6 * summary["links"].get(a, {}).get(b, {}).get("ip_bytes", 0) / summary["simulated_time_s"]
+            if rate > float(link["rate"][:-4]):
+                yield f"the link {a}->{b} of {link['rate']} carried {rate:.4g} Mbps"
+    first, last, terms = result.rows[0].start, 1000 * summary["simulated_time_s"], outcomes["leaders"]
+    led = sum(max(0, min(t["end_ms"], last) - max(t["start_ms"], first)) for t in terms)
+    yield from differs("time with a leader + leaderless_ms", led + outcomes["leaderless_ms"], last - first)
+    gaps = leaderless(result)
+    yield from differs("failover_ms", outcomes["failover_ms"], max((b - a for a, b in gaps), default=0))
+    if terms and terms[-1]["end_ms"] >= last - EPSILON and summary["leader"] != terms[-1]["leader"]:
+        yield f"leader is '{summary['leader']}', but {terms[-1]['leader']} led at the end"
+    for a, b in gaps:
+        if any(r.ok and r.write and a < r.start and r.end < b for r in result.rows):
+            yield f"a write began and succeeded without a leader, between {a} and {b} ms"
+
+
+def check_outages(scenario, result):
+    """Reported outages contain no success, and no long stall or wait for a leader goes unreported."""
+    outcomes, writes = result.summary["outcomes"], [r for r in result.rows if r.write]
+    reports = []
+    for key, rows in (("all", result.rows), ("writes", writes)):
+        report = outcomes["unavailable"][key]
+        lengths = [w["end_ms"] - w["start_ms"] for w in report["windows"]]
+        yield from differs(f"unavailable.{key}.total_ms", report["total_ms"], sum(lengths))
+        reports.append((f"unavailable.{key}", rows, report["windows"], report["longest_ms"]))
+        for a, b in stalls(rows):
+            if not any(w["start_ms"] <= a + 500 and w["end_ms"] >= b - 500 for w in report["windows"]):
+                yield f"unavailable.{key} omits the stall from {a} to {b} ms"
+    for name in scenario["topology"]["api_servers"]:
+        report, rows = outcomes["api_servers"][name], [r for r in writes if r.client == name]
+        windows = [report["longest_outage"]] if "longest_outage" in report else []
+        reports.append((name, rows, windows, report["longest_outage_ms"]))
+        for w in windows:
+            overlap = sum(max(0, min(b, w["end_ms"]) - max(a, w["start_ms"])) for a, b in leaderless(result))
+            yield from differs(f"leaderless_ms of {name}", w["leaderless_ms"], overlap)
+            later = [r for r in result.rows if r.client == name and r.ok and r.end >= w["end_ms"] - EPSILON]
+            if not any(r.write for r in later) <= w["recovered"] <= bool(later):
+                yield f"recovered of {name} is {w['recovered']}"
+    for name, rows, windows, longest in reports:
+        lengths = [w["end_ms"] - w["start_ms"] for w in windows]
+        yield from differs(f"the longest outage of {name}", longest, max(lengths, default=0))
+        for w in windows:
+            if any(r.ok and w["start_ms"] + EPSILON < r.end < w["end_ms"] - EPSILON for r in rows):
+                yield f"an outage of {name} contains a success: {w}"
+        for a, b in stalls(rows):
+            if longest < b - a - 500:
+                yield f"the longest outage of {name} is {longest} ms, but it stalled from {a} to {b} ms"
+        usual = min(r.latency for r in rows if r.ok) if any(r.ok for r in rows) else 0
+        for a, b in leaderless(result):
+            waited = max((min(r.end, b) - max(r.start, a) for r in rows), default=0)
+            if not longest and "overloaded" not in result.warnings and waited > max(100, 3 * usual, (b - a) / 2):
+                yield f"{name} has no outage, but waited {waited:.0f} ms for a leader between {a} and {b} ms"
+
+
+def check_headline(scenario, result):
+    """Each number of the headline is, as rounded, one that its phrase can mean. An unknown phrase is a failure."""
+    summary, outcomes, text = result.summary, result.summary["outcomes"], result.headline.split(" Warning:")[0]
+    rows, failed = measured(result.rows), measured(result.rows, ok=False)
+    writes, reads = ([r.latency for r in measured(rows, ok=True, write=write)] for write in (True, False))
+    outages = sorted((server["longest_outage_ms"] for server in outcomes["api_servers"].values()), reverse=True)
+    stops, gaps = list(outcomes["unavailable"].values()), [b - a for a, b in leaderless(result)]
+    throughput, names = summary["throughput_per_s"], list(summary["latency_ms"].get("put", {}))
+
+    first_done = min(max(r.start for r in rows if r.client == name) for name in {r.client for r in rows})
+    together = [r for r in result.rows if rows[0].start <= r.start <= first_done]
+
+    def mean(values):
+        return [fmean(values)] if values else []
+
+    phrases = {
+        r"completed no \w+ for (?:up to )?#": [outages[:1]],
+        r"While all were active, the mean was #": [mean([r.latency for r in together if r.write or not writes])],
+        r"# other API servers": [range(2, len(outages))],
+        r"(?:was|were) unavailable for (?:up to )?#": [outages[1:]],
+        r"stopped for #": [outages[:1] + [stop["longest_ms"] for stop in stops]],
+        r"(?<=[^a]s )stopped # times": [[len(stop["windows"]) for stop in stops]],
+        r"for # in all and # at the longest": [[stop[key] for stop in stops] for key in ("total_ms", "longest_ms")],
+        r"no leader for the last #": [gaps[-1:]],
+        r"no leader for (?:up to )?#": [[max(gaps, default=0)]],
+        r"All # \w+ were answered": [[] if failed else [len(rows)]],
+        r"# of # \w+ failed": [[len(failed)], [len(rows)]],
+        r"after # each": [[median(r.latency for r in failed)] + mean([r.latency for r in failed]) if failed else []],
+        r"write took # on average": [mean(writes)],
+        r"a read #": [mean(reads)],
+        r"took up to #": [[max(writes, default=0), max(writes + reads, default=0)]],
+        r"That is # a second": [[throughput]],
+        r"completed # of # \w+ per second": [[throughput], [summary.get("offered_per_s", 0)]],
+        r"# % busy": [[100 * summary.get("bottleneck", {}).get("utilization", 0)]],
+        r"# (?:faults struck|times)": [range(len(summary.get("faults", [])) + 1)],
+        r"held # new election": [[sum(e["time_ms"] > result.rows[0].start for e in outcomes["elections"])]],
+    } | {rf"hrough {name}(?: \(the leader\))?(?: a write took)? #":
+         [mean([r.latency for r in measured(rows, ok=True, write=True, member=name)])] for name in names}
+    # These two medians depend on where the run is split, so they are only bounded.
+    rest, within = text, [min(writes + reads, default=0), max(writes + reads, default=0)]
+    phrases["then took # instead of #"] = [within, within]
+    for phrase, meanings in phrases.items():
+        pattern = phrase.replace("#", r"\b(\d+(?:\.\d+)?(?: (?:ms|s|min|h)\b)?)")
+        for match in re.finditer(pattern, rest):
+            for shown, values in zip(match.groups(), meanings):
+                if not any(rounds_to(shown, a, b) for a, b in ([within] if values is within else zip(values, values))):
+                    yield f"'{match[0]}' in the headline, expected {list(values)}"
+        rest = re.sub(pattern, "", rest)
+    if re.search(r"(?<!/)\b\d", rest):
+        yield f"the headline has a number that is not checked: {rest}"
+    durations = re.findall(r"(?:stopped for|completed no \w+|in all and)[^.\d]*([\d.]+ (?:ms|s|min|h))\b", text)
+    if outages[0] and "rest of the run" not in text and "overloaded" not in result.warnings:
+        # The API servers recover within a few requests of each other, and the headline may give their common outage.
+        most = max(outages[0], *(stop["longest_ms"] for stop in stops))
+        if not any(rounds_to(shown, 0.9 * outages[0] - 200, most + 200) for shown in durations):
+            yield f"the headline does not name the longest outage, {outages[0]:.0f} ms: {text}"
+    latest = max((fault["start_ms"] for fault in summary.get("faults", [])), default=0)
+    if "went on" in text and latest < 1000 * summary["simulated_time_s"] - 2000:
+        if not any(r.ok and r.end > latest for r in rows):
+            yield f"no request succeeded after the fault at {latest} ms: {text}"
+    unrecovered = [s for s in outcomes["api_servers"].values() if not s.get("longest_outage", {}).get("recovered", 1)]
+    if re.search(r"(stopped|no \w+) for the rest of the run", text) and not unrecovered:
+        yield f"every API server recovered from its longest outage: {text}"
+
+
+def rounds_to(shown, low, high):
+    """Whether a value between low and high can be printed as shown. Durations are compared in ms."""
+    digits, _, unit = shown.partition(" ")
+    scale = {"s": 1e3, "min": 6e4, "h": 3.6e6}.get(unit, 1)
+    error = 0.5001 * 10 ** -len(digits.partition(".")[2])
+    return low / scale - error <= float(digits) <= high / scale + error
+
+
+def check_relations(program, rng, scenario):
+    """Compares a run without faults with variants of it that must have the same steady state."""
+    servers = len(scenario["topology"]["api_servers"])
+    scenario = with_load(scenario, count=1200 // servers) | {"faults": []}
+    base = run(program, scenario)
+    if set(base.warnings) - {"too-short"}:
+        return
+    scenario = with_load(scenario, warmup=base.summary["requests"]["warmup"] // servers)
+    variants = {"renaming": renamed(rng, scenario)}
+    if scenario["links"]:
+        variants["a null fault"] = with_null_fault(rng, scenario)
+    if not base.warnings:
+        variants["a longer run"] = with_load(scenario, count=12000 // servers)
+    for name, variant in variants.items():
+        other = run(program, variant, rows=False)
+        theirs = estimates(other.summary)
+        for key, ours in estimates(base.summary).items():
+            if name == "a null fault" and key[0] == "throughput":
+                continue  # It has another definition in runs with faults.
+            distance = half_widths(ours, theirs[key][0])
+            if name != "a longer run":
+                distance = min(distance, half_widths(theirs[key], ours[0]))
+            if distance > 3:
+                yield f"{name} changes {key} from {ours} to {theirs[key]}: {json.dumps(variant)}"
+
+
+def check(program, seed):
+    rng = random.Random(seed)
+    scenario, problems, counts = random_scenario(rng), [], Counter(seeds=1)
+    try:
+        result = run(program, scenario)
+        for part in (check_statistics, check_laws, check_outages, check_headline):
+            problems += part(scenario, result)
+        counts.update(faults="faults" in scenario, overloaded="overloaded" in result.warnings,
+                      outages=any(s["longest_outage_ms"] for s in result.summary["outcomes"]["api_servers"].values()))
+        if rng.random() < 0.12:
+            counts.update(relations=1)
+            problems += check_relations(program, rng, scenario)
+    except Failure as failure:
+        problems.append(str(failure))
+    return scenario, problems, counts
+
+
+def main():
+    total = Counter()
+    for seed, (scenario, problems, counts) in for_each_seed(check, __doc__, "1-100"):
+        total += counts + Counter(failed=bool(problems))
+        if problems:
+            print_failure(seed, scenario, problems)
+    print("{seeds} seeds ({faults} with faults, {outages} with an outage, {overloaded} overloaded, {relations} with "
+          "metamorphic relations): {failed} failed".format_map(total))
+    return 1 if total["failed"] else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
