@@ -35,6 +35,23 @@ ColumnsPart(const Rows& rows, std::size_t left, const std::string& notes)
 }
 
 Part
+FieldsPart(std::vector<Field> fields)
+{
+    std::erase_if(fields, [](const Field& field) { return field.text.empty(); });
+    return fields.empty() ? Part() : Part{Fields{std::move(fields)}};
+}
+
+Part
+Indented(Part part)
+{
+    if (auto* table = std::get_if<Table>(&part.content))
+    {
+        table->indent = 2;
+    }
+    return part;
+}
+
+Part
 ScreenOnly(Part part)
 {
     part.screenOnly = true;

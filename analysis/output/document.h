@@ -15,7 +15,7 @@ namespace etcdlab::output
 
 using Rows = std::vector<std::vector<std::string>>;
 
-/// One or more lines.
+/// One or more lines. A terminal wraps each, except those that are indented by four spaces.
 struct Paragraph
 {
     std::string text;
@@ -25,6 +25,18 @@ struct Paragraph
 struct Command
 {
     std::string text;
+};
+
+struct Field
+{
+    std::string label; //!< Empty: the text continues the field above.
+    std::string text;
+};
+
+/// Labelled results. A terminal indents them and aligns their texts.
+struct Fields
+{
+    std::vector<Field> lines;
 };
 
 struct Table
@@ -38,6 +50,8 @@ struct Table
     // Only HTML shows the rest.
     nlohmann::ordered_json heat = {}; //!< For each cell below the first row: 0 (light) to 1 (dark).
     bool searchable = false;          //!< Whether the reader can sort and filter it.
+
+    std::size_t indent = 0; //!< Of the rows, in a terminal.
 };
 
 /// A chart, a drawing or an animation, as app/web/report/report.ts describes it. Only HTML shows it.
@@ -49,7 +63,7 @@ struct Picture
 struct Part
 {
     /// A part without content is left out.
-    std::variant<std::monostate, Paragraph, Command, Table, Picture> content = {};
+    std::variant<std::monostate, Paragraph, Command, Fields, Table, Picture> content = {};
     bool screenOnly = false; //!< Whether a printed HTML page leaves it out.
 
     bool IsEmpty() const
@@ -79,7 +93,8 @@ struct Document
     static constexpr std::size_t MOST_QUESTIONS = 3;
 
     Headline headline = {};
-    std::vector<std::string> remarks = {}; //!< Lines that the headline must not be read without.
+    std::vector<std::string> remarks = {};  //!< Lines that the headline must not be read without.
+    std::vector<std::string> warnings = {}; //!< Like remarks, but a terminal highlights them.
     std::vector<Part> parts = {};
     std::vector<Section> sections = {};
     std::string foot = {};
@@ -104,6 +119,12 @@ Part TablePart(const nlohmann::ordered_json& rows, const std::string& caption = 
 /// A table of formatted cells. @param left, notes see Table
 Part ColumnsPart(const Rows& rows, std::size_t left = 1, const std::string& notes = "");
 
+/// Fields without a text are left out.
+Part FieldsPart(std::vector<Field> fields);
+
 Part ScreenOnly(Part part);
+
+/// Indent a table in a terminal, so that it lines up with fields.
+Part Indented(Part part);
 
 } // namespace etcdlab::output

@@ -37,53 +37,121 @@ CellTexts(const Table& table)
     return rows;
 }
 
-enum class Markup
-{
-    NONE,
-    MARKDOWN
-};
+/// The parameters of ANSI's "select graphic rendition".
+constexpr std::string_view ANSI_BOLD = "1";
+constexpr std::string_view ANSI_YELLOW = "33";
 
-std::string
-PartsText(const std::vector<Part>& parts, Markup markup)
+/// Writes a document as lines of text: for a terminal, or as Markdown.
+class TextWriter
 {
-    return Join(parts, "\n", [markup](const Part& part) -> std::string {
-        if (const auto* table = std::get_if<Table>(&part.content))
-        {
-            const auto cells = CellTexts(*table);
-            const bool plain = markup == Markup::NONE;
-            return Join(
-                std::array{Lines(table->caption),
-                           plain ? AlignedColumns(cells, table->left) : MarkdownTable(cells),
-                           Lines(table->notes)},
-                plain ? "" : "\n"); // Markdown takes a line next to a table for a row
-        }
-        if (const auto* command = std::get_if<Command>(&part.content))
-        {
-            return "    " + Lines(command->text);
-        }
-        const auto* paragraph = std::get_if<Paragraph>(&part.content);
-        return paragraph == nullptr ? "" : Lines(paragraph->text);
-    });
-}
-
-std::string
-DocumentText(const Document& document, Markup markup)
-{
-    const bool markdown = markup == Markup::MARKDOWN;
-    const auto& [sentence, why] = document.headline;
-    std::vector<std::string> blocks = {(markdown && !sentence.empty() ? "# " : "") +
-                                           Lines(sentence) + Lines(why) +
-                                           Join(document.remarks, "", Lines),
-                                       PartsText(document.parts, markup)};
-    for (const auto& section : document.sections)
+  public:
+    enum class Markup
     {
-        const auto title = !markdown ? section.title + "\n\n"
-                                     : (section.subsection ? "### " : "## ") + section.title + "\n";
-        blocks.push_back(title + PartsText(section.parts, markup));
+        NONE,
+        MARKDOWN
+    };
+
+    TextWriter(Markup markup, const TerminalStyle& style)
+        : m_markdown(markup == Markup::MARKDOWN),
+          m_style(style)
+    {
     }
-    blocks.push_back(Lines(document.foot));
-    return Join(blocks, "\n");
-}
+
+    std::string Text(const Document& document) const
+    {
+        const auto& [sentence, why] = document.headline;
+        const auto prose = [this](const std::string& text) { return Prose(text); };
+        std::vector<std::string> blocks = {
+            (m_markdown && !sentence.empty() ? "# " : "") + Styled(Prose(sentence), ANSI_BOLD) +
+                Prose(why) + Join(document.remarks, "", prose) +
+                Styled(Wrapped(Join(document.warnings, "", Lines), m_style.width, 2), ANSI_YELLOW),
+            PartsText(document.parts)};
+        for (const auto& section : document.sections)
+        {
+            const auto title = m_markdown ? (section.subsection ? "### " : "## ") + section.title
+                                          : Styled(Prose(section.title), ANSI_BOLD);
+            blocks.push_back(title + "\n" + PartsText(section.parts));
+        }
+        blocks.push_back(Prose(document.foot));
+        return Join(blocks, "\n");
+    }
+
+  private:
+    /// Each line is styled separately, so that `head` and pagers leave no colour switched on.
+    std::string Styled(const std::string& text, std::string_view code) const
+    {
+        return !m_style.colour ? text : MapLines(text, [code](const std::string& line) {
+            return line.empty() ? line : fmt::format("\033[{}m{}\033[0m", code, line);
+        });
+    }
+
+    /// Indented lines and list items get a hanging indent.
+    std::string Prose(const std::string& text) const
+    {
+        return MapLines(Lines(text), [this](const std::string& line) {
+            const auto indent = std::min(line.find_first_not_of(' '), line.size());
+            const bool hangs = indent > 0 || line.starts_with("- ");
+            return line.starts_with("    ") ? line
+                                            : Wrapped(line, m_style.width, hangs ? indent + 2 : 0);
+        });
+    }
+
+    std::string FieldsText(const Fields& fields) const
+    {
+        std::size_t widest = 0;
+        for (const auto& field : fields.lines)
+        {
+            widest = std::max(widest, ScreenWidth(field.label));
+        }
+        return Join(fields.lines, "", [&](const Field& field) {
+            if (m_markdown)
+            {
+                return (field.label.empty() ? "  " : "- " + field.label + ": ") + Lines(field.text);
+            }
+            const auto label = "  " + Padded(field.label, widest + 3);
+            return Wrapped(label + Lines(field.text), m_style.width, ScreenWidth(label));
+        });
+    }
+
+    std::string TableText(const Table& table) const
+    {
+        const auto cells = CellTexts(table);
+        if (m_markdown) // which takes a line next to a table for a row
+        {
+            return Join(std::array{Lines(table.caption), MarkdownTable(cells), Lines(table.notes)},
+                        "\n");
+        }
+        const auto rows = MapLines(AlignedColumns(cells, table.left), [&](const std::string& row) {
+            return std::string(table.indent, ' ') + row;
+        });
+        const auto body = rows.find('\n') + 1;
+        return Prose(table.caption) + Styled(rows.substr(0, body), ANSI_BOLD) + rows.substr(body) +
+               Prose(table.notes);
+    }
+
+    std::string PartsText(const std::vector<Part>& parts) const
+    {
+        return Join(parts, "\n", [this](const Part& part) -> std::string {
+            if (const auto* table = std::get_if<Table>(&part.content))
+            {
+                return TableText(*table);
+            }
+            if (const auto* fields = std::get_if<Fields>(&part.content))
+            {
+                return FieldsText(*fields);
+            }
+            if (const auto* command = std::get_if<Command>(&part.content))
+            {
+                return "    " + Lines(command->text);
+            }
+            const auto* paragraph = std::get_if<Paragraph>(&part.content);
+            return paragraph == nullptr ? "" : Prose(paragraph->text);
+        });
+    }
+
+    bool m_markdown;
+    TerminalStyle m_style;
+};
 
 nlohmann::ordered_json
 TableJson(const Table& table)
@@ -152,15 +220,15 @@ DocumentJson(const Document& document)
 } // namespace
 
 std::string
-TerminalText(const Document& document)
+TerminalText(const Document& document, const TerminalStyle& style)
 {
-    return DocumentText(document, Markup::NONE);
+    return TextWriter(TextWriter::Markup::NONE, style).Text(document);
 }
 
 std::string
 MarkdownText(const Document& document)
 {
-    return DocumentText(document, Markup::MARKDOWN);
+    return TextWriter(TextWriter::Markup::MARKDOWN, {}).Text(document);
 }
 
 std::string
@@ -168,6 +236,7 @@ HtmlPage(const Document& document)
 {
     auto headline = document.headline;
     headline.Add(Join(document.remarks, " "));
+    headline.Add(Join(document.warnings, " "));
     return PageFrame(
         "etcdlab: " + headline.sentence,
         ReportStyle(),
@@ -193,6 +262,13 @@ PartJson(const Part& part)
     else if (const auto* command = std::get_if<Command>(&part.content))
     {
         json = {{"kind", "command"}, {"text", command->text}};
+    }
+    else if (const auto* fields = std::get_if<Fields>(&part.content))
+    {
+        json = {{"kind", "text"}, {"text", Join(fields->lines, "\n", [](const Field& field) {
+                                       return (field.label.empty() ? "" : field.label + ": ") +
+                                              field.text;
+                                   })}};
     }
     else if (const auto* table = std::get_if<Table>(&part.content))
     {

@@ -9,8 +9,15 @@
 namespace etcdlab::output
 {
 
-/// The headline, and then the parts, with a blank line between them.
-std::string TerminalText(const Document& document);
+struct TerminalStyle
+{
+    std::size_t width = 0; //!< Prose is wrapped to this many columns; 0: it is not wrapped.
+    bool colour = false;   //!< Whether to highlight with ANSI escape sequences.
+};
+
+/// The headline, and then the parts, with a blank line between them. Tables and commands are never
+/// wrapped.
+std::string TerminalText(const Document& document, const TerminalStyle& style = {});
 
 /// Likewise. The headline's sentence is the title. Texts are taken to be Markdown.
 std::string MarkdownText(const Document& document);

@@ -33,6 +33,31 @@ Join(const Range& items, std::string_view separator, ToText toText = {})
     return joined;
 }
 
+/// Apply a function to each line of a text. The line breaks are kept, and are not passed to it.
+template <class Change>
+std::string
+MapLines(const std::string& text, Change change)
+{
+    std::string changed;
+    for (std::size_t begin = 0; begin < text.size();)
+    {
+        const auto end = std::min(text.find('\n', begin), text.size());
+        changed += change(text.substr(begin, end - begin));
+        changed += end < text.size() ? "\n" : "";
+        begin = end + 1;
+    }
+    return changed;
+}
+
+/**
+ * Break each line at spaces, so that it fits into `width` columns of a terminal. A number stays
+ * with its unit, and a word that is too long is not split.
+ *
+ * @param width 0 returns the text unchanged
+ * @param indent of continuation lines; a line that is indented further keeps its own indent
+ */
+std::string Wrapped(const std::string& text, std::size_t width, std::size_t indent = 0);
+
 /// "1 write", "2.5 writes", "120 writes"
 inline std::string
 CountText(double count, std::string_view noun)

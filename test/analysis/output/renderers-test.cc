@@ -86,6 +86,75 @@ TEST(Renderers, PutEveryTextAndAllDigitsIntoHtml)
     }
 }
 
+TEST(Renderers, WrapProseButNotTablesAndCommands)
+{
+    const Table table{.rows = Rows{{"the first column", "second"}, {"e1", "7"}},
+                      .notes = "One two three four five."};
+    const Document document{
+        .headline = {"The leader crashed at 20 s.", "It was in a far region."},
+        .warnings = {"Warning: the run is short."},
+        .parts = {{table},
+                  CommandPart("etcdlab run a-long-name"),
+                  TextPart("- one two three four five\n    typed as it is here")},
+        .foot = "Simulated, not measured."};
+    EXPECT_EQ(TerminalText(document, {.width = 20}), R"(The leader crashed
+at 20 s.
+It was in a far
+region.
+Warning: the run is
+  short.
+
+the first column  second
+e1                     7
+One two three four
+five.
+
+    etcdlab run a-long-name
+
+- one two three four
+  five
+    typed as it is here
+
+Simulated, not
+measured.
+)");
+}
+
+TEST(Renderers, AlignFieldsWithAHangingIndent)
+{
+    const Document document{
+        .parts = {FieldsPart({{"Failed", "3 of 10 writes"}, {"Nothing", ""}, {"", "more"}}),
+                  Indented(ColumnsPart({{"a", "b"}, {"1", "2"}}))}};
+    EXPECT_EQ(TerminalText(document, {.width = 20}), R"(  Failed   3 of 10
+           writes
+           more
+
+  a  b
+  1  2
+)");
+    EXPECT_TRUE(MarkdownText(document).starts_with("- Failed: 3 of 10 writes\n  more\n"));
+    EXPECT_EQ(PartJson(document.parts[0])["text"], "Failed: 3 of 10 writes\nmore");
+}
+
+TEST(Renderers, ColourByStructureAndLineByLine)
+{
+    const Document document{.headline = {"One two three.", "Why."},
+                            .remarks = {"Warning."},
+                            .warnings = {"", "Careful."},
+                            .parts = {ColumnsPart({{"a", "b"}, {"1", "2"}})}};
+    EXPECT_EQ(TerminalText(document, {.width = 8, .colour = true}),
+              "\033[1mOne two\033[0m\n\033[1mthree.\033[0m\nWhy.\nWarning.\n"
+              "\033[33mCareful.\033[0m\n\n\033[1ma  b\033[0m\n1  2\n");
+    EXPECT_EQ(TerminalText(document).find('\033'), std::string::npos);
+}
+
+TEST(Renderers, ShowWarningsInEveryFormat)
+{
+    const Document document{.headline = {"Slow.", "Why."}, .warnings = {"Careful."}};
+    EXPECT_EQ(MarkdownText(document), "# Slow.\nWhy.\nCareful.\n");
+    EXPECT_NE(HtmlPage(document).find(">Why. Careful.</p>"), std::string::npos);
+}
+
 TEST(Renderers, LeaveOutWhatIsEmpty)
 {
     EXPECT_EQ(TerminalText({.parts = {ColumnsPart({{"only", "a", "header"}}), CommandPart("")}}),
