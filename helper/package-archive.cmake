@@ -76,16 +76,19 @@ foreach(license ${licenses})
     file(COPY_FILE ${license} ${documents}/common-licenses/${name}) # no symbolic links: Windows unpacks none
 endforeach()
 
-set(page)
-if(EXISTS ${root}/share/etcdlab/etcdlab.html)
-    set(page "\n  share/etcdlab/etcdlab.html                     the same as a page, for any browser")
+set(pages)
+if(EXISTS ${documents}/manual/index.html)
+    string(APPEND pages "\n  share/doc/etcdlab/manual/index.html            the manual; open it in a browser")
 endif()
-file(WRITE ${root}/README "etcdlab ${CPACK_PACKAGE_VERSION} for any Linux: nothing to install, and the folder can lie anywhere.
+if(EXISTS ${root}/share/etcdlab/etcdlab.html)
+    string(APPEND pages "\n  share/etcdlab/etcdlab.html                     the web app; open it in a browser")
+endif()
+file(WRITE ${root}/README "etcdlab ${CPACK_PACKAGE_VERSION} for any Linux. It needs no installation, and you can move this folder anywhere.
 
-  bin/etcdlab --help                             what it does
-  ln -s \"$PWD/bin/etcdlab\" ~/.local/bin/         so that the shell finds it
-  . share/bash-completion/completions/etcdlab    so that bash completes its commands
-  man -l share/man/man1/etcdlab.1.gz             all commands and options${page}
+  bin/etcdlab --help                             lists the commands
+  ln -s \"$PWD/bin/etcdlab\" ~/.local/bin/         puts etcdlab on your PATH
+  . share/bash-completion/completions/etcdlab    enables completion in Bash (for zsh and fish: etcdlab completion --help)
+  man -l share/man/man1/etcdlab.1.gz             shows all commands and options${pages}
 
-share/etcdlab has its scenarios, share/doc/etcdlab/copyright the licenses, and where the libraries' source is.
+The built-in scenarios are in share/etcdlab. share/doc/etcdlab/copyright has the licenses, and links to the source of the libraries.
 ")

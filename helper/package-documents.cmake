@@ -1,28 +1,70 @@
 # SPDX-License-Identifier: GPL-2.0-only
-# Run by `cmake --install`: the man page, the changelog and the copyright file, from what says it already.
+# Run by `cmake --install`: generates the man page, the shell completions, the manual, the changelog and the copyright file.
 # `version`, `maintainer` and `source` come from package.cmake.
 set(prefix "$ENV{DESTDIR}${CMAKE_INSTALL_PREFIX}")
 
-# The man page is `etcdlab --help-all`, with a heading for each command.
-find_program(HELP2MAN help2man)
-if(HELP2MAN)
-    execute_process(COMMAND ${HELP2MAN} --no-info --help-option=--help-all
-                            "--name=network simulation of a Kubernetes API server and its etcd cluster" ${prefix}/bin/etcdlab
-                    OUTPUT_VARIABLE page COMMAND_ERROR_IS_FATAL ANY)
-    string(REGEX REPLACE "\n[.]PP\nSubcommands:\n([a-z]+)\n[.]IP\n" "\n.SH COMMANDS\n.SS \\1\n" page "${page}")
-    string(REGEX REPLACE "\n[.]PP\n([a-z]+)\n[.]IP\n" "\n.SS \\1\n" page "${page}")
-    string(REGEX REPLACE "\n([.]IP\n)?(Positionals|Options|Subcommands):\n" "\n.PP\n\\2:\n" page "${page}")
-    file(WRITE ${prefix}/share/man/man1/etcdlab.1 "${page}")
+set(documents ${prefix}/share/doc/etcdlab)
+
+# The manual comes first, because the help says where it is.
+set(manual_packages)
+execute_process(COMMAND ${CMAKE_COMMAND} -E env PYTHONDONTWRITEBYTECODE=1
+                        mkdocs build --config-file ${source}/mkdocs.yml --site-dir ${documents}/manual
+                RESULT_VARIABLE failed OUTPUT_VARIABLE log ERROR_VARIABLE log)
+find_program(MKDOCS mkdocs)
+if(NOT failed)
+    set(manual_packages mkdocs-material)
+elseif(NOT MKDOCS OR log MATCHES "Unrecognised theme name|No module named")
+    message(WARNING "No manual: MkDocs or its Material theme is missing (scenarios/setup.sh --docs installs them)")
 else()
-    message(WARNING "No man page: help2man is missing (scenarios/setup.sh --package installs it)")
+    message(FATAL_ERROR "The manual does not build:\n${log}")
 endif()
 
+# print(VARIABLE ARGUMENT...): what the installed program prints. `man` indents by 7 of 80 columns.
+function(print variable)
+    execute_process(COMMAND ${CMAKE_COMMAND} -E env COLUMNS=72 ${prefix}/bin/etcdlab ${ARGN}
+                    OUTPUT_VARIABLE text COMMAND_ERROR_IS_FATAL ANY)
+    set(${variable} "${text}" PARENT_SCOPE)
+endfunction()
+
+# The man page is `etcdlab --help-all` in its own layout, with a heading for each command.
+print(page --help-all)
+string(REGEX REPLACE ".*/_CPack_Packages/[^/]+/DEB/[^/]+" "" final "${CMAKE_INSTALL_PREFIX}") # without CPack's staging folder
+string(REGEX REPLACE ".*/_CPack_Packages/.*" "." final "${final}")
+string(REPLACE "${prefix}/" "${final}/" page "${page}")
+string(REPLACE "\\" "\\e" page "${page}")
+string(REPLACE "-" "\\-" page "${page}")
+string(REPLACE "'" "\\(aq" page "${page}")
+string(REPLACE "\n." "\n\\&." page "${page}")
+string(REGEX REPLACE "\n+etcdlab ([^\n]+)\n=+\n+" "\n.SS \\1\n" page "${page}")
+string(REGEX REPLACE "\n(Examples|Usage|Arguments|Options):" "\n\\\\fB\\1:\\\\fR" page "${page}")
+string(FIND "${page}" "\n.SS " first)
+if(first EQUAL -1)
+    message(FATAL_ERROR "No man page: `etcdlab --help-all` printed no underlined heading of a command")
+endif()
+string(SUBSTRING "${page}" 0 ${first} description)
+string(SUBSTRING "${page}" ${first} -1 commands)
+string(REGEX REPLACE "\n[.]SS [^\n]+\n" "\\0.nf\n" commands "${commands}")
+string(TIMESTAMP day "%Y-%m-%d" UTC)
+file(WRITE ${prefix}/share/man/man1/etcdlab.1 ".TH ETCDLAB 1 ${day} \"etcdlab ${version}\" \"User Commands\"
+.SH NAME
+etcdlab \\- simulate Kubernetes API servers and their etcd cluster
+.SH DESCRIPTION
+.nf
+${description}
+.SH COMMANDS${commands}")
+
+print(script completion bash)
+file(WRITE ${prefix}/share/bash-completion/completions/etcdlab "${script}")
+print(script completion zsh)
+file(WRITE ${prefix}/share/zsh/vendor-completions/_etcdlab "${script}")
+print(script completion fish)
+file(WRITE ${prefix}/share/fish/vendor_completions.d/etcdlab.fish "${script}")
+
 # Changes are told by CHANGES.md; Debian wants to know who made the package, too.
-set(documents ${prefix}/share/doc/etcdlab)
 string(TIMESTAMP date "%a, %d %b %Y %H:%M:%S +0000" UTC)
 file(WRITE ${documents}/changelog.Debian "etcdlab (${version}) unstable; urgency=medium
 
-  * What is new in etcdlab itself stands in changelog.gz.
+  * See changelog.gz for the changes in etcdlab.
 
  -- ${maintainer}  ${date}
 ")
@@ -37,9 +79,9 @@ Public License, version 2 and no other. On Debian systems the license is in
 
 Copyright: the authors of etcdlab
 
-The program has parts of these libraries in it, and below is what their packages say of them.
+The program and its manual contain parts of the following packages. Their copyright files follow.
 ")
-foreach(package nlohmann-json3-dev libcli11-dev libfmt-dev)
+foreach(package nlohmann-json3-dev libcli11-dev libfmt-dev ${manual_packages})
     file(GLOB copyright /usr/share/doc/${package}/copyright)
     if(copyright)
         file(READ ${copyright} text)

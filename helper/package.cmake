@@ -15,7 +15,6 @@ endif()
 install(DIRECTORY scenarios/ DESTINATION share/etcdlab
         FILES_MATCHING PATTERN *.json PATTERN *.csv PATTERN sweep-job.yaml PATTERN etcdlab.html)
 install(PROGRAMS scenarios/prometheus.sh scenarios/setup.sh DESTINATION share/etcdlab)
-install(FILES analysis/app/cli/completion.bash DESTINATION share/bash-completion/completions RENAME etcdlab)
 install(DIRECTORY analysis/app/python/etcdlab DESTINATION lib/python3/dist-packages FILES_MATCHING PATTERN *.py PATTERN py.typed
         PATTERN __pycache__ EXCLUDE)
 
@@ -35,9 +34,9 @@ set(CPACK_INSTALL_CMAKE_PROJECTS "${PROJECT_BINARY_DIR};${PROJECT_NAME};Unspecif
 
 set(CPACK_GENERATOR DEB)
 set(CPACK_PACKAGE_CONTACT "etcdlab maintainers <maintainers@users.noreply.etcdlab.example>")
-set(CPACK_PACKAGE_DESCRIPTION "etcdlab simulates an etcd cluster under a Kubernetes API server, packet by
-packet on ns-3, and shows what a request costs where: when the members are far
-apart, through a proxy to the leader, or after the death of a leader.")
+set(CPACK_PACKAGE_DESCRIPTION "etcdlab simulates Kubernetes API servers and their etcd cluster on ns-3. It
+predicts write latency, throughput and failover time from the round-trip times,
+disks and CPUs of a cluster, and shows the effect of crashes and partitions.")
 set(CPACK_STRIP_FILES ON)
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_RELEASE 1)

@@ -6,10 +6,11 @@
 #   scenarios/setup.sh --emulation      also what `etcdlab emulate` builds with and runs
 #   scenarios/setup.sh --package        also what makes a Debian package, and the archive for any Linux
 #   scenarios/setup.sh --tests          also what all tests need. test/run.sh installs only what its parts need
+#   scenarios/setup.sh --docs           only what builds the manual (`mkdocs build`)
 #   scenarios/setup.sh --prometheus     only Prometheus, for results to be looked at in it
 #   scenarios/setup.sh --page           only what builds the page (scenarios/build-page.sh)
 #
-# Options can be combined. The others below belong to the parts of test/run.sh.
+# Options can be combined. The others below belong to the parts of test/run.sh, and to test/renew.sh.
 set -euo pipefail
 
 build=(
@@ -19,6 +20,7 @@ build=(
     libboost-dev nlohmann-json3-dev
     libcli11-dev                 # command lines with subcommands and help
     libfmt-dev                   # formats the text of commands and reports; the library does not need it
+    libyaml-dev                  # YAML scenarios and plans
     libutf8proc-dev              # accents and capitals in names
     libmimalloc-dev              # small objects in half of glibc's time
     esbuild                      # joins the scripts of pages and reports
@@ -33,14 +35,16 @@ add() {
         case $option in
             --emulation) # the client is a real gRPC client; OpenSSL makes the members' certificate
                 need "${build[@]}" libgrpc++-dev libprotobuf-dev protobuf-compiler-grpc etcd-server etcd-client haproxy openssl ;;
-            --package) need "${build[@]}" dpkg-dev file help2man ;; # what it depends on, and the man page
+            --package) need "${build[@]}" dpkg-dev file && add --docs ;; # these find its dependencies; it contains the manual
+            --docs) need mkdocs mkdocs-material ;;
+            --screenshots) need python3-pil gifsicle fonts-urw-base35 fonts-liberation && add --browser ;;
             --prometheus) need prometheus ;;
             --page) # Emscripten brings Node.js; git says where the source is, which the page names
                 need emscripten cmake ninja-build bzip2 git libboost-dev nlohmann-json3-dev libfmt-dev esbuild ;;
             --tests)
                 add --{quick-tests,default-tests,emulation,package,integration,browser,mutants,slurm,kubernetes,fuzz,ns3-module} ;;
             --quick-tests) need "${build[@]}" libgtest-dev python3 nodejs ;; # Node.js runs the web app's modules
-            --default-tests) need python3-pandas ;;                          # the Python package returns its tables
+            --default-tests) need python3-pandas python3-matplotlib ;;       # for the Python package and the manual's examples
             --linters) need "${build[@]}" libgtest-dev git clang-format clang-tidy shellcheck flake8 mypy && need_npm ;;
             --integration) need prometheus tshark valgrind ;;                # tshark reads packets, Valgrind counts instructions
             --browser) need chromium chromium-driver python3-selenium && need_npm ;; # npm fetches axe, which checks accessibility

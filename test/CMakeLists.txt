@@ -119,6 +119,22 @@ etcdlab_script_test(OwnProjectFindsIt integration ${tests}/own-project.sh instal
 etcdlab_script_test(OwnProjectFetchesIt packaging ${tests}/own-project.sh fetched)
 etcdlab_script_test(WebAppIsUpToDate packaging ${PROJECT_SOURCE_DIR}/scenarios/page-sources.sh --check)
 
+# The examples of the manual: one test for each page that has any. manual.py says why two pages are left out.
+file(GLOB_RECURSE pages CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/docs/*.md)
+list(FILTER pages EXCLUDE REGEX "/developers/(extending|ns3-module)[.]md$")
+foreach(page ${PROJECT_SOURCE_DIR}/README.md ${pages})
+    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${page})
+    file(STRINGS ${page} examples REGEX "^ *```+(console|sh|python)$")
+    file(RELATIVE_PATH name ${PROJECT_SOURCE_DIR} ${page})
+    string(REGEX REPLACE "^docs/|[.]md$" "" name ${name})
+    if(name MATCHES "^(README|getting-started/tutorial)$")
+        etcdlab_script_test(Manual.${name} system ${tests}/manual.py ${program} ${page})
+    elseif(examples)
+        etcdlab_script_test(Manual.${name} slow ${tests}/manual.py ${program} ${page})
+    endif()
+endforeach()
+etcdlab_script_test(ManualRunner system /usr/bin/python3 -B ${tests}/manual-test.py)
+
 add_subdirectory(mutation)
 add_subdirectory(python)
 add_subdirectory(releases)

@@ -49,7 +49,7 @@ with browsers.started() as browser:
     taken = list(frames(reader))
 palette = palette_of(taken[FRAMES // 2::3 * FRAMES])
 film = [picture.quantize(palette=palette, dither=Image.Dither.NONE) for picture in taken]
-path = places.ROOT / "analysis/app/web/explore.gif"
+path = places.ROOT / "docs/images/explore.gif"
 film[0].save(path, save_all=True, append_images=film[1:], loop=0,
              duration=[REST_MS if i % FRAMES == FRAMES - 1 else FRAME_MS for i in range(len(film))])
 subprocess.run(["gifsicle", "--batch", "--optimize=3", path], check=True)

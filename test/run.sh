@@ -11,7 +11,7 @@
 #   ETCDLAB_PRESET=NAME          build with this CMake preset [release]
 #   ETCDLAB_LINT=no              skip the linters
 #
-# The parts (test/README.md says which change needs which):
+# The parts (docs/developers/building-and-testing.md says which change needs which):
 set -euo pipefail
 caller=$PWD
 cd "$(dirname "$0")/.."
@@ -63,12 +63,17 @@ part_browser() { # `etcdlab explore` and reports in Chromium
     build etcdlab
     run browser
 }
+part_docs() { # the manual builds without warnings; in Chromium, its search works and it makes no network request
+    scenarios/setup.sh --docs --browser
+    mkdocs build --strict
+    check ManualSite test/manual-site.py
+}
 part_sanitizers() { # the parsers and the core of the model under AddressSanitizer and UndefinedBehaviorSanitizer
     setup
     build sanitized-tests
     run sanitizers
 }
-part_slow() { # long simulations: validation against measurements, statistics, Helm installs, 200 random scenarios
+part_slow() { # long simulations: validation against measurements, statistics, Helm installs, 200 random scenarios; the manual's examples
     setup --default-tests
     build default-tests
     run slow

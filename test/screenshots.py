@@ -1,0 +1,51 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-2.0-only
+"""Regenerates the screenshots in docs/images. The variable ETCDLAB names the program [build/release/etcdlab]."""
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+sys.dont_write_bytecode = True
+sys.path.insert(0, str(Path(__file__).resolve().parent / "page"))
+import browsers  # noqa: E402
+from page import Page  # noqa: E402
+import places  # noqa: E402
+
+
+def save(page: Page, name: str) -> None:
+    errors = [entry["message"] for entry in page.browser.get_log("browser")]
+    if trouble := errors or page.state("trouble"):
+        sys.exit(f"{name} would show an error: {trouble}")
+    (places.ROOT / "docs/images" / name).write_bytes(page.browser.get_screenshot_as_png())
+
+
+def report(page: Page) -> None:
+    with tempfile.TemporaryDirectory() as folder:
+        for arguments in (["run", "leader-crash"], ["report", "results/leader-crash", "--out", "report.html"]):
+            subprocess.run([places.PROGRAM, *arguments], cwd=folder, check=True, stdout=subprocess.DEVNULL)
+        page.browser.get(Path(folder, "report.html").as_uri())
+        page.find(".sheet")
+        save(page, "report.png")
+        # A report that cannot repeat the run shows a notice instead of the animation.
+        page.browser.execute_script("for (const each of document.querySelectorAll('details')) each.open = true")
+        page.find(".film .says")
+
+
+def web_app(page: Page) -> None:
+    page.open()
+    save(page, "web-app.png")
+
+
+def sites(page: Page) -> None:
+    page.open("table=regions")
+    page.wait(lambda: page.state("advice?.choices[0].simulated"))
+    save(page, "sites.png")
+
+
+with browsers.started() as browser:
+    browsers.resize(browser, 1200, 800)
+    reader = Page()
+    reader.browser, reader.address = browser, places.FILE.as_uri()
+    for take in (report, web_app, sites):
+        take(reader)
