@@ -89,8 +89,8 @@ Durability::CheckAscending(const MemberStore& store)
     {
         if (store.changes[i].revision < store.changes[i - 1].revision)
         {
-            Refuse("The store of " + store.member + " has " + Text(store.changes[i]) + " after " +
-                   Text(store.changes[i - 1]));
+            Refuse("The database of " + store.member + " has " + Text(store.changes[i]) +
+                   " after " + Text(store.changes[i - 1]));
             return;
         }
     }
@@ -116,14 +116,14 @@ Durability::CheckPrefixes()
             std::mismatch(kept(store), store.changes.end(), kept(*longest), longest->changes.end());
         if (a != store.changes.end())
         {
-            Refuse("The stores of " + store.member + " and " + longest->member +
+            Refuse("The databases of " + store.member + " and " + longest->member +
                    " differ: " + Text(*a) + " in one, " + Text(*b) + " in the other");
         }
         else if (b != longest->changes.end() && b != kept(*longest) &&
                  b->revision == std::prev(b)->revision)
         {
-            Refuse("The store of " + store.member + " has a part of revision " +
-                   std::to_string(b->revision) + " only");
+            Refuse("The database of " + store.member + " has only part of revision " +
+                   std::to_string(b->revision));
         }
     }
 }
@@ -175,8 +175,8 @@ Durability::CheckAcknowledged()
                 continue;
             }
             const Change change{o.header, o.key, !Puts(o.kind), o.value};
-            Refuse("Acknowledged, but in the stores of " + std::to_string(holders) + " of " +
-                   std::to_string(all) + " members only: " + Text(change));
+            Refuse("An acknowledged write is stored on only " + std::to_string(holders) + " of " +
+                   std::to_string(all) + " members: " + Text(change));
         }
     }
 }
@@ -230,16 +230,16 @@ Durability::CheckPuts(const std::string& key, std::uint64_t value, std::uint64_t
     m_result.duplicated += times - 1;
     if (m_options.everyWriteRecorded && most == 0)
     {
-        Refuse(what + (asked.failed > 0 ? "the request had failed" : "nobody asked for it"));
+        Refuse(what + (asked.failed > 0 ? "its request failed" : "no client requested it"));
     }
     else if (m_options.everyWriteRecorded && times > most)
     {
-        Refuse(what + "asked for " + (most == 1 ? "once" : std::to_string(most) + " times") +
-               " at most");
+        Refuse(what + "it was requested at most " +
+               (most == 1 ? "once" : std::to_string(most) + " times"));
     }
     else if (!m_options.retriesAllowed && times > 1)
     {
-        Refuse(what + "no client asks again");
+        Refuse(what + "no client retries");
     }
 }
 

@@ -68,7 +68,7 @@ Saw(const Operation& o)
 {
     if (o.outcome != Outcome::OK)
     {
-        return o.outcome == Outcome::FAILED ? "failed" : "no answer";
+        return o.outcome == Outcome::FAILED ? "failed" : "no response";
     }
     auto text = "revision " + Number(o.header);
     if (IsRead(o.kind) && !o.countOnly)
@@ -313,7 +313,7 @@ CheckWellFormed(const History& history)
         }
         if (o.outcome == Outcome::OK && o.header < 1)
         {
-            refuse("expected the revision of the answer, at least 1, found " + Number(o.header));
+            refuse("expected a response revision of at least 1, found " + Number(o.header));
         }
         if (!o.rangeEnd.empty() && !IsRead(o.kind) && o.kind != Kind::DELETE)
         {
@@ -328,7 +328,8 @@ Table(std::vector<Operation> operations)
     std::stable_sort(operations.begin(),
                      operations.end(),
                      [](const Operation& a, const Operation& b) { return a.call < b.call; });
-    std::vector<std::vector<std::string>> rows{{"client", "operation", "call ms", "end ms", "saw"}};
+    std::vector<std::vector<std::string>> rows{
+        {"client", "operation", "start ms", "end ms", "result"}};
     for (const auto& o : operations)
     {
         rows.push_back({std::to_string(o.client),

@@ -88,7 +88,8 @@ Shorten(const std::string& key,
 {
     auto attempt = options;
     attempt.maxSteps = std::min(options.maxSteps, std::max(2 * steps, STEPS_PER_ATTEMPT));
-    Violation violation{"No order of these operations on " + key + " explains their answers", {}};
+    Violation violation{
+        "No order of these operations on " + key + " is consistent with their responses", {}};
     for (const auto i : Minimise(part.operations, part.initial, attempt))
     {
         violation.operations.push_back(*part.origins[i]);
@@ -149,8 +150,8 @@ Describe(const LinearizabilityResult& result)
     }
     return result.verdict == Verdict::OK
                ? "ok\n"
-               : "unknown: gave up after " + std::to_string(result.steps) + " steps on " + keys +
-                     "\n";
+               : "unknown: the search gave up after " + std::to_string(result.steps) +
+                     " steps on " + keys + "\n";
 }
 
 } // namespace etcdlab::check

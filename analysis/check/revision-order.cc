@@ -189,12 +189,12 @@ RevisionOrder::CheckTime()
     if (const auto pair = FindBackwards(answered, linearizable, Place))
     {
         const auto& [a, b] = *pair;
-        return Refuse(Changed(*b)
-                          ? "The write of revision " + Text(b->header) +
-                                " began after an operation at revision " + Text(a->header) +
-                                " was over"
-                          : "An operation at revision " + Text(a->header) +
-                                " was over before one at revision " + Text(b->header) + " began",
+        return Refuse(Changed(*b) ? "The write of revision " + Text(b->header) +
+                                        " started after an operation at revision " +
+                                        Text(a->header) + " had completed"
+                                  : "An operation at revision " + Text(a->header) +
+                                        " completed before an operation at revision " +
+                                        Text(b->header) + " started",
                       {a, b});
     }
     for (const auto& [member, operations] : members)
@@ -236,8 +236,8 @@ RevisionOrder::CollectWrites()
         const auto least = Changed(o) ? m_start + 1 : m_start;
         if (o.outcome == Outcome::OK && o.header < least)
         {
-            return Refuse("An answer has revision " + Text(o.header) +
-                              " where the least possible is " + Text(least),
+            return Refuse("A response has revision " + Text(o.header) +
+                              ", but the lowest possible revision is " + Text(least),
                           {&o});
         }
         if (!Changed(o))
@@ -313,7 +313,8 @@ RevisionOrder::Explain(const Operation& o, const Found& found)
         const bool same = Puts(write.kind) && write.key == found.key && write.value == found.value;
         if (!same)
         {
-            return Refuse("A read found " + what + ", which is another write's", {&write, &o});
+            return Refuse("A read found " + what + ", but that revision belongs to another write",
+                          {&write, &o});
         }
     }
     const auto [seen, first] = m_seen.emplace(found.modRevision, Seen{&found, &o});
@@ -322,7 +323,7 @@ RevisionOrder::Explain(const Operation& o, const Found& found)
         before.version == 0 || found.version == 0 || before.version == found.version;
     if (before.key != found.key || before.value != found.value || !versions)
     {
-        return Refuse("Two reads differ about revision " + Text(found.modRevision),
+        return Refuse("Two reads disagree about revision " + Text(found.modRevision),
                       {seen->second.by, &o});
     }
     if (before.version == 0)
@@ -338,7 +339,7 @@ RevisionOrder::Explain(const Operation& o, const Found& found)
     {
         const auto& kv = *initial->second;
         return (kv.key == found.key && kv.value == found.value) ||
-               Refuse("A read found " + what + ", not what was there at the start", {&o});
+               Refuse("A read found " + what + ", which differs from the initial value", {&o});
     }
     // Check this for each reader: one may have read before the only possible writer began.
     if (!ExplainUnowned(o, found))
@@ -373,9 +374,9 @@ RevisionOrder::ExplainUnowned(const Operation& o, const Found& found)
     }
     const auto what =
         found.key + " = " + std::to_string(found.value) + " of revision " + Text(found.modRevision);
-    const auto* reason = later != nullptr    ? ", which was not written then"
-                         : failed != nullptr ? ", whose write had failed"
-                                             : ", which nobody wrote";
+    const auto* reason = later != nullptr    ? ", which was not written at that revision"
+                         : failed != nullptr ? ", whose write failed"
+                                             : ", which no client wrote";
     return Refuse("A read found " + what + reason, {later != nullptr ? later : failed, &o});
 }
 
@@ -443,13 +444,14 @@ RevisionOrder::CheckRead(const Operation& o)
             good = found->version == 0 || change == nullptr || change->version == 0 ||
                    change->revision != found->modRevision || change->version == found->version ||
                    Refuse("A read found version " + Text(found->version) + " of " + found->key +
-                              " where there should be version " + Text(change->version),
+                              " instead of version " + Text(change->version),
                           {change->source, &o});
         }
         found += here ? 1 : 0;
     }
-    return good && (found == o.found.end() || o.more ||
-                    Refuse("A read found keys it did not ask for, or out of order", {&o}));
+    return good &&
+           (found == o.found.end() || o.more ||
+            Refuse("A read returned keys that were not requested or are out of order", {&o}));
 }
 
 bool
@@ -482,8 +484,8 @@ RevisionOrder::CheckDelete(const Operation& o)
         present += last != nullptr && last->present ? 1 : 0;
     });
     return good && (!known || present == o.deleted ||
-                    Refuse("A deletion removed " + Text(o.deleted) + " keys where there were " +
-                               Text(present),
+                    Refuse("A delete removed " + Text(o.deleted) +
+                               " keys, but the range contained " + Text(present),
                            {&o}));
 }
 
@@ -495,8 +497,8 @@ RevisionOrder::IsRevision(const Operation& o,
 {
     if (expected > at)
     {
-        return Refuse("An answer at revision " + Text(at) + " knows revision " + Text(expected) +
-                          " of " + key,
+        return Refuse("A response at revision " + Text(at) + " refers to the later revision " +
+                          Text(expected) + " of " + key,
                       {&o});
     }
     const auto& facts = m_facts[key];
@@ -504,21 +506,22 @@ RevisionOrder::IsRevision(const Operation& o,
     if (last != nullptr && last->revision > expected)
     {
         const auto* made = facts.Last(expected);
-        return Refuse("An answer at revision " + Text(at) + " takes revision " + Text(expected) +
-                          " of " + key + " for the last one, which is " + Text(last->revision),
+        return Refuse("A response at revision " + Text(at) + " treats revision " + Text(expected) +
+                          " of " + key + " as the latest, but the latest is " +
+                          Text(last->revision),
                       {made != nullptr && made->revision == expected ? made->source : nullptr,
                        last->source != nullptr ? last->source : last->witness,
                        &o});
     }
     if (last != nullptr && last->revision == expected)
     {
-        return last->present || Refuse("An answer at revision " + Text(at) + " finds " + key +
-                                           ", deleted at " + Text(expected),
+        return last->present || Refuse("A response at revision " + Text(at) + " finds " + key +
+                                           ", which was deleted at revision " + Text(expected),
                                        {last->source, &o});
     }
     return (facts.mayPut != nullptr && !Precedes(o, *facts.mayPut)) ||
-           Refuse("An answer at revision " + Text(at) + " takes revision " + Text(expected) +
-                      " for the last one of " + key + ", whose it is not",
+           Refuse("A response at revision " + Text(at) + " treats revision " + Text(expected) +
+                      " as the latest of " + key + ", but that key has no such revision",
                   {last == nullptr ? nullptr : last->source, &o});
 }
 
@@ -532,8 +535,8 @@ RevisionOrder::IsAbsent(const Operation& o, const std::string& key, Revision at)
     {
         return true;
     }
-    return Refuse("An answer at revision " + Text(at) + " finds no " + key +
-                      ", which is there since revision " + Text(last->revision),
+    return Refuse("A response at revision " + Text(at) + " does not find " + key +
+                      ", which has existed since revision " + Text(last->revision),
                   {last->source != nullptr ? last->source : last->witness, &o});
 }
 
@@ -547,7 +550,7 @@ RevisionOrder::IsPresent(const Operation& o, const std::string& key, Revision at
     {
         return true;
     }
-    return Refuse("An answer at revision " + Text(at) + " finds " + key + ", which is not there",
+    return Refuse("A response at revision " + Text(at) + " finds " + key + ", which does not exist",
                   {last == nullptr ? nullptr : last->source, &o});
 }
 
@@ -566,7 +569,8 @@ RevisionOrder::IsNot(const Operation& o, const std::string& key, Revision at, Re
     return last == nullptr || !last->present || last->revision != other || may(facts.mayPut) ||
            may(facts.mayDelete) ||
            Refuse("A comparison with revision " + Text(other) + " of " + key +
-                      " failed at revision " + Text(at) + ", although it was the last one",
+                      " failed at revision " + Text(at) +
+                      ", although that was the key's latest revision",
                   {last->source != nullptr ? last->source : last->witness, &o});
 }
 

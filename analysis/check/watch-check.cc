@@ -51,20 +51,21 @@ class WatchCheck
                 OnResponse(step.events);
                 break;
             case WatchStep::Type::PROGRESS:
-                ExpectAll(
-                    step.revision, WatchRule::RELIABLE, "although the server said it was all");
+                ExpectAll(step.revision,
+                          WatchRule::RELIABLE,
+                          ", although a progress notification covered its revision");
                 break;
             case WatchStep::Type::CANCELLED:
                 break;
             case WatchStep::Type::RESUMED:
                 ExpectAll(
-                    step.revision - 1, WatchRule::RESUMABLE, "and the watch resumed after it");
+                    step.revision - 1, WatchRule::RESUMABLE, ", and the watch resumed after it");
                 break;
             }
         }
         if (m_log.expectedUntil > 0)
         {
-            ExpectAll(m_log.expectedUntil, WatchRule::RELIABLE, "until the end");
+            ExpectAll(m_log.expectedUntil, WatchRule::RELIABLE, " by the end of the run");
         }
         return std::move(m_violations);
     }
@@ -97,19 +98,20 @@ class WatchCheck
         const auto id = std::make_pair(change.revision, change.key);
         if (!m_seen.insert(id).second)
         {
-            Refuse(WatchRule::UNIQUE, ChangeText(change) + " came twice");
+            Refuse(WatchRule::UNIQUE, ChangeText(change) + " was delivered twice");
             return;
         }
         if (change.revision < m_last)
         {
             Refuse(WatchRule::ORDERED,
-                   ChangeText(change) + " came after one of revision " + std::to_string(m_last));
+                   ChangeText(change) + " was delivered after an event of revision " +
+                       std::to_string(m_last));
         }
         else
         {
             ExpectAll(change.revision - 1,
                       WatchRule::RELIABLE,
-                      "before one of revision " + std::to_string(change.revision));
+                      " before an event of revision " + std::to_string(change.revision));
         }
         m_last = std::max(m_last, change.revision);
         CheckTrue(event);
@@ -127,14 +129,14 @@ class WatchCheck
         if (!known || revision->second[change.key].change != change)
         {
             Refuse(WatchRule::TRUE,
-                   ChangeText(change) + " came, which " +
-                       (Watches(change.key) ? "did not happen" : "is not watched"));
+                   ChangeText(change) + " was delivered, but " +
+                       (Watches(change.key) ? "never happened" : "its key is not watched"));
             return;
         }
         if (change.revision < m_log.start)
         {
             Refuse(WatchRule::TRUE,
-                   ChangeText(change) + " came to a watch from revision " +
+                   ChangeText(change) + " was delivered to a watch that starts at revision " +
                        std::to_string(m_log.start));
         }
         const auto& expected = revision->second[change.key].previous;
@@ -144,8 +146,8 @@ class WatchCheck
                 return value ? std::to_string(*value) : "none";
             };
             Refuse(WatchRule::TRUE,
-                   ChangeText(change) + " came with the previous value " + name(event.previous) +
-                       " instead of " + name(expected));
+                   ChangeText(change) + " was delivered with the previous value " +
+                       name(event.previous) + " instead of " + name(expected));
         }
     }
 
@@ -162,7 +164,7 @@ class WatchCheck
             {
                 Refuse(WatchRule::ATOMIC,
                        ChangeText(expected.change) +
-                           " did not come with the others of that revision");
+                           " was not delivered together with the other events of that revision");
             }
         }
     }
@@ -179,7 +181,7 @@ class WatchCheck
                 // The rule ATOMIC covers revisions that came in part.
                 if (m_seen.count({it->first, key}) == 0 && it->first != m_last)
                 {
-                    Refuse(rule, ChangeText(event.change) + " did not come, " + when);
+                    Refuse(rule, ChangeText(event.change) + " was not delivered" + when);
                 }
             }
         }

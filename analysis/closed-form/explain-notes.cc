@@ -62,22 +62,22 @@ ExplainNotes(const Scenario& scenario)
     const WorkloadConfig& workload = scenario.workload;
     const auto longest = LongestMessage(workload);
     add(scenario.proxy && scenario.proxy->nagle && scenario.Endpoints() == "proxy",
-        "the proxy leaves Nagle's algorithm on: a request that follows one of gRPC's small frames "
-        "waits for its acknowledgement, up to a round trip proxy-member more");
+        "The proxy leaves Nagle's algorithm on. A request that follows one of gRPC's small frames "
+        "waits for its ACK, which adds up to one RTT between proxy and member.");
     add(AnyLink(scenario, [](const LinkConfig& link) { return link.jitter > Duration{0}; }),
-        "links have jitter: the sums have its mean, half its bound, on each way; a single request "
-        "takes less or more");
+        "Links have jitter. The totals include its mean (half of its upper bound) in each "
+        "direction, so a single request can be faster or slower.");
     add(AnyLink(scenario, [](const LinkConfig& link) { return link.loss.value > 0; }),
-        "links lose packets: each that has to be sent again costs a round trip or a timeout");
+        "Links lose packets. Each retransmission adds an RTT or a retransmission timeout.");
     add(SyncTimesVary(scenario),
-        "disks take varying time to sync: the sums have the mean of each, but the quicker ones "
-        "complete a quorum");
+        "The fsync latency varies. The totals use the mean of each disk, but the fastest fsyncs "
+        "complete the quorum.");
     add(workload.concurrency > 1 || workload.rate > 0 || scenario.ClientNodes().size() > 1,
-        "requests may be in flight together: then they queue for processors, disks and links");
+        "Several requests can be in flight at once, and then they queue for CPUs, disks and "
+        "links.");
     add(longest > INITIAL_WINDOW,
-        "messages are up to " + std::to_string(longest) + " bytes long: TCP sends " +
-            std::to_string(INITIAL_WINDOW) +
-            " at first, so that longer ones take several round trips");
+        "Messages are up to " + std::to_string(longest) + " bytes long. TCP's initial window is " +
+            std::to_string(INITIAL_WINDOW) + " bytes, so longer messages take several RTTs.");
     return notes;
 }
 

@@ -27,22 +27,24 @@ struct HopMeaning
 };
 
 constexpr HopMeaning LEGEND[] = {
-    {"client link", "one way from the client to the member; \"back\" is the answer's way"},
-    {"client to proxy", "one way; \"proxy to client\" is the answer's way"},
-    {"proxy CPU", "the proxy's work for the request and for the answer"},
-    {"proxy delay", "how long the proxy holds back the request and the answer"},
-    {"proxy to member", "one way; \"member to proxy\" is the answer's way"},
-    {"request CPU", "the member's work before it acts on the request"},
-    {"wake-up", "time that passes in the member without work"},
-    {"forward", "a follower sends the write to the leader, who alone may append"},
-    {"quorum", "the leader's round trip to the follower that completes the majority"},
-    {"disk sync", "what has to be waited for that member's log to be on disk"},
-    {"commit notice", "the leader tells the follower, which applies and answers its client itself"},
-    {"read index request", "a follower asks the leader up to where a read must see"},
-    {"leadership quorum", "the leader's heartbeat round that proves it still leads"},
-    {"read index answer", "the leader's answer to the follower"},
-    {"message handling", "work and wake-ups for the Raft messages received on the way"},
-    {"apply", "the member's work to apply the entry"},
+    {"client link", "one-way delay from the client to the member; \"back\" is the response"},
+    {"client to proxy", "one-way delay; \"proxy to client\" is the response"},
+    {"proxy CPU", "the proxy's CPU time for the request and the response"},
+    {"proxy delay", "how long the proxy holds the request and the response"},
+    {"proxy to member", "one-way delay; \"member to proxy\" is the response"},
+    {"request CPU", "the member's CPU time before it acts on the request"},
+    {"wake-up", "scheduling delay in the member, which uses no CPU time"},
+    {"forward", "the follower forwards the write, because only the leader can append it"},
+    {"quorum", "RTT from the leader to the follower that completes the quorum"},
+    {"disk sync", "time spent waiting for that member's WAL fsync"},
+    {"commit notice", "the leader notifies the follower, which applies the write and responds"},
+    {"read index request",
+     "the follower asks the leader for the commit index that the read must see"},
+    {"leadership quorum",
+     "the round of heartbeats that confirms that the leader is still the leader"},
+    {"read index answer", "the leader's response to the follower"},
+    {"message handling", "CPU time and wake-ups for the Raft messages on the request's path"},
+    {"apply", "the member's CPU time to apply the entry"},
 };
 
 std::string
@@ -237,12 +239,12 @@ Legend(const Pair& pair, const std::vector<std::string>& operations)
     }
     if (pair.transmission)
     {
-        add("links", "with the time that messages take to be sent at the links' rates");
+        add("links", "delays include the transmission time at each link's bandwidth");
     }
     if (pair.both)
     {
-        add("etcd", "what the protocol costs: only a follower's own acknowledgement counts");
-        add("thesis", "the forward counts as that follower's acknowledgement");
+        add("etcd", "etcd's protocol: a follower counts for the quorum once it acknowledges");
+        add("thesis", "the thesis' model: forwarding counts as that follower's acknowledgement");
     }
     return text;
 }
@@ -371,15 +373,15 @@ Explain(const Scenario& scenario, const ScenarioFormOptions& options, bool all)
     Pair pair = BothAccountings(scenario, options);
     pair.both = all || scenario.accounting == Accounting::THESIS;
     const auto operations = all ? OperationNames() : OperationsMade(scenario);
-    std::string text = scenario.name + ": latency of one request on an idle cluster, " +
-                       pair.etcd.leader + " leads\n\n";
+    std::string text = scenario.name + ": latency of one request on an idle cluster with leader " +
+                       pair.etcd.leader + "\n\n";
     for (const std::string& client : pair.etcd.clients)
     {
         text += ClientBlocks(pair, client, operations);
     }
     text += Legend(pair, operations);
     const auto notes = ExplainNotes(scenario);
-    text += notes.empty() ? "" : "\nNot in these sums, or only estimated:\n";
+    text += notes.empty() ? "" : "\nThe totals omit or only estimate these effects:\n";
     for (const std::string& note : notes)
     {
         text += "  - " + note + "\n";

@@ -39,11 +39,11 @@ Leader(const Scenario& scenario, const ScenarioFormOptions& options)
     const std::string& leader = options.leader.empty() ? scenario.leader : options.leader;
     if (leader.empty())
     {
-        Refuse(scenario, "the closed form needs to know who leads: name a member under \"leader\"");
+        Refuse(scenario, "the closed form needs a fixed leader: set \"leader\" to a member");
     }
     if (options.condition && !options.condition->CanLead(leader))
     {
-        Refuse(scenario, leader + " has no majority to lead");
+        Refuse(scenario, leader + " cannot be the leader without a quorum");
     }
     if (!options.condition && !Contains(scenario.topology.members, leader))
     {
@@ -69,8 +69,8 @@ Delays(const Scenario& scenario, bool transmission)
         const std::vector<std::string> path = routes->Path(from, to);
         if (path.empty())
         {
-            throw std::invalid_argument("scenario \"" + name + "\": no way from " + from + " to " +
-                                        to);
+            throw std::invalid_argument("scenario \"" + name + "\": no route from " + from +
+                                        " to " + to);
         }
         Duration total{0};
         for (std::size_t i = 1; i < path.size(); ++i)
@@ -250,7 +250,9 @@ ProxyHopOf(const Scenario& scenario, const ScenarioFormOptions& options, const s
     const ProxyConfig& proxy = *scenario.proxy;
     if (proxy.listenAddress.size() > 1 && !options.condition)
     {
-        Refuse(scenario, "clients spread their calls over several proxies");
+        Refuse(scenario,
+               "the closed form does not cover clients that spread their requests over several "
+               "proxies");
     }
     const bool own = proxy.OnApiServers() || Contains(proxy.listenAddress, client);
     return ProxyHop{

@@ -98,7 +98,7 @@ QuickstartTable(const std::vector<Scenario>& scenarios,
     const auto measured =
         MeasuredColumn(ShippedDirectory() / "reference/etcd-3.4.23-seed-links.json");
     const QuickstartColumn thesis{
-        "simulated, thesis' accounting", meanPut(scenarios[2]), meanPut(scenarios[3])};
+        "simulated, thesis' model", meanPut(scenarios[2]), meanPut(scenarios[3])};
     const QuickstartColumn etcd{
         "simulated, etcd's protocol", meanPut(scenarios[0]), meanPut(scenarios[1])};
     return QuickstartTable(arithmetic, thesis, etcd, measured);

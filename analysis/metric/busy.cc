@@ -70,14 +70,14 @@ class BusyDisks : public Busy
     }
 };
 
-const bool cpuMetricRegistered =
-    MetricRegistry::Add("cpu",
-                        "cores kept busy on average, by node: 1.5 is one and a half",
-                        [](const auto& context) { return std::make_unique<BusyCores>(context); });
+const bool cpuMetricRegistered = MetricRegistry::Add(
+    "cpu",
+    "average number of busy CPU cores, by node (1.5 means one and a half cores)",
+    [](const auto& context) { return std::make_unique<BusyCores>(context); });
 
 const bool diskMetricRegistered =
     MetricRegistry::Add("disk",
-                        "share of the time in which a member's log is being synced, by member",
+                        "fraction of the time that a member spends in WAL fsyncs, by member",
                         [](const auto& context) { return std::make_unique<BusyDisks>(context); });
 
 } // namespace

@@ -98,11 +98,12 @@ Judge(int status, TaskResult& result)
     if (WIFSIGNALED(status) && WTERMSIG(status) == SIGALRM)
     {
         result.end = TaskResult::End::TIMED_OUT;
-        result.failure = "took too long";
+        result.failure = "exceeded its time limit";
     }
     else if (WIFSIGNALED(status))
     {
-        result.failure = std::string("ended by a signal: ") + ::strsignal(WTERMSIG(status));
+        result.failure =
+            std::string("was terminated by a signal: ") + ::strsignal(WTERMSIG(status));
     }
     else if (WEXITSTATUS(status) == OUT_OF_MEMORY_CODE)
     {
@@ -111,7 +112,7 @@ Judge(int status, TaskResult& result)
     }
     else
     {
-        result.failure = "ended with code " + std::to_string(WEXITSTATUS(status));
+        result.failure = "exited with code " + std::to_string(WEXITSTATUS(status));
     }
 }
 
@@ -168,7 +169,7 @@ ProcessPool::Start(std::deque<std::size_t> tasks)
     int ends[2];
     if (::pipe2(ends, O_CLOEXEC) != 0)
     {
-        ThrowSystemError("cannot make a pipe");
+        ThrowSystemError("cannot create a pipe");
     }
     const int errors = m_rules.silent ? ::memfd_create("standard error", MFD_CLOEXEC) : -1;
     const auto start = Clock::now();

@@ -46,11 +46,11 @@ ObservedAt(const Json& observed, const std::string& path)
     const Json* value = FigureAt(observed, path);
     if (value == nullptr)
     {
-        throw std::out_of_range("nothing observed is called " + path);
+        throw std::out_of_range("the results have no " + path);
     }
     if (!value->is_number())
     {
-        throw std::out_of_range(path + " is no number");
+        throw std::out_of_range(path + " is not a number");
     }
     return value->get<double>();
 }
@@ -125,7 +125,7 @@ std::string
 ReferenceTable(const ReferenceGroup& group, const Observer& observe)
 {
     std::vector<std::vector<std::string>> rows = {
-        {"figure", "measured", "simulated", "error", "allowed", "the simulated figure is"}};
+        {"metric", "measured", "simulated", "error", "allowed", "kind"}};
     for (const auto& figure : group.figures)
     {
         const auto compared = CompareFigure(figure, observe);
@@ -138,7 +138,7 @@ ReferenceTable(const ReferenceGroup& group, const Observer& observe)
                         : compared.error > 0 ? "+" + error + " %"
                                              : error + " %",
                         single ? Allowed(figure) : "none outside",
-                        figure.fitted.empty() ? "a prediction" : "fitted: " + figure.fitted});
+                        figure.fitted.empty() ? "prediction" : "fitted: " + figure.fitted});
     }
     return MarkdownTable(rows);
 }

@@ -33,7 +33,7 @@ FaultTable(const FaultLog& log)
     for (const auto& fault : log)
     {
         rows.push_back({fault.type,
-                        fault.target.empty() ? "nobody" : fault.target,
+                        fault.target.empty() ? "none" : fault.target,
                         TrimmedNumber(Milliseconds(fault.start), 6),
                         fault.end ? TrimmedNumber(Milliseconds(*fault.end), 6) : "-"});
         if (answered)

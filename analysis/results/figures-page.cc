@@ -33,10 +33,11 @@ SectionOfFile(const std::string& file, const std::vector<ListedKey>& keys)
 std::string
 FiguresPage()
 {
-    auto text =
-        "# Every figure and column of results\n"
-        "`etcdlab schema --results` prints this page. [Results](README.md) explains the files.\n" +
-        SectionOfFile("summary.json", SummaryKeys());
+    auto text = "# Result keys and columns\n"
+                "This page lists every key of `summary.json` and every column of the CSV files. "
+                "`etcdlab schema --results` generates it.\n"
+                "[Results](results.md) explains the files.\n" +
+                SectionOfFile("summary.json", SummaryKeys());
     for (const auto& table : ResultTables())
     {
         text += SectionOfFile(table.file, table.columns);

@@ -36,7 +36,7 @@ class JsonNode
         const auto found = m_json.find(key);
         if (found == m_json.end())
         {
-            throw FileError(m_origin, "no key " + m_where + "/" + key);
+            throw FileError(m_origin, "missing key " + m_where + "/" + key);
         }
         return {*found, m_where + "/" + key, m_origin};
     }

@@ -83,11 +83,11 @@ void
 Describe(SummaryVisitor& v, kube::PhaseResult& p)
 {
     auto duration = p.end - p.start;
-    v.Field({"start_s", "s", "from when the releases began"}, p.start);
-    v.Field({"duration_s", "s", "how long the phase took"}, duration);
-    v.Field({"requests", "", "to the API server, repeated ones included"}, p.requests);
-    v.Field({"refused", "", "of these, answered with an expected error (404, 409)"}, p.refused);
-    v.Field({"retried", "", "of these, made again because no answer came"}, p.retried);
+    v.Field({"start_s", "s", "start time, measured from the start of the releases"}, p.start);
+    v.Field({"duration_s", "s", "duration of the phase"}, duration);
+    v.Field({"requests", "", "requests to the API server, including retries"}, p.requests);
+    v.Field({"refused", "", "requests that got an expected error (404 or 409)"}, p.refused);
+    v.Field({"retried", "", "requests that were retried because there was no response"}, p.retried);
     p.end = p.start + duration;
 }
 
@@ -95,9 +95,9 @@ void
 Describe(SummaryVisitor& v, kube::ReleaseResult& r)
 {
     auto duration = r.end - r.start;
-    v.Field({"wall_s", "s", "how long the release took"}, duration);
-    v.Field({"error", "", "the phase and what failed; empty: nothing"}, r.error);
-    v.Derived({"requests", "", "to the API server, in all phases"}, r.Requests());
+    v.Field({"wall_s", "s", "duration of the release"}, duration);
+    v.Field({"error", "", "the phase that failed and its error; empty if there was none"}, r.error);
+    v.Derived({"requests", "", "requests to the API server in all phases"}, r.Requests());
     v.Named("phases", {"<phase>"}, r.phases, &kube::PhaseResult::name);
     r.end = r.start + duration;
     r.ended = true;
@@ -107,10 +107,13 @@ void
 Describe(SummaryVisitor& v, kube::LostLock& l)
 {
     auto duration = l.end - l.start;
-    v.Field({"component", "", "it could not renew its lock, and exited"}, l.component);
-    v.Field({"start_s", "s", "from when the releases began"}, l.start);
-    v.Field({"duration_s", "s", "how long nobody did its work"}, duration);
-    v.Field({"regained", "", "whether a new process got the lock before the run ended"},
+    v.Field({"component",
+             "",
+             "the component that could not renew its leader-election lease and exited"},
+            l.component);
+    v.Field({"start_s", "s", "start time, measured from the start of the releases"}, l.start);
+    v.Field({"duration_s", "s", "how long no instance of the component was active"}, duration);
+    v.Field({"regained", "", "whether a new process acquired the lease before the run ended"},
             l.regained);
     l.end = l.start + duration;
 }
@@ -118,28 +121,37 @@ Describe(SummaryVisitor& v, kube::LostLock& l)
 void
 Describe(SummaryVisitor& v, OriginTraffic& t)
 {
-    v.Field({"reads", "", "Range"}, t.reads);
-    v.Field({"writes", "", "Txn"}, t.writes);
-    v.Field({"others", "", "LeaseGrant, Status, Compact"}, t.others);
-    v.Field({"request_bytes", "bytes", "protobuf"}, t.requestBytes);
-    v.Field({"response_bytes", "bytes", "protobuf, without watches"}, t.responseBytes);
+    v.Field({"reads", "", "Range requests"}, t.reads);
+    v.Field({"writes", "", "Txn requests"}, t.writes);
+    v.Field({"others", "", "LeaseGrant, Status and Compact requests"}, t.others);
+    v.Field({"request_bytes", "bytes", "protobuf size of the requests"}, t.requestBytes);
+    v.Field({"response_bytes", "bytes", "protobuf size of the responses, excluding watches"},
+            t.responseBytes);
 }
 
 void
 Describe(SummaryVisitor& v, KubernetesSummary& k)
 {
-    v.Group({"wall_s", "s", "until the last release ended; null if there was none, or one failed"},
+    v.Group({"wall_s",
+             "s",
+             "time until the last release finished; null if there was no release or one failed"},
             InFile::ALWAYS,
             [&] { v.Value(&k.wall); });
-    v.Named("connections",
-            {"<member>", "", "of the API servers, at the end"},
-            k.connections,
-            &std::pair<std::string, std::uint64_t>::first);
-    v.Field({"watches", "", "of the API servers, at the end"}, k.watches);
+    v.Named(
+        "connections",
+        {"<member>", "", "connections from the API servers to this member at the end of the run"},
+        k.connections,
+        &std::pair<std::string, std::uint64_t>::first);
+    v.Field({"watches", "", "etcd watches of the API servers at the end of the run"}, k.watches);
     v.Named("releases", {"<release>"}, k.releases, &kube::ReleaseResult::release);
-    v.Map("etcd_requests", {"<component>", "", "the requests to etcd that it caused"}, k.origins);
-    v.Map("pods", {"<phase>", "", "pods at the end"}, k.pods);
-    v.Field({"lost_locks", "", "only if any was lost"}, k.lostLocks, OnlyIf(!k.lostLocks.empty()));
+    v.Map("etcd_requests",
+          {"<component>", "", "the etcd requests that this component caused"},
+          k.origins);
+    v.Map("pods", {"<phase>", "", "pods in this phase at the end of the run"}, k.pods);
+    v.Field(
+        {"lost_locks", "", "leader-election leases that were lost; present only if there were any"},
+        k.lostLocks,
+        OnlyIf(!k.lostLocks.empty()));
 }
 
 std::string

@@ -12,8 +12,8 @@ LoadBeginText(const std::vector<RequestRecord>& requests)
     const auto first = FirstMeasured(requests);
     return first == requests.end()
                ? ""
-               : "the measured load began at " + TrimmedNumber(ToSeconds(first->start), 3) +
-                     " s, and faults count from there";
+               : "the measured load started at " + TrimmedNumber(ToSeconds(first->start), 3) +
+                     " s, and fault times are relative to that";
 }
 
 } // namespace etcdlab

@@ -65,7 +65,7 @@ ParseUtcSeconds(const std::string& text)
     if (!date.ok() || part(0, 4) < 1970 || part(11) > 23 || part(14) > 59 || part(17) > 59)
     {
         throw std::invalid_argument(
-            "expected a moment from 1970 on in UTC, such as 2026-01-01T00:00:00Z, found \"" + text +
+            "expected a UTC time in 1970 or later, such as 2026-01-01T00:00:00Z, found \"" + text +
             "\"");
     }
     const auto days = std::chrono::sys_days(date).time_since_epoch();
@@ -100,7 +100,7 @@ WithLaterTimestamps(std::string_view openMetrics,
             throw FileError(
                 origin,
                 "line " + std::to_string(number) +
-                    ": expected a sample with a timestamp in seconds from 0 on, found \"" +
+                    ": expected a sample with a non-negative timestamp in seconds, found \"" +
                     std::string(line) + "\"");
         }
         later.append(line.substr(0, time))

@@ -8,30 +8,36 @@ namespace etcdlab
 void
 Describe(SummaryVisitor& v, Window& w)
 {
-    v.Field({"start_ms", "ms", "from when"}, w.start);
-    v.Field({"end_ms", "ms", "until when"}, w.end);
+    v.Field({"start_ms", "ms", "start time"}, w.start);
+    v.Field({"end_ms", "ms", "end time"}, w.end);
 }
 
 void
 Describe(SummaryVisitor& v, Unavailability& u)
 {
-    v.Field({"threshold_ms", "ms", "what takes no longer is ordinary"}, u.threshold);
-    v.Derived({"longest_ms", "ms", "the longest interruption"}, u.Longest());
-    v.Derived({"total_ms", "ms", "all interruptions together"}, u.Total());
-    v.Field({"windows", "", "the [interruptions](README.md#interruptions-and-leaders)"}, u.windows);
+    v.Field({"threshold_ms",
+             "ms",
+             "a wait up to this length is normal and does not count as an outage"},
+            u.threshold);
+    v.Derived({"longest_ms", "ms", "the longest outage"}, u.Longest());
+    v.Derived({"total_ms", "ms", "the total length of all outages"}, u.Total());
+    v.Field({"windows", "", "the [outages](results.md)"}, u.windows);
 }
 
 void
 Describe(SummaryVisitor& v, Silence& s)
 {
-    v.Field({"all", "ms", "its longest time without an answer, whether it asked or not"}, s.all);
-    v.Field({"writes", "ms", "the same without an answer to a write"}, s.writes);
+    v.Field(
+        {"all", "ms", "the longest gap between responses, whether or not a request was waiting"},
+        s.all);
+    v.Field({"writes", "ms", "the longest gap between responses to writes"}, s.writes);
 }
 
 void
 Describe(SummaryVisitor& v, Reign& r)
 {
-    v.Field({"leader", "", "a majority of the members, with itself, knew that it led"}, r.leader);
+    v.Field({"leader", "", "the member that a quorum, including itself, recognized as the leader"},
+            r.leader);
     Describe(v, r.time);
 }
 
@@ -39,9 +45,10 @@ void
 Describe(SummaryVisitor& v, Outage& o)
 {
     Describe(v, o.time);
-    v.Derived({"length_ms", "ms", "how long it lasted"}, o.time.Length());
-    v.Field({"recovered", "", "false if it lasted to the end of the run"}, o.recovered);
-    v.Field({"leaderless_ms", "ms", "how much of it the cluster had no leader"}, o.leaderless);
+    v.Derived({"length_ms", "ms", "length of the outage"}, o.time.Length());
+    v.Field({"recovered", "", "false if the outage lasted until the end of the run"}, o.recovered);
+    v.Field({"leaderless_ms", "ms", "time during the outage in which the cluster had no leader"},
+            o.leaderless);
     v.Field(
         {"reason",
          "",
@@ -52,38 +59,44 @@ Describe(SummaryVisitor& v, Outage& o)
 void
 Describe(SummaryVisitor& v, ApiServerOutcome& a)
 {
-    v.Field({"ok", "", "its measured requests that succeeded"}, a.ok);
-    v.Field({"failed", "", "those that failed"}, a.failed);
-    v.Derived({"longest_outage_ms", "ms", "its longest outage; 0 if it had none"},
+    v.Field({"ok", "", "measured requests of this API server that succeeded"}, a.ok);
+    v.Field({"failed", "", "measured requests of this API server that failed"}, a.failed);
+    v.Derived({"longest_outage_ms", "ms", "length of its longest outage; 0 if it had none"},
               a.longestOutage ? a.longestOutage->time.Length() : Duration{0});
-    v.Field({"longest_outage", "", "of its writes, or of all its requests"}, a.longestOutage);
+    v.Field({"longest_outage", "", "its longest outage, either of writes or of all requests"},
+            a.longestOutage);
 }
 
 void
 Describe(SummaryVisitor& v, Election& e)
 {
-    v.Field({"time_ms", "ms", "when it was won"}, e.time);
-    v.Field({"leader", "", "who won"}, e.leader);
-    v.Field({"term", "", "of Raft"}, e.term);
+    v.Field({"time_ms", "ms", "time at which the election was won"}, e.time);
+    v.Field({"leader", "", "the elected member"}, e.leader);
+    v.Field({"term", "", "the Raft term"}, e.term);
 }
 
 void
 Describe(SummaryVisitor& v, Staleness& s)
 {
-    v.Field({"answered", "", "serializable reads"}, s.reads);
-    v.Field({"stale", "", "those that lacked a write acknowledged before they were made"}, s.stale);
-    v.Field({"oldest_ms", "ms", "the most time since a missing write was acknowledged"}, s.oldest);
-    v.Field({"revisions", "", "the most revisions that an answer was behind"}, s.revisions);
+    v.Field({"answered", "", "serializable reads that succeeded"}, s.reads);
+    v.Field(
+        {"stale", "", "reads that missed a write that had been acknowledged before they started"},
+        s.stale);
+    v.Field({"oldest_ms", "ms", "the longest time since a missed write had been acknowledged"},
+            s.oldest);
+    v.Field({"revisions", "", "the largest number of revisions by which a response was behind"},
+            s.revisions);
 }
 
 void
 Describe(SummaryVisitor& v, MemberChange& c)
 {
-    v.Field({"change", "", "the fault's type"}, c.change);
-    v.Field({"member", "", "whom it concerns"}, c.member);
-    v.Field({"start_ms", "ms", "when it was asked for"}, c.start);
-    v.Field({"end_ms", "ms", "when it was made or given up, if it was"}, c.end);
-    v.Field({"result", "", "`ok`, or etcd's last error; empty: none yet"}, c.result);
+    v.Field({"change", "", "the fault type"}, c.change);
+    v.Field({"member", "", "the affected member"}, c.member);
+    v.Field({"start_ms", "ms", "time at which the change was requested"}, c.start);
+    v.Field({"end_ms", "ms", "time at which the change was completed or abandoned, if it was"},
+            c.end);
+    v.Field({"result", "", "`ok` or etcd's last error; empty if there is no result yet"}, c.result);
 }
 
 namespace
@@ -92,24 +105,31 @@ namespace
 void
 DescribeJudgement(SummaryVisitor& v, Outcomes& o)
 {
-    if (!v.Field({"verdict", "", "`ok` or `undecided`; this and the rest only of runs with faults"},
+    if (!v.Field({"verdict",
+                  "",
+                  "`ok` or `undecided`; this key and the following ones are present only in runs "
+                  "with faults"},
                  o.verdict,
                  OnlyIf(!o.verdict.empty())))
     {
         return;
     }
-    v.Field({"undecided_keys", "", "the search for an order gave up on these"}, o.undecided);
+    v.Field({"undecided_keys", "", "keys on which the linearizability check gave up"}, o.undecided);
     o.followed = v.Field(
-        {"ambiguous_puts_in_effect", "", "ambiguous puts and transactions that were carried out"},
+        {"ambiguous_puts_in_effect", "", "ambiguous puts and transactions that took effect"},
         o.surfaced,
         OnlyIf(o.followed));
     if (o.followed)
     {
-        v.Field({"writes_acknowledged", "", "as far as they changed something"}, o.acknowledged);
-        v.Field({"writes_lost", "", "those of them not in a majority of the stores"}, o.lost);
-        v.Field({"writes_duplicated", "", "writes carried out more than once"}, o.duplicated);
+        v.Field({"writes_acknowledged", "", "acknowledged writes that changed the database"},
+                o.acknowledged);
+        v.Field({"writes_lost",
+                 "",
+                 "acknowledged writes that are not stored on a quorum of the members"},
+                o.lost);
+        v.Field({"writes_duplicated", "", "writes that were applied more than once"}, o.duplicated);
     }
-    v.Field({"member_changes", "", "requested changes of the cluster's members, if any"},
+    v.Field({"member_changes", "", "requested membership changes, if there were any"},
             o.memberChanges,
             OnlyIf(!o.memberChanges.empty()));
 }
@@ -121,33 +141,40 @@ Describe(SummaryVisitor& v, Outcomes& o)
 {
     v.Field({"requests_without_effect",
              "",
-             "failed, and certainly not carried out: etcd refused them ahead of the log"},
+             "failed requests that certainly had no effect, because etcd rejected them"},
             o.failed);
     v.Field({"requests_ambiguous",
              "",
-             "failed, and may have been carried out, or may be yet: timeouts, broken connections"},
+             "failed requests that may have taken effect or may still do so, such as timeouts and "
+             "broken connections"},
             o.ambiguous);
     v.Group({"unavailable"}, InFile::ALWAYS, [&] {
-        v.Field({"all", "", "spans in which requests waited and none was answered"}, o.all);
-        v.Field({"writes", "", "the same of writes alone"}, o.writes);
+        v.Field({"all", "", "periods in which requests were waiting and none succeeded"}, o.all);
+        v.Field({"writes", "", "the same periods for writes only"}, o.writes);
     });
-    v.Map("without_answer_ms", {"<node>", "", "of an API server"}, o.silences, InFile::NEWER);
-    v.Field({"leaders", "", "who led when"}, o.reigns, InFile::NEWER);
-    v.Field({"elections", "", "those that were won, from the start of the run"}, o.elections);
+    v.Map("without_answer_ms",
+          {"<node>", "", "gaps between responses for this API server"},
+          o.silences,
+          InFile::NEWER);
+    v.Field({"leaders", "", "the leaders and the period in which each was the leader"},
+            o.reigns,
+            InFile::NEWER);
+    v.Field({"elections", "", "elections that were won since the start of the run"}, o.elections);
     v.Field({"leader_changes",
              "",
-             "how often a leader was followed again, or another one, after the first request"},
+             "how often a leader was established after the first request, including the same one "
+             "again"},
             o.leaderChanges,
             InFile::NEWER);
     v.Field({"leaderless_ms",
              "ms",
-             "from the first request to the last, how long no leader was followed by a majority"},
+             "time between the first and the last request in which no leader had a quorum"},
             o.leaderless);
-    v.Derived({"failover_ms", "ms", "the longest time without a leader"},
+    v.Derived({"failover_ms", "ms", "failover time: the longest period without a leader"},
               o.failover.value_or(Window{}).Length());
-    v.Field({"failover", "", "when that was"}, o.failover);
+    v.Field({"failover", "", "start and end of that period"}, o.failover);
     v.Map("api_servers",
-          {"<node>", "", "what each API server went through"},
+          {"<node>", "", "requests and outages of this API server"},
           o.apiServers,
           OnlyIf(!o.apiServers.empty()));
     v.Map("serializable_reads", {MEMBER_OR_ALL}, o.serializable, OnlyIf(!o.serializable.empty()));

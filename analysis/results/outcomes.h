@@ -53,7 +53,7 @@ struct Unavailability
  *    before them and the last `end_ms` of all rows after them. Neighbours further apart than the
  *    threshold bound a gap.
  * 3. A row waited if it failed, or took longer than is ordinary: than the threshold, and more for
- *    large ones and for members that may be far away (results/README.md says how much).
+ *    large ones and for members that may be far away (docs/reference/results.md says how much).
  * 4. Take the rows that waited in the gap, and began in it or at most three medians before it. From
  *    the first of their starts, but not before the gap, to its end is an interruption if that is
  *    longer than the threshold, and if one of them took longer than is ordinary and was over by the

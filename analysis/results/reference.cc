@@ -71,7 +71,7 @@ class Object
         std::vector<std::string> texts;
         if (const Json* value = Take(key))
         {
-            Expect(value->is_array(), key, "a list of texts", *value);
+            Expect(value->is_array(), key, "a list of strings", *value);
             for (const Json& text : *value)
             {
                 texts.push_back(TextOf(key, text));
@@ -141,7 +141,7 @@ class Object
 
     std::string TextOf(const std::string& key, const Json& value) const
     {
-        Expect(value.is_string(), key, "a text", value);
+        Expect(value.is_string(), key, "a string", value);
         return value.get<std::string>();
     }
 
@@ -190,7 +190,7 @@ ReadFigure(Object& object, const Common& ofGroup)
     figure.run = common.run;
     if (figure.run.scenario.empty())
     {
-        object.Fail("scenario", "which scenario? neither the figure nor its group says");
+        object.Fail("scenario", "no scenario is specified, either here or in the group");
     }
     if (!common.less.empty())
     {
@@ -269,7 +269,7 @@ ReadReferences(const std::filesystem::path& directory)
     }
     if (paths.empty())
     {
-        throw FileError(directory, error ? error.message() : "no reference file (*.json) in it");
+        throw FileError(directory, error ? error.message() : "contains no reference file (*.json)");
     }
     std::sort(paths.begin(), paths.end());
     std::vector<Reference> references;
@@ -293,7 +293,7 @@ FigureThatShows(const Reference& reference, const std::string& shows)
             }
         }
     }
-    throw std::out_of_range("no figure shows " + shows);
+    throw std::out_of_range("no reference value is called " + shows);
 }
 
 } // namespace etcdlab

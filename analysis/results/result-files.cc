@@ -78,7 +78,7 @@ ReplaceResults(const std::filesystem::path& directory, const FileTexts& files)
     std::filesystem::create_directories(directory, error);
     if (error)
     {
-        throw FileError(directory, "cannot be made: " + error.message());
+        throw FileError(directory, "cannot be created: " + error.message());
     }
     ReplaceFiles(directory, NamesOfRunFiles(), files);
 }

@@ -15,67 +15,83 @@ namespace
 {
 
 constexpr auto REQUESTS_CSV = [](auto& v, auto& r) {
-    v.Field({"number", "", "counts the requests from 1, in the order of their starts"}, r.number);
-    v.Field({"client", "", "the node that asked", "<node>"}, r.client);
-    v.Field({"member", "", "who answered, or whom a failed request was last sent to", "<member>"},
+    v.Field({"number", "", "sequence number from 1, in the order of the start times"}, r.number);
+    v.Field({"client", "", "the node that sent the request", "<node>"}, r.client);
+    v.Field({"member",
+             "",
+             "the member that responded, or to which a failed request was last sent",
+             "<member>"},
             r.member);
-    v.Field({"operation", "", "what was asked", "<operation>"}, r.operation);
-    v.Field({"start_ms", "ms", "when the client called"}, r.start);
-    v.Field({"end_ms", "ms", "when the answer came or the call failed"}, r.end);
-    v.Derived({"latency_ms", "ms", "from the start to the end"}, r.end - r.start);
-    v.Field({"request_bytes", "bytes", "protobuf"}, r.requestBytes);
-    v.Field({"response_bytes", "bytes", "protobuf; 0 without an answer"}, r.responseBytes);
+    v.Field({"operation", "", "the type of request", "<operation>"}, r.operation);
+    v.Field({"start_ms", "ms", "time at which the client sent the request"}, r.start);
+    v.Field({"end_ms", "ms", "time at which the response arrived or the request failed"}, r.end);
+    v.Derived({"latency_ms", "ms", "time from start to end"}, r.end - r.start);
+    v.Field({"request_bytes", "bytes", "protobuf size of the request"}, r.requestBytes);
+    v.Field({"response_bytes", "bytes", "protobuf size of the response; 0 if there was none"},
+            r.responseBytes);
     v.Field({"outcome", "", "`ok` or the error"}, r.outcome);
-    v.Field({"warmup", "", "1 in the warm-up, 0 if it is measured"}, r.warmup);
+    v.Field({"warmup", "", "1 for a warm-up request, 0 for a measured request"}, r.warmup);
 };
 
 constexpr auto MEMBERS_CSV = [](auto& v, auto& s) {
     v.Field({"time_s", "s", "simulated time"}, s.time);
-    v.Field({"member", "", "its name", "<member>"}, s.member);
-    v.Field({"up", "", "0 while its process is gone, else 1"}, s.up);
-    v.Field({"term", "", "of Raft"}, s.term);
-    v.Field({"leader", "", "whom it takes for the leader", "<member>"}, s.leader);
-    v.Field({"wal_bytes", "bytes", "written to its log so far"}, s.walBytes);
+    v.Field({"member", "", "name of the member", "<member>"}, s.member);
+    v.Field({"up", "", "1 if its process is running, otherwise 0"}, s.up);
+    v.Field({"term", "", "the Raft term"}, s.term);
+    v.Field({"leader", "", "the leader as known to this member", "<member>"}, s.leader);
+    v.Field({"wal_bytes", "bytes", "bytes written to the WAL so far"}, s.walBytes);
     v.Derived({"wal_allocated_bytes",
                "bytes",
-               "what the log takes on the disk: segments of 64 000 000 bytes, those begun and one "
-               "that etcd has ready"},
+               "disk space of the WAL, in segments of 64,000,000 bytes, including one that etcd "
+               "preallocates"},
               wal::AllocatedBytes(s.walBytes));
-    v.Field({"client_received_bytes", "bytes", "protobuf, so far"}, s.clientReceivedBytes);
-    v.Field({"client_sent_bytes", "bytes", "protobuf, so far"}, s.clientSentBytes);
-    v.Field({"db_bytes", "bytes", "the store's file"}, s.dbBytes);
-    v.Field({"db_in_use_bytes", "bytes", "what of it is not free"}, s.dbInUseBytes);
+    v.Field({"client_received_bytes", "bytes", "protobuf bytes received from clients so far"},
+            s.clientReceivedBytes);
+    v.Field({"client_sent_bytes", "bytes", "protobuf bytes sent to clients so far"},
+            s.clientSentBytes);
+    v.Field({"db_bytes", "bytes", "size of the database file"}, s.dbBytes);
+    v.Field({"db_in_use_bytes", "bytes", "the part of the database file that is in use"},
+            s.dbInUseBytes);
 };
 
 /// The measured log that the model is compared with lacks the last three columns.
 constexpr auto ETCD_REQUESTS_CSV = [](auto& v, auto& r) {
-    v.Field({"t_s", "s", "when the API server called"}, r.start);
+    v.Field({"t_s", "s", "time at which the API server sent the request"}, r.start);
     v.Field({"rpc", "", "`Range`, `Txn`, `LeaseGrant`, `Status` or `Compact`"}, r.rpc);
-    v.Field({"operation", "", "more exactly: `Range-list`, `Txn-create` and so on"}, r.kind);
-    v.Field({"resource", "", "as in the key, behind `/registry/`"}, r.resource);
-    v.Field({"origin", "", "the component that caused it"}, r.origin);
-    v.Field({"request_bytes", "bytes", "protobuf"}, r.requestBytes);
-    v.Field({"response_bytes", "bytes", "protobuf; 0 without an answer"}, r.responseBytes);
-    v.Field({"response_count", "", "keys in the answer, or counted by it; -1: `Status`"}, r.count);
-    v.Derived({"latency_ms", "ms", "until the answer came or the call failed"}, r.end - r.start);
-    v.Derived({"member", "", "who answered", "<member>"}, r.outcome == "ok" ? r.member : "");
+    v.Field({"operation",
+             "",
+             "the kind of request in more detail, such as `Range-list` or `Txn-create`"},
+            r.kind);
+    v.Field({"resource", "", "the resource, as it appears in the key after `/registry/`"},
+            r.resource);
+    v.Field({"origin", "", "the component that caused the request"}, r.origin);
+    v.Field({"request_bytes", "bytes", "protobuf size of the request"}, r.requestBytes);
+    v.Field({"response_bytes", "bytes", "protobuf size of the response; 0 if there was none"},
+            r.responseBytes);
+    v.Field({"response_count", "", "keys that the response contains or counts; -1 for `Status`"},
+            r.count);
+    v.Derived({"latency_ms", "ms", "time until the response arrived or the request failed"},
+              r.end - r.start);
+    v.Derived({"member", "", "the member that responded", "<member>"},
+              r.outcome == "ok" ? r.member : "");
     v.Field({"outcome", "", "`ok` or the error"}, r.outcome);
 };
 
 constexpr auto API_REQUESTS_CSV = [](auto& v, auto& r) {
-    v.Field({"component", "", "who asked the API server"}, r.component);
-    v.Field({"start_s", "s", "when it called"}, r.start);
-    v.Derived({"duration_s", "s", "until it had the answer"}, r.end - r.start);
-    v.Field({"status", "", "of HTTP"}, r.status);
+    v.Field({"component", "", "the component that sent the request to the API server"},
+            r.component);
+    v.Field({"start_s", "s", "time at which the request was sent"}, r.start);
+    v.Derived({"duration_s", "s", "time until the response arrived"}, r.end - r.start);
+    v.Field({"status", "", "the HTTP status code"}, r.status);
     v.Field({"verb", "", "`GET`, `LIST`, `POST`, `PUT`, `PATCH` or `DELETE`"}, r.verb);
-    v.Field({"resource", "", "the object's type"}, r.resource);
-    v.Field({"namespace", "", "of the object"}, r.nameSpace);
-    v.Field({"name", "", "of the object"}, r.name);
-    v.Field({"request_bytes", "bytes", "of the object that was sent, as stored"}, r.requestBytes);
+    v.Field({"resource", "", "resource type of the object"}, r.resource);
+    v.Field({"namespace", "", "namespace of the object"}, r.nameSpace);
+    v.Field({"name", "", "name of the object"}, r.name);
+    v.Field({"request_bytes", "bytes", "stored size of the object that was sent"}, r.requestBytes);
 };
 
 constexpr auto PODS_CSV = [](auto& v, auto& p) {
-    v.Field({"time_s", "s", "when a number changed"}, p.time);
+    v.Field({"time_s", "s", "time at which a count changed"}, p.time);
     for (std::size_t i = 0; i < p.pods.size(); ++i)
     {
         v.Field({kube::DISPLAY_PHASES[i], "", "pods in this phase"}, p.pods[i]);

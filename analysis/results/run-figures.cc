@@ -67,7 +67,7 @@ FromSummary(const FigurePath& path, const Json& summary)
     }
     if (here->is_structured() || here->is_null())
     {
-        throw std::runtime_error("expected a number or a text in summary.json at " + path.text +
+        throw std::runtime_error("expected a number or a string in summary.json at " + path.text +
                                  ", found " + Found(*here));
     }
     return *here;
@@ -154,8 +154,8 @@ FigurePath::FigurePath(std::string path)
         }
         catch (const Json::exception&)
         {
-            throw std::invalid_argument(
-                "expected ~0 or ~1 behind each ~ of a JSON pointer, found " + Quoted(text));
+            throw std::invalid_argument("expected ~0 or ~1 for each ~ in a JSON pointer, found " +
+                                        Quoted(text));
         }
         keys = Keys(text);
         return;
@@ -172,8 +172,8 @@ FigurePath::FigurePath(std::string path)
         }))
     {
         throw std::invalid_argument(
-            "expected a path in summary.json, as \"/latency_ms/put/all/p95\", or in a table, as "
-            "\"members.csv/member=e1/wal_bytes/max\", found " +
+            "expected a path in summary.json, such as \"/latency_ms/put/all/p95\", or in a table, "
+            "such as \"members.csv/member=e1/wal_bytes/max\", found " +
             Quoted(text));
     }
     const auto& statistic = keys.back();

@@ -70,7 +70,7 @@ QuantileOf(const std::vector<Sample>& ascending, double p)
 {
     if (ascending.empty())
     {
-        throw std::invalid_argument("a quantile of no samples");
+        throw std::invalid_argument("cannot compute a quantile without samples");
     }
     if (!(p >= 0 && p <= 1))
     {

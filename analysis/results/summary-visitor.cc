@@ -268,11 +268,11 @@ ParseSummary(std::string_view text, const std::filesystem::path& origin)
     }
     catch (const OrderedJson::parse_error& error)
     {
-        throw FileError(origin, "not JSON, near byte " + std::to_string(error.byte));
+        throw FileError(origin, "invalid JSON near byte " + std::to_string(error.byte));
     }
     catch (const OrderedJson::out_of_range&)
     {
-        throw FileError(origin, "a number in it is beyond all bounds");
+        throw FileError(origin, "contains a number that is out of range");
     }
     Summary summary;
     SummaryReader reader(JsonNode(json, "", origin));

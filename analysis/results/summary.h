@@ -49,7 +49,7 @@ struct Summary
 Summary MakeSummary(const RunResult& result, const std::vector<std::string>& quantiles = {});
 
 /**
- * A summary as JSON. figures.md lists the keys in their order.
+ * A summary as JSON. docs/reference/result-keys.md lists the keys in their order.
  *
  * Numbers have at most six decimals (nine for seconds): they are exact to a nanosecond, and are
  * printed as the shortest decimal that reads back. Operations have the order of OperationNames();

@@ -40,11 +40,16 @@ DescribePairs(SummaryVisitor& v, std::string_view kind, std::map<NodePair, PairT
     }
     v.Pairs(kind, pairs, [&](const NodePair& ends, std::size_t) {
         auto& p = traffic[ends];
-        v.Group({ends.second, "", "each pair once, by the alphabet"}, InFile::ALWAYS, [&] {
-            v.Field({"bytes_there", "bytes", "from the first to the second"}, p.bytesThere);
-            v.Field({"bytes_back", "bytes", "from the second to the first"}, p.bytesBack);
-            v.Field({"price", "US dollars", "of both, if there is one"}, p.price);
-        });
+        v.Group(
+            {ends.second, "", "each pair appears once, in alphabetical order"},
+            InFile::ALWAYS,
+            [&] {
+                v.Field({"bytes_there", "bytes", "bytes from the first to the second"},
+                        p.bytesThere);
+                v.Field({"bytes_back", "bytes", "bytes from the second to the first"}, p.bytesBack);
+                v.Field({"price", "US dollars", "price of both directions, if there is one"},
+                        p.price);
+            });
     });
 }
 
@@ -87,19 +92,24 @@ void
 Describe(SummaryVisitor& v, Traffic& t)
 {
     const auto withSites = OnlyIf(!t.sites.empty());
-    v.Field({"bytes", "bytes", "over all links, counted like `ip_bytes`"}, t.bytes);
+    v.Field({"bytes", "bytes", "total over all links, counted like `ip_bytes`"}, t.bytes);
     v.Field({"bytes_between_sites",
              "bytes",
-             "only with [sites](../../scenarios/README.md#sites-and-layouts)"},
+             "traffic between sites; present only with [sites](scenarios.md)"},
             t.bytesBetweenSites,
             withSites);
-    v.Field({"bytes_between_sites_per_request", "bytes", "the same for one measured request"},
-            t.bytesBetweenSitesPerRequest,
-            withSites);
-    v.Field({"price", "US dollars", "only if a link has a `price_per_gb`"}, t.price);
-    v.Field({"price_per_million_requests", "US dollars", "the same for a million requests"},
-            t.pricePerMillionRequests,
-            OnlyIf(t.price.has_value()));
+    v.Field(
+        {"bytes_between_sites_per_request", "bytes", "traffic between sites per measured request"},
+        t.bytesBetweenSitesPerRequest,
+        withSites);
+    v.Field({"price",
+             "US dollars",
+             "price of the traffic; present only if a link has a `price_per_gb`"},
+            t.price);
+    v.Field(
+        {"price_per_million_requests", "US dollars", "price of the traffic per million requests"},
+        t.pricePerMillionRequests,
+        OnlyIf(t.price.has_value()));
     v.Group({"links"}, InFile::ALWAYS, [&] { DescribePairs(v, "<node>", t.links); });
     v.Group({"sites"}, withSites, [&] { DescribePairs(v, "<site>", t.sites); });
 }

@@ -84,16 +84,16 @@ ObstacleWarning(const SteadyState& state, const RunResult& result)
     }
     if (state.turnoverFactor > 1)
     {
-        return Warning{"too-short",
-                       "too many of the requests were in flight at the same time for a steady "
-                       "state, which needs " +
-                           LongerText(state.turnoverFactor)};
+        return Warning{
+            "too-short",
+            "too large a fraction of the requests was in flight at once; a steady state needs " +
+                LongerText(state.turnoverFactor)};
     }
     if (state.transient > 0 && state.drift <= 0)
     {
         return Warning{"start-up",
                        "the first " + std::to_string(state.transient) +
-                           " measured requests of an API server belong to the start-up transient: "
+                           " measured requests of an API server are in the start-up transient; "
                            "raise workload.warmup, or set it to auto"};
     }
     if (state.drift != 0)
@@ -101,13 +101,14 @@ ObstacleWarning(const SteadyState& state, const RunResult& result)
         return Warning{"drift",
                        std::string("latency ") + (state.drift > 0 ? "rose" : "fell") + " by " +
                            PercentText(std::abs(state.drift)) +
-                           " during the run, so a longer run gives other results"};
+                           " during the run, so a longer run would give different results"};
     }
     if (!state.unsampled.empty())
     {
         return Warning{"rare-events",
-                       "the result may miss " + state.unsampled +
-                           "; meeting enough of that needs " + LongerText(state.unsampledFactor)};
+                       "the result may not reflect " + state.unsampled +
+                           "; sampling enough of these events needs " +
+                           LongerText(state.unsampledFactor)};
     }
     return std::nullopt;
 }
@@ -126,7 +127,7 @@ PrecisionWarning(const Scenario& scenario, const Imprecision& widest)
                        "its length and its seed"};
     }
     return Warning{"too-short",
-                   "the " + widest.statistic + " is only known within " +
+                   "the " + widest.statistic + " is only accurate to within " +
                        PercentText(widest.share) + "; " + PercentText(widest.within) + " needs " +
                        LongerText(widest.Factor())};
 }
@@ -151,7 +152,7 @@ DiskTailWarning(const Scenario& scenario, const SteadyState& state)
         if (times.KnownShare() < 0.9985 && matters)
         {
             return Warning{"assumed-disk-tail",
-                           "the fsync latency of " + member + " is only given up to p" +
+                           "the fsync latency of " + member + " is only specified up to p" +
                                TrimmedNumber(100 * times.KnownShare(), 2) + " (" +
                                SpokenTime(last) +
                                "), and slower fsyncs are assumed to take at most twice as long; "
@@ -173,15 +174,15 @@ AddOutcomeWarnings(const Scenario& scenario,
         warnings.push_back(
             {"fault-not-reached",
              "the run ended before " + SpokenCount(scenario.faults.size() - begun, "fault") +
-                 " of the scenario began; raise workload.duration or workload.count"});
+                 " of the scenario started; raise workload.duration or workload.count"});
     }
     for (const auto& member :
          result.facts.faults.empty() ? LaggingMembers(result) : std::vector<std::string>())
     {
         warnings.push_back(
             {"lagging-member",
-             member + " cannot keep up with the writes and falls ever further behind, so the "
-                      "cluster would slow down or stop if another member failed"});
+             member + " cannot keep up with the writes and its lag keeps growing, so the cluster "
+                      "would slow down or stop if another member failed"});
     }
     if (const auto stuck = std::ranges::count(
             result.requests, std::string_view(NEVER_COMPLETED), &RequestRecord::outcome);
@@ -190,8 +191,8 @@ AddOutcomeWarnings(const Scenario& scenario,
         warnings.push_back(
             {"never-completed",
              SpokenCount(static_cast<std::uint64_t>(stuck), "request") +
-                 " would have waited for ever, and count as failed at the end of the run; the "
-                 "throughput only covers the time until the last request was sent"});
+                 " would never have completed, which counts as a failure at the end of the run; "
+                 "the throughput only covers the time until the last request was sent"});
     }
     for (const auto& release : result.kubernetes ? std::span(result.kubernetes->releases)
                                                  : std::span<const kube::ReleaseResult>())
@@ -206,8 +207,7 @@ AddOutcomeWarnings(const Scenario& scenario,
     if (const auto& outcomes = result.facts.outcomes; outcomes && !outcomes->undecided.empty())
     {
         warnings.push_back({"undecided",
-                            "it is undecided whether the history is linearizable: the search for "
-                            "an order gave up on " +
+                            "the linearizability check is undecided, because it gave up on " +
                                 SpokenCount(outcomes->undecided.size(), "key")});
     }
 }
@@ -277,10 +277,10 @@ AddSteadyState(const Scenario& scenario, const SteadyState& state, RunResult& re
         if (!until->met)
         {
             facts.warnings.push_back({"until-not-met",
-                                      "the " + until->metric + " is not known within " +
+                                      "the " + until->metric + " is not accurate to within " +
                                           TrimmedNumber(100 * until->within, 4) + " % after " +
                                           SpokenCount(until->requests, "request") +
-                                          " of each API server; workload.count sets the limit"});
+                                          " per API server; raise the limit with workload.count"});
         }
     }
     AddOutcomeWarnings(scenario, result, facts.warnings);

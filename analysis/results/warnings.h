@@ -18,7 +18,7 @@ struct WarningKind
     bool ofScenario = false; //!< Whether it is known before a run, so that commands print it first.
 };
 
-/// All that this release has. README.md lists them, too.
+/// All that this release has. docs/reference/warnings.md lists them, too.
 std::span<const WarningKind> WarningKinds();
 
 /// A code of a later release has no meaning.

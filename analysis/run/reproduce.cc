@@ -27,8 +27,8 @@ MeanPut(const Scenario& scenario, UnsavedRuns& runs)
     }
     if (summary.failed > 0)
     {
-        std::cerr << "etcdlab: warning: " << scenario.name << ": failed: " << FailuresText(summary)
-                  << "\n";
+        std::cerr << "etcdlab: warning: " << scenario.name
+                  << ": failed requests: " << FailuresText(summary) << "\n";
     }
     return puts->second.at(ALL_MEMBERS).mean;
 }

@@ -161,7 +161,7 @@ RunJudge::Complete(Outcomes& outcomes, const check::Judgement& judgement) const
     if (judgement.unseen > 0 && restored != outcomes.memberChanges.rend())
     {
         restored->result += "; watches missed " + std::to_string(judgement.unseen) +
-                            " changes, because the store's revision went back";
+                            " changes, because the revision went backwards";
     }
 }
 

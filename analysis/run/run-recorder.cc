@@ -266,9 +266,8 @@ RunRecorder::WatchWaiting()
     if (!m_waiting.empty() && !m_world.GetFaultLog().empty() && Now() > quietSince + patience)
     {
         throw RunError(std::to_string(m_begun - m_waiting.size()) +
-                       " requests have ended, and in " + Format(patience) +
-                       " of simulated time no other one did: without client.timeout, requests may "
-                       "wait for ever");
+                       " requests completed, and then none for " + Format(patience) +
+                       " of simulated time: without client.timeout, requests can wait forever");
     }
     RunAt(Now() + AFTERMATH, [this] { WatchWaiting(); });
 }

@@ -119,7 +119,7 @@ class Study(InEmptyDirectory):
         fourth = sweep()
         self.assert_only_new_runs(third, fourth, len(third))
         self.etcdlab("plot", "study.db", "--y", "put_mean_ms", "put_p95_ms")
-        self.assertIn("came out the same", self.etcdlab("verify", "study.db", "study.json", "--runs", "40"))
+        self.assertIn("gave the same results", self.etcdlab("verify", "study.db", "study.json", "--runs", "40"))
 
     def test_in_python(self):
         grid = STUDY["axes"][0]["grid"] | {"$distance": [f"{5 + 15 * i}ms" for i in range(6)]}
@@ -171,9 +171,9 @@ class Published(InEmptyDirectory):
     def test_data_that_were_touched_are_noticed(self):
         self.sweep(["e1", "e2"])
         for sql, says in (("UPDATE runs SET mean = mean * 1.001 WHERE point = 1", "leader=e2 with seed 1 had mean"),
-                          ("UPDATE runs SET leader = 'e3' WHERE point = 1", "a run that this plan lacks"),
-                          ("UPDATE runs SET status = 'timeout' WHERE point = 1", "was timeout, and is ok now"),
-                          ("DELETE FROM runs WHERE point = 1", "lacks runs")):
+                          ("UPDATE runs SET leader = 'e3' WHERE point = 1", "a run that is not in this plan"),
+                          ("UPDATE runs SET status = 'timeout' WHERE point = 1", "status timeout, but now has ok"),
+                          ("DELETE FROM runs WHERE point = 1", "is missing runs")):
             shutil.copy("a.db", "b.db")
             self.change("b.db", sql)
             self.assertIn(says, self.etcdlab("verify", "b.db", "study/plan.json", code=1))
@@ -187,10 +187,10 @@ class Published(InEmptyDirectory):
         self.assertIn("(commit abc)", etcdlab.load("a.db").attrs["earlier_builds"])
         self.change("other.db", "UPDATE runs SET mean = mean + 1")
         before = pathlib.Path("other.db").read_bytes()
-        self.assertIn("into another --out", self.sweep(["e3", "e1", "e2"], "other.db", 2))
+        self.assertIn("a different --out", self.sweep(["e3", "e1", "e2"], "other.db", 2))
         self.assertEqual(pathlib.Path("other.db").read_bytes(), before)
         self.sweep(["e3", "e1", "e2"], "new.db", 0, "--shard", "1/3")
-        self.assertIn("model may be another", self.etcdlab("merge", "all.db", "other.db", "new.db", code=2))
+        self.assertIn("may differ", self.etcdlab("merge", "all.db", "other.db", "new.db", code=2))
         self.etcdlab("merge", "all.db", "old.db", "new.db")
         self.assertEqual(list(etcdlab.load("all.db")["mean"]), list(etcdlab.load("a.db")["mean"]))
 
@@ -202,7 +202,7 @@ class Published(InEmptyDirectory):
         plan = json.loads(pathlib.Path("plan.json").read_text(encoding="utf-8"))
         plan["axes"].insert(0, {"grid": {"workload.keys": [7, 100]}})
         pathlib.Path("plan.json").write_text(json.dumps(plan), encoding="utf-8")
-        self.assertIn("came out the same", self.etcdlab("sweep", "plan.json", "--out", "whole.db"))
+        self.assertIn("runs were repeated", self.etcdlab("sweep", "plan.json", "--out", "whole.db"))
         self.assert_only_new_runs(before, etcdlab.load("whole.db"), len(before))
 
     def test_a_changed_script_stays_and_draws(self):

@@ -77,8 +77,8 @@ BuiltPage(const Scenario& start, const StartSites& sites, const nlohmann::ordere
     const auto path = BuiltPagePath();
     if (!HasBuiltPage())
     {
-        throw InputError("the page has not been built: expected it at " + path.string() +
-                         ", where scenarios/build-page.sh of etcdlab's source puts it");
+        throw InputError("the web app has not been built: expected it at " + path.string() +
+                         "; run scenarios/build-page.sh in etcdlab's source tree to build it");
     }
     static_cast<void>(ScenarioOf({{"scenario", ShortScenario(start)}})); // as the page will read it
     return WithStart(ReadFile(path), StartElement(start, false, false, sites, task));
@@ -90,7 +90,7 @@ EnginePart(const std::string& name)
     const bool isCode = name == "engine.js";
     if ((!isCode && name != "engine.wasm") || !HasBuiltPage())
     {
-        return {404, "text/plain", "there is no such file\n"};
+        return {404, "text/plain", "file not found\n"};
     }
     const auto page = ReadFile(BuiltPagePath());
     return isCode ? PageAnswer{200, "text/javascript", std::string(TextOf(page, "engine-code"))}

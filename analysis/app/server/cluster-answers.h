@@ -18,7 +18,7 @@ nlohmann::ordered_json ClusterForPage(const Scenario& scenario);
 /// @throws InputError
 nlohmann::ordered_json ClusterAnswer(const nlohmann::json& question, PageWatch&);
 
-/// `scenario` after `changes` (analysis/study/change/README.md), as `scenario`. @throws InputError
+/// `scenario` after `changes` (docs/reference/command-line.md), as `scenario`. @throws InputError
 nlohmann::ordered_json ChangeAnswer(const nlohmann::json& question, PageWatch&);
 
 } // namespace etcdlab::app

@@ -62,7 +62,7 @@ AnswerQuestion(const std::string& path, const nlohmann::json& question, PageWatc
     const auto answerer = answerers.find(path);
     if (answerer == answerers.end())
     {
-        return {404, {{"error", "there is no question " + Quoted(path)}}};
+        return {404, {{"error", "unknown request " + Quoted(path)}}};
     }
     try
     {
@@ -118,7 +118,7 @@ Explorer::Page() const
         given["tables"][name] = ReadFile(ShippedDirectory() / "plans" / (name + ".csv"));
     }
     return output::PageFrame(
-        "etcdlab: a cluster to break",
+        "etcdlab: etcd cluster simulator",
         output::ExploreStyle(),
         fmt::format("{}{}<script type=\"application/json\" id=\"given\">{}</script>\n",
                     output::ExploreMarkup(),
@@ -133,7 +133,7 @@ Explorer::Answer(const PageRequest& request, const SendPartial& tell) const
     if (!request.asks)
     {
         return request.path.empty() ? PageAnswer{200, "text/html; charset=utf-8", Page()}
-                                    : PageAnswer{404, "text/plain", "there is no such page\n"};
+                                    : PageAnswer{404, "text/plain", "page not found\n"};
     }
     const auto question = nlohmann::json::parse(request.body, nullptr, false);
     const bool live =

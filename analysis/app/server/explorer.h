@@ -19,7 +19,7 @@ namespace etcdlab::app
  * | | | the page (a GET) |
  * | explain | | `map` (film.h), `forms` (ExplainJson), `settings` (EffectiveScenario), `warnings` |
  * | cluster | `conditions` | nodes, links, settings and costs (web/shared/run/cluster.ts) |
- * | change | `changes` (analysis/study/change/README.md) | `scenario`: the text after them |
+ * | change | `changes` (docs/reference/command-line.md) | `scenario`: the text after them |
  * | simulate | | `text` (run-text.h), `summary` (summary.h) |
  * | history | `from`: ms, 0 if left out | `Told` (web/shared/run/history.ts): `history`, and as "simulate" or `trouble` |
  * | results | | `files`: those that `etcdlab run` writes, by name |

@@ -280,10 +280,10 @@ Answer(tcp::socket& socket,
     const auto status = Judge(request, token);
     if (status != http::status::ok)
     {
-        const auto* hint =
-            status == http::status::forbidden
-                ? "Open the address that etcdlab explore printed. With --port it stays the same.\n"
-                : "";
+        const auto* hint = status == http::status::forbidden
+                               ? "Open the URL that etcdlab explore printed. With --port, the URL "
+                                 "stays the same between starts.\n"
+                               : "";
         Send(socket,
              {static_cast<unsigned>(status),
               "text/plain",
@@ -341,7 +341,7 @@ PageServer::PageServer(const std::string& address, std::uint16_t port)
     if (error)
     {
         throw InputError(
-            fmt::format("cannot serve at {}, port {}: {}", address, port, error.message()));
+            fmt::format("cannot listen on {}, port {}: {}", address, port, error.message()));
     }
 }
 

@@ -40,10 +40,10 @@ GiveReserveBack()
 std::string
 Advice(const Scenario& scenario)
 {
-    return fmt::format("Give it less to do ({}){}, or save the scenario and use `etcdlab run`, "
-                       "which has no such limit.",
+    return fmt::format("Shorten the run ({}){}, or save the scenario and use `etcdlab run`, which "
+                       "has no such limit.",
                        scenario.kubernetes ? "kubernetes.duration" : "workload.count",
-                       scenario.transport == "message" ? "" : ", choose the transport \"message\"");
+                       scenario.transport == "message" ? "" : ", use the transport \"message\"");
 }
 
 } // namespace
@@ -51,7 +51,7 @@ Advice(const Scenario& scenario)
 std::string
 ProgressSummary(const RunSoFar& run)
 {
-    return fmt::format("{}{} requests have ended, after {} of simulated time",
+    return fmt::format("{}{} requests completed in {} of simulated time",
                        run.ended,
                        run.total > 0 ? " of " + std::to_string(run.total) : "",
                        output::SecondsText(run.time, 1));
@@ -61,9 +61,8 @@ LimitExceeded
 TooLarge()
 {
     return LimitExceeded(
-        "This needs more memory than a page can have. Make the scenario smaller, or "
-        "save it and use "
-        "`etcdlab run`, which has no such limit.");
+        "This simulation needs more memory than the web app can use. Make the scenario smaller, or "
+        "save it and use `etcdlab run`, which has no such limit.");
 }
 
 PageWatch::PageWatch(Tell tell, std::chrono::milliseconds limit)
@@ -94,7 +93,7 @@ PageWatch::Follow(const RunSoFar& run, const Figures& figures)
     m_taken += std::min<Clock::duration>(now - std::exchange(m_looked, now), LONGEST_STEP);
     if (!reserve)
     {
-        throw LimitExceeded(fmt::format("Stopped, because memory has run out: {}. {}",
+        throw LimitExceeded(fmt::format("The simulation ran out of memory: {}. {}",
                                         ProgressSummary(run),
                                         Advice(run.scenario)));
     }
@@ -102,7 +101,7 @@ PageWatch::Follow(const RunSoFar& run, const Figures& figures)
     {
         Show(run, figures);
         const auto seconds = std::chrono::duration<double>(m_limit).count();
-        throw LimitExceeded(fmt::format("Stopped after {} s: {}. {}",
+        throw LimitExceeded(fmt::format("The simulation was stopped after {} s: {}. {}",
                                         TrimmedNumber(seconds, 1),
                                         ProgressSummary(run),
                                         Advice(run.scenario)));

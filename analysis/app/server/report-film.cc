@@ -306,13 +306,13 @@ AnimationHeading(const AnimationSubject& subject, const RequestRecord& request)
 {
     if (const auto& won = subject.election)
     {
-        return {"The election, as a film",
-                won->leader + " wins after " + SpokenTime(won->time - subject.time.start),
+        return {"Animation of the leader election",
+                won->leader + " is elected after " + SpokenTime(won->time - subject.time.start),
                 {}};
     }
-    return {IsShownAsWrite(request) ? "A write, as a film" : "A read, as a film",
-            (request.outcome == "ok" ? request.member + " answers" : "it fails") + " after " +
-                SpokenTime(subject.time.Length()),
+    return {IsShownAsWrite(request) ? "Animation of a write" : "Animation of a read",
+            (request.outcome == "ok" ? request.member + " responds" : "the request fails") +
+                " after " + SpokenTime(subject.time.Length()),
             {}};
 }
 

@@ -49,7 +49,7 @@ FieldOf(const nlohmann::json& question, const std::string& key, const Value& abs
     catch (const nlohmann::json::type_error&)
     {
         throw MalformedQuestion(question.is_object() ? "\"" + key + "\" has the wrong type"
-                                                     : "expected a question as a JSON object");
+                                                     : "expected a request that is a JSON object");
     }
 }
 

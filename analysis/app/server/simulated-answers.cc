@@ -48,7 +48,7 @@ FiguresOf(const RunResult& result, const std::string& instead = "")
 OrderedJson
 MetricsSoFar(const RunSoFar& run, const RunResult& result)
 {
-    return FiguresOf(result, fmt::format("So far, {}.", ProgressSummary(run)));
+    return FiguresOf(result, fmt::format("Partial results: {}.", ProgressSummary(run)));
 }
 
 /// A question's `from`. The window cannot begin before the load: nobody knows then when that is.
@@ -81,7 +81,7 @@ AskedAdvice(const nlohmann::json& question)
                              .settings = FieldOf(question, "settings", std::vector<std::string>{})};
     if (!study::IsRttTable(input.content))
     {
-        throw InputError("table: expected round-trip times between sites, found JSON");
+        throw InputError("table: expected RTTs between sites, found JSON");
     }
     RefuseFilesIn(input.settings);
     const auto members = FieldOf(question, "members", nlohmann::json(input.placement.members));
@@ -94,7 +94,8 @@ AskedAdvice(const nlohmann::json& question)
     const auto price = FieldOf(question, "price_per_gb", nlohmann::json(0));
     if (!price.is_number() || price.get<double>() < 0)
     {
-        throw InputError("price_per_gb: expected dollars, 0 or more, found " + Found(price));
+        throw InputError("price_per_gb: expected a price in US dollars of at least 0, found " +
+                         Found(price));
     }
     input.placement.members = members.get<std::size_t>();
     input.placement.pricePerGb = price.get<double>();

@@ -158,7 +158,7 @@ class Emulation
     /// The steps of a run, in a thread that may wait.
     void Conduct()
     {
-        m_progress.Show("members start");
+        m_progress.Show("starting the members");
         m_cluster.Start();
         m_proxies.Start();
         m_scenario.kubernetes ? LoadThroughKubernetes() : LoadByClients();
@@ -215,9 +215,9 @@ class Emulation
     void LoadThroughKubernetes()
     {
         const auto& config = *m_scenario.kubernetes;
-        m_progress.Show("API servers start");
+        m_progress.Show("starting the API servers");
         m_controlPlane.Start(m_cluster.Certificate());
-        m_progress.Show("the cluster settles for " + Format(config.settle));
+        m_progress.Show("waiting for the cluster to settle for " + Format(config.settle));
         std::this_thread::sleep_for(config.settle);
         m_controlPlane.CheckThatAllRun();
         OnTheLinks([this] { Strike("warmup"); });
@@ -234,7 +234,7 @@ class Emulation
             m_progress.Show(m_asked, 0);
         }
         m_record.kubernetes = released.get();
-        m_progress.Show("the cluster runs for " + Format(config.duration));
+        m_progress.Show("running the cluster for " + Format(config.duration));
         std::this_thread::sleep_until(end);
         m_record.facts.stalled = stalls.Stop();
     }
@@ -308,12 +308,12 @@ Emulate(const Scenario& scenario, const EmulationOptions& options)
             return result;
         }
         const bool last = tries >= options.tries;
-        options.warn(fmt::format("this machine was too busy for {}: it stood still for {} % of the "
-                                 "time, and one packet in a hundred was {} ms late or more. {}",
+        options.warn(fmt::format("this machine was too busy to emulate {}: it stalled for {} % of "
+                                 "the time, and the p99 of packet lateness was {} ms. {}",
                                  scenario.name,
                                  FixedNumber(100 * facts.stalled, 1),
                                  FixedNumber(Milliseconds(facts.lateP99), 1),
-                                 last ? "The result is of no use." : "The run is repeated."));
+                                 last ? "The result is not valid." : "Repeating the run."));
         if (last)
         {
             return result;

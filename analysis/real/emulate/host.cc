@@ -54,7 +54,7 @@ SetAddress(int socket, unsigned long what, ifreq request, const char* address)
     auto* to = reinterpret_cast<sockaddr_in*>(&request.ifr_addr);
     to->sin_family = AF_INET;
     inet_pton(AF_INET, address, &to->sin_addr);
-    Check(ioctl(socket, what, &request), std::string("address ") + address);
+    Check(ioctl(socket, what, &request), std::string("cannot set the address ") + address);
 }
 
 void
@@ -73,14 +73,14 @@ MakeDevice(const std::string& address)
                                  "emulation needs /dev/net/tun"));
     auto request = RequestFor("wan0");
     request.ifr_flags = IFF_TUN | IFF_NO_PI;
-    Check(ioctl(device.Number(), TUNSETIFF, &request), "a TUN device");
+    Check(ioctl(device.Number(), TUNSETIFF, &request), "cannot create a TUN device");
     const OwnedDescriptor socket(
-        Check(::socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0), "a socket"));
+        Check(::socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0), "cannot create a socket"));
     request = RequestFor("wan0");
     SetAddress(socket.Number(), SIOCSIFADDR, request, address.c_str());
     SetAddress(socket.Number(), SIOCSIFNETMASK, request, "255.0.0.0");
     request.ifr_qlen = QUEUE;
-    Check(ioctl(socket.Number(), SIOCSIFTXQLEN, &request), "wan0's queue");
+    Check(ioctl(socket.Number(), SIOCSIFTXQLEN, &request), "cannot set the queue length of wan0");
     SwitchOn(socket.Number(), "lo");
     SwitchOn(socket.Number(), "wan0");
     return device;
@@ -104,20 +104,21 @@ SetCongestionControl(const std::string& name,
         return;
     }
     const std::string allowed = "tcp_allowed_congestion_control";
-    Check(setns(home.Number(), CLONE_NEWNET), "the machine's network");
+    Check(setns(home.Number(), CLONE_NEWNET), "cannot enter this machine's network namespace");
     std::string before;
     std::getline(std::ifstream("/proc/sys/net/ipv4/" + allowed), before);
     Write(allowed, before + " " + name);
-    Check(setns(here.Number(), CLONE_NEWNET), "a host's network");
+    Check(setns(here.Number(), CLONE_NEWNET), "cannot enter a node's network namespace");
     const bool done = Write("tcp_congestion_control", name);
-    Check(setns(home.Number(), CLONE_NEWNET), "the machine's network");
+    Check(setns(home.Number(), CLONE_NEWNET), "cannot enter this machine's network namespace");
     Write(allowed, before);
-    Check(setns(here.Number(), CLONE_NEWNET), "a host's network");
+    Check(setns(here.Number(), CLONE_NEWNET), "cannot enter a node's network namespace");
     if (!done)
     {
-        throw RunError("emulation needs TCP's \"" + name + "\": as root, run `modprobe tcp_" +
-                       name + "; sysctl net.ipv4.tcp_allowed_congestion_control='" + before + " " +
-                       name + "'`");
+        throw RunError("emulation needs the TCP congestion control \"" + name +
+                       "\": as root, run `modprobe tcp_" + name +
+                       "; sysctl net.ipv4.tcp_allowed_congestion_control='" + before + " " + name +
+                       "'`");
     }
 }
 
@@ -128,19 +129,20 @@ Host::Host(std::string name, const std::string& address, const std::string& cong
       m_address(address)
 {
     const auto home = CurrentNamespace();
-    Check(unshare(CLONE_NEWNET), "a network namespace");
+    Check(unshare(CLONE_NEWNET), "cannot create a network namespace");
     m_namespace = CurrentNamespace();
     m_device = MakeDevice(address);
     SetCongestionControl(congestion, home, m_namespace);
     Write("tcp_rmem", "4096 131072 6291456");
     Write("tcp_wmem", "4096 16384 4194304");
-    Check(setns(home.Number(), CLONE_NEWNET), "the machine's network");
+    Check(setns(home.Number(), CLONE_NEWNET), "cannot enter this machine's network namespace");
 }
 
 Host::Visit::Visit(const Host& host)
     : m_home(CurrentNamespace())
 {
-    Check(setns(host.m_namespace.Number(), CLONE_NEWNET), "a host's network");
+    Check(setns(host.m_namespace.Number(), CLONE_NEWNET),
+          "cannot enter a node's network namespace");
 }
 
 Host::Visit::~Visit()
@@ -159,7 +161,7 @@ Host::Start(const std::vector<std::string>& command, const std::filesystem::path
     catch (const ProgramNotStarted& error)
     {
         throw RunError(error.what() +
-                       std::string("; `scenarios/setup.sh --emulation` installs it"));
+                       std::string("; install it with `scenarios/setup.sh --emulation`"));
     }
 }
 

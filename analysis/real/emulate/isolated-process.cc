@@ -132,10 +132,11 @@ LeaveNamespaces()
     const bool root = geteuid() == 0;
     if (unshare(CLONE_NEWPID | (root ? 0 : CLONE_NEWUSER)) != 0)
     {
-        throw RunError(std::string("emulation needs network namespaces, which this system does not "
-                                   "let you make (") +
-                       std::strerror(errno) + "): " +
-                       (root ? "in a container, run it with --privileged" : "run it with sudo"));
+        throw RunError(
+            std::string("emulation needs network namespaces, which this system does not allow you "
+                        "to create (") +
+            std::strerror(errno) + "): " +
+            (root ? "if this is a container, start it with --privileged" : "run it with sudo"));
     }
     if (!root) // be root inside
     {
@@ -193,12 +194,12 @@ GoOnIsolated(const std::filesystem::path& parent)
     sigprocmask(SIG_BLOCK, &signals, &before);
     if (pipe2(parentLives.data(), O_CLOEXEC) != 0)
     {
-        throw RunError(std::string("no pipe: ") + std::strerror(errno));
+        throw RunError(std::string("cannot create a pipe: ") + std::strerror(errno));
     }
     const auto child = fork();
     if (child < 0)
     {
-        throw RunError(std::string("no process: ") + std::strerror(errno));
+        throw RunError(std::string("cannot start a process: ") + std::strerror(errno));
     }
     if (child > 0)
     {

@@ -32,7 +32,7 @@ class Measurements
     std::string WhyNot(const Observation& what) const
     {
         return what.kind == "run" ? WhyNotEmulated(Read(what))
-                                  : "observation \"" + what.kind + "\" is only simulated";
+                                  : "observation \"" + what.kind + "\" can only be simulated";
     }
 
     const nlohmann::json& Real(const Observation& what)

@@ -88,7 +88,7 @@ void
 RealClients::Complain() const
 {
     const auto why = ReadFile(m_log);
-    throw RunError("a client has ended" +
+    throw RunError("a client exited unexpectedly" +
                    (why.empty() ? "" : ": " + why.substr(0, why.find('\n'))));
 }
 

@@ -105,7 +105,7 @@ RealCluster::MakeCertificate() const
     const auto made = m_hosts.begin()->second->Start(command, "").Finish();
     if (made.status != 0)
     {
-        throw RunError("openssl made no certificate: " + made.output);
+        throw RunError("openssl could not create a certificate: " + made.output);
     }
 }
 
@@ -186,8 +186,8 @@ RealCluster::Start()
             }
             if (!runs || std::chrono::steady_clock::now() > deadline)
             {
-                throw RunError("member " + name + " does not serve clients" +
-                               (runs ? " after 120 s" : "; it has ended") +
+                throw RunError("member " + name + " is not serving clients" +
+                               (runs ? " after 120 s" : " and has exited") +
                                (log.Error().empty() ? "" : ": " + log.Error()));
             }
         }
@@ -202,7 +202,7 @@ RealCluster::Start()
         std::this_thread::sleep_for(100ms);
         if (std::chrono::steady_clock::now() > deadline)
         {
-            throw RunError("after 120 s " + wanted + " does not lead");
+            throw RunError("member " + wanted + " did not become the leader within 120 s");
         }
     }
 }
@@ -290,7 +290,7 @@ RealCluster::Ask(const std::string& member, const std::vector<std::string>& comm
     if (result.status == NOT_EXECUTABLE || result.status == NOT_FOUND)
     {
         throw RunError(m_programs.etcdctl +
-                       " cannot be started; `scenarios/setup.sh --emulation` installs it");
+                       " cannot be started; install it with `scenarios/setup.sh --emulation`");
     }
     return result;
 }

@@ -52,7 +52,7 @@ RealControlPlane::WriteFiles() const
     const auto key = RunProgram({"openssl", "genrsa", "-out", FileCalled("accounts.pem"), "2048"});
     if (key.status != 0)
     {
-        throw RunError("openssl made no key: " + key.output);
+        throw RunError("openssl could not create a key: " + key.output);
     }
     WriteFileAtomically(FileCalled("tokens.csv"), API_TOKEN + ",admin,admin,system:masters\n");
     WriteFileAtomically(FileCalled("kubeconfig.yaml"),
@@ -142,7 +142,7 @@ RealControlPlane::CheckThatAllRun()
     {
         if (!process.Runs())
         {
-            throw RunError(name + " has ended: " + LastLineOf(ReadFile(FileCalled(name + ".log"))));
+            throw RunError(name + " exited: " + LastLineOf(ReadFile(FileCalled(name + ".log"))));
         }
     }
 }
@@ -165,7 +165,7 @@ RealControlPlane::Start(const std::string& certificate)
             CheckThatAllRun();
             if (std::chrono::steady_clock::now() > deadline)
             {
-                throw RunError("after 5 min the API server on " + node + " is not ready");
+                throw RunError("the API server on " + node + " was not ready within 5 min");
             }
             std::this_thread::sleep_for(std::chrono::milliseconds(250));
         }

@@ -43,9 +43,8 @@ FindClient()
             return program.string();
         }
     }
-    throw RunError(
-        "this etcdlab was built without gRPC, which its client of real etcd needs: in a "
-        "clone on Debian 12 or newer, run `scenarios/setup.sh --emulation` and build it");
+    throw RunError("this build of etcdlab has no gRPC, which its client for real etcd needs: in a "
+                   "clone on Debian 12 or newer, run `scenarios/setup.sh --emulation` and rebuild");
 }
 
 void
@@ -58,9 +57,10 @@ FindKubernetes(const std::string& apiServer, RealPrograms& programs)
     {
         throw InputError("--kube-apiserver",
                          "expected the program kube-apiserver, found " +
-                             (text.empty() ? "no program \"" + apiServer +
-                                                 "\"; conda-forge's kubernetes-server has it"
-                                           : "\"" + text.substr(0, text.find('\n')) + "\""));
+                             (text.empty()
+                                  ? "no program \"" + apiServer +
+                                        "\"; conda-forge's package kubernetes-server provides it"
+                                  : "\"" + text.substr(0, text.find('\n')) + "\""));
     }
     programs.apiServer = apiServer;
     programs.kubernetes = found[1];
@@ -125,16 +125,17 @@ FindPrograms(const std::string& etcd, const std::string& apiServer)
     if (!std::regex_search(text, found, version))
     {
         throw InputError("--etcd",
-                         "expected an etcd of 3.4 to 3.7, found " +
-                             (text.empty() ? "no program \"" + programs.etcd +
-                                                 "\"; `scenarios/setup.sh --emulation` installs one"
-                                           : "\"" + text.substr(0, text.find('\n')) + "\""));
+                         "expected etcd 3.4 to 3.7, found " +
+                             (text.empty()
+                                  ? "no program \"" + programs.etcd +
+                                        "\"; install etcd with `scenarios/setup.sh --emulation`"
+                                  : "\"" + text.substr(0, text.find('\n')) + "\""));
     }
     programs.version = found[1].str() + found[2].str();
     const auto names = VersionNames(ETCD_VERSIONS);
     if (!Contains(names, found[1].str()))
     {
-        throw InputError("--etcd", Mismatch("an etcd of 3.4 to 3.7", programs.version));
+        throw InputError("--etcd", Mismatch("etcd 3.4 to 3.7", programs.version));
     }
     if (!apiServer.empty())
     {
@@ -197,7 +198,8 @@ ReadForPrograms(const std::string& file,
     const auto version = NearestEtcdVersion(programs.version).value_or(asked);
     if (asked != version && asked != FindEtcdVersion(version).name)
     {
-        warn(fmt::format("the scenario has etcd {}, and this machine {}: --etcd names another",
+        warn(fmt::format("the scenario specifies etcd {}, but this machine has {}; use --etcd to "
+                         "choose another binary",
                          asked,
                          programs.version));
     }
@@ -215,9 +217,10 @@ ReadForPrograms(const std::string& file,
     }
     for (const auto& setting : without)
     {
-        warn(fmt::format("etcd {} has no flag for member.{}: the real members keep their default",
-                         programs.version,
-                         setting));
+        warn(
+            fmt::format("etcd {} has no flag for member.{}, so the real members keep their default",
+                        programs.version,
+                        setting));
     }
     return scenario;
 }

@@ -57,14 +57,14 @@ HaproxyConfig(const Scenario& scenario,
     const bool leader = proxy.targetPolicy.name == "leader";
     std::ostringstream text;
     text << "# "
-         << (leader ? "Sends connections to the etcd member that leads."
-                    : "Sends connections to etcd's members.")
+         << (leader ? "Forwards connections to the etcd leader."
+                    : "Forwards connections to the etcd members.")
          << "\n# For HAProxy 2.2 or newer: haproxy -db -f FILE\n"
          << "defaults\n"
          << "    mode tcp\n"
          << "    timeout connect " << longest(proxy.connectTimeout) << "\n"
-         << "    # Watches may be silent for long. gRPC's keepalive pings hold their connections "
-            "open.\n"
+         << "    # Watches can be idle for a long time. gRPC's keepalive pings keep their "
+            "connections open.\n"
          << "    timeout client 1h\n"
          << "    timeout server 1h\n"
          << "    retries " << proxy.retries << "\n"
@@ -75,19 +75,20 @@ HaproxyConfig(const Scenario& scenario,
     if (leader)
     {
         const bool tls = scenario.client.tls.value_or(false);
-        text << "    # Each member says who it is and who leads: only the leader names the same "
-                "twice.\n"
-             << "    # That needs etcd's JSON gateway on the client port. It is not there with\n"
-             << "    # --enable-grpc-gateway=false, or with --listen-client-http-urls.\n"
+        text << "    # Each member reports its own ID and the leader's ID. They are equal only on "
+                "the leader.\n"
+             << "    # This check needs etcd's JSON gateway on the client port, which is not "
+                "available with\n"
+             << "    # --enable-grpc-gateway=false or with --listen-client-http-urls.\n"
              << "    option httpchk\n"
              << "    http-check send meth POST uri /v3/maintenance/status ver HTTP/1.1 hdr Host "
                 "etcd body {}\n"
              << "    http-check expect rstring "
                 "'\"member_id\":\"(?<id>[0-9]+)\".*\"leader\":\"\\k<id>\"'\n"
-             << "    # A check opens a connection, which must take less than `inter`, and then has "
-                "this long.\n"
+             << "    # A check must connect within `inter`, and then has this long to get a "
+                "response.\n"
              << "    timeout check " << longest(proxy.discoveryTimeout) << "\n"
-             << (tls ? "    # If etcd demands a client's certificate, add: crt FILE\n" : "")
+             << (tls ? "    # If etcd requires a client certificate, add: crt FILE\n" : "")
              << "    default-server check" << (tls ? " check-ssl verify none" : "") << " inter "
              << TimeOf(proxy.discoveryInterval) << " rise 1 fall 1"
              << (proxy.onLeaderChange == "close" ? " on-marked-down shutdown-sessions" : "")
@@ -164,14 +165,13 @@ RealProxies::WaitForLeader(const std::string& node)
     {
         if (!On(node).Runs())
         {
-            throw RunError("HAProxy has ended: " +
+            throw RunError("HAProxy exited: " +
                            log.substr(std::min(log.find("[ALERT]"), log.size())));
         }
         if (std::chrono::steady_clock::now() > deadline)
         {
-            throw RunError(
-                "after 60 s HAProxy has not found the leader: its checks must connect within "
-                "proxy.discovery_interval");
+            throw RunError("HAProxy did not find the leader within 60 s: its health checks must "
+                           "connect within proxy.discovery_interval");
         }
         std::this_thread::sleep_for(10ms);
     }

@@ -146,7 +146,7 @@ PairFigures(const Summary& emulated, const std::vector<Summary>& simulated)
         add(operation + ", mean", "ms", Latency(operation, ALL_MEMBERS, &LatencyStatistics::mean));
         if (!kubernetes) // its phases have few requests
         {
-            add(operation + ", median",
+            add(operation + ", p50",
                 "ms",
                 Latency(operation, ALL_MEMBERS, &LatencyStatistics::p50));
             add(operation + ", p90",
@@ -165,11 +165,11 @@ PairFigures(const Summary& emulated, const std::vector<Summary>& simulated)
     }
     if (!kubernetes)
     {
-        add("answers", "/s", [](const Summary& run) {
+        add("throughput", "/s", [](const Summary& run) {
             return std::optional(run.throughputPerSecond);
         });
     }
-    add("longest interruption", "s", LongestInterruption);
+    add("longest outage", "s", LongestInterruption);
     return figures;
 }
 

@@ -98,7 +98,7 @@ AskPrometheus(const std::string& url, const std::string& match, double time)
     {
         throw InputError(
             url,
-            Mismatch("the answer of a Prometheus server",
+            Mismatch("a response from a Prometheus server",
                      (json.is_object() && json.contains("error") ? Found(json["error"])
                       : response.IsOk()                          ? "something else"
                                         : "HTTP status " + std::to_string(response.status))));

@@ -47,7 +47,7 @@ MeasuredValues(const std::vector<ClusterEvidence::Member>& members,
     constexpr int ALLOWED = 20;
     if (rate > 0)
     {
-        figures.push_back({{"shows", "requests a second"},
+        figures.push_back({{"shows", "throughput"},
                            {"metric", "throughput_per_s"},
                            {"measured", rate},
                            {"unit", "/s"},
@@ -59,7 +59,7 @@ MeasuredValues(const std::vector<ClusterEvidence::Member>& members,
         const double syncs = member.during.Sum("etcd_disk_wal_fsync_duration_seconds_count");
         if (entries > 0 && syncs > 0)
         {
-            figures.push_back({{"shows", "syncs of the log per entry, " + member.name},
+            figures.push_back({{"shows", "WAL fsyncs per entry, " + member.name},
                                {"metric", "members." + member.name + ".wal_fsyncs"},
                                {"per", "members." + member.name + ".applied_index"},
                                {"measured", syncs / entries},
@@ -71,10 +71,10 @@ MeasuredValues(const std::vector<ClusterEvidence::Member>& members,
     {
         return nullptr;
     }
-    return {{"description", "What the members' pages showed."},
+    return {{"description", "Values measured from the members' metrics."},
             {"groups",
-             {{{"title", "The pages, and the simulation"},
-               {"text", "From " + TrimmedNumber(members.front().seconds, 1) + " s."},
+             {{{"title", "Measured and simulated values"},
+               {"text", "Measured over " + TrimmedNumber(members.front().seconds, 1) + " s."},
                {"scenario", scenario},
                {"figures", figures}}}}};
 }
@@ -131,8 +131,8 @@ class Importer
         {
             AddLoad();
             m_result.assumed.push_back(
-                "processors of an ordinary server, 4 cores each: the pages tell how busy a member "
-                "was, not what a request costs");
+                "the CPU of a typical server with 4 cores per member, because the metrics show CPU "
+                "utilization but not the CPU time per request");
             m_result.measured = MeasuredValues(m_evidence.members, m_rate, m_name);
         }
         m_result.scenario = std::move(m_scenario);
@@ -170,20 +170,24 @@ class Importer
             names.push_back(page.name);
             if (page.now.Sum("etcd_server_is_learner") > 0)
             {
-                m_result.assumed.push_back("member " + page.name +
-                                           " votes, though it is a learner");
+                m_result.assumed.push_back(
+                    "member " + page.name +
+                    " is a voting member, although the real one is a learner");
             }
         }
         for (const auto& name : m_members.missing)
         {
             names.push_back(name);
             m_result.assumed.push_back(
-                fmt::format("member {} is like {}: its page is missing", name, pages.front().name));
+                fmt::format("member {} is like {}, because its metrics dump is missing",
+                            name,
+                            pages.front().name));
         }
         for (const auto& id : m_members.silent)
         {
             m_result.assumed.push_back(
-                "member " + id + " is gone: nobody has a connection to it, and no page is of it");
+                "member " + id +
+                " is left out, because no member is connected to it and it has no metrics dump");
         }
         m_scenario["topology"] = {{"members", names}};
         if (!m_members.leader.empty())
@@ -191,14 +195,16 @@ class Importer
             m_scenario["leader"] = m_members.leader;
         }
         m_scenario["member"]["version"] = version;
-        m_result.taken.push_back("members, who leads, and version " + release);
+        m_result.taken.push_back("the members, the leader and the etcd version " + release);
         if (!release.starts_with(version))
         {
-            m_result.assumed.push_back(fmt::format("etcd {} for {}", version, release));
+            m_result.assumed.push_back(
+                fmt::format("the model of etcd {} for etcd {}", version, release));
         }
-        m_result.answer = output::CountText(static_cast<double>(names.size()), "member") +
-                          " of etcd " + FindEtcdVersion(version).name +
-                          (m_members.leader.empty() ? "" : ", " + m_members.leader + " leads");
+        m_result.answer =
+            output::CountText(static_cast<double>(names.size()), "member") + " running etcd " +
+            FindEtcdVersion(version).name +
+            (m_members.leader.empty() ? "" : ", " + m_members.leader + " is the leader");
         if (const double quota = pages.front().now.Sum("etcd_server_quota_backend_bytes");
             quota > 0)
         {
@@ -217,16 +223,16 @@ class Importer
         });
         if (ofServer < members)
         {
-            m_result.assumed.push_back(std::string("0.2 ms between the API server and ") +
+            m_result.assumed.push_back(std::string("RTT 0.2 ms between the API server and ") +
                                        (ofServer == 0 ? "each member" : "the other members") +
-                                       ": `ping` it");
+                                       " (measure it with `ping`)");
         }
         const bool planned = m_evidence.members.empty();
         if (planned && std::ssize(links) - ofServer < members * (members - 1) / 2)
         {
-            m_result.assumed.push_back(std::string("0.2 ms between ") +
+            m_result.assumed.push_back(std::string("RTT 0.2 ms between ") +
                                        (std::ssize(links) == ofServer ? "" : "the other ") +
-                                       "members: `ping` them");
+                                       "members (measure it with `ping`)");
         }
         const auto measured = MeasuredPeerLinks(m_evidence.members, m_members);
         for (const auto& [link, seconds] : measured.seconds)
@@ -235,23 +241,23 @@ class Importer
         }
         if (!measured.seconds.empty())
         {
-            m_result.taken.push_back("round trips between members: what their probers measured");
+            m_result.taken.push_back("RTTs between members, from etcd's peer probes");
         }
         else if (m_members.names.size() > 1)
         {
             m_result.assumed.push_back(
-                "0.2 ms between members: their probers have measured nothing yet");
+                "RTT 0.2 ms between members, because etcd's peer probes have no samples yet");
         }
         m_result.assumed.insert(
             m_result.assumed.end(), measured.assumed.begin(), measured.assumed.end());
         for (const auto& [link, ping] : m_evidence.links)
         {
             m_scenario["links"][link] = LinkOfPing(ping);
-            m_result.taken.push_back("link " + link + ": ping");
+            m_result.taken.push_back("link " + link + ", from ping");
             if (!ping.loss)
             {
-                m_result.assumed.push_back("no packet of link " + link +
-                                           " is lost: ping's line on that is missing");
+                m_result.assumed.push_back("no packet loss on link " + link +
+                                           ", because ping's line about packet loss is missing");
             }
         }
     }
@@ -261,7 +267,7 @@ class Importer
         if (!m_evidence.syncTimes.empty())
         {
             m_scenario["member"]["disk"] = {{"sync_times", m_evidence.syncTimes}};
-            m_result.taken.push_back("disks: fio");
+            m_result.taken.push_back("fsync latency, from fio");
             return;
         }
         auto& overrides = m_scenario["member_overrides"];
@@ -275,8 +281,8 @@ class Importer
             }
             else
             {
-                m_result.assumed.push_back("an ordinary SSD for " + member.name +
-                                           ": its page shows no fsync latencies");
+                m_result.assumed.push_back("a typical SSD for " + member.name +
+                                           ", because its metrics dump has no fsync latencies");
             }
         }
         if (overrides.is_null())
@@ -288,8 +294,8 @@ class Importer
         {
             overrides[name] = overrides.front();
         }
-        m_result.taken.push_back("disks: how long the members' syncs took");
-        m_result.assumed.push_back("500 MB/s for the disks' bandwidth, and a disk for each member");
+        m_result.taken.push_back("fsync latency, from the members' WAL fsync histograms");
+        m_result.assumed.push_back("a dedicated disk with a bandwidth of 500 MB/s for each member");
     }
 
     void NoteSlowestFsyncs(const std::string& member, const ScrapedHistogram& syncs)
@@ -326,8 +332,9 @@ class Importer
         auto& load = m_scenario["workload"];
         if (m_rate == 0)
         {
-            m_result.answer += "; nobody asks it";
-            m_result.assumed.push_back("etcdlab's own load: the pages have no requests");
+            m_result.answer += ", no client requests";
+            m_result.assumed.push_back(
+                "etcdlab's default workload, because the metrics show no requests");
             return;
         }
         for (const auto& [operation, rate] : mix)
@@ -355,33 +362,34 @@ class Importer
             load["value_size"] =
                 Format(ByteSize{static_cast<std::uint64_t>(std::max(bytes / puts - KEY, 1.0))});
         }
-        m_result.answer += ", " + output::CountText(m_rate, "request") + " a second";
-        m_result.taken.push_back("load: the requests of " + Span(first.seconds) +
-                                 ", their mix and sizes");
+        m_result.answer += ", " + output::CountText(m_rate, "request") + " per second";
+        m_result.taken.push_back("the workload's rate, mix and sizes, from " + Span(first.seconds) +
+                                 " of requests");
         for (const auto& member : m_evidence.members)
         {
             if (member.isByFileDate)
             {
                 m_result.assumed.push_back(
-                    fmt::format("{} had run for {}, until the date of its page's file: if that is "
-                                "a copy, give --seconds",
+                    fmt::format("an uptime of {1} for {0}, up to the modification time of its "
+                                "metrics dump; if that file is a copy, use --seconds",
                                 member.name,
                                 Span(member.seconds)));
             }
             if (member.isAtLeast)
             {
-                m_result.assumed.push_back(
-                    fmt::format("{} had run for {}, until its last garbage collection; it may be "
-                                "two minutes more, which would lower the rate: give --seconds",
-                                member.name,
-                                Span(member.seconds)));
+                m_result.assumed.push_back(fmt::format(
+                    "an uptime of {1} for {0}, up to its last garbage collection; it can be up to "
+                    "two minutes longer, which would lower the rate, so use --seconds",
+                    member.name,
+                    Span(member.seconds)));
             }
         }
         m_result.assumed.push_back(
-            "all reads are linearizable, and evenly spread requests: the pages tell neither");
+            "linearizable reads and evenly spread requests, because the metrics show neither");
         if (!m_members.missing.empty())
         {
-            m_result.assumed.push_back("no requests at the members whose pages are missing");
+            m_result.assumed.push_back(
+                "no requests to the members whose metrics dumps are missing");
             return;
         }
         PinClient();

@@ -94,7 +94,7 @@ ReadFiles(const std::vector<std::string>& files)
         {
             throw InputError(
                 pages[2].path.string(),
-                Mismatch("one or two pages of each member", std::to_string(pages.size())));
+                Mismatch("one or two metrics dumps of each member", std::to_string(pages.size())));
         }
         std::stable_sort(pages.begin(), pages.end(), IsOlder);
     }
@@ -201,12 +201,13 @@ ReadMetricsDumps(const std::vector<std::string>& files, double seconds)
             earlier == nullptr && now.Sum(STARTED) > 0 ? now.Sum(COLLECTED) - now.Sum(STARTED) : 0;
         if (!covered && !byFile && atLeast < FEWEST_SECONDS)
         {
-            throw InputError(
-                pages.back().path.string(),
-                (earlier != nullptr
-                     ? "the pages do not tell how much time is between them: expected --seconds"
-                     : "the page does not tell how long the member had run: expected --seconds, or "
-                       "a second page of each member and --seconds between them"));
+            throw InputError(pages.back().path.string(),
+                             (earlier != nullptr
+                                  ? "the metrics dumps do not show how much time passed between "
+                                    "them: specify it with --seconds"
+                                  : "the metrics dump does not show the member's uptime: specify "
+                                    "it with --seconds, or add a second dump of each member and "
+                                    "specify the time between them with --seconds"));
         }
         read.push_back({names[i],
                         now,

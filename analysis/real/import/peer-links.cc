@@ -248,7 +248,10 @@ AddUnseenLinks(const ClusterMembers& members, const std::string& seenFrom, PeerL
             {
                 links.seconds[LinkName(a, b)] = std::max(toA->second, toB->second);
                 links.assumed.push_back(
-                    fmt::format("{} and {} are as far from each other as from {}", a, b, seenFrom));
+                    fmt::format("the RTT between {} and {} equals the larger of their RTTs to {}",
+                                a,
+                                b,
+                                seenFrom));
             }
         }
     }
@@ -342,13 +345,13 @@ MeasuredPeerLinks(const std::vector<ClusterEvidence::Member>& pages, const Clust
         links.seconds[names[i]] += trips.seconds[i] / ends;
     }
     links.assumed.push_back(
-        trips.tls
-            ? fmt::format("members speak TLS {} with each other, whose handshakes take {} of work: "
-                          "this explains their probers' times best. `ping` tells for sure",
-                          tls13 ? "1.3" : "1.2",
-                          RoundedTime(trips.opening))
-            : "members do not speak TLS with each other: this explains their probers' times "
-              "best. `ping` tells for sure");
+        trips.tls ? fmt::format(
+                        "TLS {} between members, with handshakes that take {} of CPU time, because "
+                        "this fits the peer probes best; `ping` measures the RTTs directly",
+                        tls13 ? "1.3" : "1.2",
+                        RoundedTime(trips.opening))
+                  : "no TLS between members, because this fits the peer probes best; `ping` "
+                    "measures the RTTs directly");
     AddUnseenLinks(members, pages.front().name, links);
     return links;
 }

@@ -211,7 +211,7 @@ ReadScrapedPage(std::string_view text, const std::string& origin)
     if (text.size() > LARGEST_PAGE)
     {
         throw InputError(origin,
-                         Mismatch("a page of /metrics, which has some 200 kB",
+                         Mismatch("a dump of /metrics, which is about 200 kB",
                                   std::to_string(text.size() / 1'000'000) + " MB"));
     }
     ScrapedPage page;
@@ -240,10 +240,11 @@ ReadScrapedPage(std::string_view text, const std::string& origin)
         if (!SampleReader(line).Read(name, sample))
         {
             constexpr std::size_t SHOWN = 60;
-            throw InputError(origin + ":" + std::to_string(number),
-                             "expected a line of /metrics, as \"etcd_server_is_leader 1\", found " +
-                                 Quoted(std::string(line.substr(0, SHOWN))) +
-                                 (cut ? ": the page is cut off" : ""));
+            throw InputError(
+                origin + ":" + std::to_string(number),
+                "expected a line of /metrics, such as \"etcd_server_is_leader 1\", found " +
+                    Quoted(std::string(line.substr(0, SHOWN))) +
+                    (cut ? ": the file is truncated" : ""));
         }
         page.Add(name, std::move(sample));
     }
@@ -252,8 +253,8 @@ ReadScrapedPage(std::string_view text, const std::string& origin)
         throw InputError(
             origin,
             Mismatch("the /metrics of an etcd member",
-                     (page.Has("process_start_time_seconds") ? "another program's"
-                                                             : "none of its figures")));
+                     (page.Has("process_start_time_seconds") ? "those of another program"
+                                                             : "no etcd metrics")));
     }
     return page;
 }

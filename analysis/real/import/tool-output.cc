@@ -204,8 +204,8 @@ ReadPing(std::string_view text, const std::string& origin)
     result.loss = ReadLoss(all.substr(0, *times));
     if (result.loss > 1)
     {
-        throw InputError(
-            origin, Mismatch("a share of lost packets up to 100%", Format(Share{*result.loss})));
+        throw InputError(origin,
+                         Mismatch("a packet loss of at most 100%", Format(Share{*result.loss})));
     }
     return result;
 }

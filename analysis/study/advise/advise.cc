@@ -164,9 +164,10 @@ ReadAdvicePlan(std::string_view text, const std::string& label)
     const PlanReader root(document, "");
     if (root.Has("topology") || root.Has("links") || root.Has("extends"))
     {
-        throw InputError(label,
-                         "expected a plan of choices, found a scenario: etcdlab run simulates it, "
-                         "and etcdlab advise --timers finds its timers");
+        throw InputError(
+            label,
+            "expected a plan of choices, found a scenario: use etcdlab run to simulate it, or "
+            "etcdlab advise --timers to tune its heartbeat interval and election timeout");
     }
     root.Known({"$schema", "description", "scenario", "settings", "axes", "derived", "where"});
     SweepPlan plan;
@@ -183,7 +184,7 @@ TableToAdviseOn(const AdviseOptions& options)
     {
         if (!options.question.with.empty())
         {
-            throw InputError("--with", Mismatch("a table of round-trip times", "JSON"));
+            throw InputError("--with", Mismatch("a table of RTTs", "JSON"));
         }
         return std::nullopt;
     }
@@ -195,11 +196,11 @@ Advice::ThrowFailures() const
 {
     if (std::ranges::any_of(choices, &Choice::violated))
     {
-        throw Violation("a choice broke a promise");
+        throw Violation("a choice violated an invariant");
     }
     if (std::ranges::any_of(choices, [](const Choice& choice) { return !choice.failure.empty(); }))
     {
-        throw RunError("not every choice could be judged");
+        throw RunError("some choices could not be evaluated");
     }
 }
 
@@ -305,14 +306,16 @@ MessageOrderWarning(const Scenario& scenario, const Simulator& simulator)
         const auto [with, without] = std::pair(means[i], means[i + 1]);
         if (without > 0 && with - without > std::max(LEAST_MS, LEAST_SHARE * without))
         {
-            return fmt::format(
-                "etcd {} sends Raft's messages in reverse order: a write takes {} ms instead of {} "
-                "with {}; {} keeps the order, and whether 3.7.2 and later do has to be looked up",
-                scenario.Member(*reverses).Version().release,
-                FixedNumber(with, 0),
-                FixedNumber(without, 0),
-                i == 0 ? "this load" : std::to_string(AT_ONCE) + " at once at the leader",
-                ORDERLY);
+            return fmt::format("etcd {} sends Raft messages in reverse order, so write latency is "
+                               "{} ms instead of {} ms with {}; etcd {} keeps the order, and for "
+                               "3.7.2 and later you should check the release notes",
+                               scenario.Member(*reverses).Version().release,
+                               FixedNumber(with, 0),
+                               FixedNumber(without, 0),
+                               i == 0
+                                   ? "this workload"
+                                   : std::to_string(AT_ONCE) + " concurrent writes at the leader",
+                               ORDERLY);
         }
     }
     return "";

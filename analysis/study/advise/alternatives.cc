@@ -46,9 +46,11 @@ ReadPlacement(const std::string& text, const std::vector<std::string>& settings)
         const bool places = std::any_of(settings.begin(), settings.end(), [](const auto& each) {
             return each.starts_with("topology");
         });
-        throw places ? InputError(error.what() +
-                                  std::string("; with a table, --members and --api-server say it"))
-                     : error;
+        throw places
+            ? InputError(
+                  error.what() +
+                  std::string("; with a table of RTTs, use --members and --api-server instead"))
+            : error;
     }
 }
 

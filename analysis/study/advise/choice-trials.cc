@@ -114,7 +114,7 @@ AfterLoss(const Scenario& scenario,
     }
     if (count == 0)
     {
-        throw RunError("no request was answered after the loss");
+        throw RunError("no request succeeded after the loss");
     }
     // Those that the loss has taken may time out long after the load. That wait is no silence.
     auto requests = result.requests;
@@ -237,7 +237,7 @@ MetricsOfTrial(Scenario scenario,
     if (found == summary.latency.end())
     {
         throw RunError(
-            fmt::format("no {} succeeded (does the workload make any? --set workload.{}=1)",
+            fmt::format("no {} succeeded; if the workload has none, add --set workload.{}=1",
                         operation,
                         operation));
     }

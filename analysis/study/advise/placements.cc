@@ -262,8 +262,8 @@ PlaceClusters(const RttMatrix& matrix, const PlacementQuestion& question)
     if (choices.empty())
     {
         throw std::invalid_argument(
-            "expected round-trip times between all sites of a cluster, found too "
-            "few for one: the API servers' sites need some, too");
+            "the table has too few RTTs for any cluster: expected RTTs between all sites of a "
+            "cluster, including the API servers' sites");
     }
     std::vector<ClusterPlaces> placements;
     for (const auto& chosen : choices)
@@ -275,9 +275,8 @@ PlaceClusters(const RttMatrix& matrix, const PlacementQuestion& question)
     }
     if (placements.empty())
     {
-        throw std::invalid_argument(
-            "no placement has a member for each API server at its site: expected more members, or "
-            "--topology external");
+        throw std::invalid_argument("no placement has a member at the site of each API server: use "
+                                    "more members, or --topology external");
     }
     return placements;
 }

@@ -143,7 +143,8 @@ RttCells::Read(const std::string& cell, Duration unit)
     if (!text)
     {
         throw std::invalid_argument(
-            "expected milliseconds, as 7.1, or a duration, as 7.1ms, found " + Quoted(cell));
+            "expected milliseconds, such as 7.1, or a duration, such as 7.1ms, found " +
+            Quoted(cell));
     }
     auto number = text->number;
     const auto mark = number.find_last_of(".,");
@@ -161,10 +162,10 @@ RttCells::Read(const std::string& cell, Duration unit)
         number.data() + (number.front() == '+' ? 1 : 0), number.data() + number.size(), value);
     if (m_doubts.empty() && !sure && (thousands || (comma && !m_commas)))
     {
-        m_doubts.push_back(fmt::format("{} is taken for {}: write it without a separator of "
-                                       "thousands, and with a decimal point",
-                                       cell,
-                                       TrimmedNumber(value, 3)));
+        m_doubts.push_back(fmt::format(
+            "{} is read as {}; write it with a decimal point and without a thousands separator",
+            cell,
+            TrimmedNumber(value, 3)));
     }
     m_units = m_units || !text->unit.empty() || unit != 1ms;
     const auto nanoseconds =

@@ -67,17 +67,19 @@ UnknownPairsText(const RttMatrix& matrix)
     }
     if (pairs.size() == 1)
     {
-        return "no time between " + pairs[0] + ": no choice has both";
+        return "there is no RTT between " + pairs[0] + ", so no placement uses both";
     }
     if (pairs.size() < incomplete.size() * (incomplete.size() - 1) / 2)
     {
-        return fmt::format("no time for {} pairs of sites, as {}: no choice has such a pair",
-                           pairs.size(),
-                           pairs[0]);
+        return fmt::format(
+            "there is no RTT for {} pairs of sites, such as {}, so no placement uses such a pair",
+            pairs.size(),
+            pairs[0]);
     }
     const auto others = output::Join(incomplete, ", ");
-    return (complete.empty() ? "" : "only " + complete + " have times to all sites; ") +
-           "a choice has at most one of the others, which have none between them: " + others;
+    return (complete.empty() ? "" : "only " + complete + " have RTTs to all sites; ") +
+           "a placement uses at most one of these sites, which have no RTTs between them: " +
+           others;
 }
 
 /// Times that differ between both directions, or are too short for two sites, a line each.
@@ -102,28 +104,29 @@ RttWarnings(const RttMatrix& matrix, const RttDirections& given, bool units)
         if (back != given.end() &&
             std::max(there, back->second) > 2 * std::min(there, back->second) + 1ms)
         {
-            uneven.push_back(fmt::format("{} to {} is {}, {} to {} {}: a round trip is the same "
-                                         "from both ends. Their mean is taken",
-                                         sites[i],
-                                         sites[j],
-                                         RttInMs(there),
-                                         sites[j],
-                                         sites[i],
-                                         RttInMs(back->second)));
+            uneven.push_back(
+                fmt::format("the RTT from {} to {} is {}, but from {} to {} it is {}; an RTT is "
+                            "the same in both directions, so the mean is used",
+                            sites[i],
+                            sites[j],
+                            RttInMs(there),
+                            sites[j],
+                            sites[i],
+                            RttInMs(back->second)));
         }
         else if (rtt < 50us)
         {
-            near.push_back(
-                fmt::format("{} and {} are only {} apart: times without a unit are milliseconds",
-                            sites[i],
-                            sites[j],
-                            RttInMs(rtt)));
+            near.push_back(fmt::format(
+                "{} and {} are only {} apart; values without a unit are read as milliseconds",
+                sites[i],
+                sites[j],
+                RttInMs(rtt)));
         }
     }
     if (longest < 1ms && longest > 0ms && !units)
     {
-        near = {"all sites are less than 1 ms apart: times without a unit are milliseconds, not "
-                "seconds"};
+        near = {"all sites are less than 1 ms apart; values without a unit are read as "
+                "milliseconds, not seconds"};
     }
     std::vector<std::string> doubts;
     for (const auto& kind : {uneven, near})
@@ -134,7 +137,7 @@ RttWarnings(const RttMatrix& matrix, const RttDirections& given, bool units)
         if (kind.size() > shown)
         {
             doubts.push_back(
-                fmt::format("the same of {} more pairs of sites", kind.size() - shown));
+                fmt::format("the same applies to {} more pairs of sites", kind.size() - shown));
         }
     }
     return doubts;
@@ -198,8 +201,7 @@ LeaveOutUnknown(RttMatrix& matrix, const std::string& label)
         {
             throw InputError(
                 label,
-                Mismatch(fmt::format("a round-trip time between {} and {}", sites[0], sites[1]),
-                         "none"));
+                Mismatch(fmt::format("an RTT between {} and {}", sites[0], sites[1]), "none"));
         }
         left = sites[i] + (left.empty() ? "" : ", ") + left;
         const auto at = static_cast<std::ptrdiff_t>(i);
@@ -212,7 +214,7 @@ LeaveOutUnknown(RttMatrix& matrix, const std::string& label)
     }
     if (!left.empty())
     {
-        doubts.push_back("left out, for want of a time above 0 ms: " + left);
+        doubts.push_back("these sites are ignored, because they have no RTT above 0 ms: " + left);
     }
 }
 
@@ -253,7 +255,7 @@ ReadRttMatrix(std::string_view text, const std::string& label)
     const auto samples = ReadRttSamples(text, label);
     if (samples.sites.empty())
     {
-        throw InputError(label, Mismatch("round-trip times between sites", "none"));
+        throw InputError(label, Mismatch("RTTs between sites", "none"));
     }
     const auto given = DirectionsOf(samples);
     RttMatrix matrix{samples.sites, MeansOfDirections(samples.sites.size(), given), samples.doubts};
@@ -264,7 +266,7 @@ ReadRttMatrix(std::string_view text, const std::string& label)
     if (const auto site = OnlySiteWithoutColumn(samples);
         !site.empty() && matrix.SiteCalled(site) < matrix.sites.size())
     {
-        matrix.doubts.push_back(site + " has a line and no column: it is taken for a site, too");
+        matrix.doubts.push_back(site + " has a row but no column, and is also treated as a site");
     }
     if (const auto unknown = UnknownPairsText(matrix); !unknown.empty())
     {

@@ -323,10 +323,9 @@ TimeColumnOf(const RttPart& part, const std::string& label)
     }
     if (columns.size() == 2 || columns.size() > 4) // ping prints min, avg, max, and maybe mdev
     {
-        throw InputError(
-            fmt::format("{}:{}", label, part.rows[0].line),
-            Mismatch("one time for each pair, or a first line that calls one of them avg",
-                     std::to_string(columns.size()) + " times"));
+        throw InputError(fmt::format("{}:{}", label, part.rows[0].line),
+                         Mismatch("one RTT for each pair, or a header that names one column avg",
+                                  std::to_string(columns.size()) + " values"));
     }
     return columns.empty() ? 2 : *std::next(columns.begin(), columns.size() > 1 ? 1 : 0);
 }

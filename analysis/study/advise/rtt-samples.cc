@@ -105,9 +105,11 @@ class RttSampleReader
         {
             throw InputError(
                 m_label,
-                Mismatch("a first line with the sites' names, as \",fra,ams,lhr\"",
-                         rows.empty() ? "an empty file"
-                                      : "none: commas, semicolons, tabs or bars separate cells"));
+                Mismatch(
+                    "a header with the site names, such as \",fra,ams,lhr\"",
+                    rows.empty()
+                        ? "an empty file"
+                        : "none (separate cells with commas, semicolons, tabs or vertical bars)"));
         }
     }
 
@@ -148,7 +150,7 @@ class RttSampleReader
         const auto& name = row.At(column);
         if (name.empty())
         {
-            Fail(row.line, column, "expected a site's name, found nothing");
+            Fail(row.line, column, "expected a site name, found an empty cell");
         }
         const auto [site, isNew] = m_sites.emplace(NameKey(name), m_samples.sites.size());
         if (isNew)
@@ -158,8 +160,8 @@ class RttSampleReader
             {
                 Fail(row.line,
                      column,
-                     fmt::format("expected at most {} sites, found more: leave out those that "
-                                 "cannot have a member",
+                     fmt::format("expected at most {} sites, found more: remove those that cannot "
+                                 "host a member",
                                  MOST_SITES));
             }
             m_samples.sites.push_back(name);
@@ -194,7 +196,7 @@ class RttSampleReader
             if (row.cells.size() < part.header.cells.size() && !m_sites.contains(NameKey(name)))
             {
                 m_samples.doubts.push_back(fmt::format(
-                    "line {} is taken for text, as it is shorter than the table's first: {}",
+                    "line {} is ignored, because it has fewer cells than the header: {}",
                     row.line,
                     Quoted(name)));
                 continue;
@@ -225,7 +227,7 @@ class RttSampleReader
             {
                 Fail(row.line,
                      i,
-                     fmt::format("expected a line of {} cells, found {}", width, row.cells.size()));
+                     fmt::format("expected a row of {} cells, found {}", width, row.cells.size()));
             }
             const auto rtt = ReadCell(row, i, std::chrono::milliseconds(1));
             if (from != to->second || isOnlyHost) // a host's way to itself is not that to others
@@ -254,7 +256,7 @@ class RttSampleReader
         {
             Fail(part.rows[0].line,
                  columns.begin()->first,
-                 "expected times between sites, found one for each");
+                 "expected RTTs between sites, found one value per site");
         }
         for (const auto& row : part.rows)
         {
@@ -266,7 +268,7 @@ class RttSampleReader
             }
             if (IsTime(name))
             {
-                Fail(row.line, part.names[0], "expected a site's name, found " + name);
+                Fail(row.line, part.names[0], "expected a site name, found " + name);
             }
             if (part.rows.size() < part.header.cells.size() && Nearest(name, alone))
             {
@@ -275,7 +277,7 @@ class RttSampleReader
             if (alone.size() == 1 && part.rows.size() == columns.size() && columns.size() > 2)
             {
                 m_samples.doubts.push_back(
-                    fmt::format("the line {} and the column {} are taken for two sites",
+                    fmt::format("the row {} and the column {} are treated as two different sites",
                                 Quoted(name),
                                 Quoted(alone[0])));
             }

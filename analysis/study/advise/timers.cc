@@ -366,8 +366,8 @@ AdviseTimers(const std::string& name,
     const auto members = scenario.topology.members.size();
     if (members < 3)
     {
-        throw InputError(fmt::format("{}: /topology/members: expected at least 3, so that a leader "
-                                     "can be replaced, found {}",
+        throw InputError(fmt::format("{}: /topology/members: expected at least 3 members, so that "
+                                     "a failover is possible, found {}",
                                      name,
                                      members));
     }

@@ -211,7 +211,7 @@ FindCapacity(const Scenario& scenario,
                          Mismatch("a workload whose rate can be raised, without faults",
                                   scenario.kubernetes ? "a Kubernetes cluster"
                                   : scenario.faults.empty() && !scenario.randomFaults
-                                      ? "logged requests"
+                                      ? "a request trace"
                                       : "faults (--set faults=null removes them)"));
     }
     return Search(scenario, target, simulator).Run();

@@ -212,8 +212,8 @@ AddApiServerNode(ScenarioDraft& draft, const ChangeRequest& change)
         std::erase_if(free, [&servers](const auto& member) { return Contains(servers, member); });
         if (free.empty())
         {
-            throw InputError(
-                "API servers stand beside members here, and each member has one: add a member");
+            throw InputError("API servers are co-located with members in this topology, and every "
+                             "member already has one: add a member first");
         }
         servers.push_back(free.front());
     }

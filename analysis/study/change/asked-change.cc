@@ -39,11 +39,11 @@ TypedTime(const ChangeRequest& change, const nlohmann::json& value)
     }
     catch (const std::invalid_argument&)
     {
-        throw InputError(Mismatch("a time such as 20 ms or 1.5 s", Found(value)));
+        throw InputError(Mismatch("a duration such as 20 ms or 1.5 s", Found(value)));
     }
     if (static_cast<double>(time.count()) > LONGEST_FAULT)
     {
-        throw InputError(Found(value) + " is too long a time");
+        throw InputError(Found(value) + " is too long a duration");
     }
     return time;
 }
@@ -72,13 +72,13 @@ ChangeRequest::Quantity(std::string text, const std::string& unit) const
         comma != std::string::npos && MaySeparateThousands(number))
     {
         const auto rest = text.substr(comma + 1);
-        throw InputError(fmt::format(
-            "is the comma in {} a decimal one, or does it separate thousands? Write {}.{} or {}{}",
-            Quoted(text),
-            number.substr(0, comma),
-            rest,
-            number.substr(0, comma),
-            rest));
+        throw InputError(fmt::format("the comma in {} could be a decimal comma or a thousands "
+                                     "separator: write {}.{} or {}{}",
+                                     Quoted(text),
+                                     number.substr(0, comma),
+                                     rest,
+                                     number.substr(0, comma),
+                                     rest));
     }
     text = output::WithDecimalPoint(text);
     if (text.starts_with('.'))
@@ -88,7 +88,7 @@ ChangeRequest::Quantity(std::string text, const std::string& unit) const
     const bool bare = !text.empty() && text.find_first_not_of("0123456789.") == std::string::npos;
     if (bare && m_assumed != nullptr && text.find_first_not_of("0.") != std::string::npos)
     {
-        m_assumed->push_back(fmt::format("{} has no unit, and is taken as {}{}", text, text, unit));
+        m_assumed->push_back(fmt::format("{} has no unit and is read as {}{}", text, text, unit));
     }
     return bare ? text + unit : text;
 }
@@ -146,7 +146,7 @@ ChangeRequest::Ends(const std::vector<std::string>& nodes) const
     const auto& ends = Field("ends");
     if (!ends.is_array() || ends.size() != 2 || TypedText(ends[0]) == TypedText(ends[1]))
     {
-        throw InputError("a round trip needs two different nodes as its ends");
+        throw InputError("an RTT needs two different nodes as its ends");
     }
     const auto first = TypedName(ends[0], "node", nodes);
     return MakeNodePair(first, TypedName(ends[1], "node", nodes));
@@ -162,7 +162,7 @@ ChangeRequest::RttTo(const std::string& node) const
     const auto& all = Field("round_trips");
     if (!all.is_object())
     {
-        throw InputError(Mismatch("round trips by the names of nodes", Found(all)));
+        throw InputError(Mismatch("RTTs by node name", Found(all)));
     }
     return all.contains(node) ? std::optional(TypedTime(*this, all.at(node))) : std::nullopt;
 }

@@ -128,7 +128,8 @@ FaultOfChange(const Scenario& scenario, const std::string& strike, const std::st
     std::erase(others, member);
     if (others.empty())
     {
-        throw InputError(member + " is the only member: there is nobody to cut it off from");
+        throw InputError(member +
+                         " is the only member, so it cannot be partitioned from other members");
     }
     return {{"type", "partition"}, {"groups", NodeGroups{{member}, others}}};
 }
@@ -166,9 +167,10 @@ AskedFault(const Scenario& scenario, const ChangeRequest& change)
             return i;
         }
     }
-    throw InputError(fmt::format("there is no fault {}: the scenario has {}",
-                                 Quoted(asked),
-                                 count == 0 ? "none" : std::to_string(count) + ", counted from 0"));
+    throw InputError(
+        fmt::format("there is no fault {}: the scenario has {}",
+                    Quoted(asked),
+                    count == 0 ? "none" : std::to_string(count) + ", numbered from 0"));
 }
 
 /// Append a fault at the times that a change asks for. It replaces rivals that begin while it lasts.
@@ -227,7 +229,7 @@ LoseSite(ScenarioDraft& draft, const ChangeRequest& change)
     }
     if (sites.empty())
     {
-        throw InputError("this scenario has no sites: topology.sites says where nodes stand");
+        throw InputError("this scenario has no sites: define them in topology.sites");
     }
     const auto site = change.OneOf("site", "site", sites);
     AppendFault(
@@ -244,7 +246,7 @@ EndFault(ScenarioDraft& draft, const ChangeRequest& change)
     const auto& fault = scenario.faults[index];
     if (!EntryOf("fault", fault.type.name).Find("for"))
     {
-        throw InputError(fault.type.name + " happens at one moment: it has no end");
+        throw InputError(fault.type.name + " is instantaneous, so it has no end");
     }
     auto& faults = draft.Edit()["faults"];
     if (!change.Has("at"))
@@ -256,11 +258,12 @@ EndFault(ScenarioDraft& draft, const ChangeRequest& change)
     const auto start = StartOfFault(scenario, fault);
     if (!start.exact)
     {
-        throw InputError("this fault counts from a warm-up of unknown length: move it first");
+        throw InputError("the time of this fault is relative to a warm-up of unknown length: move "
+                         "the fault first");
     }
     if (end < start.at)
     {
-        throw InputError("a fault cannot end before it begins, at " + Format(start.at));
+        throw InputError("a fault cannot end before it starts at " + Format(start.at));
     }
     if (end == start.at)
     {

@@ -213,11 +213,11 @@ RemoveNode(ScenarioDraft& draft, const ChangeRequest& change)
     const auto node = change.OneOf("node", "node", before.Nodes());
     if (before.topology.members == std::vector{node})
     {
-        throw InputError(node + " is the only member: a cluster needs one");
+        throw InputError(node + " is the only member, and a cluster needs at least one");
     }
     if (before.ClientNodes() == std::vector{node})
     {
-        throw InputError(node + " is the only API server: without it nobody asks");
+        throw InputError(node + " is the only API server, and a scenario needs at least one");
     }
     NodeRemover(draft.Edit(), before, node).Remove();
 }

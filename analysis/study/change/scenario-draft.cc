@@ -49,7 +49,7 @@ AtSetting(const InputError& error)
         }
         path += (path.empty() ? "" : ".") + key;
     }
-    return {path == "faults" ? "a fault could not strike after this change" : path,
+    return {path == "faults" ? "a fault would be invalid after this change" : path,
             error.Problem()};
 }
 
@@ -122,13 +122,14 @@ ScenarioDraft::RefuseNewFiles() const
 {
     if (WrittenAt(m_written, "/workload/log").is_string() && HasChanged("/workload/log"))
     {
-        throw InputError("a log is a file, and this page reads no files");
+        throw InputError("a request trace is a file, and the web app cannot read files");
     }
     const auto& profile = WrittenAt(m_written, DRAFT_PROFILE);
     if (profile.is_string() && HasChanged(DRAFT_PROFILE) &&
         !ShippedFiles("profile").contains(profile.get<std::string>()))
     {
-        throw InputError(Found(profile) + " is no shipped profile, and this page reads no files");
+        throw InputError(Found(profile) +
+                         " is not a built-in profile, and the web app cannot read files");
     }
 }
 

@@ -220,7 +220,7 @@ ChangeSetting(ScenarioDraft& draft, const ChangeRequest& change)
     const auto keys = SettingKeys(path);
     if (keys.empty() || Contains(keys, ""))
     {
-        throw InputError(Mismatch("a setting's path such as member.disk", Quoted(path)));
+        throw InputError(Mismatch("the path of a setting, such as member.disk", Quoted(path)));
     }
     const auto value = WithObviousUnit(change, keys, change.Text("value"));
     RemoveConflicts(draft, keys, value);
@@ -250,7 +250,8 @@ ChangeLoad(ScenarioDraft& draft, const ChangeRequest& change)
     const auto before = draft.Read();
     if (before.kubernetes || before.workload.type.name != "mix")
     {
-        throw InputError("Kubernetes or a log decides what is read and written here");
+        throw InputError("the mix of reads and writes cannot be changed, because it comes from "
+                         "Kubernetes or a request trace");
     }
     auto& workload = draft.Edit()["workload"];
     workload = workload.is_null() ? nlohmann::json::object() : workload;

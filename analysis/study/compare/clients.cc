@@ -217,11 +217,12 @@ CheckClientWays(const Scenario& scenario, const std::string& label)
     if (scenario.kubernetes)
     {
         throw InputError(label + ": /kubernetes: expected a workload, found a Kubernetes cluster, "
-                                 "whose installs have no latency to compare");
+                                 "whose installs have no request latency to compare");
     }
     if (!scenario.faults.empty() || scenario.randomFaults)
     {
-        throw InputError(label, "expected a scenario without faults: the comparison makes its own");
+        throw InputError(
+            label, "expected a scenario without faults, because the comparison injects its own");
     }
 }
 

@@ -326,7 +326,7 @@ ReleasesNoun(const KubernetesSummary& cluster)
             }
         }
     }
-    return "the work";
+    return "the workload";
 }
 
 std::optional<MeanInterval>

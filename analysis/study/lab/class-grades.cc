@@ -60,11 +60,12 @@ RefuseWrongWord(const LabOptions& options, const Lab& lab, const std::vector<Sub
     if (options.word.empty() && !MostOf(all, fits))
     {
         throw InputError("--all " + options.all,
-                         "expected --word, with which this exam was given out");
+                         "this is an exam: specify the --word that it was assigned with");
     }
     if (std::none_of(all.begin(), all.end(), fits))
     {
-        throw InputError("--word", "nothing in " + options.all + " was given out with this word");
+        throw InputError("--word",
+                         "no submission in " + options.all + " was assigned with this word");
     }
 }
 
@@ -79,19 +80,19 @@ NameOfDraw(
     {
         if (byName)
         {
-            row.notes.emplace_back("does not say to whom it was given out");
+            row.notes.emplace_back("does not specify the student it was assigned to");
         }
         return byName ? work.Name() : "";
     }
     // A file system may keep a name in another Unicode form than the one that drew the numbers.
     if (NameKey(owner.student) != NameKey(work.Name()))
     {
-        row.notes.push_back("was given out to " + owner.student);
+        row.notes.push_back("was assigned to " + owner.student);
         return work.Name();
     }
     if (owner.seal != ChecksumOf(lab, owner.student, options.word))
     {
-        row.notes.emplace_back("was not given out with this word");
+        row.notes.emplace_back("was not assigned with this word");
     }
     return owner.student;
 }
@@ -130,7 +131,7 @@ RowOf(const LabOptions& options, const Lab& lab, const Submission& work, bool by
         const auto given = row.notes.empty() ? work.Given(lab) : std::nullopt;
         if (const auto changes = given ? own.ForbiddenIn(*given) : ""; !changes.empty())
         {
-            row.notes.push_back("has changed what is given: " + changes);
+            row.notes.push_back("changed a given setting: " + changes);
         }
     }
     catch (const InputError& error)
@@ -142,7 +143,8 @@ RowOf(const LabOptions& options, const Lab& lab, const Submission& work, bool by
         StudentsLab wordless(lab, student, options.simulator);
         if (NumbersFit(lab, row, wordless))
         {
-            row.notes.emplace_back("has the answers to the task that is drawn without the word");
+            row.notes.emplace_back(
+                "has the answers to the variant of the task that is generated without the word");
         }
     }
     return row;
@@ -163,7 +165,7 @@ AddRow(std::vector<ClassRow>& rows, ClassRow row)
     }
     else if (!twin->answers.empty() && !row.answers.empty())
     {
-        row.notes.emplace_back("is in the table twice");
+        row.notes.emplace_back("appears twice in the table");
         rows.push_back(row);
     }
     else if (worth(row) > worth(*twin))
@@ -205,7 +207,8 @@ NoteCopies(ClassGrades& grades)
         });
         if (!sources.empty())
         {
-            row.notes.push_back("has the answers of " + sources + ", whose task they fit");
+            row.notes.push_back("has the answers of " + sources +
+                                ", and they match that student's variant of the task");
         }
     }
 }
@@ -225,7 +228,8 @@ GradeClass(const LabOptions& options, const Lab& today)
                                                                 : std::vector<Submission>();
     if (all.empty())
     {
-        throw InputError("--all " + options.all, "expected a directory with one of each student");
+        throw InputError("--all " + options.all,
+                         "expected a directory with one submission per student");
     }
     const auto release = MostOf(all, [](const Submission& work) { return work.Release(); });
     const auto lab = LabOfRelease(options.labs, today, release);
@@ -244,7 +248,7 @@ GradeClass(const LabOptions& options, const Lab& today)
             auto row = run.IsOk() ? nlohmann::json(run.value).get<ClassRow>()
                                   : ClassRow{.student = "",
                                              .points = std::vector<unsigned>(lab.marks.size()),
-                                             .notes = {"could not be marked: " + run.reason}};
+                                             .notes = {"could not be graded: " + run.reason}};
             row.student = all[number].Name(); // JSON cannot carry a name that is no UTF-8
             AddRow(grades.rows, std::move(row));
             return true;

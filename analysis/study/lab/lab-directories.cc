@@ -257,12 +257,12 @@ ReadStudentNames(const std::filesystem::path& file)
         const auto place = fmt::format("{}:{}: ", file.string(), row->line);
         if (name.empty() || !IsFileName(name))
         {
-            throw InputError(place + "expected a name that a directory can have, found " +
+            throw InputError(place + "expected a name that is valid as a directory name, found " +
                              Quoted(name));
         }
         if (const auto [first, added] = lines.emplace(NameKey(name), row->line); !added)
         {
-            throw InputError(fmt::format("{}expected each name once, found {} in line {}, too",
+            throw InputError(fmt::format("{}expected each name once, but {} is also in line {}",
                                          place,
                                          Quoted(name),
                                          first->second));
@@ -271,7 +271,7 @@ ReadStudentNames(const std::filesystem::path& file)
     }
     if (names.empty())
     {
-        throw InputError(file.string(), Mismatch("a name in each line", "none"));
+        throw InputError(file.string(), Mismatch("one name per line", "none"));
     }
     return names;
 }
@@ -294,7 +294,7 @@ StartLab(const LabOptions& options)
     if (HasWork(directory))
     {
         throw InputError(directory.string(),
-                         Mismatch("a new or an empty directory", "one with work in it"));
+                         Mismatch("a new or empty directory", "one that is not empty"));
     }
     AssignLab(options, lab);
     return {lab.title, directory};
@@ -321,15 +321,15 @@ CheckWork(const LabOptions& options, const Lab& today)
     if (!fs::exists(path))
     {
         throw InputError(path.string(),
-                         "expected the directory with what is handed in, found none; " +
-                             options.Command("start", today) + " makes one");
+                         "expected the directory of a submission, found none; " +
+                             options.Command("start", today) + " creates one");
     }
     const Submission work(path);
     const auto lab = LabOfRelease(options.labs, today, work.Release());
     const auto owner = work.GivenTo();
     if (!options.word.empty() && ChecksumOf(lab, owner.student, options.word) != owner.seal)
     {
-        throw InputError("--word", path.string() + " was not given out with this word");
+        throw InputError("--word", path.string() + " was not assigned with this word");
     }
     if (options.word.empty() && (owner.exam || !owner.seal.empty()))
     {

@@ -94,7 +94,7 @@ Outline(const Lab& lab)
     line(!lab.goal.empty(), "Goal", lab.goal);
     line(lab.minutes > 0, "Time", std::to_string(lab.minutes) + " minutes");
     line(!lab.topics.empty(), "Read first", "[before.md](before.md)");
-    line(!lab.follows.empty(), "Do first", "lab " + Listed(lab.follows, "", "and"));
+    line(!lab.follows.empty(), "Prerequisites", "lab " + Listed(lab.follows, "", "and"));
     line(!lab.afterwards.empty(), "Afterwards", lab.afterwards);
     return text.empty() ? "" : text + "\n";
 }
@@ -102,7 +102,7 @@ Outline(const Lab& lab)
 std::string
 Questions(const Lab& lab)
 {
-    std::string text = "In `answers.json`, in place of each `null`:\n\n";
+    std::string text = "In `answers.json`, replace each `null` with your answer:\n\n";
     for (const auto& question : lab.questions)
     {
         const auto choices = ChoicesFor(lab, question);
@@ -137,15 +137,18 @@ ExampleOfChange(const Lab& lab, const OrderedJson& given)
 std::string
 ScenarioTask(const Lab& lab, const OrderedJson& given, const LabCommands& commands)
 {
-    std::string text = "`scenario.json` is the scenario to look at.";
+    std::string text = "`scenario.json` is the scenario for this lab.";
     if (lab.wantsScenario)
     {
-        text = "`scenario.json`, in which you may change " + Listed(lab.mayChange, "`", "and") +
-               ". Changes stand beside `extends`, like this one, which changes nothing yet:\n\n" +
+        text = "Submit `scenario.json`, in which you may change " +
+               Listed(lab.mayChange, "`", "and") +
+               ". Write your changes next to `extends`, as in this example, which does not change "
+               "anything yet:\n\n" +
                "```json\n" + ExampleOfChange(lab, given).dump(2) + "\n```\n";
     }
-    return text + "\n`" + commands.run + "` runs it. `given.json` has every key with its value; `" +
-           commands.program + " schema --reference` says what each means.\n\n";
+    return text + "\n`" + commands.run +
+           "` runs it. `given.json` lists every key with its value, and `" + commands.program +
+           " schema --reference` explains each key.\n\n";
 }
 
 /// The hints one after the other, with empty lines between them so that only one is visible.
@@ -185,7 +188,7 @@ std::string
 TopicsText(const std::vector<std::string>& names)
 {
     std::string text =
-        "# What you need to know\nThe page of etcdlab has these texts beside a moving picture.\n";
+        "# What you need to know\nThe etcdlab web app shows these texts next to an animation.\n";
     for (const auto& topic : ReadTopics())
     {
         if (!Contains(names, topic.at("name").get<std::string>()))
@@ -216,12 +219,12 @@ LabFiles(const Lab& lab,
     files["scenario.json"] = OrderedJson{{"extends", "given.json"}}.dump(2) + "\n";
     auto& readme = files["README.md"];
     readme = "# " + lab.title + "\n\n" + Outline(lab) +
-             "![The cluster, with its round trips in ms](picture.svg)\n\n";
+             "![The cluster, with its RTTs in ms](picture.svg)\n\n";
     for (const auto& paragraph : TextsIn(&LabText::commandLine, lab.text, values))
     {
         readme += paragraph + "\n\n";
     }
-    readme += "## To hand in\n";
+    readme += "## What to submit\n";
     if (!lab.questions.empty())
     {
         readme += Questions(lab);
@@ -233,14 +236,16 @@ LabFiles(const Lab& lab,
         files["answers.json"] = answers.dump(2) + "\n";
     }
     readme += ScenarioTask(lab, given, commands);
-    readme += "Then, from where you started the lab: `" + commands.check + "`.\n";
+    readme += "To check your work, run this in the directory where you started the lab: `" +
+              commands.check + "`.\n";
     if (!lab.topics.empty())
     {
         files["before.md"] = TopicsText(lab.topics);
     }
     if (const auto hints = TextsIn(&LabText::commandLine, lab.hints, values); !hints.empty())
     {
-        readme += "\nThere are hints in `hints.md`, each after some empty lines.\n";
+        readme +=
+            "\n`hints.md` has hints. Blank lines separate them, so that you see one at a time.\n";
         files["hints.md"] = Hints(hints);
     }
     for (const char* name : {"README.md", "hints.md"})

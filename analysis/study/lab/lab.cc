@@ -49,7 +49,7 @@ Wrong(const LabMark& mark, const std::string& found, const std::string& because)
 {
     return {0,
             because.empty() ? found : found + ": " + because,
-            mark.helps.empty() ? "" : found + ": not yet. " + mark.helps};
+            mark.helps.empty() ? "" : found + ": not correct yet. " + mark.helps};
 }
 
 LabVerdict
@@ -78,7 +78,7 @@ MarkAnswer(const LabMark& mark, const Json& typed, const LabValues& values)
     {
         return {0, flaw};
     }
-    return Wrong(mark, found, mark.because.empty() ? "no" : mark.because);
+    return Wrong(mark, found, mark.because.empty() ? "incorrect" : mark.because);
 }
 
 /// The median of a figure over all runs; of two in the middle the lower one.
@@ -109,7 +109,7 @@ MarkMeasurement(const LabMark& mark, const LabWork& work, const LabValues& value
     const auto value = MedianAt(work.summaries, mark.measure);
     if (!value)
     {
-        return {0, "its summary.json has nothing at " + mark.measure};
+        return {0, "the run's summary.json has no value at " + mark.measure};
     }
     const auto limit = [&values](const std::optional<LabValue>& bound) {
         return bound ? std::optional(values(*bound).get<double>()) : std::nullopt;
@@ -122,11 +122,11 @@ MarkMeasurement(const LabMark& mark, const LabWork& work, const LabValues& value
     }
     constexpr double HOUR_MS = 3.6e6;
     const auto found = *value >= HOUR_MS / 2 && mark.measure.starts_with("/latency_ms/")
-                           ? "requests failed, each of which counts as an hour"
+                           ? "requests failed, and each counts as one hour"
                            : Number(*value);
     const auto wanted =
         most && *value > *most ? "at most " + Number(*most) : "at least " + Number(*least);
-    return Wrong(mark, found + ", wanted " + wanted, mark.because);
+    return Wrong(mark, found + ", expected " + wanted, mark.because);
 }
 
 bool
@@ -173,7 +173,7 @@ FindChanges(const Lab& lab,
     const auto text = [](const Json& value) {
         return value.is_structured() ? Found(value) : value.dump();
     };
-    found.push_back(pointer + ": is given as " + text(given) + ", found " + text(handed));
+    found.push_back(pointer + ": the given value is " + text(given) + ", found " + text(handed));
 }
 
 } // namespace

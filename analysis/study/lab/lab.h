@@ -118,7 +118,7 @@ struct Lab
 };
 
 /**
- * Read a lab from the text of its lab.json. The page "Making labs" (README.md) explains the keys. If
+ * Read a lab from the text of its lab.json. docs/reference/labs.md explains the keys. If
  * a word has mistakes, it is a choice, and the task lists all possible words.
  *
  * @param path the path of the text, for messages and for relative paths in it

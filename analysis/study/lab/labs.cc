@@ -92,7 +92,8 @@ ReadLabs(const fs::path& directory)
     const auto labs = LabsDirectory(directory);
     if (!fs::is_directory(labs))
     {
-        throw InputError(labs.string(), Mismatch("the directory with the labs (--labs)", "none"));
+        throw InputError(labs.string(),
+                         Mismatch("the directory that contains the labs (--labs)", "none"));
     }
     std::vector<fs::path> files;
     for (const auto& entry : fs::directory_iterator(labs))
@@ -224,8 +225,8 @@ StudentsLab::Measure(const LabMeasurement& measurement)
     auto value = ValueAt(SummaryOf(scenario), measurement.at);
     if (value.is_null())
     {
-        throw InputError(m_lab.name + "/lab.json: a run of " + scenario.name +
-                         " measures nothing at " + measurement.at);
+        throw InputError(m_lab.name + "/lab.json: a run of " + scenario.name + " has no value at " +
+                         measurement.at);
     }
     if (measurement.difference && value.is_number())
     {
@@ -313,7 +314,7 @@ StudentsLab::RunHandedIn(const Scenario& scenario, LabWork& work)
 {
     if (const auto changes = ForbiddenIn(scenario); !changes.empty())
     {
-        work.whyNoSummary = "the scenario changes what is given: " + changes;
+        work.whyNoSummary = "the scenario changes a given setting: " + changes;
         return;
     }
     try
@@ -328,7 +329,7 @@ StudentsLab::RunHandedIn(const Scenario& scenario, LabWork& work)
     catch (const RunError& error)
     {
         work.summaries.clear();
-        work.whyNoSummary = std::string("its run came to no result: ") + error.what();
+        work.whyNoSummary = std::string("the run failed: ") + error.what();
     }
 }
 

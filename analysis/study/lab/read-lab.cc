@@ -27,13 +27,13 @@ Texts(const PlanReader& reader, const std::string& key)
     const auto& list = reader.Get(key);
     if (!list.is_array())
     {
-        reader.Fail(key, Mismatch("a list of texts", Found(list)));
+        reader.Fail(key, Mismatch("a list of strings", Found(list)));
     }
     for (const auto& text : list)
     {
         if (!text.is_string())
         {
-            reader.Fail(key, "expected a list of texts, with " + Found(text) + " in it");
+            reader.Fail(key, "expected a list of strings, found " + Found(text) + " in it");
         }
         texts.push_back(text);
     }
@@ -53,7 +53,7 @@ Paragraphs(const PlanReader& reader, const std::string& key)
     const auto list = reader.Has(key) ? reader.Get(key) : Json::array();
     if (!list.is_array())
     {
-        reader.Fail(key, Mismatch("a list of texts", Found(list)));
+        reader.Fail(key, Mismatch("a list of strings", Found(list)));
     }
     std::vector<LabText> paragraphs;
     for (std::size_t i = 0; i < list.size(); ++i)
@@ -150,8 +150,9 @@ ReadWithin(const PlanReader& reader, LabMark& mark)
     }
     if (!(mark.within >= 0 && std::isfinite(mark.within)))
     {
-        reader.Fail("within",
-                    Mismatch("a number from 0 on, or a share such as \"1%\"", Found(within)));
+        reader.Fail(
+            "within",
+            Mismatch("a number of at least 0, or a percentage such as \"1%\"", Found(within)));
     }
 }
 
@@ -160,7 +161,8 @@ ReadMeasure(const PlanReader& reader, const Lab& lab, LabMark& mark)
 {
     if (!lab.wantsScenario)
     {
-        reader.Fail("measure", "nobody hands in a scenario: there is no \"may_change\"");
+        reader.Fail("measure",
+                    "students do not submit a scenario, because the lab has no \"may_change\"");
     }
     mark.measure = ReadPlace(reader, "measure");
     const auto bound = [&reader](const std::string& key) {
@@ -170,7 +172,7 @@ ReadMeasure(const PlanReader& reader, const Lab& lab, LabMark& mark)
     mark.atMost = bound("at_most");
     if (!mark.atLeast && !mark.atMost)
     {
-        reader.Fail("measure", "expected \"at_least\" or \"at_most\" beside it");
+        reader.Fail("measure", "expected \"at_least\" or \"at_most\" next to it");
     }
 }
 
@@ -305,7 +307,7 @@ ReadLab(std::string_view text, const std::filesystem::path& path)
     }
     if (!root.Get("marks").is_array() || root.Get("marks").empty())
     {
-        root.Fail("marks", Mismatch("a list of marks, at least one", Found(root.Get("marks"))));
+        root.Fail("marks", Mismatch("a list of at least one mark", Found(root.Get("marks"))));
     }
     for (std::size_t i = 0; i < root.Get("marks").size(); ++i)
     {

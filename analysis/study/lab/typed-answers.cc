@@ -55,19 +55,20 @@ NumberInAnswer(const std::string& key, const std::string& typed)
     if (error != std::errc() || end != text.data() + text.size() || !std::isfinite(number))
     {
         return {typed,
-                typed + (inMs ? ": a number of milliseconds" : ": a number") +
-                    " is wanted, such as 1234.5"};
+                typed + (inMs ? ": expected a number of milliseconds" : ": expected a number") +
+                    ", such as 1234.5"};
     }
     const auto point = text.find('.');
     if (point != std::string::npos && point + 4 == text.size() && std::abs(number) >= 1 &&
         std::abs(number) < 1000)
     {
         return {typed,
-                fmt::format("{}: may have a thousands separator; write {}{} or {}, without quotes",
-                            typed,
-                            text.substr(0, point),
-                            text.substr(point + 1),
-                            text)};
+                fmt::format(
+                    "{}: this may contain a thousands separator; write {}{} or {}, without quotes",
+                    typed,
+                    text.substr(0, point),
+                    text.substr(point + 1),
+                    text)};
     }
     return {number};
 }
@@ -128,7 +129,7 @@ AnswerAsWanted(const LabMark& mark, const Json& answer, bool wantsWord)
     if (answer.is_number())
     {
         const auto number = TrimmedNumber(answer.get<double>(), 3);
-        return {answer, wantsWord ? number + ": a word in quotes is wanted" : ""};
+        return {answer, wantsWord ? number + ": expected a word in quotes" : ""};
     }
     const auto text = answer.get<std::string>();
     if (!wantsWord)
@@ -138,7 +139,7 @@ AnswerAsWanted(const LabMark& mark, const Json& answer, bool wantsWord)
     const auto choices = Choices(mark);
     const auto chosen = [&](const std::string& word) { return IsWord(text, word); };
     const bool known = choices.empty() || std::any_of(choices.begin(), choices.end(), chosen);
-    return {answer, known ? "" : text + ": not one of the answers to choose from"};
+    return {answer, known ? "" : text + ": not one of the possible answers"};
 }
 
 } // namespace etcdlab::study

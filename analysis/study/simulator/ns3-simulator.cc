@@ -36,7 +36,8 @@ PutThroughSurvivor(Scenario& scenario)
     const auto& members = scenario.topology.members;
     if (scenario.leader.empty() || members.size() < 3)
     {
-        throw std::invalid_argument("a leader and two who survive it are needed");
+        throw std::invalid_argument(
+            "a failover trial needs a fixed leader and at least two other members");
     }
     scenario.proxy.reset();
     scenario.client = {};
@@ -75,7 +76,7 @@ class TrialRun
         if (!m_written)
         {
             throw RunError("no write succeeded within " + Format(GIVE_UP) +
-                           " of the leader's death");
+                           " of the leader's crash");
         }
         return {m_elected - *m_killed, *m_written - *m_killed, m_firstTry};
     }

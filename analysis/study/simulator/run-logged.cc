@@ -299,7 +299,7 @@ CheckRequest(const std::string& text)
     const bool isNumber = error == std::errc() && end == text.data() + text.size() && number > 0;
     return isNumber || text == "first" || text == "slowest"
                ? ""
-               : "expected first, slowest, or a request's number, found \"" + text + "\"";
+               : "expected first, slowest or a request number, found \"" + text + "\"";
 }
 
 const RequestRecord&
@@ -332,7 +332,7 @@ ChooseRequest(const std::vector<RequestRecord>& requests,
     {
         throw InputError(
             option,
-            fmt::format("there is no number {}, the run has {} requests", which, requests.size()));
+            fmt::format("there is no request {}: the run has {} requests", which, requests.size()));
     }
     return *found;
 }

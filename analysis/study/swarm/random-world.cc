@@ -378,8 +378,8 @@ ParseSeed(std::string_view text, std::string_view all)
     if (error != std::errc() || stop != end || text.empty())
     {
         throw std::invalid_argument(
-            "expected a seed or a range of seeds as in 17 or 1-500, found \"" + std::string(all) +
-            "\"");
+            "expected a seed or a range of seeds, such as 17 or 1-500, found \"" +
+            std::string(all) + "\"");
     }
     return seed;
 }
@@ -401,7 +401,7 @@ ParseSeeds(std::string_view text)
         dash == std::string_view::npos ? first : ParseSeed(text.substr(dash + 1), text);
     if (last < first)
     {
-        throw std::invalid_argument("expected a range of seeds that ascends, found \"" +
+        throw std::invalid_argument("expected an ascending range of seeds, found \"" +
                                     std::string(text) + "\"");
     }
     return {first, last};

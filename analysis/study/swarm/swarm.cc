@@ -30,7 +30,7 @@ ResultOf(std::uint64_t seed, const TaskOutcome& task)
     }
     SwarmResult result;
     result.seed = seed;
-    result.broken = "the process that simulated it " + task.reason +
+    result.broken = "the simulation process " + task.reason +
                     (task.lastError.empty() ? "" : ": " + task.lastError);
     return result;
 }
@@ -67,12 +67,13 @@ SwarmTotals::ThrowFailures() const
 {
     if (violated > 0)
     {
-        throw Violation(fmt::format("{} of {} worlds broke a promise", violated, worlds));
+        throw Violation(
+            fmt::format("{} of {} simulations violated an invariant", violated, worlds));
     }
     if (passed < worlds)
     {
         throw RunError(fmt::format(
-            "not every world could be judged: {} undecided, {} broken", undecided, broken));
+            "some simulations could not be checked: {} undecided, {} broken", undecided, broken));
     }
 }
 

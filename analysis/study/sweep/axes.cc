@@ -138,7 +138,7 @@ Variants(const PlanReader& reader)
     {
         reader.Fail(
             "",
-            Mismatch("one variable, as in {\"$route\": {\"direct\": {...}, ...}}", Quoted(name)));
+            Mismatch("one variable, such as {\"$route\": {\"direct\": {...}, ...}}", Quoted(name)));
     }
     const auto variants = reader.Object(name);
     for (const auto& label : KeysOf(variants))
@@ -252,7 +252,8 @@ ReadSettings(const PlanReader& settings)
         if (key.empty() || key.starts_with('$'))
         {
             settings.Fail(
-                key, Mismatch("the path of a scenario's setting, as \"member.disk\"", Quoted(key)));
+                key,
+                Mismatch("the path of a scenario setting, such as \"member.disk\"", Quoted(key)));
         }
         read.emplace_back(key, ValueOf(value));
     }

@@ -140,7 +140,7 @@ NameColumns(const PlanReader& root, SweepPlan& plan)
         if (Contains(taken, column))
         {
             root.Fail("",
-                      fmt::format("{} would be the table's column {}, which there is already",
+                      fmt::format("{} would become the column {}, which already exists",
                                   Quoted(parameter.name),
                                   Quoted(column)));
         }

@@ -76,7 +76,7 @@ Compared(const std::string& sign, const PlanValue& a, const PlanValue& b)
     }
     if (!numbers)
     {
-        Refuse("cannot order " + KindName(a.kind) + ": only == and != compare these");
+        Refuse("cannot order " + KindName(a.kind) + ": only == and != can compare such values");
     }
     return Truth(sign == "<"    ? a.number < b.number
                  : sign == "<=" ? a.number <= b.number
@@ -360,7 +360,7 @@ class Parser
         const auto end = m_text.find(quote, m_at + 1);
         if (end == std::string_view::npos)
         {
-            Expected("a text that ends in a quotation mark");
+            Expected("a string with a closing quotation mark");
         }
         m_at = end + 1;
         return ValueOfText(m_text.substr(start + 1, end - start - 1));
@@ -415,7 +415,7 @@ class Parser
         {
             if (++parser.m_depth > 50)
             {
-                Refuse("expected at most 50 levels of brackets and signs");
+                Refuse("expected at most 50 levels of parentheses and unary operators");
             }
         }
 

@@ -53,11 +53,11 @@ PlanValues::Get(const std::string& name)
     if (formula == m_formulas.end())
     {
         throw std::invalid_argument("expected " + Quoted(name) +
-                                    " to have a value at every point: a list leaves it out");
+                                    " to have a value at every point, but a list omits it");
     }
     if (!m_open.insert(name).second)
     {
-        throw std::invalid_argument(Quoted(name) + " is calculated from itself");
+        throw std::invalid_argument(Quoted(name) + " depends on itself");
     }
     auto value = Calculate(*formula->second);
     m_open.erase(name);

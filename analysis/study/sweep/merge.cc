@@ -156,9 +156,10 @@ CommonPlan::Refuse(const fs::path& file, const std::string& what) const
 {
     throw InputError(
         file.string(),
-        fmt::format("expected the sweep of {}, found one of another {}: nothing has been merged",
-                    m_first.string(),
-                    what));
+        fmt::format(
+            "expected the same sweep as {}, found one with a different {}; nothing was merged",
+            m_first.string(),
+            what));
 }
 
 using Cells = std::map<std::string, Json>;
@@ -277,8 +278,8 @@ class Merger
         if (!Agree(row, there))
         {
             throw InputError(part.string(),
-                             fmt::format("its row of point {}, replication {} ({}) is not that of "
-                                         "{} ({}): nothing has been merged",
+                             fmt::format("its row for point {}, replication {} ({}) differs from "
+                                         "the row in {} ({}); nothing was merged",
                                          row.at("point").dump(),
                                          row.at("replication").dump(),
                                          NameOf(now),

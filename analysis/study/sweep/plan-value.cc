@@ -76,12 +76,13 @@ ReadEnds(const PlanReader& reader, const std::string& key)
     if (range.low.kind != range.high.kind)
     {
         reader.Fail("to",
-                    "expected " + KindName(range.low.kind) + " like from, found " +
+                    "expected " + KindName(range.low.kind) + " as in \"from\", found " +
                         KindName(range.high.kind) + ": " + Found(reader.Get("to")));
     }
     if (!(range.low.number < range.high.number))
     {
-        reader.Fail("to", Mismatch("more than from, " + range.low.text, range.high.text));
+        reader.Fail("to",
+                    Mismatch("more than \"from\", which is " + range.low.text, range.high.text));
     }
     if (reader.Has("scale"))
     {
@@ -183,7 +184,7 @@ MakeQuantity(Kind kind, double number, double step)
     if (!std::isfinite(number) || most || (kind != Kind::NUMBER && number < 0) ||
         (kind == Kind::SHARE && number > 1))
     {
-        throw std::invalid_argument("no scenario takes " + NumberText(number) + " for " +
+        throw std::invalid_argument("the value " + NumberText(number) + " is out of range for " +
                                     KindName(kind) +
                                     (kind == Kind::DURATION ? " (in nanoseconds)" : ""));
     }
@@ -227,11 +228,11 @@ KindName(Kind kind)
     case Kind::PACKETS:
         return "a number of packets";
     case Kind::SHARE:
-        return "a share";
+        return "a percentage";
     case Kind::TRUTH:
         return "true or false";
     case Kind::TEXT:
-        return "a text";
+        return "a string";
     default:
         return "a list or an object";
     }
@@ -346,7 +347,7 @@ ReadRange(const PlanReader& reader, const std::string& key)
     range.whole = object.Has("whole") ? object.Truth("whole") : range.step == 1 && canBeWhole;
     if (range.whole && !canBeWhole)
     {
-        object.Fail("whole", "expected whole numbers from and to, on a linear scale");
+        object.Fail("whole", "expected whole numbers for \"from\" and \"to\", and a linear scale");
     }
     return range;
 }

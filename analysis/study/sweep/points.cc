@@ -100,7 +100,7 @@ ReplacedParameter(const std::set<std::vector<PointSetting>>& points)
     {
         if (!effective.contains(name))
         {
-            return Quoted(name) + " has no effect: " + Quoted(by) + " takes its place";
+            return Quoted(name) + " has no effect, because " + Quoted(by) + " overrides it";
         }
     }
     return "";
@@ -128,7 +128,9 @@ class PointMaker
         Combine(rows);
         if (m_plan.points.empty())
         {
-            m_root.Fail("where", Mismatch("it to be true of some point", "it false of all"));
+            m_root.Fail("where",
+                        Mismatch("a condition that holds for at least one point",
+                                 "one that holds for none"));
         }
         NameColumns(m_root, m_plan);
         CheckVariables();
@@ -189,13 +191,14 @@ class PointMaker
     {
         if (name == "seed" || name == "/seed")
         {
-            m_root.Fail(where, "seed is no parameter: say how many replications");
+            m_root.Fail(where,
+                        "seed cannot be a parameter: set the number of replications instead");
         }
         for (const auto& other : m_plan.parameters)
         {
             if (other.name == name)
             {
-                m_root.Fail(where, Quoted(name) + " is given twice");
+                m_root.Fail(where, Quoted(name) + " is specified twice");
             }
         }
         m_plan.parameters.push_back({name, "", where == "derived"});
@@ -281,7 +284,7 @@ class PointMaker
             m_root.Fail(
                 "",
                 "nothing uses " + Quoted(unused) +
-                    ": expected a setting with it, as \"default_link.rtt\": " + Quoted(unused));
+                    ": use it in a setting, such as \"default_link.rtt\": " + Quoted(unused));
         }
     }
 

@@ -102,14 +102,14 @@ PossibleMetrics::InSummary(const FigurePath& path, bool several)
         {
             if (key.empty() || key.find_first_not_of("0123456789") != std::string::npos)
             {
-                return "expected a number, the place in a list, found " + Quoted(key);
+                return "expected a list index, found " + Quoted(key);
             }
             here = &here->front();
             continue;
         }
         if (!here->is_object())
         {
-            return "there is nothing below it: found " + Quoted(key);
+            return "expected the path to end at a value, found the further key " + Quoted(key);
         }
         auto found = here->find(key);
         for (auto kind = here->begin(); found == here->end() && kind != here->end(); ++kind)
@@ -124,7 +124,7 @@ PossibleMetrics::InSummary(const FigurePath& path, bool several)
         here = &*found;
     }
     return here->is_object() && !several
-               ? "expected one figure, found several: " + Joined(NamesOf(*here))
+               ? "expected a single value, found several: " + Joined(NamesOf(*here))
                : "";
 }
 

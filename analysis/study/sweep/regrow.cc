@@ -223,14 +223,15 @@ RefuseConflict(const std::filesystem::path& path,
 RefuseToMix(const std::filesystem::path& path, const std::string& complaint)
 {
     RefuseConflict(path,
-                   "its results " + complaint + ", and are not mixed with this sweep's",
-                   "another --out");
+                   "its results " + complaint + ", so they cannot be mixed with this sweep's",
+                   "a different --out");
 }
 
 std::string
 OtherScenario(const SweepPlan& plan)
 {
-    return "are of another scenario: " + plan.scenario.string() + " or what it extends has changed";
+    return "are from a different scenario: " + plan.scenario.string() +
+           " or a file that it extends has changed";
 }
 
 Before
@@ -249,7 +250,7 @@ BeforeOf(const Database& database,
     auto stored = StoredPlan(database);
     if (!stored)
     {
-        RefuseToMix(path, "are of a plan that this version refuses");
+        RefuseToMix(path, "are from a plan that this version rejects");
     }
     stored->scenario = plan.scenario; // it may have been moved, with the files that it names
     return {*stored, base};
@@ -396,9 +397,10 @@ Regrow(const Database& database,
             }
             if (!left.empty())
             {
-                RefuseConflict(path,
-                               "it has a run that this plan lacks, " + left,
-                               "a plan that only grows, another --out, or --set-aside");
+                RefuseConflict(
+                    path,
+                    "it contains a run that is not in this plan, " + left,
+                    "a plan that includes all earlier points, a different --out, or --set-aside");
             }
             BringBack(database, mover);
         }

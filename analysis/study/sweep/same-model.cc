@@ -24,8 +24,10 @@ DifferenceOf(const SweepPlan& plan, const RunRow& stored, const RunRow& again)
         fmt::format("{} with seed {}", plan.DescribePoint(stored.key.point), stored.seed);
     if (stored.status != again.status)
     {
-        return fmt::format(
-            "{} was {}, and is {} now", run, NameOf(stored.status), NameOf(again.status));
+        return fmt::format("{} had the status {}, but now has {}",
+                           run,
+                           NameOf(stored.status),
+                           NameOf(again.status));
     }
     for (std::size_t i = 0; i < plan.metrics.size(); ++i)
     {
@@ -37,7 +39,7 @@ DifferenceOf(const SweepPlan& plan, const RunRow& stored, const RunRow& again)
                            (why != stored.empty.end() && why->second.status == RunStatus::OK);
         if (known && stored.metrics[i] != cell)
         {
-            return fmt::format("{} had {} {}, and has {} now",
+            return fmt::format("{} had {} {}, but now has {}",
                                run,
                                plan.metrics[i].name,
                                stored.metrics[i].dump(),
@@ -83,8 +85,8 @@ SweepIn(const Database& database, const std::filesystem::path& file)
     if (text.empty())
     {
         throw InputError(file.string(),
-                         "expected its plan after it: files of etcdlab " + BuildOf(database) +
-                             " do not hold theirs");
+                         "expected its plan as the next argument, because files of etcdlab " +
+                             BuildOf(database) + " do not contain their plan");
     }
     Sweep sweep{ReadSweepPlan(text, file.string()), SweepMetadata(database, "base")};
     sweep.plan.scenario = SweepMetadata(database, "scenario_file");
@@ -122,13 +124,14 @@ ConfirmModel(const std::filesystem::path& file,
     if (!difference.empty())
     {
         const auto build = BuildOf(OpenSweep(file));
-        throw InputError(file.string(),
-                         fmt::format("etcdlab {} made it, and this is {}, whose model may be "
-                                     "another: {}. The file stays as it is. Go on with that build, "
-                                     "or run the whole plan with this one into another --out",
-                                     build,
-                                     ThisBuild(),
-                                     difference));
+        throw InputError(
+            file.string(),
+            fmt::format("this file was written by etcdlab {}, and the model of this build, {}, may "
+                        "differ: {}. The file was not changed. Continue with that build, or run "
+                        "the whole plan with this build and a different --out",
+                        build,
+                        ThisBuild(),
+                        difference));
     }
     return rows.size();
 }
@@ -142,7 +145,7 @@ VerifySweep(const std::filesystem::path& file,
     const auto copy = OpenSweep(file).TemporaryCopy();
     const auto sweep = plan.empty() ? SweepIn(copy, file) : ReadSweep(plan);
     const auto named = plan.empty() ? "its own plan" : plan;
-    const auto isNot = fmt::format("{} does not come from {}: ", file.string(), named);
+    const auto isNot = fmt::format("{} was not produced by {}: ", file.string(), named);
     try
     {
         Transaction transaction(copy);
@@ -158,24 +161,25 @@ VerifySweep(const std::filesystem::path& file,
     const auto all = ReadRunRows(copy, sweep.plan);
     if (HasRunsLeft(sweep.plan, all, {}, false))
     {
-        throw RunError(file.string() + " lacks runs or metrics of " + named);
+        throw RunError(file.string() + " is missing runs or metrics of " + named);
     }
     const auto rows = Spread(all, most);
     if (const auto difference = FirstDifference(sweep, rows, options); !difference.empty())
     {
-        throw RunError(
-            isNot + difference +
-            (BuildOf(copy) == ThisBuild()
-                 ? ""
-                 : fmt::format(". Or the model has changed: etcdlab {} made it, and this is {}",
-                               BuildOf(copy),
-                               ThisBuild())));
+        throw RunError(isNot + difference +
+                       (BuildOf(copy) == ThisBuild()
+                            ? ""
+                            : fmt::format(". The model may also have changed: etcdlab {} wrote the "
+                                          "file, and this is {}",
+                                          BuildOf(copy),
+                                          ThisBuild())));
     }
-    return fmt::format("{} comes from {}: {} of its {} runs were repeated, and came out the same.",
-                       file.string(),
-                       named,
-                       rows.size(),
-                       all.size());
+    return fmt::format(
+        "{} was produced by {}: {} of its {} runs were repeated and gave the same results.",
+        file.string(),
+        named,
+        rows.size(),
+        all.size());
 }
 
 } // namespace etcdlab::study

@@ -156,10 +156,10 @@ class Session
     {
         if (Interruption::WasAsked())
         {
-            throw Interrupted(
-                fmt::format("interrupted: {} of {} runs are kept; the same command goes on",
-                            m_schedule.Ended(),
-                            m_schedule.Known()));
+            throw Interrupted(fmt::format(
+                "interrupted: {} of {} runs are saved; run the same command again to continue",
+                m_schedule.Ended(),
+                m_schedule.Known()));
         }
     }
 

@@ -73,7 +73,7 @@ FromEnvironment(std::optional<std::uint64_t> count, const Environment& environme
         {
             throw std::invalid_argument(
                 std::string("expected --shard auto/COUNT: ") + source.number +
-                " says which shard this is, and nothing how many there are");
+                " specifies the shard's number, but not the number of shards");
         }
         const auto all = count ? *count : Variable(environment, source.count);
         if (number < first || number - first >= all)
@@ -89,7 +89,7 @@ FromEnvironment(std::optional<std::uint64_t> count, const Environment& environme
     }
     const auto known = output::Join(SOURCES, ", ", [](const auto& each) { return each.number; });
     throw std::invalid_argument(
-        "expected one of these environment variables to say which shard this is: " + known);
+        "expected one of these environment variables to specify the shard: " + known);
 }
 
 } // namespace
@@ -110,7 +110,7 @@ ParseShard(std::string_view text, const Environment& environment)
     const auto which = Whole(number);
     if (!wellFormed || !which || *which < 1 || *which > *count)
     {
-        throw std::invalid_argument("expected a shard, as 3/16 or auto or auto/16, found " +
+        throw std::invalid_argument("expected a shard, such as 3/16, auto or auto/16, found " +
                                     Quoted(text));
     }
     return {*which - 1, *count};

@@ -83,9 +83,10 @@ SweepStore::SweepStore(const fs::path& path,
     const bool goesOn = HasRuns(m_database, path);
     if (goesOn && m_lock && !options.anyBuild && BuildOf(m_database) != ThisBuild())
     {
-        throw InputError(path.string(),
-                         "its results were made by etcdlab " + BuildOf(m_database) +
-                             ", and are not mixed with this sweep's: expected another --out");
+        throw InputError(
+            path.string(),
+            "its results were written by etcdlab " + BuildOf(m_database) +
+                ", so they cannot be mixed with this sweep's: expected a different --out");
     }
     {
         Transaction transaction(m_database);
@@ -205,7 +206,8 @@ SweepStore::CheckWritable() const
 {
     if (!m_lock)
     {
-        throw FileError(m_path, "runs are left to do, but it or its directory may only be read");
+        throw FileError(m_path,
+                        "the sweep has runs left, but this file or its directory is read-only");
     }
 }
 

@@ -343,9 +343,9 @@ ReadReportedSweep(const fs::path& path)
     }
     catch (const Json::exception& error)
     {
-        throw InputError(path.string(),
-                         Mismatch("the results of a sweep",
-                                  std::string("what no sweep writes: ") + error.what()));
+        throw InputError(
+            path.string(),
+            Mismatch("the results of a sweep", std::string("invalid content: ") + error.what()));
     }
 }
 

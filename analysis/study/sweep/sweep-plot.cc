@@ -271,16 +271,18 @@ MakePlot(const ReportedSweep& all, output::PlotChoice choice)
         const bool ok = std::any_of(sweep.points.begin(),
                                     sweep.points.end(),
                                     [](const auto& point) { return point.ok > 0; });
-        throw InputError(ok ? "expected runs with numbers in the column " + choice.metrics.front() +
-                                  ", found none"
-                            : "expected runs that are ok, found none: the column message says why");
+        throw InputError(
+            ok ? "expected runs with numbers in the column " + choice.metrics.front() +
+                     ", found none"
+               : "expected successful runs, found none: see the column \"message\" for the reason");
     }
     if (figure.lines.size() > MOST_LINES)
     {
-        throw InputError(fmt::format("expected at most {} lines, found {}: each combination of the "
-                                     "other parameters makes one. --panels and --only leave fewer",
-                                     MOST_LINES,
-                                     figure.lines.size()));
+        throw InputError(
+            fmt::format("expected at most {} lines, found {}: each combination of the other "
+                        "parameters is one line. Use --panels or --only to reduce them",
+                        MOST_LINES,
+                        figure.lines.size()));
     }
     if (figure.choice.width == 0)
     {

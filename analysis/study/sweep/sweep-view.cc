@@ -57,18 +57,18 @@ SayLatency(const std::string& noun, const std::string& statistic, MetricWords& w
     const auto nouns = noun + "s";
     if (statistic == "mean")
     {
-        words.subject = "A " + noun + " takes";
+        words.subject = "Mean " + noun + " latency is";
         words.requests = nouns;
     }
     else if (statistic == "min" || statistic == "max")
     {
         const std::string which = statistic == "min" ? "the fastest " : "the slowest ";
-        words.subject = Capitalized(which) + noun + " takes";
+        words.subject = (statistic == "min" ? "Minimum " : "Maximum ") + noun + " latency is";
         words.requests = which + nouns;
     }
     else
     {
-        words.subject = fmt::format("{} % of {} are done within", statistic.substr(1), nouns);
+        words.subject = fmt::format("The {} {} latency is", statistic, noun);
         words.requests = nouns + " (" + statistic + ")";
     }
     words.unit = "ms";
@@ -234,9 +234,9 @@ MetricWords::MetricWords(const SweepView& view)
         {"linearizable_range", "read"},
         {"serializable_range", "serializable read"}};
     static const std::map<std::string, std::pair<std::string, std::string>> FIGURES = {
-        {"/throughput_per_s", {"The cluster answers", "requests a second"}},
-        {"/unavailable/writes/longest_ms", {"Writes stop for", "ms"}},
-        {"/unavailable/all/longest_ms", {"Answers stop for", "ms"}}};
+        {"/throughput_per_s", {"Throughput is", "requests/s"}},
+        {"/unavailable/writes/longest_ms", {"The longest write outage is", "ms"}},
+        {"/unavailable/all/longest_ms", {"The longest outage is", "ms"}}};
     const auto path = view.sweep.paths.empty() ? "" : view.sweep.paths[view.metric];
     std::vector<std::string> keys;
     std::istringstream text(path);

@@ -93,7 +93,7 @@ struct MetricWords
     /// "120 to 710 ms"; one amount if both have the same three digits.
     std::string Span(double least, double most) const;
 
-    std::string subject;  //!< with its verb: "A write takes", "wal_bytes is"
+    std::string subject;  //!< with its verb: "Mean write latency is", "wal_bytes is"
     std::string unit;     //!< may be empty
     std::string requests; //!< of a latency: "writes", "the slowest writes"; else empty
 };

@@ -32,14 +32,15 @@ ReadStep(const PlanReader& reader)
     step.high = end("to");
     if (!(step.low < step.high))
     {
-        reader.Fail("to", Mismatch("more than from", FitSetting(step, step.high)));
+        reader.Fail("to", Mismatch("more than \"from\"", FitSetting(step, step.high)));
     }
     step.metric = reader.Text("metric");
     if (step.metric.front() != '/')
     {
-        reader.Fail("metric",
-                    Mismatch("a JSON pointer into summary.json, as \"/latency_ms/put/all/mean\"",
-                             Quoted(step.metric)));
+        reader.Fail(
+            "metric",
+            Mismatch("a JSON pointer into summary.json, such as \"/latency_ms/put/all/mean\"",
+                     Quoted(step.metric)));
     }
     step.target = reader.Number("target");
     if (reader.Has("tolerance"))
@@ -126,7 +127,8 @@ Fit(const FitStep& step, const std::function<double(double)>& metricAt)
     {
         throw FitError(step.vary + ": " + std::to_string(best.runs) + " runs came no closer to " +
                        TrimmedNumber(step.target, 6) + " than " + TrimmedNumber(best.metric, 6) +
-                       " at " + FitSetting(step, best.value) + ": the figure seems to jump there");
+                       " at " + FitSetting(step, best.value) +
+                       ": the metric seems to be discontinuous there");
     }
     return best;
 }

@@ -83,8 +83,8 @@ Observatory::Observe(const Observation& observation)
                                   {"to_write_s", InSeconds(std::move(write))}};
         });
     }
-    throw std::invalid_argument("nothing can be observed by the name of \"" + observation.kind +
-                                "\": known are leader-loss, run");
+    throw std::invalid_argument("unknown observation \"" + observation.kind +
+                                "\": expected leader-loss or run");
 }
 
 const std::vector<LeaderLoss>&
@@ -94,7 +94,7 @@ Observatory::LeaderLosses(const Scenario& scenario)
         std::vector<LeaderLoss> losses;
         RunBatch(
             m_trials,
-            {.jobs = DefaultJobs(), .title = "killing leaders"},
+            {.jobs = DefaultJobs(), .title = "simulating leader crashes"},
             [&](std::size_t trial) {
                 const auto loss = m_simulator.killLeader(each, trial + 1);
                 return nlohmann::ordered_json{
@@ -206,13 +206,13 @@ SimulateMeasured(const std::filesystem::path& path, const Simulator& simulator)
     {
         if (cluster.Ranked().empty())
         {
-            throw InputError(path.string(), Mismatch("a measured figure", "none"));
+            throw InputError(path.string(), Mismatch("a measured value", "none"));
         }
     }
     catch (const std::out_of_range& error)
     {
         throw InputError(path.string(),
-                         std::string("expected a figure of summary.json, but ") + error.what());
+                         std::string("expected a metric of summary.json, but ") + error.what());
     }
     return cluster;
 }

@@ -58,7 +58,7 @@ TEST(Clusters, LoseNothingElse)
     const auto judgement = JudgeClusters(clusters);
     ASSERT_FALSE(judgement.violations.empty());
     EXPECT_EQ(judgement.violations[0].what,
-              "Acknowledged, but in the stores of 0 of 1 members only: put /k = 4 at revision 3");
+              "An acknowledged write is stored on only 0 of 1 members: put /k = 4 at revision 3");
     // A read there finds a value that went with the old cluster.
     clusters = TwoClusters({ONE}, 2);
     clusters[1].history = Story().Read(60, 70, 3, 2, 3);

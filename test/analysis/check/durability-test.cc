@@ -40,9 +40,10 @@ TEST(Durability, AcknowledgedWritesAreInAMajority)
     EXPECT_EQ(result.lost, 0U);
     // 1 of 3 is none.
     const auto lost = CheckDurability(story, Stores(all, {FIRST, SECOND}, {FIRST}));
-    EXPECT_EQ(lost.violations,
-              std::vector<std::string>{"Acknowledged, but in the stores of 1 of 3 members only: "
-                                       "delete /k at revision 4"});
+    EXPECT_EQ(
+        lost.violations,
+        std::vector<std::string>{
+            "An acknowledged write is stored on only 1 of 3 members: delete /k at revision 4"});
     EXPECT_EQ(lost.lost, 1U);
     // Half is none either.
     EXPECT_EQ(CheckDurability(story, {{"e1", all}, {"e2", {FIRST, SECOND}}}).lost, 1U);
@@ -75,15 +76,15 @@ TEST(Durability, StoresAreBeginningsOfEachOther)
     const Change other{3, "/k", false, 3};
     EXPECT_EQ(
         Verdict(CheckDurability(story, Stores({FIRST, SECOND}, {FIRST, other}, {FIRST, SECOND}))),
-        "The stores of e2 and e1 differ: put /k = 3 at revision 3 in one, put /k = 2 at "
+        "The databases of e2 and e1 differ: put /k = 3 at revision 3 in one, put /k = 2 at "
         "revision 3 in the other");
     EXPECT_EQ(Verdict(CheckDurability(Story(), {{"e1", {SECOND, FIRST}}}, {true, false})),
-              "The store of e1 has put /k = 1 at revision 2 after put /k = 2 at revision 3");
+              "The database of e1 has put /k = 1 at revision 2 after put /k = 2 at revision 3");
     // A revision is kept whole.
     const Change both{4, "/l", true, 0};
     EXPECT_EQ(Verdict(CheckDurability(
                   Story(), {{"e1", {FIRST, GONE, both}}, {"e2", {FIRST, GONE}}}, {true, false})),
-              "The store of e2 has a part of revision 4 only");
+              "The database of e2 has only part of revision 4");
 }
 
 TEST(Durability, PutsAreStoredAsOftenAsAskedFor)
@@ -96,18 +97,18 @@ TEST(Durability, PutsAreStoredAsOftenAsAskedFor)
     EXPECT_EQ(Verdict(result), "");
     EXPECT_EQ(result.duplicated, 1U);
     EXPECT_EQ(Verdict(CheckDurability(retried, {{"e1", twice}}, {false, true})),
-              "/k = 1 is stored 2 times, but no client asks again");
+              "/k = 1 is stored 2 times, but no client retries");
     // Nobody asked again: the store has done it twice itself.
     EXPECT_EQ(Verdict(CheckDurability(Story().Put(0, 10, 1, 2), {{"e1", twice}})),
-              "/k = 1 is stored 2 times, but asked for once at most");
+              "/k = 1 is stored 2 times, but it was requested at most once");
 }
 
 TEST(Durability, RefusedAndUnknownWritesLeaveNoTrace)
 {
     EXPECT_EQ(Verdict(CheckDurability(Story().Put(0, 10, 1, 2).Failed(), {{"e1", {FIRST}}})),
-              "/k = 1 is stored once, but the request had failed");
+              "/k = 1 is stored once, but its request failed");
     EXPECT_EQ(Verdict(CheckDurability(Story(), {{"e1", {FIRST}}})),
-              "/k = 1 is stored once, but nobody asked for it");
+              "/k = 1 is stored once, but no client requested it");
     EXPECT_EQ(Verdict(CheckDurability(Story(), {{"e1", {FIRST}}}, {true, false})), "");
     History history;
     history.initial = {{"/k", 1, 2, 1}};

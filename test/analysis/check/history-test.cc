@@ -81,8 +81,7 @@ TEST(History, MalformedOnesAreRefused)
               "history: client 1, put /k = 1: expected an end at or after the call at 20ms, found "
               "10ms");
     EXPECT_EQ(refusal(Story().Put(0, 10, 1, 0)),
-              "history: client 1, put /k = 1: expected the revision of the answer, at least 1, "
-              "found 0");
+              "history: client 1, put /k = 1: expected a response revision of at least 1, found 0");
     // The answer of what was not answered is not looked at.
     EXPECT_EQ(refusal(Story().Put(20, 10, 1, 0).Ambiguous()), "");
 }
@@ -96,11 +95,11 @@ TEST(History, TableSaysWhoSawWhatInTheOrderOfCalls)
                            .Serializable(2, 4, 2, 1, 2)
                            .Delete(6, 7, 4);
     EXPECT_EQ(Table(static_cast<const History&>(story).operations),
-              "client  operation                 call ms  end ms  saw\n"
-              "2       put /k = 1                0        1       revision 2 [e1]\n"
-              "3       serializable read /k      2        4       revision 2: 1 of revision 2\n"
-              "1       if revision 2 put /k = 0  5        9       revision 3: not equal\n"
-              "4       delete /k                 6        7       revision 4: deleted 1\n");
+              "client  operation                 start ms  end ms  result\n"
+              "2       put /k = 1                0         1       revision 2 [e1]\n"
+              "3       serializable read /k      2         4       revision 2: 1 of revision 2\n"
+              "1       if revision 2 put /k = 0  5         9       revision 3: not equal\n"
+              "4       delete /k                 6         7       revision 4: deleted 1\n");
 }
 
 } // namespace

@@ -32,13 +32,14 @@ TEST(Linearizability, StaleRead)
     // Put of revision 3 was over at 30; a read from 40 on must see it.
     EXPECT_EQ(Verdict(Story(story).Read(40, 50, 3, 2, 3)), "ok");
     EXPECT_EQ(Verdict(Story(story).Read(40, 50, 2, 1, 2)),
-              "An operation at revision 3 was over before one at revision 2 began");
+              "An operation at revision 3 completed before an operation at revision 2 started");
     EXPECT_EQ(Shown(Story(story).Read(40, 50, 2, 1, 2)), 2U);
     // One that overlaps it may see either.
     EXPECT_EQ(Verdict(Story(story).Read(29, 50, 2, 1, 2)), "ok");
     // A member that claims the new revision with the old content.
-    EXPECT_EQ(Verdict(Story(story).Read(40, 50, 3, 1, 2)),
-              "An answer at revision 3 takes revision 2 of /k for the last one, which is 3");
+    EXPECT_EQ(
+        Verdict(Story(story).Read(40, 50, 3, 1, 2)),
+        "A response at revision 3 treats revision 2 of /k as the latest, but the latest is 3");
     EXPECT_EQ(Shown(Story(story).Read(40, 50, 3, 1, 2)), 3U);
 }
 
@@ -56,13 +57,14 @@ TEST(Linearizability, LostUpdateAndTwoCompareAndSwaps)
 {
     const auto story = Story().Put(0, 10, 1, 2).Cas(20, 60, 2, 5, 3);
     EXPECT_EQ(Verdict(Story(story).CasFails(20, 60, 2, 3)), "ok");
-    EXPECT_EQ(Verdict(Story(story).Cas(20, 60, 2, 6, 4)),
-              "An answer at revision 3 takes revision 2 of /k for the last one, which is 3");
+    EXPECT_EQ(
+        Verdict(Story(story).Cas(20, 60, 2, 6, 4)),
+        "A response at revision 3 treats revision 2 of /k as the latest, but the latest is 3");
     EXPECT_EQ(Shown(Story(story).Cas(20, 60, 2, 6, 4)), 3U);
     // The comparison with what is there fails.
     EXPECT_EQ(Verdict(Story().Put(0, 10, 1, 2).CasFails(20, 30, 2, 2)),
-              "A comparison with revision 2 of /k failed at revision 2, although it was the last "
-              "one");
+              "A comparison with revision 2 of /k failed at revision 2, although that was the "
+              "key's latest revision");
     // Two creations.
     EXPECT_NE(Verdict(Story().Cas(0, 50, 0, 1, 2).Cas(0, 50, 0, 2, 3)), "ok");
     EXPECT_EQ(Verdict(Story().Cas(0, 50, 0, 1, 2).Delete(0, 50, 3).Cas(0, 50, 0, 2, 4)), "ok");
@@ -71,11 +73,11 @@ TEST(Linearizability, LostUpdateAndTwoCompareAndSwaps)
 TEST(Linearizability, ReadFromTheFuture)
 {
     EXPECT_EQ(Verdict(Story().Read(0, 10, 2, 1, 2).Put(20, 30, 1, 2)),
-              "The write of revision 2 began after an operation at revision 2 was over");
+              "The write of revision 2 started after an operation at revision 2 had completed");
     EXPECT_EQ(Verdict(Story().Read(0, 10, 2, 1, 2).Put(20, 30, 1, 2).Ambiguous()),
-              "A read found /k = 1 of revision 2, which was not written then");
+              "A read found /k = 1 of revision 2, which was not written at that revision");
     EXPECT_EQ(Verdict(Story().Read(0, 10, 2, 1, 2)),
-              "A read found /k = 1 of revision 2, which nobody wrote");
+              "A read found /k = 1 of revision 2, which no client wrote");
 }
 
 TEST(Linearizability, AmbiguousWriteThatSurfacesLate)
@@ -85,7 +87,7 @@ TEST(Linearizability, AmbiguousWriteThatSurfacesLate)
     EXPECT_EQ(Verdict(story), "ok");
     // Once there it stays.
     EXPECT_EQ(Verdict(Story(story).ReadAbsent(60, 70, 2)),
-              "An answer at revision 2 finds no /k, which is there since revision 2");
+              "A response at revision 2 does not find /k, which has existed since revision 2");
 }
 
 TEST(Linearizability, AmbiguousWriteThatNeverHappens)
@@ -98,7 +100,7 @@ TEST(Linearizability, FailedWriteMustNotShow)
 {
     EXPECT_EQ(Verdict(Story().Put(0, 10, 1, 2).Failed().ReadAbsent(20, 30, 1)), "ok");
     EXPECT_EQ(Verdict(Story().Put(0, 10, 1, 2).Failed().Read(20, 30, 2, 1, 2)),
-              "A read found /k = 1 of revision 2, whose write had failed");
+              "A read found /k = 1 of revision 2, whose write failed");
 }
 
 TEST(Linearizability, ReadsAroundADeletion)
@@ -106,10 +108,11 @@ TEST(Linearizability, ReadsAroundADeletion)
     const auto story =
         Story().Put(0, 10, 1, 2).Delete(20, 40, 3).Read(25, 35, 2, 1, 2).ReadAbsent(30, 38, 3);
     EXPECT_EQ(Verdict(story), "ok");
-    EXPECT_EQ(Verdict(Story(story).Read(50, 60, 3, 1, 2)),
-              "An answer at revision 3 takes revision 2 of /k for the last one, which is 3");
+    EXPECT_EQ(
+        Verdict(Story(story).Read(50, 60, 3, 1, 2)),
+        "A response at revision 3 treats revision 2 of /k as the latest, but the latest is 3");
     EXPECT_EQ(Verdict(Story(story).Delete(50, 60, 4)),
-              "An answer at revision 3 finds /k, which is not there");
+              "A response at revision 3 finds /k, which does not exist");
     EXPECT_EQ(Verdict(Story(story).Delete(50, 60, 3, 0)), "ok");
 }
 
@@ -120,7 +123,7 @@ TEST(Linearizability, VersionsCountTheWritesSinceCreation)
     story.Last().found[0].version = 2;
     EXPECT_EQ(Verdict(story), "ok");
     story.Last().found[0].version = 4;
-    EXPECT_EQ(Verdict(story), "A read found version 4 of /k where there should be version 2");
+    EXPECT_EQ(Verdict(story), "A read found version 4 of /k instead of version 2");
 }
 
 TEST(Linearizability, RevisionsBelongToOneWriteAndToNoneBeforeTheStart)
@@ -128,7 +131,7 @@ TEST(Linearizability, RevisionsBelongToOneWriteAndToNoneBeforeTheStart)
     EXPECT_EQ(Verdict(Story().Put(0, 10, 1, 2).Put(0, 10, 2, 2).Key("/l")),
               "Two writes have revision 2");
     EXPECT_EQ(Verdict(Story().Put(0, 10, 1, 1)),
-              "An answer has revision 1 where the least possible is 2");
+              "A response has revision 1, but the lowest possible revision is 2");
     History history = Story().Read(0, 10, 7, 9, 5);
     EXPECT_NE(Verdict(history), "ok");
     history.initial = {{"/k", 9, 5, 3}};
@@ -145,7 +148,7 @@ TEST(Linearizability, ARangeIsReadAtOneRevision)
     read.key = "/";
     read.rangeEnd = "0";
     EXPECT_EQ(Verdict(story),
-              "An answer at revision 3 finds no /a, which is there since revision 2");
+              "A response at revision 3 does not find /a, which has existed since revision 2");
     read.found.insert(read.found.begin(), Found{"/a", 1, 2, 1});
     EXPECT_EQ(Verdict(story), "ok");
     // Cut off after the first key, nothing is said of the second.
@@ -158,7 +161,7 @@ TEST(Linearizability, ARangeIsReadAtOneRevision)
     story.Last().rangeEnd = "0";
     EXPECT_EQ(Verdict(story), "ok");
     story.Last().deleted = 1;
-    EXPECT_EQ(Verdict(story), "A deletion removed 1 keys where there were 2");
+    EXPECT_EQ(Verdict(story), "A delete removed 1 keys, but the range contained 2");
 }
 
 TEST(Linearizability, SerializableReadsMayBeStaleButNotGoBack)
@@ -173,7 +176,7 @@ TEST(Linearizability, SerializableReadsMayBeStaleButNotGoBack)
     EXPECT_NE(Verdict(Story(story).Serializable(40, 50, 2, 2, 2).Member("e2")), "ok");
     // Revision 3 is put from 20 on.
     EXPECT_EQ(Verdict(Story(story).Serializable(12, 20, 3, 2, 3).Member("e2")),
-              "The write of revision 3 began after an operation at revision 3 was over");
+              "The write of revision 3 started after an operation at revision 3 had completed");
 }
 
 // One deletion without answer explains one absence, not two. Only the search finds that.
@@ -193,13 +196,13 @@ TEST(Linearizability, ShortestHistoryOfASearch)
     const auto result = CheckLinearizability(story);
     EXPECT_EQ(result.searchedKeys, 1U);
     EXPECT_EQ(Describe(result),
-              "No order of these operations on /k explains their answers\n"
-              "client  operation   call ms  end ms  saw\n"
-              "1       put /k = 1  0        10      revision 2\n"
-              "3       delete /k   20       -       no answer\n"
-              "4       read /k     40       50      revision 3: absent\n"
-              "5       put /k = 2  60       70      revision 4\n"
-              "7       read /k     80       90      revision 5: absent\n");
+              "No order of these operations on /k is consistent with their responses\n"
+              "client  operation   start ms  end ms  result\n"
+              "1       put /k = 1  0         10      revision 2\n"
+              "3       delete /k   20        -       no response\n"
+              "4       read /k     40        50      revision 3: absent\n"
+              "5       put /k = 2  60        70      revision 4\n"
+              "7       read /k     80        90      revision 5: absent\n");
     // A second one would explain the other.
     EXPECT_EQ(Verdict(Story(story).Delete(20, 30, 0).Ambiguous()), "ok");
 }
@@ -210,7 +213,7 @@ TEST(Linearizability, UnansweredCompareAndSwap)
     const auto story = Story().Cas(0, 10, 0, 1, 0).Ambiguous().Cas(0, 10, 0, 2, 0).Ambiguous();
     EXPECT_EQ(Verdict(Story(story).Read(20, 30, 2, 2, 2)), "ok");
     EXPECT_EQ(Verdict(Story(story).Read(20, 30, 2, 2, 2).Read(40, 50, 3, 1, 3)),
-              "No order of these operations on /k explains their answers");
+              "No order of these operations on /k is consistent with their responses");
     EXPECT_EQ(Verdict(Story(story).Read(20, 30, 2, 2, 2).Delete(32, 38, 3).Read(40, 50, 4, 1, 4)),
               "ok");
 }
@@ -246,7 +249,7 @@ TEST(Linearizability, GivesUpWhenToldTo)
     const auto result = CheckLinearizability(story, options);
     EXPECT_EQ(result.verdict, check::Verdict::UNKNOWN);
     EXPECT_EQ(result.unknown, std::vector<std::string>{"/k"});
-    EXPECT_EQ(Describe(result), "unknown: gave up after 3 steps on /k\n");
+    EXPECT_EQ(Describe(result), "unknown: the search gave up after 3 steps on /k\n");
 }
 
 } // namespace

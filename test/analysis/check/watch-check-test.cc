@@ -62,43 +62,46 @@ TEST(WatchCheck, AllInOrder)
 TEST(WatchCheck, Ordered)
 {
     EXPECT_EQ(Verdict(Watch({Response({0, 2, 1})})),
-              "reliable: put /b = 2 at revision 3 did not come, before one of revision 4");
+              "reliable: put /b = 2 at revision 3 was not delivered before an event of revision 4");
     const auto violations = CheckWatch(Watch({Response({0, 2, 1})}), TRUTH);
     ASSERT_EQ(violations.size(), 2U);
     EXPECT_EQ(violations[1].rule, WatchRule::ORDERED);
-    EXPECT_EQ(violations[1].what, "put /b = 2 at revision 3 came after one of revision 4");
+    EXPECT_EQ(violations[1].what,
+              "put /b = 2 at revision 3 was delivered after an event of revision 4");
     EXPECT_EQ(violations[1].watcher, "w");
 }
 
 TEST(WatchCheck, Unique)
 {
     EXPECT_EQ(Verdict(Watch({Response({0}), Response({0})})),
-              "unique: put /a = 1 at revision 2 came twice");
+              "unique: put /a = 1 at revision 2 was delivered twice");
 }
 
 TEST(WatchCheck, ReliableFromTheStartToTheLast)
 {
     EXPECT_EQ(Verdict(Watch({Response({1})})),
-              "reliable: put /a = 1 at revision 2 did not come, before one of revision 3");
+              "reliable: put /a = 1 at revision 2 was not delivered before an event of revision 3");
     auto later = Watch({Response({1})});
     later.start = 3;
     EXPECT_EQ(Verdict(later), "ok");
     // A progress notification says that all has come.
     EXPECT_EQ(Verdict(Watch({Response({0}), {Type::PROGRESS, 2, {}}})), "ok");
-    EXPECT_EQ(
-        Verdict(Watch({Response({0}), {Type::PROGRESS, 3, {}}})),
-        "reliable: put /b = 2 at revision 3 did not come, although the server said it was all");
+    EXPECT_EQ(Verdict(Watch({Response({0}), {Type::PROGRESS, 3, {}}})),
+              "reliable: put /b = 2 at revision 3 was not delivered, although a progress "
+              "notification covered its revision");
     auto waited = Watch({Response({0, 1})});
     waited.expectedUntil = 3;
     EXPECT_EQ(Verdict(waited), "ok");
     waited.expectedUntil = 5;
-    EXPECT_EQ(Verdict(waited), "reliable: put /a = 3 at revision 4 did not come, until the end");
+    EXPECT_EQ(Verdict(waited),
+              "reliable: put /a = 3 at revision 4 was not delivered by the end of the run");
 }
 
 TEST(WatchCheck, Atomic)
 {
     EXPECT_EQ(Verdict(Watch({Response({0, 1, 2}), Response({4}), Response({5})})),
-              "atomic: delete /b at revision 6 did not come with the others of that revision");
+              "atomic: delete /b at revision 6 was not delivered together with the other events of "
+              "that revision");
     // A watch of one of the keys gets its part alone.
     WatchLog one{"w", "/a", "", 2, true, {Response({0}), Response({2}), Response({4})}, 0};
     EXPECT_EQ(Verdict(one), "ok");
@@ -111,10 +114,11 @@ TEST(WatchCheck, Resumable)
     // Revision 5 is not of its keys: resuming at 5 or 6 is the same.
     EXPECT_EQ(Verdict(Watch({Response({0, 1, 2}), broken, resumed(5), Response({4, 5})})), "ok");
     EXPECT_EQ(Verdict(Watch({Response({0, 1, 2}), broken, resumed(6), Response({4, 5})})), "ok");
-    EXPECT_EQ(Verdict(Watch({Response({0, 1, 2}), broken, resumed(7), Response({6})})),
-              "resumable: delete /a at revision 6 did not come, and the watch resumed after it");
+    EXPECT_EQ(
+        Verdict(Watch({Response({0, 1, 2}), broken, resumed(7), Response({6})})),
+        "resumable: delete /a at revision 6 was not delivered, and the watch resumed after it");
     EXPECT_EQ(Verdict(Watch({Response({0, 1}), broken, resumed(3), Response({1, 2})})),
-              "unique: put /b = 2 at revision 3 came twice");
+              "unique: put /b = 2 at revision 3 was delivered twice");
 }
 
 TEST(WatchCheck, TrueToWhatHappened)
@@ -126,30 +130,33 @@ TEST(WatchCheck, TrueToWhatHappened)
     };
     EXPECT_EQ(Verdict(with({3, "/b", false, 2}, {})), "ok");
     EXPECT_EQ(Verdict(with({3, "/b", false, 9}, {})),
-              "true: put /b = 9 at revision 3 came, which did not happen");
+              "true: put /b = 9 at revision 3 was delivered, but never happened");
     EXPECT_EQ(Verdict(with({3, "/b", true, 0}, {})),
-              "true: delete /b at revision 3 came, which did not happen");
+              "true: delete /b at revision 3 was delivered, but never happened");
     EXPECT_EQ(Verdict(Watch({Response({0, 1, 2, 3})})),
-              "true: put /c = 4 at revision 5 came, which is not watched");
+              "true: put /c = 4 at revision 5 was delivered, but its key is not watched");
     auto early = Watch({Response({0, 1})});
     early.start = 3;
-    EXPECT_EQ(Verdict(early), "true: put /a = 1 at revision 2 came to a watch from revision 3");
+    EXPECT_EQ(Verdict(early),
+              "true: put /a = 1 at revision 2 was delivered to a watch that starts at revision 3");
 }
 
 TEST(WatchCheck, PreviousValues)
 {
     auto wrong = Watch({Response({0, 1, 2})});
     wrong.steps[0].events[2].previous = 2;
-    EXPECT_EQ(Verdict(wrong),
-              "true: put /a = 3 at revision 4 came with the previous value 2 instead of 1");
+    EXPECT_EQ(
+        Verdict(wrong),
+        "true: put /a = 3 at revision 4 was delivered with the previous value 2 instead of 1");
     // Who did not ask gets none.
     wrong.previousValues = false;
     EXPECT_EQ(Verdict(wrong), "ok");
     // After a deletion there is none: revision 7.
     auto after = Watch({Response({0, 1, 2, 4, 5, 6})});
     after.steps[0].events.back().previous = 3;
-    EXPECT_EQ(Verdict(after),
-              "true: put /a = 5 at revision 7 came with the previous value 3 instead of none");
+    EXPECT_EQ(
+        Verdict(after),
+        "true: put /a = 5 at revision 7 was delivered with the previous value 3 instead of none");
 }
 
 } // namespace

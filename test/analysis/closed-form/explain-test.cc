@@ -17,7 +17,7 @@ TEST(Explain, SeedScenario)
     Scenario scenario = SeedScenario();
     scenario.name = "baseline";
     EXPECT_EQ(Explain(scenario, {}, true),
-              R"(baseline: latency of one request on an idle cluster, e2 leads
+              R"(baseline: latency of one request on an idle cluster with leader e2
 
 put, txn, delete_range from api
   through e1  etcd       710 ms = client link 125 + forward 150 + quorum 160 (e3) + commit notice 150 + client link back 125
@@ -43,15 +43,15 @@ serializable_range from api
   through e3  both       110 ms = client link 55 + client link back 55
   mean        both    136.67 ms
 
-  client link         one way from the client to the member; "back" is the answer's way
-  forward             a follower sends the write to the leader, who alone may append
-  quorum              the leader's round trip to the follower that completes the majority
-  commit notice       the leader tells the follower, which applies and answers its client itself
-  read index request  a follower asks the leader up to where a read must see
-  leadership quorum   the leader's heartbeat round that proves it still leads
-  read index answer   the leader's answer to the follower
-  etcd                what the protocol costs: only a follower's own acknowledgement counts
-  thesis              the forward counts as that follower's acknowledgement
+  client link         one-way delay from the client to the member; "back" is the response
+  forward             the follower forwards the write, because only the leader can append it
+  quorum              RTT from the leader to the follower that completes the quorum
+  commit notice       the leader notifies the follower, which applies the write and responds
+  read index request  the follower asks the leader for the commit index that the read must see
+  leadership quorum   the round of heartbeats that confirms that the leader is still the leader
+  read index answer   the leader's response to the follower
+  etcd                etcd's protocol: a follower counts for the quorum once it acknowledges
+  thesis              the thesis' model: forwarding counts as that follower's acknowledgement
 )");
 }
 
@@ -60,7 +60,7 @@ TEST(Explain, WhatTheWorkloadDoesInTheScenariosAccounting)
     auto scenario = SeedScenario();
     scenario.name = "reads";
     scenario.workload.type = {"mix", {{"put", 0.0}, {"serializable_range", 1.0}}};
-    EXPECT_EQ(Explain(scenario), R"(reads: latency of one request on an idle cluster, e2 leads
+    EXPECT_EQ(Explain(scenario), R"(reads: latency of one request on an idle cluster with leader e2
 
 serializable_range from api
   through e1     250 ms = client link 125 + client link back 125
@@ -68,7 +68,7 @@ serializable_range from api
   through e3     110 ms = client link 55 + client link back 55
   mean        136.67 ms
 
-  client link  one way from the client to the member; "back" is the answer's way
+  client link  one-way delay from the client to the member; "back" is the response
 )");
     scenario.accounting = Accounting::THESIS;
     EXPECT_NE(Explain(scenario).find("  through e1  both"), std::string::npos) << Explain(scenario);
@@ -84,7 +84,7 @@ TEST(Explain, BehindAProxyWithDiskAndProcessors)
     scenario.member.cpu.message = Ms(0.1);
     scenario.member.cpu.requestWakeup = Ms(1);
     EXPECT_EQ(Explain(scenario, {}, true),
-              R"(optimised: latency of one request on an idle cluster, e2 leads
+              R"(optimised: latency of one request on an idle cluster with leader e2
 
 put, txn, delete_range from api
   through e2  both    213.2 ms = proxy CPU 1 + proxy to member 25 + wake-up 1 + quorum 160 (e3) + disk sync 1 (e3) + message handling 0.2 + member to proxy 25
@@ -95,18 +95,18 @@ linearizable_range from api
 serializable_range from api
   through e2  both    52 ms = proxy CPU 1 + proxy to member 25 + wake-up 1 + member to proxy 25
 
-  proxy CPU          the proxy's work for the request and for the answer
-  proxy to member    one way; "member to proxy" is the answer's way
-  wake-up            time that passes in the member without work
-  quorum             the leader's round trip to the follower that completes the majority
-  disk sync          what has to be waited for that member's log to be on disk
-  leadership quorum  the leader's heartbeat round that proves it still leads
-  message handling   work and wake-ups for the Raft messages received on the way
-  etcd               what the protocol costs: only a follower's own acknowledgement counts
-  thesis             the forward counts as that follower's acknowledgement
+  proxy CPU          the proxy's CPU time for the request and the response
+  proxy to member    one-way delay; "member to proxy" is the response
+  wake-up            scheduling delay in the member, which uses no CPU time
+  quorum             RTT from the leader to the follower that completes the quorum
+  disk sync          time spent waiting for that member's WAL fsync
+  leadership quorum  the round of heartbeats that confirms that the leader is still the leader
+  message handling   CPU time and wake-ups for the Raft messages on the request's path
+  etcd               etcd's protocol: a follower counts for the quorum once it acknowledges
+  thesis             the thesis' model: forwarding counts as that follower's acknowledgement
 
-Not in these sums, or only estimated:
-  - disks take varying time to sync: the sums have the mean of each, but the quicker ones complete a quorum
+The totals omit or only estimate these effects:
+  - The fsync latency varies. The totals use the mean of each disk, but the fastest fsyncs complete the quorum.
 )");
 }
 
@@ -122,14 +122,16 @@ TEST(Explain, NotesSayWhatTheSumsLeaveOut)
 {
     const Scenario seed = SeedScenario();
     EXPECT_EQ(Note(seed), "0 notes");
-    EXPECT_EQ(Explain(seed).find("Not in these sums"), std::string::npos);
+    EXPECT_EQ(Explain(seed).find("The totals omit"), std::string::npos);
 
     Scenario nagle = seed;
     nagle.proxy.emplace().nagle = true;
     EXPECT_EQ(Note(nagle),
-              "the proxy leaves Nagle's algorithm on: a request that follows one of gRPC's small "
-              "frames waits for its acknowledgement, up to a round trip proxy-member more");
-    EXPECT_NE(Explain(nagle).find("\nNot in these sums, or only estimated:\n  - the proxy leaves"),
+              "The proxy leaves Nagle's algorithm on. A request that follows one of gRPC's small "
+              "frames waits for its ACK, which adds up to one RTT between proxy and member.");
+    EXPECT_NE(Explain(nagle).find("\n"
+                                  "The totals omit or only estimate these effects:\n"
+                                  "  - The proxy leaves"),
               std::string::npos);
     EXPECT_EQ(ExplainJson(nagle).at("notes").size(), 1u);
     nagle.client.endpoints = "all"; // nobody goes through it
@@ -137,16 +139,16 @@ TEST(Explain, NotesSayWhatTheSumsLeaveOut)
 
     Scenario jitter = seed;
     jitter.links[{"e2", "e3"}].jitter = Ms(1);
-    EXPECT_EQ(Note(jitter).find("links have jitter"), 0u);
+    EXPECT_EQ(Note(jitter).find("Links have jitter"), 0u);
     Scenario loss = seed;
     loss.links[{"e2", "e3"}].loss.value = 0.01;
-    EXPECT_EQ(Note(loss).find("links lose packets"), 0u);
+    EXPECT_EQ(Note(loss).find("Links lose packets"), 0u);
     Scenario together = seed;
     together.workload.concurrency = 2;
-    EXPECT_EQ(Note(together).find("requests may be in flight together"), 0u);
+    EXPECT_EQ(Note(together).find("Several requests can be in flight"), 0u);
     together.workload.concurrency = 1;
     together.workload.rate = 10;
-    EXPECT_EQ(Note(together).find("requests may be in flight together"), 0u);
+    EXPECT_EQ(Note(together).find("Several requests can be in flight"), 0u);
 }
 
 TEST(Explain, NotesMessagesBeyondTcpsInitialWindow)
@@ -159,8 +161,8 @@ TEST(Explain, NotesMessagesBeyondTcpsInitialWindow)
     EXPECT_EQ(Note(scenario), "0 notes");
     scenario.workload.valueSize.bytes += 1;
     EXPECT_EQ(Note(scenario),
-              "messages are up to 14481 bytes long: TCP sends 14480 at first, so that longer ones "
-              "take several round trips");
+              "Messages are up to 14481 bytes long. TCP's initial window is 14480 bytes, so longer "
+              "messages take several RTTs.");
 }
 
 TEST(Explain, SendingTimesAreIncludedWhereTheyMatter)
@@ -168,7 +170,7 @@ TEST(Explain, SendingTimesAreIncludedWhereTheyMatter)
     // At 1 Gbps a put of 1 KiB takes 9 us a link, three times, of 210 ms.
     Scenario scenario = SeedScenario();
     EXPECT_EQ(ExplainJson(scenario).at("transmission"), false);
-    EXPECT_EQ(Explain(scenario).find("to be sent"), std::string::npos);
+    EXPECT_EQ(Explain(scenario).find("transmission time"), std::string::npos);
     for (auto& [pair, link] : scenario.links)
     {
         link.rate = {8'000'000}; // a byte per microsecond
@@ -180,8 +182,8 @@ TEST(Explain, SendingTimesAreIncludedWhereTheyMatter)
     EXPECT_EQ(hops.at(0).dump(), R"({"name":"client link","ms":25.128})");
     EXPECT_EQ(hops.at(1).dump(), R"({"name":"client link back","ms":26.202})");
     EXPECT_NE(
-        Explain(scenario).find("  links          with the time that messages take to be sent at "
-                               "the links' rates\n"),
+        Explain(scenario).find(
+            "  links          delays include the transmission time at each link's bandwidth\n"),
         std::string::npos)
         << Explain(scenario);
     // More than 1 % of a short way, though less than 0.05 ms: 9 us of 0.1 ms.

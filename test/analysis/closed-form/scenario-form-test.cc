@@ -282,9 +282,9 @@ TEST(ScenarioForm, WhatItCannotComputeIsRefused)
 {
     Scenario scenario = SeedScenario();
     scenario.leader = "";
-    EXPECT_EQ(Refusal(scenario),
-              "scenario \"seed\": the closed form needs to know who leads: name a member under "
-              "\"leader\"");
+    EXPECT_EQ(
+        Refusal(scenario),
+        "scenario \"seed\": the closed form needs a fixed leader: set \"leader\" to a member");
     ScenarioFormOptions options;
     options.leader = "e2"; // as the run told
     EXPECT_NEAR(MakeScenarioForm(scenario, options).MeanMilliseconds("put"), 450, 1e-9);
@@ -295,7 +295,7 @@ TEST(ScenarioForm, WhatItCannotComputeIsRefused)
     scenario = SeedScenario();
     scenario.links.erase({"api", "e1"});
     scenario.links.erase({"e1", "e2"});
-    EXPECT_NE(Refusal(scenario).find("no way from"), std::string::npos);
+    EXPECT_NE(Refusal(scenario).find("no route from"), std::string::npos);
 
     scenario = SeedScenario();
     scenario.client.balancer = "round-robbin";

@@ -58,7 +58,7 @@ TEST(WorkerPool, OneThatDiesIsAResultAndNotTheEnd)
     });
     ASSERT_EQ(results.size(), 3U);
     EXPECT_EQ(results[0].output, "well");
-    EXPECT_EQ(results[1].failure, "ended by a signal: Killed");
+    EXPECT_EQ(results[1].failure, "was terminated by a signal: Killed");
     EXPECT_EQ(results[1].output, "");
     EXPECT_EQ(results[2].output, "well");
 }
@@ -66,7 +66,7 @@ TEST(WorkerPool, OneThatDiesIsAResultAndNotTheEnd)
 TEST(WorkerPool, OneThatEndsByItselfHasFailedIfItSaysSo)
 {
     const auto results = RunAll(1, 1, [](std::size_t) -> std::string { ::_exit(7); });
-    EXPECT_EQ(results.at(0).failure, "ended with code 7");
+    EXPECT_EQ(results.at(0).failure, "exited with code 7");
 }
 
 TEST(WorkerPool, OneThatTakesTooLongIsGivenUp)
@@ -82,7 +82,7 @@ TEST(WorkerPool, OneThatTakesTooLongIsGivenUp)
             }
         },
         [](std::size_t, const TaskResult& result) {
-            EXPECT_EQ(result.failure, "took too long");
+            EXPECT_EQ(result.failure, "exceeded its time limit");
             return true;
         });
 }
@@ -147,7 +147,7 @@ TEST(WorkerPool, ATaskThatAlwaysFailsStopsNoneOfThoseAfterIt)
     for (std::size_t i = 0; i < results.size(); ++i)
     {
         EXPECT_EQ(results[i].output, i % 100 == 50 ? "" : "well") << i;
-        EXPECT_EQ(results[i].failure, i % 100 == 50 ? "ended with code 9" : "") << i;
+        EXPECT_EQ(results[i].failure, i % 100 == 50 ? "exited with code 9" : "") << i;
     }
 }
 

@@ -164,8 +164,8 @@ TEST(DescribedResults, ThoseOfTheFirstReleaseAreRead)
 
 TEST(DescribedResults, TheManualListsThem)
 {
-    EXPECT_EQ(FiguresPage(), ReadFile(ETCDLAB_SOURCE_DIR "/analysis/results/figures.md"))
-        << "test/renew.sh quick writes it anew";
+    EXPECT_EQ(FiguresPage(), ReadFile(ETCDLAB_SOURCE_DIR "/docs/reference/result-keys.md"))
+        << "test/renew.sh quick regenerates it";
 }
 
 } // namespace

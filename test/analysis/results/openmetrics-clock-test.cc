@@ -62,8 +62,8 @@ TEST(OpenMetricsClock, NamesTheLineWithoutATime)
     catch (const FileError& error)
     {
         EXPECT_STREQ(error.what(),
-                     "m.om: line 2: expected a sample with a timestamp in seconds from 0 on, found "
-                     "\"up 1 x5\"");
+                     "m.om: line 2: expected a sample with a non-negative timestamp in seconds, "
+                     "found \"up 1 x5\"");
     }
 }
 

@@ -78,7 +78,7 @@ TEST_F(ReferenceFile, MistakesAreSaidWithTheirPlace)
     EXPECT_EQ(
         Complaint(
             R"({"shows": "s", "metric": 1, "measured": 10, "unit": "B", "tolerance_percent": 5})"),
-        "5: /groups/0/figures/0/metric: expected a text, found the number 1");
+        "5: /groups/0/figures/0/metric: expected a string, found the number 1");
     EXPECT_EQ(Complaint(R"({"shows": "s", "metric": "m", "measured": 10, "unit": "B"})"),
               "5: /groups/0/figures/0/tolerance_percent: expected a number above 0");
     const auto unknown = Complaint(
@@ -192,16 +192,16 @@ TEST(ReferenceTable, SaysWhatWasFitted)
     several.measured = {2, 1.6};
     several.unit = "s";
     EXPECT_EQ(ReferenceTable({"t", "", {Figure(99, 0.02), fitted, several}}, Observe),
-              "| figure | measured     | simulated      | error        | allowed      | the "
-              "simulated figure is |\n"
+              "| metric | measured     | simulated      | error        | allowed      | kind       "
+              "        |\n"
               "|--------|--------------|----------------|--------------|--------------|------------"
-              "-------------|\n"
-              "| s      | 99.0 B       | 100.0 B        | +1.0 %       | 2 %          | a "
-              "prediction            |\n"
+              "--------|\n"
+              "| s      | 99.0 B       | 100.0 B        | +1.0 %       | 2 %          | prediction "
+              "        |\n"
               "| s      | 104.0 B      | 100.0 B        | -3.8 %       | 5 %          | fitted: a "
-              "constant      |\n"
-              "| s      | 2.00, 1.60 s | 1.50 to 2.50 s | none outside | none outside | a "
-              "prediction            |\n");
+              "constant |\n"
+              "| s      | 2.00, 1.60 s | 1.50 to 2.50 s | none outside | none outside | prediction "
+              "        |\n");
 }
 
 } // namespace

@@ -44,7 +44,7 @@ TEST(RunFigures, AreTakenFromTheSummary)
         R"(summary.json has no /latency_ms/putt/all/mean: unknown key "putt": did you mean "put"? Known: put)");
     EXPECT_EQ(PathComplaint("/leader/x"), R"(summary.json has no /leader/x: found "e1")");
     EXPECT_EQ(PathComplaint("/latency_ms"),
-              "expected a number or a text in summary.json at /latency_ms, found an object");
+              "expected a number or a string in summary.json at /latency_ms, found an object");
 }
 
 TEST(RunFigures, AreTakenFromTables)

@@ -140,7 +140,7 @@ TEST(SavedTables, MarkupMakesNoFurtherSite)
         EXPECT_EQ(with(name).sites, (std::vector<std::string>{"fra", "ams", "par"})) << name;
     }
     EXPECT_EQ(with("Hessen").doubts.at(0),
-              "the line \"Hessen\" and the column \"fra\" are taken for two sites");
+              "the row \"Hessen\" and the column \"fra\" are treated as two different sites");
 }
 
 TEST(SavedTables, DoubtsOfALogAreTold)
@@ -152,7 +152,7 @@ TEST(SavedTables, DoubtsOfALogAreTold)
     };
     EXPECT_TRUE(told("0", "\"1,250\"", "1").starts_with("l:3: \"1,250\" may have decimals or"));
     EXPECT_TRUE(told("\"999,5\"", "1.250", "1").starts_with("l:3: \"1.250\" may have decimals or"));
-    EXPECT_TRUE(told("0", "1", "2.000").ends_with("without a separator of thousands"));
+    EXPECT_TRUE(told("0", "1", "2.000").ends_with("without a thousands separator"));
     EXPECT_TRUE(told("0", "1", "1,301").starts_with("l:2: expected 8 columns, found 9"));
     EXPECT_TRUE(told("1700000000000", "1700000000001", "1").ends_with("or a smaller unit?"));
     EXPECT_TRUE(told("5", "1000006", "1").starts_with("l:3: t_s: expected seconds, at most"));

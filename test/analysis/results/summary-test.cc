@@ -334,18 +334,18 @@ Spoiled(const std::string& from, const std::string& to)
 
 TEST(Summary, ADamagedFileIsRefusedByKey)
 {
-    EXPECT_EQ(ReadError("{"), "results/summary.json: not JSON, near byte 2");
+    EXPECT_EQ(ReadError("{"), "results/summary.json: invalid JSON near byte 2");
     EXPECT_EQ(ReadError("{\"seed\": 1e999}"),
-              "results/summary.json: a number in it is beyond all bounds");
+              "results/summary.json: contains a number that is out of range");
     EXPECT_EQ(ReadError("[]"), "results/summary.json: expected an object, found []");
-    EXPECT_EQ(ReadError("{}"), "results/summary.json: no key /scenario");
+    EXPECT_EQ(ReadError("{}"), "results/summary.json: missing key /scenario");
     EXPECT_EQ(ReadError(Spoiled("\"seed\": 7", "\"seed\": -7")),
               "results/summary.json: /seed: expected a count, found -7");
     EXPECT_EQ(
         ReadError(Spoiled("\"thesis\"", "\"paper\"")),
         "results/summary.json: /accounting: expected \"etcd\" or \"thesis\", found \"paper\"");
     EXPECT_EQ(ReadError(Spoiled("\"count\": 3", "\"number\": 3")),
-              "results/summary.json: no key /latency_ms/put/all/count");
+              "results/summary.json: missing key /latency_ms/put/all/count");
     EXPECT_EQ(ReadError(Spoiled("8.123456789", "1e300")),
               "results/summary.json: /simulated_time_s: expected seconds, found 1e+300");
 }

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-only
-"""Runs and sweeps of etcdlab, the simulator of etcd clusters. This calls the program, and reads its files."""
+"""Runs and sweeps of etcdlab, the etcd cluster simulator. This package calls the program and reads its results."""
 from .program import EtcdlabError, EtcdlabWarning
 from .result import Result, run
 from .sweeps import load, sweep

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-only
-"""Calls the program: the one that the variable ETCDLAB names, else `etcdlab` on the PATH."""
+"""Calls the program that the environment variable ETCDLAB specifies, or otherwise `etcdlab` on the PATH."""
 import json
 import os
 import pathlib
@@ -11,11 +11,11 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 Scenario = str | os.PathLike[str] | Mapping[str, Any]
-"""The name of a shipped scenario, a file, or what such a file holds."""
+"""The name of a built-in scenario, the path of a scenario file, or the contents of one as a mapping."""
 
 
 class EtcdlabError(RuntimeError):
-    """What the program has said. `code` is its exit code: 2 for wrong input, 3 for a broken promise."""
+    """An error that the program reported. `code` is its exit code: 2 for invalid input, 3 for a violated invariant."""
 
     def __init__(self, message: str, code: int = 1) -> None:
         super().__init__(message)
@@ -23,7 +23,7 @@ class EtcdlabError(RuntimeError):
 
 
 class EtcdlabWarning(UserWarning):
-    """A doubt about a scenario or a result. `code` is stable, as in summary.json: "too-short"."""
+    """A warning about a scenario or a result. `code` is a stable identifier from summary.json, such as "too-short"."""
 
     def __init__(self, code: str, message: str) -> None:
         super().__init__(f"{message} [{code}]")
@@ -31,10 +31,10 @@ class EtcdlabWarning(UserWarning):
 
 
 def call(words: Sequence[str], meanwhile: Callable[[], None] = lambda: None) -> str:
-    """Run the program, and return what it has said on standard error. Call `meanwhile` twice a second."""
+    """Run the program, and return its standard error. Call `meanwhile` twice a second."""
     program = shutil.which(os.environ.get("ETCDLAB", "etcdlab"))
     if program is None:
-        raise EtcdlabError("the program etcdlab is missing: put it on the PATH, or its path into the variable ETCDLAB")
+        raise EtcdlabError("the etcdlab program was not found: add it to PATH, or set the variable ETCDLAB to its path")
     with subprocess.Popen([program, *words], stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL,
                           stderr=subprocess.PIPE, encoding="utf-8", errors="replace") as process:
         try:
@@ -54,7 +54,7 @@ def call(words: Sequence[str], meanwhile: Callable[[], None] = lambda: None) -> 
 
 
 def as_json(value: Any) -> str:
-    """Also of NumPy's numbers, of ranges and of paths."""
+    """Serialize a value as JSON, including NumPy numbers, ranges and paths."""
     def plain(other: Any) -> Any:
         if isinstance(other, os.PathLike):
             return os.fspath(other)
@@ -63,13 +63,13 @@ def as_json(value: Any) -> str:
 
 
 def found_from_anywhere(name: str | os.PathLike[str]) -> str:
-    """A file's whole path, or the name of a shipped scenario."""
+    """Return a file's absolute path, or the name of a built-in scenario."""
     text = os.fspath(name)
     return os.path.abspath(text) if os.path.isfile(text) or "/" in text or "." in text else text
 
 
 def scenario_file(scenario: Scenario, directory: pathlib.Path) -> str:
-    """What to call a scenario. One that is no file yet is written into the directory."""
+    """Return a scenario's name or path. A mapping is first written to a file in the directory."""
     if not isinstance(scenario, Mapping):
         return found_from_anywhere(scenario)
     whole = dict(scenario)

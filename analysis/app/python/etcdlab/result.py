@@ -22,7 +22,7 @@ class Result(Mapping[str, Any]):
 
     def __init__(self, files: Mapping[str, str]) -> None:
         self.files = files
-        """The texts of the run's files, by name."""
+        """The contents of the run's files, by name."""
 
     @functools.cached_property
     def summary(self) -> dict[str, Any]:
@@ -30,7 +30,7 @@ class Result(Mapping[str, Any]):
 
     @functools.cached_property
     def requests(self) -> pandas.DataFrame:
-        """A row for each request, also for those of the warm-up."""
+        """One row per request, including warm-up requests."""
         return self.table("requests")
 
     def table(self, name: str) -> pandas.DataFrame:
@@ -40,7 +40,7 @@ class Result(Mapping[str, Any]):
 
     def _text(self, file: str) -> str:
         if file not in self.files:
-            raise EtcdlabError(f"this run has no {file}, only {', '.join(self.files)}: a sweep has what `keep` names")
+            raise EtcdlabError(f"this run has no {file}, only {', '.join(self.files)}; for a sweep, see `keep`")
         return self.files[file]
 
     def __getitem__(self, key: str) -> Any:
@@ -61,7 +61,7 @@ def run(scenario: Scenario, settings: Mapping[str, Any] | None = None, *, seed: 
     """Simulate a scenario.
 
     settings: values by path, as for `--set`: `{"links.api-e1.rtt": "20ms"}`
-    out: a directory in which the files stay
+    out: a directory in which to keep the result files
     """
     changes = {**(settings or {}), **({} if seed is None else {"seed": seed})}
     sets = [f"--set={path}={value if isinstance(value, str) else as_json(value)}" for path, value in changes.items()]

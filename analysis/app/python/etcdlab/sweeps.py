@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-only
-"""Sweeps as tables. The program's file of a sweep is all that is kept, so nothing is simulated twice."""
+"""Sweeps as tables. All results are stored in the sweep's database, so no run is simulated twice."""
 import collections
 import contextlib
 import itertools
@@ -19,7 +19,7 @@ from .program import EtcdlabError, EtcdlabWarning, Scenario, as_json, call, scen
 from .result import Result
 
 Metric = str | Callable[[Result], Any]
-"""A figure's path, as in plans, or a function of a run's result."""
+"""The path of a metric, as in plans, or a function of a run's result."""
 
 
 def _opened(file: str | os.PathLike[str]) -> "contextlib.closing[sqlite3.Connection]":
@@ -45,7 +45,7 @@ def _add_figures(runs: pandas.DataFrame, database: sqlite3.Connection,
     for name, column in columns.items():
         missing = [value for value in column if isinstance(value, KeyError)]
         if missing and all(value is None or isinstance(value, KeyError) for value in column):
-            warnings.warn(f"no run has the metric {name}: none has the key {missing[0]}", stacklevel=4)
+            warnings.warn(f"no run has the metric {name}, because none has the key {missing[0]}", stacklevel=4)
         runs.insert(runs.columns.get_loc("status"), name,
                     [None if isinstance(value, KeyError) else value for value in column])
 
@@ -77,9 +77,9 @@ def _warn_of(runs: pandas.DataFrame) -> None:
 
 def load(file: str | os.PathLike[str],
          metrics: Mapping[str, Callable[[Result], Any]] | None = None) -> pandas.DataFrame:
-    """The runs of a sweep's file, a row each. `attrs` has its plan, its scenario, the version and the commit.
+    """Load a sweep's database, with one row per run. `attrs` has its plan, scenario, version and commit.
 
-    metrics: further columns, from what the file has kept of each run
+    metrics: additional columns, computed from the files that the sweep kept of each run
     """
     runs = _read(file, metrics or {})
     _warn_of(runs)
@@ -87,7 +87,7 @@ def load(file: str | os.PathLike[str],
 
 
 def _progress(file: pathlib.Path, total: int, replications: int) -> Callable[[], None]:
-    """One line that is written over, in a terminal as in a notebook."""
+    """Return a function that updates a progress line in a terminal or a notebook."""
     def show() -> None:
         with contextlib.suppress(sqlite3.Error), _opened(file) as database:  # the file is still being made
             ended = database.execute("SELECT count(*) FROM runs WHERE replication < ?", (replications,)).fetchone()[0]
@@ -102,11 +102,11 @@ def sweep(scenario: Scenario, grid: Mapping[str, Iterable[Any]], metrics: Mappin
     """Simulate each combination of the grid's values, and return a row for each run.
 
     grid: lists of values, by a setting's path or by a variable such as "$distance"
-    metrics: the figures, by their columns' names
-    settings: what all points set; a value may use the variables
-    keep: the files of each run that functions can look at
-    out: the sweep's file, by default results/SCENARIO.python.db. What it has is not simulated again
-    progress: by default in a terminal and in a notebook
+    metrics: the metrics, by column name
+    settings: settings for all points; a value may use the variables
+    keep: the files to keep of each run, which metric functions can read
+    out: the sweep's database, by default results/SCENARIO.python.db; runs that it contains are not simulated again
+    progress: whether to show progress; by default it is shown in a terminal and in a notebook
     """
     for path, values in grid.items():
         if isinstance(values, (str, Mapping)):
@@ -138,6 +138,6 @@ def sweep(scenario: Scenario, grid: Mapping[str, Iterable[Any]], metrics: Mappin
             runs.insert(runs.columns.get_loc("point"), path, [points[point][i] for point in runs["point"]])
     failed = runs[runs["status"] != "ok"]
     if len(failed) > 0:
-        warnings.warn(f"{len(failed)} of {len(runs)} runs are not ok: {failed['message'].iloc[0]}", stacklevel=2)
+        warnings.warn(f"{len(failed)} of {len(runs)} runs did not succeed: {failed['message'].iloc[0]}", stacklevel=2)
     _warn_of(runs)
     return runs

@@ -286,7 +286,7 @@ TEST_F(ToldHistory, OfRequestsThatWaitForEver)
     Tell(R"([{"at": "900ms", "type": "crash", "target": "e1"},
              {"at": "900ms", "type": "crash", "target": "e2"},
              {"at": "900ms", "type": "crash", "target": "e3"}])");
-    EXPECT_NE(m_told.value("trouble", "").find("may wait for ever"), std::string::npos);
+    EXPECT_NE(m_told.value("trouble", "").find("can wait forever"), std::string::npos);
     EXPECT_EQ(m_history["until"], 19000 + 10000);
     ASSERT_EQ(m_history["requests"].size(), 20U);
     EXPECT_EQ(m_history["requests"][19]["outcome"], "waits");

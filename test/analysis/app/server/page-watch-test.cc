@@ -37,11 +37,10 @@ TEST(PageWatch, EndsARunInTimeAndTellsWhatThereIs)
     };
     const auto message =
         WhatIsThrown<LimitExceeded>([&] { RunScenario(LongRun(), {.look = watch.Look(figures)}); });
-    EXPECT_EQ(message.find("Stopped after 1 s: "), 0U) << message;
-    EXPECT_NE(message.find(" of 3000030 requests have ended, after "), std::string::npos)
-        << message;
+    EXPECT_EQ(message.find("The simulation was stopped after 1 s: "), 0U) << message;
+    EXPECT_NE(message.find(" of 3000030 requests completed in "), std::string::npos) << message;
     EXPECT_NE(message.find("workload.count"), std::string::npos) << message;
-    EXPECT_EQ(message.find("choose the transport"), std::string::npos) << "it has it already";
+    EXPECT_EQ(message.find("use the transport"), std::string::npos) << "it has it already";
 
     // After 0.25, 0.5 and 0.75 s at the earliest, and at the end.
     ASSERT_GE(told.size(), 1U);
@@ -74,7 +73,7 @@ TEST(PageWatch, EndsARunForWhichMemoryRunsOut)
                     }});
     });
     EXPECT_EQ(looks, 3);
-    EXPECT_EQ(message.find("Stopped, because memory has run out: "), 0U) << message;
+    EXPECT_EQ(message.find("The simulation ran out of memory: "), 0U) << message;
     EXPECT_THROW(std::get_new_handler()(), std::bad_alloc) << "there is no more to give back";
 }
 

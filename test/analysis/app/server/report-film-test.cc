@@ -47,8 +47,8 @@ TEST_F(ReportFilm, ShowsTheMedianWriteAlsoWithoutSavedRequests)
 {
     Save({});
     const auto film = Film();
-    EXPECT_EQ(film.title, "A write, as a film");
-    EXPECT_EQ(film.gist, "e3 answers after 430 ms");
+    EXPECT_EQ(film.title, "Animation of a write");
+    EXPECT_EQ(film.gist, "e3 responds after 430 ms");
     EXPECT_EQ(Count(film, "pass"), 1);
     EXPECT_EQ(Count(film, "copy"), 2);
     EXPECT_EQ(Count(film, "answer"), 1);
@@ -61,7 +61,7 @@ TEST_F(ReportFilm, ShowsAChosenRequestOfTheWarmUp)
 {
     Save({"workload.warmup=3", CRASH});
     const auto film = Film(m_run.requests.at(1));
-    EXPECT_EQ(film.gist, "e2 answers after 210 ms");
+    EXPECT_EQ(film.gist, "e2 responds after 210 ms");
     EXPECT_EQ(Count(film, "pass"), 0);
     EXPECT_EQ(Count(film, "copy"), 2);
 }
@@ -70,8 +70,8 @@ TEST_F(ReportFilm, ShowsTheElectionOfABusyClusterInLittleSpace)
 {
     Save({"workload.rate=200/s", "workload.count=600", CRASH});
     const auto film = Film();
-    EXPECT_EQ(film.title, "The election, as a film");
-    EXPECT_TRUE(film.gist.starts_with(m_run.facts.leader + " wins after "));
+    EXPECT_EQ(film.title, "Animation of the leader election");
+    EXPECT_TRUE(film.gist.starts_with(m_run.facts.leader + " is elected after "));
     EXPECT_EQ(Count(film, "yes"), 1);
     EXPECT_EQ(Count(film, "answer"), 1);
     const auto part = output::PartJson(film.parts.at(0));

@@ -125,12 +125,14 @@ TEST_F(MemberPages, WithoutAClockAskForTheTime)
     EXPECT_EQ(WhatIsThrown<InputError>([&] {
                   ReadMetricsDumps({first, second}, 0);
               }),
-              second + ": the pages do not tell how much time is between them: expected --seconds");
+              second + ": the metrics dumps do not show how much time passed between them: specify "
+                       "it with --seconds");
     const auto timeless = Write("c/e1.txt", "a");
-    EXPECT_EQ(WhatIsThrown<InputError>([&] { ReadMetricsDumps({timeless}, 0); }),
-              timeless +
-                  ": the page does not tell how long the member had run: expected --seconds, or a "
-                  "second page of each member and --seconds between them");
+    EXPECT_EQ(
+        WhatIsThrown<InputError>([&] { ReadMetricsDumps({timeless}, 0); }),
+        timeless +
+            ": the metrics dump does not show the member's uptime: specify it with --seconds, or "
+            "add a second dump of each member and specify the time between them with --seconds");
 }
 
 TEST_F(MemberPages, OneWithoutAClockCountsUntilTheDateOfItsFile)
@@ -161,9 +163,10 @@ TEST_F(MemberPages, OfOneMemberNameTheOthers)
               R"(["10.0.0.1","b10c280072f91b6","ceb61f37051a244c"])");
     EXPECT_EQ(imported.scenario.at("member").at("version"), "3.4");
     EXPECT_EQ(imported.scenario.at("workload").at("rate"), "10.2/s");
-    EXPECT_EQ(imported.answer, "3 members of etcd 3.4, 10.0.0.1 leads, 10.2 requests a second");
+    EXPECT_EQ(imported.answer,
+              "3 members running etcd 3.4, 10.0.0.1 is the leader, 10.2 requests per second");
     EXPECT_EQ(imported.assumed.at(0),
-              "member b10c280072f91b6 is like 10.0.0.1: its page is missing");
+              "member b10c280072f91b6 is like 10.0.0.1, because its metrics dump is missing");
     EXPECT_FALSE(imported.scenario.contains("client")) << "who asks the others is not known";
     // Its applied index counts from long before the process: no syncs per entry.
     EXPECT_EQ(imported.measured.at("groups").at(0).at("figures").size(), 1U);

@@ -28,8 +28,7 @@ TEST(PeerLinks, OfMembersWithTlsOnABusyMachine)
         EXPECT_LT(seconds, 0.026) << link;
     }
     ASSERT_EQ(links.assumed.size(), 1);
-    EXPECT_TRUE(links.assumed[0].starts_with("members speak TLS 1.3 with each other"))
-        << links.assumed[0];
+    EXPECT_TRUE(links.assumed[0].starts_with("TLS 1.3 between members")) << links.assumed[0];
 }
 
 void
@@ -53,7 +52,7 @@ TEST(PeerLinks, OfMembersWithoutTls)
 {
     const auto links = LinksOf(PagesIn("plain-5-20-50ms"));
     ExpectLinks(links, {{"e1-e2", 20.2}, {"e1-e3", 5.2}, {"e2-e3", 50.2}});
-    EXPECT_TRUE(links.assumed[0].starts_with("members do not speak TLS")) << links.assumed[0];
+    EXPECT_TRUE(links.assumed[0].starts_with("no TLS between members")) << links.assumed[0];
 }
 
 TEST(PeerLinks, OfMembersWithoutPagesAreAsLongAsTheKnownOnes)

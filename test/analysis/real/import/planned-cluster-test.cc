@@ -33,9 +33,10 @@ TEST(PlannedCluster, HasTheMembersThatLinksName)
 TEST(PlannedCluster, SaysWhichLinksNobodyPinged)
 {
     EXPECT_EQ(WithLinks({"e1-e2"}).assumed,
-              (std::vector<std::string>{"members e1, e2, e3 and an API server \"api\"",
-                                        "0.2 ms between the API server and each member: `ping` it",
-                                        "0.2 ms between the other members: `ping` them"}));
+              (std::vector<std::string>{
+                  "members e1, e2, e3 and an API server \"api\"",
+                  "RTT 0.2 ms between the API server and each member (measure it with `ping`)",
+                  "RTT 0.2 ms between the other members (measure it with `ping`)"}));
 }
 
 } // namespace

@@ -55,53 +55,49 @@ TEST(RttMatrixTest, DoubtsWhatIsProbablyNotMeant)
     EXPECT_TRUE(ReadRttMatrix(THREE, "m.csv").doubts.empty());
     EXPECT_EQ(
         ReadRttMatrix(",a,b\na,,102\nb,10.2,\n", "m.csv").doubts,
-        std::vector<std::string>{"b to a is 10.2 ms, a to b 102 ms: a round trip is the same from "
-                                 "both ends. Their mean is taken"});
-    EXPECT_EQ(ReadRttMatrix(",a,b,c\na,,0.0246,7\nb,,,7\n", "m.csv").doubts,
-              std::vector<std::string>{
-                  "a and b are only 0.0246 ms apart: times without a unit are milliseconds"});
+        std::vector<std::string>{"the RTT from b to a is 10.2 ms, but from a to b it is 102 ms; an "
+                                 "RTT is the same in both directions, so the mean is used"});
+    EXPECT_EQ(
+        ReadRttMatrix(",a,b,c\na,,0.0246,7\nb,,,7\n", "m.csv").doubts,
+        std::vector<std::string>{
+            "a and b are only 0.0246 ms apart; values without a unit are read as milliseconds"});
 }
 
 TEST(RttMatrixTest, WhatIsWrongIsSaidWithItsPlace)
 {
     EXPECT_EQ(MatrixError(""),
-              "m.csv: expected a first line with the sites' names, as \",fra,ams,lhr\", found an "
+              "m.csv: expected a header with the site names, such as \",fra,ams,lhr\", found an "
               "empty file");
-    EXPECT_EQ(
-        MatrixError(",a,b\n\na,,x\n"),
-        "m.csv:3: column 3: expected milliseconds, as 7.1, or a duration, as 7.1ms, found \"x\"");
+    EXPECT_EQ(MatrixError(",a,b\n\na,,x\n"),
+              "m.csv:3: column 3: expected milliseconds, such as 7.1, or a duration, such as "
+              "7.1ms, found \"x\"");
     EXPECT_EQ(MatrixError(",a,b\na,,-1\n"),
               "m.csv:2: column 3: expected milliseconds from 0 to 5000, found -1");
     EXPECT_EQ(MatrixError(",a,b\na,,6s\n"), "m.csv:2: column 3: expected at most 5s, found 6s");
     EXPECT_EQ(MatrixError(",ams,fra\nasm,1,2\n"),
               "m.csv:2: column 1: unknown name \"asm\": did you mean \"ams\"? Known: ams, fra");
     EXPECT_EQ(MatrixError(",a,,b\na,,3,4\n"),
-              "m.csv:1: column 3: expected a site's name, found nothing");
+              "m.csv:1: column 3: expected a site name, found an empty cell");
     EXPECT_EQ(MatrixError(",a,b\na,1,2,3\n"),
-              "m.csv:2: column 4: expected a line of 3 cells, found 4");
+              "m.csv:2: column 4: expected a row of 3 cells, found 4");
     EXPECT_EQ(MatrixError(",S\xe3o Paulo,b\n"), // as Latin-1 has it
               "m.csv:1: not UTF-8: byte 0xe3: save the table as UTF-8");
-    EXPECT_EQ(MatrixError(",a,b\n"),
-              "m.csv: expected a round-trip time between a and b, found none");
-    EXPECT_EQ(
-        MatrixError("Nothing here,\nor there.\n"),
-        "m.csv: expected a first line with the sites' names, as \",fra,ams,lhr\", found none: "
-        "commas, semicolons, tabs or bars separate cells");
+    EXPECT_EQ(MatrixError(",a,b\n"), "m.csv: expected an RTT between a and b, found none");
+    EXPECT_EQ(MatrixError("Nothing here,\nor there.\n"),
+              "m.csv: expected a header with the site names, such as \",fra,ams,lhr\", found none "
+              "(separate cells with commas, semicolons, tabs or vertical bars)");
     EXPECT_EQ(MatrixError("region,ms\nfra,7\nams,8\n"),
-              "m.csv:2: column 2: expected times between sites, found one for each");
-    EXPECT_EQ(
-        MatrixError("from,to,ms\nfra,ams,7\nfra,lhr,about 9\n"),
-        "m.csv:3: column 3: expected milliseconds, as 7.1, or a duration, as 7.1ms, found \"about "
-        "9\"");
+              "m.csv:2: column 2: expected RTTs between sites, found one value per site");
+    EXPECT_EQ(MatrixError("from,to,ms\nfra,ams,7\nfra,lhr,about 9\n"),
+              "m.csv:3: column 3: expected milliseconds, such as 7.1, or a duration, such as "
+              "7.1ms, found \"about 9\"");
     EXPECT_EQ(MatrixError("from,to,ms\nfra,ams,#DIV/0!\nfra,par,9\nams,par,10\n"),
-              "m.csv:2: column 3: expected milliseconds, as 7.1, or a duration, as 7.1ms, found "
-              "\"#DIV/0!\"");
-    EXPECT_EQ(MatrixError("from,to,ms\n"),
-              "m.csv: expected round-trip times between sites, found none");
-    EXPECT_EQ(
-        MatrixError("fra,ams,7,3\nfra,lhr,12,4\n"),
-        "m.csv:1: expected one time for each pair, or a first line that calls one of them avg, "
-        "found 2 times");
+              "m.csv:2: column 3: expected milliseconds, such as 7.1, or a duration, such as "
+              "7.1ms, found \"#DIV/0!\"");
+    EXPECT_EQ(MatrixError("from,to,ms\n"), "m.csv: expected RTTs between sites, found none");
+    EXPECT_EQ(MatrixError("fra,ams,7,3\nfra,lhr,12,4\n"),
+              "m.csv:1: expected one RTT for each pair, or a header that names one column avg, "
+              "found 2 values");
 }
 
 // Each as its program writes it: R's write.csv, a German spreadsheet, a page copied into one.
@@ -168,8 +164,8 @@ TEST(PublishedTimes, MayBeAWholePageWithSeveralTables)
     EXPECT_EQ(matrix.rtt[0][2], 86ms);
     EXPECT_EQ(matrix.rtt[2][1], 75ms);
     EXPECT_EQ(matrix.doubts,
-              (std::vector<std::string>{
-                  "left out, for want of a time above 0 ms: Jio India West, Qatar Central"}));
+              (std::vector<std::string>{"these sites are ignored, because they have no RTT above 0 "
+                                        "ms: Jio India West, Qatar Central"}));
 }
 
 TEST(PublishedTimes, MayHaveSentencesWithNumbersAround)
@@ -181,8 +177,8 @@ TEST(PublishedTimes, MayHaveSentencesWithNumbersAround)
     EXPECT_EQ(matrix.rtt[0][1], 8ms);
     EXPECT_EQ(
         matrix.doubts,
-        std::vector<std::string>{"line 8 is taken for text, as it is shorter than the table's "
-                                 "first: \"Measured in May\""});
+        std::vector<std::string>{
+            "line 8 is ignored, because it has fewer cells than the header: \"Measured in May\""});
 }
 
 TEST(PublishedTimes, MayHaveMoreLinesThanColumns)
@@ -192,13 +188,14 @@ TEST(PublishedTimes, MayHaveMoreLinesThanColumns)
     EXPECT_EQ(matrix.sites, (std::vector<std::string>{"fra", "ams", "lhr", "par"}));
     EXPECT_EQ(matrix.rtt[2][0], 12ms);
     EXPECT_EQ(matrix.rtt[2][3], UNKNOWN_RTT);
-    EXPECT_EQ(matrix.doubts,
-              std::vector<std::string>{"no time between lhr and par: no choice has both"});
+    EXPECT_EQ(
+        matrix.doubts,
+        std::vector<std::string>{"there is no RTT between lhr and par, so no placement uses both"});
     const auto more = ReadRttMatrix(",a,b\na,,7\nc,5,6\nd,5,6\ne,5,6\n", "m.csv");
     EXPECT_EQ(
         more.doubts,
-        std::vector<std::string>{"only a, b have times to all sites; a choice has at most one of "
-                                 "the others, which have none between them: c, d, e"});
+        std::vector<std::string>{"only a, b have RTTs to all sites; a placement uses at most one "
+                                 "of these sites, which have no RTTs between them: c, d, e"});
 }
 
 TEST(PublishedTimes, MayHaveOneSiteWithoutAColumn)
@@ -207,7 +204,7 @@ TEST(PublishedTimes, MayHaveOneSiteWithoutAColumn)
     EXPECT_EQ(matrix.sites, (std::vector<std::string>{"a", "b", "Durchschnitt"}));
     EXPECT_EQ(matrix.doubts,
               std::vector<std::string>{
-                  "Durchschnitt has a line and no column: it is taken for a site, too"});
+                  "Durchschnitt has a row but no column, and is also treated as a site"});
 }
 
 TEST(PublishedTimes, OfPairsMayHaveMinimaAndMaxima)
@@ -267,19 +264,17 @@ TEST(PublishedTimes, MayHaveUnitsAndSummaries)
 // 1,234 is a thousand where others have decimals with a point, and little more than one else.
 TEST(PublishedTimes, ThatMayMeanSomethingElseAreDoubted)
 {
-    const std::string advice =
-        ": write it without a separator of thousands, and with a decimal point";
+    const std::string advice = "; write it with a decimal point and without a thousands separator";
     const auto thousands = ReadRttMatrix("a,b,\"1,234\"\na,c,7.1\n", "m.csv");
     EXPECT_EQ(thousands.rtt[0][1], 1234ms);
-    EXPECT_EQ(thousands.doubts.at(0), "1,234 is taken for 1234" + advice);
+    EXPECT_EQ(thousands.doubts.at(0), "1,234 is read as 1234" + advice);
     const auto decimals = ReadRttMatrix("a;b;1,234\na;c;7\n", "m.csv");
     EXPECT_EQ(decimals.rtt[0][1], 1'234us);
-    EXPECT_EQ(decimals.doubts.at(0), "1,234 is taken for 1.234" + advice);
+    EXPECT_EQ(decimals.doubts.at(0), "1,234 is read as 1.234" + advice);
     const auto seconds = ReadRttMatrix(",us-east,europe\nus-east,,0.0679\n", "m.csv");
-    EXPECT_EQ(
-        seconds.doubts,
-        std::vector<std::string>{"all sites are less than 1 ms apart: times without a unit are "
-                                 "milliseconds, not seconds"});
+    EXPECT_EQ(seconds.doubts,
+              std::vector<std::string>{"all sites are less than 1 ms apart; values without a unit "
+                                       "are read as milliseconds, not seconds"});
     EXPECT_TRUE(ReadRttMatrix(",rack1,rack2\nrack1,,0.3 ms\n", "m.csv").doubts.empty());
 }
 

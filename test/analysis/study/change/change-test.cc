@@ -180,7 +180,8 @@ TEST(ScenarioChange, AReasonNamesNoPlaceInAText)
     const std::map<std::string, std::string> reasons = {
         {"crash member=e11 at=1s", R"(unknown member "e11": did you mean "e1"? Known: e1, e2, e3)"},
         {"crash member=e1", R"(crash needs "at")"},
-        {"round-trip ends=e1,e2 rtt=-1", R"(expected a time such as 20 ms or 1.5 s, found "-1")"},
+        {"round-trip ends=e1,e2 rtt=-1",
+         R"(expected a duration such as 20 ms or 1.5 s, found "-1")"},
         {"drop-fault fault=0", R"(there is no fault "0": the scenario has none)"},
         {"set path=workload.count value=0",
          "workload.count: expected at least 1, found the number 0"},
@@ -189,9 +190,9 @@ TEST(ScenarioChange, AReasonNamesNoPlaceInAText)
         {"set path=extends value=lan",
          R"("extends" cannot be set to "lan": extends can stand only in files)"},
         {R"(set path=workload value={"type":"replay","log":"mine"})",
-         "a log is a file, and this page reads no files"},
+         "a request trace is a file, and the web app cannot read files"},
         {"set path=kubernetes.profile value=mine.json",
-         R"("mine.json" is no shipped profile, and this page reads no files)"}};
+         R"("mine.json" is not a built-in profile, and the web app cannot read files)"}};
     for (const auto& [change, reason] : reasons)
     {
         EXPECT_EQ(ReasonAgainst("seed", change), reason);

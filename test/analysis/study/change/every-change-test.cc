@@ -80,10 +80,11 @@ ExpectChangedOrExcused(const std::string& text, const std::string& change)
     catch (const InputError& error)
     {
         std::vector<std::string> excuses = {
-            "is the only", "each member has one", "or a log decides", "1 to 9 members"};
+            "is the only", "every member already has one", "or a request trace", "1 to 9 members"};
         if (change.find("-fault") != std::string::npos)
         {
-            excuses = {"has no end", "before it begins", "could not strike", "move it first"};
+            excuses = {
+                "has no end", "before it starts", "would be invalid", "move the fault first"};
         }
         const std::string reason = error.what();
         EXPECT_TRUE(std::any_of(

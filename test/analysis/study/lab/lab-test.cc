@@ -92,13 +92,13 @@ TEST(Lab, AnswersEarnPointsOrAReason)
         EXPECT_EQ(mean(typed).says, "450") << typed;
         EXPECT_EQ(mean(typed).points, mean(450).points) << typed;
     }
-    EXPECT_EQ(mean("450 s").says, "450 s: a number of milliseconds is wanted, such as 1234.5");
+    EXPECT_EQ(mean("450 s").says, "450 s: expected a number of milliseconds, such as 1234.5");
     EXPECT_EQ(mean("1,250").says,
-              "1,250: may have a thousands separator; write 1250 or 1.250, without quotes");
+              "1,250: this may contain a thousands separator; write 1250 or 1.250, without quotes");
     EXPECT_EQ(MarkOf(0, {}).says, "no answer yet");
     EXPECT_EQ(MarkOf(1, {.answers = {{"who", "e2"}}}).points, 1U);
     EXPECT_EQ(MarkOf(1, {.answers = {{"who", " E2. "}}}).points, 1U);
-    EXPECT_EQ(MarkOf(1, {.answers = {{"who", 2}}}).says, "2: a word in quotes is wanted");
+    EXPECT_EQ(MarkOf(1, {.answers = {{"who", 2}}}).says, "2: expected a word in quotes");
 }
 
 TEST(Lab, AWordIsKnownHoweverItIsSpelled)
@@ -110,7 +110,7 @@ TEST(Lab, AWordIsKnownHoweverItIsSpelled)
     EXPECT_EQ(missing("Commit notice").points, 1U);
     EXPECT_EQ(missing("COMMIT_NOTICE").points, 1U);
     EXPECT_EQ(missing("Quorum").says, "Quorum: it is in both");
-    EXPECT_EQ(missing("notice").says, "notice: not one of the answers to choose from");
+    EXPECT_EQ(missing("notice").says, "notice: not one of the possible answers");
     EXPECT_EQ(Choices(TheLab().marks.at(4)), (std::vector<std::string>{"commit-notice", "quorum"}));
     EXPECT_TRUE(Choices(TheLab().marks.at(1)).empty()) << "the only word known is the answer";
 }
@@ -124,9 +124,9 @@ TEST(Lab, ScenariosEarnPointsByWhatTheyMeasure)
     };
     EXPECT_EQ(fast(215).points, 3U);
     EXPECT_EQ(fast(215.5).points, 0U);
-    EXPECT_EQ(fast(215.5).says, "215.5, wanted at most 215: think of a proxy");
+    EXPECT_EQ(fast(215.5).says, "215.5, expected at most 215: think of a proxy");
     EXPECT_EQ(MarkOf(2, {.answers = {}, .summaries = {{{"seed", 1}}}}).says,
-              "its summary.json has nothing at /latency_ms/put/all/mean");
+              "the run's summary.json has no value at /latency_ms/put/all/mean");
     EXPECT_EQ(MarkOf(2, {.answers = {}, .whyNoSummary = "it changes what is given"}).says,
               "it changes what is given");
 
@@ -136,8 +136,8 @@ TEST(Lab, ScenariosEarnPointsByWhatTheyMeasure)
             {.answers = {}, .summaries = {{{"outcomes", {{"elections", std::move(elections)}}}}}});
     };
     EXPECT_EQ(calm({1, 2}).points, 1U) << "the length of the list";
-    EXPECT_EQ(calm(Json::array()).says, "0, wanted at least 1");
-    EXPECT_EQ(calm({1, 2, 3}).says, "3, wanted at most 2");
+    EXPECT_EQ(calm(Json::array()).says, "0, expected at least 1");
+    EXPECT_EQ(calm({1, 2, 3}).says, "3, expected at most 2");
 }
 
 TEST(Lab, TheMedianOfAllSeedsCounts)
@@ -149,7 +149,7 @@ TEST(Lab, TheMedianOfAllSeedsCounts)
     EXPECT_EQ(MarkOf(2, {.answers = {}, .summaries = {run(900), run(210), run(3.6e6)}}).points, 0U);
     EXPECT_EQ(
         MarkOf(2, {.answers = {}, .summaries = {run(3.6e6)}}).says,
-        "requests failed, each of which counts as an hour, wanted at most 215: think of a proxy");
+        "requests failed, and each counts as one hour, expected at most 215: think of a proxy");
 }
 
 TEST(Lab, AMistakeInAFileCostsItsOwnPoints)
@@ -189,10 +189,11 @@ TEST(Lab, OnlyWhatMayBeChangedMayBe)
     handed["links"]["a-b"]["rtt"] = "1ms";
     handed["leaders"] = 2; // not below "leader"
     handed["faults"] = Json::array();
-    EXPECT_EQ(ForbiddenChanges(TheLab(), given, handed),
-              (std::vector<std::string>{"/faults: is given as null, found an empty list",
-                                        "/leaders: is given as 1, found 2",
-                                        "/links/a-b/rtt: is given as \"5ms\", found \"1ms\""}));
+    EXPECT_EQ(
+        ForbiddenChanges(TheLab(), given, handed),
+        (std::vector<std::string>{"/faults: the given value is null, found an empty list",
+                                  "/leaders: the given value is 1, found 2",
+                                  "/links/a-b/rtt: the given value is \"5ms\", found \"1ms\""}));
 }
 
 TEST(Lab, StartsWithItsTaskAndNothingAnswered)
@@ -211,20 +212,20 @@ TEST(Lab, StartsWithItsTaskAndNothingAnswered)
     EXPECT_TRUE(ReadAnswers(TheLab(), files.at("answers.json"), "answers.json").empty());
     EXPECT_EQ(files.at("README.md"), R"(# A lab
 
-![The cluster, with its round trips in ms](picture.svg)
+![The cluster, with its RTTs in ms](picture.svg)
 
 Think.
 
 `build/etcdlab list` and `build/etcdlab run` help; etcdlab is a program.
 
-## To hand in
-In `answers.json`, in place of each `null`:
+## What to submit
+In `answers.json`, replace each `null` with your answer:
 
 - `mean_ms`: the mean, ms
 - `who`: the leader
 - `missing`: what is missing: "commit-notice" or "quorum"
 
-`scenario.json`, in which you may change `leader` and `proxy`. Changes stand beside `extends`, like this one, which changes nothing yet:
+Submit `scenario.json`, in which you may change `leader` and `proxy`. Write your changes next to `extends`, as in this example, which does not change anything yet:
 
 ```json
 {
@@ -233,11 +234,11 @@ In `answers.json`, in place of each `null`:
 }
 ```
 
-`build/etcdlab run mine/scenario.json` runs it. `given.json` has every key with its value; `build/etcdlab schema --reference` says what each means.
+`build/etcdlab run mine/scenario.json` runs it. `given.json` lists every key with its value, and `build/etcdlab schema --reference` explains each key.
 
-Then, from where you started the lab: `build/etcdlab lab check 01-one mine`.
+To check your work, run this in the directory where you started the lab: `build/etcdlab lab check 01-one mine`.
 
-There are hints in `hints.md`, each after some empty lines.
+`hints.md` has hints. Blank lines separate them, so that you see one at a time.
 )");
     EXPECT_EQ(files.at("hints.md"),
               "## Hint 1\nLess.\n" + std::string(20, '\n') +
@@ -294,7 +295,7 @@ TEST(Lab, TheWayOfTypingCostsNothing)
         EXPECT_FALSE(IsWord(typed, "no")) << typed;
     }
     const LabWork work{.answers = ReadAnswers(TheLab(), R"({"mean_ms": [450], "who": "E 2"})", "")};
-    EXPECT_EQ(MarkOf(0, work).says, "[450]: a number of milliseconds is wanted, such as 1234.5");
+    EXPECT_EQ(MarkOf(0, work).says, "[450]: expected a number of milliseconds, such as 1234.5");
     EXPECT_EQ(MarkOf(1, work).points, 1U);
 }
 
@@ -321,12 +322,12 @@ TEST(Lab, MistakesInAnswersAndLabsAreNamedWithTheirPlace)
               "l/lab.json:1: /marks/0: expected either \"answer\" or \"measure\"");
     EXPECT_EQ(lab(R"({"points": 1, "what": "x", "answer": "b", "is": 1})"),
               "l/lab.json:1: /marks/0/answer: unknown answer \"b\": did you mean \"a\"? Known: a");
-    EXPECT_EQ(
-        lab(R"({"points": 1, "what": "x", "measure": "/x", "at_most": 1})"),
-        "l/lab.json:1: /marks/0/measure: nobody hands in a scenario: there is no \"may_change\"");
+    EXPECT_EQ(lab(R"({"points": 1, "what": "x", "measure": "/x", "at_most": 1})"),
+              "l/lab.json:1: /marks/0/measure: students do not submit a scenario, because the lab "
+              "has no \"may_change\"");
     EXPECT_EQ(lab(R"({"points": 1, "what": "x", "answer": "a", "is": 1, "within": "1"})"),
-              "l/lab.json:1: /marks/0/within: expected a number from 0 on, or a share such as "
-              "\"1%\", found \"1\"");
+              "l/lab.json:1: /marks/0/within: expected a number of at least 0, or a percentage "
+              "such as \"1%\", found \"1\"");
     for (const char* within : {"-5", R"("inf%")", R"("nan%")", R"("1 %%")", R"("%")"})
     {
         EXPECT_NE(lab(R"({"points": 1, "what": "x", "answer": "a", "is": 1, "within": )" +

@@ -120,7 +120,7 @@ TEST(Expression, SaysWhatIsWrong)
     EXPECT_EQ(Complaint("order < 3 < 4"), "expected the end at character 11, found \"< 4\"");
     EXPECT_EQ(Complaint("order = 3"), "expected the end at character 7, found \"= 3\"");
     EXPECT_EQ(Complaint("leader == 'e2"),
-              "expected a text that ends in a quotation mark at character 11, found \"'e2\"");
+              "expected a string with a closing quotation mark at character 11, found \"'e2\"");
     EXPECT_EQ(Complaint("order < 20xs"),
               "expected a number, with or without a unit at character 9, found \"20xs\"");
     EXPECT_EQ(Complaint("order < 2-1"),
@@ -128,11 +128,13 @@ TEST(Expression, SaysWhatIsWrong)
     EXPECT_EQ(Complaint("order"), "expected true or false, found a number: \"3\"");
     EXPECT_EQ(Complaint("order < $far"),
               "cannot compare a number with a duration: \"3\" < \"0.1s\"");
-    EXPECT_EQ(Complaint("leader < 'e3'"), "cannot order a text: only == and != compare these");
+    EXPECT_EQ(Complaint("leader < 'e3'"),
+              "cannot order a string: only == and != can compare such values");
     EXPECT_EQ(Complaint("order + $far > 1"), "cannot calculate a number + a duration");
     EXPECT_EQ(Complaint("$far * $far > 1"), "cannot calculate a duration * a duration");
     EXPECT_EQ(Complaint("order / 0 > 1"), "division by zero");
-    EXPECT_EQ(Complaint(std::string(100, '(')), "expected at most 50 levels of brackets and signs");
+    EXPECT_EQ(Complaint(std::string(100, '(')),
+              "expected at most 50 levels of parentheses and unary operators");
 }
 
 } // namespace

@@ -69,9 +69,10 @@ TEST_F(Growth, RunsThatThePlanLosesAreRefusedOrWait)
     Grow(m_first);
     const auto before = Figures("a.db");
     const std::string other = R"([{"grid": {"workload.count": [4, 5]}}])";
-    EXPECT_EQ(ComplaintAbout(MakeSweep("", other), "a.db"),
-              "a.db: it has a run that this plan lacks, workload.count=2 with seed 1: expected a "
-              "plan that only grows, another --out, or --set-aside");
+    EXPECT_EQ(
+        ComplaintAbout(MakeSweep("", other), "a.db"),
+        "a.db: it contains a run that is not in this plan, workload.count=2 with seed 1: expected "
+        "a plan that includes all earlier points, a different --out, or --set-aside");
     EXPECT_EQ(Figures("a.db"), before);
     EXPECT_EQ(Grow(other, "a.db", true), "2 of 4");
     EXPECT_EQ(Grow(m_first, "a.db", true), "4 of 4");

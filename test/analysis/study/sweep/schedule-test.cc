@@ -176,8 +176,8 @@ TEST(Shard, IsReadFromTheCommandLine)
         catch (const std::invalid_argument& error)
         {
             EXPECT_EQ(std::string(error.what()),
-                      "expected a shard, as 3/16 or auto or auto/16, found \"" + std::string(bad) +
-                          "\"");
+                      "expected a shard, such as 3/16, auto or auto/16, found \"" +
+                          std::string(bad) + "\"");
         }
     }
 }
@@ -212,18 +212,18 @@ TEST(Shard, IsReadFromWhatEnginesSet)
         }
     };
     EXPECT_EQ(complaint("auto", {{"JOB_COMPLETION_INDEX", "1"}}),
-              "expected --shard auto/COUNT: JOB_COMPLETION_INDEX says which shard this is, and "
-              "nothing how many there are");
+              "expected --shard auto/COUNT: JOB_COMPLETION_INDEX specifies the shard's number, but "
+              "not the number of shards");
     EXPECT_EQ(complaint("auto/4", {{"JOB_COMPLETION_INDEX", "4"}}),
               "expected JOB_COMPLETION_INDEX to be from 0 to 3, found 4");
     EXPECT_EQ(complaint("auto", {{"PMI_RANK", "x"}}),
               "expected a whole number in the environment variable PMI_RANK, found \"x\"");
     EXPECT_EQ(complaint("auto", {{"PMI_RANK", "1"}}),
               "expected a whole number in the environment variable PMI_SIZE, found none");
-    EXPECT_EQ(complaint("auto", {}),
-              "expected one of these environment variables to say which shard this is: "
-              "SLURM_ARRAY_TASK_ID, "
-              "JOB_COMPLETION_INDEX, OMPI_COMM_WORLD_RANK, PMI_RANK, SLURM_PROCID, PARALLEL_SEQ");
+    EXPECT_EQ(
+        complaint("auto", {}),
+        "expected one of these environment variables to specify the shard: SLURM_ARRAY_TASK_ID, "
+        "JOB_COMPLETION_INDEX, OMPI_COMM_WORLD_RANK, PMI_RANK, SLURM_PROCID, PARALLEL_SEQ");
 }
 
 } // namespace

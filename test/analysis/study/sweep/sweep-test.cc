@@ -147,7 +147,7 @@ TEST_F(SweepTest, RunsThatCrashOrHangAreRecordedAndStopNoOthers)
     EXPECT_EQ(ends,
               (std::map<std::string, int>{
                   {"ok: ", 21},
-                  {"crashed: ended by a signal: Aborted: assert failed. cond=\"x\"", 3},
+                  {"crashed: was terminated by a signal: Aborted: assert failed. cond=\"x\"", 3},
                   {"timeout: took longer than 1 s", 3},
                   {"violated: two leaders in term 2", 3}}));
 }
@@ -263,21 +263,24 @@ TEST_F(SweepTest, AskedToStopItKeepsWhatHasEnded)
 TEST_F(SweepTest, OtherSweepsResultsAreNotMixedIn)
 {
     Run(MakeSweep(""), "a.db", {.simulate = Quick});
-    const std::string end = ", and are not mixed with this sweep's: expected another --out";
-    EXPECT_EQ(ComplaintAbout(MakeSweep(R"("seed": 2)"), "a.db"),
-              "a.db: it has a run that this plan lacks, workload.count=1 with seed 1: expected a "
-              "plan that only grows, another --out, or --set-aside");
+    const std::string end =
+        ", so they cannot be mixed with this sweep's: expected a different --out";
+    EXPECT_EQ(
+        ComplaintAbout(MakeSweep(R"("seed": 2)"), "a.db"),
+        "a.db: it contains a run that is not in this plan, workload.count=1 with seed 1: expected "
+        "a plan that includes all earlier points, a different --out, or --set-aside");
     auto other = MakeSweep("");
     other.scenario = R"({"default_link": {"rtt": "2ms"}, "leader": "e1"})";
     EXPECT_EQ(ComplaintAbout(other, "a.db"),
-              "a.db: its results are of another scenario: a.json or what it extends has changed" +
+              "a.db: its results are from a different scenario: a.json or a file that it extends "
+              "has changed" +
                   end);
     {
         const Database database(m_directory.Path() / "a.db", Database::Mode::WRITE);
         database.Execute("UPDATE sweep SET value = '0.0.1' WHERE key IN ('version', 'commit')");
     }
     EXPECT_EQ(ComplaintAbout(MakeSweep(""), "a.db"),
-              "a.db: its results were made by etcdlab 0.0.1 (commit 0.0.1)" + end);
+              "a.db: its results were written by etcdlab 0.0.1 (commit 0.0.1)" + end);
     {
         const Database database(m_directory.Path() / "other.db", Database::Mode::WRITE);
         database.Execute("CREATE TABLE t (x)");
@@ -360,8 +363,8 @@ TEST_F(SweepTest, MergingRefusesConflictsAndThenAddsNothingAtAll)
     {
         EXPECT_EQ(std::string(error.what()),
                   path("b.db").string() +
-                      ": its row of point 4, replication 0 (ok) is not that of " +
-                      path("half.db").string() + " (ok): nothing has been merged");
+                      ": its row for point 4, replication 0 (ok) differs from the row in " +
+                      path("half.db").string() + " (ok); nothing was merged");
     }
     EXPECT_EQ(Rows("half.db"), before);
     EXPECT_THROW(MergeSweeps(path("fresh.db"), {path("a.db"), path("b.db")}), InputError);

@@ -115,10 +115,10 @@ TEST(FitPlan, BadOnesAreRefusedByPlace)
     EXPECT_EQ(StepError(R"({"scenario": "a.json", "vary": "b", "from": "1ms", "to": 2})"),
               "p.json:1: /steps/0/to: expected a text, found the number 2");
     EXPECT_EQ(StepError(R"({"scenario": "a.json", "vary": "b", "from": 2, "to": 2})"),
-              "p.json:1: /steps/0/to: expected more than from, found 2");
+              "p.json:1: /steps/0/to: expected more than \"from\", found 2");
     EXPECT_EQ(
         StepError(R"({"scenario": "a.json", "vary": "b", "from": 1, "to": 2, "metric": "mean"})"),
-        "p.json:1: /steps/0/metric: expected a JSON pointer into summary.json, as "
+        "p.json:1: /steps/0/metric: expected a JSON pointer into summary.json, such as "
         "\"/latency_ms/put/all/mean\", found \"mean\"");
 }
 
