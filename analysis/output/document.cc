@@ -11,6 +11,12 @@ TextPart(const std::string& text)
 }
 
 Part
+PreformattedPart(const std::string& text)
+{
+    return text.empty() ? Part() : Part{Paragraph{text, true}};
+}
+
+Part
 CommandPart(const std::string& command)
 {
     return command.empty() ? Part() : Part{Command{command}};

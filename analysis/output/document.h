@@ -19,6 +19,7 @@ using Rows = std::vector<std::vector<std::string>>;
 struct Paragraph
 {
     std::string text;
+    bool preformatted = false; //!< Whether it is laid out already, and must not be wrapped.
 };
 
 /// A command for the reader to type.
@@ -112,6 +113,7 @@ struct Document
 
 // A part is empty if its text is, or if its table has no row below the header.
 Part TextPart(const std::string& text);
+Part PreformattedPart(const std::string& text);
 Part CommandPart(const std::string& command);
 Part DrawingPart(const std::string& svg);
 Part TablePart(const nlohmann::ordered_json& rows, const std::string& caption = "");

@@ -174,10 +174,10 @@ WriteScript(const std::string& stem, const std::string& script)
     {
         fs::rename(file, stem + ".old.gp");
         WriteFileAtomically(file, Sealed(script));
-        return "The script of an earlier version is " + stem + ".old.gp now.\n";
+        return "The script from an earlier version was renamed to " + stem + ".old.gp.\n";
     }
     WriteFileAtomically(stem + ".new.gp", Sealed(script));
-    return fmt::format("{} has been changed, so it stays and has drawn the figure. New lines, "
+    return fmt::format("{} has been edited, so it was kept and used to draw the figure. New lines, "
                        "ranges and options are only in {}.new.gp.\n",
                        file,
                        stem);
@@ -306,14 +306,13 @@ DrawPlot(const SweepPlot& figure, const fs::path& stem)
     auto warnings = RunTool(directory, "gnuplot-nox", {"gnuplot", file + ".gp"});
     warnings +=
         RunTool(directory, "poppler-utils", {"pdftocairo", "-svg", file + ".pdf", file + ".svg"});
-    return {
-        fmt::format(
-            "Figure: {}.pdf and .svg\nIts data: {}.csv. What draws it, to be changed: {}.gp\n{}",
-            stem.string(),
-            stem.string(),
-            stem.string(),
-            remark),
-        warnings};
+    return {fmt::format("Figure: {}.pdf and .svg\nData:   {}.csv\nScript: {}.gp (gnuplot; edit it "
+                        "to change the figure)\n{}",
+                        stem.string(),
+                        stem.string(),
+                        stem.string(),
+                        remark),
+            warnings};
 }
 
 } // namespace etcdlab::output

@@ -145,7 +145,9 @@ class TextWriter
                 return "    " + Lines(command->text);
             }
             const auto* paragraph = std::get_if<Paragraph>(&part.content);
-            return paragraph == nullptr ? "" : Prose(paragraph->text);
+            return paragraph == nullptr      ? ""
+                   : paragraph->preformatted ? Lines(paragraph->text)
+                                             : Prose(paragraph->text);
         });
     }
 

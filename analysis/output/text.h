@@ -58,6 +58,20 @@ MapLines(const std::string& text, Change change)
  */
 std::string Wrapped(const std::string& text, std::size_t width, std::size_t indent = 0);
 
+/// Put thousands separators into the number with which a text begins: "1,500 writes".
+inline std::string
+Grouped(std::string text)
+{
+    const std::size_t first = text.starts_with('-') ? 1 : 0;
+    for (auto at = std::min(text.find_first_not_of("0123456789", first), text.size());
+         at > first + 3;
+         at -= 3)
+    {
+        text.insert(at - 3, 1, ',');
+    }
+    return text;
+}
+
 /// "1 write", "2.5 writes", "120 writes"
 inline std::string
 CountText(double count, std::string_view noun)

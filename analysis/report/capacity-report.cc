@@ -10,12 +10,13 @@ namespace etcdlab::report
 namespace
 {
 
-/// how-far-to-trust-it.md has the measurements.
+/// docs/explanation/validation-data.md has the measurements.
 constexpr const char* VALIDATION =
     "Validation: the model's throughput at saturation is within 20 % of two real LAN "
-    "clusters, after its CPU costs were fitted to\n"
-    "them. Your CPUs may differ more. Limits by a link, a disk or a flow-control window have not "
-    "been validated at saturation.";
+    "clusters, after its CPU costs were fitted to "
+    "them. Your CPUs may differ more. Saturation of a link, a disk or a flow-control window has "
+    "not "
+    "been validated.";
 
 /// How much the p99 of a run typically varies between seeds, as a share.
 constexpr double NOISE_OF_P99 = 0.05;
@@ -36,11 +37,12 @@ CapacityHeadline(const study::Capacity& capacity)
     if (!best)
     {
         return {limit->sustained
-                    ? fmt::format("{} meets the target at no rate: at {}/s, p99 is already {}.",
-                                  scenario,
-                                  ThreeDigits(limit->offered),
-                                  SpokenMs(limit->latency.p99))
-                    : fmt::format("{} sustains no rate that was tried, down to {}/s.",
+                    ? fmt::format(
+                          "{} does not meet the target at any rate: at {}/s, p99 is already {}.",
+                          scenario,
+                          ThreeDigits(limit->offered),
+                          SpokenMs(limit->latency.p99))
+                    : fmt::format("{} does not sustain any rate that was tried, down to {}/s.",
                                   scenario,
                                   ThreeDigits(limit->offered))};
     }
@@ -51,12 +53,13 @@ CapacityHeadline(const study::Capacity& capacity)
         ThreeDigits(best->offered),
         servers > 1 ? fmt::format(" from {} API servers together", servers) : "",
         within)};
-    headline.Add(fmt::format("At that rate, latency is {} on average and {} at p99.",
+    headline.Add(fmt::format("At that rate, mean latency is {} and p99 is {}.",
                              SpokenMs(best->latency.mean),
                              SpokenMs(best->latency.p99)));
     if (!limit)
     {
-        headline.Add("A higher rate needs a longer simulation than this command makes.");
+        headline.Add(
+            "Testing a higher rate would take a longer simulation than this command runs.");
     }
     else if (limit->sustained)
     {
@@ -90,10 +93,10 @@ CapacityWarnings(const study::Capacity& capacity)
     {
         if (point && point->sustained && !point->settled)
         {
-            warnings.push_back(
-                {"drift",
-                 "latency had not settled at " + ThreeDigits(point->offered) +
-                     "/s, so its mean and p99 are rough; `etcdlab run` gives intervals"});
+            warnings.push_back({"drift",
+                                "latency had not settled at " + ThreeDigits(point->offered) +
+                                    "/s, so its mean and p99 are rough; `etcdlab run` gives "
+                                    "confidence intervals"});
         }
     }
     const auto near = std::ranges::find_if(capacity.curve, [&](const study::LoadPoint& point) {
@@ -117,8 +120,8 @@ CapacityWarnings(const study::Capacity& capacity)
     if (!capacity.freeOfCharge.empty())
     {
         warnings.push_back({"ideal-resources",
-                            SpokenList(capacity.freeOfCharge) +
-                                " cost no time in this scenario, so a real cluster saturates "
+                            IdealPartsClause(capacity.freeOfCharge) +
+                                ", so a real cluster saturates "
                                 "earlier (--set member.cpu=server --set member.disk=ssd)"});
     }
     return warnings;
@@ -127,11 +130,11 @@ CapacityWarnings(const study::Capacity& capacity)
 Part
 CurveChart(const study::Capacity& capacity)
 {
-    Chart chart{.title = "Latency by throughput",
+    Chart chart{.title = "Latency against throughput",
                 .x = "requests per second",
                 .y = "ms",
                 .series = {},
-                .text = "Only the rates that the cluster sustained."};
+                .text = "The chart shows only the rates that the cluster sustained."};
     for (const auto& point : capacity.curve)
     {
         if (point.sustained)
@@ -158,7 +161,7 @@ CurveTable(const study::Capacity& capacity)
                             ? resource
                             : fmt::format("{} {} {} %", resource, at, FixedNumber(100 * share, 0)),
                         !point.sustained     ? "overloaded"
-                        : !point.meetsTarget ? "too slow"
+                        : !point.meetsTarget ? "misses target"
                         : point.settled      ? ""
                                              : "not settled"});
     }
@@ -179,7 +182,7 @@ Document
 CapacityDocument(const study::Capacity& capacity)
 {
     return {.headline = CapacityHeadline(capacity),
-            .remarks = {WarningLines(CapacityWarnings(capacity))},
+            .warnings = {WarningLines(CapacityWarnings(capacity))},
             .parts = {CurveChart(capacity), CurveTable(capacity)},
             .foot = VALIDATION,
             .about = capacity.scenario + ", capacity"};

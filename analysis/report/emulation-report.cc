@@ -27,7 +27,7 @@ SignedPercent(double share)
 Part
 RemeasuredTable(const real::RemeasuredGroup& group)
 {
-    Rows rows = {{"figure", "recorded", "real etcd here", "simulated", "", "error"}};
+    Rows rows = {{"metric", "recorded", "real etcd here", "simulated", "", "error"}};
     for (const auto& [recorded, here, simulated] : group.figures)
     {
         rows.push_back({recorded.shows,
@@ -58,10 +58,11 @@ SideBySideDocument(const Summary& emulated, const std::vector<real::FigurePair>&
     }
     const std::string measured = emulated.kubernetes ? "real Kubernetes" : "real etcd";
     const auto sentence =
-        name + (worst == nullptr ? ": the simulation agrees with " + measured + "."
-                                 : ": the simulation is off by " + SignedPercent(worst->Error()) +
-                                       " at most: " + worst->what + ".");
-    Rows rows = {{"", measured, "simulated", "its range", "", "error"}};
+        name + (worst == nullptr
+                    ? ": the simulation agrees with " + measured + "."
+                    : ": the simulation's largest error is " + SignedPercent(worst->Error()) +
+                          ", for " + worst->what + ".");
+    Rows rows = {{"", measured, "simulated", "simulated range", "", "error"}};
     for (const auto& figure : figures)
     {
         rows.push_back({figure.what,
@@ -75,9 +76,10 @@ SideBySideDocument(const Summary& emulated, const std::vector<real::FigurePair>&
     constexpr double MUCH = 0.03;
     if (worst != nullptr && std::abs(worst->Error()) > MUCH)
     {
-        document.Add({TextPart("To see why: `etcdlab ladder " + ShellWord(name) +
-                               " --request slowest` shows the simulated messages; `--pcap`\n"
-                               "of `run` and of `emulate` keeps the packets of both.")});
+        document.Add(
+            {TextPart("To find the cause, capture the packets of `run` and `emulate` with --pcap, "
+                      "or draw a sequence diagram of the simulated messages:"),
+             CommandPart("etcdlab ladder " + ShellWord(name) + " --request slowest")});
     }
     return document;
 }
@@ -86,8 +88,8 @@ std::string
 CostsText(const real::MachineCosts& costs)
 {
     return fmt::format(
-        "Measured before, on links without delay: a sync of the log takes {}; a request {} more "
-        "than an ordinary server's work, a message between members {} more.",
+        "Calibration on links without delay: a WAL fsync takes {}. Compared with a typical server, "
+        "a request takes {} more, and a message between members takes {} more.",
         output::MsText(costs.syncs[1].second, 2),
         output::MsText(costs.requestWakeup, 2),
         output::MsText(costs.messageWakeup, 2));

@@ -21,15 +21,15 @@ ReceiptLines(const study::ExamReceipt& receipt)
     std::vector<std::string> lines;
     if (receipt.questions > 0)
     {
-        lines.push_back(
-            fmt::format("{} of {} questions are answered", receipt.answered, receipt.questions));
+        lines.push_back(fmt::format(
+            "You have answered {} of {} questions.", receipt.answered, receipt.questions));
     }
     for (const auto& [answer, flaw] : receipt.flaws)
     {
         lines.push_back(fmt::format("  {}: {}", answer, flaw));
     }
-    lines.emplace_back(receipt.hasScenario ? "scenario.json can be read" : "");
-    lines.emplace_back("This is an exam: the marks come later");
+    lines.emplace_back(receipt.hasScenario ? "scenario.json is readable." : "");
+    lines.emplace_back("This is an exam, so it will be graded later.");
     return lines;
 }
 
@@ -41,8 +41,8 @@ LabsDocument(const std::vector<study::Lab>& labs)
     return {.parts = {TextPart(output::Join(labs, "\n", [](const study::Lab& lab) {
                 const auto minutes =
                     lab.minutes > 0 ? fmt::format(" ({} minutes)", lab.minutes) : "";
-                return lab.name + "\n    " + lab.title +
-                       (lab.goal.empty() ? "" : "\n    " + lab.goal + minutes);
+                return lab.name + "\n  " + lab.title +
+                       (lab.goal.empty() ? "" : "\n  " + lab.goal + minutes);
             }))}};
 }
 
@@ -57,12 +57,12 @@ AssignmentDocument(const study::Assignment& assignment, bool withPage)
                                  (directory / (withPage ? "lab.html" : "README.md")).string()}};
     }
     return {.headline = {title,
-                         fmt::format("{} of {} students have a new directory in {}{}",
+                         fmt::format("Created directories for {} of {} students in {}{}",
                                      made,
                                      students,
                                      directory.string(),
-                                     made < students ? "; the others keep theirs" : "")},
-            .remarks = {"To mark them: " + checkCommand}};
+                                     made < students ? "; the others already have one" : "")},
+            .remarks = {"To grade them:\n    " + checkCommand}};
 }
 
 Document
@@ -78,7 +78,8 @@ CheckedWorkDocument(const study::CheckedWork& work)
         document.remarks.push_back(
             fmt::format("  {}/{}  {}: {}", line.points, line.of, line.what, line.says));
     }
-    document.remarks.emplace_back(work.asked ? "Try again. The next check tells the reasons." : "");
+    document.remarks.emplace_back(work.asked ? "Try again. The next check will explain the results."
+                                             : "");
     document.remarks.push_back(fmt::format("{} of {} points", work.points, work.of));
     return document;
 }

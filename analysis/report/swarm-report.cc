@@ -4,6 +4,7 @@
 #include "analysis/output/text.h"
 
 #include <algorithm>
+#include <map>
 
 namespace etcdlab::report
 {
@@ -12,7 +13,7 @@ namespace
 {
 
 std::string
-Indented(const std::string& text)
+IndentedLines(const std::string& text)
 {
     std::string result = "    ";
     for (std::size_t i = 0; i < text.size(); ++i)
@@ -45,6 +46,19 @@ CoverageNames()
     return NAMES;
 }
 
+/// How the table labels a counter.
+std::string
+CoverageLabel(const std::string& name)
+{
+    static const std::map<std::string, std::string> LABELS{
+        {"requests answered", "requests succeeded"},
+        {"requests left ambiguous", "requests with an unknown outcome"},
+        {"changes of members refused", "membership changes refused"},
+        {"worlds with laggards at the end", "members still lagging at the end"}};
+    const auto label = LABELS.find(name);
+    return label == LABELS.end() ? name : label->second;
+}
+
 } // namespace
 
 Part
@@ -58,7 +72,7 @@ SwarmFindings(const study::SwarmResult& result)
     const auto seed = "seed " + std::to_string(result.seed) + ": ";
     for (const auto& finding : result.violations)
     {
-        text += seed + "VIOLATION of " + finding.rule + ":\n" + Indented(finding.what);
+        text += seed + "VIOLATION of " + finding.rule + ":\n" + IndentedLines(finding.what);
     }
     if (!result.broken.empty())
     {
@@ -66,9 +80,10 @@ SwarmFindings(const study::SwarmResult& result)
     }
     for (const auto& key : result.undecided)
     {
-        text += seed + "UNDECIDED: the search gave up on key " + key + "\n";
+        text +=
+            seed + "UNDECIDED: the linearizability check reached no verdict for key " + key + "\n";
     }
-    text += result.faults.empty() ? "" : Indented(result.faults);
+    text += result.faults.empty() ? "" : IndentedLines(result.faults);
     return TextPart(text + "    repeat: etcdlab swarm --seeds " + std::to_string(result.seed));
 }
 
@@ -79,7 +94,7 @@ SwarmDocument(const study::SwarmTotals& totals)
         const auto found = map.find(name);
         return std::to_string(found == map.end() ? 0 : found->second);
     };
-    Rows rows{{"what happened", "times", "in worlds"}};
+    Rows rows{{"event", "count", "simulations"}};
     auto names = CoverageNames();
     for (const auto& [name, count] : totals.coverage)
     {
@@ -90,11 +105,12 @@ SwarmDocument(const study::SwarmTotals& totals)
     }
     for (const auto& name : names)
     {
-        rows.push_back({name, number(totals.coverage, name), number(totals.worldsWith, name)});
+        rows.push_back(
+            {CoverageLabel(name), number(totals.coverage, name), number(totals.worldsWith, name)});
     }
     return {.headline = {fmt::format(
-                "{} worlds: {} passed, {} with violations, {} undecided, {} broken; {} s simulated",
-                totals.worlds,
+                "{}: {} passed, {} with violations, {} undecided, {} broken; {} s simulated",
+                SpokenCount(totals.worlds, "simulation"),
                 totals.passed,
                 totals.violated,
                 totals.undecided,

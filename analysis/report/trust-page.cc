@@ -8,6 +8,7 @@
 #include "helper/scenario/shipped.h"
 
 #include <algorithm>
+#include <cmath>
 
 namespace etcdlab::report
 {
@@ -70,60 +71,68 @@ Range(const std::vector<study::Leadership>& seeds,
 }
 
 const char* const HEAD = R"(
-`etcdlab trust` simulates everything on this page and prints it; a test holds the page to what it prints. Each table
-of the first part sets figures that were measured on real systems beside the same figures simulated. A figure that a
-constant of the model was taken from shows little, and says so; all others are predictions. To add a figure, add a row
-to a file of [scenarios/reference](../../../scenarios/reference/README.md).
+This page compares values that were measured on real systems with the same values in the simulation. The first table
+summarizes the whole set. [Validation](validation.md) explains the method and what the results mean.
+)";
+
+const char* const HOW_TO_READ =
+    R"(A value is *fitted* if a constant of the model was derived from it, so its agreement proves little. All other values are
+predictions. The summary leaves out the rows that compare several measurements with a simulated range.
+
+`etcdlab trust` simulates everything on this page and prints it, and a test checks that the page matches its output. To
+add a measurement, add a row to a file in `scenarios/reference/`.
 )";
 
 const char* const LEADER_LOSS =
-    R"(Three members on a LAN (`scenarios/lan.json`) with default timers; 1000 seeded trials for each version, or as many
-as `--trials` says. The leader is killed (kill -9) at a random moment of its heartbeat interval, and the members tick in random phases. A client
-connected to one survivor puts every 10 ms, each put on its own, and "first write" is the end of the first put that
-succeeded among those made after the kill. A client with one request at a time would see something else: a put that
-was forwarded to the dead leader is lost and fails after etcd's request timeout of 7 s. All times in seconds from the
-kill.
+    R"(The cluster has three members on a LAN (`scenarios/lan.json`) with the default heartbeat interval and election timeout.
+There are 1000 seeded trials for each version, or as many as `--trials` specifies. The leader is killed (kill -9) at a
+random moment of its heartbeat interval, and the members tick in random phases. A client that is connected to one
+survivor sends a put every 10 ms without waiting for earlier ones. "First write" is the end of the first put that was
+sent after the crash and succeeded. A client with one request at a time would see a longer outage, because a put that
+was forwarded to the crashed leader is lost and fails after etcd's request timeout of 7 s. All times are in seconds
+after the crash.
 
-The puts also keep the followers' timers fresh to within 10 ms; in a cluster without writes only heartbeats do, and
-all these times are up to 100 ms shorter, 50 ms on average.
+The puts also reset the followers' election timers every 10 ms. In a cluster without writes, only heartbeats do that,
+and all these times are up to 100 ms shorter (50 ms on average).
 
-A follower stands for election at the 10th to 19th tick of 100 ms after it last heard from the leader. As the first
-tick may come at once, that is evenly spread from 0.9 s to 1.9 s; the earlier of two comes after 1.19 s in the median.
-One election in ten fails at first: if the follower that ticks earlier drew the shortest timeout, 10 ticks, the other
-one still trusts the dead leader when asked, and ignores the vote. In 3.4 the other one then stands in the same term,
-in which the first one has voted for itself, and both wait for another timeout. With 3.5's PreVote the first one has
-not voted yet, and the other one wins when it stands.
+A follower starts an election at the 10th to 19th tick of 100 ms after it last heard from the leader. Because the first
+tick may come immediately, this time is uniformly distributed from 0.9 s to 1.9 s, and the median for the earlier of two
+followers is 1.19 s. One election in ten fails at the first attempt: if the follower that ticks earlier drew the
+shortest timeout, 10 ticks, the other follower still considers the leader alive and ignores the vote request. In etcd
+3.4, the other follower then campaigns in the same term, in which the first one has voted for itself, and both wait for
+another timeout. With the PreVote of etcd 3.5, the first one has not voted yet, so the other one wins when it campaigns.
 )";
 
 const char* const ELECTION =
-    R"(Three members equally far from each other, without clients, default timers (heartbeats every 100 ms, election timeout
-1 s), no loss and no jitter (`scenarios/election-rtt.json`); 300 s from the start of the members, three seeds. The
-cluster has a leader while a majority knows it; "changes" counts the leaders after the first.
+    R"(The cluster has three members with the same round-trip time (RTT) between each pair, no clients, no packet loss and no
+jitter (`scenarios/election-rtt.json`). It uses the default heartbeat interval of 100 ms and election timeout of 1 s.
+Each row covers the first 300 s after the members start, with three seeds. The cluster has a leader while a quorum knows
+that leader, and "changes" counts the leaders after the first.
 
-Once a leader is established, heartbeats arrive at any delay as regularly as they leave, and nothing ends its term
-while no message is lost. What the round-trip time R decides is whether a leader gets that far. It steps down at its
-tenth tick unless a majority has answered by then, and the first answer comes R after it has won. Candidates stand on
-a tick and win R later (3.5: 2 R, because of PreVote), so the tenth tick comes 0.9 s to 1 s after the victory, and the
-answer is in time
+Once a leader is established, heartbeats arrive as regularly as they are sent, whatever the delay, and its term does not
+end unless messages are lost. The RTT, R, decides whether a leader gets that far. A leader steps down at its tenth tick
+unless a quorum has responded by then, and the first response arrives R after it has won. Candidates campaign on a tick
+and win R later (2 R in etcd 3.5, because of PreVote). The tenth tick therefore comes 0.9 s to 1 s after the election,
+and the response arrives in time under these conditions:
 
-- in 3.4 if 2 R < R rounded down to ticks + 1 s, that is if R < 0.95 s;
-- in 3.5 if 3 R < 2 R rounded down to ticks + 1 s, that is if R < 0.933 s or 0.95 s < R < 0.967 s.
+- in etcd 3.4, if 2 R < R rounded down to ticks + 1 s, that is, if R < 0.95 s;
+- in etcd 3.5, if 3 R < 2 R rounded down to ticks + 1 s, that is, if R < 0.933 s or 0.95 s < R < 0.967 s.
 
-From there on leaders are elected who step down before the second has passed; and from 1.9 s on, the longest timeout,
-votes come too late. Ticks of real machines are not that regular: take 0.9 s as the limit for default timers. From 0.5
-s on a split vote in 3.4 may cost the first leader its term, for a member that stood in the same term can run into its
-next timeout (1 s at least) before it hears of the victory, up to 2 R later. etcd's tuning guide asks for an election
-timeout of ten round trips, which leaves room for lost messages, slow disks and jitter. From 2 s on
-peers do not even get connected: etcd gives up dialling then.
+With a longer RTT, leaders are elected but step down within a second. From 1.9 s, which is the longest randomized
+timeout, votes arrive too late. Ticks on real machines are less regular, so treat 0.9 s as the limit for the default
+settings. From 0.5 s, a split vote in etcd 3.4 can end the first leader's term: a member that campaigned in the same
+term can reach its next timeout (at least 1 s) before it learns the result, up to 2 R later. etcd's tuning guide
+recommends an election timeout of ten RTTs, which leaves room for lost messages, slow disks and jitter. From 2 s, peers
+cannot even connect, because etcd's dial timeout expires.
 )";
 
 const char* const LIMITS =
-    R"(The model's [limits](../../../model/README.md#limits) stand beside the model. Two things concern this page alone:
+    R"([Limits](../reference/limits.md) lists what the model leaves out. Two further limits apply to this page:
 
-- Clients here are etcd clients, except in the thesis' experiment. The figures of the modelled API server stand in
-  [model/kubernetes/README.md](../../../model/kubernetes/README.md#the-api-server).
-- Constants that were fitted to one machine hold for that machine: `scenarios/reference-rig.json` is a virtual machine with two
-  processors that ran all three members.
+- The clients here are etcd clients, except in the thesis' experiment. [The Kubernetes model](kubernetes-model.md)
+  describes the modelled API server.
+- Constants that were fitted to one machine hold only for that machine. `scenarios/reference-rig.json` is a virtual
+  machine with two CPUs that ran all three members.
 )";
 
 } // namespace
@@ -170,8 +179,7 @@ LeaderLossTable(const std::vector<study::LeaderLoss>& trials)
 Part
 LeadershipTable(const std::vector<std::pair<Duration, std::vector<study::Leadership>>>& byRtt)
 {
-    Rows rows = {
-        {"round trip", "time with a leader", "changes", "longest term", "first leader after"}};
+    Rows rows = {{"RTT", "time with a leader", "changes", "longest term", "first leader after"}};
     for (const auto& [rtt, seeds] : byRtt)
     {
         const auto seconds = [](Duration time) { return Milliseconds(time) / 1000; };
@@ -208,7 +216,7 @@ HowToMeasure(const Reference& reference)
     {
         const auto& run = group.figures.front().run;
         reason = run.kind == "run" ? WhyNotEmulated(ReadScenarioFile(run.scenario, run.settings))
-                                   : "such trials are only simulated";
+                                   : "such trials can only be simulated";
         if (reason.empty())
         {
             return "To measure it again with real etcd: `etcdlab trust --measure " +
@@ -218,12 +226,73 @@ HowToMeasure(const Reference& reference)
     return "etcdlab cannot measure it again: " + reason + ".";
 }
 
+/// The errors of some figures, as shares of the measured values.
+class ErrorTally
+{
+  public:
+    void Add(double error, const std::string& where)
+    {
+        constexpr double CLOSE = 0.05;
+        ++m_values;
+        m_close += std::abs(error) <= CLOSE ? 1 : 0;
+        if (m_values == 1 || std::abs(error) > std::abs(m_worst))
+        {
+            m_worst = error;
+            m_where = where;
+        }
+    }
+
+    std::vector<std::string> Row(const std::string& kind) const
+    {
+        const auto worst = (m_worst > 0 ? "+" : "") + FixedNumber(100 * m_worst, 1) + " %";
+        return {kind,
+                std::to_string(m_values),
+                std::to_string(m_close),
+                m_values == 0 ? "-" : worst,
+                m_values == 0 ? "-" : m_where};
+    }
+
+  private:
+    std::size_t m_values = 0;
+    std::size_t m_close = 0;
+    double m_worst = 0;
+    std::string m_where;
+};
+
 } // namespace
+
+Rows
+ValidationSummary(const std::vector<Reference>& references, const Observer& observe)
+{
+    ErrorTally all;
+    ErrorTally predicted;
+    ErrorTally fitted;
+    for (const auto& reference : references)
+    {
+        for (const auto& group : reference.groups)
+        {
+            for (const auto& figure : group.figures)
+            {
+                if (figure.measured.size() == 1)
+                {
+                    const auto error = CompareFigure(figure, observe).error;
+                    const auto where = group.title + ": " + figure.shows;
+                    all.Add(error, where);
+                    (figure.fitted.empty() ? predicted : fitted).Add(error, where);
+                }
+            }
+        }
+    }
+    return {all.Row("all"), predicted.Row("predicted"), fitted.Row("fitted")};
+}
 
 Document
 TrustPage(const std::vector<Reference>& references, const TrustTables& tables)
 {
-    Document page{.headline = {"How far to trust it", HEAD}};
+    Rows summary = {{"values", "count", "within 5 %", "largest error", "where"}};
+    summary.insert(summary.end(), tables.summary.begin(), tables.summary.end());
+    Document page{.headline = {"Validation data", HEAD},
+                  .parts = {{output::Table{.rows = summary}}, TextPart(HOW_TO_READ)}};
     for (const auto& reference : references)
     {
         page.sections.push_back(
@@ -246,9 +315,10 @@ TrustPage(const std::vector<Reference>& references, const TrustTables& tables)
         }
         return section;
     };
-    page.sections.push_back(byVersion("Death of the leader", LEADER_LOSS, tables.leaderLoss));
     page.sections.push_back(
-        byVersion("Election timeout against round-trip time", ELECTION, tables.leadership));
+        byVersion("Time to a new leader after a crash", LEADER_LOSS, tables.leaderLoss));
+    page.sections.push_back(
+        byVersion("Leader stability at long round-trip times", ELECTION, tables.leadership));
     page.sections.push_back({"What is not modelled", "", {TextPart(LIMITS)}});
     return page;
 }
@@ -275,7 +345,8 @@ ObservedTrustPage(study::Observatory observatory)
                      byRtt.emplace_back(rtt, observatory.Leaderships(version, rtt));
                  }
                  return LeadershipTable(byRtt);
-             }});
+             },
+         .summary = ValidationSummary(references, observe)});
 }
 
 } // namespace etcdlab::report

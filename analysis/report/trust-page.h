@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// Writes the page "How far to trust it" (analysis/study/trust/how-far-to-trust-it.md).
+// Writes the page "Validation data" (docs/explanation/validation-data.md).
 #pragma once
 
 #include "analysis/report/parts.h"
@@ -29,17 +29,22 @@ Part LeaderLossTable(const std::vector<study::LeaderLoss>& trials);
 /// A row for each round-trip time. Each cell has the minimum and the maximum over the seeds.
 Part LeadershipTable(const std::vector<std::pair<Duration, std::vector<study::Leadership>>>& byRtt);
 
+/// How many values are within 5 % of their measurement, and the largest error: a row each for all,
+/// the predicted and the fitted ones. Figures that are compared with a distribution do not count.
+Rows ValidationSummary(const std::vector<Reference>& references, const Observer& observe);
+
 /// Functions that make the page's tables. These contain all simulated numbers.
 struct TrustTables
 {
     std::function<Part(const ReferenceGroup&)> reference;
     std::function<Part(const std::string& version)> leaderLoss;
     std::function<Part(const std::string& version)> leadership;
+    Rows summary = {}; //!< From ValidationSummary.
 };
 
 Document TrustPage(const std::vector<Reference>& references, const TrustTables& tables);
 
-/// The page "How far to trust it", of the shipped reference files.
+/// The page "Validation data", for the built-in reference files.
 Document ObservedTrustPage(study::Observatory observatory);
 
 } // namespace etcdlab::report

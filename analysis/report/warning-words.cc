@@ -3,6 +3,7 @@
 
 #include "analysis/output/text.h"
 #include "analysis/results/warnings.h"
+#include "model/base/contains.h"
 
 #include <algorithm>
 
@@ -44,6 +45,25 @@ WarningLinesOfSeeds(const std::vector<Summary>& seeds, const std::string& of)
         }
     }
     return seeds.size() == 1 ? WarningLines(seeds.front().facts.warnings, of) : lines;
+}
+
+std::string
+IdealPartsClause(const std::vector<std::string>& freeOfCharge)
+{
+    const bool disk = Contains(freeOfCharge, "disks");
+    const bool cpu = Contains(freeOfCharge, "processors");
+    return !disk && !cpu ? ""
+                         : fmt::format("{} zero in this scenario",
+                                       disk && cpu ? "disk and CPU time are"
+                                       : disk      ? "disk time is"
+                                                   : "CPU time is");
+}
+
+std::string
+IdealPartsSentence(const std::vector<std::string>& freeOfCharge)
+{
+    const auto clause = IdealPartsClause(freeOfCharge);
+    return clause.empty() ? "" : Capitalized(clause) + ".";
 }
 
 Section

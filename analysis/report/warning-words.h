@@ -18,6 +18,13 @@ std::string WarningLines(const std::vector<Warning>& warnings, const std::string
 /// Of several seeds: each kind of warning once, with the number of seeds that have it.
 std::string WarningLinesOfSeeds(const std::vector<Summary>& seeds, const std::string& of);
 
+/// "disk and CPU time are zero in this scenario". Empty if both take time.
+/// @param freeOfCharge as in RunFacts
+std::string IdealPartsClause(const std::vector<std::string>& freeOfCharge);
+
+/// The same as a sentence.
+std::string IdealPartsSentence(const std::vector<std::string>& freeOfCharge);
+
 /// The warnings about the scenario, for a report.
 Section ScenarioWarningsSection(const RunFacts& facts);
 

@@ -64,12 +64,12 @@ FilmJson(const Scenario& scenario, const RunFacts& facts, const Ladder& ladder)
         });
         add(reign.time.start,
             reign.leader,
-            reign.leader + " leads" +
+            reign.leader + " becomes leader" +
                 (won == elections.rend() ? "" : " (term " + std::to_string(won->term) + ")"));
-        add(reign.time.end, "", reign.leader + " no longer leads");
+        add(reign.time.end, "", reign.leader + " is no longer the leader");
     }
     film["events"] = events;
-    film["clock"] = "Times count from " + TrimmedNumber(ToSeconds(ladder.request.start), 3) +
+    film["clock"] = "Times are relative to " + TrimmedNumber(ToSeconds(ladder.request.start), 3) +
                     " s of simulated time";
     return film;
 }
@@ -84,8 +84,8 @@ LeaderLossLadder(const std::vector<RequestRecord>& requests,
     const auto reigns = facts.outcomes ? facts.outcomes->reigns : std::vector<Reign>{};
     if (reigns.size() < 2)
     {
-        throw InputError("expected a run that loses its leader, found one leader all the time: "
-                         "stop the leader first, by a fault of type \"crash\"");
+        throw InputError("expected a run with a failover, found the same leader throughout: "
+                         "crash the leader with a fault of type \"crash\"");
     }
     const RequestRecord* write = nullptr;
     for (const auto& request : requests)
@@ -98,7 +98,7 @@ LeaderLossLadder(const std::vector<RequestRecord>& requests,
     }
     if (write == nullptr)
     {
-        throw InputError(Mismatch("a write after the loss of the leader", "none"));
+        throw InputError(Mismatch("a successful write after the failover", "none"));
     }
     auto whole = *write;
     whole.start = std::min(whole.start, reigns[0].time.end);

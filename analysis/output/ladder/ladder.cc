@@ -83,10 +83,11 @@ OthersText(const Ladder& ladder)
 {
     return ladder.others == 0
                ? ""
-               : fmt::format("{} other {} under way meanwhile; their messages are {}",
+               : fmt::format("{} other {} in flight at the same time; {} messages are {}",
                              ladder.others,
                              ladder.others == 1 ? "request was" : "requests were",
-                             ladder.all ? "among these" : "left out");
+                             ladder.others == 1 ? "its" : "their",
+                             ladder.all ? "included" : "not shown");
 }
 
 /// Round to microseconds, so that the printed hops still add up.
@@ -151,7 +152,7 @@ ArrowLabel(double x1, double y1, double x2, double y2, double lane, const std::s
 std::string
 RequestName(const RequestRecord& request)
 {
-    return request.operation + " number " + std::to_string(request.number) + " of " +
+    return request.operation + " number " + std::to_string(request.number) + " from " +
            request.client + (request.member.empty() ? "" : " through " + request.member);
 }
 

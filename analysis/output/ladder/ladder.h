@@ -28,7 +28,7 @@ struct Ladder
     std::vector<Hop> hops; //!< as from TimeOf (request-path.h), rounded to microseconds
 };
 
-/// "put number 31 of api through e1"
+/// "put number 31 from api through e1"
 std::string RequestName(const RequestRecord& request);
 
 /**
@@ -46,7 +46,7 @@ Ladder MakeLadder(const RequestRecord& request,
                   bool all = false);
 
 /**
- *     put number 31 of api through e1: 710.031 ms
+ *     put number 31 from api through e1: 710.031 ms
  *
  *     sent, ms  arrived     api        e1         e2         e3
  *        0.000  125.010     o--------->                               /etcdserverpb.KV/Put, 1137 bytes

@@ -56,8 +56,12 @@ ChoicesTable(const std::vector<study::Choice>& choices, const study::AdviceQuest
 Part
 LossesTable(const std::vector<study::Choice>& choices, const study::AdviceQuestion& question)
 {
-    Rows rows = {
-        {"choice", "without", "writes", "after, s", "at most", question.operation + " then, ms"}};
+    Rows rows = {{"choice",
+                  "lost",
+                  "writes",
+                  "outage, s",
+                  "max, s",
+                  question.operation + " afterwards, ms"}};
     for (const auto& choice : choices)
     {
         auto name = choice.name;
@@ -68,7 +72,7 @@ LossesTable(const std::vector<study::Choice>& choices, const study::AdviceQuesti
             const bool stop = !loss.takes.empty();
             rows.push_back({name,
                             loss.site,
-                            stop ? "stop: it has " + loss.takes : "go on",
+                            stop ? "stop: it has " + loss.takes : "continue",
                             stop ? "-" : FixedNumber(loss.Pause(), 1),
                             stop ? "-" : FixedNumber(loss.LongestPause(), 1),
                             stop ? "-" : LatencyAfter(loss)});
@@ -87,19 +91,23 @@ MethodText(const std::vector<study::Choice>& choices,
     auto text = output::Join(choices, "", [](const study::Choice& choice) {
         return choice.failure.empty()
                    ? ""
-                   : fmt::format("Not judged: {}: {}\n", choice.name, choice.failure);
+                   : fmt::format("Not evaluated: {}: {}\n", choice.name, choice.failure);
     });
     const auto simulated = std::ranges::count_if(choices, &study::Choice::simulated);
-    text += fmt::format("Simulated: {} of {} choices, those that survive most and are fastest by "
-                        "the closed form; up to {} x each leader, and each loss {} x.\n",
-                        simulated,
-                        all,
-                        question.replications,
-                        study::LOSSES_SIMULATED);
-    text += simulated == std::ssize(choices) ? "" : "~: by the closed form alone.\n";
-    return text + (question.all ? ""
-                                : "--all simulates every choice with its losses, and what a paused "
-                                  "member does to clients.\n");
+    text += fmt::format(
+        "Simulated: {} of {} choices (those that survive the most losses and are fastest by "
+        "the closed-form formula), with up to {} per leader and {} per loss.\n",
+        simulated,
+        all,
+        SpokenCount(question.replications, "run"),
+        SpokenCount(study::LOSSES_SIMULATED, "run"));
+    text += simulated == std::ssize(choices)
+                ? ""
+                : "~ marks a value that comes from the formula and was not simulated.\n";
+    return text + (question.all
+                       ? ""
+                       : "--all simulates every choice with its losses, and the effect of a "
+                         "paused member on clients.\n");
 }
 
 /// The timers of the best cluster and the way to its best leader. Nothing for a single member.
@@ -142,8 +150,8 @@ AdviceDocument(const study::Advice& advice, const study::AdviceQuestion& questio
     {
         document.Add(ClientWaysParts(best.name, advice.clients));
     }
-    document.Add({TextPart(AdviceCommands(best)),
-                  TextPart(advice.warning.empty() ? "" : "Warning: " + advice.warning)});
+    document.Add({TextPart(AdviceCommands(best))});
+    document.warnings = {advice.warning.empty() ? "" : "Warning: " + advice.warning};
     return document;
 }
 

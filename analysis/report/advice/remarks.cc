@@ -3,6 +3,7 @@
 
 #include "analysis/output/text.h"
 #include "analysis/report/advice/verdicts.h"
+#include "analysis/report/warning-words.h"
 #include "analysis/results/mean-interval.h"
 #include "model/base/precondition.h"
 
@@ -24,7 +25,7 @@ IsFaster(const study::LeaderFigures& a, const study::LeaderFigures& b)
     return a.Mean() < b.Mean();
 }
 
-/// "3.0 ms while dc1 or dc2 leads (2 of 3"
+/// "3.0 ms with the leader at dc1 or dc2 (2 of 3"
 std::string
 LatencyWhileLeading(const std::vector<study::LeaderFigures>& leaders, double elections)
 {
@@ -36,7 +37,7 @@ LatencyWhileLeading(const std::vector<study::LeaderFigures>& leaders, double ele
     {
         won += leader.weight;
     }
-    return fmt::format("{} ms while {} leads ({} of {}",
+    return fmt::format("{} ms with the leader at {} ({} of {}",
                        output::SpanText(least, most),
                        output::Join(leaders, " or ", &study::LeaderFigures::leader),
                        FixedNumber(won, 0),
@@ -93,20 +94,21 @@ ApiServersText(const study::Choice& best, const study::AdviceQuestion& question)
         return "";
     }
     return best.endpoints == "local"
-               ? "API servers: each uses the member beside it, as kubeadm, k3s and rke2 set them "
-                 "up. With external etcd each uses all members: --topology external.\n"
-               : "API servers: each uses all members, as with external etcd. On members' nodes "
-                 "(kubeadm, k3s, rke2) each uses its own: --topology stacked.\n";
+               ? "API servers: each uses its co-located member, as in kubeadm, k3s and rke2. For "
+                 "external etcd, where each uses all members, pass --topology external.\n"
+               : "API servers: each uses all members, as with external etcd. For stacked nodes "
+                 "(kubeadm, k3s, rke2), where each uses its own member, pass --topology stacked.\n";
 }
 
 /// @param heartbeat that of the cluster at two sites
 std::string
 ThirdSiteText(Duration heartbeat)
 {
-    return "A third site changes that: one member, no API server, up to " +
+    return "A third site fixes that. It needs one member and no API server, and its RTT can be up "
+           "to " +
            output::MsText(heartbeat, 0) +
-           " away with the same timers. While the other two live and one of them leads, no "
-           "write waits for it.";
+           " with the same heartbeat interval and election timeout. While the other two sites are "
+           "up and one of them has the leader, no write waits for it.";
 }
 
 /// Whether pairs of runs show that one choice is slower than the other.
@@ -123,16 +125,16 @@ Disambiguated(const study::Choice& slower, const study::Choice& faster)
     return interval.mean > interval.halfWidth;
 }
 
-/// "writes go on when any one site is lost", or when which one is and when not.
+/// "writes continue when any one site is lost", or when which one is and when not.
 std::string
 Survival(const study::Choice& choice, const std::string& unit)
 {
     if (choice.Fatal() == 0)
     {
-        return "writes go on when any one " + unit + " is lost";
+        return "writes continue when any one " + unit + " is lost";
     }
     return output::Join(choice.losses, "; ", [&](const auto& loss) {
-        return !loss.takes.empty() ? fmt::format("writes stop while {} is lost, which has {}",
+        return !loss.takes.empty() ? fmt::format("writes stop if {} is lost, because it has {}",
                                                  loss.site,
                                                  loss.takes)
                                    : "";
@@ -172,8 +174,8 @@ RecoverySteps(const study::Choice& best, const study::AdviceQuestion& question)
     {
         return "Three members at three sites survive the loss of any one.\n";
     }
-    return fmt::format("At {} no placement survives the loss of any: too few members are left "
-                       "without one of them.\n{}\n",
+    return fmt::format("With {}, no placement survives the loss of every site: losing one of "
+                       "them leaves too few members for a quorum.\n{}\n",
                        question.sites == 1 ? "one site" : "two sites",
                        ThirdSiteText(best.timers.heartbeat));
 }
@@ -198,14 +200,16 @@ Ties(const std::vector<study::Choice>& choices, const study::AdviceQuestion& que
         }
     }
     const auto within = FixedNumber(100 * study::AS_GOOD_WITHIN, 0);
-    const auto doubt = question.replications == 1
-                           ? "With one run each, differences of latency may be chance.\n"
-                           : fmt::format("Slower, but with {} runs that may be chance: {}.\n",
-                                         question.replications,
-                                         output::Join(unsure, " | "));
-    return (ties.empty()
-                ? ""
-                : fmt::format("As good, within {} %: {}.\n", within, output::Join(ties, " | "))) +
+    const auto doubt =
+        question.replications == 1
+            ? "With one run each, differences in latency may be noise.\n"
+            : fmt::format("Slower, although with {} runs the difference may be noise: {}.\n",
+                          question.replications,
+                          output::Join(unsure, " | "));
+    return (ties.empty() ? ""
+                         : fmt::format("Equally good, within {} %: {}.\n",
+                                       within,
+                                       output::Join(ties, " | "))) +
            (unsure.empty() ? "" : doubt);
 }
 
@@ -218,10 +222,8 @@ FreeText(const study::Choice& best)
     }
     const bool both = best.freeOfCharge.size() > 1;
     const bool disks = both || best.freeOfCharge.front() == "disks";
-    return fmt::format("{} take no time here. They do with{}{}.\n",
-                       both    ? "Disks and processors"
-                       : disks ? "Disks"
-                               : "Processors",
+    return fmt::format("{} To change that, pass{}{}.\n",
+                       IdealPartsSentence(best.freeOfCharge),
                        disks ? " --set member.disk=ssd" : "",
                        both || !disks ? " --set member.cpu=server" : "");
 }
@@ -232,28 +234,32 @@ LeaderText(const study::Choice& best)
     const auto& fastest = best.FastestLeader();
     const auto& slowest = best.SlowestLeader();
     const double gain = study::GainOfMoving(best);
-    return gain == 0 ? ""
-                     : fmt::format("Leader: whoever etcd elects, anew at every restart. {} if it "
-                                   "is at {}, {} at {}: etcdctl move-leader gains up to {}.\n",
-                                   output::LatencyText(fastest.Mean()),
-                                   fastest.leader,
-                                   output::LatencyText(slowest.Mean()),
-                                   slowest.leader,
-                                   output::LatencyText(gain));
+    return gain == 0
+               ? ""
+               : fmt::format("Leader: etcd can elect any member, and a restart can change it. "
+                             "Latency is {} with the "
+                             "leader at {} and {} at {}, so etcdctl move-leader saves up to {}.\n",
+                             output::LatencyText(fastest.Mean()),
+                             fastest.leader,
+                             output::LatencyText(slowest.Mean()),
+                             slowest.leader,
+                             output::LatencyText(gain));
 }
 
 std::string
 TimersText(const study::Choice& best)
 {
     const auto& timers = best.timers;
-    std::string text = fmt::format("Timers: --heartbeat-interval {} --election-timeout {}",
+    std::string text = fmt::format("Timeouts: --heartbeat-interval {} --election-timeout {}",
                                    TrimmedNumber(Milliseconds(timers.heartbeat), 0),
                                    TrimmedNumber(Milliseconds(timers.election), 0));
-    text += (AreDefaults(timers) ? ", etcd's defaults, suit " : ", because of ") +
-            LongestPathText(timers) + " (etcd's tuning guide: one round trip, and ten).\n";
+    text += (AreDefaults(timers) ? " (etcd's defaults) suit " : " suit ") +
+            LongestPathText(timers) +
+            ". etcd's tuning guide recommends one RTT for the heartbeat interval and ten for the "
+            "election timeout.\n";
     if (const auto limits = LimitsPassedBy(best); !limits.empty())
     {
-        text += "Beyond a published limit: " + limits.front().says + "\n";
+        text += "A published limit is exceeded: " + limits.front().says + "\n";
     }
     return text;
 }
@@ -278,7 +284,7 @@ LatencyByLeader(const study::Choice& best)
         fast.begin(), fast.end(), [&](const auto& leader) { return !IsFaster(*last, leader); });
     const std::vector<study::LeaderFigures> others(slow, fast.end());
     fast.erase(slow, fast.end());
-    return fmt::format("{} elections), {})",
+    return fmt::format("{} elections) or {})",
                        LatencyWhileLeading(fast, best.Voters()),
                        LatencyWhileLeading(others, best.Voters()));
 }
@@ -293,7 +299,7 @@ LatencyAfter(const study::LossFigures& loss)
     {
         return FixedNumber(loss.Mean(), 2);
     }
-    return fmt::format("{} if {} leads, {}{} if {}",
+    return fmt::format("{} with leader {}, {}{} with {}",
                        FixedNumber(sorted.front().Mean(), 2),
                        sorted.front().leader,
                        sorted.size() > 2 ? "up to " : "",
@@ -322,8 +328,9 @@ ThirdSiteJson(const study::RttMatrix& matrix, std::size_t members)
 std::string
 AdviceAnswer(const study::Choice& best, const study::AdviceQuestion& question)
 {
-    return fmt::format("{}{}: a {} takes {}, and {}.",
-                       question.with.empty() ? "Best is " : "With " + question.with + ", best is ",
+    return fmt::format("{}{}: mean {} latency is {}, and {}.",
+                       question.with.empty() ? "The best choice is "
+                                             : "With " + question.with + ", the best choice is ",
                        best.name,
                        question.operation,
                        LatencyByLeader(best),

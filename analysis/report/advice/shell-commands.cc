@@ -107,12 +107,14 @@ CommandRecipe
 BuildTopic(const ShellBlocks& blocks)
 {
     const std::string how =
-        blocks.IsStacked() ? "Each master has a member, and its API server uses that one."
-                           : "etcd has machines of its own, and each API server uses all members.";
+        blocks.IsStacked()
+            ? "Each control-plane node runs an etcd member, which its API server uses."
+            : "etcd runs on separate machines, and each API server uses all members.";
     return {"build",
-            "Build it",
-            how + " It takes kubeadm 1.31 or later. For api.example.com, write a name that leads "
-                  "to all masters.",
+            "Build the cluster",
+            how +
+                " You need kubeadm 1.31 or later. Replace api.example.com with a name that reaches "
+                "all control-plane nodes.",
             blocks.Build()};
 }
 
@@ -121,9 +123,11 @@ WitnessTopic(const ShellBlocks& blocks)
 {
     return {"witness",
             "Add a member without an API server",
-            "It runs etcd alone, in the masters' version; kubeadm does not upgrade it or renew its "
-            "certificates. Add it after all masters have joined. Leave it out of the API servers' "
-            "--etcd-servers, or writes go through it.",
+            "It runs only etcd, in the same version as the control-plane nodes. kubeadm does not "
+            "upgrade it or renew its "
+            "certificates. Add it after all control-plane nodes have joined. Leave it out of the "
+            "API servers' "
+            "--etcd-servers, or writes will go through it.",
             blocks.AddWitnesses()};
 }
 
@@ -133,12 +137,13 @@ TimersTopic(const study::TimerFacts& timers)
     const auto typed = TimerFlagsOf(timers.heartbeat, timers.election);
     const auto way = LongestPathText(timers);
     return {"timers",
-            "Set the timers",
-            AreDefaults(timers) ? "etcd's own timers suit " + way +
-                                      ". With kubeadm there is nothing to set; k3s has slower ones."
-                                : "The timers follow the longest way, " + way +
-                                      ": one round trip for a heartbeat, ten for an election. All "
-                                      "members need the same.",
+            "Set the heartbeat interval and election timeout",
+            AreDefaults(timers)
+                ? "etcd's defaults suit " + way +
+                      ". With kubeadm there is nothing to set; k3s has longer defaults."
+                : "The values follow from the longest path, which has " + way +
+                      ": one RTT for the heartbeat interval, ten for the election timeout. All "
+                      "members need the same values.",
             {"# flags of etcd\n" + typed.etcd, "# config.yaml of k3s or rke2\n" + typed.k3s}};
 }
 
@@ -149,12 +154,13 @@ LeaderTopic(const study::Choice& choice, const ShellBlocks& blocks)
     const bool matters = study::GainOfMoving(choice) > 0;
     return {"leader",
             "Choose the leader",
-            matters ? fmt::format("etcd lets anybody lead, anew at every restart. {} is best: {} "
+            matters ? fmt::format("etcd can elect any member, and a restart can change the leader. "
+                                  "{} is best, with a latency of {} "
                                   "instead of up to {}.",
                                   best.leader,
                                   output::LatencyText(best.Mean()),
                                   output::LatencyText(choice.SlowestLeader().Mean()))
-                    : "Move the leader before its member restarts.",
+                    : "Transfer leadership before you restart the leader.",
             blocks.MoveLeader(matters ? best.leader : "")};
 }
 
@@ -164,10 +170,10 @@ RecoveryTopic(const study::Choice& choice,
               const ShellBlocks& blocks)
 {
     return {"way-out",
-            "Go on without " + loss.site,
+            "Recover from the loss of " + loss.site,
             RecoveryAdvice(choice, loss) +
-                " First stop all other members: none may come back with its old data. Afterwards "
-                "restart the API servers, and add members anew.",
+                " First stop all other members: none may restart with its old data. Afterwards, "
+                "restart the API servers, and add new members.",
             blocks.ForceNewCluster(loss.site)};
 }
 
@@ -190,13 +196,13 @@ std::string
 ShellCommandsText(Duration heartbeat, Duration election, const std::string& leader)
 {
     const auto timers = TimerFlagsOf(heartbeat, election);
-    return "To set these timers on every member:\n  etcd       " + timers.etcd + "\n  kubeadm    " +
-           timers.kubeadm + "\n  k3s, rke2  " + timers.k3s + "\n" +
-           (leader.empty() ? "To move the leader before its member restarts"
-                           : "To move the leader to " + leader) +
-           ", with the leader's ENDPOINT and the other member's ID from the first command:\n"
-           "  etcdctl endpoint status --cluster --write-out=table\n"
-           "  ETCDCTL_ENDPOINTS=ENDPOINT etcdctl move-leader ID\n";
+    return "To set these values on every member:\n    etcd       " + timers.etcd +
+           "\n    kubeadm    " + timers.kubeadm + "\n    k3s, rke2  " + timers.k3s + "\n" +
+           (leader.empty() ? "To transfer leadership before you restart the leader"
+                           : "To transfer leadership to " + leader) +
+           ", take the leader's ENDPOINT and the other member's ID from the first command:\n"
+           "    etcdctl endpoint status --cluster --write-out=table\n"
+           "    ETCDCTL_ENDPOINTS=ENDPOINT etcdctl move-leader ID\n";
 }
 
 ShellBlocks::ShellBlocks(const study::Choice& choice)
@@ -213,8 +219,8 @@ ShellBlocks::ShellBlocks(const study::Choice& choice)
         }
         m_apiSites.insert(m_apiSites.end(), site.apiServers.size(), site.name);
     }
-    m_atFirstMaster =
-        ShellComment("on the first master" + (m_apiSites.empty() ? "" : ", at " + m_apiSites[0]));
+    m_atFirstMaster = ShellComment("on the first control-plane node" +
+                                   (m_apiSites.empty() ? "" : ", at " + m_apiSites[0]));
 }
 
 bool
@@ -235,7 +241,7 @@ ShellBlocks::Build() const
     }
     if (m_apiSites.size() != 1)
     {
-        blocks.push_back(ShellComment("on each further master" + sites) +
+        blocks.push_back(ShellComment("on each other control-plane node" + sites) +
                          "# kubeadm init has printed TOKEN, KEY and HASH\n" + KUBEADM_JOIN);
     }
     return blocks;
@@ -318,7 +324,7 @@ ShellBlocks::ForceNewCluster(const std::string& lost) const
     const std::string manifest = " \\\n  /etc/kubernetes/manifests/etcd.yaml";
     return {OnMachine(machine, ": the kubelet then restarts etcd") + backup +
                 R"(sed -i '/^    - etcd$/a\    - --force-new-cluster')" + manifest,
-            OnMachine(machine, ", as soon as etcd answers") + "sed -i /--force-new-cluster/d" +
+            OnMachine(machine, ", as soon as etcd responds") + "sed -i /--force-new-cluster/d" +
                 manifest};
 }
 

@@ -38,7 +38,7 @@ std::string
 Replaced(const study::TimerChoice& choice)
 {
     const auto leaderless = choice.FailoverTime();
-    return fmt::format("a leader that dies is replaced after {} s ({} to {})",
+    return fmt::format("failover takes {} s ({} to {})",
                        FixedNumber(leaderless.mean, 1),
                        FixedNumber(leaderless.mean - leaderless.halfWidth, 1),
                        FixedNumber(leaderless.mean + leaderless.halfWidth, 1));
@@ -55,12 +55,13 @@ TailWarning(const study::TimerQuestion& question)
     }
     const auto given =
         known->share > 0
-            ? fmt::format("nothing is known of the fsync latency of {} above p{} ({})",
+            ? fmt::format("the fsync latency of {} is unknown above p{} ({})",
                           known->member,
                           TrimmedNumber(100 * known->share, 6),
                           SpokenTime(known->atShare))
-            : fmt::format("the disk of {} is a range of latencies, not a measured tail",
-                          known->member);
+            : fmt::format(
+                  "the disk of {} is modelled by a range of latencies, not by a measured tail",
+                  known->member);
     return Warning{
         "assumed-disk-tail",
         fmt::format("{}, and the forecast assumes that no fsync takes longer than {}. One that is "
@@ -82,8 +83,8 @@ std::string
 Costs(const study::TimerChoice& choice, const study::TimerQuestion& question)
 {
     const auto& elections = choice.spuriousElections;
-    return Replaced(choice) +
-           ", and false elections a month: " + Forecast(elections.expected, question) +
+    return Replaced(choice) + ", and the forecast of spurious elections per month is " +
+           Forecast(elections.expected, question) +
            (elections.atMost > 0 ? " (at most " + Rate(elections.atMost) + ")" : "") +
            (elections.atFirst >= 1 ? ", " + Rate(elections.atFirst) + " of them in the first hour"
                                    : "");
@@ -97,27 +98,26 @@ Answer(const std::vector<study::TimerChoice>& choices, const study::TimerQuestio
         "--heartbeat-interval {} --election-timeout {}", Ms(best.heartbeat), Ms(best.election));
     if (study::NothingSilences(choices))
     {
-        return fmt::format("{} for {}, by etcd's tuning guide (one round trip, and ten): {}. "
+        return fmt::format("Use {} for {}, following etcd's tuning guide (1 RTT and 10 RTTs): {}. "
                            "{}",
                            timers,
                            question.name,
                            Replaced(best),
                            TailWarning(question)
                                ? "Spurious elections cannot be forecast, because the disks' "
-                                 "slowest fsyncs decide them."
-                               : "Nothing that was counted causes false elections.");
+                                 "slowest fsyncs determine them."
+                               : "None of the modelled causes leads to spurious elections.");
     }
     auto text = fmt::format("{} is best for {}: {}.", timers, question.name, Costs(best, question));
     if (best.spuriousElections.atMost > question.spuriousElections)
     {
-        text += " No timers that were tried are sure to have fewer than " +
-                TrimmedNumber(question.spuriousElections, 3) + ".";
+        text += " None of the settings that were tried is certain to stay below " +
+                TrimmedNumber(question.spuriousElections, 3) + " per month.";
     }
     if (best.election < question.guideElection)
     {
-        text +=
-            " etcd's tuning guide asks for more, ten round trips: " + Ms(question.guideElection) +
-            ".";
+        text += " etcd's tuning guide recommends a longer election timeout of ten RTTs: " +
+                Ms(question.guideElection) + " ms.";
     }
     return text;
 }
@@ -131,16 +131,16 @@ CountedText(const study::TimerQuestion& question)
     const auto add = [&](bool is, const std::string& what, const std::string& how) {
         is ? counted.push_back(what) : missing.push_back(fmt::format("{} (--set {})", what, how));
     };
-    add(question.counted.links, "loss and jitter of links", "default_link.loss=0.1%");
-    add(question.counted.disks, "slow syncs of disks", "member.disk=ssd");
-    add(question.counted.processors, "busy processors", "member.cpu=server");
+    add(question.counted.links, "packet loss and jitter", "default_link.loss=0.1%");
+    add(question.counted.disks, "slow fsyncs", "member.disk=ssd");
+    add(question.counted.processors, "CPU contention", "member.cpu=server");
     return (counted.empty()
                 ? ""
-                : fmt::format("Counted: {}, at {} writes a second{}.\n",
+                : fmt::format("The forecast covers {}, at {} writes/s{}.\n",
                               SpokenList(counted),
                               TrimmedNumber(question.writes.value_or(study::ASSUMED_WRITES), 3),
-                              question.writes ? "" : ", as assumed")) +
-           (missing.empty() ? "" : "Not counted: " + SpokenList(missing) + ".\n");
+                              question.writes ? "" : " (assumed)")) +
+           (missing.empty() ? "" : "The forecast does not cover " + SpokenList(missing) + ".\n");
 }
 
 /// For how many seconds the log keeps what a member misses, whenever the last snapshot was.
@@ -162,9 +162,11 @@ AbsenceText(const study::TimerQuestion& question)
 {
     if (!question.writes)
     {
-        return "Say how many requests each API server makes (--set workload.rate=50/s): they "
-               "decide "
-               "how often a disk can be slow, and how\nlong a member may be away.\n";
+        return "Specify the request rate of each API server (--set workload.rate=50/s). It "
+               "determines "
+               "how often a slow fsync occurs, and how long a member can be down and still catch "
+               "up "
+               "from the Raft log.\n";
     }
     if (question.writes == 0)
     {
@@ -174,15 +176,15 @@ AbsenceText(const study::TimerQuestion& question)
     const double reach = LogReachesBack(question);
     const double entries = std::ceil(*question.writes * HOUR);
     auto text = fmt::format(
-        "At {} writes a second, a member that was away for up to {} catches up from the log.\n"
-        "After a longer absence the leader sends it the whole database.",
+        "At {} writes/s, a member that was down for up to {} catches up from the Raft log. "
+        "After that, the leader sends it a snapshot of the whole database.",
         TrimmedNumber(*question.writes, 3),
         Long(reach));
     if (reach < HOUR)
     {
         text +=
-            fmt::format(" --snapshot-catchup-entries {} (etcd 3.6) covers an hour,\n"
-                        "and takes {} MB of each member's memory.",
+            fmt::format(" --snapshot-catchup-entries {} (etcd 3.6) covers an hour "
+                        "and uses {} MB of memory on each member.",
                         TrimmedNumber(entries, 0),
                         TrimmedNumber(entries * static_cast<double>(question.writeBytes) / 1e6, 0));
     }
@@ -201,15 +203,15 @@ TimersDocument(const std::vector<study::TimerChoice>& choices, const study::Time
         });
     if (own != choices.end() && &*own != &study::BestTimers(choices, question))
     {
-        headline.why = fmt::format("With its own timers, {} and {}, {}.",
+        headline.why = fmt::format("With the scenario's current values, {} and {} ms, {}.",
                                    Ms(own->heartbeat),
                                    Ms(own->election),
                                    Costs(*own, question));
     }
     Rows rows = {{"heartbeat, ms",
                   "election timeout, ms",
-                  "without a leader, s",
-                  "false elections a month",
+                  "failover, s",
+                  "spurious elections/month",
                   "at most"}};
     for (const auto& choice : choices)
     {
@@ -224,7 +226,7 @@ TimersDocument(const std::vector<study::TimerChoice>& choices, const study::Time
     const auto& best = study::BestTimers(choices, question);
     const auto tail = TailWarning(question);
     return {.headline = headline,
-            .remarks = {tail ? fmt::format("Warning: {} [{}].", tail->message, tail->code) : ""},
+            .warnings = {tail ? fmt::format("Warning: {} [{}].", tail->message, tail->code) : ""},
             .parts = {ColumnsPart(rows, 0),
                       TextPart(CountedText(question) + AbsenceText(question)),
                       TextPart(ShellCommandsText(best.heartbeat, best.election))}};
@@ -271,8 +273,8 @@ output::SweepPlot
 TimersPlot(const std::vector<study::TimerChoice>& choices)
 {
     output::SweepPlot figure;
-    figure.choice.xLabel = "false elections a month";
-    figure.choice.yLabel = "without a leader after its death (s)";
+    figure.choice.xLabel = "spurious elections per month";
+    figure.choice.yLabel = "failover time (s)";
     figure.choice.logX = true;
     figure.choice.logY = true;
     figure.panels = {""};

@@ -19,11 +19,11 @@ TripInWords(Duration rtt)
     return output::MsText(rtt, 1);
 }
 
-/// The sites whose loss stops writes: "dc1 and dc2".
+/// The sites whose loss stops writes: "dc1 or dc2".
 std::string
 VitalSites(const study::Choice& choice)
 {
-    return output::Join(choice.losses, " and ", [](const study::LossFigures& loss) {
+    return output::Join(choice.losses, " or ", [](const study::LossFigures& loss) {
         return loss.takes.empty() ? "" : loss.site;
     });
 }
@@ -42,7 +42,7 @@ WhySlower(const study::Choice& choice, const study::Choice& best)
     if (sameSites && slowest.weight > 1)
     {
         return fmt::format(
-            "{} members in {} may lead", FixedNumber(slowest.weight, 0), slowest.leader);
+            "{} members in {} can become leader", FixedNumber(slowest.weight, 0), slowest.leader);
     }
     if (sameSites || sites.empty())
     {
@@ -51,7 +51,8 @@ WhySlower(const study::Choice& choice, const study::Choice& best)
     const auto far = std::max_element(sites.begin(), sites.end(), [](const auto& a, const auto& b) {
         return a.toNext < b.toNext;
     });
-    return fmt::format("{} is {} from the next", far->name, TripInWords(far->toNext));
+    return fmt::format(
+        "{} is {} from the nearest other member", far->name, TripInWords(far->toNext));
 }
 
 } // namespace
@@ -63,9 +64,9 @@ ReasonOfRank(const study::Choice& choice, const study::Choice& best)
     if (const auto vital = VitalSites(choice);
         !vital.empty() && (asGood || vital != VitalSites(best)))
     {
-        return vital + " must not die";
+        return "cannot lose " + vital;
     }
-    return choice.name == best.name ? "best" : asGood ? "as good" : WhySlower(choice, best);
+    return choice.name == best.name ? "best" : asGood ? "equally good" : WhySlower(choice, best);
 }
 
 std::vector<PassedLimit>
@@ -81,8 +82,9 @@ LimitsPassedBy(const study::Choice& choice)
             });
             limits.insert(shorter,
                           {trip,
-                           "Red Hat asks for less than " + TripInWords(OPENSHIFT_LIMIT) +
-                               " between members of OpenShift, network and disk together (article "
+                           "Red Hat requires less than " + TripInWords(OPENSHIFT_LIMIT) +
+                               " between etcd members of OpenShift, for network and disk latency "
+                               "combined (article "
                                "3220991)."});
         }
     }
@@ -99,14 +101,15 @@ AreDefaults(const study::TimerFacts& timers)
 std::string
 LongestPathText(const study::TimerFacts& timers)
 {
-    return timers.between.empty() ? "a single member"
-                                  : TripInWords(timers.longestRtt) + " between " + timers.between;
+    return timers.between.empty()
+               ? "a single member"
+               : "an RTT of " + TripInWords(timers.longestRtt) + " between " + timers.between;
 }
 
 std::string
 RecoveryAdvice(const study::Choice& choice, const study::LossFigures& loss)
 {
-    const auto begin = "If " + loss.site + " never comes back, an operator ";
+    const auto begin = "If " + loss.site + " is lost permanently, an operator ";
     if (!loss.takesQuorum)
     {
         return begin + "starts an API server elsewhere. No write is lost.";
@@ -114,11 +117,11 @@ RecoveryAdvice(const study::Choice& choice, const study::LossFigures& loss)
     const bool left = std::any_of(choice.sites.begin(), choice.sites.end(), [&](const auto& site) {
         return site.name != loss.site && !site.members.empty();
     });
-    return left ? fmt::format(
-                      "{}begins anew with a member that is left. Writes that only {} had are lost.",
-                      begin,
-                      loss.site)
-                : begin + "restores a backup. All writes since then are lost.";
+    return left ? fmt::format("{}starts a new cluster from a surviving member. Writes that only {} "
+                              "had are lost.",
+                              begin,
+                              loss.site)
+                : begin + "restores a backup. All writes since the backup are lost.";
 }
 
 } // namespace etcdlab::report

@@ -7,7 +7,7 @@
 namespace etcdlab::report
 {
 
-/// A few words on its rank: "best", "dc2 must not die", "milan is 9.8 ms from the next".
+/// A few words on its rank: "best", "cannot lose dc2", "milan is 9.8 ms from the nearest other member".
 std::string ReasonOfRank(const study::Choice& choice, const study::Choice& best);
 
 struct PassedLimit
@@ -22,7 +22,7 @@ std::vector<PassedLimit> LimitsPassedBy(const study::Choice& choice);
 /// Whether these are the timers that etcd has anyway.
 bool AreDefaults(const study::TimerFacts& timers);
 
-/// "42 ms between dc2 and witness", or "a single member".
+/// "an RTT of 42 ms between dc2 and witness", or "a single member".
 std::string LongestPathText(const study::TimerFacts& timers);
 
 /// A sentence on how to write again if a site never comes back. @param loss one that stops writes

@@ -77,8 +77,8 @@ CostsTable(const std::vector<study::ClientFigures>& figures)
         rows[0].push_back(operation + ", ms");
     }
     const auto& first = runs.front().traffic;
-    rows[0].push_back("at the leader, %");
-    rows[0].push_back(first.sites.empty() ? "kB each" : "kB between sites");
+    rows[0].push_back("sent to leader, %");
+    rows[0].push_back(first.sites.empty() ? "kB per request" : "kB between sites");
     if (first.price)
     {
         rows[0].push_back("$ per million");
@@ -111,7 +111,7 @@ TroubleText(const std::optional<study::TroubledPuts>& puts)
 Part
 TroublesTable(const std::vector<study::ClientFigures>& figures)
 {
-    Rows rows = {{"clients", "follower paused", "leader paused", "leader moved", "proxy dies"}};
+    Rows rows = {{"clients", "follower paused", "leader paused", "leader moved", "proxy crashed"}};
     for (const auto& each : figures)
     {
         const auto& moved = each.leaderMoved;
@@ -125,9 +125,9 @@ TroublesTable(const std::vector<study::ClientFigures>& figures)
     return ColumnsPart(
         rows,
         1,
-        "late: of the puts in the minute that it lasts, those that take over a second or fail\n"
-        "s: the longest time in which an API server had no put answered\n"
-        "ms: a put in the minute after the leader was asked to hand over");
+        "late: the share of puts that fail or take more than 1 s during the one-minute fault\n"
+        "s: the longest gap between successful puts of an API server\n"
+        "ms: mean put latency in the minute after the leadership transfer was requested");
 }
 
 /// "e1", or "e1 (us-east)" if it stands in a site.
@@ -165,14 +165,15 @@ ClientWaysParts(const std::string& scenario, const std::vector<study::ClientFigu
     const auto fastest = output::Join(figures, " | ", [&](const study::ClientFigures& each) {
         return mean(each) <= least * (1 + study::SAME_LATENCY) ? each.way : "";
     });
-    return {TextPart(fmt::format("{}: a {} takes {} with {}, and {} with {} while {} leads.",
-                                 scenario,
-                                 operation,
-                                 output::LatencyText(least),
-                                 fastest,
-                                 output::LatencyText(mean(first)),
-                                 first.way,
-                                 LeaderText(first.run.facts))),
+    return {TextPart(fmt::format(
+                "{}: mean {} latency is {} with {}, and {} with {} while {} is the leader.",
+                scenario,
+                operation,
+                output::LatencyText(least),
+                fastest,
+                output::LatencyText(mean(first)),
+                first.way,
+                LeaderText(first.run.facts))),
             CostsTable(figures),
             first.leaderPaused ? TroublesTable(figures) : Part()};
 }

@@ -4,6 +4,7 @@
 #include "analysis/output/text.h"
 
 #include <algorithm>
+#include <map>
 
 namespace etcdlab::report
 {
@@ -83,10 +84,11 @@ class ComparisonWords
         if (const auto seeds = m_sides[0].seeds.size(); seeds > 1)
         {
             const auto count = SpokenCount(seeds, "seed");
-            answer.headline.Add(m_showsInterval
-                                    ? "These are means of " + count + ", with 95 % intervals."
-                                    : "Over " + count +
-                                          ", the 95 % intervals are below the last digit.");
+            answer.headline.Add(
+                m_showsInterval
+                    ? "These are means over " + count + ", with 95 % confidence intervals."
+                    : "Over " + count +
+                          ", the 95 % confidence intervals are smaller than the last digit shown.");
         }
         return answer;
     }
@@ -115,7 +117,7 @@ class ComparisonWords
                                                          : PlusMinus(value) + " ms";
     }
 
-    /// "writes stop for 1.6 s"
+    /// "writes are unavailable for 1.6 s"
     std::string Statement(const study::Criterion& criterion, std::size_t side)
     {
         const auto value = Mean(criterion, side);
@@ -124,19 +126,21 @@ class ComparisonWords
         switch (criterion.kind)
         {
         case CriterionKind::LOST:
-            return none ? "no answered write is lost" : amount + " of the answered writes are lost";
+            return none ? "no acknowledged write is lost"
+                        : amount + " of the acknowledged writes are lost";
         case CriterionKind::RELEASES:
             return criterion.noun + (value ? " takes " + amount : " fails");
         case CriterionKind::OUTAGE:
-            return criterion.noun + (none ? "s never stop"
-                                     : NeverRecovers(m_sides[side])
-                                         ? "s stop for the rest of the run (" + amount + ")"
-                                         : "s stop for " + amount);
+            return criterion.noun +
+                   (none ? "s have no outage"
+                    : NeverRecovers(m_sides[side])
+                        ? "s are unavailable for the rest of the run (" + amount + ")"
+                        : "s are unavailable for " + amount);
         case CriterionKind::FAILED:
             return none ? "no request fails" : amount + " of the requests fail";
         default:
-            return value ? fmt::format("a {} takes {} on average", criterion.noun, amount)
-                         : "no request is answered";
+            return value ? fmt::format("mean {} latency is {}", criterion.noun, amount)
+                         : "no request succeeds";
         }
     }
 
@@ -149,13 +153,13 @@ class ComparisonWords
             clause);
     }
 
-    /// "With a, writes stop for 1.6 s. With b, writes never stop."
+    /// "With a, writes are unavailable for 1.6 s. With b, writes have no outage."
     std::string Both(const study::Criterion& criterion)
     {
         const auto a = Statement(criterion, m_told);
         const auto b = Statement(criterion, m_against);
         return m_told == m_against ? Capitalized(a) + "."
-               : a == b            ? "In both, " + a + "."
+               : a == b            ? "In both cases, " + a + "."
                                    : With(m_told, a) + " " + With(m_against, b);
     }
 
@@ -171,8 +175,8 @@ class ComparisonWords
             if (study::OnlyAddsProxy(m_sides, answer.best, slower) &&
                 m_sides[answer.best].scenario->proxy->targetPolicy.name == "leader")
             {
-                answer.headline.Add(
-                    "The proxy hands each request to the leader, so no member has to pass it on.");
+                answer.headline.Add("The proxy sends each request to the leader, so no follower "
+                                    "has to forward it.");
             }
         }
         else if (ratio && criterion.kind == CriterionKind::OUTAGE && m_sides.size() == 2 &&
@@ -199,17 +203,17 @@ class ComparisonWords
         answer.factor = answer.shortFactor + (better ? " as fast" : " as long");
         const auto than = m_sides.size() > 2 ? " as with " + SideName(m_sides, m_against) : "";
         answer.headline = {With(m_told, criterion.noun + verb + answer.factor + than),
-                           fmt::format("{} instead of {}{}.",
+                           fmt::format("{} {} instead of {}.",
+                                       many ? "Mean latency is" : "It takes",
                                        Amount(criterion, *Mean(criterion, m_told)),
-                                       Amount(criterion, *Mean(criterion, m_against)),
-                                       many ? " on average" : "")};
+                                       Amount(criterion, *Mean(criterion, m_against)))};
     }
 
     std::string NoDifference(const study::Criterion& criterion)
     {
         const auto all = m_sides.size() == 2 ? SideName(m_sides, 0) + " and " + SideName(m_sides, 1)
                                              : "the " + SpokenCount(m_sides.size(), "scenario");
-        return Mean(criterion, 0) ? "No clear difference shows between " + all + "."
+        return Mean(criterion, 0) ? "There is no clear difference between " + all + "."
                                   : fmt::format("With {}, {}.", all, Statement(criterion, 0));
     }
 
@@ -219,7 +223,7 @@ class ComparisonWords
         // Beside trouble, a mean latency misleads: it is that of the timeouts.
         const bool misleads = criteria.size() > 1 && criteria.back().kind == CriterionKind::LATENCY;
         const auto count = criteria.size() - (misleads ? 1 : 0);
-        headline.Add(m_ranking.decisive == count ? "That counts those that waited in vain." : "");
+        headline.Add(m_ranking.decisive == count ? "This includes requests that timed out." : "");
         for (std::size_t i = 0; i < count; ++i)
         {
             headline.Add(m_ranking.decisive == i ? "" : Both(criteria[i]));
@@ -247,7 +251,7 @@ std::string
 SettingText(const RunFacts& facts)
 {
     const auto& leader = facts.firstLeader ? *facts.firstLeader : facts.leader;
-    return (facts.accounting == Accounting::ETCD ? "" : "the thesis' accounting, ") +
+    return (facts.accounting == Accounting::ETCD ? "" : "thesis accounting, ") +
            (facts.transport == "tcp" ? "" : "transport " + facts.transport + ", ") + "leader " +
            (leader.empty() ? "none" : leader);
 }
@@ -262,6 +266,21 @@ SideName(const std::vector<study::Side>& sides, std::size_t side)
     return same > 1 ? RunLabel(side) + " " + name : name;
 }
 
+std::string
+EventLabel(const std::string& name)
+{
+    static const std::map<std::string, std::string> labels = {
+        {"writes interrupted, s", "total write outage, s"},
+        {"longest interruption of writes, s", "longest write outage, s"},
+        {"all requests interrupted, s", "total outage of all requests, s"},
+        {"changes of the leader", "leader changes"},
+        {"without a leader, s", "time without a leader, s"},
+        {"age of serializable reads, up to s", "max staleness of serializable reads, s"},
+        {"price per million requests, $", "cost per million requests, $"}};
+    const auto label = labels.find(name);
+    return label == labels.end() ? name : label->second;
+}
+
 ComparisonAnswer
 AnswerComparison(const std::vector<study::Side>& sides)
 {
@@ -270,10 +289,11 @@ AnswerComparison(const std::vector<study::Side>& sides)
         const auto& run = side.seeds.front();
         return !run.facts.bottleneck
                    ? ""
-                   : fmt::format("{} completed {} of {} requests per second",
-                                 SideName(sides, static_cast<std::size_t>(&side - sides.data())),
-                                 ThreeDigits(run.throughputPerSecond),
-                                 ThreeDigits(run.facts.offeredPerSecond.value_or(0)));
+                   : fmt::format(
+                         "{} completed {} of {} requests per second",
+                         SideName(sides, static_cast<std::size_t>(&side - sides.data())),
+                         output::Grouped(ThreeDigits(run.throughputPerSecond)),
+                         output::Grouped(ThreeDigits(run.facts.offeredPerSecond.value_or(0))));
     });
     if (!overloads.empty())
     {

@@ -14,12 +14,15 @@ namespace etcdlab::report
 /// The name of a run in tables: "[1]" for run 0.
 std::string RunLabel(std::size_t run);
 
-/// The kind of a run: "the thesis' accounting, transport message, leader e2". What is ordinary is
+/// The kind of a run: "thesis accounting, transport message, leader e2". What is ordinary is
 /// left out: etcd's accounting, transport tcp. The leader is the one that the measured load began with.
 std::string SettingText(const RunFacts& facts);
 
 /// The scenario's name. Where two sides have the same, their numbers stand before it: "[2] lan".
 std::string SideName(const std::vector<study::Side>& sides, std::size_t side);
+
+/// How tables label a study::EventFigure, whose own name is fixed because programs read it.
+std::string EventLabel(const std::string& name);
 
 struct ComparisonAnswer
 {

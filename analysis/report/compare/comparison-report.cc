@@ -16,15 +16,15 @@ namespace etcdlab::report
 namespace
 {
 
-std::string
-SingleRunLines(const std::vector<Summary>& runs)
+std::vector<Field>
+SingleRunFields(const std::vector<Summary>& runs)
 {
-    Rows rows;
+    std::vector<Field> rows;
     for (std::size_t i = 0; i < runs.size(); ++i)
     {
         const Summary& run = runs[i];
         rows.push_back({RunLabel(i) + " " + run.facts.scenario,
-                        fmt::format("{}, seed {}: {} ok, {} failed, {}/s",
+                        fmt::format("{}, seed {}: {} succeeded, {} failed, throughput {}/s",
                                     SettingText(run.facts),
                                     run.facts.seed,
                                     run.ok,
@@ -32,10 +32,10 @@ SingleRunLines(const std::vector<Summary>& runs)
                                     FixedNumber(run.throughputPerSecond, 2))});
         if (run.failed > 0)
         {
-            rows.push_back({"", "failed: " + FailuresText(run)});
+            rows.push_back({"", "errors: " + FailuresText(run)});
         }
     }
-    return AlignedColumns(rows, 2);
+    return rows;
 }
 
 /// Append each run's mean and p99, and how many times longer the first one takes.
@@ -99,7 +99,7 @@ Rows
 MetricsTable(const std::vector<Summary>& summaries)
 {
     std::map<std::pair<std::string, std::string>, std::vector<std::string>> figures;
-    Rows rows = {{"metric", "of"}};
+    Rows rows = {{"metric", "label"}};
     for (std::size_t i = 0; i < summaries.size(); ++i)
     {
         rows[0].push_back(RunLabel(i));
@@ -158,7 +158,7 @@ ComparisonDocument(const study::Comparison& comparison)
             WarningLinesOfSeeds(comparison.sides[i].seeds, SideName(comparison.sides, i)));
     }
     return {.headline = AnswerComparison(comparison.sides).headline,
-            .remarks = warnings,
+            .warnings = warnings,
             .parts = singles.empty() ? CompareReplications(SeedsOf(comparison), comparison.missing)
                                      : CompareSummaries(singles)};
 }
@@ -182,26 +182,26 @@ std::vector<Part>
 CompareSummaries(const std::vector<Summary>& summaries)
 {
     Precondition(!summaries.empty(), "a comparison has a run");
-    return {TextPart(SingleRunLines(summaries)),
+    return {FieldsPart(SingleRunFields(summaries)),
             ColumnsPart(LatencyRows(summaries), 2),
             ColumnsPart(EventTable(summaries)),
             ColumnsPart(MetricsTable(summaries), 2),
             TextPart(summaries.size() < 2 ? ""
-                                          : "These are single runs, which also differ by chance. "
-                                            "With --replications 10 compare says what differs.")};
+                                          : "Differences between single runs can be noise. Add "
+                                            "--replications 10 to get confidence intervals.")};
 }
 
 Rows
 EventTable(const std::vector<Summary>& runs)
 {
-    Rows rows = {{"what happened"}};
+    Rows rows = {{"other metrics"}};
     for (std::size_t i = 0; i < runs.size(); ++i)
     {
         rows[0].push_back(RunLabel(i));
     }
     for (const auto& figure : study::EventFiguresOf(runs))
     {
-        auto& row = rows.emplace_back(std::vector{figure.name});
+        auto& row = rows.emplace_back(std::vector{EventLabel(figure.name)});
         for (const auto& run : runs)
         {
             const auto value = figure.of(run);

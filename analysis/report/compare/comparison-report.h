@@ -23,14 +23,14 @@ nlohmann::ordered_json ComparisonJson(const study::Comparison& comparison);
  * and member, the mean and the 99th percentile in milliseconds. For every run but the first it also
  * shows how many times longer the first one takes, by the means.
  *
- *     [1] baseline   leader e2, seed 1: 300 ok, 0 failed, 2.22/s
- *     [2] optimised  leader e2, seed 1: 300 ok, 0 failed, 4.76/s
+ *       [1] baseline    leader e2, seed 1: 300 succeeded, 0 failed, throughput 2.22/s
+ *       [2] optimised   leader e2, seed 1: 300 succeeded, 0 failed, throughput 4.76/s
  *
  *     latency in ms  member  [1] mean  [1] p99  [2] mean  [2] p99  [1]/[2]
  *     put            all       450.00   710.00    210.00   210.00     2.14
  *                    e1        710.00   710.00         -        -        -
  *
- * A dash means that a run has no such requests. If requests failed, a line "failed: " with
+ * A dash means that a run has no such requests. If requests failed, a line "errors: " with
  * FailuresText follows the run's line. If some timed out, their operation has a row "all, with
  * timeouts". EventTable follows, and the runs' metrics. The last line says that
  * single runs show no differences.

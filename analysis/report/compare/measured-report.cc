@@ -23,12 +23,12 @@ MeasuredSpan(const std::vector<double>& values, const std::string& unit)
            (unit.empty() || unit.starts_with('/') ? "" : " ") + unit;
 }
 
-/// "For syncs per entry, your cluster has 1.2 and the model 1.25."
+/// "For fsyncs per entry, your cluster measured 1.2 and the model gives 1.25."
 std::string
 PairSentence(const study::MeasuredPair& pair)
 {
     const auto& [figure, compared] = pair;
-    return fmt::format("For {}, your cluster has {} and the model {}.",
+    return fmt::format("For {}, your cluster measured {} and the model gives {}.",
                        figure.shows,
                        MeasuredSpan(figure.measured, figure.unit),
                        MeasuredSpan(compared.simulated, figure.unit));
@@ -37,10 +37,10 @@ PairSentence(const study::MeasuredPair& pair)
 std::string
 MismatchSentence(const study::MeasuredPair& pair)
 {
-    const auto what = " your cluster's figure for " + pair.figure.shows + ".";
+    const auto what = " your cluster's value for " + pair.figure.shows + ".";
     if (pair.figure.measured.size() > 1 || !std::isfinite(pair.compared.error))
     {
-        return "The model misses" + what;
+        return "The model does not match" + what;
     }
     return "The model is " + ThreeDigits(100 * pair.Miss()) +
            (pair.compared.simulated[0] > pair.figure.measured[0] ? " % above" : " % below") + what;
@@ -51,8 +51,8 @@ std::string
 MatchSentence(const study::MeasuredPair& worst, std::size_t predictions)
 {
     const auto what = " your cluster's " +
-                      (predictions == 1 ? "figure for " + worst.figure.shows
-                                        : SpokenCount(predictions, "figure")) +
+                      (predictions == 1 ? "value for " + worst.figure.shows
+                                        : SpokenCount(predictions, "measurement")) +
                       ".";
     if (worst.figure.measured.size() > 1 || !std::isfinite(worst.Miss()))
     {
@@ -69,7 +69,7 @@ Part
 MeasuredBars(const std::vector<study::MeasuredPair>& pairs)
 {
     constexpr std::size_t MOST_PAIRS = 8; // seven members and the rate
-    Bars bars{"%", "What your cluster measured is 100 %. What the model misses most comes first."};
+    Bars bars{"%", "Each measured value is 100 %. The largest error comes first."};
     for (const auto& [figure, compared] : pairs)
     {
         const double whole = std::ranges::max(figure.measured);
@@ -85,8 +85,8 @@ MeasuredBars(const std::vector<study::MeasuredPair>& pairs)
         };
         bars.groups.push_back(
             {figure.shows,
-             !compared.met           ? "further off than allowed"
-             : figure.fitted.empty() ? "a prediction"
+             !compared.met           ? "outside the tolerance"
+             : figure.fitted.empty() ? "predicted"
                                      : "fitted",
              {bar("measured", figure.measured), bar("simulated", compared.simulated)}});
     }
@@ -112,24 +112,25 @@ MeasuredQuestions(const study::MeasuredCluster& cluster,
     std::vector<NextQuestion> next;
     const auto latency = std::ranges::find_if(
         pairs, [](const auto& pair) { return pair.figure.metric.starts_with("latency"); });
-    next.push_back({"Are the model's latencies right?",
-                    latency != pairs.end() ? PairSentence(*latency)
-                                           : "These figures do not tell: none is a latency. "
-                                             "Compare a run with what your clients see.",
+    next.push_back({"Does the model predict latency correctly?",
+                    latency != pairs.end()
+                        ? PairSentence(*latency)
+                        : "None of these measurements is a latency. "
+                          "Compare a run with the latency that your clients observe.",
                     ObservationCommand("run", latency != pairs.end() ? latency->figure.run : run)});
     const auto writes = cluster.observed.at(run).value(
         nlohmann::json::json_pointer("/latency_ms/put/all"), nlohmann::json::object());
     if (writes.contains("mean") && writes.contains("p99"))
     {
-        next.push_back({"How long does a write take in the model?",
-                        fmt::format("{} on average; 99 of 100 take at most {}.",
+        next.push_back({"What is the write latency in the model?",
+                        fmt::format("The mean is {}, and p99 is {}.",
                                     SpokenMs(writes["mean"].get<double>()),
                                     SpokenMs(writes["p99"].get<double>())),
                         ObservationCommand("ladder", run)});
     }
     if (pairs.size() > 1 && !pairs[1].compared.met)
     {
-        next.insert(next.begin(), {"What else is off?", PairSentence(pairs[1])});
+        next.insert(next.begin(), {"Which other value does not match?", PairSentence(pairs[1])});
     }
     return next;
 }
@@ -138,18 +139,18 @@ Section
 MeasuredGroupDetail(const study::MeasuredCluster& cluster, const ReferenceGroup& group)
 {
     auto rows = nlohmann::ordered_json::array();
-    rows.push_back({"figure",
+    rows.push_back({"metric",
                     "unit",
                     "measured",
                     "simulated",
                     "error, %",
-                    "allowed, %",
-                    "the simulated figure is"});
+                    "tolerance, %",
+                    "predicted or fitted"});
     std::size_t met = 0;
     for (const auto& [figure, compared] : cluster.Pairs(group))
     {
         met += compared.met ? 1 : 0;
-        const auto kind = figure.fitted.empty() ? "a prediction" : "fitted: " + figure.fitted;
+        const auto kind = figure.fitted.empty() ? "predicted" : "fitted: " + figure.fitted;
         const auto [least, most] = std::ranges::minmax(figure.measured);
         if (figure.measured.size() == 1)
         {
@@ -163,15 +164,14 @@ MeasuredGroupDetail(const study::MeasuredCluster& cluster, const ReferenceGroup&
             continue;
         }
         rows.push_back(
-            {figure.shows + ", least", figure.unit, least, compared.simulated[0], {}, {}, kind});
+            {figure.shows + ", min", figure.unit, least, compared.simulated[0], {}, {}, kind});
         rows.push_back(
-            {figure.shows + ", most", figure.unit, most, compared.simulated[1], {}, {}, kind});
+            {figure.shows + ", max", figure.unit, most, compared.simulated[1], {}, {}, kind});
     }
-    return {group.title,
-            fmt::format("{} of {} within what is allowed",
-                        met,
-                        SpokenCount(group.figures.size(), "figure")),
-            {TextPart(group.text), TablePart(rows)}};
+    return {
+        group.title,
+        fmt::format("{} of {} within tolerance", met, SpokenCount(group.figures.size(), "value")),
+        {TextPart(group.text), TablePart(rows)}};
 }
 
 } // namespace
@@ -211,7 +211,7 @@ MeasuredHeadline(const study::MeasuredCluster& cluster)
         }
     }
     const auto tests = pairs.size() - fitted.size();
-    Headline headline{"Your cluster's figures do not test the model."};
+    Headline headline{"Your cluster's measurements do not test the model."};
     if (tests > 0)
     {
         headline = {missed > 0 ? MismatchSentence(worst) : MatchSentence(worst, tests),
@@ -219,10 +219,10 @@ MeasuredHeadline(const study::MeasuredCluster& cluster)
     }
     if (tests > 1)
     {
-        headline.Add(missed == 0 ? "No prediction is further off."
-                                 : fmt::format("It is further off than allowed in {} of {}.",
+        headline.Add(missed == 0 ? "No prediction has a larger error."
+                                 : fmt::format("The error exceeds the tolerance for {} of {}.",
                                                missed,
-                                               SpokenCount(tests, "figure")));
+                                               SpokenCount(tests, "value")));
     }
     headline.Add(fitted.empty() ? ""
                                 : "The model was fitted to " + SpokenList(fitted) +
@@ -237,7 +237,9 @@ MeasuredTables(const study::MeasuredCluster& cluster)
     for (const auto& group : cluster.reference.groups)
     {
         document.sections.push_back(
-            {group.title, "", {TextPart(ReferenceTable(group, cluster.Observed()))}});
+            {group.title,
+             "",
+             {output::PreformattedPart(ReferenceTable(group, cluster.Observed()))}});
     }
     return document;
 }

@@ -64,8 +64,8 @@ SeedText(const Replications& runs, const std::vector<study::MissingSeed>& missin
         last = std::max(last, missing.back().seed);
     }
     const auto text = "seeds " + std::to_string(first) + " to " + std::to_string(last);
-    return missing.empty() ? text
-                           : "PARTIAL: " + std::to_string(runs.size()) + " of the " +
+    return missing.empty() ? "Means over " + text
+                           : "PARTIAL: means over " + std::to_string(runs.size()) + " of the " +
                                  std::to_string(runs.size() + missing.size()) + " " + text;
 }
 
@@ -89,10 +89,10 @@ MissingLines(const std::vector<study::MissingSeed>& missing)
     return lines;
 }
 
-std::string
-RunLines(const std::vector<Replications>& runs, const std::vector<study::MissingSeed>& missing)
+std::vector<Field>
+RunFields(const std::vector<Replications>& runs)
 {
-    Rows rows;
+    std::vector<Field> rows;
     for (std::size_t i = 0; i < runs.size(); ++i)
     {
         std::uint64_t ok = 0;
@@ -103,13 +103,19 @@ RunLines(const std::vector<Replications>& runs, const std::vector<study::Missing
             failed += run.failed;
         }
         rows.push_back({RunLabel(i) + " " + runs[i][0].facts.scenario,
-                        SettingText(runs[i][0].facts) + ": " + std::to_string(ok) + " ok, " +
+                        SettingText(runs[i][0].facts) + ": " + std::to_string(ok) + " succeeded, " +
                             std::to_string(failed) + " failed" +
-                            (failed > 0 ? ": latencies are of those that were answered" : "")});
+                            (failed > 0 ? " (latency is that of successful requests)" : "")});
     }
-    return AlignedColumns(rows, 2) + SeedText(runs[0], missing) + "; +- is half of a " +
-           TrimmedNumber(study::COMPARISON_CONFIDENCE * 100, 1) + " % interval (Student's t)\n" +
-           MissingLines(missing);
+    return rows;
+}
+
+std::string
+SeedLines(const Replications& runs, const std::vector<study::MissingSeed>& missing)
+{
+    return SeedText(runs, missing) + "; +- is the half-width of the " +
+           TrimmedNumber(study::COMPARISON_CONFIDENCE * 100, 1) +
+           " % confidence interval (Student's t).\n" + MissingLines(missing);
 }
 
 std::vector<Summary>
@@ -218,7 +224,7 @@ EventLines(const Replications& base, const Replications& other)
         if (event.isTrouble && difference && IsShown(*difference) &&
             std::abs(difference->mean) >= SMALLEST_SAID)
         {
-            lines += event.name + ": " + IntervalText(Positive(*difference)) +
+            lines += EventLabel(event.name) + ": " + IntervalText(Positive(*difference)) +
                      (difference->mean > 0 ? " more with " : " less with ") +
                      base[0].facts.scenario + " than with " + other[0].facts.scenario + ".\n";
         }
@@ -242,14 +248,14 @@ LatencyLine(const Replications& base, const Replications& other, const std::stri
     const std::string& second = other[0].facts.scenario;
     if (!IsShown(*difference))
     {
-        return operation + ": no difference in latency between " + first + " and " + second +
-               " is shown: " + IntervalText(*difference) +
-               " ms holds 0. More seeds narrow the interval.\n";
+        return operation + ": no significant difference in mean latency between " + first +
+               " and " + second + ", because the interval " + IntervalText(*difference) +
+               " ms includes 0. More seeds narrow the interval.\n";
     }
     const auto ratio = study::RatioOf(base, other, mean);
-    return operation + ": " + first + " takes " + IntervalText(Positive(*difference)) + " ms " +
-           (difference->mean > 0 ? "longer" : "less") + " than " + second + " on average" +
-           (ratio ? ", " + IntervalText(*ratio) + " times as long.\n" : ".\n");
+    return operation + ": mean latency is " + IntervalText(Positive(*difference)) + " ms " +
+           (difference->mean > 0 ? "higher" : "lower") + " with " + first + " than with " + second +
+           (ratio ? " (ratio " + IntervalText(*ratio) + ").\n" : ".\n");
 }
 
 Rows
@@ -267,7 +273,7 @@ ReplicationsTable(const std::vector<Replications>& runs)
     }
     for (const auto& [about, name, figure] : FigureRows(AllOf(runs)))
     {
-        auto& row = rows.emplace_back(std::vector{about, name});
+        auto& row = rows.emplace_back(std::vector{about, EventLabel(name)});
         for (std::size_t i = 0; i < runs.size(); ++i)
         {
             row.push_back(IntervalCell(study::MeanOf(runs[i], figure)));
@@ -349,7 +355,8 @@ CompareReplications(const std::vector<Replications>& runs,
     {
         rows[i][0] = rows[i][0] == rows[i - 1][0] ? "" : rows[i][0]; // each name once
     }
-    return {TextPart(RunLines(runs, missing)),
+    return {FieldsPart(RunFields(runs)),
+            TextPart(SeedLines(runs[0], missing)),
             ColumnsPart(rows, 2),
             TextPart(ReplicationsConclusions(runs))};
 }

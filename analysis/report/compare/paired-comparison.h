@@ -21,23 +21,24 @@ inline constexpr const char* EACH_RUN = "each run";
  * random numbers for the same things (common random numbers). So the differences between them vary
  * less than the runs themselves. Intervals are for these differences.
  *
- *     [1] baseline   leader e2: 3000 ok, 0 failed
- *     [2] optimised  leader e2: 3000 ok, 0 failed
- *     seeds 1 to 10; +- is half of a 95 % interval (Student's t)
+ *       [1] baseline    leader e2: 3000 succeeded, 0 failed
+ *       [2] optimised   leader e2: 3000 succeeded, 0 failed
+ *
+ *     Means over seeds 1 to 10; +- is the half-width of the 95 % confidence interval (Student's t).
  *
  *     latency in ms                        [1]             [2]       [1] - [2]       [1]/[2]
  *     put       mean             450.00 +- 0.10  210.00 +- 0.00  240.00 +- 0.10  2.14 +- 0.00
  *               p50              …
  *     each run  failed requests  …
  *
- *     put: baseline takes 240.00 +- 0.10 ms longer than optimised on average, 2.14 +- 0.00 times as long.
+ *     put: mean latency is 240.00 +- 0.10 ms higher with baseline than with optimised (ratio 2.14 +- 0.00).
  *
  * The table shows means, medians, 90th and 99th percentiles of each operation over all members, then
  * what else happened (EventFiguresOf). A dash means that a run has no such requests. The last lines
  * draw conclusions: first about failures, then about events, then about means, with the requests
  * that timed out. An interval that contains 0 shows no difference.
  *
- * If seeds are missing, the third line says so, and further lines say which and why.
+ * If seeds are missing, the line about the seeds says so, and further lines say which and why.
  *
  * @param runs by scenario, then by seed, in the same order; at least two seeds
  * @param missing the missing seeds, in order

@@ -152,7 +152,7 @@ CourseLanesOf(const ReportedRun& run, const std::string& noun)
     }
     for (const auto& reign : facts.outcomes ? facts.outcomes->reigns : std::vector<Reign>{})
     {
-        lanes.Span(reign.leader, reign.time, "leads", "leads");
+        lanes.Span(reign.leader, reign.time, "leads", "leader");
     }
     const auto& cluster = run.summary.kubernetes;
     for (std::size_t i = 0; cluster && i < std::min(MOST_RELEASES, cluster->releases.size()); ++i)
@@ -175,7 +175,7 @@ CourseLanesOf(const ReportedRun& run, const std::string& noun)
     }
     for (const auto& [member, time] : IdleReturnsOf(run))
     {
-        lanes.Mark(member, time.end, "note", "gets " + noun + "s again");
+        lanes.Mark(member, time.end, "note", "receives " + noun + "s again");
     }
     return lanes.Json();
 }
@@ -198,7 +198,7 @@ CourseOfRun(const ReportedRun& run, const std::string& name, const study::Subjec
     {
         outages.push_back({{"from", CourseMs(outage.start)},
                            {"to", CourseMs(outage.end)},
-                           {"says", SpokenTime(outage.Length()) + " without an answer"}});
+                           {"says", SpokenTime(outage.Length()) + " outage"}});
     }
     return {{"name", name},
             {"until", CourseMs(run.summary.facts.simulatedTime)},

@@ -15,29 +15,29 @@ namespace
 
 constexpr auto FAULT_WORDS = std::to_array<FaultWords>({
     {"add-member", "% joined", "added"},
-    {"clock-drift", "the clock of % drifted", "clock drifts", "ails", "clock right"},
+    {"clock-drift", "the clock of % drifted", "clock drift", "ails", "drift ends"},
     {"compact", "the history was compacted", "compacted"},
-    {"crash", "% died", "killed", "away", "starts again"},
-    {"defrag", "% was defragmented", "defragmented", "ails", "done"},
+    {"crash", "% crashed", "crashed", "away", "restarted"},
+    {"defrag", "% was defragmented", "defragmenting", "ails", "done"},
     {"disarm-alarm", "the alarm was disarmed", "alarm disarmed"},
-    {"force-new-cluster", "% began a new cluster", "begins anew"},
-    {"full-disk", "% ran out of disk", "disk full", "away", "has room"},
-    {"graceful-stop", "% was stopped", "stopped", "away", "starts again"},
-    {"link-change", "the link % changed", "link changes", "ails", "as before"},
-    {"link-down", "the link % broke", "link down", "ails", "link up"},
-    {"move-leader", "% was asked to lead", "asked to lead"},
-    {"partition", "% was cut off", "cut off", "ails", "joined again"},
-    {"pause", "% hung", "paused", "away", "goes on"},
-    {"promote-member", "% got a vote", "promoted"},
+    {"force-new-cluster", "% was restarted as a new cluster", "new cluster"},
+    {"full-disk", "% ran out of disk space", "disk full", "away", "space freed"},
+    {"graceful-stop", "% was stopped", "stopped", "away", "restarted"},
+    {"link-change", "the link % changed", "link changed", "ails", "link restored"},
+    {"link-down", "the link % went down", "link down", "ails", "link up"},
+    {"move-leader", "a leadership transfer to % was requested", "leadership transfer"},
+    {"partition", "% was cut off by a partition", "partitioned", "ails", "reconnected"},
+    {"pause", "% was paused", "paused", "away", "resumed"},
+    {"promote-member", "% was promoted", "promoted"},
     {"remove-member", "% was removed", "removed"},
     {"restart", "% was restarted", "restarted"},
     {"restart-api-server", "% was restarted", "restarted"},
     {"restore-snapshot", "a snapshot was restored", "restored"},
     {"save-snapshot", "a snapshot was saved", "snapshot saved"},
-    {"site-loss", "% lost its power", "power cut", "away", "power back"},
-    {"slow-disk", "% had a slow disk", "slow disk", "ails", "disk well"},
-    {"stuck-disk", "% had a stuck disk", "disk stuck", "ails", "disk well"},
-    {"upgrade", "% was upgraded", "upgraded", "away", "starts again"},
+    {"site-loss", "% lost power", "power lost", "away", "power restored"},
+    {"slow-disk", "% had a slow disk", "slow disk", "ails", "disk recovered"},
+    {"stuck-disk", "% had a stalled disk", "disk stalled", "ails", "disk recovered"},
+    {"upgrade", "% was upgraded", "upgraded", "away", "restarted"},
 });
 
 void
@@ -73,7 +73,7 @@ AffectedNames(const LoggedFault& fault)
     const auto& target = fault.record.target;
     if (fault.record.type == "partition" && fault.members.empty())
     {
-        return {"a part of the network"};
+        return {"a part of the cluster"};
     }
     return fault.members.empty() || fault.record.type == "site-loss"
                ? std::vector{target.starts_with("proxy") ? "the " + target : target}
@@ -100,18 +100,17 @@ ClauseOfType(const Summary& run, const std::vector<LoggedFault>& faults)
     std::string clause(WordsOf(faults.front()).clause);
     if (clause.empty() || WasRefused(faults.front()))
     {
-        clause = clause.empty() ? "% was struck by " + faults.front().record.type
+        clause = clause.empty() ? "% was affected by " + faults.front().record.type
                                 : "etcd refused " + faults.front().record.type + " of %";
     }
     if (names.size() > 1)
     {
         ReplaceFirst(clause, "% was", "% were");
-        ReplaceFirst(clause, " its ", " their ");
     }
     ReplaceFirst(clause, "%", leaders && names.size() == 1 ? "the leader" : SpokenList(names));
     return clause + (faults.size() == 1  ? ""
                      : names.size() == 1 ? " " + SpokenCount(faults.size(), "time")
-                     : inTurn            ? " in turn"
+                     : inTurn            ? " one after another"
                                          : "");
 }
 
@@ -126,7 +125,7 @@ WordsOf(const LoggedFault& fault)
                                      [&type](const auto& words) { return words.type == type; });
     return found != FAULT_WORDS.data() + FAULT_WORDS.size()
                ? *found
-               : FaultWords{type, "", type, "ails", "over"};
+               : FaultWords{type, "", type, "ails", "ended"};
 }
 
 bool
@@ -185,7 +184,7 @@ FaultsClause(const Summary& run, const std::vector<LoggedFault>& faults)
     }
     if (types.size() > MOST_TYPES)
     {
-        return SpokenCount(faults.size(), "fault") + " struck";
+        return SpokenCount(faults.size(), "fault") + " were injected";
     }
     const auto clause =
         output::Join(types, ", ", [&](const auto& type) { return ClauseOfType(run, type); });

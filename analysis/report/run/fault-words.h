@@ -14,10 +14,10 @@ namespace etcdlab::report
 struct FaultWords
 {
     std::string_view type;
-    std::string_view clause;     //!< "% died": % stands for whom it struck
-    std::string_view mark;       //!< on a chart: "killed"
+    std::string_view clause;     //!< "% crashed": % stands for its target
+    std::string_view mark;       //!< on a chart: "crashed"
     std::string_view state = {}; //!< while it lasts, "away" or "ails"; empty: it is over at once
-    std::string_view heals = {}; //!< on a chart: "starts again"
+    std::string_view heals = {}; //!< on a chart: "restarted"
 };
 
 /// A type without words of its own is told by its name.
@@ -32,7 +32,7 @@ std::vector<LoggedFault> InjectedFaults(const Summary& run);
 /// Those that lasted at some time of this window, or else the last one before it.
 std::vector<LoggedFault> FaultsAround(const Summary& run, Window time);
 
-/// The begin of a sentence: "The leader died", "e1 and e2 were stopped in turn", "7 faults struck". Empty without faults.
+/// The begin of a sentence: "The leader crashed", "e1 and e2 were stopped one after another", "7 faults were injected". Empty without faults.
 std::string FaultsClause(const Summary& run, const std::vector<LoggedFault>& faults);
 
 } // namespace etcdlab::report

@@ -69,13 +69,13 @@ BalancingText(const Scenario& scenario)
     const auto& balancer = scenario.client.balancer.name;
     if (scenario.Endpoints() == "proxy")
     {
-        return scenario.proxy->targetPolicy.name == "leader" ? "A proxy asks the leader"
+        return scenario.proxy->targetPolicy.name == "leader" ? "A proxy forwards to the leader"
                                                              : "A proxy chooses the member";
     }
     return (scenario.ClientNodes().size() > 1 ? "Each API server " : "The API server ") +
-           (scenario.Endpoints() == "local" ? "asks its own member"
-            : balancer == "round-robin"     ? "asks all members in turn"
-                                            : "has the balancer " + balancer);
+           (scenario.Endpoints() == "local" ? "uses its local member"
+            : balancer == "round-robin"     ? "uses round robin over all members"
+                                            : "uses the " + balancer + " balancer");
 }
 
 /// The share of samples up to each one. Of many samples it takes an even choice, with both ends.
@@ -102,7 +102,7 @@ LatencyTable(const ReportedRun& run)
     const auto form = FormOf(run);
     const auto operations = study::OperationsOf({run.summary});
     auto rows = nlohmann::ordered_json::array(
-        {{"ms, through", "count", "mean", "median", "p90", "p99", "longest"}});
+        {{"latency in ms, by member", "requests", "mean", "p50", "p90", "p99", "max"}});
     if (form)
     {
         rows[0].push_back("formula");
@@ -126,7 +126,7 @@ LatencyTable(const ReportedRun& run)
         }
         if (const auto* whole = study::TimeoutsOf(run.summary, operation))
         {
-            add("with the failed", *whole);
+            add("all, with timeouts", *whole);
         }
     }
     return TablePart(rows);
@@ -168,10 +168,10 @@ LatencyDistribution(const ReportedRun& run, const study::Subject& subject)
         }
     }
     Chart chart;
-    chart.title = "The share of " + subject.Noun() + "s that took no longer";
+    chart.title = "Cumulative distribution of " + subject.Noun() + " latency";
     chart.kind = Chart::Kind::STEPS;
     chart.x = "ms";
-    chart.y = "share";
+    chart.y = "fraction";
     for (const auto& [member, samples] : latencies)
     {
         chart.series.push_back({member, Shares(samples)});
@@ -185,15 +185,15 @@ LatencyDetail(const ReportedRun& run)
     const auto& summary = run.summary;
     const auto subject = study::MainSubject({summary});
     Section detail{
-        "How long " + study::SubjectOf(run.requests).Noun() + "s took",
+        Capitalized(study::SubjectOf(run.requests).Noun()) + " latency",
         "",
         {LatencyTable(run),
-         TextPart(ThreeDigits(summary.throughputPerSecond) + " answers a second." +
-                  (summary.failed > 0 ? " Failed: " + FailuresText(summary) + "." : ""))}};
+         TextPart("Throughput was " + output::Grouped(ThreeDigits(summary.throughputPerSecond)) +
+                  "/s." + (summary.failed > 0 ? " Failed: " + FailuresText(summary) + "." : ""))}};
     if (const auto operation = MainOperation(summary, subject); !operation.empty())
     {
         const auto& all = summary.latency.at(operation).at(ALL_MEMBERS);
-        detail.gist = fmt::format("{}half of them at most {}, 99 of 100 at most {}",
+        detail.gist = fmt::format("{}p50 {}, p99 {}",
                                   summary.latency.size() > 1 ? operation + ": " : "",
                                   SpokenMs(all.p50),
                                   SpokenMs(all.p99));
@@ -203,8 +203,8 @@ LatencyDetail(const ReportedRun& run)
     {
         if (FormOf(run))
         {
-            detail.parts.push_back(
-                ScreenOnly(BarsPart({"ms", "", {BarsByMember(run, "A " + each.Noun(), each)}})));
+            detail.parts.push_back(ScreenOnly(BarsPart(
+                {"ms", "", {BarsByMember(run, Capitalized(each.Noun()) + " latency", each)}})));
         }
         detail.parts.push_back(ScreenOnly(ChartPart(LatencyDistribution(run, each))));
     }

@@ -59,8 +59,10 @@ class QuestionBuilder
             phases.push_back(last.phases[i].name + " (" +
                              SpokenTime(last.phases[i].end - last.phases[i].start) + ")");
         }
-        return {{"Where did " + SpokenTime(last.end - last.start) + " go?",
-                 fmt::format("The longest phases of {}: {}.", last.release, SpokenList(phases)),
+        return {{"Why did " + last.release + " take " + SpokenTime(last.end - last.start) + "?",
+                 fmt::format("Its longest {} {}.",
+                             phases.size() == 1 ? "phase was" : "phases were",
+                             SpokenList(phases)),
                  "etcdlab run " + m_run.source}};
     }
 
@@ -85,8 +87,8 @@ class QuestionBuilder
         {
             return {};
         }
-        Headline told{fmt::format("{}{} spend {}?",
-                                  failed ? "Where did a failed " : "Where did the slowest ",
+        Headline told{fmt::format("{}{} take {}?",
+                                  failed ? "Why did a failed " : "Why did the slowest ",
                                   study::SubjectOf({*slowest}).Noun(),
                                   SpokenTime(took)),
                       fmt::format("It was sent {}at {}.",
@@ -95,8 +97,8 @@ class QuestionBuilder
         told.Add(Circumstances(*slowest));
         told.Add(!failed ? ""
                  : slowest->outcome.starts_with("etcdserver: request timed out")
-                     ? "Nobody sends it again: its member waits, and gives up."
-                     : "It ended with \"" + slowest->outcome + "\".");
+                     ? "etcd does not retry it: the member waits until the request times out."
+                     : "It failed with \"" + slowest->outcome + "\".");
         return {{told.sentence,
                  told.why,
                  fmt::format("etcdlab ladder {} --request {}", m_run.source, slowest->number)}};
@@ -112,8 +114,9 @@ class QuestionBuilder
         {
             return {};
         }
-        return {{"Would PreVote save an election?",
-                 "Yes: a member then asks before it disturbs the leader. This was tried. " +
+        return {{"Would PreVote avoid an election?",
+                 "Yes. With PreVote, a member checks that it can win before it disrupts the "
+                 "leader. This was simulated: " +
                      tried->sentence,
                  tried->command}};
     }
@@ -128,9 +131,9 @@ class QuestionBuilder
         {
             return {};
         }
-        return {{"Can the next outage be shorter?",
+        return {{"Can failover be faster?",
                  fmt::format("With an election timeout of {}, this run has no leader for {} "
-                             "instead of {}. But a short timeout risks elections without a cause.",
+                             "instead of {}. However, a short timeout risks spurious elections.",
                              SpokenTime(timeout / 2),
                              SpokenTime(tried->summary.facts.outcomes->leaderless),
                              SpokenTime(m_outcomes.leaderless)),
@@ -144,12 +147,12 @@ class QuestionBuilder
         {
             return {};
         }
-        return {{fmt::format("Why did {} get no {}s for {}?",
+        return {{fmt::format("Why did {} receive no {}s for {}?",
                              returns[0].member,
                              m_subject.Noun(),
                              SpokenTime(returns[0].time.Length())),
-                 "It was back. But a gRPC client, as the API server is, tries a lost connection "
-                 "ever more rarely."}};
+                 "The member was running again, but the API server's gRPC client reconnects with "
+                 "exponential backoff."}};
     }
 
     Question Ambiguous() const
@@ -159,11 +162,11 @@ class QuestionBuilder
             return {};
         }
         return {{"Did failed writes take effect?",
-                 "Of " + SpokenCount(m_outcomes.ambiguous, "request") +
-                     " the client cannot know it. " +
+                 "The client cannot know the outcome of " +
+                     SpokenCount(m_outcomes.ambiguous, "request") + ". " +
                      (m_outcomes.surfaced == 0
-                          ? "No put or transaction among them was carried out."
-                          : fmt::format("etcd carried out {} of them.", m_outcomes.surfaced))}};
+                          ? "No put or transaction among them was applied."
+                          : fmt::format("etcd applied {} of them.", m_outcomes.surfaced))}};
     }
 
     Question OtherLeader() const
@@ -191,9 +194,9 @@ class QuestionBuilder
         const auto& other = means.front().second == m_run.summary.facts.leader
                                 ? means.back().second
                                 : means.front().second;
-        return {{"What if another member leads?",
-                 fmt::format("By formula, a {} takes {} if {} leads, and {} if {} does. etcd "
-                             "elects any of them.",
+        return {{"What if another member is the leader?",
+                 fmt::format("The formula gives a mean {} latency of {} with {} as leader, and {} "
+                             "with {}. etcd can elect any member.",
                              m_subject.Noun(),
                              SpokenMs(means.front().first),
                              means.front().second,
@@ -219,14 +222,14 @@ class QuestionBuilder
             return {};
         }
         const bool yes = proxy ? *own < 0.95 * *mean : *mean < 0.95 * *own;
-        return {
-            {proxy ? "Does it need a proxy?" : "Would a proxy help?",
-             std::string(yes ? "Yes. " : "Not for speed. ") +
-                 (proxy ? "If the API server knows the leader, a " : "If it asks the leader, a ") +
-                 m_subject.Noun() + " takes " + SpokenMs(*mean) +
-                 (SpokenMs(*mean) == SpokenMs(*own) ? ", too."
-                                                    : " instead of " + SpokenMs(*own) + "."),
-             tried->command}};
+        return {{proxy ? "Is the proxy needed?" : "Would a proxy help?",
+                 std::string(yes ? "Yes. " : "Not for latency. ") +
+                     (proxy ? "With a leader-aware client, mean "
+                            : "With a proxy that forwards to the leader, mean ") +
+                     m_subject.Noun() + " latency is " + SpokenMs(*mean) +
+                     (SpokenMs(*mean) == SpokenMs(*own) ? " as well."
+                                                        : " instead of " + SpokenMs(*own) + "."),
+                 tried->command}};
     }
 
     Question LeaderDies() const
@@ -244,8 +247,10 @@ class QuestionBuilder
         return next.empty()
                    ? Question{}
                    : NextQuestion{
-                         "And when the leader dies?",
-                         fmt::format("This was tried. {} Then {} led.", tried->sentence, next),
+                         "What happens if the leader crashes?",
+                         fmt::format("This was simulated: {} At the end, {} was the leader.",
+                                     tried->sentence,
+                                     next),
                          tried->command};
     }
 
@@ -261,7 +266,7 @@ class QuestionBuilder
             all += traffic.writes;
         }
         return all == 0 ? Question{}
-                        : NextQuestion{"Who writes most?",
+                        : NextQuestion{"Which component writes the most?",
                                        fmt::format("{} caused {} of {}.",
                                                    most.second,
                                                    most.first,

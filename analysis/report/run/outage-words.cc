@@ -83,29 +83,12 @@ AfterWhichFault(const Summary& run, const Window& failover)
             time <= failover.end && time >= latest)
         {
             latest = time;
-            cause = ended
-                        ? fmt::format(", after the {} of {} had ended", record.type, record.target)
-                        : "";
+            cause = ended ? fmt::format(
+                                ", after the {} fault on {} had ended", record.type, record.target)
+                          : "";
         }
     }
     return cause;
-}
-
-std::string
-FailoverSentence(const Summary& run)
-{
-    const auto& failover = run.facts.outcomes->failover;
-    if (!failover)
-    {
-        return "";
-    }
-    return failover->end >= run.facts.simulatedTime
-               ? "The cluster had no leader for the last " + SpokenTime(failover->Length()) +
-                     " of the run."
-               : fmt::format("The cluster had no leader for {}{}{}.",
-                             run.facts.outcomes->leaderless > failover->Length() ? "up to " : "",
-                             SpokenTime(failover->Length()),
-                             AfterWhichFault(run, *failover));
 }
 
 std::string
@@ -168,7 +151,24 @@ WorstOutageClause(const WorstOutage& worst, const std::string& noun)
 }
 
 std::string
-OutageExplanation(const Summary& run)
+FailoverSentence(const Summary& run)
+{
+    const auto& failover = run.facts.outcomes->failover;
+    if (!failover)
+    {
+        return "";
+    }
+    return failover->end >= run.facts.simulatedTime
+               ? "The cluster had no leader for the last " + SpokenTime(failover->Length()) +
+                     " of the run."
+               : fmt::format("The cluster had no leader for {}{}{}.",
+                             run.facts.outcomes->leaderless > failover->Length() ? "up to " : "",
+                             SpokenTime(failover->Length()),
+                             AfterWhichFault(run, *failover));
+}
+
+std::string
+OutageExplanation(const Summary& run, bool withFailover)
 {
     if (!run.facts.outcomes)
     {
@@ -177,7 +177,7 @@ OutageExplanation(const Summary& run)
     const auto worst = WorstOutageOf(run);
     const auto longest = LongestOutageOf(*run.facts.outcomes);
     return output::Join(std::vector{worst ? OtherServersSentence(*run.facts.outcomes, *worst) : "",
-                                    FailoverSentence(run),
+                                    withFailover ? FailoverSentence(run) : "",
                                     longest ? ReasonSentence(*longest) : ""},
                         " ");
 }
@@ -199,7 +199,7 @@ ApiServerTable(const Summary& run)
                         std::to_string(server.failed),
                         !outage             ? "-"
                         : outage->recovered ? OutageTime(outage->time.Length())
-                                            : "to the end",
+                                            : "until the end",
                         outage ? output::SecondsText(outage->time.start, 1) : "-",
                         outage ? outage->reason : "-"});
     }

@@ -24,7 +24,10 @@ std::optional<WorstOutage> WorstOutageOf(const Summary& run);
 std::string WorstOutageClause(const WorstOutage& worst, const std::string& noun);
 
 /// Sentences on the other API servers, on the failover, and on why the longest outage was longer.
-std::string OutageExplanation(const Summary& run);
+std::string OutageExplanation(const Summary& run, bool withFailover);
+
+/// "The cluster had no leader for 1.6 s." Empty if it always had one. The run must have outcomes.
+std::string FailoverSentence(const Summary& run);
 
 /// Each API server's requests and longest outage. Empty with only one, or without an outage.
 Part ApiServerTable(const Summary& run);

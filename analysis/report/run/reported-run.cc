@@ -191,9 +191,9 @@ SummariesOfCommonSeeds(const std::vector<ReportedRun>& runs)
 std::string
 ReportedRun::WhyNotRepeatable() const
 {
-    return summary.facts.emulation ? "these results are of real members"
+    return summary.facts.emulation ? "these results come from real etcd members"
            : summary.facts.version != ETCDLAB_VERSION
-               ? "these results are of etcdlab " + summary.facts.version +
+               ? "these results were written by etcdlab " + summary.facts.version +
                      ", and this is " ETCDLAB_VERSION
            : scenario ? ""
                       : "these results have no scenario.json";

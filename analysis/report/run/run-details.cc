@@ -19,7 +19,7 @@ namespace etcdlab::report
 namespace
 {
 
-constexpr const char* TIME = "s of simulated time";
+constexpr const char* TIME = "simulated time, s";
 
 /// A figure that a chart shows of each member.
 struct MemberFigure
@@ -61,7 +61,7 @@ OverTime(const ReportedRun& run,
     }
     for (const auto& [member, text] : atTheEnd)
     {
-        chart.text += (chart.text.empty() ? "At the end " : "; ") + text;
+        chart.text += (chart.text.empty() ? "At the end of the run: " : "; ") + text;
     }
     chart.text += ".";
     return chart;
@@ -81,9 +81,10 @@ ReleasesDetail(const ReportedRun& run)
         return {};
     }
     const auto& cluster = *run.summary.kubernetes;
-    auto releases = nlohmann::ordered_json::array({{"release", "took, s", "requests", "outcome"}});
+    auto releases =
+        nlohmann::ordered_json::array({{"release", "duration, s", "requests", "outcome"}});
     auto phases =
-        nlohmann::ordered_json::array({{"release", "phase", "from, s", "took, s", "requests"}});
+        nlohmann::ordered_json::array({{"release", "phase", "from, s", "duration, s", "requests"}});
     for (const auto& release : cluster.releases)
     {
         releases.push_back({release.release,
@@ -100,15 +101,15 @@ ReleasesDetail(const ReportedRun& run)
         }
     }
     auto origins =
-        nlohmann::ordered_json::array({{"requests to etcd, by", "reads", "writes", "others"}});
+        nlohmann::ordered_json::array({{"source of etcd requests", "reads", "writes", "others"}});
     for (const auto& [origin, traffic] : cluster.origins)
     {
         origins.push_back({origin, traffic.reads, traffic.writes, traffic.others});
     }
-    return {"What Kubernetes did",
-            cluster.wall               ? "all done after " + SpokenTime(*cluster.wall)
-            : cluster.releases.empty() ? "who asked etcd"
-                                       : "not every release came to its end",
+    return {"Kubernetes activity",
+            cluster.wall               ? "all releases finished after " + SpokenTime(*cluster.wall)
+            : cluster.releases.empty() ? "etcd requests by source"
+                                       : "not every release finished",
             {TablePart(releases),
              TablePart(origins),
              ScreenOnly(ChartPart(PodsOverTime(run))),
@@ -128,17 +129,17 @@ LeadersDetail(const RunFacts& facts)
     for (const auto& fault : facts.faults)
     {
         const auto& [type, target, start, end, result] = fault.record;
-        auto name = type + " " + (target.empty() ? "(struck nobody)" : target);
+        auto name = type + " " + (target.empty() ? "(no target)" : target);
         name += result.empty() ? "" : ": " + result;
         faults.push_back(
             {name,
              ToSeconds(start),
              end ? nlohmann::ordered_json(ToSeconds(*end)) : nlohmann::ordered_json()});
     }
-    return {facts.faults.empty() ? "Who led" : "Leaders and faults",
-            outcomes.leaderless > Duration{0} ? "nobody led for " + SpokenTime(outcomes.leaderless)
+    return {facts.faults.empty() ? "Leaders" : "Leaders and faults",
+            outcomes.leaderless > Duration{0} ? "no leader for " + SpokenTime(outcomes.leaderless)
             : outcomes.leaderChanges == 0 && !outcomes.reigns.empty()
-                ? outcomes.reigns.back().leader + " led all the time"
+                ? outcomes.reigns.back().leader + " was the leader for the whole run"
                 : "",
             {TablePart(leaders), TablePart(faults)}};
 }
@@ -147,7 +148,7 @@ Section
 MembersDetail(const ReportedRun& run)
 {
     auto members = nlohmann::ordered_json::array(
-        {{"member", "log, MB", "syncs", "from clients, MB", "to clients, MB"}});
+        {{"member", "WAL, MB", "fsyncs", "from clients, MB", "to clients, MB"}});
     for (const auto& member : run.summary.facts.members)
     {
         members.push_back({member.name + (member.site.empty() ? "" : ", " + member.site),
@@ -156,14 +157,13 @@ MembersDetail(const ReportedRun& run)
                            InMegabytes(member.clientReceivedBytes),
                            InMegabytes(member.clientSentBytes)});
     }
-    auto links =
-        nlohmann::ordered_json::array({{"from", "to", "packets", "MB, with IP's headers"}});
+    auto links = nlohmann::ordered_json::array({{"from", "to", "packets", "MB, with IP headers"}});
     for (const auto& link : run.summary.facts.links)
     {
         links.push_back({link.from, link.to, link.packets, InMegabytes(link.ipBytes)});
     }
-    return {"What each member did",
-            "logs, disks and traffic",
+    return {"Members",
+            "WAL size, fsyncs and traffic",
             {TablePart(members),
              ScreenOnly(ChartPart(TrafficOverTime(run))),
              ScreenOnly(ChartPart(WalOverTime(run))),
@@ -177,8 +177,8 @@ SitesDetail(const Traffic& traffic)
     {
         return {}; // there are no sites, or the results are older than this figure
     }
-    auto rows =
-        nlohmann::ordered_json::array({{"between", "and", "there, MB", "back, MB", "price, $"}});
+    auto rows = nlohmann::ordered_json::array(
+        {{"site A", "site B", "A to B, MB", "B to A, MB", "cost, $"}});
     for (const auto& [ends, pair] : traffic.sites)
     {
         rows.push_back(
@@ -188,17 +188,19 @@ SitesDetail(const Traffic& traffic)
              InMegabytes(pair.bytesBack),
              pair.price ? nlohmann::ordered_json(*pair.price) : nlohmann::ordered_json()});
     }
-    return {"Traffic between sites",
-            ThreeDigits(1000 * InMegabytes(traffic.bytesBetweenSitesPerRequest)) + " kB a request" +
-                (traffic.price ? ", $" + ThreeDigits(traffic.pricePerMillionRequests) + " a million"
-                               : ""),
-            {TablePart(rows)}};
+    return {
+        "Traffic between sites",
+        ThreeDigits(1000 * InMegabytes(traffic.bytesBetweenSitesPerRequest)) + " kB per request" +
+            (traffic.price
+                 ? ", $" + ThreeDigits(traffic.pricePerMillionRequests) + " per million requests"
+                 : ""),
+        {TablePart(rows)}};
 }
 
 Section
 MetricsDetail(const Summary& run)
 {
-    auto rows = nlohmann::ordered_json::array({{"metric", "of", "value"}});
+    auto rows = nlohmann::ordered_json::array({{"metric", "label", "value"}});
     std::vector<std::string> names;
     for (const auto& [metric, values] : run.metrics)
     {
@@ -223,7 +225,7 @@ RealSystemsDetail(const ReportedRun& run)
     for (const auto& group : run.references)
     {
         auto rows =
-            nlohmann::ordered_json::array({{"figure", "measured", "simulated", "off by, %"}});
+            nlohmann::ordered_json::array({{"metric", "measured", "simulated", "error, %"}});
         for (const auto& figure : group.figures)
         {
             rows.push_back({figure.shows + (figure.unit.empty() ? "" : ", " + figure.unit) +
@@ -237,7 +239,7 @@ RealSystemsDetail(const ReportedRun& run)
                 rows.back()[2] = compared.simulated.front();
                 rows.back()[3] = 100 * compared.error;
                 worst = std::max(worst, std::abs(100 * compared.error));
-                detail.gist = "the model is off by " + ThreeDigits(worst) + " % at most";
+                detail.gist = "the model's largest error is " + ThreeDigits(worst) + " %";
             }
             catch (const std::out_of_range&)
             {
@@ -257,13 +259,14 @@ AgainDetail(const ReportedRun& run)
         return {};
     }
     const auto& facts = run.summary.facts;
-    return {"Run it again",
-            run.WhyNotRepeatable().empty() ? "the same bytes will come" : "other figures may come",
+    return {"Reproduce this run",
+            run.WhyNotRepeatable().empty() ? "the results will be identical"
+                                           : "the results may differ",
             {TextPart(run.scenario->description),
              CommandPart((facts.emulation ? "etcdlab emulate " : "etcdlab run ") + run.source),
              ScreenOnly(DrawingPart(
                  output::TopologyDrawing(*run.scenario, facts.firstLeader.value_or(facts.leader)))),
-             ScreenOnly(TextPart("Figures on links are round trips, in ms."))}};
+             ScreenOnly(TextPart("The numbers on the links are round-trip times (RTT) in ms."))}};
 }
 
 } // namespace
@@ -274,7 +277,7 @@ WalOverTime(const ReportedRun& run)
     const auto used = [](const auto& sample) { return sample.walBytes; };
     const auto allocated = [](const auto& sample) { return wal::AllocatedBytes(sample.walBytes); };
     return OverTime(run,
-                    "Write-ahead logs, used and allocated",
+                    "Write-ahead log (WAL) size, used and allocated",
                     "MB",
                     {MemberFigure{" used", used}, {" allocated", allocated}});
 }
@@ -286,7 +289,7 @@ TrafficOverTime(const ReportedRun& run)
     const auto sent = [](const auto& sample) { return sample.clientSentBytes; };
     return OverTime(run,
                     "Traffic between members and their clients",
-                    "MB so far, as protobuf",
+                    "cumulative MB of protobuf",
                     {MemberFigure{" received", received}, {" sent", sent}});
 }
 
@@ -313,7 +316,7 @@ PodsOverTime(const ReportedRun& run)
             series.points.emplace_back(ToSeconds(begin + row.time), row.pods[phase]);
         }
         chart.text += fmt::format("{}{} {}",
-                                  chart.text.empty() ? "At the end " : ", ",
+                                  chart.text.empty() ? "At the end of the run: " : ", ",
                                   run.pods.back().pods[phase],
                                   series.name);
     }
@@ -332,7 +335,7 @@ RunDetails(const ReportedRun& run)
             MembersDetail(run),
             SitesDetail(summary.traffic),
             MetricsDetail(summary),
-            {"Prometheus' targets", "at the end", {run.targets}},
+            {"Prometheus targets", "at the end of the run", {run.targets}},
             RealSystemsDetail(run),
             AgainDetail(run)};
 }

@@ -32,7 +32,8 @@ class HeadlineBuilder
     {
     }
 
-    Headline Tell() const
+    /// @param brief whether to leave out what a block of results shows
+    Headline Tell(bool brief) const
     {
         if (m_run.facts.bottleneck)
         {
@@ -40,8 +41,8 @@ class HeadlineBuilder
         }
         std::vector<std::string> effects = {Lost(),
                                             Unanswered(),
-                                            Locks("kube-controller-manager", "controller manager"),
-                                            Locks("kube-scheduler", "scheduler"),
+                                            Locks("kube-controller-manager", "no controller ran"),
+                                            Locks("kube-scheduler", "no pod was scheduled"),
                                             Releases(),
                                             Stopped(),
                                             Failed(),
@@ -51,43 +52,67 @@ class HeadlineBuilder
         const bool calm = effects.empty() && m_faults.empty();
         const auto first = !effects.empty() ? effects.front()
                            : calm           ? Speed()
-                           : GoesOn()       ? m_all.Noun() + "s went on"
-                                            : "no " + m_all.Noun() + " was made afterwards";
+                           : GoesOn()       ? m_all.Noun() + "s continued"
+                                            : "no " + m_all.Noun() + " was sent afterwards";
         const auto cause = FaultsClause(m_run, first == Stopped() ? CausesOfOutages() : m_faults);
-        Headline headline{(cause.empty() ? Capitalized(first) : cause + ", and " + first) + "."};
+        Headline headline{(cause.empty() ? SentenceCase(first) : cause + ", and " + first) + "."};
         headline.Add(Rescue());
-        headline.Add(OutageExplanation(m_run));
+        headline.Add(OutageExplanation(m_run, !brief));
         for (std::size_t i = 1; i < effects.size(); ++i)
         {
-            headline.Add(Capitalized(effects[i]) + ".");
+            headline.Add(brief && effects[i] == Failed() ? "" : SentenceCase(effects[i]) + ".");
         }
-        if (m_run.ok > 0)
+        if (!brief)
         {
-            headline.Add(m_run.failed > 0 ? ""
-                         : m_run.ok == 1
-                             ? "The one " + m_all.Noun() + " was answered."
-                             : "All " + SpokenCount(m_run.ok, m_all.Noun()) + " were answered.");
-            headline.Add(calm ? Ways() : Capitalized(Speed()) + ".");
-            headline.Add(Stale());
-            headline.Add(m_outcomes.acknowledged > 0 && m_outcomes.lost == 0
-                             ? "No answered write was lost."
-                             : "");
-        }
-        if (m_run.failed > 0 && (m_run.ok == 0 || m_faults.empty()))
-        {
-            headline.Add("The errors: " + FailuresText(m_run) + ".");
+            AddResults(headline, calm);
         }
         return headline;
     }
 
   private:
+    /// The names of Kubernetes' components keep their spelling.
+    std::string SentenceCase(const std::string& effect) const
+    {
+        const auto& cluster = m_run.kubernetes;
+        const bool named =
+            cluster && std::ranges::any_of(cluster->lostLocks, [&](const auto& lost) {
+                return effect.starts_with(lost.component);
+            });
+        return named ? effect : Capitalized(effect);
+    }
+
+    void AddResults(Headline& headline, bool calm) const
+    {
+        if (m_run.ok > 0)
+        {
+            headline.Add(m_run.failed > 0 ? ""
+                         : m_run.ok == 1  ? "The only " + m_all.Noun() + " succeeded."
+                                          : "All " + CountOfAll(m_run.ok) + " succeeded.");
+            headline.Add(calm ? Ways() : Capitalized(Speed()) + ".");
+            headline.Add(Stale());
+            headline.Add(m_outcomes.acknowledged > 0 && m_outcomes.lost == 0
+                             ? "No acknowledged write was lost."
+                             : "");
+        }
+        if (m_run.failed > 0 && (m_run.ok == 0 || m_faults.empty()))
+        {
+            headline.Add("Errors: " + FailuresText(m_run) + ".");
+        }
+    }
+
+    /// "1,500 writes"
+    std::string CountOfAll(std::uint64_t count) const
+    {
+        return output::Grouped(SpokenCount(count, m_all.Noun()));
+    }
+
     Headline OverloadHeadline() const
     {
         const auto& facts = m_run.facts;
         Headline headline{fmt::format(
             "Overloaded: the cluster completed {} of {} {}s per second, and the bottleneck is {}.",
-            ThreeDigits(m_run.throughputPerSecond),
-            ThreeDigits(facts.offeredPerSecond.value_or(0)),
+            output::Grouped(ThreeDigits(m_run.throughputPerSecond)),
+            output::Grouped(ThreeDigits(facts.offeredPerSecond.value_or(0))),
             m_all.Noun(),
             BottleneckText(*facts.bottleneck, facts.leader))};
         headline.Add(m_outcomes.lost > 0 ? Capitalized(Lost()) + "." : "");
@@ -95,9 +120,9 @@ class HeadlineBuilder
         headline.Add(m_faults.empty()
                          ? ""
                          : "The overload began before the first fault, so this run does not "
-                           "show what the faults cost.");
+                           "show the effect of the faults.");
         headline.Add("Latency grows with the length of the run, so the values below hold only for "
-                     "this one [overloaded].");
+                     "this run [overloaded].");
         return headline;
     }
 
@@ -157,7 +182,7 @@ class HeadlineBuilder
             if ((record.type == "force-new-cluster" || record.type == "restore-snapshot") &&
                 std::any_of(m_outages.windows.begin(), m_outages.windows.end(), during))
             {
-                return FaultsClause(m_run, {fault}) + ", by an operator's hand.";
+                return FaultsClause(m_run, {fault}) + ", which is a manual step by an operator.";
             }
         }
         return "";
@@ -166,20 +191,20 @@ class HeadlineBuilder
     std::string Lost() const
     {
         const auto lost = m_outcomes.lost;
-        return lost == 0
-                   ? ""
-                   : SpokenCount(lost, "answered write") + (lost == 1 ? " was lost" : " were lost");
+        return lost == 0 ? ""
+                         : output::Grouped(SpokenCount(lost, "acknowledged write")) +
+                               (lost == 1 ? " was lost" : " were lost");
     }
 
     std::string Unanswered() const
     {
-        return m_run.ok > 0 ? ""
-               : m_run.failed == 0
-                   ? "no request was made"
-                   : "none of " + SpokenCount(m_run.failed, m_all.Noun()) + " was answered";
+        return m_run.ok > 0        ? ""
+               : m_run.failed == 0 ? "no request was sent"
+               : m_run.failed == 1 ? "the only " + m_all.Noun() + " failed"
+                                   : "all " + CountOfAll(m_run.failed) + " failed";
     }
 
-    std::string Locks(const std::string& component, const std::string& noun) const
+    std::string Locks(const std::string& component, const std::string& effect) const
     {
         std::size_t times = 0;
         Duration idle{0};
@@ -195,9 +220,10 @@ class HeadlineBuilder
             }
         }
         return times == 0 ? ""
-                          : fmt::format("the {} lost its lock{}: nobody did its work for {}",
-                                        noun,
+                          : fmt::format("{} lost its leader-election lease{}, so {} for {}",
+                                        component,
                                         times == 1 ? "" : " " + SpokenCount(times, "time"),
+                                        effect,
                                         regained ? SpokenTime(idle) : "the rest of the run");
     }
 
@@ -225,7 +251,7 @@ class HeadlineBuilder
         return study::ReleasesNoun(cluster) +
                (!failed.empty() ? " of " + SpokenList(failed) + " failed"
                 : cluster.wall  ? of + " took " + SpokenTime(*cluster.wall)
-                                : " did not come to its end");
+                                : " did not finish");
     }
 
     std::string Stopped() const
@@ -248,11 +274,11 @@ class HeadlineBuilder
                        stopped.Has(request.operation);
             });
         const auto total = SpokenTime(m_outages.Total());
-        return stopped.Noun() + "s stopped " +
+        return stopped.Noun() + "s were unavailable " +
                (!resumed ? "for the rest of the run"
                 : windows.size() == 1
                     ? "for " + total
-                    : fmt::format("{}, for {} in all and {} at the longest",
+                    : fmt::format("{}, for {} in total (longest outage {})",
                                   windows.size() == 2 ? "twice"
                                                       : SpokenCount(windows.size(), "time"),
                                   total,
@@ -269,9 +295,9 @@ class HeadlineBuilder
         const bool alike =
             waits.count > 1 && waits.min > 0 && SpokenMs(waits.min) == SpokenMs(waits.max);
         return fmt::format("{} of {} failed{}",
-                           m_run.failed,
-                           SpokenCount(m_run.ok + m_run.failed, m_all.Noun()),
-                           alike ? ", after " + SpokenMs(waits.max) + " each" : "");
+                           output::Grouped(std::to_string(m_run.failed)),
+                           CountOfAll(m_run.ok + m_run.failed),
+                           alike ? ", each after " + SpokenMs(waits.max) : "");
     }
 
     /// For results of 0.5.0 and before: whether each third of the run was much slower than the one
@@ -291,7 +317,7 @@ class HeadlineBuilder
         const auto last = third(2);
         return first.count >= ENOUGH && second.p50 > 1.5 * first.p50 &&
                        last.p50 > 1.3 * second.p50 && last.min > first.p50
-                   ? fmt::format("the cluster did not keep up: {}s took ever longer, up to {}",
+                   ? fmt::format("the cluster was overloaded: {} latency kept growing, up to {}",
                                  m_all.Noun(),
                                  SpokenMs(last.max))
                    : "";
@@ -327,11 +353,12 @@ class HeadlineBuilder
         const bool shifts = m_outages.windows.empty() &&
                             (then.mean > 1.2 * before.mean || before.mean > 1.2 * then.mean);
         return !some    ? ""
-               : peaks  ? m_subject.Noun() + "s took up to " + SpokenMs(then.max)
-               : shifts ? fmt::format("{}s then took {} instead of {}",
+               : peaks  ? m_subject.Noun() + " latency peaked at " + SpokenMs(then.max)
+               : shifts ? fmt::format("mean {} latency {} from {} to {}",
                                       m_subject.Noun(),
-                                      SpokenMs(then.mean),
-                                      SpokenMs(before.mean))
+                                      then.mean > before.mean ? "rose" : "fell",
+                                      SpokenMs(before.mean),
+                                      SpokenMs(then.mean))
                         : "";
     }
 
@@ -339,7 +366,7 @@ class HeadlineBuilder
     {
         return m_outcomes.leaderChanges == 0 || !m_faults.empty()
                    ? ""
-                   : "the members held " + SpokenCount(m_outcomes.leaderChanges, "new election");
+                   : "the cluster had " + SpokenCount(m_outcomes.leaderChanges, "leader change");
     }
 
     std::string Speed() const
@@ -349,14 +376,19 @@ class HeadlineBuilder
         const auto reads = subject.kind == study::Subject::WRITES
                                ? study::Subject{study::Subject::READS}.Mean(m_run)
                                : std::nullopt;
-        return fmt::format("{}{} took {} on average{}",
-                           m_run.failed > 0 ? "an answered " : "a ",
-                           subject.Noun(),
-                           SpokenMs(subject.Mean(m_run).value_or(0)),
-                           reads ? ", a read " + SpokenMs(*reads) : "");
+        const auto mean = SpokenMs(subject.Mean(m_run).value_or(0));
+        const auto* which = m_run.failed > 0 ? "successful " : "";
+        return reads ? fmt::format("mean latency was {} for {}writes and {} for {}reads",
+                                   mean,
+                                   which,
+                                   SpokenMs(*reads),
+                                   which)
+               : m_run.failed > 0
+                   ? fmt::format("the mean latency of successful {}s was {}", subject.Noun(), mean)
+                   : fmt::format("mean {} latency was {}", subject.Noun(), mean);
     }
 
-    /// The quickest and the slowest member if it matters who is asked, else the throughput.
+    /// The fastest and the slowest member if they differ, otherwise the throughput.
     std::string Ways() const
     {
         std::vector<std::pair<double, std::string>> means;
@@ -371,13 +403,14 @@ class HeadlineBuilder
         }
         std::sort(means.begin(), means.end());
         return means.empty() || means.back().first < 1.2 * means.front().first
-                   ? "That is " + ThreeDigits(m_run.throughputPerSecond) + " a second."
-                   : fmt::format("Through {} a {} took {}, through {} {}.",
-                                 means.front().second,
+                   ? "Throughput was " + output::Grouped(ThreeDigits(m_run.throughputPerSecond)) +
+                         "/s."
+                   : fmt::format("Mean {} latency ranged from {} through {} to {} through {}.",
                                  m_subject.Noun(),
                                  SpokenMs(means.front().first),
-                                 means.back().second,
-                                 SpokenMs(means.back().first));
+                                 means.front().second,
+                                 SpokenMs(means.back().first),
+                                 means.back().second);
     }
 
     std::string Stale() const
@@ -385,7 +418,7 @@ class HeadlineBuilder
         const auto reads = m_outcomes.serializable.find(ALL_MEMBERS);
         return reads == m_outcomes.serializable.end() || reads->second.stale == 0
                    ? ""
-                   : fmt::format("{} got old data, by up to {}.",
+                   : fmt::format("{} returned stale data, up to {} old.",
                                  SpokenCount(reads->second.stale, "serializable read"),
                                  SpokenTime(reads->second.oldest));
     }
@@ -405,7 +438,13 @@ class HeadlineBuilder
 Headline
 RunHeadline(const Summary& run, const std::vector<RequestRecord>& requests)
 {
-    return HeadlineBuilder(run, requests).Tell();
+    return HeadlineBuilder(run, requests).Tell(false);
+}
+
+Headline
+BriefRunHeadline(const Summary& run, const std::vector<RequestRecord>& requests)
+{
+    return HeadlineBuilder(run, requests).Tell(true);
 }
 
 Unavailability

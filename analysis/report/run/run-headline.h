@@ -11,13 +11,17 @@ namespace etcdlab::report
 {
 
 /**
- * "The leader died, and writes stopped for 1.6 s." The sentence names the faults, and the first of these
- * that happened: answered writes were lost; nothing was answered; releases failed, or took their time;
- * requests stopped; some failed; they became slower; the leader changed. Else it tells how long a request took.
+ * "The leader crashed, and writes were unavailable for 1.6 s." The sentence names the faults, and the
+ * first of these that happened: acknowledged writes were lost; nothing succeeded; a lease was lost;
+ * releases failed or finished; an outage; failures; a change of latency; elections. Otherwise it
+ * gives the mean latency.
  *
  * @param requests those of requests.csv. Without them it says less
  */
 Headline RunHeadline(const Summary& run, const std::vector<RequestRecord>& requests);
+
+/// The same sentence, without the details that RunDocument shows in its block of results.
+Headline BriefRunHeadline(const Summary& run, const std::vector<RequestRecord>& requests);
 
 /// The interruptions of writes; those of all requests if writes had none.
 Unavailability OutagesOf(const Summary& run);

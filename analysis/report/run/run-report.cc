@@ -8,6 +8,7 @@
 #include "analysis/report/run/latency-parts.h"
 #include "analysis/report/run/run-details.h"
 #include "analysis/report/run/run-headline.h"
+#include "analysis/report/run/run-text.h"
 #include "analysis/report/warning-words.h"
 #include "model/base/precondition.h"
 
@@ -16,6 +17,23 @@ namespace etcdlab::report
 
 namespace
 {
+
+/// With the scenario, all that it assumes. Without it, the part of that which the summary records.
+std::string
+AssumedSentences(const study::Side& side)
+{
+    const auto& facts = side.seeds.front().facts;
+    if (side.scenario && !facts.emulation)
+    {
+        return "Assumed: " + AssumptionsLine(*side.scenario);
+    }
+    const bool thesis = facts.accounting != Accounting::ETCD;
+    return output::Join(
+        std::vector<std::string>{thesis ? "The run uses the thesis' model of a forwarded write."
+                                        : "",
+                                 IdealPartsSentence(facts.freeOfCharge)},
+        " ");
+}
 
 /// "etcdlab 0.5.0, seed 1. Simulated, not measured." What is not true of all runs names its run.
 std::string
@@ -34,11 +52,10 @@ FootOf(const std::vector<study::Side>& sides)
         origin += seeds.size() > 1 ? " to " + std::to_string(seeds.back().facts.seed) : "";
         origin += facts.emulation ? ". Real etcd " + facts.emulation->etcd + " on simulated links."
                                   : ". Simulated, not measured.";
-        origin += facts.accounting == Accounting::ETCD ? "" : " Counted as the thesis does.";
-        origin += facts.defaults.empty() ? "" : " With the defaults of " + facts.defaults + ".";
-        origin += facts.freeOfCharge.empty()
+        origin += facts.defaults.empty()
                       ? ""
-                      : " " + Capitalized(SpokenList(facts.freeOfCharge)) + " cost no time here.";
+                      : " The scenario uses the defaults of etcdlab " + facts.defaults + ".";
+        origin = output::Join(std::vector{origin, AssumedSentences(sides[i])}, " ");
         named += (i > 0 ? " " : "") + SideName(sides, i) + ": " + origin;
     }
     return origins == std::vector(origins.size(), origins.front()) ? origins.front() : named;
@@ -54,7 +71,7 @@ SingleReport(const ReportedRun& run)
     report.headline = RunHeadline(run.summary, run.requests);
     report.parts = {run.requests.empty() ? BarsPart({"ms", "", {BarsByMember(run, name, subject)}})
                                          : CoursePart({{name, &run}}, subject)};
-    report.remarks = {WarningLines(run.summary.facts.warnings)};
+    report.warnings = {WarningLines(run.summary.facts.warnings)};
     report.sections = RunDetails(run);
     report.sections.push_back(ScenarioWarningsSection(run.summary.facts));
     report.sections.insert(report.sections.begin(), run.replays.begin(), run.replays.end());
@@ -82,7 +99,10 @@ SeedsChart(const study::Side& side, const study::Criterion& criterion)
     const auto* unit = criterion.kind == study::Criterion::Kind::LOST     ? ""
                        : criterion.kind == study::Criterion::Kind::FAILED ? "%"
                                                                           : "ms";
-    return BarsPart({unit, "The mean with its 95 % interval, and the first seeds.", {group}});
+    return BarsPart(
+        {unit,
+         "The chart shows the mean with its 95 % confidence interval, and the first seeds.",
+         {group}});
 }
 
 /// The ways of a request if the sentence is about its latency, else the runs over time.
@@ -123,7 +143,7 @@ SideBySide(const std::vector<study::Side>& sides)
 {
     const bool intervals = sides.front().seeds.size() > 1;
     std::vector<std::vector<Summary>> seeds;
-    auto rows = nlohmann::ordered_json::array({nlohmann::ordered_json::array({"figure"})});
+    auto rows = nlohmann::ordered_json::array({nlohmann::ordered_json::array({"metric"})});
     const auto add = [&](const nlohmann::ordered_json& value, const nlohmann::ordered_json& half) {
         rows.back().push_back(value);
         if (intervals)
@@ -138,7 +158,7 @@ SideBySide(const std::vector<study::Side>& sides)
     }
     for (std::size_t i = 1; i < sides.size(); ++i)
     {
-        add(sides.size() == 2 ? "difference" : "first less " + SideName(sides, i), "±");
+        add(sides.size() == 2 ? "difference" : "first minus " + SideName(sides, i), "±");
     }
     auto all = ReplicationsJson(seeds, {});
     for (auto& figure : all["figures"])
@@ -146,7 +166,7 @@ SideBySide(const std::vector<study::Side>& sides)
         const std::string about = figure["about"];
         const std::string name = figure["figure"];
         rows.push_back(nlohmann::ordered_json::array(
-            {about == EACH_RUN ? name : (about + ", ").append(name).append(", ms")}));
+            {about == EACH_RUN ? EventLabel(name) : (about + ", ").append(name).append(", ms")}));
         for (const auto* list : {"values", "first_minus_this"})
         {
             for (auto& value : figure[list])
@@ -155,8 +175,8 @@ SideBySide(const std::vector<study::Side>& sides)
             }
         }
     }
-    return {sides.size() > 1 ? "Side by side" : "Over all seeds",
-            "latencies, failures and traffic",
+    return {sides.size() > 1 ? "Side by side" : "Means over all seeds",
+            "latency, failures and traffic",
             {TablePart(rows)}};
 }
 
@@ -174,13 +194,15 @@ ConfidenceText(const std::vector<ReportedRun>& runs, const std::vector<study::Si
                     facts.seed == runs[0].summary.facts.seed;
     }
     return {
-        "How sure that is",
+        "Statistical confidence",
         seeds > 1 ? SpokenCount(seeds, "seed") + ", 95 % intervals" : "one run of each",
-        {TextPart(seeds > 1 ? fmt::format("Intervals are Student's. Four times as many seeds halve "
-                                          "them. Charts of requests and ways are of seed {}.",
-                                          runs[0].summary.facts.seed)
-                            : "Single runs also differ by chance. Runs with several seeds give "
-                              "each figure an interval."),
+        {TextPart(seeds > 1
+                      ? fmt::format("The confidence intervals use Student's t distribution. Four "
+                                    "times as many seeds roughly halve their width. Charts of "
+                                    "requests and their paths show seed {}.",
+                                    runs[0].summary.facts.seed)
+                      : "Differences between single runs can be noise. Run several seeds to "
+                        "get a confidence interval for each metric."),
          CommandPart(runsAgain
                          ? fmt::format("{} --replications {}", command, seeds > 1 ? 4 * seeds : 10)
                          : "")}};
@@ -196,7 +218,7 @@ WhatDiffers(const std::vector<study::Side>& sides)
     {
         rows[0].push_back(SideName(sides, i));
     }
-    return {"What differs", gist, {TablePart(rows)}};
+    return {"Settings that differ", gist, {TablePart(rows)}};
 }
 
 /// A run's own report as one detail. Paper has only its words.
@@ -227,7 +249,7 @@ ComparisonReport(const std::vector<ReportedRun>& runs,
     for (std::size_t i = 0; i < runs.size(); ++i)
     {
         names.push_back(SideName(sides, i));
-        report.remarks.push_back(WarningLinesOfSeeds(sides[i].seeds, names.back()));
+        report.warnings.push_back(WarningLinesOfSeeds(sides[i].seeds, names.back()));
         report.sections.push_back(
             Folded(alone ? "Seed " + std::to_string(runs[i].summary.facts.seed) : names.back(),
                    SingleReport(runs[i])));

@@ -12,6 +12,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <iterator>
 #include <utility>
 
 namespace etcdlab::report
@@ -29,12 +30,6 @@ Seconds(Duration time)
     return TrimmedNumber(ToSeconds(time), 3) + " s";
 }
 
-std::string
-Times(std::uint64_t count)
-{
-    return count == 1 ? "once" : std::to_string(count) + " times";
-}
-
 /// Whether the cluster had the same leader from the first request to the last.
 bool
 IsSteady(const Outcomes& outcomes)
@@ -47,15 +42,7 @@ DefaultsLine(const RunFacts& facts)
 {
     return facts.defaults.empty() || facts.defaults == facts.version
                ? ""
-               : "The scenario has the defaults of etcdlab " + facts.defaults + ".\n";
-}
-
-std::string
-FreeOfChargeLine(const RunFacts& facts)
-{
-    return facts.freeOfCharge.empty()
-               ? ""
-               : Capitalized(SpokenList(facts.freeOfCharge)) + " cost the members no time here.\n";
+               : "The scenario uses the defaults of etcdlab " + facts.defaults + ".\n";
 }
 
 std::string
@@ -66,7 +53,7 @@ UntilLine(const RunFacts& facts)
         return "";
     }
     const auto& [metric, within, met, requests] = *facts.until;
-    return fmt::format("{} of each API server told the {} within {} %.\n",
+    return fmt::format("{} per API server were enough to estimate the {} within {} %.\n",
                        SpokenCount(requests, "request"),
                        metric,
                        TrimmedNumber(100 * within, 4));
@@ -103,15 +90,23 @@ FullLoadLine(const Summary& run, const std::vector<RequestRecord>& requests)
                                       NOTICEABLE * together.mean
                ? ""
                : fmt::format("Each API server made the same number of requests, so the faster ones "
-                             "finished early. While all were active, the mean was {}; "
-                             "workload.duration keeps them so.\n",
+                             "finished early. While all were active, mean latency was {}. Use "
+                             "--duration (workload.duration) to keep all of them active.\n",
                              SpokenMs(together.mean));
 }
 
-/// "95 % intervals: put mean 54.2 to 55.8 ms, p99 88 to 93.1 ms; throughput 1490 to 1510/s"
+/// Three significant digits, with thousands separators.
 std::string
-IntervalsLine(const RunFacts& facts)
+ShownNumber(double value)
 {
+    return output::Grouped(ThreeDigits(value));
+}
+
+/// "mean 54.2 to 55.8 ms, p99 88 to 93.1 ms; throughput 1,490 to 1,510/s"
+std::string
+IntervalsText(const Summary& run)
+{
+    const auto& facts = run.facts;
     constexpr std::size_t MOST_OPERATIONS = 3;
     if (!facts.intervals || facts.intervals->latency.empty() || facts.bottleneck ||
         std::ranges::any_of(facts.warnings,
@@ -124,28 +119,325 @@ IntervalsLine(const RunFacts& facts)
         return "";
     }
     const auto span = [](const Bounds& bounds) {
-        return output::SpanText(ThreeDigits(bounds.low), ThreeDigits(bounds.high));
+        return output::SpanText(ShownNumber(bounds.low), ShownNumber(bounds.high));
     };
+    const bool named = run.latency.size() > 1;
     const auto latencies = output::Join(facts.intervals->latency, "; ", [&](const auto& operation) {
-        return fmt::format("{} mean {} ms, p99 {} ms",
-                           operation.first,
+        return fmt::format("{}mean {} ms, p99 {} ms",
+                           named ? operation.first + " " : "",
                            span(operation.second.mean),
                            span(operation.second.p99));
     });
-    return fmt::format(
-        "95 % intervals: {}; throughput {}/s\n", latencies, span(facts.intervals->throughput));
+    return fmt::format("{}; throughput {}/s", latencies, span(facts.intervals->throughput));
+}
+
+/// "380/s of 500/s offered"
+std::string
+ThroughputText(const Summary& run)
+{
+    const auto& facts = run.facts;
+    const auto servers = facts.outcomes ? facts.outcomes->apiServers.size() : 0;
+    return ShownNumber(run.throughputPerSecond) + "/s" +
+           (!facts.offeredPerSecond
+                ? ""
+                : fmt::format(" of {}/s offered{}",
+                              ShownNumber(*facts.offeredPerSecond),
+                              servers > 1 ? fmt::format(" by {} API servers together", servers)
+                                          : ""));
 }
 
 std::string
-OfferedText(const RunFacts& facts)
+FailedText(const Summary& run)
 {
-    const auto servers = facts.outcomes ? facts.outcomes->apiServers.size() : 0;
-    return !facts.offeredPerSecond
-               ? ""
-               : fmt::format(", of {} offered{}",
-                             ThreeDigits(*facts.offeredPerSecond),
-                             servers > 1 ? fmt::format(" by {} API servers together", servers)
-                                         : "");
+    const auto all = run.ok + run.failed;
+    return run.failed == 0 ? "none"
+                           : fmt::format("{} of {} ({} %)",
+                                         output::Grouped(std::to_string(run.failed)),
+                                         output::Grouped(std::to_string(all)),
+                                         ThreeDigits(100 * static_cast<double>(run.failed) /
+                                                     static_cast<double>(all)));
+}
+
+/// The operations of a subject that succeeded or timed out.
+std::vector<std::string>
+OperationsOfSubject(const Summary& run, const study::Subject& subject)
+{
+    auto operations = study::OperationsOf({run});
+    std::erase_if(operations, [&subject](const auto& each) { return !subject.Has(each); });
+    return operations;
+}
+
+/// @param counted says which requests these are
+std::string
+PercentilesText(const LatencyStatistics* latency, const std::string& counted)
+{
+    return latency == nullptr ? ""
+                              : fmt::format("mean {} ms   p50 {} ms   p99 {} ms   ({})",
+                                            ShownNumber(latency->mean),
+                                            ShownNumber(latency->p50),
+                                            ShownNumber(latency->p99),
+                                            output::Grouped(SpokenCount(latency->count, counted)));
+}
+
+/// The summary has percentiles only by operation, so those of several need the requests.
+std::string
+JointLatencyText(const Summary& run,
+                 const std::vector<RequestRecord>& requests,
+                 const study::Subject& subject)
+{
+    std::vector<Duration> latencies;
+    for (const auto& request : requests)
+    {
+        if (!request.warmup && request.outcome == "ok" && subject.Has(request.operation))
+        {
+            latencies.push_back(request.end - request.start);
+        }
+    }
+    const auto joint = MakeStatistics(std::move(latencies));
+    const auto mean = subject.Mean(run);
+    return joint.count > 0 ? PercentilesText(&joint, "successful request")
+           : mean          ? "mean " + ShownNumber(*mean) + " ms"
+                           : "";
+}
+
+std::vector<Field>
+LatencyFields(const Summary& run,
+              const std::vector<RequestRecord>& requests,
+              const study::Subject& subject)
+{
+    const auto label = Capitalized(subject.Noun()) + " latency";
+    const auto operations = OperationsOfSubject(run, subject);
+    if (operations.size() != 1)
+    {
+        return {{label, operations.empty() ? "" : JointLatencyText(run, requests, subject)}};
+    }
+    const auto* succeeded = study::AnsweredLatency(run, operations.front(), ALL_MEMBERS);
+    auto whole = PercentilesText(study::TimeoutsOf(run, operations.front()), "request");
+    if (!whole.empty())
+    {
+        whole.insert(whole.size() - 1, " with timeouts");
+    }
+    return {{label, PercentilesText(succeeded, "successful request")},
+            {succeeded == nullptr ? label : "", whole}};
+}
+
+/// "1.619 s between responses (api), 1.7 s between successful writes (api)"
+std::string
+LongestGapText(const Outcomes& outcomes)
+{
+    if (outcomes.silences.empty())
+    {
+        return "";
+    }
+    const auto longest = [&outcomes](Duration Silence::*gap) {
+        return *std::ranges::max_element(
+            outcomes.silences, {}, [gap](const auto& client) { return client.second.*gap; });
+    };
+    const auto any = longest(&Silence::all);
+    const auto writes = longest(&Silence::writes);
+    return fmt::format("{} between responses ({})", Seconds(any.second.all), any.first) +
+           (writes.second.writes > any.second.all
+                ? fmt::format(", {} between successful writes ({})",
+                              Seconds(writes.second.writes),
+                              writes.first)
+                : "");
+}
+
+/// Texts below each other, under one label. Empty ones are left out.
+std::vector<Field>
+UnderLabel(std::string label, const std::vector<std::string>& texts)
+{
+    std::vector<Field> fields;
+    for (const auto& text : texts)
+    {
+        if (!text.empty())
+        {
+            fields.push_back({std::exchange(label, ""), text});
+        }
+    }
+    return fields;
+}
+
+std::vector<std::string>
+StaleTexts(const Outcomes& outcomes)
+{
+    std::vector<std::string> texts;
+    for (const auto& [member, reads] : outcomes.serializable)
+    {
+        if (reads.stale > 0 && member != ALL_MEMBERS)
+        {
+            texts.push_back(fmt::format("{} of {} serializable reads through {}, by up to {} or {}",
+                                        reads.stale,
+                                        reads.reads,
+                                        member,
+                                        Seconds(reads.oldest),
+                                        SpokenCount(reads.revisions, "revision")));
+        }
+    }
+    return texts;
+}
+
+/// "add-member e4: etcdserver: unhealthy cluster"
+std::vector<std::string>
+MemberChangeTexts(const Outcomes& outcomes)
+{
+    std::vector<std::string> texts;
+    std::ranges::transform(
+        outcomes.memberChanges, std::back_inserter(texts), [](const MemberChange& change) {
+            return change.change + " " + change.member + ": " +
+                   (change.result.empty() ? "not finished at the end of the run" : change.result) +
+                   (change.end ? ", after " + Seconds(*change.end - change.start) : "");
+        });
+    return texts;
+}
+
+/// "e1 (fra)"; only "e1" without sites.
+std::string
+WithSite(const std::string& member, const Summary& run)
+{
+    const auto& members = run.facts.members;
+    const auto found = std::find_if(
+        members.begin(), members.end(), [&](const auto& each) { return each.name == member; });
+    return found == members.end() || found->site.empty() ? member
+                                                         : member + " (" + found->site + ")";
+}
+
+/// "139 kB per request between sites, $2.78 per million requests". Empty without sites and prices.
+std::string
+TrafficText(const Traffic& traffic)
+{
+    constexpr double KB = 1e3;
+    const auto kilobytes = static_cast<double>(traffic.bytesBetweenSitesPerRequest) / KB;
+    const auto bytes = TrimmedNumber(kilobytes, kilobytes < 10 ? 1 : 0);
+    const auto price = FixedNumber(traffic.pricePerMillionRequests, 2);
+    return output::Join(
+        std::vector{traffic.sites.empty() ? "" : bytes + " kB per request between sites",
+                    traffic.price ? "$" + price + " per million requests" : ""},
+        ", ");
+}
+
+/// "writes: 2 s in 2 outages, from 5 to 6.5 s, 8 to 8.5 s"
+std::string
+OutagesText(const std::string& what, const Unavailability& unavailability)
+{
+    const auto& windows = unavailability.windows;
+    if (windows.empty())
+    {
+        return "";
+    }
+    auto text = what + ": " + Seconds(unavailability.Total()) +
+                (windows.size() > 1 ? " in " + SpokenCount(windows.size(), "outage") : "");
+    for (std::size_t i = 0; i < std::min(MOST_LISTED, windows.size()); ++i)
+    {
+        text += (i == 0 ? ", from " : ", ") + TrimmedNumber(ToSeconds(windows[i].start), 3) +
+                " to " + Seconds(windows[i].end);
+    }
+    return text + (windows.size() > MOST_LISTED ? " and so on" : "");
+}
+
+/// "e1 until 5 s, then e2 (1 change, 1 s without a leader)"
+std::string
+LeadersText(const Summary& run, const Outcomes& outcomes)
+{
+    const auto& reigns = outcomes.reigns;
+    if (IsSteady(outcomes))
+    {
+        return reigns.empty() ? "" : WithSite(reigns.back().leader, run) + " for the whole run";
+    }
+    std::vector<std::string> leaders;
+    const auto first =
+        reigns.size() - std::min<std::size_t>(outcomes.leaderChanges + 1, reigns.size());
+    for (std::size_t i = first; i < std::min(first + MOST_LISTED, reigns.size()); ++i)
+    {
+        const auto& [leader, time] = reigns[i];
+        const bool stays = i > first && i + 1 == reigns.size() && leader == run.facts.leader;
+        leaders.push_back(stays ? "then " + leader : leader + " until " + Seconds(time.end));
+    }
+    return fmt::format("{}{} ({}, {} without a leader)",
+                       leaders.empty() ? "none" : output::Join(leaders, ", "),
+                       reigns.size() > first + MOST_LISTED ? " and so on" : "",
+                       SpokenCount(outcomes.leaderChanges, "change"),
+                       Seconds(outcomes.leaderless));
+}
+
+/// Names the member if it alone served a cluster of several, because no table shows that.
+std::string
+OnlyEndpointText(const Summary& run)
+{
+    std::vector<std::string> serving;
+    for (const auto& member : run.facts.members)
+    {
+        if (study::Subject{}.Mean(run, member.name))
+        {
+            serving.push_back(member.name);
+        }
+    }
+    return serving.size() == 1 && run.facts.members.size() > 1
+               ? WithSite(serving.front(), run) + " served all successful requests"
+               : "";
+}
+
+std::vector<Field>
+OutcomeFields(const Summary& run, const std::vector<RequestRecord>& requests)
+{
+    const auto& outcomes = *run.facts.outcomes;
+    auto fields = UnderLabel(
+        "Outage",
+        {OutagesText("writes", outcomes.writes),
+         outcomes.all == outcomes.writes ? "" : OutagesText("all requests", outcomes.all)});
+    const bool showsTimes =
+        !fields.empty() || !IsSteady(outcomes) || !ApiServerTable(run).IsEmpty();
+    const bool troubled = showsTimes || run.failed > 0 || !run.facts.faults.empty();
+    fields.push_back({"Longest gap", troubled ? LongestGapText(outcomes) : ""});
+    fields.push_back({"Failover", FailoverSentence(run)});
+    fields.push_back({"Leader", LeadersText(run, outcomes)});
+    std::ranges::move(UnderLabel("Membership", MemberChangeTexts(outcomes)),
+                      std::back_inserter(fields));
+    std::ranges::move(UnderLabel("Stale reads", StaleTexts(outcomes)), std::back_inserter(fields));
+    fields.push_back(
+        {"Durability",
+         outcomes.acknowledged > 0 && outcomes.lost == 0 ? "No acknowledged write was lost." : ""});
+    fields.push_back({"Consistency",
+                      outcomes.undecided.empty()
+                          ? ""
+                          : "The linearizability check reached no verdict for " +
+                                SpokenCount(outcomes.undecided.size(), "key") + "."});
+    const auto clock = LoadBeginText(requests);
+    fields.push_back(
+        {"Simulated time", showsTimes && !clock.empty() ? Capitalized(clock) + "." : ""});
+    return fields;
+}
+
+Part
+ResultsBlock(const Summary& run, const std::vector<RequestRecord>& requests)
+{
+    auto fields = LatencyFields(run, requests, {study::Subject::WRITES});
+    std::ranges::move(LatencyFields(run, requests, {study::Subject::READS}),
+                      std::back_inserter(fields));
+    fields.push_back({"Throughput", ThroughputText(run)});
+    fields.push_back({"95 % intervals", IntervalsText(run)});
+    fields.push_back({"Failed", FailedText(run)});
+    fields.push_back({"", FailuresText(run)});
+    if (run.facts.outcomes)
+    {
+        std::ranges::move(OutcomeFields(run, requests), std::back_inserter(fields));
+    }
+    fields.push_back({"Endpoint", OnlyEndpointText(run)});
+    fields.push_back({"Traffic", TrafficText(run.traffic)});
+    return FieldsPart(std::move(fields));
+}
+
+/// Whether the mean latency of an operation depends noticeably on the member that serves it.
+bool
+MembersDiffer(const Summary& run, const std::string& operation)
+{
+    constexpr double NOTICEABLE = 1.2;
+    std::vector<double> means;
+    for (const auto& member : study::MembersOf({run}, operation))
+    {
+        means.push_back(run.latency.at(operation).at(member).mean);
+    }
+    return !means.empty() && std::ranges::max(means) > NOTICEABLE * std::ranges::min(means);
 }
 
 std::vector<std::string>
@@ -160,166 +452,37 @@ SpeedRow(const std::string& operation, const std::string& through, const Latency
             FixedNumber(latency.max, 2)};
 }
 
-/// "; longest time without one: api 0.6 s (to a write 1.7 s)"
-std::string
-SilencesText(const Outcomes& outcomes)
-{
-    std::string text;
-    for (const auto& [client, silence] : outcomes.silences)
-    {
-        text += (text.empty() ? "; longest time without one: " : ", ") + client + " " +
-                Seconds(silence.all);
-        text += silence.writes > silence.all ? " (to a write " + Seconds(silence.writes) + ")" : "";
-    }
-    return text;
-}
-
-std::string
-StaleLines(const Outcomes& outcomes)
-{
-    std::string lines;
-    for (const auto& [member, reads] : outcomes.serializable)
-    {
-        if (reads.stale > 0 && member != ALL_MEMBERS)
-        {
-            lines += "serializable reads through " + member + ": " + std::to_string(reads.stale) +
-                     " of " + std::to_string(reads.reads) + " lacked writes, and were up to " +
-                     Seconds(reads.oldest) + " or " + std::to_string(reads.revisions) +
-                     " revisions old\n";
-        }
-    }
-    return lines;
-}
-
-/// "add-member e4: etcdserver: unhealthy cluster"
-std::string
-MemberChangeLines(const Outcomes& outcomes)
-{
-    std::string lines;
-    for (const auto& change : outcomes.memberChanges)
-    {
-        lines += change.change + " " + change.member + ": " +
-                 (change.result.empty() ? "not done at the end" : change.result) +
-                 (change.end ? ", after " + Seconds(*change.end - change.start) : "") + "\n";
-    }
-    return lines;
-}
-
-/// "e1 (fra)"; only "e1" without sites.
-std::string
-WithSite(const std::string& member, const Summary& run)
-{
-    const auto& members = run.facts.members;
-    const auto found = std::find_if(
-        members.begin(), members.end(), [&](const auto& each) { return each.name == member; });
-    return found == members.end() || found->site.empty() ? member
-                                                         : member + " (" + found->site + ")";
-}
-
-/// "Between sites: 139 kB per request, $2.78 per million requests". Empty without sites and prices.
-std::string
-TrafficLine(const Traffic& traffic)
-{
-    constexpr double KB = 1e3;
-    const auto kilobytes = static_cast<double>(traffic.bytesBetweenSitesPerRequest) / KB;
-    std::string line = traffic.sites.empty()
-                           ? ""
-                           : "Between sites: " + TrimmedNumber(kilobytes, kilobytes < 10 ? 1 : 0) +
-                                 " kB per request";
-    if (traffic.price)
-    {
-        line += (line.empty() ? "Traffic: $" : ", $") +
-                FixedNumber(traffic.pricePerMillionRequests, 2) + " per million requests";
-    }
-    return line.empty() ? "" : line + "\n";
-}
-
+/// Empty if it would only repeat the block of results.
 Part
-Speed(const Summary& run)
+LatencyByMember(const Summary& run)
 {
-    Rows rows = {{"latency in ms", "through", "requests", "mean", "p50", "p99", "max"}};
-    for (const auto& operation : study::OperationsOf({run}))
+    const auto operations = study::OperationsOf({run});
+    const auto inBlock = [&run](study::Subject::Kind kind) -> std::size_t {
+        return OperationsOfSubject(run, {kind}).size() == 1 ? 1 : 0;
+    };
+    bool adds =
+        operations.size() > inBlock(study::Subject::WRITES) + inBlock(study::Subject::READS);
+    Rows rows = {{"operation", "member", "requests", "mean ms", "p50 ms", "p99 ms", "max ms"}};
+    for (const auto& operation : operations)
     {
+        const bool differ = MembersDiffer(run, operation);
+        adds = adds || differ;
         auto name = operation;
         for (const auto& member : study::MembersOf({run}, operation))
         {
-            rows.push_back(SpeedRow(std::exchange(name, ""),
-                                    WithSite(member, run),
-                                    run.latency.at(operation).at(member)));
+            if (differ || member == ALL_MEMBERS)
+            {
+                rows.push_back(SpeedRow(std::exchange(name, ""),
+                                        WithSite(member, run),
+                                        run.latency.at(operation).at(member)));
+            }
         }
         if (const auto* whole = study::TimeoutsOf(run, operation))
         {
             rows.push_back(SpeedRow(name, "all, with timeouts", *whole));
         }
     }
-    const auto& outcomes = run.facts.outcomes;
-    const bool steady = outcomes && IsSteady(*outcomes) && !outcomes->reigns.empty();
-    const auto notes = FixedNumber(run.throughputPerSecond, 2) + " answers per second" +
-                       OfferedText(run.facts) + (outcomes ? SilencesText(*outcomes) : "") + "\n" +
-                       IntervalsLine(run.facts) + TrafficLine(run.traffic) +
-                       (outcomes ? StaleLines(*outcomes) + MemberChangeLines(*outcomes) : "") +
-                       (steady ? outcomes->reigns.back().leader + " led all the time\n" : "");
-    return ColumnsPart(rows, 2, notes);
-}
-
-/// "writes interrupted: 2 times, 2 s in all: from 5 to 6.5 s, 8 to 8.5 s"
-std::string
-InterruptionsLine(const std::string& what, const Unavailability& unavailability)
-{
-    const auto& windows = unavailability.windows;
-    if (windows.empty())
-    {
-        return "";
-    }
-    auto line = "  " + what + " interrupted: " + Times(windows.size()) + ", " +
-                Seconds(unavailability.Total()) + (windows.size() > 1 ? " in all" : "");
-    for (std::size_t i = 0; i < std::min(MOST_LISTED, windows.size()); ++i)
-    {
-        line += (i == 0 ? ": from " : ", ") + TrimmedNumber(ToSeconds(windows[i].start), 3) +
-                " to " + Seconds(windows[i].end);
-    }
-    return line + (windows.size() > MOST_LISTED ? " and so on\n" : "\n");
-}
-
-std::string
-LeadersLine(const Outcomes& outcomes)
-{
-    if (IsSteady(outcomes))
-    {
-        return "";
-    }
-    auto line = "  leaders: changed " + Times(outcomes.leaderChanges) + ", none for " +
-                Seconds(outcomes.leaderless) + " in all";
-    const auto& reigns = outcomes.reigns;
-    const auto first =
-        reigns.size() - std::min<std::size_t>(outcomes.leaderChanges + 1, reigns.size());
-    for (std::size_t i = first; i < std::min(first + MOST_LISTED, reigns.size()); ++i)
-    {
-        line +=
-            (i == first ? ": " : ", ") + reigns[i].leader + " until " + Seconds(reigns[i].time.end);
-    }
-    return line + (reigns.size() > first + MOST_LISTED ? " and so on\n" : "\n");
-}
-
-std::string
-Trouble(const Summary& run, const std::string& clock)
-{
-    auto text = run.failed > 0 ? "  failed: " + FailuresText(run) + "\n" : "";
-    if (run.facts.outcomes)
-    {
-        const auto& outcomes = *run.facts.outcomes;
-        text += InterruptionsLine("writes", outcomes.writes);
-        text +=
-            outcomes.all == outcomes.writes ? "" : InterruptionsLine("all requests", outcomes.all);
-        text += LeadersLine(outcomes);
-        text += outcomes.undecided.empty()
-                    ? ""
-                    : "  not decided whether clients saw a consistent store: " +
-                          std::to_string(outcomes.undecided.size()) + " keys\n";
-    }
-    return text.empty() ? ""
-                        : "What went wrong, in s of simulated time" +
-                              (clock.empty() ? "" : " (" + clock + ")") + ":\n" + text;
+    return adds ? ColumnsPart(rows, 2) : Part();
 }
 
 } // namespace
@@ -327,14 +490,15 @@ Trouble(const Summary& run, const std::string& clock)
 Document
 RunDocument(const Summary& run, const std::vector<RequestRecord>& requests)
 {
-    return {.headline = RunHeadline(run, requests),
+    return {.headline = BriefRunHeadline(run, requests),
             .remarks = {DefaultsLine(run.facts),
-                        FreeOfChargeLine(run.facts),
+                        IdealPartsSentence(run.facts.freeOfCharge),
                         UntilLine(run.facts),
-                        FullLoadLine(run, requests),
-                        WarningLines(run.facts.warnings)},
-            .parts = {
-                Speed(run), ApiServerTable(run), TextPart(Trouble(run, LoadBeginText(requests)))}};
+                        FullLoadLine(run, requests)},
+            .warnings = {WarningLines(run.facts.warnings)},
+            .parts = {ResultsBlock(run, requests),
+                      Indented(LatencyByMember(run)),
+                      Indented(ApiServerTable(run))}};
 }
 
 } // namespace etcdlab::report

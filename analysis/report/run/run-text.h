@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// Tells a run as text, in the order in which a reader asks.
+// What `etcdlab run` prints.
 #pragma once
 
 #include "analysis/report/parts.h"
 #include "analysis/results/summary.h"
+#include "helper/scenario/scenario.h"
 
 #include <string>
 
@@ -11,24 +12,25 @@ namespace etcdlab::report
 {
 
 /**
- * Whether it worked, how fast it was, and what went wrong:
+ * The headline, the warnings, a block of labelled results, and tables:
  *
- *     The leader died, and writes stopped for 1.6 s.
- *     18 of 1500 writes failed. …
+ *     The leader crashed, and writes were unavailable for 1.6 s.
  *
- *     latency in ms  through             requests   mean    p50    p99      max
- *     put            all                     1482   1.93   1.11   1.52  1203.10
- *                    e1                       …
- *                    all, with timeouts       …
- *     20.50 answers per second; longest time without one: api 1.62 s (to a write 1.62 s)
+ *       Write latency   mean 2.55 ms   p50 2.51 ms   p99 5.72 ms   (1,420 successful requests)
+ *       Throughput      47.3/s of 50/s offered
+ *       Failed          80 of 1,500 (5.33 %)
+ *                       80 x etcdserver: request timed out
+ *       Outage          writes: 1.602 s, from 5.62 to 7.222 s
+ *       Failover        The cluster had no leader for 1.6 s.
+ *       Leader          e1 until 5.62 s, then e3 (1 change, 1.585 s without a leader)
  *
- *     What went wrong, in s of simulated time (the measured load began …):
- *       failed: 18 x etcdserver: request timed out
- *       writes interrupted: once, 1.603 s: from 7.02 to 8.623 s
- *       leaders: changed once, none for 1.59 s in all: e1 until 7.01 s, e2 until 80 s
- *
- * It begins with RunHeadline. What did not happen is left out.
+ * What did not happen is left out. The latency table appears if members differ or if the block
+ * cannot show each operation, and the table of API servers if one of several had an outage.
  */
 Document RunDocument(const Summary& run, const std::vector<RequestRecord>& requests = {});
+
+/// The text after "Assumed: ", without a line break:
+/// "ssd disk (fsync p99 2.48 ms), 4 CPU cores, tcp transport, etcd 3.6."
+std::string AssumptionsLine(const Scenario& scenario);
 
 } // namespace etcdlab::report

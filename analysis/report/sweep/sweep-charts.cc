@@ -65,7 +65,7 @@ MarksChart(const study::SweepView& view)
     Chart chart;
     chart.kind = Chart::Kind::POINTS;
     chart.x = view.sweep.parameters[along];
-    chart.text = "Each mark is a point of the sweep.";
+    chart.text = "Each marker is a point of the sweep.";
     for (const auto& [choice, points] : study::PointsBy(view, order))
     {
         chart.series.push_back(SeriesOf(view, choice, points, along));
@@ -89,7 +89,7 @@ ChartOverNumber(const study::SweepView& view, std::size_t along)
         chart.series.push_back(SeriesOf(view, choice, points, along));
         if (!chart.series.back().halfWidths.empty())
         {
-            chart.text = "The bars are 95 % intervals.";
+            chart.text = "Error bars are 95 % confidence intervals.";
         }
     }
     return chart;
@@ -102,7 +102,7 @@ SeedsChart(const study::SweepView& view)
     Chart chart;
     chart.kind = Chart::Kind::POINTS;
     chart.x = "run";
-    chart.text = "Each mark is a run with a seed of its own.";
+    chart.text = "Each marker is a run with a different seed.";
     auto& marks = chart.Series("").points;
     for (const double value : view.least->metrics[view.metric])
     {
@@ -119,7 +119,7 @@ PointBars(const study::SweepView& view)
     const bool all = view.sweep.points.size() <= MOST_BARS_OF_POINTS;
     Bars bars{study::MetricWords(view).unit,
               view.sweep.metrics[view.metric] + " by " + study::ParameterName(view.sweep, first) +
-                  (all ? "." : ": the least and the most.")};
+                  (all ? "." : ": the minimum and the maximum.")};
     for (const auto& [choice, points] :
          study::PointsBy(view, study::OtherParameters(view, {first})))
     {
@@ -275,8 +275,8 @@ VarianceBars(const study::SweepView& view)
             {study::ParameterName(view.sweep, parameter), 100 * view.shares.at(parameter)});
     }
     return BarsPart({"%",
-                     "The share of the variance between points that goes with each parameter. "
-                     "What is missing to 100 % is due to parameters together.",
+                     "The bars show the share of the variance between points that each parameter "
+                     "explains. The remainder is due to interactions between parameters.",
                      {group}});
 }
 

@@ -55,7 +55,7 @@ AllIntervalsOverlap(const study::SweepView& view)
     return low <= high;
 }
 
-/// "A write takes 120 to 710 ms"
+/// "Mean write latency is 120 to 710 ms"
 std::string
 MetricRange(const study::SweepView& view)
 {
@@ -69,12 +69,12 @@ OnePointHeadline(const study::SweepView& view)
     const auto mean = view.At(view.least);
     if (mean.count == 1)
     {
-        return {MetricRange(view) + ".", "That is one run."};
+        return {MetricRange(view) + ".", "This is the result of a single run."};
     }
-    return {fmt::format("{}, give or take {}.",
-                        MetricRange(view),
-                        study::MetricWords(view).Amount(mean.halfWidth)),
-            "That is the mean of " + SpokenCount(mean.count, "seed") + ", with its 95 % interval."};
+    return {
+        fmt::format("{} ± {}.", MetricRange(view), study::MetricWords(view).Amount(mean.halfWidth)),
+        "This is the mean over " + SpokenCount(mean.count, "seed") +
+            ", with its 95 % confidence interval."};
 }
 
 /// Empty unless one variant is never beaten, and beats the worst one somewhere.
@@ -130,7 +130,7 @@ WinnerHeadline(const study::SweepView& view, const study::VariantContest& contes
             equals.push_back(variant.name);
         }
     }
-    headline.Add(equals.empty() ? "" : "They are as fast with " + SpokenList(equals) + ".");
+    headline.Add(equals.empty() ? "" : "They are equally fast with " + SpokenList(equals) + ".");
     headline.Add(MetricRange(view) + ".");
     return headline;
 }
@@ -168,17 +168,17 @@ RangeHeadline(const study::SweepView& view)
     }
     else if (!view.free.empty())
     {
-        headline.Add("The runs single out no parameter that decides.");
+        headline.Add("No single parameter dominates the result.");
     }
     if (!view.sweep.sampled.empty())
     {
-        headline.Add("That is the range of " +
+        headline.Add("This is the range of " +
                      SpokenCount(view.sweep.points.size(), "sampled point") +
-                     "; others may lie outside.");
+                     "; other points may lie outside it.");
     }
     else if (const auto all = study::OtherParameters(view, {}); !all.empty())
     {
-        headline.Add(fmt::format("The least is at {}; the most at {}.",
+        headline.Add(fmt::format("The minimum is at {}; the maximum is at {}.",
                                  study::ChoiceText(view, *view.least, all),
                                  study::ChoiceText(view, *view.most, all)));
     }
@@ -200,7 +200,7 @@ MetricHeadline(const study::SweepView& view, std::size_t points)
     }
     if (AllIntervalsOverlap(view))
     {
-        return {MetricRange(view) + ", and no point differs beyond the intervals.",
+        return {MetricRange(view) + ", and the confidence intervals of all points overlap.",
                 "More replications may show a difference."};
     }
     const auto deciding = DecidingParameter(view);
@@ -224,12 +224,12 @@ SweepFailures(const study::ReportedSweep& sweep)
     std::vector<std::string> troubles;
     if (tally.violated > 0)
     {
-        troubles.push_back(fmt::format("{}{} broke a promise.", tally.violated, ofAll));
+        troubles.push_back(fmt::format("{}{} violated an invariant.", tally.violated, ofAll));
     }
     if (tally.failed > tally.violated)
     {
         troubles.push_back(
-            fmt::format("{}{} came to no result.", tally.failed - tally.violated, ofAll));
+            fmt::format("{}{} ended without a result.", tally.failed - tally.violated, ofAll));
     }
     if (sweep.points.size() < sweep.planned)
     {
@@ -253,8 +253,8 @@ SurvivorsSentence(const study::SweepView& view)
         lacking += having > 0 ? point.ok - having : 0;
     }
     return lacking == 0 ? ""
-                        : fmt::format("{} of {} {} no {}, so the means are only those of the "
-                                      "others and may be too low.",
+                        : fmt::format("{} of {} {} no {}, so the means cover only the "
+                                      "other runs and may be too low.",
                                       lacking,
                                       SpokenCount(runs, "run"),
                                       lacking == 1 ? "has" : "have",
@@ -304,15 +304,15 @@ SweepHeadline(const study::ReportedSweep& sweep)
         sentences.push_back(found.why);
         if (points < sweep.points.size())
         {
-            sentences.push_back("The figure is missing at " +
+            sentences.push_back("The metric is missing at " +
                                 SpokenCount(sweep.points.size() - points, "point") + ".");
         }
     }
     else if (sentences.empty())
     {
         sentences.emplace_back(sweep.points.empty()
-                                   ? "No run has ended yet."
-                                   : "All runs ended well, but none has a number to show.");
+                                   ? "No run has finished yet."
+                                   : "All runs succeeded, but none has a numeric metric.");
     }
     Headline headline{sentences.front()};
     std::for_each(

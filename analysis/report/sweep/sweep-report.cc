@@ -22,8 +22,8 @@ FailedRunsQuestion(const study::ReportedSweep& sweep)
     const auto worst = std::ranges::max(sweep.failures, {}, [](const auto& failure) {
         return std::pair(failure.status == study::RunStatus::VIOLATED, failure.runs);
     });
-    return {"What went wrong?",
-            fmt::format("{} ended as \"{}\": {}",
+    return {"Why did runs fail?",
+            fmt::format("{} ended with status \"{}\": {}",
                         SpokenCount(worst.runs, "run"),
                         NameOf(worst.status),
                         worst.message),
@@ -36,7 +36,7 @@ ExtremePointQuestion(const study::SweepView& view, const study::ReportedPoint* p
     const study::MetricWords words(view);
     const bool least = point == view.least;
     return {words.requests.empty()
-                ? "Where is " + view.sweep.metrics[view.metric] + (least ? " least?" : " largest?")
+                ? "Where is " + view.sweep.metrics[view.metric] + (least ? " lowest?" : " highest?")
                 : "Where are " + words.requests + (least ? " fastest?" : " slowest?"),
             words.subject + " " + words.Amount(view.At(point).mean) + " at " +
                 study::ChoiceText(view, *point, study::OtherParameters(view, {})) + ".",
@@ -59,12 +59,13 @@ BestVariantQuestion(const study::SweepView& view, const std::string& file)
         }
         if (!always && !study::MetricWords(view).requests.empty())
         {
-            return NextQuestion{
-                "Which " + study::ParameterName(view.sweep, contest.parameter) + " is best?",
-                fmt::format("That depends. Of {}, these are fastest or tie for it: {}.",
-                            SpokenCount(contest.cases, "case"),
-                            SpokenList(counts)),
-                "etcdlab export csv " + ShellWord(file)};
+            return NextQuestion{"Which " + study::ParameterName(view.sweep, contest.parameter) +
+                                    " is best?",
+                                fmt::format("It depends on the other parameters. Out of {}, the "
+                                            "fastest (including ties) is {}.",
+                                            SpokenCount(contest.cases, "case"),
+                                            SpokenList(counts)),
+                                "etcdlab export csv " + ShellWord(file)};
         }
     }
     return {};
@@ -79,16 +80,16 @@ SweepNoiseQuestion(const study::SweepView& view, const std::string& file)
         const auto mean = view.At(&point);
         widest = mean.count > 1 && mean.halfWidth >= widest.halfWidth ? mean : widest;
     }
-    const std::string question = "How much of it is chance?";
+    const std::string question = "How much of this is noise?";
     if (widest.count == 0)
     {
         return {question,
-                "One run of a point does not tell. Give the plan \"replications\": 10, "
-                "and the same command adds the runs."};
+                "A single run per point cannot show that. Set \"replications\": 10 in the plan "
+                "and repeat the command, which adds the missing runs."};
     }
     const study::MetricWords words(view);
     return {question,
-            fmt::format("The least certain point has {}, give or take {} (95 %, {}).",
+            fmt::format("The widest 95 % confidence interval is {} ± {} ({}).",
                         words.Amount(widest.mean),
                         words.Amount(widest.halfWidth),
                         SpokenCount(widest.count, "seed")),
@@ -124,7 +125,7 @@ MetricDetail(const study::SweepView& view, bool leads)
     detail.parts.push_back(
         TextPart(view.free.empty() || view.least == view.most
                      ? ""
-                     : fmt::format("From {} to {}.", at(view.least), at(view.most))));
+                     : fmt::format("It ranges from {} to {}.", at(view.least), at(view.most))));
     detail.parts.push_back(leads ? Part() : SweepChart(view));
     detail.parts.push_back(VarianceBars(view));
     std::ranges::copy(HeatMaps(view), std::back_inserter(detail.parts));
@@ -135,14 +136,14 @@ Section
 FailedRunsDetail(const study::ReportedSweep& sweep)
 {
     auto rows = nlohmann::ordered_json::array();
-    rows.push_back({"runs", "status", "message", "to repeat the first"});
+    rows.push_back({"runs", "status", "message", "command to reproduce the first"});
     std::set<std::string> kinds;
     for (const auto& failure : sweep.failures)
     {
         rows.push_back({failure.runs, NameOf(failure.status), failure.message, failure.command});
         kinds.insert(NameOf(failure.status));
     }
-    Section detail{"What went wrong", SpokenList({kinds.begin(), kinds.end()}), {}};
+    Section detail{"Failed runs", SpokenList({kinds.begin(), kinds.end()}), {}};
     detail.parts.push_back(TablePart(rows));
     return detail;
 }
@@ -156,7 +157,7 @@ SweepReport(const study::ReportedSweep& sweep, const std::string& file)
     const auto points = SpokenCount(sweep.points.size(), "point");
     report.about = sweep.name + ", a sweep of " + points;
     report.headline = SweepHeadline(sweep);
-    report.remarks = SweepWarnings(sweep);
+    report.warnings = SweepWarnings(sweep);
     if (!sweep.failures.empty())
     {
         report.next.push_back(FailedRunsQuestion(sweep));
@@ -164,11 +165,11 @@ SweepReport(const study::ReportedSweep& sweep, const std::string& file)
     }
     if (sweep.points.size() < sweep.planned)
     {
-        report.next.push_back({"Where is the rest?",
-                               "The file lacks " +
-                                   SpokenCount(sweep.planned - sweep.points.size(), "point") +
-                                   ". The command that began the sweep goes on with it. "
-                                   "If this is a shard, etcdlab merge joins it with the others."});
+        report.next.push_back(
+            {"Why is the sweep incomplete?",
+             "The file lacks " + SpokenCount(sweep.planned - sweep.points.size(), "point") +
+                 ". Repeat the command that started the sweep to resume it. "
+                 "If this is a shard, combine it with the others using etcdlab merge."});
     }
     if (const auto leading = study::LeadingView(sweep))
     {
@@ -186,10 +187,11 @@ SweepReport(const study::ReportedSweep& sweep, const std::string& file)
     report.sections.push_back(
         {"All points",
          points + ", " + SpokenCount(tally.runs, "run") + ", " +
-             (tally.failed == 0 ? "all ok" : std::to_string(tally.failed) + " not ok"),
+             (tally.failed == 0 ? "none failed" : std::to_string(tally.failed) + " failed"),
          {PointsTable(sweep), CommandPart("etcdlab export csv " + ShellWord(file))}});
     report.foot = "Simulated with etcdlab " + sweep.version +
-                  ". Figures are means over the runs of a point; +- is half of the 95 % interval.";
+                  ". Values are means over the runs of a point; +- is the half-width of the 95 % "
+                  "confidence interval.";
     return report;
 }
 

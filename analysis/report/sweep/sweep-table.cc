@@ -50,16 +50,16 @@ Quantiles(const study::SweepPlan& plan, const std::vector<study::RunRow>& rows)
         const auto [least, most] = std::minmax_element(counts.begin(), counts.end());
         const auto& quantile = plan.metrics[i - 1];
         const double share = QuantileShare(quantile.path.Quantile()).value();
-        text += quantile.name + " is of " +
+        text += quantile.name + " is computed from " +
                 output::SpanText(std::to_string(*least), std::to_string(*most)) +
                 " requests in each run";
         const double needed = std::ceil(1 / std::max(1 - share, 1e-9) - 1e-6);
         if (share < 1 && static_cast<double>(*least) < needed)
         {
-            text += ". Too few: of less than " + TrimmedNumber(needed, 0) +
-                    ", it is close to the slowest request";
+            text += ". That is too few: with fewer than " + TrimmedNumber(needed, 0) +
+                    ", it is close to the maximum";
         }
-        text += "\n";
+        text += ".\n";
     }
     return text;
 }
@@ -84,7 +84,7 @@ Unreached(const study::SweepPlan& plan, const OkRows& done)
     return count == 0
                ? ""
                : fmt::format(
-                     R"(The rule "until" is not met at {} of {} points: they need more "replications".)",
+                     R"(The stopping rule "until" is not met at {} of {} points: they need more "replications".)",
                      count,
                      done.size());
 }
@@ -138,13 +138,13 @@ Failures(const study::SweepPlan& plan, const std::vector<study::RunRow>& rows)
         if (parts.size() == MOST_KINDS)
         {
             parts.push_back(
-                TextPart(fmt::format("... and {} kinds of failure more: see column message",
+                TextPart(fmt::format("... and {} more kinds of failure: see the column \"message\"",
                                      kinds.size() - MOST_KINDS)));
             break;
         }
         const auto& first = *all.front();
         parts.push_back(
-            TextPart(fmt::format("{} {}: {}\n  first at point {} ({}); to repeat it:\n  {}",
+            TextPart(fmt::format("{} {}: {}\n  first at point {} ({}); to reproduce it:\n    {}",
                                  all.size(),
                                  kind.first,
                                  kind.second,
@@ -263,7 +263,7 @@ MeansTable(const study::SweepPlan& plan, const OkRows& done)
     return ColumnsPart(table,
                        plan.parameters.size() + 1,
                        done.size() > MOST_ROWS
-                           ? fmt::format("... and {} points more", done.size() - MOST_ROWS)
+                           ? fmt::format("... and {} more points", done.size() - MOST_ROWS)
                            : "");
 }
 
@@ -307,15 +307,16 @@ EstimatePart(const SweepEstimate& e)
     const auto size = [&](std::uint64_t runs) {
         return TrimmedNumber(static_cast<double>(runs * e.bytesEach) / 1e6, 2) + " MB";
     };
-    return TextPart(fmt::format("points:  {}\nruns:    {}\ntime:    {} with {} at a time; one took "
-                                "{} s\n{}results: about {}",
-                                e.points,
-                                output::SpanText(std::to_string(e.fewest), std::to_string(e.most)),
-                                time(e.secondsEach),
-                                e.jobs,
-                                TrimmedNumber(e.secondsEach, 3),
-                                other,
-                                output::SpanText(size(e.fewest), size(e.most))));
+    return TextPart(
+        fmt::format("points:  {}\nruns:    {}\ntime:    {} with {} at a time; one run took "
+                    "{} s\n{}results: about {}",
+                    e.points,
+                    output::SpanText(std::to_string(e.fewest), std::to_string(e.most)),
+                    time(e.secondsEach),
+                    e.jobs,
+                    TrimmedNumber(e.secondsEach, 3),
+                    other,
+                    output::SpanText(size(e.fewest), size(e.most))));
 }
 
 Part
@@ -333,10 +334,11 @@ SobolTable(const study::SobolIndices& indices,
         TrimmedNumber(indices.mean, 4),
         TrimmedNumber(indices.variance, 4),
         indices.samples,
-        indices.lacking == 0 ? "" : fmt::format(", without {} that lack a value", indices.lacking));
+        indices.lacking == 0 ? "" : fmt::format(", excluding {} without a value", indices.lacking));
     if (indices.variance == 0)
     {
-        return TextPart(caption + "\nIt is the same everywhere: none of the parameters matters.");
+        return TextPart(caption +
+                        "\nThe metric is constant, so none of the parameters has an effect.");
     }
     std::vector<std::size_t> order(parameters.size());
     std::iota(order.begin(), order.end(), std::size_t{0});
@@ -346,7 +348,7 @@ SobolTable(const study::SobolIndices& indices,
     const auto range = [](const study::IndexEstimate& e) {
         return FixedNumber(e.low, 3) + " to " + FixedNumber(e.high, 3);
     };
-    Rows table = {{"parameter", "first order", "95 %", "total", "95 %"}};
+    Rows table = {{"parameter", "first order", "95 % interval", "total", "95 % interval"}};
     for (const auto i : order)
     {
         table.push_back({parameters[i],

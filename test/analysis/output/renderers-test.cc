@@ -120,6 +120,11 @@ measured.
 )");
 }
 
+TEST(Renderers, DoNotWrapPreformattedText)
+{
+    EXPECT_EQ(TerminalText({.parts = {PreformattedPart("aaa  bbb")}}, {.width = 4}), "aaa  bbb\n");
+}
+
 TEST(Renderers, AlignFieldsWithAHangingIndent)
 {
     const Document document{

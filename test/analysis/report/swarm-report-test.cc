@@ -82,7 +82,7 @@ TEST(SwarmReport, SaysWhatWasFoundInWhichFaultsAndHowToRepeatIt)
               "seed 17: VIOLATION of linearizability:\n"
               "    A read was stale\n"
               "    client  saw\n"
-              "seed 17: UNDECIDED: the search gave up on key /3\n"
+              "seed 17: UNDECIDED: the linearizability check reached no verdict for key /3\n"
               "    fault  target\n"
               "    crash  e1\n"
               "    repeat: etcdlab swarm --seeds 17\n");
@@ -96,8 +96,9 @@ TEST(SwarmReport, TotalsSayHowOftenAndInHowManyWorlds)
     totals.Add(SwarmResult());
     const auto text = Printed(report::SwarmDocument(totals));
     EXPECT_EQ(text.substr(0, text.find('\n')),
-              "2 worlds: 1 passed, 1 with violations, 1 undecided, 0 broken; 40 s simulated");
-    EXPECT_NE(text.find("fault: crash                           3          1\n"), std::string::npos)
+              "2 simulations: 1 passed, 1 with violations, 1 undecided, 0 broken; 40 s simulated");
+    EXPECT_NE(text.find("fault: crash                           3            1\n"),
+              std::string::npos)
         << text;
 }
 

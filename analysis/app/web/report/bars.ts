@@ -19,7 +19,7 @@ interface Layout {
   nameOf(bar: Bar): string;
 }
 
-const KEYS = { write: "to the API server", pass: "to the leader", copy: "a majority has it", work: "work and waiting" };
+const KEYS = { write: "client link", pass: "to and from the leader", copy: "quorum", work: "processing and waiting" };
 const LONGEST_RACE = 4000; // ms
 
 const stretches = ({ hops, value }: Bar) => (hops?.length ? stretchesOf(hops, value) : []);
@@ -176,7 +176,7 @@ const raceButton = (longest: number, show: (ms?: number) => void) => {
     stop();
     stop = animate(end * slower, (share) => show(share < 1 ? share * end : undefined));
   };
-  return html("button", { class: "solid screen", click }, `Let them run${pace}`);
+  return html("button", { class: "solid screen", click }, `Animate${pace}`);
 };
 
 export const barsOf = (chart: Bars): HTMLElement => {

@@ -104,11 +104,11 @@ const runAt = ({ answered, failed, outages, lanes, every }: Run, noun: string, t
   const [mean, most] = [sum(took) / took.length, extent(took)[1]];
   const cost = every > 1 || most > 3 * mean ? `up to ${long(most)}` : long(mean);
   const waiting = failed.filter(([start, ms]) => start <= t && t < start + ms).length;
-  const inVain = every > 1 ? `Some ${noun}s wait` : waiting === 1 ? `One ${noun} waits` : `${waiting} ${noun}s wait`;
+  const doomed = every > 1 ? `Some ${noun}s` : waiting === 1 ? `One ${noun}` : `${waiting} ${noun}s`;
   return [
     ...lanesAt(lanes, t, near),
-    outage ? `${outage.says}.` : took.length > 0 && `A ${noun} takes ${cost}.`,
-    waiting > 0 && `${inVain} in vain.`,
+    outage ? `${outage.says}.` : took.length > 0 && `The ${noun} latency is ${cost}.`,
+    waiting > 0 && `${doomed} in flight will fail.`,
   ]
     .filter(Boolean)
     .join(" ");
@@ -122,7 +122,7 @@ const viewsOf = (runs: Run[], whole: Range): Axis["views"] => {
   const range = [longest.from - margin, longest.to + margin].map((t) => clamp(t, ...whole)) as Range;
   return String(range) === String(whole)
     ? views
-    : [...views, [runs.some(({ outages }) => outages.length > 1) ? "The longest outage" : "The outage", range]];
+    : [...views, [runs.some(({ outages }) => outages.length > 1) ? "Longest outage" : "Outage", range]];
 };
 
 export const courseOf = (course: Course): HTMLElement => {
@@ -139,12 +139,12 @@ export const courseOf = (course: Course): HTMLElement => {
     15,
   );
   const every = Math.max(...runs.map((run) => run.every));
-  const dot = every > 1 ? `stands for up to ${every} ${noun}s` : `is a ${noun}`;
+  const dot = every > 1 ? `represents up to ${every} ${noun}s` : `is a ${noun}`;
   const key = html(
     "p",
     {},
-    `Each dot ${dot}: the higher, the longer it took${heights.logarithmic ? ", on a logarithmic scale" : ""}. `,
-    html("span", { class: "screen roomy" }, "Point at the chart, or use the arrow keys. Drag to zoom."),
+    `Each dot ${dot}, and its height is the latency${heights.logarithmic ? ", on a logarithmic scale" : ""}. `,
+    html("span", { class: "screen roomy" }, "Hover over the chart or use the arrow keys. Drag to zoom."),
   );
   const reading = html("p", { class: "reading screen" });
   const read = (t?: number) => {
@@ -157,7 +157,7 @@ export const courseOf = (course: Course): HTMLElement => {
         .map(
           (run) =>
             (runs.length > 1 ? `In ${run.name}, ` : "") +
-            (t > run.until + near ? "the run is over." : runAt(run, noun, t, near)),
+            (t > run.until + near ? "the run has ended." : runAt(run, noun, t, near)),
         )
         .join(" "),
     );

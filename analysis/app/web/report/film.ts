@@ -25,7 +25,7 @@ export interface Film {
 
 const mapOf = (cluster: Cluster) => {
   const [marks, tip] = [
-    svg("svg", { class: "layer marks", role: "group", "aria-label": "Messages under way" }),
+    svg("svg", { class: "layer marks", role: "group", "aria-label": "Messages in flight" }),
     html("p", { class: "tip", hidden: true }),
   ];
   const map = html("div", { class: "map" });
@@ -60,7 +60,7 @@ const controlsOf = (reel: Reel) => {
     type: "range",
     max: reel.steps.length,
     step: "any",
-    "aria-label": "Moment of the film",
+    "aria-label": "Playback position",
   });
   set(slider, { input: () => reel.go(slider.valueAsNumber) });
   const [says, clock] = [html("p", { class: "says", "aria-live": "polite" }), html("span", { class: "clock" })];
@@ -90,10 +90,10 @@ const onKey = (reel: Reel, event: KeyboardEvent) => {
 
 const noteOf = ({ of, zero, thinned, history: { begin, window, until } }: Film) =>
   [
-    `The clock counts from ${of === "election" ? "the loss of the leader" : "the start of the request"}, ${seconds(zero, 2)} into the run.`,
-    begin > zero && "The film has room for the end only.",
-    thinned && "Other requests are left out.",
-    window[1] < until && `After ${ms(begin + window[1] - zero)} it has no messages but votes.`,
+    `Times are relative to ${of === "election" ? "the loss of the leader" : "the start of the request"}, ${seconds(zero, 2)} into the run.`,
+    begin > zero && "The animation shows only the last part.",
+    thinned && "Other requests are not shown.",
+    window[1] < until && `After ${ms(begin + window[1] - zero)}, only vote messages are shown.`,
   ]
     .filter(Boolean)
     .join(" ");
@@ -120,7 +120,7 @@ export const filmOf = (film: Film): HTMLElement => {
     {
       class: cluster.nodes.length > FEW_NODES ? "film many" : "film",
       role: "group",
-      "aria-label": `Film of the ${of}`,
+      "aria-label": `Animation of the ${of}`,
       tabindex: -1,
     },
     map,

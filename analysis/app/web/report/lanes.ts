@@ -106,19 +106,23 @@ export const laneOf = (lane: Lane, until: number, x: Scale, y: number): SVGEleme
   return [life, ...bands, ...(crowded ? [] : wordsOf(spans, marks, x, y)), ...signs];
 };
 
+const STATE_WORDS: Record<string, string | undefined> = { away: "down", ails: "degraded" };
+
 /** Who leads at a moment, and what else the lanes have there. @param near how far a mark may be from it */
 export const lanesAt = (lanes: Lane[], t: number, near: number): string[] => {
   const now = ({ spans }: Lane) => spans.filter(({ from, to }) => from <= t && t <= to);
   const leaders = lanes
     .filter((lane) => now(lane).some(({ is }) => is === "leads"))
-    .map(({ name }) => `${name} leads.`);
+    .map(({ name }) => `${name} is the leader.`);
   const knowsLeaders = lanes.some(({ spans }) => spans.some(({ is }) => is === "leads"));
   const others = lanes.flatMap((lane) => {
     const marks = lane.marks.filter(({ at }) => Math.abs(at - t) <= near);
     const words = new Set(
-      (marks.length > 0 ? marks : now(lane).filter(({ is }) => is !== "leads")).map(({ says, is }) => says || is),
+      (marks.length > 0 ? marks : now(lane).filter(({ is }) => is !== "leads")).map(
+        ({ says, is }) => says || (STATE_WORDS[is] ?? is),
+      ),
     );
     return words.size > 0 ? [`${lane.name}: ${[...words].join(", ")}.`] : [];
   });
-  return [...(knowsLeaders && leaders.length === 0 ? ["nobody leads."] : leaders), ...others];
+  return [...(knowsLeaders && leaders.length === 0 ? ["there is no leader."] : leaders), ...others];
 };

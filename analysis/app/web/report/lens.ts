@@ -37,7 +37,7 @@ export class Lens {
     set(element, {
       role: "slider",
       tabindex: 0,
-      "aria-label": `${axis.name}. Arrow keys read, + and - zoom, 0 shows all.`,
+      "aria-label": `${axis.name}. Arrow keys read values, + and - zoom, 0 resets the zoom.`,
       "aria-valuemin": axis.whole[0],
       "aria-valuemax": axis.whole[1],
       "aria-valuenow": axis.whole[0],

@@ -102,7 +102,7 @@ const keyOf = (series: Series[], kind: Lines["kind"], drawing: HTMLElement, togg
   };
   return html(
     "div",
-    { class: "names", role: "group", "aria-label": "The series that are shown" },
+    { class: "names", role: "group", "aria-label": "Visible series" },
     ...series.map((one) => {
       const button = html(
         "button",

@@ -73,7 +73,7 @@ const questionsOf = (next: Report["next"], of: string) =>
   html(
     "section",
     { id: "questions" },
-    html("h2", {}, "What to look at next", of && `, in ${of}`),
+    html("h2", {}, "What to look at next", of && ` for ${of}`),
     html(
       "ol",
       {},

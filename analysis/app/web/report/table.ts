@@ -102,7 +102,7 @@ export const tableOf = (table: Table): HTMLElement => {
     about,
     html("div", { class: "scroll screen", tabindex: 0, role: "group", "aria-label": caption || "Table" }, grid),
     paper,
-    copyButton("Copy table", "Table with all digits", () => tabbed([names, ...found.map((row) => rows[row])])),
+    copyButton("Copy table", "Table with full precision", () => tabbed([names, ...found.map((row) => rows[row])])),
     more,
   );
 };

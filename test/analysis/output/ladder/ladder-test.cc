@@ -50,7 +50,7 @@ TEST(Ladder, HasOnlyWhatServesTheRequest)
                                    RungMessages(),
                                    {{"e1", At(1020), At(1030)}});
     EXPECT_EQ(LadderText(ladder),
-              "put number 31 of api through e1: 50.000 ms\n"
+              "put number 31 from api through e1: 50.000 ms\n"
               "\n"
               "sent, ms  arrived    api       e1\n"
               "   0.000   20.000    o--------->          /etcdserverpb.KV/Put, 1137 bytes\n"
@@ -80,7 +80,7 @@ TEST(Ladder, HasAllThatWasSentMeanwhileIfAsked)
                                    true);
     EXPECT_EQ(
         LadderText(ladder),
-        "put number 31 of api through e1: 50.000 ms\n"
+        "put number 31 from api through e1: 50.000 ms\n"
         "\n"
         "sent, ms  arrived    api       e1        e2\n"
         "   0.000   20.000    o--------->         |          /etcdserverpb.KV/Put, 1137 bytes\n"
@@ -119,9 +119,10 @@ TEST(Ladder, SaysHowManyOthersWereUnderWay)
     const auto ladder = MakeLadder(
         RUNG_REQUEST, {before, meanwhile, RUNG_REQUEST}, {"api", "e1"}, RungMessages(), {});
     EXPECT_EQ(ladder.others, 1U);
-    EXPECT_NE(LadderText(ladder).find(
-                  "\n1 other request was under way meanwhile; their messages are left out.\n"),
-              std::string::npos);
+    EXPECT_NE(
+        LadderText(ladder).find(
+            "\n1 other request was in flight at the same time; its messages are not shown.\n"),
+        std::string::npos);
 }
 
 TEST(Ladder, IsDrawnWithATitleForEachThing)

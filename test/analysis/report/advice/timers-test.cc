@@ -31,11 +31,11 @@ TEST(TimersAdvice, TakesTheSoonestNewLeaderThatIsRarelyReplacedForNothing)
     const auto text = Printed(report::TimersDocument(choices, {1, 100ms, 1s, "three cities"}));
     EXPECT_EQ(
         text.substr(0, text.find("\n\n")),
-        "--heartbeat-interval 100 --election-timeout 2000 is best for three cities: a leader that "
-        "dies is replaced after 3.0 s (3.0 to 3.0), and false elections a month: 0.25 (at most "
-        "0.5).\n"
-        "With its own timers, 100 and 1000, a leader that dies is replaced after 1.5 s (1.5 to "
-        "1.5), and false elections a month: 1 (at most 2).");
+        "--heartbeat-interval 100 --election-timeout 2000 is best for three cities: failover "
+        "takes 3.0 s (3.0 to 3.0), and the forecast of spurious elections per month is 0.25 (at "
+        "most 0.5).\n"
+        "With the scenario's current values, 100 and 1000 ms, failover takes 1.5 s (1.5 to 1.5), "
+        "and the forecast of spurious elections per month is 1 (at most 2).");
 }
 
 TEST(TimersAdvice, SaysHowLongAMemberMayBeAway)
@@ -43,18 +43,19 @@ TEST(TimersAdvice, SaysHowLongAMemberMayBeAway)
     const std::vector<TimerChoice> choices = {Tried(1s, 1.5, 0)};
     const auto lastLines = [&](const TimerQuestion& question) {
         const auto text = Printed(report::TimersDocument(choices, question));
-        const auto begin = text.find("a second.\n") + 10;
-        return text.substr(begin, text.find("\nTo set these timers") - begin);
+        const auto begin = text.find("writes/s.\n") + 10;
+        return text.substr(begin, text.find("\nTo set these values") - begin);
     };
     EXPECT_EQ(
         lastLines({.writes = 50, .writeBytes = 1000}),
-        "At 50 writes a second, a member that was away for up to 100 s catches up from the log.\n"
-        "After a longer absence the leader sends it the whole database. --snapshot-catchup-entries "
-        "180000 (etcd 3.6) covers an hour,\nand takes 180 MB of each member's memory.\n");
+        "At 50 writes/s, a member that was down for up to 100 s catches up from the Raft log. "
+        "After that, the leader sends it a snapshot of the whole database. "
+        "--snapshot-catchup-entries 180000 (etcd 3.6) covers an hour and uses 180 MB of memory on "
+        "each member.\n");
     EXPECT_EQ(
         lastLines({.writes = 0.5}),
-        "At 0.5 writes a second, a member that was away for up to 2.8 h catches up from the log.\n"
-        "After a longer absence the leader sends it the whole database.\n");
+        "At 0.5 writes/s, a member that was down for up to 2.8 h catches up from the Raft log. "
+        "After that, the leader sends it a snapshot of the whole database.\n");
     EXPECT_EQ(report::TimersAdviceJson(choices, {.writes = 50})["log_reaches_back_s"], 100);
     EXPECT_TRUE(report::TimersAdviceJson(choices, {})["log_reaches_back_s"].is_null());
     EXPECT_EQ(lastLines({.writes = 0}), "") << "nothing is missed";
@@ -68,8 +69,9 @@ TEST(TimersAdvice, IsTheTuningGuideIfNothingSilencesALeader)
     EXPECT_EQ(BestTimers(choices, question).election, 1s);
     EXPECT_TRUE(
         Printed(report::TimersDocument(choices, question))
-            .starts_with("--heartbeat-interval 100 --election-timeout 1000 for x, by etcd's "
-                         "tuning guide"));
+            .starts_with(
+                "Use --heartbeat-interval 100 --election-timeout 1000 for x, following etcd's "
+                "tuning guide"));
 }
 
 TEST(TimersAdvice, SaysWhatWasCountedAndWhatWasNot)
@@ -77,15 +79,15 @@ TEST(TimersAdvice, SaysWhatWasCountedAndWhatWasNot)
     const std::vector<TimerChoice> choices = {Tried(500ms, 0.9, 0), Tried(1s, 1.5, 0)};
     TimerQuestion question{.name = "x", .guideHeartbeat = 100ms, .guideElection = 1s, .writes = 20};
     const auto all = Printed(report::TimersDocument(choices, question));
-    EXPECT_NE(all.find("Counted: loss and jitter of links, slow syncs of disks and busy "
-                       "processors, at 20 writes a second.\n"),
+    EXPECT_NE(all.find("The forecast covers packet loss and jitter, slow fsyncs and CPU "
+                       "contention, at 20 writes/s.\n"),
               std::string::npos)
         << all;
-    EXPECT_EQ(all.find("Not counted"), std::string::npos);
+    EXPECT_EQ(all.find("does not cover"), std::string::npos);
     question.counted = {.links = false, .disks = false};
     const auto some = Printed(report::TimersDocument(choices, question));
-    EXPECT_NE(some.find("Not counted: loss and jitter of links (--set default_link.loss=0.1%) and "
-                        "slow syncs of disks (--set member.disk=ssd).\n"),
+    EXPECT_NE(some.find("The forecast does not cover packet loss and jitter (--set "
+                        "default_link.loss=0.1%) and slow fsyncs (--set member.disk=ssd).\n"),
               std::string::npos)
         << some;
 }

@@ -53,7 +53,7 @@ TEST(ComparisonHeadline, ExplainsTheProxyByTheSettingsAndNotByAName)
     const auto why = [](const Side& second) {
         return report::AnswerComparison({SideTaking("a", {450}), second}).headline.why;
     };
-    const std::string plain = "210 ms instead of 450 ms on average.";
+    const std::string plain = "Mean latency is 210 ms instead of 450 ms.";
     EXPECT_EQ(why(SideTaking("the proxy", {210})), plain);
     EXPECT_EQ(why({{}, SideTaking("the proxy", {210}).seeds}), plain);
     EXPECT_TRUE(why(SideTaking("b", {210}, {"proxy={}"})).starts_with(plain + " The proxy "));
@@ -73,9 +73,9 @@ TEST(ComparisonHeadline, HasTheIntervalOfThePairs)
     EXPECT_EQ(SentenceOfSides(sides), "With b, writes are 2 ± 0.25 times as fast.");
     EXPECT_NEAR(report::FactorsJson(sides)[0]["factor"].get<double>(), 2, 1e-9);
     EXPECT_NEAR(report::FactorsJson(sides)[0]["half_width"].get<double>(), 0.2484, 1e-4);
-    EXPECT_EQ(SentenceOfSides({sides[0]}), "A write takes 200 ± 25 ms on average.");
+    EXPECT_EQ(SentenceOfSides({sides[0]}), "Mean write latency is 200 ± 25 ms.");
     EXPECT_EQ(SentenceOfSides({sides[0], SideTaking("b", {190, 190, 190})}),
-              "No clear difference shows between a and b.");
+              "There is no clear difference between a and b.");
     EXPECT_TRUE(report::FactorsJson({SideTaking("a", {2}), SideTaking("b", {1})})[0]["half_width"]
                     .is_null());
 }
@@ -86,7 +86,7 @@ TEST(ComparisonHeadline, PutsTroubleBeforeSpeed)
         return Side{{}, {MadeRun().Fail(50, end, wait).Reported(name).summary}};
     };
     EXPECT_EQ(SentenceOfSides({failing("a", 80, 2s), failing("b", 66, 2s)}),
-              "With b, writes stop for 1.6 s instead of 3 s.");
+              "With b, writes are unavailable for 1.6 s instead of 3 s.");
     EXPECT_EQ(SentenceOfSides({SideTaking("a", {400}), failing("b", 53, 1ms)}),
               "With b, 3 % of the requests fail.");
 }

@@ -40,8 +40,8 @@ Mean(double mean, double p99)
 
 /// The last line: one run of each tells nothing about differences.
 const std::string SINGLE =
-    "\nThese are single runs, which also differ by chance. With --replications "
-    "10 compare says what differs.\n";
+    "\nDifferences between single runs can be noise. Add --replications 10 to get confidence "
+    "intervals.\n";
 
 TEST(Comparison, RunsSideBySide)
 {
@@ -52,8 +52,8 @@ TEST(Comparison, RunsSideBySide)
     const Summary second =
         MakeRun("optimised", {{"put", {{"all", Mean(210, 215.5)}, {"e2", Mean(210, 215.5)}}}});
     EXPECT_EQ(Printed(report::CompareSummaries({first, second})),
-              "[1] baseline   leader e2, seed 1: 300 ok, 0 failed, 2.22/s\n"
-              "[2] optimised  leader e2, seed 1: 300 ok, 0 failed, 2.22/s\n"
+              "  [1] baseline    leader e2, seed 1: 300 succeeded, 0 failed, throughput 2.22/s\n"
+              "  [2] optimised   leader e2, seed 1: 300 succeeded, 0 failed, throughput 2.22/s\n"
               "\n"
               "latency in ms       member  [1] mean  [1] p99  [2] mean  [2] p99  [1]/[2]\n"
               "put                 all       450.00   710.00    210.00   215.50     2.14\n"
@@ -70,14 +70,14 @@ TEST(Comparison, ARunThatFailedSaysWhy)
     first.failures = {{"etcdserver: request timed out", 3}, {"unavailable", 1}};
     const Summary second = MakeRun("optimised", {{"put", {{"all", Mean(210, 215.5)}}}});
     EXPECT_EQ(Printed(report::CompareSummaries({first, second})),
-              "[1] baseline   leader e2, seed 1: 300 ok, 4 failed, 2.22/s\n"
-              "               failed: 3 x etcdserver: request timed out, 1 x unavailable\n"
-              "[2] optimised  leader e2, seed 1: 300 ok, 0 failed, 2.22/s\n"
+              "  [1] baseline    leader e2, seed 1: 300 succeeded, 4 failed, throughput 2.22/s\n"
+              "                  errors: 3 x etcdserver: request timed out, 1 x unavailable\n"
+              "  [2] optimised   leader e2, seed 1: 300 succeeded, 0 failed, throughput 2.22/s\n"
               "\n"
               "latency in ms  member  [1] mean  [1] p99  [2] mean  [2] p99  [1]/[2]\n"
               "put            all       450.00   710.00    210.00   215.50     2.14\n"
               "\n"
-              "what happened    [1]  [2]\n"
+              "other metrics    [1]  [2]\n"
               "failed requests    4    0\n" +
                   SINGLE);
 }
@@ -129,14 +129,13 @@ TEST(Comparison, WhatHappenedIsSetSideBySide)
     EXPECT_EQ(report::EventTable({old, rough}).at(3).at(1), "-")
         << "it counted no changes of the leader";
     calm.facts.outcomes.emplace();
-    EXPECT_EQ(
-        report::EventTable({calm, rough}),
-        (std::vector<std::vector<std::string>>{{"what happened", "[1]", "[2]"},
-                                               {"writes interrupted, s", "0", "1.7"},
-                                               {"longest interruption of writes, s", "0", "1.5"},
-                                               {"changes of the leader", "0", "2"},
-                                               {"without a leader, s", "0", "0.9"},
-                                               {"traffic with clients, MB", "0", "2.5"}}));
+    EXPECT_EQ(report::EventTable({calm, rough}),
+              (std::vector<std::vector<std::string>>{{"other metrics", "[1]", "[2]"},
+                                                     {"total write outage, s", "0", "1.7"},
+                                                     {"longest write outage, s", "0", "1.5"},
+                                                     {"leader changes", "0", "2"},
+                                                     {"time without a leader, s", "0", "0.9"},
+                                                     {"traffic with clients, MB", "0", "2.5"}}));
     EXPECT_TRUE(report::EventTable({calm, calm}).empty());
 }
 

@@ -34,9 +34,11 @@ Runs(const std::string& scenario, const std::vector<double>& means)
 TEST(PairedComparison, AnIntervalThatHoldsZeroShowsNoDifference)
 {
     EXPECT_EQ(Printed(report::CompareReplications({Runs("a", {10, 12}), Runs("b", {8, 9})})),
-              "[1] a  leader none: 600 ok, 0 failed\n"
-              "[2] b  leader none: 600 ok, 0 failed\n"
-              "seeds 1 to 2; +- is half of a 95 % interval (Student's t)\n"
+              "  [1] a   leader none: 600 succeeded, 0 failed\n"
+              "  [2] b   leader none: 600 succeeded, 0 failed\n"
+              "\n"
+              "Means over seeds 1 to 2; +- is the half-width of the 95 % confidence interval "
+              "(Student's t).\n"
               "\n"
               "latency in ms                   [1]           [2]     [1] - [2]       [1]/[2]\n"
               "put            mean  11.00 +- 12.71  8.50 +- 6.35  2.50 +- 6.35  1.29 +- 0.53\n"
@@ -44,9 +46,8 @@ TEST(PairedComparison, AnIntervalThatHoldsZeroShowsNoDifference)
               "               p90   11.00 +- 12.71  8.50 +- 6.35  2.50 +- 6.35  1.29 +- 0.53\n"
               "               p99   11.00 +- 12.71  8.50 +- 6.35  2.50 +- 6.35  1.29 +- 0.53\n"
               "\n"
-              "put: no difference in latency between a and b is shown: 2.50 +- 6.35 ms holds 0. "
-              "More seeds "
-              "narrow the interval.\n");
+              "put: no significant difference in mean latency between a and b, because the "
+              "interval 2.50 +- 6.35 ms includes 0. More seeds narrow the interval.\n");
 }
 
 // 10 and 20 against 8 and 18: alone each is known to +- 63.5 only, the pairs' difference exactly.
@@ -55,13 +56,12 @@ TEST(PairedComparison, PairsShowWhatSingleRunsDoNot)
     const auto text =
         Printed(report::CompareReplications({Runs("a", {10, 20}), Runs("b", {8, 18})}));
     EXPECT_NE(text.find("15.00 +- 63.53"), std::string::npos) << text;
-    EXPECT_NE(
-        text.find(
-            "put: a takes 2.00 +- 0.00 ms longer than b on average, 1.18 +- 0.88 times as long.\n"),
-        std::string::npos)
+    EXPECT_NE(text.find("put: mean latency is 2.00 +- 0.00 ms higher with a than with b (ratio "
+                        "1.18 +- 0.88).\n"),
+              std::string::npos)
         << text;
     EXPECT_NE(Printed(report::CompareReplications({Runs("b", {8, 18}), Runs("a", {10, 20})}))
-                  .find("put: b takes 2.00 +- 0.00 ms less than a on average"),
+                  .find("put: mean latency is 2.00 +- 0.00 ms lower with b than with a"),
               std::string::npos);
 }
 
@@ -71,8 +71,8 @@ TEST(PairedComparison, WhatOneLacksIsADash)
     others[1].latency.clear();
     others[1].failed = 300;
     const auto text = Printed(report::CompareReplications({Runs("a", {10, 12}), others}));
-    EXPECT_NE(text.find("[2] b  leader none: 600 ok, 300 failed: latencies are of "
-                        "those that were answered\n"),
+    EXPECT_NE(text.find("[2] b   leader none: 600 succeeded, 300 failed (latency is that of "
+                        "successful requests)\n"),
               std::string::npos)
         << text;
     EXPECT_NE(text.find("put            mean             11.00 +- 12.71                  -         "
@@ -108,7 +108,8 @@ TEST(PairedComparison, RequestsThatTimedOutCountAsLatency)
         whole.count += 1;
     }
     const auto text = Printed(report::CompareReplications({Runs("a", {10, 12}), others}));
-    EXPECT_NE(text.find("put: a takes 500.00 +- 0.00 ms less than b on average"), std::string::npos)
+    EXPECT_NE(text.find("put: mean latency is 500.00 +- 0.00 ms lower with a than with b"),
+              std::string::npos)
         << text;
     EXPECT_NE(text.find("mean, with timeouts"), std::string::npos) << text;
 }
@@ -130,7 +131,7 @@ TEST(PairedComparison, TroubleThatDiffersIsSaid)
         run.facts.outcomes.emplace();
     }
     EXPECT_NE(Printed(report::CompareReplications(runs))
-                  .find("\nwrites interrupted, s: 1.50 +- 0.00 less with a than with b.\n"),
+                  .find("\ntotal write outage, s: 1.50 +- 0.00 less with a than with b.\n"),
               std::string::npos)
         << Printed(report::CompareReplications(runs));
     const auto json = report::ReplicationsJson(runs, {});
@@ -146,12 +147,11 @@ TEST(PairedComparison, SaysWhenItIsPartOfWhatWasAskedFor)
     const auto text = Printed(report::CompareReplications(
         {Runs("a", {10, 12}), Runs("b", {8, 9})},
         {{3, "b: the process took too long"}, {4, "interrupted"}, {5, "interrupted"}}));
-    EXPECT_NE(
-        text.find(
-            "\nPARTIAL: 2 of the 5 seeds 1 to 5; +- is half of a 95 % interval (Student's t)\n"
-            "missing: seed 3: b: the process took too long\n"
-            "missing: seeds 4 to 5: interrupted\n"),
-        std::string::npos)
+    EXPECT_NE(text.find("\nPARTIAL: means over 2 of the 5 seeds 1 to 5; +- is the half-width of "
+                        "the 95 % confidence interval (Student's t).\n"
+                        "missing: seed 3: b: the process took too long\n"
+                        "missing: seeds 4 to 5: interrupted\n"),
+              std::string::npos)
         << text;
 }
 

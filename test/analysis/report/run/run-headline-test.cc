@@ -21,14 +21,14 @@ HeadlineOfMade(const MadeRun& run)
 TEST(RunHeadline, OfACalmRunIsWhatAWriteTook)
 {
     EXPECT_EQ(HeadlineOfMade(MadeRun([](int i) { return 10 + 10 * (i % 3); }, 99)).Text(),
-              "A write took 20 ms on average.\nAll 99 writes were answered. Through e1 (the "
-              "leader) a write took 10 ms, through e3 30 ms.\n");
+              "Mean write latency was 20 ms.\nAll 99 writes succeeded. Mean write latency ranged "
+              "from 10 ms through e1 (the leader) to 30 ms through e3.\n");
 }
 
 TEST(RunHeadline, OfASingleRequestIsInTheSingular)
 {
     const auto why = HeadlineOfMade(MadeRun([](int) { return 4; }, 1)).why;
-    EXPECT_TRUE(why.starts_with("The one write was answered. ")) << why;
+    EXPECT_TRUE(why.starts_with("The only write succeeded. ")) << why;
 }
 
 TEST(RunHeadline, TellsReadsFromWrites)
@@ -36,9 +36,9 @@ TEST(RunHeadline, TellsReadsFromWrites)
     MadeRun run([](int i) { return i == 0 ? 9 : 2; }, 2);
     run.requests[0].operation = "update";
     run.requests[1].operation = "list";
-    EXPECT_EQ(HeadlineOfMade(run).sentence, "A write took 9 ms on average, a read 2 ms.");
+    EXPECT_EQ(HeadlineOfMade(run).sentence, "Mean latency was 9 ms for writes and 2 ms for reads.");
     run.requests[0].operation = "Range-get";
-    EXPECT_EQ(HeadlineOfMade(run).sentence, "A read took 5.5 ms on average.");
+    EXPECT_EQ(HeadlineOfMade(run).sentence, "Mean read latency was 5.5 ms.");
 }
 
 TEST(RunHeadline, NamesTheFaultThatAnOutageBeganWith)
@@ -46,12 +46,16 @@ TEST(RunHeadline, NamesTheFaultThatAnOutageBeganWith)
     MadeRun run;
     run.Strike({"pause", "e3", 1s, 2s}).Strike({"crash", "e1", 5s, {}}).Fail(50, 66, 2s);
     run.facts.outcomes->acknowledged = 84;
-    EXPECT_EQ(HeadlineOfMade(run).Text(),
-              "The leader died, and writes stopped for 1.6 s.\n16 of 100 writes failed, after 2 s "
-              "each. An answered write took 4 ms on average. No answered write was lost.\n");
+    EXPECT_EQ(
+        HeadlineOfMade(run).Text(),
+        "The leader crashed, and writes were unavailable for 1.6 s.\n16 of 100 writes failed, "
+        "each after 2 s. The mean latency of successful writes was 4 ms. No acknowledged "
+        "write was lost.\n");
+    EXPECT_EQ(BriefRunHeadline(MakeSummary(run), run.requests).Text(),
+              "The leader crashed, and writes were unavailable for 1.6 s.\n");
     run.facts.outcomes->lost = 3;
     EXPECT_EQ(HeadlineOfMade(run).sentence,
-              "e3 hung, the leader died, and 3 answered writes were lost.");
+              "e3 was paused, the leader crashed, and 3 acknowledged writes were lost.");
 }
 
 TEST(RunHeadline, GivesNoLengthToAnOutageThatNeverEnded)
@@ -59,31 +63,30 @@ TEST(RunHeadline, GivesNoLengthToAnOutageThatNeverEnded)
     EXPECT_EQ(HeadlineOfMade(
                   MadeRun().Strike({"site-loss", "fra", 5s, {}}, {"e1", "e2"}).Fail(50, 100, 7s))
                   .sentence,
-              "fra lost its power, and writes stopped for the rest of the run.");
+              "fra lost power, and writes were unavailable for the rest of the run.");
 }
 
 TEST(RunHeadline, CountsFailures)
 {
     EXPECT_EQ(HeadlineOfMade(MadeRun().Fail(5, 6, 1ms)).sentence, "1 of 100 writes failed.");
-    EXPECT_EQ(HeadlineOfMade(MadeRun().Fail(0, 100, 1s)).sentence,
-              "None of 100 writes was answered.");
+    EXPECT_EQ(HeadlineOfMade(MadeRun().Fail(0, 100, 1s)).sentence, "All 100 writes failed.");
 }
 
 TEST(RunHeadline, SaysWhatAFaultDidToLatency)
 {
     const FaultRecord slow{"slow-disk", "e2", 5s, {}};
     EXPECT_EQ(HeadlineOfMade(MadeRun().Strike(slow)).sentence,
-              "e2 had a slow disk, and writes went on.");
+              "e2 had a slow disk, and writes continued.");
     EXPECT_EQ(HeadlineOfMade(MadeRun([](int i) { return i < 50 ? 4 : 30; }).Strike(slow)).sentence,
-              "e2 had a slow disk, and writes then took 30 ms instead of 4 ms.");
+              "e2 had a slow disk, and mean write latency rose from 4 ms to 30 ms.");
     EXPECT_EQ(HeadlineOfMade(MadeRun([](int i) { return i == 60 ? 90 : 4; }).Strike(slow)).sentence,
-              "e2 had a slow disk, and writes took up to 90 ms.");
+              "e2 had a slow disk, and write latency peaked at 90 ms.");
 }
 
 TEST(RunHeadline, SaysThatAQueueGrows)
 {
     EXPECT_EQ(HeadlineOfMade(MadeRun([](int i) { return 5 + 5 * i; })).sentence,
-              "The cluster did not keep up: writes took ever longer, up to 500 ms.");
+              "The cluster was overloaded: write latency kept growing, up to 500 ms.");
 }
 
 TEST(RunHeadline, TakesNoClientThatFinishesLastForAQueue)
@@ -94,15 +97,15 @@ TEST(RunHeadline, TakesNoClientThatFinishesLastForAQueue)
         request.client = "api" + std::to_string((request.end - request.start) / 10ms);
     }
     // (34 x 10 + 33 x 20 + 33 x 40) / 100
-    EXPECT_EQ(HeadlineOfMade(run).sentence, "A write took 23 ms on average.");
+    EXPECT_EQ(HeadlineOfMade(run).sentence, "Mean write latency was 23 ms.");
 }
 
 TEST(RunHeadline, TellsOfNoFaultThatDidNotHappen)
 {
     EXPECT_EQ(HeadlineOfMade(MadeRun().Strike({"crash", "", 5s, {}})).sentence,
-              "A write took 4 ms on average.");
+              "Mean write latency was 4 ms.");
     EXPECT_EQ(HeadlineOfMade(MadeRun().Strike({"add-member", "e4", 5s, 6s, "unhealthy"})).sentence,
-              "etcd refused add-member of e4, and writes went on.");
+              "etcd refused add-member of e4, and writes continued.");
 }
 
 TEST(RunHeadline, OfReleasesIsWhatBecameOfThem)
@@ -118,10 +121,21 @@ TEST(RunHeadline, OfReleasesIsWhatBecameOfThem)
     EXPECT_EQ(RunHeadline(run, {}).sentence, "The install of prometheus failed.");
 }
 
+TEST(RunHeadline, KeepsTheSpellingOfAComponentThatLostItsLease)
+{
+    auto run = MakeSummary(MadeRun());
+    auto& lost = run.kubernetes.emplace().lostLocks.emplace_back();
+    lost.component = "kube-scheduler";
+    lost.end = lost.start + 27s;
+    lost.regained = true;
+    EXPECT_EQ(RunHeadline(run, {}).sentence,
+              "kube-scheduler lost its leader-election lease, so no pod was scheduled for 27 s.");
+}
+
 TEST(FaultWords, OfANewTypeAreItsName)
 {
     EXPECT_EQ(HeadlineOfMade(MadeRun().Strike({"flood", "e2", 5s, {}})).sentence,
-              "e2 was struck by flood, and writes went on.");
+              "e2 was affected by flood, and writes continued.");
 }
 
 TEST(SpokenTime, HasTheDigitsThatOneSays)

@@ -40,8 +40,16 @@ TEST(RunsReport, KeepsNamesAsText)
     const auto page = output::HtmlPage(
         RunsReport({MadeRun().Strike({"crash", name, 5s, {}}).Reported(name)}, {NoWhatIf}));
     EXPECT_EQ(page.find(name), std::string::npos);
-    EXPECT_NE(page.find("<h1>&lt;/script&gt;&lt;b&gt; died, and writes went on.</h1>"),
+    EXPECT_NE(page.find("<h1>&lt;/script&gt;&lt;b&gt; crashed, and writes continued.</h1>"),
               std::string::npos);
+}
+
+TEST(RunsReport, StatesWhatItsScenarioAssumes)
+{
+    EXPECT_TRUE(RunsReport({RunWithScenario(MadeRun())}, {NoWhatIf})
+                    .foot.ends_with(" Assumed: ideal disk (no fsync latency), ideal CPU (no "
+                                    "processing time), tcp transport, etcd 3.6."));
+    EXPECT_TRUE(RunsReport({MadeRun().Reported()}, {NoWhatIf}).foot.ends_with("not measured."));
 }
 
 TEST(RunsReport, OfNothingIsRefused)
@@ -80,12 +88,11 @@ TEST(Course, HasOutageLeaderAndFaultOnOneAxis)
         CourseOfWrites(MadeRun().Strike({"crash", "e2", 5s, 8s}).Fail(50, 66, 2s).Reported());
     EXPECT_EQ(run["answered"].size(), 84U);
     EXPECT_EQ(run["failed"][0], (nlohmann::ordered_json{5000, 2000}));
-    EXPECT_EQ(run["outages"].dump(),
-              R"([{"from":5000.0,"to":6604.0,"says":"1.6 s without an answer"}])");
+    EXPECT_EQ(run["outages"].dump(), R"([{"from":5000.0,"to":6604.0,"says":"1.6 s outage"}])");
     EXPECT_EQ(run["lanes"][0]["spans"][0]["is"], "leads");
     EXPECT_EQ(run["lanes"][1]["spans"].dump(),
               R"([{"from":5000.0,"to":8000.0,"is":"away","says":""}])");
-    EXPECT_EQ(run["lanes"][1]["marks"][1]["says"], "starts again");
+    EXPECT_EQ(run["lanes"][1]["marks"][1]["says"], "restarted");
 }
 
 TEST(Course, OfManyRequestsKeepsEachMemberTheSlowestAndRareFailures)
@@ -127,7 +134,9 @@ TEST(NextQuestions, AreAnsweredByTheRunOfTheirCommand)
     };
     const auto next = NextQuestions(run, {whatIf});
     ASSERT_EQ(next.size(), 1U);
-    EXPECT_EQ(next[0].answer, "Yes. If it asks the leader, a write takes 40 ms instead of 80 ms.");
+    EXPECT_EQ(next[0].answer,
+              "Yes. With a proxy that forwards to the leader, mean write latency is 40 ms instead "
+              "of 80 ms.");
     EXPECT_EQ(next[0].command, "etcdlab run mine --set 'proxy={}' --out what-if");
     run.summary.facts.version = "0.1.0"; // two models are not compared
     EXPECT_TRUE(NextQuestions(run, {whatIf}).empty());

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/report/run/run-text.h"
 #include "analysis/results/load-begin.h"
+#include "helper/scenario/read-scenario.h"
 #include "test/analysis/printed.h"
+#include "test/analysis/report/run/made-run.h"
 
 #include <gtest/gtest.h>
 
@@ -29,16 +31,64 @@ Answered(std::uint64_t ok)
     return run;
 }
 
-TEST(RunText, OfARunWithoutTroubleIsTheAnswerAndHowFastItWas)
+/// Whether the run's text has this line, whatever the width of the labels' column.
+testing::AssertionResult
+HasField(const Document& document, const std::string& label, const std::string& text)
 {
-    EXPECT_EQ(Printed(RunDocument(Answered(300))),
-              "A write took 4.5 ms on average.\n"
-              "All 300 requests were answered. That is 2.5 a second.\n"
+    const auto& fields = std::get<output::Fields>(document.parts.at(0).content).lines;
+    const bool found = std::ranges::any_of(
+        fields, [&](const Field& field) { return field.label == label && field.text == text; });
+    return found ? testing::AssertionSuccess() : testing::AssertionFailure() << Printed(document);
+}
+
+TEST(RunText, OfARunWithoutTroubleIsAHeadlineAndABlockOfResults)
+{
+    auto run = Answered(1300);
+    run.facts.offeredPerSecond = 3;
+    EXPECT_EQ(Printed(RunDocument(run)),
+              "Mean write latency was 4.5 ms.\n"
               "\n"
-              "latency in ms  through  requests  mean   p50   p99    max\n"
-              "put            all           300  4.50  4.00  9.00  10.00\n"
-              "               e1            300  4.50  4.00  9.00  10.00\n"
-              "2.50 answers per second\n");
+              "  Write latency   mean 4.5 ms   p50 4 ms   p99 9 ms   (1,300 successful requests)\n"
+              "  Throughput      2.5/s of 3/s offered\n"
+              "  Failed          none\n");
+}
+
+TEST(RunText, HasATableOnlyIfMembersDiffer)
+{
+    EXPECT_TRUE(RunDocument(MakeSummary(MadeRun())).parts.at(1).IsEmpty());
+    const MadeRun run([](int i) { return 10 + 10 * (i % 3); }, 99);
+    EXPECT_EQ(Printed(RunDocument(MakeSummary(run)).parts.at(1)),
+              "  operation  member  requests  mean ms  p50 ms  p99 ms  max ms\n"
+              "  put        all           99    20.00   20.00   30.00   30.00\n"
+              "             e1            33    10.00   10.00   10.00   10.00\n"
+              "             e2            33    20.00   20.00   20.00   20.00\n"
+              "             e3            33    30.00   30.00   30.00   30.00\n");
+}
+
+TEST(RunText, JoinsTheOperationsOfAKind)
+{
+    MadeRun run([](int i) { return i == 0 ? 10 : 4; }, 4);
+    run.requests[0].operation = "update";
+    run.requests[3].operation = "list";
+    const auto summary = MakeSummary(run);
+    EXPECT_TRUE(HasField(RunDocument(summary), "Write latency", "mean 6 ms"));
+    const auto text = Printed(RunDocument(summary, run.requests));
+    EXPECT_NE(text.find("\n  Write latency   mean 6 ms   p50 4 ms   p99 "), std::string::npos)
+        << text;
+    EXPECT_NE(text.find(" ms   (3 successful requests)\n  Read latency    mean 4 ms   p50 4 ms   "
+                        "p99 4 ms   (1 successful request)\n"),
+              std::string::npos)
+        << text;
+    EXPECT_NE(text.find("\n  update "), std::string::npos) << text;
+}
+
+TEST(RunText, ShowsLatencyWithTimeouts)
+{
+    auto run = Answered(300);
+    run.latencyWithTimeouts["put"] = {310, 230, 4, 5, 7000, 1, 7000};
+    EXPECT_TRUE(HasField(RunDocument(run),
+                         "",
+                         "mean 230 ms   p50 4 ms   p99 7,000 ms   (310 requests with timeouts)"));
 }
 
 TEST(RunText, SaysWhatWentWrong)
@@ -53,42 +103,42 @@ TEST(RunText, SaysWhatWentWrong)
     outcomes.leaderChanges = 1;
     outcomes.leaderless = 1s;
     outcomes.serializable = {{ALL_MEMBERS, {50, 20, 30s, 150}}, {"e3", {20, 20, 30s, 150}}};
-    const auto text = Printed(RunDocument(run));
-    EXPECT_TRUE(text.starts_with("Writes stopped twice, for 2 s in all and 1.5 s at the "
-                                 "longest.\n10 of 300 requests failed. "))
-        << text;
-    EXPECT_TRUE(text.ends_with(
-        "\nWhat went wrong, in s of simulated time:\n"
-        "  failed: 10 x etcdserver: request timed out\n"
-        "  writes interrupted: 2 times, 2 s in all: from 5 to 6.5 s, 8 to 8.5 s\n"
-        "  leaders: changed once, none for 1 s in all: e1 until 5 s, e2 until 100 s\n"))
-        << text;
+    outcomes.failover = {5s, 6s};
+    outcomes.acknowledged = 290;
+    run.facts.simulatedTime = 100s;
+    run.facts.leader = "e2";
+    EXPECT_EQ(
+        Printed(RunDocument(run)),
+        "Writes were unavailable twice, for 2 s in total (longest outage 1.5 s).\n"
+        "\n"
+        "  Write latency   mean 4.5 ms   p50 4 ms   p99 9 ms   (290 successful requests)\n"
+        "  Throughput      2.5/s\n"
+        "  Failed          10 of 300 (3.33 %)\n"
+        "                  10 x etcdserver: request timed out\n"
+        "  Outage          writes: 2 s in 2 outages, from 5 to 6.5 s, 8 to 8.5 s\n"
+        "  Longest gap     0.6 s between responses (api), 1.7 s between successful writes (api)\n"
+        "  Failover        The cluster had no leader for 1 s.\n"
+        "  Leader          e1 until 5 s, then e2 (1 change, 1 s without a leader)\n"
+        "  Stale reads     20 of 20 serializable reads through e3, by up to 30 s or 150 revisions\n"
+        "  Durability      No acknowledged write was lost.\n");
     RequestRecord first;
     first.warmup = true;
     auto second = first;
     second.start = 2104ms;
     second.warmup = false;
     EXPECT_EQ(LoadBeginText({first}), "");
-    EXPECT_NE(Printed(RunDocument(run, {first, second}))
-                  .find("\nWhat went wrong, in s of simulated time (the measured load began at "
-                        "2.104 s, and faults count from there):\n"),
-              std::string::npos);
-    EXPECT_NE(
-        text.find("\n2.50 answers per second; longest time without one: api 0.6 s (to a write "
-                  "1.7 s)\n"
-                  "serializable reads through e3: 20 of 20 lacked writes, and were up to 30 s "
-                  "or 150 revisions old\n\n"),
-        std::string::npos)
-        << text;
+    EXPECT_NE(LoadBeginText({first, second}).find(" 2.104 s"), std::string::npos);
+    EXPECT_TRUE(HasField(RunDocument(run, {first, second}),
+                         "Simulated time",
+                         Capitalized(LoadBeginText({first, second})) + "."));
 }
 
 TEST(RunText, SaysWhereMembersStand)
 {
     auto run = Answered(300);
     run.facts.members.push_back({.name = "e1", .site = "fra"});
-    EXPECT_NE(Printed(RunDocument(run)).find("\n               e1 (fra)       300  "),
-              std::string::npos)
-        << Printed(RunDocument(run));
+    run.facts.members.push_back({.name = "e2"});
+    EXPECT_TRUE(HasField(RunDocument(run), "Endpoint", "e1 (fra) served all successful requests"));
     EXPECT_EQ(ParseSummary(SummaryText(run), "s").facts.members, run.facts.members);
 }
 
@@ -98,19 +148,18 @@ TEST(RunText, SaysWhatBecameOfChangesOfMembers)
     auto& outcomes = run.facts.outcomes.emplace();
     outcomes.memberChanges = {{"add-member", "e4", 5s, 5100ms, "etcdserver: unhealthy cluster"},
                               {"promote-member", "e4", 9s, std::nullopt, ""}};
-    EXPECT_NE(Printed(RunDocument(run))
-                  .find("\nadd-member e4: etcdserver: unhealthy cluster, after 0.1 s\n"
-                        "promote-member e4: not done at the end\n"),
-              std::string::npos)
-        << Printed(RunDocument(run));
+    EXPECT_TRUE(HasField(RunDocument(run),
+                         "Membership",
+                         "add-member e4: etcdserver: unhealthy cluster, after 0.1 s"));
+    EXPECT_TRUE(
+        HasField(RunDocument(run), "", "promote-member e4: not finished at the end of the run"));
 }
 
 TEST(RunText, SaysWhoLed)
 {
     auto run = Answered(300);
     run.facts.outcomes.emplace().reigns = {{"e1", {1s, 5s}}};
-    EXPECT_TRUE(Printed(RunDocument(run)).ends_with("\ne1 led all the time\n"))
-        << Printed(RunDocument(run));
+    EXPECT_TRUE(HasField(RunDocument(run), "Leader", "e1 for the whole run"));
 }
 
 TEST(RunText, SaysWhatTrafficCosts)
@@ -118,23 +167,44 @@ TEST(RunText, SaysWhatTrafficCosts)
     auto run = Answered(300);
     run.traffic.bytesBetweenSitesPerRequest = 139'210;
     run.traffic.sites[{"ams", "fra"}] = {};
-    EXPECT_TRUE(Printed(RunDocument(run)).ends_with("\nBetween sites: 139 kB per request\n"))
-        << Printed(RunDocument(run));
+    EXPECT_TRUE(HasField(RunDocument(run), "Traffic", "139 kB per request between sites"));
     run.traffic.price = 0.1;
     run.traffic.pricePerMillionRequests = 2.784;
-    EXPECT_TRUE(Printed(RunDocument(run))
-                    .ends_with("\nBetween sites: 139 kB per request, $2.78 per million requests\n"))
-        << Printed(RunDocument(run));
+    EXPECT_TRUE(HasField(RunDocument(run),
+                         "Traffic",
+                         "139 kB per request between sites, $2.78 per million requests"));
     run.traffic.sites.clear();
-    EXPECT_TRUE(Printed(RunDocument(run)).ends_with("\nTraffic: $2.78 per million requests\n"))
-        << Printed(RunDocument(run));
+    EXPECT_TRUE(HasField(RunDocument(run), "Traffic", "$2.78 per million requests"));
+}
+
+std::string
+AssumedWith(const std::vector<std::string>& settings)
+{
+    return AssumptionsLine(
+        ReadScenarioText(R"({"default_link": {"rtt": "1ms"}})", "mine", settings));
+}
+
+// The ssd profile is uniform from 0.8 to 2.5 ms: 0.8 + 0.99 x 1.7. The hdd: 4.2 + 0.99 x 12.5.
+TEST(AssumptionsLine, NamesDiskCpuTransportAndVersion)
+{
+    EXPECT_EQ(AssumedWith({}),
+              "ssd disk (fsync p99 2.48 ms), 4 CPU cores, tcp transport, etcd 3.6.");
+    EXPECT_EQ(AssumedWith({"member.disk.sync_times=p50 1ms, p99 20ms",
+                           "member.cpu.cores=1",
+                           "transport=message"}),
+              "custom disk (fsync p99 20 ms), 1 CPU core, message transport, etcd 3.6.");
+    EXPECT_EQ(
+        AssumedWith(
+            {R"(member_overrides.e2={"disk": "hdd", "cpu": {"cores": 2}, "version": "3.5"})"}),
+        "disks that differ by member (fsync p99 2.48 to 16.6 ms), 2 to 4 CPU cores, tcp transport, "
+        "etcd 3.5 and 3.6.");
 }
 
 TEST(RunText, WithoutAnAnswerSaysSo)
 {
     auto run = Answered(0);
     run.failed = 3;
-    EXPECT_TRUE(Printed(RunDocument(run)).starts_with("None of 3 requests was answered.\n"));
+    EXPECT_TRUE(Printed(RunDocument(run)).starts_with("All 3 requests failed.\n"));
 }
 
 } // namespace

@@ -34,8 +34,8 @@ RouteSentence(const std::vector<std::vector<double>>& runs)
 TEST(SweepHeadline, SaysTheRangeAndWhatDecides)
 {
     EXPECT_EQ(report::SweepHeadline(RouteSweep({{120}, {130}, {700}, {710}})).Text(),
-              "A write takes 120 to 710 ms, depending mostly on rtt.\n"
-              "The least is at rtt=1, route=proxy; the most at rtt=2, route=direct.\n");
+              "Mean write latency is 120 to 710 ms, depending mostly on rtt.\n"
+              "The minimum is at rtt=1, route=proxy; the maximum is at rtt=2, route=direct.\n");
 }
 
 // m = 4 a + 4 b + c: of the variance, 16, 16 and 1 of 33.
@@ -60,7 +60,7 @@ TEST(SweepHeadline, SaysWhichVariantWins)
     EXPECT_EQ(report::SweepHeadline(RouteSweep({{10}, {40}, {30.1}, {30}})).Text(),
               "With route=proxy, writes are up to 4 times as fast as with direct.\n"
               "The factor is largest at rtt=1. The two tie in 1 of 2 cases. "
-              "A write takes 10 to 40 ms.\n");
+              "Mean write latency is 10 to 40 ms.\n");
     EXPECT_EQ(
         output::PartJson(report::SweepReport(RouteSweep({{10}, {25}}), "").parts.at(0)).at("kind"),
         "bars");
@@ -69,20 +69,21 @@ TEST(SweepHeadline, SaysWhichVariantWins)
 TEST(SweepHeadline, NamesNoWinnerThatLosesSomewhere)
 {
     const auto report = report::SweepReport(RouteSweep({{10}, {40}, {30}, {20}}), "");
-    EXPECT_EQ(report.headline.sentence, "A write takes 10 to 40 ms.");
-    EXPECT_EQ(
-        report.next.at(1).answer,
-        "That depends. Of 2 cases, these are fastest or tie for it: proxy in 1 and direct in 1.");
+    EXPECT_EQ(report.headline.sentence, "Mean write latency is 10 to 40 ms.");
+    EXPECT_EQ(report.next.at(1).answer,
+              "It depends on the other parameters. Out of 2 cases, the fastest (including ties) is "
+              "proxy in 1 and direct in 1.");
 }
 
 // Two runs that are 2 apart have an interval of 12.7.
 TEST(SweepHeadline, TellsOfChance)
 {
-    EXPECT_EQ(RouteSentence({{19, 21}}), "A write takes 20 ms, give or take 12.7 ms.");
-    EXPECT_EQ(RouteSentence({{20}}), "A write takes 20 ms.");
-    EXPECT_EQ(RouteSentence({{20}, {20}}), "A write takes 20 ms at each of 2 points.");
-    EXPECT_EQ(RouteSentence({{19, 21}, {44, 46}}),
-              "A write takes 20 to 45 ms, and no point differs beyond the intervals.");
+    EXPECT_EQ(RouteSentence({{19, 21}}), "Mean write latency is 20 ms ± 12.7 ms.");
+    EXPECT_EQ(RouteSentence({{20}}), "Mean write latency is 20 ms.");
+    EXPECT_EQ(RouteSentence({{20}, {20}}), "Mean write latency is 20 ms at each of 2 points.");
+    EXPECT_EQ(
+        RouteSentence({{19, 21}, {44, 46}}),
+        "Mean write latency is 20 to 45 ms, and the confidence intervals of all points overlap.");
     EXPECT_EQ(RouteSentence({{19, 21}, {45, 47}}),
               "With route=proxy, writes are 2.3 times as fast as with direct.");
 }
@@ -94,12 +95,14 @@ TEST(SweepHeadline, PutsTroubleFirst)
     sweep.points[1].failed = 3;
     sweep.failures = {{2, RunStatus::TIMEOUT, "", "slow"}, {1, RunStatus::VIOLATED, "", "wrong"}};
     EXPECT_EQ(report::SweepHeadline(sweep).Text(),
-              "1 of 4 runs broke a promise.\n2 of 4 runs came to no result. "
+              "1 of 4 runs violated an invariant.\n2 of 4 runs ended without a result. "
               "The sweep is unfinished: this file has 2 of 4 points. "
-              "A write takes 20 ms. That is one run. The figure is missing at 1 point.\n");
+              "Mean write latency is 20 ms. This is the result of a single run. The metric is "
+              "missing at 1 point.\n");
     EXPECT_EQ(report::SweepReport(sweep, "").next.at(0).command, "wrong");
-    EXPECT_EQ(report::SweepReport(RouteSweep({}), "").headline.sentence, "No run has ended yet.");
-    EXPECT_EQ(RouteSentence({{}}), "All runs ended well, but none has a number to show.");
+    EXPECT_EQ(report::SweepReport(RouteSweep({}), "").headline.sentence,
+              "No run has finished yet.");
+    EXPECT_EQ(RouteSentence({{}}), "All runs succeeded, but none has a numeric metric.");
 }
 
 TEST(SweepHeadline, CallsOnlyLatenciesFast)
@@ -107,7 +110,7 @@ TEST(SweepHeadline, CallsOnlyLatenciesFast)
     auto sweep = RouteSweep({{10}, {25}});
     sweep.paths = {"/throughput_per_s"};
     EXPECT_EQ(report::SweepHeadline(sweep).sentence,
-              "The cluster answers 10 to 25 requests a second, depending on route.");
+              "Throughput is 10 to 25 requests/s, depending on route.");
     sweep.paths = {"/latency_ms/put/all/count"};
     EXPECT_EQ(report::SweepHeadline(sweep).sentence, "m is 10 to 25, depending on route.");
 }
@@ -122,8 +125,8 @@ TEST(SweepHeadline, FindsASampledChoiceThatDecides)
         sweep.points.push_back({{i, i % 2 == 0 ? "proxy" : "direct"}, 1, 0, {{1.0 + i % 2}}});
     }
     EXPECT_EQ(report::SweepHeadline(sweep).Text(),
-              "99 % of reads are done within 1 to 2 ms, depending mostly on route.\n"
-              "That is the range of 10 sampled points; others may lie outside.\n");
+              "The p99 read latency is 1 to 2 ms, depending mostly on route.\n"
+              "This is the range of 10 sampled points; other points may lie outside it.\n");
 }
 
 } // namespace
