@@ -152,9 +152,9 @@ KubernetesHelper::WhyNotReady() const
         if (!server->IsReady())
         {
             return "the API server on " + m_scenario.ClientNodes()[server->Setup().number] +
-                   " has not made what every cluster has: it has " +
-                   std::to_string(server->EtcdWatches()) + " watches of etcd, and " +
-                   std::to_string(server->Log().Ended()) + " requests of it have ended";
+                   " has not finished creating the default objects: it has " +
+                   std::to_string(server->EtcdWatches()) + " etcd watches and has completed " +
+                   std::to_string(server->Log().Ended()) + " requests";
         }
     }
     return "";

@@ -278,10 +278,9 @@ PlainWorld::Run(const Progress& progress)
         if (m_scenario.accounting == Accounting::THESIS)
         {
             throw RunError(
-                "the thesis' accounting counts a forward as an acknowledgement, so a change of "
-                "leader "
-                "can lose what was committed, as it did here; use accounting \"etcd\", or lose no "
-                "messages. " +
+                "accounting \"thesis\" counts a forwarded proposal as the follower's "
+                "acknowledgement, so a leader change can lose committed entries, as it did in this "
+                "run. Use accounting \"etcd\", or a scenario without message loss. " +
                 message);
         }
         throw raft::InvariantViolation(message);
@@ -292,10 +291,9 @@ PlainWorld::Run(const Progress& progress)
     }
     if (m_stalled)
     {
-        throw RunError(std::to_string(RequestsEnded()) + " requests have ended, and in " +
+        throw RunError(std::to_string(RequestsEnded()) + " requests completed, and then none for " +
                        Format(STALL_LIMIT) +
-                       " of simulated time no other one did: without client.timeout, requests "
-                       "may wait for ever");
+                       " of simulated time: without client.timeout, a request can wait forever");
     }
 }
 
@@ -326,15 +324,15 @@ PlainWorld::WhyNotReady() const
         if (!member->IsReady())
         {
             const auto timeout = Format(member->GetConfig().electionTimeout);
-            return "after " + limit + " of simulated time member " + member->GetName() +
-                   " does not serve clients yet: " +
+            return "after " + limit + " of simulated time, member " + member->GetName() +
+                   " is still not serving clients: " +
                    (member->GetLeader().empty()
-                        ? "it knows no leader; elections need election timeouts (here " + timeout +
-                              ") well above the round-trip times, and links that lose little"
+                        ? "it has no leader. An election needs an election timeout (here " +
+                              timeout +
+                              ") well above the RTTs between members, and little packet loss"
                         : "its leader is " + member->GetLeader() +
-                              ", which has had nothing committed; a leader steps down unless a "
-                              "majority "
-                              "answers it within an election timeout (here " +
+                              ", which has not committed any entry. A leader steps down unless a "
+                              "quorum responds within the election timeout (here " +
                               timeout + ")");
         }
     }
@@ -342,10 +340,11 @@ PlainWorld::WhyNotReady() const
     {
         if (!proxy->IsReady())
         {
-            return "after " + limit + " of simulated time a proxy has not heard who leads";
+            return "after " + limit +
+                   " of simulated time, a proxy has still not discovered the leader";
         }
     }
-    return "after " + limit + " of simulated time " + WhyClientsAreNotReady();
+    return "after " + limit + " of simulated time, " + WhyClientsAreNotReady();
 }
 
 std::string

@@ -41,7 +41,8 @@ CheckStacked(const TopologyConfig& topology, const Document& document)
         if (!Contains(topology.members, name))
         {
             document.Fail(at,
-                          "when stacked, API servers stand on members' nodes (null: on all): " +
+                          "in a stacked topology, API servers run on the members' nodes (null "
+                          "means on all of them): " +
                               Unknown("member", name, topology.members));
         }
         if (!seen.insert(name).second)
@@ -74,25 +75,24 @@ CheckNodes(const TopologyConfig& topology, const Document& document)
             }
             if (name == "localhost" || name == "all")
             {
-                document.Fail(
-                    at, "no node can be called " + Quoted(name) + ": it means something else");
+                document.Fail(at,
+                              "a node cannot be named " + Quoted(name) + ": this name is reserved");
             }
             if (std::string(kind) == "member" && (name == LEADER_TARGET || IsProxyTarget(name)))
             {
                 document.Fail(at,
-                              "no member can be called " + Quoted(name) +
-                                  ": faults mean something else by it");
+                              "a member cannot be named " + Quoted(name) +
+                                  ": this name is reserved as a fault target");
             }
             if (const auto [other, added] = seen.emplace(name, kind); !added)
             {
-                document.Fail(
-                    at,
-                    std::string(key) == "joining" && Contains(topology.members, name)
-                        ? "member " + name + " is in the cluster from the start"
-                    : other->second == kind
-                        ? std::string(kind) + " " + name + " is given twice"
-                        : name + " is both a member and an API server: for that, use topology "
-                                 "\"stacked\"");
+                document.Fail(at,
+                              std::string(key) == "joining" && Contains(topology.members, name)
+                                  ? "member " + name + " is in the cluster from the start"
+                              : other->second == kind
+                                  ? std::string(kind) + " " + name + " is given twice"
+                                  : name + " is both a member and an API server: to co-locate "
+                                           "them, use topology \"stacked\"");
             }
         }
     }

@@ -120,13 +120,13 @@ class Checker
             if (!IsSiteName(site))
             {
                 Fail(at,
-                     Mismatch("a site's name of up to 63 characters that begins and ends with a "
+                     Mismatch("a site name of up to 63 characters that begins and ends with a "
                               "letter or digit",
                               Quoted(site)));
             }
             if (Contains(nodes, site))
             {
-                Fail(at, "a node has this name, too: a link could mean either");
+                Fail(at, "a node has the same name as this site, so links would be ambiguous");
             }
             for (std::size_t i = 0; i < standing.size(); ++i)
             {
@@ -141,7 +141,7 @@ class Checker
                     Fail(below,
                          "node " + node +
                              (other->second == site ? " is given twice"
-                                                    : " stands in site " + other->second));
+                                                    : " is already in site " + other->second));
                 }
             }
         }
@@ -153,14 +153,15 @@ class Checker
         if (m_scenario.defaultLink && m_scenario.defaultLink->returnDelay)
         {
             Fail("/default_link/return_delay",
-                 "a default link has the same delay both ways: name the link under links");
+                 "the default link has the same delay in both directions: define an asymmetric "
+                 "link under links");
         }
         for (const auto& [ends, link] : m_scenario.links)
         {
             if (ends.first == ends.second && link.returnDelay)
             {
                 Fail(Below("/links", ends.first + "-" + ends.second) + "/return_delay",
-                     "inside a site the delay is the same both ways");
+                     "a link within a site has the same delay in both directions");
             }
         }
     }
@@ -177,8 +178,9 @@ class Checker
         {
             const auto& [a, b] = unreachable.front();
             Fail("/links",
-                 "no way between " + a + " and " + b +
-                     ": give a link between them or over other nodes, or a default_link");
+                 "no route between " + a + " and " + b +
+                     ": connect them with a link, directly or through other nodes, or set "
+                     "default_link");
         }
     }
 
@@ -209,20 +211,22 @@ class Checker
         }
         if (member.readyzInterval > Duration{0} && !member.Version().readyz)
         {
-            Fail(Below(at, "readyz_interval"), "/readyz needs a newer etcd than " + member.version);
+            Fail(Below(at, "readyz_interval"),
+                 "/readyz needs an etcd version newer than " + member.version);
         }
         if (member.clientPort == ETCD_PEER_PORT)
         {
             Fail(Below(at, "client_port"),
-                 "members listen to each other at port " + std::to_string(ETCD_PEER_PORT) +
+                 "members listen for peer traffic on port " + std::to_string(ETCD_PEER_PORT) +
                      ": expected another port");
         }
         if (member.metricsPort == ETCD_PEER_PORT || member.metricsPort == member.clientPort)
         {
-            Fail(Below(at, "metrics_port"),
-                 "the member listens to " +
-                     std::string(member.metricsPort == ETCD_PEER_PORT ? "the others" : "clients") +
-                     " at port " + std::to_string(member.metricsPort) + ": expected another port");
+            Fail(
+                Below(at, "metrics_port"),
+                "the member already listens for " +
+                    std::string(member.metricsPort == ETCD_PEER_PORT ? "peer traffic" : "clients") +
+                    " on port " + std::to_string(member.metricsPort) + ": expected another port");
         }
         CheckText(Below(Below(at, "disk"), "sync_times"),
                   member.disk.syncTimes,
@@ -276,7 +280,7 @@ class Checker
             if (port != proxy.targetPort)
             {
                 Fail("/proxy/target_port",
-                     "member " + target + " listens for clients at port " + std::to_string(port) +
+                     "member " + target + " listens for clients on port " + std::to_string(port) +
                          " (its client_port), found " + std::to_string(proxy.targetPort));
             }
         }
@@ -328,7 +332,8 @@ class Checker
                  proxy.listenPort == ETCD_PEER_PORT))
             {
                 Fail("/proxy/listen_port",
-                     "member " + node + " listens at port " + std::to_string(proxy.listenPort) +
+                     "member " + node + " already listens on port " +
+                         std::to_string(proxy.listenPort) +
                          " of the same node: expected another port");
             }
         }
@@ -360,7 +365,7 @@ class Checker
         {
             // Prometheus refuses it, too (config/config.go: Load).
             Fail("/prometheus/scrape_timeout",
-                 "is above the scrape interval (" + Format(prometheus->scrapeInterval) +
+                 "must not exceed the scrape interval (" + Format(prometheus->scrapeInterval) +
                      "), found " + Format(prometheus->scrapeTimeout));
         }
         CheckOnce("/prometheus/drop", prometheus->drop, "");
@@ -370,7 +375,7 @@ class Checker
             (member && m_scenario.Member(node).clientPort == PROMETHEUS_PORT))
         {
             Fail("/prometheus/node",
-                 "Prometheus and member " + node + " both listen at port " +
+                 "Prometheus and member " + node + " both listen on port " +
                      std::to_string(PROMETHEUS_PORT) + " of this node: expected another node");
         }
     }
@@ -405,9 +410,10 @@ class Checker
         if (client.endpoints == "local" &&
             !TopologyRegistry::Make(topology.type)->MembersAreLocal())
         {
-            Fail("/client/endpoints",
-                 "\"local\" needs a member on each client's node, as topology \"stacked\" has; " +
-                     topology.apiServers.front() + " has none");
+            Fail(
+                "/client/endpoints",
+                "\"local\" needs a member on each client's node, as in topology \"stacked\", but " +
+                    topology.apiServers.front() + " has none");
         }
         if (client.endpoints == "proxy" && !m_scenario.proxy)
         {
@@ -417,7 +423,7 @@ class Checker
         if (!chosen.empty() && m_scenario.Endpoints() != "all")
         {
             Fail(Below("/client", chosen),
-                 "there is nothing to choose: the only endpoint is " +
+                 "this setting cannot apply: the only endpoint is " +
                      std::string(m_scenario.Endpoints() == "proxy" ? "the proxy"
                                                                    : "the local member"));
         }
@@ -432,8 +438,9 @@ class Checker
                 WorkloadRegistry::Make(workload.type, {workload, 0, [] { return 0.0; }});
             if (made->GetScript() && workload.duration > Duration{0})
             {
-                throw SettingError("duration",
-                                   "expected none: the log decides how long the load lasts");
+                throw SettingError(
+                    "duration",
+                    "cannot be set for a replay: the request trace determines the duration");
             }
             if (workload.rate * ToSeconds(workload.duration) > WorkloadConfig::MOST_REQUESTS)
             {
@@ -444,15 +451,15 @@ class Checker
             if (!made->GetScript() && workload.rate > 0 && workload.concurrency != 1)
             {
                 throw SettingError("concurrency",
-                                   "means nothing with a rate, which does not wait for answers: "
-                                   "expected one of them (--set workload.concurrency=1 takes this "
-                                   "one back)");
+                                   "cannot be combined with a rate, because an open-loop workload "
+                                   "does not wait for responses: remove one of them (--set "
+                                   "workload.concurrency=1 resets this one)");
             }
             if (workload.rate == 0 && (workload.arrivals != "even" || workload.burst > 1))
             {
                 throw SettingError(
                     workload.burst > 1 ? "burst" : "arrivals",
-                    "means nothing without a rate: expected one, as \"rate\": \"100/s\"");
+                    "has no effect without a rate: add one, such as \"rate\": \"100/s\"");
             }
         }
         catch (const SettingError& error)
@@ -467,13 +474,13 @@ class Checker
         const auto& s = m_scenario;
         const std::string found = s.kubernetes                          ? "a Kubernetes cluster"
                                   : !s.faults.empty() || s.randomFaults ? "faults"
-                                  : s.workload.type.name == "replay"    ? "logged requests"
+                                  : s.workload.type.name == "replay"    ? "a replayed request trace"
                                                                         : "";
         if (s.until && !found.empty())
         {
             Fail("/until",
-                 Mismatch("a workload that goes on as it begins",
-                          found + " (--set until=null takes it back)"));
+                 Mismatch("a workload with a steady state",
+                          found + " (--set until=null removes this setting)"));
         }
     }
 
@@ -542,10 +549,9 @@ class Checker
             if (faults[i].type.name == "restore-snapshot" &&
                 std::none_of(faults.begin(), faults.end(), saved))
             {
-                Fail(
-                    Below("/faults", std::to_string(i)),
-                    "there is no snapshot at this time: expected a fault of type \"save-snapshot\" "
-                    "before");
+                Fail(Below("/faults", std::to_string(i)),
+                     "there is no snapshot to restore at this time: expected an earlier fault of "
+                     "type \"save-snapshot\"");
             }
         }
     }

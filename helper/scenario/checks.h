@@ -8,7 +8,7 @@ namespace etcdlab
 {
 
 inline const std::string EXPECTED_NODE_NAME =
-    "expected a node's name of up to 253 letters, digits, \"-\", \"_\", \".\" and \":\", found ";
+    "expected a node name of up to 253 letters, digits, \"-\", \"_\", \".\" and \":\", found ";
 
 /// Host names, IPv4 and IPv6 addresses are names.
 bool IsNodeName(const std::string& name);

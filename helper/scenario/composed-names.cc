@@ -34,7 +34,7 @@ ComposeBelow(const Document& document, nlohmann::json& value, const std::string&
             const auto below = Below(pointer, item.key());
             if (value.contains(key))
             {
-                document.Fail(below, "given twice, with its accents in two forms of Unicode");
+                document.Fail(below, "this key is given twice, in two Unicode normalization forms");
             }
             ComposeBelow(document, value[key] = std::move(item.value()), below);
         }

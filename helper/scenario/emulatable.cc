@@ -47,10 +47,11 @@ WhyNoRealKubernetes(const Scenario& scenario)
         }
     }
     return !resource.empty() ? "the profile's " + resource +
-                                   " are only simulated: expected configmaps and secrets"
-           : config.nodes > 0 ? "kubelets are only simulated: expected kubernetes.nodes 0"
+                                   " can only be simulated: expected configmaps and secrets"
+           : config.nodes > 0 ? "kubelets can only be simulated: expected kubernetes.nodes 0"
            : scenario.client.balancer.name != "round-robin"
-               ? "a real API server has one balancer: expected client.balancer \"round-robin\""
+               ? "a real API server always uses round robin: expected client.balancer "
+                 "\"round-robin\""
                : "";
 }
 
@@ -61,8 +62,8 @@ WhyNotEmulated(const Scenario& scenario, bool apiServer)
 {
     if (scenario.kubernetes && !apiServer)
     {
-        return "a Kubernetes cluster is only simulated, unless `emulate --kube-apiserver` names a "
-               "real API server";
+        return "a Kubernetes cluster can only be simulated, unless `emulate --kube-apiserver` "
+               "specifies a real API server";
     }
     if (auto reason = scenario.kubernetes ? WhyNoRealKubernetes(scenario) : ""; !reason.empty())
     {
@@ -70,41 +71,42 @@ WhyNotEmulated(const Scenario& scenario, bool apiServer)
     }
     if (scenario.accounting == Accounting::THESIS)
     {
-        return "accounting \"thesis\" is only simulated: etcd counts as \"etcd\" does";
+        return "accounting \"thesis\" can only be simulated: real etcd behaves like accounting "
+               "\"etcd\"";
     }
     if (scenario.prometheus)
     {
-        return "Prometheus is only simulated: expected \"prometheus\": null";
+        return "Prometheus can only be simulated: expected \"prometheus\": null";
     }
     if (scenario.workload.duration > Duration{0})
     {
-        return "workload.duration is only simulated: expected workload.count";
+        return "workload.duration can only be simulated: expected workload.count";
     }
     if (scenario.until)
     {
-        return "only simulated runs end early: expected \"until\": null";
+        return "only simulated runs can stop early: expected \"until\": null";
     }
     if (scenario.workload.type.name == "replay" || scenario.workload.leases > 0)
     {
-        return "logged requests and leases are only simulated";
+        return "request traces and leases can only be simulated";
     }
     if (scenario.workload.arrivals != "even" || scenario.workload.burst > 1 ||
         scenario.workload.connections > 1)
     {
-        return "Poisson arrivals, bursts and further connections are only simulated";
+        return "Poisson arrivals, bursts and multiple connections can only be simulated";
     }
     if (scenario.client.balancer.name == "leader-aware-responses")
     {
-        return "the balancer leader-aware-responses needs what etcd does not have yet";
+        return "the balancer leader-aware-responses needs a feature that real etcd does not have";
     }
     if (scenario.client.retry != "none")
     {
-        return "clientv3's retries are only simulated: expected client.retry \"none\"";
+        return "clientv3 retries can only be simulated: expected client.retry \"none\"";
     }
     auto faults = scenario.randomFaults ? scenario.randomFaults->types : std::vector<std::string>{};
     if (scenario.randomFaults && faults.empty())
     {
-        return "some random faults are only simulated: expected random_faults.types";
+        return "some types of random faults can only be simulated: expected random_faults.types";
     }
     for (const auto& fault : scenario.faults)
     {
@@ -125,7 +127,7 @@ WhyNotEmulated(const Scenario& scenario, bool apiServer)
     {
         if (Contains(simulated, fault))
         {
-            return "the fault " + fault + " is only simulated";
+            return "the fault " + fault + " can only be simulated";
         }
     }
     return "";

@@ -90,13 +90,14 @@ class EndpointHistory
         {
             const auto& [number, from, until, given] = loss;
             const std::string help =
-                until.empty() ? ". A fault of type restart-api-server gives other endpoints"
-                              : ". Restart with other endpoints (restart-api-server) before that";
-            warnings.push_back((who.size() == 1 ? "API server " + who[0] + " knows"
-                                                : "API servers " + Joined(who) + " know") +
-                               " no living member from " + from +
-                               (until.empty() ? " on" : " to " + until) + ": it was given " +
-                               given + help);
+                until.empty()
+                    ? ". Use a fault of type restart-api-server to change the endpoints"
+                    : ". Change the endpoints earlier, with a fault of type restart-api-server";
+            warnings.push_back((who.size() == 1 ? "API server " + who[0] + " has"
+                                                : "API servers " + Joined(who) + " have") +
+                               " no running member as an endpoint from " + from +
+                               (until.empty() ? " on" : " to " + until) +
+                               ". Configured endpoints: " + given + help);
         }
         return warnings;
     }
@@ -119,10 +120,10 @@ class EndpointHistory
             old, [&](const auto& member) { return Contains(restored, member) || !Lives(member); });
         if (!old.empty())
         {
-            m_twoClusters.push_back("from " + MomentOf(fault) + " on there are two clusters, and " +
-                                    "API servers may write to both: " + Joined(old) +
-                                    " of the old one still run. Stop them before a snapshot is "
-                                    "restored elsewhere");
+            m_twoClusters.push_back(
+                "from " + MomentOf(fault) + " on there are two clusters, and " +
+                "API servers may write to both. Still running in the old cluster: " + Joined(old) +
+                ". Stop all old members before restoring a snapshot elsewhere");
         }
     }
 

@@ -120,14 +120,14 @@ class ProfileChecker
             const auto at = Below("/variables", name);
             if (name == "release" || name == "kind" || name == "object")
             {
-                Fail(at, "\"" + name + "\" is given by the run: choose another name");
+                Fail(at, "\"" + name + "\" is a predefined variable: choose another name");
             }
             for (const auto& used : NamesIn(variable.text))
             {
                 if (used != "release")
                 {
                     Fail(Below(at, "text"),
-                         "a variable may use ${release} alone, found ${" + used + "}");
+                         "a variable can only refer to ${release}, found ${" + used + "}");
                 }
             }
             m_variables.insert(name);
@@ -181,7 +181,7 @@ class ProfileChecker
             if (!added)
             {
                 Fail(below,
-                     "the same object as in " +
+                     "duplicate of the object in " +
                          m_document.PlaceOf(Below(at, std::to_string(before->second))).where);
             }
         }
@@ -194,18 +194,18 @@ class ProfileChecker
             Fail(at,
                  std::string("an object needs ") + (object.resource.empty() ? "a resource"
                                                     : object.name.empty()   ? "a name"
-                                                                            : "its bytes"));
+                                                                            : "a size (bytes)"));
         }
         CheckResource(object.resource, Below(at, "resource"));
         const bool hasPods = Contains(WITH_PODS, object.resource);
         if (hasPods && object.pod.empty())
         {
-            Fail(at, object.resource + " need a pod: the name of a template under pods");
+            Fail(at, object.resource + " need the key pod: the name of a template under pods");
         }
         if (!hasPods && !object.pod.empty())
         {
             Fail(Below(at, "pod"),
-                 object.resource + " have no pods; these have: " + Listed(WITH_PODS));
+                 object.resource + " have no pods. These resources do: " + Listed(WITH_PODS));
         }
         if (hasPods && !m_profile.pods.contains(object.pod))
         {
@@ -213,18 +213,20 @@ class ProfileChecker
         }
         if (object.headless && object.resource != "services")
         {
-            Fail(Below(at, "headless"), "of services alone, not of " + object.resource);
+            Fail(Below(at, "headless"), "applies only to services, not to " + object.resource);
         }
         if ((object.resource == DEFINITIONS) != object.defines.has_value())
         {
             Fail(object.defines ? Below(at, "defines") : at,
-                 object.defines ? "of " + DEFINITIONS + " alone, not of " + object.resource
-                                : DEFINITIONS + " need defines: the resource that they define");
+                 object.defines
+                     ? "applies only to " + DEFINITIONS + ", not to " + object.resource
+                     : DEFINITIONS + " need the key defines: the resource that they define");
         }
         if (object.defines && (object.defines->resource.empty() || object.defines->group.empty() ||
                                object.defines->kind.empty() || object.defines->versions.empty()))
         {
-            Fail(Below(at, "defines"), "needs resource, group, kind and at least one of versions");
+            Fail(Below(at, "defines"),
+                 "needs resource, group, kind and at least one entry in versions");
         }
     }
 
@@ -241,7 +243,7 @@ class ProfileChecker
         if (program.builtin.empty() == program.steps.empty())
         {
             Fail(at,
-                 program.steps.empty() ? "a program needs steps, or builtin"
+                 program.steps.empty() ? "a program needs either steps or builtin"
                                        : "has both steps and builtin: expected one of them");
         }
         CheckSteps(program.steps, Below(at, "steps"), false);
@@ -264,7 +266,7 @@ class ProfileChecker
             }
             if (!names.insert(phase.name).second)
             {
-                Fail(Below(at, "name"), "a phase before has the name " + Quoted(phase.name));
+                Fail(Below(at, "name"), "an earlier phase is already named " + Quoted(phase.name));
             }
             if (!phase.each.empty() && !m_profile.objects.contains(phase.each))
             {
@@ -311,7 +313,8 @@ class ProfileChecker
             if (!each)
             {
                 Fail(at,
-                     "a step \"" + step.verb + "\" needs objects where no phase's each gives them");
+                     "a step \"" + step.verb +
+                         "\" needs the key objects, unless its phase has the key each");
             }
             return;
         }
@@ -326,8 +329,8 @@ class ProfileChecker
             if (step.until == "established" && object.resource != DEFINITIONS)
             {
                 Fail(Below(at, "until"),
-                     "only " + DEFINITIONS + " become established: " + Quoted(step.objects) +
-                         " has " + object.resource);
+                     "only " + DEFINITIONS + " can become established, but " +
+                         Quoted(step.objects) + " contains " + object.resource);
             }
         }
     }
@@ -388,7 +391,7 @@ CheckStepKeys(const json& object,
 {
     if (step.verb.empty())
     {
-        document.Fail(at, "a step needs do: expected one of " + Listed(StepVerbs()));
+        document.Fail(at, "a step needs the key do: expected one of " + Listed(StepVerbs()));
     }
     const auto& taken = TakenKeys(step.verb);
     auto all = taken.needed;
@@ -398,8 +401,8 @@ CheckStepKeys(const json& object,
         if (key != "do" && !Contains(all, key))
         {
             document.Fail(Below(at, key),
-                          "a step \"" + step.verb + "\" takes no " + key + ": it takes " +
-                              Listed(all));
+                          "a step \"" + step.verb + "\" does not accept the key " + key +
+                              ". It accepts: " + Listed(all));
         }
     }
     for (const auto& key : taken.needed)

@@ -96,83 +96,99 @@ template <class Visitor>
 void
 Describe(Visitor& v, Scenario& c)
 {
-    v.Field("name", c.name, {.help = "by default the file's name; not inherited by extends"});
+    v.Field("name",
+            c.name,
+            {.help = "Name of the scenario. It defaults to the file's name and is not inherited "
+                     "through extends"});
     v.Field("description",
             c.description,
-            {.help = "what the scenario shows, in one line; not inherited by extends"});
+            {.help = "One-line description of the scenario. It is not inherited through extends"});
     v.Field("defaults",
             c.defaults,
-            {.help = "the release of etcdlab whose defaults fill in what the scenario does not "
-                     "say; empty: the one that runs it",
+            {.help = "The etcdlab release whose defaults apply to every key that the scenario "
+                     "omits. If empty, the running release is used",
              .choices = {"", "0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0"}});
-    v.Field("seed", c.seed, {.help = "chooses the run's random numbers"});
+    v.Field("seed",
+            c.seed,
+            {.help = "Seed of the random number generator. The same scenario and seed give the "
+                     "same results"});
+    v.Field("accounting",
+            c.accounting,
+            {.help = "How a write that a follower forwards to the leader is counted. With etcd, it "
+                     "is replicated as in real etcd. With thesis, forwarding also counts as that "
+                     "follower's acknowledgement, which is unsafe if messages are lost"});
     v.Field(
-        "accounting",
-        c.accounting,
-        {.help =
-             "how a forwarded proposal counts: etcd, as in etcd; thesis, also as the forwarding "
-             "follower's own acknowledgement"});
-    v.Field("transport",
-            c.transport,
-            {.help = "what carries bytes: tcp, packet by packet; tcp-bbr, with BBR instead of "
-                     "CUBIC; message, TCP's timing without "
-                     "packets, for sweeps",
-             .kind = "transport"});
-    v.Group("topology", c.topology, {.help = "which nodes there are"});
-    v.Optional("prometheus",
-               c.prometheus,
-               {.help = "a Prometheus server that scrapes the members; null: none"});
+        "transport",
+        c.transport,
+        {.help = "Network model. tcp simulates every packet, with CUBIC. tcp-bbr uses BBR instead. "
+                 "message computes TCP's timing without packets, which is faster and suits sweeps",
+         .kind = "transport"});
+    v.Group("topology",
+            c.topology,
+            {.help = "The etcd members, the API servers, and the sites where they run"});
     v.Optional(
-        "proxy", c.proxy, {.help = "the TCP proxy between API servers and members; null: none"});
+        "prometheus",
+        c.prometheus,
+        {.help = "A Prometheus server that scrapes the members' metrics. If null, there is none"});
+    v.Optional("proxy",
+               c.proxy,
+               {.help = "A TCP proxy or load balancer between the API servers and the members. If "
+                        "null, there is none"});
     v.Links("links",
             c.links,
-            {.help = "links by the names of two nodes, as in \"api-e1\", or of two sites: between "
-                     "all their nodes, and \"fra-fra\" inside one; what one does not name is as in "
-                     "default_link; null removes one that a scenario which is extended has"});
+            {.help = "Network links, named after two nodes (\"api-e1\") or two sites. A link "
+                     "between sites connects all their nodes, and \"fra-fra\" connects the nodes "
+                     "within one site. Omitted settings come from default_link. null removes a "
+                     "link inherited through extends"});
     v.Optional("default_link",
                c.defaultLink,
-               {.help =
-                    "the link between any two nodes that no other link joins; without delay and "
-                    "rtt, only what all links are like; null: none"});
+               {.help = "The link between any two nodes that have no entry in links. Without delay "
+                        "or rtt it connects nothing and only provides defaults for the other "
+                        "links. If null, there is none"});
     v.Field("delay_factor",
             c.delayFactor,
-            {.help = "all links' delays are so many times as long as they say",
-             .min = 0.001,
-             .max = 1000});
-    v.Field(
-        "leader",
-        c.leader,
-        {.help = "the member that leads from the start; empty: they elect one", .kind = "member"});
-    v.Group("member", c.member, {.help = "the settings of every member"});
+            {.help = "Factor that multiplies the delays of all links", .min = 0.001, .max = 1000});
+    v.Field("leader",
+            c.leader,
+            {.help = "The initial leader. If empty, the members elect one", .kind = "member"});
+    v.Group("member", c.member, {.help = "Settings of every etcd member"});
     v.Overrides(
         "member_overrides",
         c.memberOverrides,
         c.member,
-        {.help = "settings of single members, by name, where they differ from the common ones"});
-    v.Group("client", c.client, {.help = "how an API server's etcd client spreads its calls"});
-    v.Group("workload", c.workload, {.help = "the load that API servers put on etcd"});
+        {.help =
+             "Settings of individual members, by member name. They override those under member"});
+    v.Group("client",
+            c.client,
+            {.help = "Settings of the API servers' etcd clients: endpoints, load balancing, "
+                     "timeouts and retries"});
+    v.Group("workload", c.workload, {.help = "The load that the API servers put on etcd"});
     v.Optional("until",
                c.until,
-               {.help =
-                    "the run ends when latencies are known well enough, at the latest after "
-                    "workload.count; workload.warmup is then 6 unless given; null: at that count",
+               {.help = "Stops the run as soon as the latency estimate is precise enough, and "
+                        "after workload.count requests at the latest. workload.warmup then "
+                        "defaults to 6. If null, the run is not stopped early",
                 .unwrittenIfUnset = true});
     v.Optional("automatic",
                c.automatic,
-               {.help = "records in a saved scenario that workload.count or workload.warmup was "
-                        "not given; null: both are fixed",
+               {.help = "Records in a saved scenario that workload.count or workload.warmup was "
+                        "not specified and is chosen automatically. If null, both are fixed",
                 .unwrittenIfUnset = true});
-    v.Optional(
-        "kubernetes",
-        c.kubernetes,
-        {.help = "a Kubernetes cluster, whose API servers take the workload's place; null: none"});
-    v.List("faults", c.faults, {.help = "what goes wrong, and when"});
+    v.Optional("kubernetes",
+               c.kubernetes,
+               {.help = "A Kubernetes cluster, whose API servers generate the load in place of "
+                        "workload. If null, there is none"});
+    v.List("faults",
+           c.faults,
+           {.help = "Faults and maintenance operations to inject, each at a given time"});
     v.Optional("random_faults",
                c.randomFaults,
-               {.help = "faults drawn at random, besides those of the list; null: none"});
-    v.Policies("metrics",
-               c.metrics,
-               {.help = "further figures for summary.json, by name", .kind = "metric"});
+               {.help = "Faults to inject at random, in addition to those under faults. If null, "
+                        "there are none"});
+    v.Policies(
+        "metrics",
+        c.metrics,
+        {.help = "Additional metrics to compute for summary.json, by name", .kind = "metric"});
 }
 
 } // namespace etcdlab

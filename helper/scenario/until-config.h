@@ -29,17 +29,20 @@ Describe(Visitor& v, UntilConfig& c)
 {
     v.Field("metric",
             c.metric,
-            {.help = "what must be known of each operation's latency",
+            {.help = "The latency statistic to estimate for each operation",
              .choices = {"mean", "p50", "p90", "p95", "p99", "p99.9"}});
     v.Field("within",
             c.within,
-            {.help = "half the width of its confidence interval, as a share of it",
+            {.help = "Required precision: the half-width of the confidence interval, relative to "
+                     "the estimate",
              .min = 1e-6,
              .max = 1});
-    v.Field("confidence", c.confidence, {.help = "of that interval", .min = 0.5, .max = 0.9999});
+    v.Field("confidence",
+            c.confidence,
+            {.help = "Confidence level of the interval", .min = 0.5, .max = 0.9999});
     v.Field("at_least",
             c.atLeast,
-            {.help = "measured requests of each API server's node in any case", .max = 1e8});
+            {.help = "Minimum number of measured requests per API server", .max = 1e8});
 }
 
 /// Which of a workload's lengths RunScenario raises until the statistics are stable.
@@ -54,11 +57,14 @@ template <class Visitor>
 void
 Describe(Visitor& v, AutomaticConfig& c)
 {
-    v.Field(
-        "count",
-        c.count,
-        {.help = "workload.count is only the first attempt, unless it differs from its default"});
-    v.Field("warmup", c.warmup, {.help = "likewise workload.warmup"});
+    v.Field("count",
+            c.count,
+            {.help = "Whether the number of requests is chosen automatically, starting from "
+                     "workload.count. It applies only while workload.count has its default value"});
+    v.Field("warmup",
+            c.warmup,
+            {.help = "Whether the warm-up is chosen automatically, starting from workload.warmup. "
+                     "It applies only while workload.warmup has its default value"});
 }
 
 } // namespace etcdlab

@@ -23,16 +23,15 @@ WarnOfTimeouts(const MemberConfig& member,
     if (member.electionTimeout < 10 * largest.rtt)
     {
         warnings.push_back({"short-election-timeout",
-                            timeout + " is below 10 round trips between " + largest.first +
+                            timeout + " is less than 10 times the RTT between " + largest.first +
                                 " and " + largest.second + " (" + Format(largest.rtt) +
-                                " each): etcd's tuning guide asks for more"});
+                                "), the minimum that etcd's tuning guide recommends"});
     }
     if (member.electionTimeout % member.heartbeatInterval != Duration::zero())
     {
         warnings.push_back({"rounded-election-timeout",
-                            timeout + " is no multiple of the heartbeat interval (" +
-                                Format(member.heartbeatInterval) +
-                                "): etcd rounds it down to one"});
+                            timeout + " is not a multiple of the heartbeat interval (" +
+                                Format(member.heartbeatInterval) + "), so etcd rounds it down"});
     }
 }
 
@@ -54,10 +53,11 @@ WarnOfNoLeader(const Scenario& scenario, const RoundTrips& trips, std::vector<Wa
         }
     }
     warnings.push_back({"no-stable-leader",
-                        "no leader may last: it steps down if no majority answers it within an "
-                        "election timeout (" +
-                            Format(scenario.member.electionTimeout) + "), and every member is " +
-                            Format(least) + " or more, there and back, from a majority"});
+                        "the cluster may never have a stable leader: a leader steps down unless a "
+                        "quorum responds within the election timeout (" +
+                            Format(scenario.member.electionTimeout) +
+                            "), and every member has an RTT of " + Format(least) +
+                            " or more to a quorum"});
 }
 
 void
@@ -87,8 +87,8 @@ WarnOfAccounting(const Scenario& scenario, std::vector<Warning>& warnings)
     if (scenario.accounting == Accounting::THESIS && loses)
     {
         warnings.push_back({"unsafe-accounting",
-                            "the thesis' accounting gives up safety: a lost message may lose a "
-                            "committed entry, and the run then stops"});
+                            "accounting \"thesis\" is unsafe with packet loss: a committed entry "
+                            "can be lost, which stops the run"});
     }
 }
 
@@ -121,7 +121,7 @@ CodedScenarioWarnings(const Scenario& scenario, bool ofTimeouts)
     {
         warnings.push_back(
             {"even-members",
-             std::to_string(members.size()) + " members survive no more failures than " +
+             std::to_string(members.size()) + " members tolerate no more failures than " +
                  std::to_string(members.size() - 1) + ": etcd recommends an odd number"});
     }
     if (ofTimeouts)

@@ -76,21 +76,22 @@ AllowParameters(OrderedJson& schema)
 std::string
 ProfileSchema()
 {
-    OrderedJson schema = {
-        {"$schema", "https://json-schema.org/draft/2020-12/schema"},
-        {"title", "etcdlab workload profile"},
-        {"description",
-         "What a client asks of the API server. Anything that has a default may be left out; null "
-         "means the same as leaving it out."}};
+    OrderedJson schema = {{"$schema", "https://json-schema.org/draft/2020-12/schema"},
+                          {"title", "etcdlab workload profile"},
+                          {"description",
+                           "The requests that a client sends to the API server. Keys with a "
+                           "default are optional, and null is the same as omitting a key."}};
     schema.update(SchemaWriter::ObjectOf<kube::Profile>());
     auto& properties = schema["properties"];
     properties["name"].erase("default");
-    properties["$schema"] = {{"description", "for editors; not read"}};
+    properties["$schema"] = {
+        {"description", "Location of the JSON Schema, for editors. etcdlab ignores it"}};
     schema["$defs"]["step"] = StepSchema();
     AllowParameters(schema);
     AllowParameters(schema["$defs"]["step"]);
-    properties["parameters"] = SchemaWriter::ParametersSchema(
-        "values that a scenario may set otherwise; \"${name}\" alone stands for one");
+    properties["parameters"] =
+        SchemaWriter::ParametersSchema("Parameters that a scenario can override. A value that "
+                                       "consists only of \"${name}\" is replaced by the parameter");
     schema["required"] = {"phases"};
     return schema.dump(2) + "\n";
 }

@@ -17,7 +17,8 @@ LinkSchema()
 {
     auto link = SchemaWriter::ObjectOf<LinkConfig>();
     auto rtt = link["properties"]["delay"];
-    rtt["description"] = "round-trip time, twice the delay (or give delay)";
+    rtt["description"] =
+        "Round-trip time (RTT), which is twice the one-way delay. Specify either rtt or delay";
     rtt.erase("default");
     link["properties"]["delay"].erase("default");
     link["properties"]["rtt"] = rtt;
@@ -56,16 +57,17 @@ ScenarioSchema()
         {"$schema", "https://json-schema.org/draft/2020-12/schema"},
         {"title", "etcdlab scenario"},
         {"description",
-         "What a run depends on. Anything may be left out; null means the same as leaving it "
-         "out, and takes back what a scenario that is extended says."}};
+         "The cluster, network, workload and faults of a simulation. Every key is optional. null "
+         "is the same as omitting a key, and resets a value inherited through extends."}};
     schema.update(SchemaWriter::ObjectOf<Scenario>());
     auto& properties = schema["properties"];
     properties["name"].erase("default");
-    properties["$schema"] = {{"description", "for editors; not read"}};
+    properties["$schema"] = {
+        {"description", "Location of the JSON Schema, for editors. etcdlab ignores it"}};
     properties["extends"] = {
         {"description",
-         "a scenario file, relative to this one, or a shipped scenario's name: "
-         "what this one is laid over (JSON Merge Patch, RFC 7396)"},
+         "The scenario to inherit from: a path relative to this file, or the name of a built-in "
+         "scenario. This file is applied on top of it as a JSON Merge Patch (RFC 7396)"},
         {"type", {"string", "null"}},
         {"minLength", 1}};
     schema["$defs"] = {{"member", SchemaWriter::ObjectOf<MemberConfig>()},

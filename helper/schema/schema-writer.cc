@@ -58,7 +58,8 @@ SchemaWriter::Policy(const char* name, const PolicyConfig& fresh, const Knob& kn
         {
             if (m_policy.empty() || m_policy == policy)
             {
-                Own(setting, m_policy.empty() ? policy + ": " : "");
+                const auto whose = "For " + std::string(knob.kind) + " " + policy + " only. ";
+                Own(setting, m_policy.empty() ? whose : "");
             }
         }
     }
@@ -98,7 +99,8 @@ SchemaWriter::Profile(const char* name,
                       const std::map<std::string, std::string>&,
                       const Knob& knob)
 {
-    m_properties[parametersName] = ParametersSchema("values for the profile's parameters");
+    m_properties[parametersName] =
+        ParametersSchema("Values for the parameters of the workload profile");
     m_properties[name] = {
         {"description", knob.help},
         {"anyOf", {{{"type", {"string", "null"}}}, {{"$ref", "profiles/profile.schema.json"}}}},

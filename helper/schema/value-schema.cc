@@ -22,7 +22,7 @@ OrderedJson
 Described(const Knob& knob, const std::string& bounds = "")
 {
     std::string text(knob.help);
-    text += bounds.empty() ? "" : " (" + bounds + ")";
+    text += bounds.empty() ? "" : ". " + bounds;
     text += knob.source.empty() ? "" : ". Source: " + std::string(knob.source);
     return {{"description", text}};
 }
@@ -36,10 +36,11 @@ QuantitySchema(const std::string& pattern,
                const Knob& knob,
                const Format& format)
 {
-    auto schema = Described(knob,
-                            HasMaximum(knob) ? format(knob.min) + " to " + format(knob.max)
-                            : knob.min > 0   ? "at least " + format(knob.min)
-                                             : "");
+    auto schema =
+        Described(knob,
+                  HasMaximum(knob) ? "Range: " + format(knob.min) + " to " + format(knob.max)
+                  : knob.min > 0   ? "Minimum: " + format(knob.min)
+                                   : "");
     schema["type"] = {"string", "null"};
     schema["pattern"] = pattern;
     schema["default"] = fresh;

@@ -24,7 +24,7 @@ class External : public Topology
 
 const bool externalRegistered =
     TopologyRegistry::Add("external",
-                          "members on nodes of their own; API servers use all of them",
+                          "members run on dedicated nodes, and each API server uses all of them",
                           [] { return std::make_unique<External>(); });
 
 } // namespace

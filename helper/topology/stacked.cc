@@ -25,7 +25,7 @@ class Stacked : public Topology
 
 const bool stackedRegistered =
     TopologyRegistry::Add("stacked",
-                          "API servers on members' nodes; each uses the member beside it",
+                          "API servers run on the members' nodes, and each uses its local member",
                           [] { return std::make_unique<Stacked>(); });
 
 } // namespace

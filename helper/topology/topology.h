@@ -57,33 +57,38 @@ template <class Visitor>
 void
 Describe(Visitor& v, TopologyConfig& c)
 {
-    v.Field("type", c.type, {.help = "where members and API servers stand", .kind = "topology"});
+    v.Field("type",
+            c.type,
+            {.help = "Where members and API servers run: on separate nodes (external) or "
+                     "co-located (stacked)",
+             .kind = "topology"});
     v.Field("members",
             c.members,
-            {.help = "the members' names, or how many (e1, e2, ...)",
+            {.help = "Names of the initial members, or their number, which gives the names e1, e2, "
+                     "... in order",
              .min = 1,
              .max = 9,
              .kind = "member",
              .numbered = NumberedMembers});
     v.Field("joining",
             c.joining,
-            {.help = "the names of members that are not in the cluster from the start: faults of "
-                     "type add-member add them; no clients or proxies use them",
+            {.help = "Names of members that are not in the initial cluster and can be added by "
+                     "add-member faults. Clients and proxies do not use them initially",
              .max = 9,
              .kind = "member"});
-    v.Field("api_servers",
-            c.apiServers,
-            {.help =
-                 "the names of the API servers' nodes, or how many (api, or api1, api2, ...); when "
-                 "stacked, the members that have one beside them, or how many (the first ones); "
-                 "none: all",
-             .max = 99,
-             .kind = "API server",
-             .numbered = NumberedApiServers});
+    v.Field(
+        "api_servers",
+        c.apiServers,
+        {.help = "Names of the API servers' nodes, or their number, which gives the name api, or "
+                 "api1, api2, ... in order. In a stacked topology, the members that have a "
+                 "co-located API server; a number selects the first ones, and the default is all",
+         .max = 99,
+         .kind = "API server",
+         .numbered = NumberedApiServers});
     v.Map("sites",
           c.sites,
-          {.help = "the nodes that stand in each site, by the site's name: links may name sites, "
-                   "and faults may strike them",
+          {.help = "The nodes in each site (a region, zone or data center), by site name. Links "
+                   "and faults can refer to sites",
            .kind = "node"});
 }
 

@@ -34,29 +34,34 @@ Describe(Visitor& v, CpuConfig& c)
 {
     v.Field("profile",
             c.profile,
-            {.help = "the profile whose figures apply where none is given here", .kind = "cpu"});
-    v.Field("cores",
-            c.cores,
-            {.help = "cores that work can occupy at the same time", .min = 1, .max = 1024});
+            {.help = "The CPU profile, which provides every value that is not specified here",
+             .kind = "cpu"});
+    v.Field("cores", c.cores, {.help = "Number of CPU cores", .min = 1, .max = 1024});
     v.Field("request",
             c.request,
-            {.help = "work per client request, before it is acted on", .max = 10e9});
-    v.Field("message", c.message, {.help = "work per Raft message received", .max = 10e9});
-    v.Field("apply", c.apply, {.help = "work per entry applied", .max = 10e9});
+            {.help = "CPU time per client request, spent before the request is processed",
+             .max = 10e9});
+    v.Field("message", c.message, {.help = "CPU time per Raft message received", .max = 10e9});
+    v.Field("apply", c.apply, {.help = "CPU time per entry applied", .max = 10e9});
     v.Field("request_wakeup",
             c.requestWakeup,
-            {.help = "delay per client request that occupies no core", .max = 10e9});
-    v.Field("message_wakeup",
-            c.messageWakeup,
-            {.help = "delay per Raft message received that occupies no core", .max = 10e9});
-    v.Field("sync",
-            c.sync,
-            {.help = "work per sync of the log, done while the disk is busy with it", .max = 10e9});
-    v.Field("scrape",
-            c.scrape,
-            {.help = "work per scrape of the member's metrics, on one core",
-             .source = "measured: what a Prometheus on the same machine waits for etcd 3.4.23",
+            {.help = "Scheduling latency per client request. It uses no CPU time, so it does not "
+                     "limit throughput",
              .max = 10e9});
+    v.Field(
+        "message_wakeup",
+        c.messageWakeup,
+        {.help = "Scheduling latency per Raft message received. It uses no CPU time", .max = 10e9});
+    v.Field(
+        "sync",
+        c.sync,
+        {.help = "CPU time per WAL fsync, spent in parallel with the disk operation", .max = 10e9});
+    v.Field(
+        "scrape",
+        c.scrape,
+        {.help = "CPU time per scrape of the member's metrics, on one core",
+         .source = "measured scrape duration of etcd 3.4.23, with Prometheus on the same machine",
+         .max = 10e9});
 }
 
 } // namespace etcdlab

@@ -23,10 +23,13 @@ const std::vector<CpuProfile>&
 CpuProfiles()
 {
     static const std::vector<CpuProfile> profiles = {
-        {"ideal", "costs no time", "definition; for arithmetic", Ideal()},
+        {"ideal",
+         "requests, Raft messages and applies take no CPU time",
+         "by definition; for checking results by hand",
+         Ideal()},
         {"server",
-         "4 cores: 0.14 ms a request, 0.08 ms a message between members, 0.018 ms an entry",
-         "fitted to 20 980 puts/s of 1000 clients, etcd issue 12232, and to etcd's published "
+         "4 cores; 0.14 ms per request, 0.08 ms per Raft message, 0.018 ms per applied entry",
+         "fitted to 20,980 puts/s from 1000 clients (etcd issue 12232) and to etcd's published "
          "benchmark",
          CpuConfig{}}};
     return profiles;

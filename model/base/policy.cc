@@ -173,8 +173,7 @@ CheckBounds(const Setting& setting, const SettingValue& value)
     };
     if (!std::visit(allowed, value))
     {
-        throw std::invalid_argument("\"" + std::string(setting.name) +
-                                    "\" is outside its bounds");
+        throw std::invalid_argument("\"" + std::string(setting.name) + "\" is out of range");
     }
 }
 

@@ -16,7 +16,7 @@ Precondition(bool holds, const char* what)
 {
     if (!holds)
     {
-        throw std::logic_error(std::string("a precondition does not hold: ") + what);
+        throw std::logic_error(std::string("precondition failed: ") + what);
     }
 }
 

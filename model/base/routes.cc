@@ -32,7 +32,7 @@ Routes::Routes(const std::vector<std::string>& nodes, const std::map<NodePair, D
         if (ends.first >= ends.second)
         {
             throw std::invalid_argument(
-                "a link's ends must be two different nodes, the lesser first; found \"" +
+                "a link must connect two different nodes, named in sorted order; found \"" +
                 ends.first + "\", \"" + ends.second + "\"");
         }
         const std::size_t a = Index(ends.first);

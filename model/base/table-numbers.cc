@@ -55,7 +55,7 @@ std::string
 FoundForNumber(const std::string& cell)
 {
     return "found \"" + cell + "\"" +
-           (MaySeparateThousands(cell) ? ": write it without a separator of thousands" : "");
+           (MaySeparateThousands(cell) ? ": write it without a thousands separator" : "");
 }
 
 std::optional<double>
@@ -86,8 +86,8 @@ TableDecimals::CheckDoubts(const std::string& label) const
             throw InputError(
                 label + ":" + std::to_string(mark.line),
                 "\"" + mark.doubtful +
-                    "\" may have decimals or thousands: expected decimal points in all "
-                    "numbers, and no separator of thousands");
+                    "\" is ambiguous, because its separator could mark decimals or thousands: "
+                    "expected decimal points in all numbers, and no thousands separators");
         }
     };
     check(m_comma, m_comma.beginsDecimals && !m_point.beginsDecimals);

@@ -142,7 +142,7 @@ WrongWidth(const TableRow& row, std::size_t least, std::size_t ofHeader)
         return "";
     }
     return "expected " + std::to_string(ofHeader) + " columns, found " + std::to_string(width) +
-           (width > ofHeader ? ": a cell that has the separator in it needs quotes" : "");
+           (width > ofHeader ? ": a cell that contains the separator must be quoted" : "");
 }
 
 } // namespace

@@ -67,7 +67,7 @@ FindVersion(const std::array<Version, COUNT>& table, std::string_view name)
     const auto found = std::find_if(
         table.begin(), table.end(), [name](const auto& version) { return version.name == name; });
     return found == table.end()
-               ? throw std::out_of_range("no version \"" + std::string(name) + "\"")
+               ? throw std::out_of_range("unknown version \"" + std::string(name) + "\"")
                : *found;
 }
 

@@ -40,47 +40,49 @@ Describe(Visitor& v, ClientConfig& c)
 {
     v.Policy("balancer",
              c.balancer,
-             {.help = "which endpoint a call goes to",
+             {.help = "The load-balancing policy, which chooses the endpoint for each request",
               .source = "etcd clientv3/balancer",
               .kind = "balancer"});
-    v.Field("endpoints",
-            c.endpoints,
-            {.help =
-                 "all: every member; local: the member on the client's own node; proxy: the proxy; "
-                 "auto: proxy if there is one, else local when stacked, else all",
-             .choices = {"auto", "all", "local", "proxy"}});
-    v.Field("keepalive_time",
-            c.keepaliveTime,
-            {.help = "a connection with calls under way that is silent for so long is pinged; gRPC "
-                     "takes less than 10s for 10s; 0: never",
-             .source = "kube-apiserver 1.20 storage/storagebackend/factory/etcd3.go",
-             .max = 86400e9});
+    v.Field(
+        "endpoints",
+        c.endpoints,
+        {.help =
+             "The endpoints that each client connects to (kube-apiserver's --etcd-servers). all is "
+             "every member, local is the member on the client's node, and proxy is the proxy. auto "
+             "uses the proxy if there is one, local in a stacked topology, and all otherwise",
+         .choices = {"auto", "all", "local", "proxy"}});
+    v.Field(
+        "keepalive_time",
+        c.keepaliveTime,
+        {.help = "Time without incoming data after which gRPC pings a connection that has requests "
+                 "in flight. gRPC raises values below 10s to 10s. 0s disables keepalive",
+         .source = "kube-apiserver 1.20 storage/storagebackend/factory/etcd3.go",
+         .max = 86400e9});
     v.Field("keepalive_timeout",
             c.keepaliveTimeout,
-            {.help = "and given up if it stays silent, or TCP's data unacknowledged, for so long",
+            {.help = "Time after which gRPC closes a connection whose keepalive ping gets no "
+                     "response, or whose TCP data remains unacknowledged",
              .source = "kube-apiserver 1.20 storage/storagebackend/factory/etcd3.go",
              .min = 1,
              .max = 86400e9});
-    v.Field("tls",
-            c.tls,
-            {.help =
-                 "clients speak TLS 1.3 with the members: one round trip more to connect, and a "
-                 "window of 1 MiB for requests from the start; null: API servers do, as kubeadm "
-                 "sets them up, plain clients do not",
-             .source = "etcd embed/serve.go:grpcHandlerFunc, golang.org/x/net/http2/config.go"});
+    v.Field(
+        "tls",
+        c.tls,
+        {.help =
+             "Whether clients connect to the members with TLS 1.3. This adds one RTT to connection "
+             "setup and gives requests an initial flow-control window of 1 MiB. If null, "
+             "Kubernetes API servers use TLS, as kubeadm configures them, and plain clients do not",
+         .source = "etcd embed/serve.go:grpcHandlerFunc, golang.org/x/net/http2/config.go"});
     v.Field("retry",
             c.retry,
-            {.help =
-                 "none: as kube-apiserver, whose own interceptor replaces clientv3's; clientv3: "
-                 "failed calls are tried again where that is safe",
+            {.help = "The retry policy. none matches kube-apiserver, whose interceptor replaces "
+                     "that of clientv3. clientv3 retries failed requests when that is safe",
              .source = "etcd 3.4.23 clientv3/retry_interceptor.go",
              .choices = {"none", "clientv3"}});
-    v.Field(
-        "timeout",
-        c.timeout,
-        {.help =
-             "how long a call may take, its retries included: the context's deadline; 0: for ever",
-         .max = 86400e9});
+    v.Field("timeout",
+            c.timeout,
+            {.help = "Deadline of a request, including its retries. 0s means no deadline",
+             .max = 86400e9});
 }
 
 } // namespace etcdlab

@@ -33,7 +33,7 @@ KvClient::GetTypeId()
                         .SetGroupName("etcdlab")
                         .AddConstructor<KvClient>()
                         .AddTraceSource("Request",
-                                        "A request has ended: its record.",
+                                        "A request has ended. Argument: its record.",
                                         ns3::MakeTraceSourceAccessor(&KvClient::m_requestTrace),
                                         "etcdlab::RequestRecord::TracedCallback");
         AttributeDeclarer(type, &KvClient::m_clientConfig);
@@ -449,7 +449,7 @@ KvClient::Ended(RequestRecord record,
     }
     NS_LOG_INFO(record.client << ": " << record.operation << " took "
                               << Milliseconds(record.end - record.start) << " ms, "
-                              << record.outcome << (record.member.empty() ? "" : " by ")
+                              << record.outcome << (record.member.empty() ? "" : " via ")
                               << record.member);
     m_requestTrace(record);
     if (m_ended)

@@ -18,7 +18,7 @@ class Constant : public Distribution
 };
 
 const bool distributionConstantRegistered = DistributionRegistry::Add(
-    "constant", "always the mean", [] { return std::make_unique<Constant>(); });
+    "constant", "always equal to the mean", [] { return std::make_unique<Constant>(); });
 
 } // namespace
 

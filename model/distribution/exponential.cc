@@ -20,9 +20,9 @@ class Exponential : public Distribution
 };
 
 const bool distributionExponentialRegistered =
-    DistributionRegistry::Add("exponential",
-                              "mostly small; one in a hundred is above 4.6 times the mean",
-                              [] { return std::make_unique<Exponential>(); });
+    DistributionRegistry::Add("exponential", "mostly small values; p99 is 4.6 times the mean", [] {
+        return std::make_unique<Exponential>();
+    });
 
 } // namespace
 

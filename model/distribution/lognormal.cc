@@ -25,9 +25,9 @@ class Lognormal : public Distribution
 };
 
 const bool distributionLognormalRegistered =
-    DistributionRegistry::Add("lognormal",
-                              "with sigma 1; one in a hundred is above 6.2 times the mean",
-                              [] { return std::make_unique<Lognormal>(); });
+    DistributionRegistry::Add("lognormal", "sigma 1; p99 is 6.2 times the mean", [] {
+        return std::make_unique<Lognormal>();
+    });
 
 } // namespace
 

@@ -19,10 +19,10 @@ class Pareto : public Distribution
     }
 };
 
-const bool distributionParetoRegistered = DistributionRegistry::Add(
-    "pareto", "with shape 2: at least half the mean; one in 10000 is above 50 times the mean", [] {
-        return std::make_unique<Pareto>();
-    });
+const bool distributionParetoRegistered =
+    DistributionRegistry::Add("pareto",
+                              "shape 2; at least half the mean, and p99.99 is 50 times the mean",
+                              [] { return std::make_unique<Pareto>(); });
 
 } // namespace
 

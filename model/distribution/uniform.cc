@@ -18,7 +18,7 @@ class Uniform : public Distribution
 };
 
 const bool distributionUniformRegistered = DistributionRegistry::Add(
-    "uniform", "evenly from 0 to twice the mean", [] { return std::make_unique<Uniform>(); });
+    "uniform", "uniform between 0 and twice the mean", [] { return std::make_unique<Uniform>(); });
 
 } // namespace
 

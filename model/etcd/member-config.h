@@ -96,112 +96,124 @@ template <class Visitor>
 void
 Describe(Visitor& v, MemberConfig& c)
 {
-    v.Field("version",
-            c.version,
-            {.help =
-                 "etcd's version: a release such as 3.5.11, or a minor version, which stands for "
-                 "one of its releases; the reference has a table of them and of what they do "
-                 "differently",
-             .kind = "version of etcd"});
+    v.Field(
+        "version",
+        c.version,
+        {.help =
+             "The etcd version: a release such as 3.5.11, or a minor version, which selects one of "
+             "its releases. The scenario key reference lists the versions and their differences",
+         .kind = "version of etcd"});
     v.Field("heartbeat_interval",
             c.heartbeatInterval,
-            {.help = "time between two heartbeats, and a tick of Raft's clock; whole milliseconds",
-             .source = "etcd embed/config.go:NewConfig, --heartbeat-interval",
+            {.help = "Interval between the leader's heartbeats, which is also one Raft tick, in "
+                     "whole milliseconds (--heartbeat-interval)",
+             .source = "etcd embed/config.go:NewConfig",
              .min = 1e6,
              .max = 50e9,
              .step = 1e6});
     v.Field("election_timeout",
             c.electionTimeout,
-            {.help =
-                 "silence after which a follower campaigns: between one and two of these; whole "
-                 "milliseconds, at least 5 heartbeat intervals, at most 50s",
-             .source = "etcd embed/config.go:NewConfig, --election-timeout",
+            {.help = "Time without contact with the leader after which a follower starts an "
+                     "election (--election-timeout). The actual timeout is randomized between one "
+                     "and two times this value. It must be in whole milliseconds, at least 5 "
+                     "heartbeat intervals, and at most 50s",
+             .source = "etcd embed/config.go:NewConfig",
              .min = 1e6,
              .step = 1e6});
     v.Field("pre_vote",
             c.preVote,
-            {.help = "ask whether an election could be won before disturbing the leader with one; "
-                     "null: as in the member's version",
-             .source = "etcd embed/config.go:NewConfig, --pre-vote"});
+            {.help = "Whether a member checks that it could win an election before it starts one, "
+                     "so that it does not disrupt a healthy leader (--pre-vote). If null, the "
+                     "default of the etcd version applies",
+             .source = "etcd embed/config.go:NewConfig"});
     v.Field("client_port",
             c.clientPort,
-            {.help = "the port the member listens on for clients",
-             .source = "etcd embed/config.go:DefaultListenClientURLs, --listen-client-urls",
+            {.help = "The port on which the member listens for clients (--listen-client-urls)",
+             .source = "etcd embed/config.go:DefaultListenClientURLs",
              .min = 1,
              .max = 65535});
     v.Field("metrics_port",
             c.metricsPort,
-            {.help = "the port of the member's /metrics",
-             .source = "kubeadm app/phases/etcd/local.go:getEtcdCommand, --listen-metrics-urls",
+            {.help = "The port on which the member serves /metrics (--listen-metrics-urls)",
+             .source = "kubeadm app/phases/etcd/local.go:getEtcdCommand",
              .min = 1,
              .max = 65535});
-    v.Field("watch_progress_notify_interval",
-            c.watchProgressNotifyInterval,
-            {.help =
-                 "idle time after which watchers that asked for it are told how far the store is; "
-                 "up to a tenth is added at random",
-             .source = "etcd etcdserver/api/v3rpc/watch.go, "
-                       "--experimental-watch-progress-notify-interval",
-             .min = 100e6,
-             .max = 86400e9});
+    v.Field(
+        "watch_progress_notify_interval",
+        c.watchProgressNotifyInterval,
+        {.help = "Idle time after which a watcher that requested progress notifications is sent "
+                 "the current revision (--experimental-watch-progress-notify-interval; from 3.6 "
+                 "on, --watch-progress-notify-interval). Up to 10 % of jitter is added",
+         .source = "etcd etcdserver/api/v3rpc/watch.go",
+         .min = 100e6,
+         .max = 86400e9});
     v.Field("readyz_interval",
             c.readyzInterval,
-            {.help = "how often the machine's kubelet asks the member for /readyz, which is a "
-                     "linearizable read: clients' reads wait for it; 0: never; kubeadm sets 1s",
+            {.help = "Interval of the kubelet's readiness probe of /readyz. Each probe is a "
+                     "linearizable read, which client reads may have to wait for. kubeadm uses 1s. "
+                     "0s disables the probe",
              .source = "kubeadm util/staticpod/utils.go:ReadinessProbe",
              .max = 3600e9});
     v.Field("quota_backend_bytes",
             c.quotaBackendBytes,
-            {.help = "size of the store above which puts are refused; 0B: no limit (etcd: a "
-                     "negative number)",
-             .source = "etcd etcdserver/quota.go:DefaultQuotaBytes, --quota-backend-bytes",
+            {.help = "Database size above which puts are rejected (--quota-backend-bytes). 0B "
+                     "disables the quota, as a negative value does in etcd",
+             .source = "etcd etcdserver/quota.go:DefaultQuotaBytes",
              .max = 1e15});
-    v.Field(
-        "drain_clients",
-        c.drainClients,
-        {.help =
-             "when told to stop, let client calls that are under way end, for as long as a request "
-             "may take, before leadership is handed over; false: cut them off, as etcd without "
-             "--listen-client-http-urls does",
-         .source = "etcd embed/etcd.go:stopServers, which embed/serve.go:serve cuts short when "
-                   "cmux's listener closes; measured of 3.4.23"});
+    v.Field("drain_clients",
+            c.drainClients,
+            {.help = "Whether a member that receives SIGTERM lets client requests in flight "
+                     "finish, for up to the request timeout, before it transfers leadership. If "
+                     "false, it aborts them, as etcd does without --listen-client-http-urls",
+             .source = "etcd embed/etcd.go:stopServers, which embed/serve.go:serve interrupts when "
+                       "the cmux listener closes; measured with 3.4.23"});
     v.Field("machine",
             c.machine,
-            {.help = "members that name the same machine share its cores, as many as the first of "
-                     "them has, and wait for each other's disk; empty: a machine of its own"});
+            {.help = "Name of the machine that the member runs on. Members on the same machine "
+                     "contend for its disk and CPU cores, and the first of them determines the "
+                     "number of cores. If empty, the member has a dedicated machine"});
     v.Field(
         "snapshot_count",
         c.snapshotCount,
         {.help =
-             "applied entries after which a member takes a snapshot and forgets entries before it; "
-             "null: as in its version",
-         .source = "etcd etcdserver/server.go:DefaultSnapshotCount, --snapshot-count",
+             "Number of applied entries after which a member takes a snapshot and truncates its "
+             "Raft log (--snapshot-count). If null, the default of the etcd version applies",
+         .source = "etcd etcdserver/server.go:DefaultSnapshotCount",
          .min = 1,
          .max = 1e9});
     v.Field("snapshot_catchup_entries",
             c.snapshotCatchUpEntries,
-            {.help = "entries kept before a snapshot for slow followers; who lacks more is sent "
-                     "the whole store",
+            {.help = "Number of Raft log entries retained before a snapshot, so that slow "
+                     "followers can catch up (from 3.6 on, --snapshot-catchup-entries). A follower "
+                     "that lags further receives the whole database",
              .source = "etcd etcdserver/server.go:DefaultSnapshotCatchUpEntries",
              .max = 1e9});
     v.Field("strict_reconfig_check",
             c.strictReconfigCheck,
-            {.help = "refuse a change of members that could cost the quorum",
-             .source = "etcd embed/config.go:DefaultStrictReconfigCheck, --strict-reconfig-check"});
+            {.help = "Whether to reject membership changes that could cause quorum loss "
+                     "(--strict-reconfig-check)",
+             .source = "etcd embed/config.go:DefaultStrictReconfigCheck"});
     v.Field("auto_compaction_mode",
             c.autoCompactionMode,
-            {.help = "what auto_compaction_retention counts",
-             .source = "etcd embed/config.go:NewConfig, --auto-compaction-mode",
+            {.help = "Whether auto_compaction_retention is a time or a number of revisions "
+                     "(--auto-compaction-mode)",
+             .source = "etcd embed/config.go:NewConfig",
              .choices = {"periodic", "revision"}});
     v.Field("auto_compaction_retention",
             c.autoCompactionRetention,
-            {.help =
-                 "what compactions leave: \"8h\" or a number of hours if periodic, else a number "
-                 "of revisions; \"0\": none are made",
-             .source = "etcd embed/config.go:NewConfig, --auto-compaction-retention"});
-    v.Group("disk", c.disk, {.help = "the disk under the write-ahead log and the store"});
-    v.Group("backend", c.backend, {.help = "when the store is committed to the disk"});
-    v.Group("cpu", c.cpu, {.help = "what the member's processors cost"});
+            {.help = "How much history auto-compaction keeps (--auto-compaction-retention). In "
+                     "periodic mode it is a duration such as \"8h\" or a number of hours, and in "
+                     "revision mode a number of revisions. \"0\" disables auto-compaction",
+             .source = "etcd embed/config.go:NewConfig"});
+    v.Group("disk",
+            c.disk,
+            {.help = "The disk that holds the WAL and the database: the name of a profile, or an "
+                     "object with the disk's settings"});
+    v.Group("backend", c.backend, {.help = "When the backend commits its batch of writes to disk"});
+    v.Group("cpu",
+            c.cpu,
+            {.help = "The member's CPU: the name of a profile, or an object with the number of "
+                     "cores and the CPU time per operation"});
 }
 
 } // namespace etcdlab

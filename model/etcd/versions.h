@@ -118,7 +118,7 @@ FindEtcdVersion(std::string_view name)
 {
     const auto found = EtcdVersions().find(name);
     return found == EtcdVersions().end()
-               ? throw std::out_of_range("no version \"" + std::string(name) + "\"")
+               ? throw std::out_of_range("unknown version \"" + std::string(name) + "\"")
                : found->second;
 }
 
@@ -141,92 +141,95 @@ Describe(Visitor& v, const EtcdVersion& c)
 {
     v.Field("pre_vote",
             c.preVote,
-            {.help = "by default members ask whether an election could be won before they hold it",
-             .source = "embed/config.go:NewConfig"});
-    v.Field(
-        "reject_hints",
-        c.rejectHints,
-        {.help = "a leader finds where a follower's log differs term by term, not entry by entry",
-         .source = "raft.go:stepLeader, findConflictByTerm"});
+            {.help = "Pre-vote is enabled by default", .source = "embed/config.go:NewConfig"});
+    v.Field("reject_hints",
+            c.rejectHints,
+            {.help = "The leader finds where a follower's log diverges term by term rather than "
+                     "entry by entry",
+             .source = "raft.go:stepLeader, findConflictByTerm"});
     v.Field("counts_self_when_synced",
             c.countsSelfWhenSynced,
-            {.help =
-                 "a leader counts its own copy of an entry, and the only voter its own vote, when "
-                 "it is synced; before, at once",
+            {.help = "The leader counts its own copy of an entry, and a single voter its own vote, "
+                     "only after the fsync rather than immediately",
              .source = "raft.go:appendEntry, campaign"});
     v.Field("reverses_messages",
             c.reversesMessages,
-            {.help = "messages to other members that leave together leave in reverse order: "
-                     "followers refuse entries that come before their predecessors, and over long "
-                     "links writes under load take longer. Whether 3.7.2 and later still do it is "
-                     "not known; if yours does not, 3.6 is nearer to it",
+            {.help = "A batch of Raft messages is sent in reverse order. Followers reject entries "
+                     "that arrive before their predecessors, which increases write latency under "
+                     "load on high-RTT links. It is not known whether 3.7.2 and later still do "
+                     "this; if your release does not, 3.6 models it better",
              .source = "etcdserver/raft.go:processMessages"});
     v.Field("snapshot_count",
             c.snapshotCount,
-            {.help = "applied entries between two snapshots, by default",
+            {.help = "Default number of applied entries between snapshots",
              .source = "etcdserver/server.go:DefaultSnapshotCount"});
-    v.Field(
-        "cut_interval",
-        c.cutInterval,
-        {.help = "applied entries between two cuts of the log in memory; 0: only snapshots cut it",
-         .source = "etcdserver/server.go:memorySnapshotCount"});
+    v.Field("cut_interval",
+            c.cutInterval,
+            {.help = "Number of applied entries between truncations of the in-memory Raft log (0: "
+                     "it is truncated only at snapshots)",
+             .source = "etcdserver/server.go:memorySnapshotCount"});
     v.Field("index_with_each_entry",
             c.indexWithEachEntry,
-            {.help = "the store writes its consistent index with each entry, not with each commit",
+            {.help = "The backend writes its consistent index with every entry rather than with "
+                     "every commit",
              .source = "etcdserver/cindex"});
     v.Field("raft_coding",
             c.raftCoding,
-            {.help = "a message between members has so many bytes besides its numbers; the last "
-                     "also leaves out those that are not set",
+            {.help = "Fixed overhead of a Raft message in bytes, excluding its numeric values. 3.7 "
+                     "also omits unset fields",
              .source = "raft/raftpb/raft.pb.go"});
     v.Field("snapshot_stops_applies",
             c.snapshotStopsApplies,
-            {.help = "nothing is applied while a snapshot is written, and the store is committed "
-                     "before it",
+            {.help = "No entries are applied while a snapshot is written, and the backend is "
+                     "committed first",
              .source = "etcdserver/server.go:snapshotIfNeededAndCompactRaftLog"});
     v.Field("revoke_commits",
             c.revokeCommits,
-            {.help = "the store is committed at once when a lease is revoked",
+            {.help = "The backend is committed immediately when a lease is revoked",
              .source = "mvcc/backend/batch_tx.go:batchTxBuffered.Unlock"});
     v.Field("fresh_read_ids",
             c.freshReadIds,
-            {.help = "a member that asks again for a read index does so under a new id, and takes "
-                     "the answer to any of them",
+            {.help = "A retried ReadIndex request gets a new ID, and a response to any of the "
+                     "attempts is accepted",
              .source = "etcdserver/v3_server.go:requestCurrentIndex"});
-    v.Field("progress_when_synced",
-            c.progressWhenSynced,
-            {.help = "who asks how far its watches are is answered only when they have all events; "
-                     "Kubernetes needs it to answer lists from its cache",
-             .source = "mvcc/watchable_store.go:progressIfSync"});
+    v.Field(
+        "progress_when_synced",
+        c.progressWhenSynced,
+        {.help = "A watch progress request gets a response only when all of the stream's watchers "
+                 "are up to date. Kubernetes needs this to serve lists from its watch cache",
+         .source = "mvcc/watchable_store.go:progressIfSync"});
     v.Field("readyz",
             c.readyz,
-            {.help = "/readyz is served, which makes a linearizable read",
+            {.help = "The member serves /readyz, which performs a linearizable read",
              .source = "api/etcdhttp/health.go:installReadyzEndpoints"});
     v.Field("wal_bytes_twice",
             c.walBytesTwice,
-            {.help = "etcd_disk_wal_write_bytes_total counts most bytes of the log twice",
+            {.help = "etcd_disk_wal_write_bytes_total counts most WAL bytes twice",
              .source = "wal/encoder.go"});
     v.Field("adds_with_quorum",
             c.addsWithQuorum,
-            {.help = "a member may be added while a voter is down, if the others are a majority of "
-                     "the larger cluster",
+            {.help = "A member can be added while a voter is down, provided that the other voters "
+                     "form a quorum of the larger cluster",
              .source = "etcdserver/server.go:mayAddMember"});
-    v.Field("ensures_leadership",
-            c.ensuresLeadership,
-            {.help =
-                 "a leader that has not ticked for three heartbeats, as with a stuck disk, makes "
-                 "a linearizable read before it renews or revokes a lease",
-             .source = "etcdserver/server.go:ensureLeadership"});
+    v.Field(
+        "ensures_leadership",
+        c.ensuresLeadership,
+        {.help =
+             "A leader that has not ticked for three heartbeat intervals, for example because its "
+             "disk is stuck, performs a linearizable read before it renews or revokes a lease",
+         .source = "etcdserver/server.go:ensureLeadership"});
     v.Field("streams_ranges",
             c.streamsRanges,
-            {.help = "/metrics has the method KV.RangeStream; no simulated client calls it",
+            {.help = "/metrics includes the method KV.RangeStream, which no simulated client calls",
              .source = "api/etcdserverpb/rpc.proto"});
     v.Field("catch_up_flag",
             c.catchUpFlag,
-            {.help = "the flag for `snapshot_catchup_entries`", .source = "embed/config.go"});
+            {.help = "The flag that corresponds to `snapshot_catchup_entries`",
+             .source = "embed/config.go"});
     v.Field("progress_flag",
             c.progressFlag,
-            {.help = "the flag for `watch_progress_notify_interval`", .source = "embed/config.go"});
+            {.help = "The flag that corresponds to `watch_progress_notify_interval`",
+             .source = "embed/config.go"});
 }
 
 } // namespace etcdlab

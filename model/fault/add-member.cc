@@ -21,9 +21,8 @@ class AddMemberFault : public MemberChangeFault
         {
             return FaultProblem{"target", config.Target() + " is a member from the start"};
         }
-        return CheckAmong(config.Target(),
-                          scope.joining,
-                          "nobody can be added: topology.joining names no member");
+        return CheckAmong(
+            config.Target(), scope.joining, "no member can be added: topology.joining is empty");
     }
 
     /// Who has been asked for before may be asked for again: etcd may have refused the first time.
@@ -36,7 +35,8 @@ class AddMemberFault : public MemberChangeFault
         }
         return FaultProblem{
             "target",
-            config.Target() + " has been removed at this time, for good: expected another member"};
+            config.Target() +
+                " has been permanently removed at this time: expected another member"};
     }
 
     void Follow(const FaultConfig& config, FaultScope& scope) const override
@@ -75,14 +75,13 @@ class AddMemberFault : public MemberChangeFault
 
 const bool addMemberRegistered = FaultRegistry::Add(
     "add-member",
-    "the leader is asked to add a member of topology.joining, which then starts (etcdctl member "
-    "add)",
+    "adds a member listed in topology.joining to the cluster and starts it (etcdctl member add)",
     {ForSetting(),
      TargetSetting(),
      {"learner",
       false,
-      {.help = "the member is added as one that is sent everything, but does not count until it is "
-               "promoted"},
+      {.help = "Whether to add the member as a learner (--learner), which receives the Raft log "
+               "but does not count toward the quorum until it is promoted"},
       Setting::Presence::OPTIONAL}},
     [](const Settings&) { return std::make_unique<AddMemberFault>(); });
 

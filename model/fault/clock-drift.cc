@@ -40,12 +40,12 @@ class ClockDriftFault : public TargetFault
 
 const bool clockDriftRegistered = FaultRegistry::Add(
     "clock-drift",
-    "a member's ticks run faster or slower than the true time",
+    "makes a member's clock, and with it its Raft ticks, run fast or slow",
     {ForSetting(),
      TargetSetting(),
      {"clock_rate",
       1.0,
-      {.help = "how fast the member's clock runs; 2 is twice as fast as the true time",
+      {.help = "Speed of the member's clock relative to real time. 2 is twice as fast",
        .min = 0.01,
        .max = 100},
       Setting::Presence::NEEDED}},

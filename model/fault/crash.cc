@@ -8,8 +8,11 @@ namespace etcdlab
 namespace
 {
 
-const bool crashRegistered = AddProcessFault(
-    "crash", "kill -9 of a member or a proxy; with `for` it starts again", &FaultSite::Crash, true);
+const bool crashRegistered =
+    AddProcessFault("crash",
+                    "kills a member or a proxy (kill -9); with `for`, it restarts after that time",
+                    &FaultSite::Crash,
+                    true);
 
 } // namespace
 

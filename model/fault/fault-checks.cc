@@ -94,7 +94,7 @@ CheckRandomFaults(const RandomFaultsConfig& config, const FaultScope& scope)
         MOST)
     {
         return FaultProblem{
-            "every", "that would be more than 100000 faults: expected a longer time between them"};
+            "every", "this would inject more than 100000 faults: expected a longer interval"};
     }
     for (std::size_t i = 0; i < config.types.size(); ++i)
     {
@@ -113,13 +113,14 @@ CheckRandomFaults(const RandomFaultsConfig& config, const FaultScope& scope)
         if (config.keepQuorum && FaultRegistry::Make(config.types[i])->ChangesMembers())
         {
             return FaultProblem{at,
-                                "who counts for a quorum must be known to keep it: expected no \"" +
+                                "keep_quorum needs a fixed membership: expected no \"" +
                                     config.types[i] + "\" with keep_quorum"};
         }
         if (!CanDraw(config.types[i], scope))
         {
-            return FaultProblem{
-                at, "a fault of type \"" + config.types[i] + "\" finds nothing to strike here"};
+            return FaultProblem{at,
+                                "a fault of type \"" + config.types[i] +
+                                    "\" has no possible target in this scenario"};
         }
     }
     return std::nullopt;

@@ -76,8 +76,8 @@ DescribeSince(Visitor& v, std::string& since)
 {
     v.Field("since",
             since,
-            {.help = "what the time counts from: load, the first request that counts; warmup, the "
-                     "first request of all",
+            {.help = "Where time zero is for faults. load is the first measured request, and "
+                     "warmup is the first warm-up request",
              .choices = {"load", "warmup"}});
 }
 
@@ -85,9 +85,12 @@ template <class Visitor>
 void
 Describe(Visitor& v, FaultConfig& c)
 {
-    v.Field("at", c.at, {.help = "when it strikes", .max = LONGEST_FAULT});
+    v.Field("at",
+            c.at,
+            {.help = "When the fault is injected, counted from the point that since specifies",
+             .max = LONGEST_FAULT});
     DescribeSince(v, c.since);
-    v.Policy("type", c.type, {.help = "what happens", .kind = "fault"});
+    v.Policy("type", c.type, {.help = "The type of the fault", .kind = "fault"});
 }
 
 template <class Visitor>
@@ -96,23 +99,25 @@ Describe(Visitor& v, RandomFaultsConfig& c)
 {
     v.Field("types",
             c.types,
-            {.help = "the types to draw from; none: all that can apply here", .kind = "fault"});
+            {.help = "The fault types to choose from. If empty, all types that can apply to the "
+                     "scenario are used",
+             .kind = "fault"});
     v.Field("every",
             c.every,
-            {.help = "mean time between two faults, exponentially distributed",
+            {.help = "Mean interval between faults. The intervals are exponentially distributed",
              .min = 1e6,
              .max = 1e15});
+    v.Field("for_min", c.forMin, {.help = "Minimum duration of a fault", .min = 1, .max = 1e15});
+    v.Field("for_max", c.forMax, {.help = "Maximum duration of a fault", .min = 1, .max = 1e15});
     v.Field(
-        "for_min", c.forMin, {.help = "a fault lasts at least this long", .min = 1, .max = 1e15});
+        "from", c.from, {.help = "Start of the period in which faults are injected", .max = 1e15});
     v.Field(
-        "for_max", c.forMax, {.help = "a fault lasts at most this long", .min = 1, .max = 1e15});
-    v.Field("from", c.from, {.help = "none before this time", .max = 1e15});
-    v.Field("until", c.until, {.help = "none after this time", .max = 1e15});
+        "until", c.until, {.help = "End of the period in which faults are injected", .max = 1e15});
     DescribeSince(v, c.since);
     v.Field("keep_quorum",
             c.keepQuorum,
-            {.help = "leave out a fault that, with those that last, would touch half of the "
-                     "members or more"});
+            {.help = "Whether to skip a fault that, together with the active faults, would affect "
+                     "half of the members or more"});
 }
 
 } // namespace etcdlab

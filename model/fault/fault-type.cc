@@ -33,9 +33,9 @@ ForSetting()
 {
     return {"for",
             Duration{0},
-            {.help =
-                 "how long it lasts; unset: to the end of the run. Changes of members: how long "
-                 "they are asked for again, every 500 ms, while they are refused; unset: once",
+            {.help = "Duration of the fault. If unset, it lasts until the end of the run. For a "
+                     "membership change, it is how long a rejected request is retried, every 500 "
+                     "ms; if unset, the request is made once",
              .min = 1,
              .max = LONGEST_FAULT},
             Setting::Presence::OPTIONAL};
@@ -44,11 +44,12 @@ ForSetting()
 Setting
 TargetSetting()
 {
-    return {"target",
-            "",
-            {.help = "whom it strikes: a member, or leader, whoever that is at this moment; some "
-                     "types also strike proxy, or proxy@NODE, one of several"},
-            Setting::Presence::NEEDED};
+    return {
+        "target",
+        "",
+        {.help = "The member to affect, or leader for the member that is the leader at that time. "
+                 "crash and restart also accept proxy (all proxies) and proxy@NODE (one of them)"},
+        Setting::Presence::NEEDED};
 }
 
 Setting
@@ -56,8 +57,8 @@ LinkSetting()
 {
     return {"link",
             "",
-            {.help = "the link between two nodes: \"a-b\" for both directions, \"a->b\" for what a "
-                     "sends",
+            {.help = "The link to affect: \"a-b\" for both directions, or \"a->b\" for the "
+                     "direction from a to b",
              .kind = "link"},
             Setting::Presence::NEEDED};
 }
@@ -110,7 +111,7 @@ CheckTarget(const FaultConfig& config, const FaultScope& scope, bool proxies)
     {
         return FaultProblem{"target",
                             "a fault of type \"" + config.type.name +
-                                "\" strikes members only, found \"" + target + "\""};
+                                "\" can only target members, found \"" + target + "\""};
     }
     if (IsProxyTarget(target) && scope.proxies.empty())
     {

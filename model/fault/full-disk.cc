@@ -8,10 +8,10 @@ namespace etcdlab
 namespace
 {
 
-const bool fullDiskRegistered =
-    AddProcessFault("full-disk",
-                    "a member's log finds no room: the member dies, and again if it is started",
-                    &FaultSite::FillDisk);
+const bool fullDiskRegistered = AddProcessFault(
+    "full-disk",
+    "fills a member's disk: the member exits at its next WAL write, also after a restart",
+    &FaultSite::FillDisk);
 
 } // namespace
 

@@ -10,7 +10,7 @@ namespace
 
 const bool gracefulStopRegistered = AddProcessFault(
     "graceful-stop",
-    "SIGTERM of a member: it hands over leadership and exits; with `for` it starts again",
+    "sends SIGTERM to a member, which transfers leadership and exits; with `for`, it restarts",
     &FaultSite::StopGracefully);
 
 } // namespace

@@ -24,8 +24,8 @@ class LinkChangeFault : public FaultType
             }))
         {
             return FaultProblem{"",
-                                "a fault of type \"link-change\" needs a delay, jitter, loss or "
-                                "rate: it has none of them"};
+                                "a fault of type \"link-change\" needs at least one of delay, "
+                                "jitter, loss and rate"};
         }
         return CheckLink(config, scope);
     }
@@ -85,24 +85,25 @@ class LinkChangeFault : public FaultType
 
 const bool linkChangeRegistered = FaultRegistry::Add(
     "link-change",
-    "a link, or one direction of it, has another delay, jitter, loss or rate",
+    "changes the delay, jitter, packet loss or bandwidth of a link, in one or both directions",
     {ForSetting(),
      LinkSetting(),
      {"delay",
       Duration{0},
-      {.help = "one-way delay meanwhile", .max = 60e9},
+      {.help = "One-way delay during the fault", .max = 60e9},
       Setting::Presence::OPTIONAL},
      {"jitter",
       Duration{0},
-      {.help = "extra delay of each packet meanwhile, uniform from zero to this", .max = 10e9},
+      {.help = "Maximum extra delay per packet during the fault, uniformly distributed from zero",
+       .max = 10e9},
       Setting::Presence::OPTIONAL},
      {"loss",
       Share{0},
-      {.help = "chance of each packet to be lost meanwhile", .max = 1},
+      {.help = "Packet loss probability during the fault", .max = 1},
       Setting::Presence::OPTIONAL},
      {"rate",
       DataRate{0},
-      {.help = "transmission rate meanwhile", .min = 1e3, .max = 1e13},
+      {.help = "Bandwidth during the fault", .min = 1e3, .max = 1e13},
       Setting::Presence::OPTIONAL}},
     [](const Settings&) { return std::make_unique<LinkChangeFault>(); });
 

@@ -46,7 +46,7 @@ class LinkDownFault : public FaultType
 
 const bool linkDownRegistered =
     FaultRegistry::Add("link-down",
-                       "a link, or one direction of it, loses every packet",
+                       "drops every packet on a link, in one or both directions",
                        {ForSetting(), LinkSetting()},
                        [](const Settings&) { return std::make_unique<LinkDownFault>(); });
 

@@ -63,10 +63,11 @@ class OperatorsRequest : public FaultType
 
 const bool defragRegistered = FaultRegistry::Add(
     "defrag",
-    "etcdctl defrag of a member: it answers nobody meanwhile, but Raft goes on",
+    "defragments a member (etcdctl defrag), which blocks its client requests while Raft continues",
     {{"for",
       Duration{0},
-      {.help = "how long it takes; unset: 5 s for each GB in use, or longer on a slow disk",
+      {.help = "Duration of the defragmentation. If unset, it is 5 s per GB in use, or longer on a "
+               "slow disk",
        .source = "etcd issue 15477: 3.8 GB in 17 to 21 s",
        .min = 1,
        .max = LONGEST_FAULT},
@@ -75,13 +76,15 @@ const bool defragRegistered = FaultRegistry::Add(
     [](const Settings&) { return std::make_unique<Defrag>(); });
 
 const bool compactRegistered = FaultRegistry::Add(
-    "compact", "etcdctl compact: the history up to now is forgotten", {}, [](const Settings&) {
-        return std::make_unique<OperatorsRequest>(&FaultSite::Compact);
-    });
+    "compact",
+    "compacts the key history up to the current revision (etcdctl compact)",
+    {},
+    [](const Settings&) { return std::make_unique<OperatorsRequest>(&FaultSite::Compact); });
 
 const bool disarmRegistered = FaultRegistry::Add(
     "disarm-alarm",
-    "etcdctl alarm disarm: a full store takes puts again, if it has room",
+    "clears the NOSPACE alarm (etcdctl alarm disarm), so puts succeed if the database is below its "
+    "quota",
     {},
     [](const Settings&) { return std::make_unique<OperatorsRequest>(&FaultSite::DisarmAlarms); });
 

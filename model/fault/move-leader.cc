@@ -16,7 +16,7 @@ class MoveLeaderFault : public FaultType
     {
         if (config.Target() == LEADER_TARGET)
         {
-            return FaultProblem{"target", "expected the member that shall lead, found \"leader\""};
+            return FaultProblem{"target", "expected the name of the new leader, found \"leader\""};
         }
         return CheckTarget(config, scope, false);
     }
@@ -37,7 +37,7 @@ class MoveLeaderFault : public FaultType
 
 const bool moveLeaderRegistered =
     FaultRegistry::Add("move-leader",
-                       "the leader is asked to hand over to a member (etcdctl move-leader)",
+                       "transfers leadership to a member (etcdctl move-leader)",
                        {TargetSetting()},
                        [](const Settings&) { return std::make_unique<MoveLeaderFault>(); });
 

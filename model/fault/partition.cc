@@ -83,7 +83,7 @@ class PartitionFault : public FaultType
                 const auto nodes = NodesOf(name, scope);
                 if (nodes.empty())
                 {
-                    return FaultProblem{place, "no node stands in site " + name};
+                    return FaultProblem{place, "there is no node in site " + name};
                 }
                 for (const auto& node : nodes)
                 {
@@ -97,7 +97,8 @@ class PartitionFault : public FaultType
         if (AllGroups(config, scope).back().empty())
         {
             return FaultProblem{
-                "groups", "nobody is left to be cut off from: all nodes are in the one group"};
+                "groups",
+                "the only group contains all nodes, so there is nothing to partition it from"};
         }
         return std::nullopt;
     }
@@ -203,17 +204,17 @@ class PartitionFault : public FaultType
 
 const bool partitionRegistered = FaultRegistry::Add(
     "partition",
-    "groups of nodes cannot reach each other, or the first is not heard (one_way)",
+    "partitions the network into groups of nodes, in both directions or in one (one_way)",
     {ForSetting(),
      {"groups",
       NodeGroups{},
-      {.help =
-           "lists of nodes or sites: nodes of different lists cannot reach each other; one list "
-           "alone is cut off from all other nodes"},
+      {.help = "Groups of nodes or sites. Nodes in different groups cannot reach each other. A "
+               "single group is isolated from all other nodes"},
       Setting::Presence::NEEDED},
      {"one_way",
       false,
-      {.help = "only what the first group sends is lost; what it is sent arrives"},
+      {.help = "Whether the partition is asymmetric: packets from the first group are lost, but "
+               "packets to it arrive"},
       Setting::Presence::OPTIONAL}},
     [](const Settings&) { return std::make_unique<PartitionFault>(); });
 

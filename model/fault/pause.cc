@@ -8,8 +8,10 @@ namespace etcdlab
 namespace
 {
 
-const bool pauseRegistered = AddProcessFault(
-    "pause", "SIGSTOP of a member: it does nothing until it goes on", &FaultSite::Pause);
+const bool pauseRegistered =
+    AddProcessFault("pause",
+                    "freezes a member (SIGSTOP); with `for`, it resumes after that time",
+                    &FaultSite::Pause);
 
 } // namespace
 

@@ -18,9 +18,8 @@ class PromoteMemberFault : public MemberChangeFault
         {
             return FaultProblem{"target", config.Target() + " is a voter from the start"};
         }
-        return CheckAmong(config.Target(),
-                          scope.joining,
-                          "nobody can be promoted: topology.joining names no member");
+        return CheckAmong(
+            config.Target(), scope.joining, "no member can be promoted: topology.joining is empty");
     }
 
     std::optional<FaultProblem> CheckThen(const FaultConfig& config,
@@ -30,14 +29,13 @@ class PromoteMemberFault : public MemberChangeFault
         {
             return std::nullopt;
         }
-        return FaultProblem{"target",
-                            config.Target() +
-                                (Contains(scope.members, config.Target()) ? " is a voter"
-                                 : Contains(scope.removed, config.Target())
-                                     ? " has been removed"
-                                     : " has not been added") +
-                                " at this time: expected one that has been added with learner "
-                                "true"};
+        return FaultProblem{
+            "target",
+            config.Target() +
+                (Contains(scope.members, config.Target())   ? " is a voter"
+                 : Contains(scope.removed, config.Target()) ? " has been removed"
+                                                            : " has not been added") +
+                " at this time: expected a member that has been added as a learner"};
     }
 
     void Follow(const FaultConfig& config, FaultScope& scope) const override
@@ -60,7 +58,7 @@ class PromoteMemberFault : public MemberChangeFault
 
 const bool promoteMemberRegistered = FaultRegistry::Add(
     "promote-member",
-    "the leader is asked to make a voter of a learner that has caught up (etcdctl member promote)",
+    "promotes a learner that has caught up to a voting member (etcdctl member promote)",
     {ForSetting(), TargetSetting()},
     [](const Settings&) { return std::make_unique<PromoteMemberFault>(); });
 

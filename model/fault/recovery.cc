@@ -115,8 +115,8 @@ class ForceNewClusterFault : public NewClusterFault
         if (config.Target() == LEADER_TARGET)
         {
             return FaultProblem{"target",
-                                "expected the member that is left, found \"leader\": without a "
-                                "majority there is none"};
+                                "expected the name of the surviving member, found \"leader\": "
+                                "without a quorum there is no leader"};
         }
         return CheckAmong(config.Target(), AllMembers(scope), "");
     }
@@ -130,7 +130,7 @@ class ForceNewClusterFault : public NewClusterFault
         }
         return FaultProblem{"target",
                             config.Target() +
-                                " is no voting member at this time: expected one of " +
+                                " is not a voting member at this time: expected one of " +
                                 Joined(scope.members)};
     }
 
@@ -149,26 +149,26 @@ class ForceNewClusterFault : public NewClusterFault
     }
 };
 
-const bool saveSnapshotRegistered = FaultRegistry::Add(
-    "save-snapshot",
-    "etcdctl snapshot save of a member's state at this moment, which costs the member nothing here",
-    {TargetSetting()},
-    [](const Settings&) { return std::make_unique<SaveSnapshotFault>(); });
+const bool saveSnapshotRegistered =
+    FaultRegistry::Add("save-snapshot",
+                       "saves a snapshot of a member (etcdctl snapshot save); the load that this "
+                       "causes is not simulated",
+                       {TargetSetting()},
+                       [](const Settings&) { return std::make_unique<SaveSnapshotFault>(); });
 
 const bool restoreSnapshotRegistered = FaultRegistry::Add(
     "restore-snapshot",
-    "etcdutl snapshot restore of the last snapshot: these members begin a new cluster with it, and "
-    "later writes are lost",
+    "starts a new cluster from the latest snapshot (etcdutl snapshot restore); later writes are "
+    "lost",
     {{"members",
       std::vector<std::string>{},
-      {.help = "the new cluster's members, of topology.members and topology.joining; those that "
-               "run are stopped, and lose their data"},
+      {.help = "The members of the new cluster, from topology.members and topology.joining. Those "
+               "that are running are stopped and lose their data"},
       Setting::Presence::NEEDED},
      {"bump_revision",
       std::uint64_t{0},
-      {.help =
-           "--bump-revision, with --mark-compacted: the store's revision grows by this, so that "
-           "watches end instead of missing changes",
+      {.help = "Amount by which the revision is increased (--bump-revision with --mark-compacted), "
+               "so that watches are canceled instead of missing changes",
        .source = "etcd etcdutl/etcdutl/snapshot_command.go, since 3.5.10",
        .max = 1e12},
       Setting::Presence::OPTIONAL}},
@@ -176,12 +176,13 @@ const bool restoreSnapshotRegistered = FaultRegistry::Add(
 
 const bool forceNewClusterRegistered = FaultRegistry::Add(
     "force-new-cluster",
-    "a member is started with --force-new-cluster: it goes on alone with its data, and all others "
-    "are removed",
-    {{"target", "", {.help = "the member that is left"}, Setting::Presence::NEEDED},
+    "restarts a member with --force-new-cluster: it keeps its data, and all other members are "
+    "removed",
+    {{"target", "", {.help = "The surviving member"}, Setting::Presence::NEEDED},
      {"keep_flag",
       false,
-      {.help = "the flag is forgotten: each later start of the member removes all others again"},
+      {.help = "Whether --force-new-cluster is left set by mistake, so that every later start of "
+               "the member removes all other members again"},
       Setting::Presence::OPTIONAL}},
     [](const Settings&) { return std::make_unique<ForceNewClusterFault>(); });
 

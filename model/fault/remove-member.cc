@@ -16,7 +16,8 @@ class RemoveMemberFault : public MemberChangeFault
     {
         if (config.Target() == LEADER_TARGET)
         {
-            return FaultProblem{"target", "expected the member that shall leave, found \"leader\""};
+            return FaultProblem{"target",
+                                "expected the name of the member to remove, found \"leader\""};
         }
         return CheckAmong(config.Target(), AllMembers(scope), "there are no members");
     }
@@ -27,7 +28,7 @@ class RemoveMemberFault : public MemberChangeFault
         const auto& name = config.Target();
         if (Contains(scope.removed, name))
         {
-            return FaultProblem{"target", name + " has been removed already at this time"};
+            return FaultProblem{"target", name + " has already been removed at this time"};
         }
         if (Contains(scope.joining, name))
         {
@@ -35,8 +36,8 @@ class RemoveMemberFault : public MemberChangeFault
         }
         if (scope.members == std::vector{name})
         {
-            return FaultProblem{"target",
-                                name + " is the last voter at this time, and cannot leave"};
+            return FaultProblem{
+                "target", name + " is the last voting member at this time and cannot be removed"};
         }
         return std::nullopt;
     }
@@ -63,7 +64,7 @@ class RemoveMemberFault : public MemberChangeFault
 
 const bool removeMemberRegistered = FaultRegistry::Add(
     "remove-member",
-    "the leader is asked to remove a member, which then stops for good (etcdctl member remove)",
+    "removes a member from the cluster, after which it stops permanently (etcdctl member remove)",
     {ForSetting(), TargetSetting()},
     [](const Settings&) { return std::make_unique<RemoveMemberFault>(); });
 

@@ -62,23 +62,24 @@ class RestartApiServer : public FaultType
 
 const bool restartApiServerRegistered = FaultRegistry::Add(
     "restart-api-server",
-    "an API server restarts, with other endpoints if they are given (--etcd-servers); nobody asks "
-    "through it meanwhile",
+    "restarts an API server, optionally with new endpoints (--etcd-servers); it serves no requests "
+    "meanwhile",
     {{"for",
       Duration{0},
-      {.help = "how long nobody asks through it; unset: 12 s, as a static pod whose manifest has "
-               "changed",
+      {.help = "Downtime of the API server. If unset, it is 12 s, as for a static pod whose "
+               "manifest has changed",
        .source = "Kubernetes issue 139502, kubelet's log",
        .min = 1,
        .max = LONGEST_FAULT},
       Setting::Presence::OPTIONAL},
      {"target",
       "",
-      {.help = "the API server's node; unset: all API servers at once"},
+      {.help = "The node of the API server. If unset, all API servers restart at the same time"},
       Setting::Presence::OPTIONAL},
      {"endpoints",
       std::vector<std::string>{},
-      {.help = "the members that it uses from then on; unset: as before",
+      {.help = "The members that the API server uses after the restart (--etcd-servers). If unset, "
+               "they do not change",
        .min = 1,
        .max = 9,
        .kind = "member"},

@@ -26,7 +26,7 @@ class RestartFault : public TargetFault
 
 const bool restartRegistered =
     FaultRegistry::Add("restart",
-                       "start of a member or a proxy that is down; one that runs is killed first",
+                       "starts a member or a proxy that is down; a running one is killed first",
                        {TargetSetting()},
                        [](const Settings&) { return std::make_unique<RestartFault>(); });
 

@@ -17,7 +17,7 @@ class SiteLossFault : public FaultType
     {
         if (scope.sites.empty())
         {
-            return FaultProblem{"target", "there are no sites: topology.sites names them"};
+            return FaultProblem{"target", "there are no sites: define them in topology.sites"};
         }
         const auto site = scope.sites.find(config.Target());
         if (site == scope.sites.end())
@@ -31,7 +31,7 @@ class SiteLossFault : public FaultType
         }
         if (site->second.empty())
         {
-            return FaultProblem{"target", "no node stands in site " + config.Target()};
+            return FaultProblem{"target", "there is no node in site " + config.Target()};
         }
         return std::nullopt;
     }
@@ -102,11 +102,11 @@ class SiteLossFault : public FaultType
 
 const bool siteLossRegistered = FaultRegistry::Add(
     "site-loss",
-    "power cut of a site: all members and proxies there die at once, and no machine answers",
+    "cuts the power to a site: its members and proxies crash, and its nodes become unreachable",
     {ForSetting(),
      {"target",
       "",
-      {.help = "the site, by its name in topology.sites", .kind = "site"},
+      {.help = "The name of the site in topology.sites", .kind = "site"},
       Setting::Presence::NEEDED}},
     [](const Settings&) { return std::make_unique<SiteLossFault>(); });
 

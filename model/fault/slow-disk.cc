@@ -21,8 +21,7 @@ class SlowDiskFault : public TargetFault
     {
         if (!config.Find<double>("factor") && !config.Find<Duration>("latency"))
         {
-            return FaultProblem{
-                "", "a fault of type \"slow-disk\" needs a factor or a latency: it has neither"};
+            return FaultProblem{"", "a fault of type \"slow-disk\" needs a factor or a latency"};
         }
         return TargetFault::Check(config, scope);
     }
@@ -54,16 +53,18 @@ class SlowDiskFault : public TargetFault
 
 const bool slowDiskRegistered = FaultRegistry::Add(
     "slow-disk",
-    "writes of a member's disk take `factor` times as long, or longer by `latency`",
+    "slows a member's disk: multiplies write times by `factor`, or adds `latency` to each fsync",
     {ForSetting(),
      TargetSetting(),
      {"factor",
       1.0,
-      {.help = "each write of the disk takes so many times as long", .min = 1, .max = 1e6},
+      {.help = "Factor that multiplies the duration of every disk write, including its fsync",
+       .min = 1,
+       .max = 1e6},
       Setting::Presence::OPTIONAL},
      {"latency",
       Duration{0},
-      {.help = "each sync of the disk takes longer by this", .max = 60e9},
+      {.help = "Latency that is added to every fsync", .max = 60e9},
       Setting::Presence::OPTIONAL}},
     [](const Settings&) { return std::make_unique<SlowDiskFault>(); });
 

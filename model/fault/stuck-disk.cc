@@ -8,8 +8,8 @@ namespace etcdlab
 namespace
 {
 
-const bool stuckDiskRegistered =
-    AddProcessFault("stuck-disk", "no write of a member's disk completes", &FaultSite::StickDisk);
+const bool stuckDiskRegistered = AddProcessFault(
+    "stuck-disk", "stalls a member's disk, so that no write completes", &FaultSite::StickDisk);
 
 } // namespace
 

@@ -36,16 +36,16 @@ class Upgrade : public TargetFault
 
 const bool upgradeRegistered = FaultRegistry::Add(
     "upgrade",
-    "a graceful stop of a member, which starts again with another version of etcd",
+    "stops a member gracefully and restarts it with another etcd version",
     {{"for",
       Duration{0},
-      {.help = "how long it is down", .min = 1, .max = LONGEST_FAULT},
+      {.help = "Downtime of the member", .min = 1, .max = LONGEST_FAULT},
       Setting::Presence::NEEDED},
      TargetSetting(),
      {"version",
       "",
-      {.help = "what it runs then; pre_vote and snapshot_count follow it if they were the old "
-               "version's",
+      {.help = "The etcd version after the restart. pre_vote and snapshot_count change to its "
+               "defaults if they had the defaults of the old version",
        .kind = "version of etcd"},
       Setting::Presence::NEEDED}},
     [](const Settings&) { return std::make_unique<Upgrade>(); });

@@ -40,67 +40,83 @@ Describe(Visitor& v, KubeletConfig& c)
     constexpr double HOUR = 3600e9;
     v.Field("lease_renewal",
             c.leaseRenewal,
-            {.help = "from one renewal of the node's lease to the next",
+            {.help = "Interval between renewals of the node's lease",
              .source = "a quarter of nodeLeaseDurationSeconds",
              .min = 1e6,
              .max = HOUR});
-    v.Field("node_status",
-            c.nodeStatus,
-            {.help = "it looks after its node's status; off: leases only"});
+    v.Field(
+        "node_status",
+        c.nodeStatus,
+        {.help =
+             "Whether the kubelet updates its node's status. If false, it only renews the lease"});
     v.Field("status_update",
             c.statusUpdate,
-            {.help = "from one look at the node's status to the next",
+            {.help = "Interval at which the kubelet checks the node's status for changes",
              .source = "nodeStatusUpdateFrequency",
              .min = 1e6,
              .max = HOUR});
-    v.Field("status_report",
-            c.statusReport,
-            {.help = "how often the node's status is written when it has not changed",
-             .source = "nodeStatusReportFrequency",
-             .min = 1e6,
-             .max = 86400e9});
+    v.Field(
+        "status_report",
+        c.statusReport,
+        {.help =
+             "Interval at which the kubelet writes the node's status even if it has not changed",
+         .source = "nodeStatusReportFrequency",
+         .min = 1e6,
+         .max = 86400e9});
     v.Field("relist",
             c.relist,
-            {.help = "from one look at the containers to the next",
+            {.help = "Interval at which the kubelet relists its containers to detect changes",
              .source = "kubelet.go plegRelistPeriod",
              .min = 1e6,
              .max = HOUR});
     v.Field("volumes",
             c.volumes,
-            {.help = "until a new pod's volumes are found mounted",
+            {.help = "Time until the kubelet sees that a new pod's volumes are mounted",
              .source = "volume_manager.go podAttachAndMountRetryInterval",
              .max = HOUR});
-    v.Field("sandbox", c.sandbox, {.help = "to make a pod's sandbox; assumed", .max = HOUR});
-    v.Field("stop", c.stop, {.help = "until told containers have stopped; assumed", .max = HOUR});
-    v.Field("start_spread",
-            c.startSpread,
-            {.help = "kubelets start at random within this", .max = HOUR});
+    v.Field("sandbox",
+            c.sandbox,
+            {.help = "Time to create a pod's sandbox. The default is an assumption", .max = HOUR});
+    v.Field(
+        "stop",
+        c.stop,
+        {.help = "Time that containers take to stop when asked to. The default is an assumption",
+         .max = HOUR});
+    v.Field(
+        "start_spread",
+        c.startSpread,
+        {.help = "Length of the period over which the kubelets' start times are spread at random",
+         .max = HOUR});
     v.Field("serialize_image_pulls",
             c.serializeImagePulls,
-            {.help = "images are pulled one after another", .source = "serializeImagePulls"});
+            {.help = "Whether images are pulled one at a time", .source = "serializeImagePulls"});
     v.Field("api_rate",
             c.apiRate,
-            {.help = "requests it may make per second; null: as in its version",
+            {.help = "Rate limit of the kubelet's API requests. If null, the default of the "
+                     "Kubernetes version applies",
              .source = "kubeAPIQPS",
              .min = 0.01,
              .max = 1e6,
              .unit = "/s"});
     v.Field("api_burst",
             c.apiBurst,
-            {.help = "requests that may exceed it; null: as in its version",
+            {.help = "Burst size of the kubelet's API rate limit. If null, the default of the "
+                     "Kubernetes version applies",
              .source = "kubeAPIBurst",
              .min = 1,
              .max = 1e6});
     v.Field("event_rate",
             c.eventRate,
-            {.help = "events it may record per second; null: as in its version",
+            {.help = "Rate limit of the events that the kubelet records. If null, the default of "
+                     "the Kubernetes version applies",
              .source = "eventRecordQPS",
              .min = 0.01,
              .max = 1e6,
              .unit = "/s"});
     v.Field("event_burst",
             c.eventBurst,
-            {.help = "events that may exceed it; null: as in its version",
+            {.help = "Burst size of the event rate limit. If null, the default of the Kubernetes "
+                     "version applies",
              .source = "eventBurst",
              .min = 1,
              .max = 1e6});

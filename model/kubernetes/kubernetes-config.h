@@ -66,79 +66,79 @@ Describe(Visitor& v, ApiServerConfig& c)
 {
     v.Field("cores",
             c.cores,
-            {.help = "processor cores that requests share",
-             .source = "the machine of the thesis' control plane",
+            {.help = "Number of CPU cores of each API server",
+             .source = "the control-plane machine in the thesis",
              .min = 1,
              .max = 1024});
     v.Field(
         "read_cpu",
         c.readCpu,
-        {.help = "processor time of a request that reads: authentication, authorisation, coding",
-         .source = "kube-apiserver 1.20.2: a GET takes 1.02 round trips of 210 ms to etcd",
+        {.help = "CPU time per read request, for authentication, authorization and serialization",
+         .source = "kube-apiserver 1.20.2, where a GET takes 1.02 RTTs at an RTT of 210 ms to etcd",
          .max = 60e9});
-    v.Field(
-        "write_cpu",
-        c.writeCpu,
-        {.help = "processor time of a request that writes: the same, admission and managed fields",
-         .source = "kube-apiserver 1.20.2: a POST takes 4 ms longer than a GET",
-         .max = 60e9});
-    v.Field(
-        "cpu_per_kib",
-        c.cpuPerKibibyte,
-        {.help = "processor time for every KiB of objects that a request carries or is answered",
-         .source = "kube-apiserver 1.20.2: a PUT of 975 kB takes 260 ms at 210 ms to etcd",
-         .max = 1e9});
+    v.Field("write_cpu",
+            c.writeCpu,
+            {.help = "CPU time per write request, for authentication, authorization, "
+                     "serialization, admission and managed fields",
+             .source = "kube-apiserver 1.20.2, where a POST takes 4 ms longer than a GET",
+             .max = 60e9});
+    v.Field("cpu_per_kib",
+            c.cpuPerKibibyte,
+            {.help = "CPU time per KiB of objects in a request or its response",
+             .source = "kube-apiserver 1.20.2, where a PUT of 975 kB takes 260 ms at an RTT of 210 "
+                       "ms to etcd",
+             .max = 1e9});
     v.Field("watch_event_cpu",
             c.watchEventCpu,
-            {.help = "processor time for every event sent to a watch, the first coding included",
+            {.help = "CPU time per event sent to a watcher, including its initial serialization",
              .max = 1e9});
-    v.Field(
-        "component_latency",
-        c.componentLatency,
-        {.help = "one way between a component and the API server; no packets are simulated there",
-         .max = 60e9});
+    v.Field("component_latency",
+            c.componentLatency,
+            {.help = "One-way latency between a Kubernetes component and the API server. No "
+                     "packets are simulated on this path",
+             .max = 60e9});
     v.Field("write_timeout",
             c.writeTimeout,
-            {.help = "a request that writes and is not answered by then ends with status 504",
+            {.help = "Time after which a write request fails with status 504",
              .source = "kube-apiserver 1.20 endpoints/handlers/rest.go: 34 s",
              .min = 1e6,
              .max = 3600e9});
     v.Field("read_timeout",
             c.readTimeout,
-            {.help = "likewise one that reads",
+            {.help = "Time after which a read request fails with status 504",
              .source = "kube-apiserver --request-timeout",
              .min = 1e6,
              .max = 3600e9});
     v.Field("readyz_interval",
             c.readyzInterval,
-            {.help = "from an answer of /readyz to the next probe; 0: none",
+            {.help = "Time from a /readyz response to the next probe. 0s disables the probe",
              .source = "kubeadm's readiness probe",
              .max = 3600e9});
     v.Field("livez_interval",
             c.livezInterval,
-            {.help = "from an answer of /livez to the next probe; 0: none",
+            {.help = "Time from a /livez response to the next probe. 0s disables the probe",
              .source = "kubeadm's liveness probe",
              .max = 3600e9});
     v.Field("compaction_interval",
             c.compactionInterval,
-            {.help = "how often etcd's history up to the last time is compacted; 0: never",
+            {.help = "Interval at which the API server compacts etcd's history, up to the revision "
+                     "of the previous interval. 0s disables compaction",
              .source = "kube-apiserver --etcd-compaction-interval",
              .max = 86400e9});
     v.Field("event_ttl",
             c.eventTtl,
-            {.help = "how long events are kept",
+            {.help = "How long events are retained",
              .source = "kube-apiserver --event-ttl",
              .min = 1e9,
              .max = 9e18});
-    v.Field(
-        "service_range_bits",
-        c.serviceRangeBits,
-        {.help =
-             "2 to this power addresses for services: etcd keeps a bit for each up to the highest "
-             "one in use, all in one value",
-         .source = "kubeadm: 10.96.0.0/12",
-         .min = 4,
-         .max = 20});
+    v.Field("service_range_bits",
+            c.serviceRangeBits,
+            {.help = "Number of host bits in the service IP range (--service-cluster-ip-range). "
+                     "Before Kubernetes 1.33, etcd stores one bitmap with a bit for every address "
+                     "up to the highest one in use",
+             .source = "kubeadm: 10.96.0.0/12",
+             .min = 4,
+             .max = 20});
 }
 
 template <class Visitor>
@@ -147,47 +147,48 @@ Describe(Visitor& v, KubernetesConfig& c)
 {
     v.Field("version",
             c.version,
-            {.help = "of Kubernetes; the reference has a table of what they do differently",
+            {.help = "The Kubernetes version. The scenario key reference lists the versions and "
+                     "their differences",
              .kind = "version of Kubernetes"});
-    v.Field("nodes", c.nodes, {.help = "worker nodes, each with a kubelet", .max = 1e5});
+    v.Field("nodes", c.nodes, {.help = "Number of worker nodes, each with a kubelet", .max = 1e5});
     v.Field("components",
             c.components,
-            {.help = "a scheduler and a controller manager run; without them nothing happens to "
-                     "pods but what "
-                     "kubelets do"});
+            {.help = "Whether kube-scheduler and kube-controller-manager run. Without them, only "
+                     "kubelets act on pods"});
     v.Field("resource_lock",
             c.resourceLock,
-            {.help = "what the two elect their leaders by; null: as in their version",
+            {.help = "The resource that kube-scheduler and kube-controller-manager use for leader "
+                     "election. If null, the default of the Kubernetes version applies",
              .source = "--leader-elect-resource-lock",
              .choices = {"endpointsleases", "leases", "none"}});
     v.Field("service_account_credentials",
             c.serviceAccountCredentials,
-            {.help = "each controller asks as a service account of its own, and gets itself a "
-                     "token first, if its version does so",
+            {.help = "Whether each controller uses its own service account. Depending on the "
+                     "Kubernetes version, it first requests a token",
              .source = "--use-service-account-credentials, which kubeadm sets"});
-    v.Group("api_server", c.apiServer, {.help = "kube-apiserver's flags, and what its work costs"});
-    v.Group("kubelet", c.kubelet, {.help = "the kubelets' settings, and how fast nodes are"});
-    v.Field(
-        "settle",
-        c.settle,
-        {.help =
-             "from when the API servers are ready and the components start to when the run begins",
-         .max = 300e9});
-    v.Field(
-        "duration",
-        c.duration,
-        {.help = "the run ends after this time, and not before all releases have", .max = 9e18});
-    v.Profile(
-        "profile",
-        "parameters",
-        c.profile,
-        c.parameters,
-        {.help =
-             "what releases ask of the API servers: a profile's file, relative to this one, or a "
-             "profile; null: nobody asks for anything"});
+    v.Group("api_server", c.apiServer, {.help = "Flags and CPU costs of kube-apiserver"});
+    v.Group("kubelet",
+            c.kubelet,
+            {.help = "Kubelet settings, and the time that nodes take to start and stop pods"});
+    v.Field("settle",
+            c.settle,
+            {.help = "Settling time before the run begins, counted from when the API servers are "
+                     "ready and the components start",
+             .max = 300e9});
+    v.Field("duration",
+            c.duration,
+            {.help = "Minimum duration of the run. It continues until all releases have finished",
+             .max = 9e18});
+    v.Profile("profile",
+              "parameters",
+              c.profile,
+              c.parameters,
+              {.help = "The workload profile, which defines the API requests of each release: a "
+                       "path relative to this file, or an inline profile. If null, there is only "
+                       "background traffic"});
     v.Field("releases",
             c.releases,
-            {.help = "names of the releases that work through the profile, all at once",
+            {.help = "Names of the releases. Each runs the profile, and all run concurrently",
              .min = 1,
              .max = 1e4});
 }

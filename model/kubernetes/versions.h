@@ -121,122 +121,129 @@ template <class Visitor>
 void
 Describe(Visitor& v, const KubernetesVersion& c)
 {
-    v.Field("release", c.release, {.help = "the release that the model follows"});
+    v.Field("release", c.release, {.help = "The release that the model follows"});
     v.Field("storages",
             c.storages,
-            {.help = "etcd clients for a resource, where 1.20 has another number",
+            {.help = "Number of etcd clients per resource, where it differs from 1.20",
              .source = "pkg/registry/*/rest/storage_*.go"});
     v.Field("resource_lock",
             c.resourceLock,
-            {.help = "what scheduler and controller manager elect their leaders by, unless told",
+            {.help = "Default resource lock for the leader election of kube-scheduler and "
+                     "kube-controller-manager",
              .source = "--leader-elect-resource-lock"});
     v.Field("controller_tokens",
             c.controllerTokens,
-            {.help = "each controller gets itself a token before its first request",
+            {.help = "Each controller requests a token before its first API request",
              .source = "controller-manager clientbuilder/client_builder_dynamic.go"});
     v.Field("slices_of_both_types",
             c.slicesOfBothTypes,
-            {.help = "headless services have endpoint slices for IPv4 and for IPv6",
+            {.help = "Headless services have EndpointSlices for both IPv4 and IPv6",
              .source = "endpointslice/utils.go:getAddressTypesForService"});
     v.Field("reads_priorities",
             c.readsPriorities,
-            {.help = "the API server reads four objects of priority and fairness every minute",
+            {.help = "The API server reads four API Priority and Fairness objects every minute",
              .source = "registry/flowcontrol/rest/storage_flowcontrol.go"});
-    v.Field("stable_apis_only",
-            c.stableApisOnly,
-            {.help = "alpha and beta versions of APIs, each with a storage of its own, are not "
-                     "served",
-             .source = "pkg/controlplane/instance.go:DefaultAPIResourceConfigSource"});
+    v.Field(
+        "stable_apis_only",
+        c.stableApisOnly,
+        {.help = "Alpha and beta API versions, each of which has its own storage, are not served",
+         .source = "pkg/controlplane/instance.go:DefaultAPIResourceConfigSource"});
     v.Field("lists_from_cache",
             c.listsFromCache,
-            {.help = "lists come from the watch cache once it has all that etcd had when they "
-                     "were asked for, if etcd can say so (progress_when_synced)",
+            {.help = "Consistent lists are served from the watch cache once it has caught up with "
+                     "etcd, provided that etcd supports reliable watch progress requests",
              .source = "storage/cacher/delegator.go:GetList, since 1.31"});
     v.Field("deletes_cached",
             c.deletesCached,
-            {.help = "a deletion takes the object from the watch cache: one read less",
+            {.help = "A delete takes the object from the watch cache, which saves one read",
              .source = "storage/cacher/delegator.go:Delete"});
     v.Field("asks_for_quotas",
             c.asksForQuotas,
-            {.help = "quotas of a namespace that has none are asked for every 30 s",
+            {.help = "Resource quotas are queried every 30 s for a namespace that has none",
              .source = "resourcequota/resource_access.go"});
-    v.Field("informed",
-            c.informed,
-            {.help = "the API server knows its own service and namespaces from informers, renews a "
-                     "lease of its own every 10 s, and has a second client for /readyz",
-             .source = "pkg/controlplane/apiserver/server.go, controller/kubernetesservice"});
-    v.Field("starts_in_series",
-            c.startsInSeries,
-            {.help = "etcd clients connect one after the other, and roles are made so before the "
-                     "API server is ready; older ones did so too, but are modelled without",
-             .source = "storagebackend/factory/etcd3.go, "
-                       "pkg/registry/rbac/rest/storage_rbac.go:ensureRBACPolicy"});
+    v.Field(
+        "informed",
+        c.informed,
+        {.help = "The API server gets its own service and the namespaces from informers, renews "
+                 "its identity lease every 10 s, and has a second etcd client for /readyz",
+         .source = "pkg/controlplane/apiserver/server.go, controller/kubernetesservice"});
+    v.Field(
+        "starts_in_series",
+        c.startsInSeries,
+        {.help =
+             "etcd clients connect one at a time, and RBAC roles are created one at a time before "
+             "the API server is ready. Older versions do this too, but it is not modeled for them",
+         .source = "storagebackend/factory/etcd3.go, "
+                   "pkg/registry/rbac/rest/storage_rbac.go:ensureRBACPolicy"});
     v.Field("address_objects",
             c.addressObjects,
-            {.help = "each service address is an object; before, one value has a bit for each",
+            {.help = "Each service IP address is a separate object rather than a bit in one bitmap",
              .source = "registry/core/service/ipallocator/ipallocator.go, since 1.33"});
     v.Field("retries_reads",
             c.retriesReads,
-            {.help = "etcd clients try reads again that failed for lack of a leader",
+            {.help = "etcd clients retry reads that failed because there was no leader",
              .source = "storagebackend/factory/etcd3.go:newETCD3Client, since 1.34"});
     v.Field("checks_caches",
             c.checksCaches,
-            {.help = "objects are counted in the watch caches, and each cache is compared with "
-                     "etcd every 5 to 7.5 min",
+            {.help = "Objects are counted in the watch caches, and each cache is checked against "
+                     "etcd every 5 to 7.5 minutes",
              .source = "storage/cacher/delegator.go:consistencyChecker, etcd3/stats.go"});
     v.Field("peer_endpoints",
             c.peerEndpoints,
-            {.help = "API servers tell each other their addresses through etcd every 10 s",
+            {.help = "API servers publish their addresses to each other through etcd every 10 s",
              .source = "pkg/controlplane/reconcilers/peer_endpoint_lease.go"});
     v.Field("token_secrets",
             c.tokenSecrets,
-            {.help = "each service account has a secret with a token",
+            {.help = "Each service account has a secret with a token",
              .source = "pkg/controller/serviceaccount/tokens_controller.go, until 1.23"});
     v.Field("pod_tokens",
             c.podTokens,
-            {.help = "kubelets ask for a token for each pod: two reads before its containers start",
+            {.help = "Kubelets request a token for each pod, which adds two reads before its "
+                     "containers start",
              .source = "registry/core/serviceaccount/storage/token.go:Create"});
     v.Field("reads_locks",
             c.readsLocks,
-            {.help = "leaders read their lock before each renewal",
+            {.help = "A leader reads its leader-election lock before each renewal",
              .source = "tools/leaderelection/leaderelection.go:tryAcquireOrRenew"});
     v.Field("tracks_jobs",
             c.tracksJobs,
-            {.help = "a pod of a job has a finalizer until it is counted; jobs and cron jobs come "
-                     "from informers",
+            {.help = "A job's pod has a finalizer until it is counted, and jobs and cron jobs are "
+                     "read from informers",
              .source = "job_controller.go:trackJobStatusAndRemoveFinalizers, since 1.26"});
     v.Field("node_grace_seconds",
             c.nodeGraceSeconds,
-            {.help = "seconds after which a silent node counts as lost",
+            {.help = "Seconds after which an unresponsive node is considered lost",
              .source = "--node-monitor-grace-period"});
     v.Field("watch_lists",
             c.watchLists,
-            {.help = "whose informers begin with a watch that sends all objects, which waits as a "
-                     "list does: nobody's, those of the controllers, or all, with those for a "
-                     "pod's secrets and config maps",
+            {.help = "Which informers start with a streaming list (WatchList), which waits for the "
+                     "cache as a list does: none, those of the controllers, or all, including "
+                     "those for a pod's secrets and config maps",
              .source = "tools/cache/reflector.go:watchList"});
     v.Field("kubelet_rate",
             c.kubeletRate,
-            {.help = "requests that a kubelet may make a second, and as many events; twice as many "
-                     "at once",
+            {.help = "A kubelet's rate limit per second, for API requests and for events. The "
+                     "burst size is twice that",
              .source = "kubelet/apis/config/v1beta1/defaults.go, since 1.27"});
     v.Field("collector_rate",
             c.collectorRate,
-            {.help = "requests that the garbage collector may make a second",
+            {.help = "The garbage collector's rate limit, in requests per second",
              .source = "kube-controller-manager/app/core.go:startGarbageCollectorController"});
     v.Field("job_batch_seconds",
             c.jobBatchSeconds,
-            {.help = "seconds from an event of a pod until its job is looked at",
+            {.help = "Seconds from a pod event until its job is reconciled",
              .source = "job_controller.go:SyncJobBatchPeriod"});
-    v.Field("unschedulable_seconds",
-            c.unschedulableSeconds,
-            {.help = "seconds after which a pod that fits nowhere is tried again, though nothing "
-                     "has changed",
-             .source = "scheduling_queue.go:DefaultPodMaxInUnschedulablePodsDuration"});
-    v.Field("events_per_lease",
-            c.eventsPerLease,
-            {.help = "events that share a lease of etcd at most; 0: all of a minute",
-             .source = "storage/etcd3/lease_manager.go, since 1.21"});
+    v.Field(
+        "unschedulable_seconds",
+        c.unschedulableSeconds,
+        {.help =
+             "Seconds after which an unschedulable pod is retried even though nothing has changed",
+         .source = "scheduling_queue.go:DefaultPodMaxInUnschedulablePodsDuration"});
+    v.Field(
+        "events_per_lease",
+        c.eventsPerLease,
+        {.help = "Maximum number of events that share an etcd lease (0: all events of one minute)",
+         .source = "storage/etcd3/lease_manager.go, since 1.21"});
 }
 
 } // namespace etcdlab::kube

@@ -32,27 +32,28 @@ Describe(Visitor& v, PrometheusConfig& c)
 {
     v.Field("node",
             c.node,
-            {.help = "the node it runs on: one of its own, or another's, as an API server's"});
+            {.help = "The node that Prometheus runs on: a new name for a dedicated node, or an "
+                     "existing node such as an API server's"});
     v.Field("scrape_interval",
             c.scrapeInterval,
-            {.help = "time between two scrapes of a target",
-             .source = "the thesis; Prometheus' configuration in its documentation",
+            {.help = "Interval between scrapes of a target",
+             .source = "the thesis; the example configuration in the Prometheus documentation",
              .min = 1e6,
              .max = 86400e9});
     v.Field("scrape_timeout",
             c.scrapeTimeout,
-            {.help = "after which a scrape has failed; at most the interval",
+            {.help = "Time after which a scrape fails. It must not exceed scrape_interval",
              .source = "Prometheus config/config.go:DefaultGlobalConfig",
              .min = 1e6,
              .max = 86400e9});
     v.Field("drop",
             c.drop,
-            {.help = "metrics whose names begin so are scraped, but not kept "
-                     "(metric_relabel_configs, action drop)"});
+            {.help = "Name prefixes of metrics that are scraped but not stored "
+                     "(metric_relabel_configs with action drop)"});
     v.Field("own_scrape",
             c.ownScrape,
-            {.help = "time its own page of metrics takes it",
-             .source = "measured: Prometheus 2.42 scraping itself",
+            {.help = "Time that Prometheus takes to scrape its own metrics",
+             .source = "measured with Prometheus 2.42",
              .max = 10e9});
 }
 

@@ -49,95 +49,99 @@ Describe(Visitor& v, ProxyConfig& c)
 {
     v.Field("targets",
             c.targets,
-            {.help = "the members to relay to; an empty list: every member",
+            {.help = "The members that the proxy forwards to. If empty, it uses all members",
              .source = "the thesis' option -ti",
              .kind = "member"});
     v.Field("target_port",
             c.targetPort,
-            {.help = "the members' client port",
+            {.help = "The members' client port, to which the proxy connects",
              .source = "the thesis' option -tp",
              .min = 1,
              .max = 65535});
     v.Field("listen_address",
             c.listenAddress,
-            {.help = "the nodes that have a proxy, as a load balancer's machine; a name that no "
-                     "other node has makes a new one; localhost: every API server's node",
+            {.help = "The nodes that run a proxy. A new name creates a dedicated node, such as a "
+                     "load balancer. localhost runs a proxy on every API server's node",
              .source = "the thesis' option -li",
              .kind = "node"});
     v.Field("listen_port",
             c.listenPort,
-            {.help = "the port the proxy listens on",
+            {.help = "The port on which the proxy listens",
              .source = "the thesis' option -lp",
              .min = 1,
              .max = 65535});
     v.Policy("target_policy",
              c.targetPolicy,
-             {.help = "which target a connection is relayed to", .kind = "target policy"});
+             {.help = "The policy that chooses the target for each new connection",
+              .kind = "target policy"});
     v.Field("discovery",
             c.discovery,
-            {.help =
-                 "how it learns who leads: status, by asking all members over connections that it "
-                 "keeps; health-check, as HAProxy does, by checks that only the leader passes",
-             .source = "`etcdlab export haproxy` writes HAProxy's configuration",
+            {.help = "How the proxy discovers the leader. status polls all members over persistent "
+                     "connections. health-check uses health checks that only the leader passes, as "
+                     "HAProxy does",
+             .source = "the HAProxy configuration that `etcdlab export haproxy` writes",
              .choices = {"status", "health-check"}});
     v.Field("discovery_interval",
             c.discoveryInterval,
-            {.help = "time between two questions to the members which of them leads",
+            {.help = "Interval between leader discovery polls or health checks",
              .min = 1e6,
              .max = 3600e9});
     v.Field("discovery_timeout",
             c.discoveryTimeout,
-            {.help =
-                 "how long a question to a member may stay unanswered before it is given up, and "
-                 "the member no longer taken for the leader; 0: for ever",
+            {.help = "Time after which a poll or health check fails, and the member is no longer "
+                     "considered the leader. 0s means no timeout",
              .source = "etcdctl's --command-timeout (etcd 3.4.23 etcdctl/ctlv3/ctl.go)",
              .max = 3600e9});
     v.Field("on_leader_change",
             c.onLeaderChange,
-            {.help = "what happens to open connections to a former leader",
+            {.help = "Whether open connections to the former leader are closed or kept after a "
+                     "leader change",
              .choices = {"close", "keep"}});
     v.Field(
         "connect_timeout",
         c.connectTimeout,
-        {.help = "how long an attempt to reach a target may take; 0: as long as TCP tries (127 s)",
+        {.help = "Timeout for connecting to a target. With 0s, TCP's own timeout of 127 s applies",
          .source = "HAProxy's timeout connect in kubeadm's docs/ha-considerations.md",
          .max = 3600e9});
     v.Field(
         "retries",
         c.retries,
-        {.help = "further attempts, at other targets that the policy allows, for a connection that "
-                 "was refused or timed out",
+        {.help = "Number of retries after a connection attempt is refused or times out. They go to "
+                 "other targets that the policy allows",
          .source = "HAProxy's retries and option redispatch in kubeadm's docs/ha-considerations.md",
          .max = 100});
     v.Field("target_timeout",
             c.targetTimeout,
-            {.help = "a target that leaves data unacknowledged for so long is given up "
-                     "(TCP_USER_TIMEOUT); 0: as long as TCP tries",
+            {.help = "Time after which a connection to a target is closed if sent data remains "
+                     "unacknowledged (TCP_USER_TIMEOUT). With 0s, TCP's own timeout applies",
              .max = 3600e9});
-    v.Field(
-        "nagle", c.nagle, {.help = "leave Nagle's algorithm on, as a plain Python socket does"});
+    v.Field("nagle",
+            c.nagle,
+            {.help = "Whether Nagle's algorithm is enabled on the proxy's sockets, as it is by "
+                     "default in Python"});
     v.Field("cpu_per_chunk",
             c.cpuPerChunk,
-            {.help = "work per chunk relayed, on one core", .max = 10e9});
+            {.help = "CPU time per forwarded chunk, on one core", .max = 10e9});
     v.Field("cpu_per_byte",
             c.cpuPerByte,
-            {.help = "work per byte relayed, on top of that per chunk", .max = 1e6});
+            {.help = "CPU time per forwarded byte, in addition to cpu_per_chunk", .max = 1e6});
     v.Field("delay",
             c.delay,
-            {.help =
-                 "how long it holds back what it relays, each way. So it stands for a long link "
-                 "as a program that delays does: TCP notices nothing of it",
+            {.help = "Delay that the proxy adds in each direction. It models a user-space delay "
+                     "proxy: unlike a link's delay, it does not affect TCP's RTT",
              .max = 60e9});
-    v.Field("cores",
-            c.cores,
-            {.help = "cores that work can occupy at the same time; each direction of a connection "
-                     "uses one at most",
-             .min = 1,
-             .max = 1024});
     v.Field(
-        "chunk",
-        c.chunk,
-        {.help = "largest number of bytes relayed at once", .min = 1, .max = 16.0 * 1024 * 1024});
+        "cores",
+        c.cores,
+        {.help =
+             "Number of CPU cores of the proxy. Each direction of a connection uses at most one",
+         .min = 1,
+         .max = 1024});
+    v.Field("chunk",
+            c.chunk,
+            {.help = "Maximum number of bytes that are forwarded at a time",
+             .min = 1,
+             .max = 16.0 * 1024 * 1024});
 }
 
 } // namespace etcdlab

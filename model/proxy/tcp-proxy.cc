@@ -51,16 +51,17 @@ TcpProxy::GetTypeId()
                         .SetGroupName("etcdlab")
                         .AddConstructor<TcpProxy>()
                         .AddTraceSource("Leader",
-                                        "The proxy has heard of another leader: its name; empty: "
-                                        "it has lost the leader.",
+                                        "The proxy has discovered a leader change. Argument: the "
+                                        "leader's name, or empty if it is unknown.",
                                         ns3::MakeTraceSourceAccessor(&TcpProxy::m_leaderTrace),
                                         "etcdlab::TcpProxy::LeaderTracedCallback")
-                        .AddTraceSource("CpuWork",
-                                        "Work for the processor has come up, and when it is done.",
-                                        ns3::MakeTraceSourceAccessor(&TcpProxy::m_cpuWorkTrace),
-                                        "etcdlab::CpuWork::TracedCallback")
+                        .AddTraceSource(
+                            "CpuWork",
+                            "CPU work was scheduled. Argument: the work, with its completion time.",
+                            ns3::MakeTraceSourceAccessor(&TcpProxy::m_cpuWorkTrace),
+                            "etcdlab::CpuWork::TracedCallback")
                         .AddTraceSource("Relayed",
-                                        "A chunk was passed on: its bytes.",
+                                        "A chunk was forwarded. Argument: its size in bytes.",
                                         ns3::MakeTraceSourceAccessor(&TcpProxy::m_relayedTrace),
                                         "etcdlab::TcpProxy::RelayedTracedCallback");
         AttributeDeclarer(type, &TcpProxy::m_config);
@@ -310,7 +311,7 @@ TcpProxy::Opened(const PairPtr& pair, ByteStreamPtr target)
         Failed(pair);
         return;
     }
-    NS_LOG_INFO("relays a connection to " << m_view.targets[*pair->goal]);
+    NS_LOG_INFO("forwarding a connection to " << m_view.targets[*pair->goal]);
     pair->timer.Cancel();
     pair->target = std::move(target);
     pair->toTarget.server = m_view.targets[*pair->goal];
@@ -476,7 +477,7 @@ TcpProxy::OnLeader(const std::string& leader)
         }
         else if (elsewhere && m_config.onLeaderChange == "close")
         {
-            NS_LOG_INFO("closes a connection to " << m_view.targets[*pair->goal]);
+            NS_LOG_INFO("closing a connection to " << m_view.targets[*pair->goal]);
             pair->client->Close();
             if (pair->target)
             {

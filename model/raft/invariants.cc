@@ -232,7 +232,7 @@ InvariantChecker::OnAppend(NodeId node, const Entry& entry, Term previousTerm)
     {
         Fail("Log matching",
              "5.3",
-             "entry {} of term {} of node {} holds another command than that of node {}",
+             "entry {} of term {} at node {} holds a different command from that at node {}",
              entry.index,
              entry.term,
              node,
@@ -401,7 +401,8 @@ InvariantChecker::OnApply(NodeId node, const Entry& entry)
     {
         Fail("State machine safety",
              "5.4.3",
-             "node {} applies entry {} of term {} with another command than the logs hold",
+             "node {} applies entry {} of term {} with a command that differs from the one in the "
+             "logs",
              node,
              entry.index,
              entry.term);
@@ -416,7 +417,7 @@ InvariantChecker::CheckApplied(NodeId node, const char* verb, Index index, Term 
     {
         Fail("State machine safety",
              "7",
-             "node {} {} entry {} of term {}, which nobody has applied",
+             "node {} {} entry {} of term {}, which no node has applied",
              node,
              verb,
              index,
@@ -444,7 +445,7 @@ InvariantChecker::OnCompact(NodeId node, Index index)
     {
         Fail("Compaction",
              "7",
-             "node {} forgets its entries up to {}, but has applied up to {} only",
+             "node {} discards its entries up to {}, but has only applied up to {}",
              node,
              index,
              member.applied);
@@ -527,7 +528,7 @@ InvariantChecker::OnConfChange(NodeId node, const ConfState& conf)
     {
         Fail("One change of members at a time",
              "6",
-             "node {} changes the members to {} without an entry that says so",
+             "node {} changes the membership to {} without a corresponding entry",
              node,
              Describe(conf));
     }

@@ -32,7 +32,7 @@ Checked(Config config)
     const std::string voters = config.learners.empty() ? "voters" : "voters and learners";
     if (std::adjacent_find(all.begin(), all.end()) != all.end())
     {
-        refuse("expected " + voters + " that differ, found one twice");
+        refuse("expected " + voters + " with distinct IDs, found a duplicate");
     }
     if (config.id == NO_NODE || (!config.joining && !config.snapshot &&
                                  !std::binary_search(all.begin(), all.end(), config.id)))
@@ -51,7 +51,7 @@ Checked(Config config)
     }
     if (config.snapshot && config.snapshot->index == 0)
     {
-        refuse("expected a snapshot of at least one entry, found one of none");
+        refuse("expected a snapshot of at least one entry, found an empty one");
     }
     if (config.heartbeatTicks < 1 || config.electionTicks <= config.heartbeatTicks)
     {

@@ -39,7 +39,7 @@ Raft::TakeReady()
 {
     if (m_readyOutstanding)
     {
-        throw std::logic_error("TakeReady: the previous Ready has not been answered by Advance");
+        throw std::logic_error("TakeReady: Advance has not been called for the previous Ready");
     }
     m_readyOutstanding = true;
     Ready ready;

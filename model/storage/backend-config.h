@@ -22,17 +22,18 @@ template <class Visitor>
 void
 Describe(Visitor& v, BackendConfig& c)
 {
-    v.Field(
-        "batch_interval",
-        c.batchInterval,
-        {.help = "time from the end of a commit to the next one, if there is anything to commit",
-         .source = "etcd mvcc/backend/backend.go:defaultBatchInterval",
-         .min = 1e6,
-         .max = 3600e9});
+    v.Field("batch_interval",
+            c.batchInterval,
+            {.help = "Time from the end of one backend commit to the next, if there are pending "
+                     "writes (--backend-batch-interval)",
+             .source = "etcd mvcc/backend/backend.go:defaultBatchInterval",
+             .min = 1e6,
+             .max = 3600e9});
     v.Field("batch_limit",
             c.batchLimit,
-            {.help = "pending operations that make a commit due at once; a put counts two in 3.4, "
-                     "one in 3.5",
+            {.help = "Number of pending operations that triggers an immediate backend commit "
+                     "(--backend-batch-limit). A put counts as two operations in etcd 3.4, and as "
+                     "one from 3.5 on",
              .source = "etcd mvcc/backend/backend.go:defaultBatchLimit",
              .min = 1,
              .max = 1e9});

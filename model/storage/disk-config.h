@@ -34,20 +34,22 @@ Describe(Visitor& v, DiskConfig& c)
 {
     v.Field("profile",
             c.profile,
-            {.help = "the profile whose figures apply where none is given here", .kind = "disk"});
-    v.Field("sync_min", c.syncMin, {.help = "shortest latency of an fdatasync", .max = 60e9});
+            {.help = "The disk profile, which provides every value that is not specified here",
+             .kind = "disk"});
+    v.Field("sync_min", c.syncMin, {.help = "Minimum fsync latency", .max = 60e9});
     v.Field("sync_max",
             c.syncMax,
-            {.help = "longest latency of an fdatasync; each is drawn uniformly between the two",
+            {.help = "Maximum fsync latency. Latencies are uniformly distributed between sync_min "
+                     "and sync_max",
              .max = 60e9});
     v.Field("sync_times",
             c.syncTimes,
-            {.help =
-                 "quantiles of an fdatasync's latency, as fio prints them: \"p50 1ms, p99 40ms\"; "
-                 "then sync_min and sync_max do not count"});
+            {.help = "Percentiles of the fsync latency, for example from fio's fdatasync results: "
+                     "\"p50 1ms, p99 40ms\". If set, sync_min and sync_max are ignored"});
     v.Field("bandwidth",
             c.bandwidth,
-            {.help = "how fast bytes are written, in addition to the sync; 0bps: at once",
+            {.help = "Write bandwidth. The transfer time is added to the fsync latency. 0bps means "
+                     "unlimited",
              .max = 1e15});
 }
 

@@ -13,8 +13,8 @@ namespace etcdlab
 SyncTimes::SyncTimes(std::string_view text)
 {
     const std::string expected =
-        "expected ascending quantiles, as \"p50 1ms, p99 40ms\", found \"" + std::string(text) +
-        "\"";
+        "expected ascending percentiles, such as \"p50 1ms, p99 40ms\", found \"" +
+        std::string(text) + "\"";
     const auto refuse = [&expected] { throw std::invalid_argument(expected); };
     while (!text.empty())
     {

@@ -46,48 +46,50 @@ Describe(Visitor& v, LinkConfig& c)
 {
     v.Field("delay",
             c.delay,
-            {.help = "one-way propagation delay (or give rtt, twice as much)", .max = 60e9});
+            {.help = "One-way propagation delay. Specify either delay or rtt", .max = 60e9});
     v.Field("return_delay",
             c.returnDelay,
-            {.help = "one-way delay from the node named second to the one named first, if it is "
-                     "another than delay; not in default_link",
+            {.help = "One-way delay from the second node in the link's name to the first, if it "
+                     "differs from delay. It is not allowed in default_link",
              .max = 60e9});
     v.Field("rate",
             c.rate,
-            {.help = "transmission rate of each direction",
+            {.help = "Bandwidth in each direction",
              .source = "Gigabit Ethernet",
              .min = 1e3,
              .max = 1e13});
-    v.Field("queue",
-            c.queue,
-            {.help = "packets each device queues before it drops",
-             .source = "tc-fq_codel(8), Debian's default queueing discipline: limit 10240",
-             .min = 1,
-             .max = 1e6,
-             .unit = "p"});
-    v.Field("loss", c.loss, {.help = "chance of each packet to be lost", .max = 0.5});
+    v.Field(
+        "queue",
+        c.queue,
+        {.help = "Length of each device's transmit queue, in packets. Further packets are dropped",
+         .source = "tc-fq_codel(8), Debian's default queueing discipline: limit 10240",
+         .min = 1,
+         .max = 1e6,
+         .unit = "p"});
+    v.Field("loss", c.loss, {.help = "Packet loss probability", .max = 0.5});
     v.Field("loss_burst",
             c.lossBurst,
-            {.help = "packets that are lost in a row, on average, in Gilbert's model; the share "
-                     "that is lost stays; 1: each by itself",
+            {.help = "Mean number of consecutive packets that are lost (Gilbert model). The "
+                     "overall loss rate does not change. With 1, losses are independent",
              .min = 1,
              .max = 1000});
     v.Field("jitter",
             c.jitter,
-            {.help = "extra delay of each packet, uniform from zero to this; order is kept",
+            {.help = "Extra delay per packet, by default uniformly distributed between zero and "
+                     "this value. Packets are not reordered",
              .max = 10e9});
     v.Field("jitter_distribution",
             c.jitterDistribution,
-            {.help = "another distribution of the extra delay, with the same mean: half of jitter",
+            {.help = "Distribution of the extra delay. Its mean is always half of jitter",
              .kind = "distribution"});
     v.Field("price_per_gb",
             c.pricePerGb,
-            {.help = "US dollars for each GB (10^9 bytes) that passes, in either direction: clouds "
-                     "that take 0.01 at both ends take 0.02",
+            {.help = "Price of traffic in either direction, in US dollars per GB (10^9 bytes). If "
+                     "a cloud provider charges 0.01 at each end, specify 0.02",
              .max = 1000});
     v.Field("delay_factor",
             c.delayFactor,
-            {.help = "this link's delays are so many times as long, on top of the scenario's "
+            {.help = "Factor that multiplies this link's delays, in addition to the scenario's "
                      "delay_factor",
              .min = 0.001,
              .max = 1000});

@@ -23,7 +23,7 @@ Wan::AddNode(const std::string& name)
 {
     if (m_nodes.contains(name))
     {
-        throw std::invalid_argument("node \"" + name + "\" exists already");
+        throw std::invalid_argument("node \"" + name + "\" already exists");
     }
     auto node = ns3::CreateObject<ns3::Node>();
     m_names.push_back(name);
@@ -36,13 +36,13 @@ Wan::AddLink(const std::string& a, const std::string& b, LinkConfig config)
 {
     if (a == b)
     {
-        throw std::invalid_argument("a link joins two different nodes; both ends are \"" + a +
-                                    "\"");
+        throw std::invalid_argument(
+            "a link must connect two different nodes, but both ends are \"" + a + "\"");
     }
     const auto ends = MakeNodePair(a, b);
     if (m_links.contains(ends))
     {
-        throw std::invalid_argument("\"" + a + "\" and \"" + b + "\" are joined already");
+        throw std::invalid_argument("\"" + a + "\" and \"" + b + "\" are already connected");
     }
     if (a != ends.first && config.returnDelay)
     {
@@ -85,7 +85,7 @@ Wan::GetLink(const std::string& a, const std::string& b) const
     const auto found = m_links.find(MakeNodePair(a, b));
     if (found == m_links.end())
     {
-        throw std::invalid_argument("no link joins \"" + a + "\" and \"" + b + "\"");
+        throw std::invalid_argument("there is no link between \"" + a + "\" and \"" + b + "\"");
     }
     return *found->second;
 }

@@ -125,17 +125,18 @@ class KubernetesWorkload : public Workload
 
 constexpr const char* SOURCE = "etcd 3.6 tests/robustness/traffic/kubernetes.go";
 
-const bool workloadKubernetesRegistered = WorkloadRegistry::Add(
-    "kubernetes",
-    "get, list, update, create and delete of objects by weight, as etcd's robustness tests do",
-    {WeightSetting("get", 0, "relative weight of reads of one object"),
-     WeightSetting("list", 0, "relative weight of reads of all objects"),
-     WeightSetting("update", 90, "relative weight of updates", SOURCE),
-     WeightSetting("create", 5, "relative weight of creations", SOURCE),
-     WeightSetting("delete", 5, "relative weight of deletions", SOURCE)},
-    [](const WorkloadContext& context, const Settings& own) {
-        return std::make_unique<KubernetesWorkload>(context, own);
-    });
+const bool workloadKubernetesRegistered =
+    WorkloadRegistry::Add("kubernetes",
+                          "a weighted mix of get, list, update, create and delete on objects, as "
+                          "in etcd's robustness tests",
+                          {WeightSetting("get", 0, "Relative weight of reads of one object"),
+                           WeightSetting("list", 0, "Relative weight of lists of all objects"),
+                           WeightSetting("update", 90, "Relative weight of updates", SOURCE),
+                           WeightSetting("create", 5, "Relative weight of creates", SOURCE),
+                           WeightSetting("delete", 5, "Relative weight of deletes", SOURCE)},
+                          [](const WorkloadContext& context, const Settings& own) {
+                              return std::make_unique<KubernetesWorkload>(context, own);
+                          });
 
 } // namespace
 

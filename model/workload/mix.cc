@@ -107,13 +107,15 @@ class MixWorkload : public Workload
 
 const bool workloadMixRegistered = WorkloadRegistry::Add(
     "mix",
-    "puts, ranges, deletes and transactions by weight, over a set of keys",
-    {WeightSetting("put", 1, "relative weight of puts"),
-     WeightSetting("linearizable_range", 0, "relative weight of linearizable reads of one key"),
-     WeightSetting("serializable_range", 0, "relative weight of serializable reads of one key"),
-     WeightSetting("delete_range", 0, "relative weight of deletions of one key"),
-     WeightSetting(
-         "txn", 0, "relative weight of transactions: put if the key is unchanged since last seen")},
+    "a weighted mix of puts, ranges, deletes and transactions on a set of keys",
+    {WeightSetting("put", 1, "Relative weight of puts"),
+     WeightSetting("linearizable_range", 0, "Relative weight of linearizable reads of one key"),
+     WeightSetting("serializable_range", 0, "Relative weight of serializable reads of one key"),
+     WeightSetting("delete_range", 0, "Relative weight of deletes of one key"),
+     WeightSetting("txn",
+                   0,
+                   "Relative weight of transactions that put a key if it has not changed since the "
+                   "client last saw it")},
     [](const WorkloadContext& context, const Settings& own) {
         return std::make_unique<MixWorkload>(context, own);
     });

@@ -64,7 +64,7 @@ class ReplayWorkload : public Workload
     {
         if (path.empty())
         {
-            throw SettingError("", "a replay needs log: the file with the requests");
+            throw SettingError("", "a replay needs the key log: the path of the request trace");
         }
         try
         {
@@ -94,15 +94,16 @@ const std::initializer_list<std::string_view> LOOPS = {"open", "closed"};
 
 const bool workloadReplayRegistered = WorkloadRegistry::Add(
     "replay",
-    "a recorded log of etcd requests, at its times (open loop) or as answers come (closed)",
+    "replays a trace of etcd requests, at the recorded times (open loop) or as responses arrive "
+    "(closed loop)",
     {{"log",
       "",
-      {.help = "the log, a CSV file with the columns t_s, rpc, operation, resource, origin, "
-               "request_bytes, response_bytes, response_count"}},
+      {.help = "Path of the request trace, a CSV file with the columns t_s, rpc, operation, "
+               "resource, origin, request_bytes, response_bytes and response_count"}},
      {"loop",
       "open",
-      {.help = "open, at the logged times; closed, each origin's requests one after another, "
-               "think_time after the answer",
+      {.help = "How the trace is paced. open sends requests at the recorded times. closed sends "
+               "each origin's requests one at a time, think_time after the previous response",
        .choices = LOOPS}}},
     [](const WorkloadContext& context, const Settings& own) {
         return std::make_unique<ReplayWorkload>(context, own);

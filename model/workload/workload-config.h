@@ -41,86 +41,95 @@ template <class Visitor>
 void
 Describe(Visitor& v, WorkloadConfig& c)
 {
-    v.Policy("type", c.type, {.help = "what makes the requests", .kind = "workload"});
+    v.Policy("type", c.type, {.help = "The workload generator", .kind = "workload"});
     v.Field("count",
             c.count,
-            {.help = "measured requests of each API server; if it is not given, or `auto`, as many "
-                     "as stable statistics need, from 300 on",
+            {.help = "Number of measured requests per API server. If it is omitted or `auto`, the "
+                     "run uses as many as stable statistics need, starting from 300",
              .min = 1,
              .max = WorkloadConfig::MOST_REQUESTS,
              .allowsAuto = true});
-    v.Field("duration",
-            c.duration,
-            {.help = "how long the measured load lasts, instead of count; 0s: count decides",
-             .max = 86'400e9 * 30,
-             .unwrittenIfUnset = true});
-    v.Field("warmup",
-            c.warmup,
-            {.help = "requests before the measured ones; if it is not given, or `auto`, as many as "
-                     "the start-up transient takes, from 30 on",
-             .max = WorkloadConfig::MOST_REQUESTS,
-             .allowsAuto = true});
+    v.Field(
+        "duration",
+        c.duration,
+        {.help =
+             "Duration of the measured load, as an alternative to count. With 0s, count applies",
+         .max = 86'400e9 * 30,
+         .unwrittenIfUnset = true});
+    v.Field(
+        "warmup",
+        c.warmup,
+        {.help =
+             "Number of warm-up requests, which are excluded from the statistics. If it is omitted "
+             "or `auto`, the run uses enough to cover the start-up transient, starting from 30",
+         .max = WorkloadConfig::MOST_REQUESTS,
+         .allowsAuto = true});
     v.Field("concurrency",
             c.concurrency,
-            {.help = "requests in flight at most, if no rate is given", .min = 1, .max = 1e5});
+            {.help = "Maximum number of requests in flight per API server. It applies only without "
+                     "a rate (closed loop)",
+             .min = 1,
+             .max = 1e5});
     v.Field("think_time",
             c.thinkTime,
-            {.help = "time from an answer to the next call, if no rate is given",
-             .source = "wake-up of a goroutine",
+            {.help = "Pause between a response and the next request. It applies only without a "
+                     "rate (closed loop)",
+             .source = "the wake-up latency of a goroutine",
              .max = 3600e9});
     v.Field("rate",
             c.rate,
-            {.help = "requests per second; 0/s: each as soon as one of the concurrent "
-                     "ones is answered",
+            {.help = "Request rate per API server (open loop). With 0/s, a new request is sent "
+                     "whenever one completes (closed loop)",
              .max = 1e6,
              .unit = "/s"});
-    v.Field("arrivals",
-            c.arrivals,
-            {.help = "with a rate: even, at equal distances; poisson, each at a random time",
-             .choices = {"even", "poisson"}});
+    v.Field(
+        "arrivals",
+        c.arrivals,
+        {.help = "The arrival process if a rate is set: evenly spaced (even) or random (poisson)",
+         .choices = {"even", "poisson"}});
     v.Field("burst",
             c.burst,
-            {.help = "with a rate: so many requests arrive together; the mean rate stays",
+            {.help = "Number of requests that arrive together if a rate is set. The mean rate does "
+                     "not change",
              .min = 1,
              .max = 1e5});
     v.Field("connections",
             c.connections,
-            {.help = "connections to each endpoint, which the concurrent requests share",
+            {.help = "Number of connections to each endpoint, which concurrent requests share",
              .source = "etcd tools/benchmark: --conns",
              .min = 1,
              .max = 64});
-    v.Field("keys", c.keys, {.help = "distinct keys", .min = 1, .max = 1e8});
+    v.Field("keys", c.keys, {.help = "Number of distinct keys", .min = 1, .max = 1e8});
     v.Field("key_skew",
             c.keySkew,
-            {.help = "the n-th key is asked for n^-skew times as often as the first (Zipf's law); "
-                     "YCSB has 0.99; 0: all alike",
+            {.help = "Zipf exponent of key popularity: the n-th key is requested n^-skew times as "
+                     "often as the first. 0 is uniform, and YCSB uses 0.99",
              .max = 10});
-    v.Field("key_size", c.keySize, {.help = "bytes of a key", .min = 1, .max = 65536});
-    v.Field("value_size",
-            c.valueSize,
-            {.help = "bytes of a value; etcd takes no request above 1.5 MiB",
-             .max = 1.5 * 1024 * 1024});
+    v.Field("key_size", c.keySize, {.help = "Size of a key", .min = 1, .max = 65536});
+    v.Field(
+        "value_size",
+        c.valueSize,
+        {.help = "Size of a value. etcd rejects requests above 1.5 MiB", .max = 1.5 * 1024 * 1024});
     v.Field("value_distribution",
             c.valueDistribution,
-            {.help = "how the sizes of values scatter around value_size, up to etcd's limit",
+            {.help = "Distribution of value sizes, with value_size as the mean. Sizes are capped "
+                     "at etcd's request limit",
              .kind = "distribution"});
     v.Field("watchers",
             c.watchers,
-            {.help =
-                 "watches of all keys that each API server's node keeps open, with previous values "
-                 "and requiring a leader",
+            {.help = "Number of watches on all keys that each API server keeps open. They request "
+                     "previous values and require a leader",
              .source = "Kubernetes storage/etcd3/watcher.go",
              .max = 1e5});
-    v.Field(
-        "leases",
-        c.leases,
-        {.help = "leases that each API server's node keeps alive and puts its keys under in turn",
-         .max = 1e5});
+    v.Field("leases",
+            c.leases,
+            {.help = "Number of leases that each API server keeps alive. Its keys are attached to "
+                     "them in round-robin order",
+             .max = 1e5});
     v.Field("lease_ttl",
             c.leaseTtl,
-            {.help =
-                 "time to live of these leases; rounded up to whole seconds, and by etcd to three "
-                 "halves of the election timeout at least",
+            {.help = "TTL of the workload's leases. It is rounded up to whole seconds, and etcd "
+                     "raises it to at least 1.5 times the election timeout",
              .min = 1e9,
              .max = 9e18});
 }

@@ -151,13 +151,13 @@ TEST(RecoveryInAScenario, IsRefusedWithTheCause)
         return WhatIsThrown([&] { LostMajority(then); });
     };
     EXPECT_NE(refusal(R"({"type":"restore-snapshot","members":["e3"],"at":"20s"})")
-                  .find("there is no snapshot at this time"),
+                  .find("there is no snapshot to restore at this time"),
               std::string::npos);
     EXPECT_NE(refusal(R"({"type":"force-new-cluster","target":"e4","at":"20s"})")
-                  .find("e4 is no voting member at this time: expected one of e1, e2, e3"),
+                  .find("e4 is not a voting member at this time: expected one of e1, e2, e3"),
               std::string::npos);
     EXPECT_NE(refusal(R"({"type":"force-new-cluster","target":"leader","at":"20s"})")
-                  .find("without a majority there is none"),
+                  .find("without a quorum there is no leader"),
               std::string::npos);
     EXPECT_NE(refusal(R"({"type":"save-snapshot","target":"e3","at":"5s"},
                          {"type":"restore-snapshot","members":["e3","e9"],"at":"20s"})")

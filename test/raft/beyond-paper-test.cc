@@ -500,7 +500,7 @@ TEST(RaftConfig, NonsenseIsRefusedWithAReason)
     EXPECT_EQ(refused([](Config& c) {
                   c.voters = {1, 2, 1};
               }),
-              "raft configuration: expected voters that differ, found one twice");
+              "raft configuration: expected voters with distinct IDs, found a duplicate");
     EXPECT_EQ(refused([](Config& c) { c.electionTicks = 1; }),
               "raft configuration: expected 1 <= heartbeatTicks < electionTicks, found 1 and 1");
     EXPECT_EQ(refused([](Config& c) { c.random = nullptr; }),

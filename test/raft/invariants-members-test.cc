@@ -45,10 +45,9 @@ MakeChangeEntry(Index index, NodeId node)
 TEST(Invariants, OnlyWhatIsAppliedIsCompacted)
 {
     EXPECT_EQ(VerdictOnMembers([](InvariantChecker& c) { c.OnCompact(1, 3); }), "");
-    EXPECT_EQ(
-        VerdictOnMembers([](InvariantChecker& c) { c.OnCompact(1, 4); }),
-        "Compaction violated (Raft paper, section 7): node 1 forgets its entries up to 4, but "
-        "has applied up to 3 only");
+    EXPECT_EQ(VerdictOnMembers([](InvariantChecker& c) { c.OnCompact(1, 4); }),
+              "Compaction violated (Raft paper, section 7): node 1 discards its entries up to 4, "
+              "but has only applied up to 3");
 }
 
 TEST(Invariants, ASnapshotStandsForWhatWasApplied)

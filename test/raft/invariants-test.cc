@@ -111,8 +111,8 @@ TEST(Invariants, LogMatchingOfCommands)
     };
     EXPECT_EQ(Verdict(story(true)), "");
     EXPECT_EQ(Verdict(story(false)),
-              "Log matching violated (Raft paper, section 5.3): entry 1 of term 1 of node 2 holds "
-              "another command than that of node 1");
+              "Log matching violated (Raft paper, section 5.3): entry 1 of term 1 at node 2 holds "
+              "a different command from that at node 1");
 }
 
 TEST(Invariants, CommitRule)
@@ -216,14 +216,13 @@ TEST(Invariants, StateMachineSafetyOfApplication)
 
 TEST(Invariants, AppliedCommandsAreThoseOfTheLogs)
 {
-    EXPECT_EQ(
-        Verdict([](InvariantChecker& c) {
-            Append(c, 1, {1});
-            c.OnCommit(1, 1, 1);
-            c.OnApply(1, {1, 1, 2, MakeText("another")});
-        }),
-        "State machine safety violated (Raft paper, section 5.4.3): node 1 applies entry 1 of "
-        "term 1 with another command than the logs hold");
+    EXPECT_EQ(Verdict([](InvariantChecker& c) {
+                  Append(c, 1, {1});
+                  c.OnCommit(1, 1, 1);
+                  c.OnApply(1, {1, 1, 2, MakeText("another")});
+              }),
+              "State machine safety violated (Raft paper, section 5.4.3): node 1 applies entry 1 "
+              "of term 1 with a command that differs from the one in the logs");
 }
 
 TEST(Invariants, ApplicationIsInOrderAndAfterCommit)

@@ -117,7 +117,7 @@ TEST(Restart, NonsenseIsRefusedWithAReason)
               }),
               "the stored log has entry 1/1 c1 where index 3 of a term >= 1 is expected");
     EXPECT_EQ(refused([](Config& c) { c.snapshot = std::make_shared<Snapshot>(); }),
-              "raft configuration: expected a snapshot of at least one entry, found one of none");
+              "raft configuration: expected a snapshot of at least one entry, found an empty one");
     EXPECT_EQ(refused([](Config& c) {
                   c.voters.clear();
                   c.snapshot = MakeSnapshot(2, 1, {});

@@ -31,8 +31,8 @@ TEST(LostEndpoints, AreToldWithTheMomentOfTheLastOne)
 {
     EXPECT_EQ(
         WarningsWith(REMOVAL),
-        Warnings{"API server api knows no living member from 20s on: it was given a1. A fault of "
-                 "type restart-api-server gives other endpoints"});
+        Warnings{"API server api has no running member as an endpoint from 20s on. Configured "
+                 "endpoints: a1. Use a fault of type restart-api-server to change the endpoints"});
     EXPECT_EQ(WarningsWith(REMOVAL, R"("proxy": {"targets": ["a1"]},)"), WarningsWith(REMOVAL));
 }
 
@@ -41,13 +41,14 @@ TEST(LostEndpoints, AreNoneIfTheApiServerIsGivenOthersInTime)
     const std::string follow = R"("type": "restart-api-server", "endpoints": ["b1"]})";
     EXPECT_EQ(WarningsWith(R"({"at": "10s", )" + follow + ", " + REMOVAL), Warnings{});
     EXPECT_EQ(WarningsWith(REMOVAL + R"(, {"at": "25s", )" + follow),
-              Warnings{"API server api knows no living member from 20s to 25s: it was given a1. "
-                       "Restart with other endpoints (restart-api-server) before that"});
+              Warnings{"API server api has no running member as an endpoint from 20s to 25s. "
+                       "Configured endpoints: a1. Change the endpoints earlier, with a fault of "
+                       "type restart-api-server"});
     // b1 is not there yet.
-    EXPECT_EQ(
-        WarningsWith(R"({"at": "2s", )" + follow),
-        Warnings{"API server api knows no living member from 2s to 5s: it was given b1. Restart "
-                 "with other endpoints (restart-api-server) before that"});
+    EXPECT_EQ(WarningsWith(R"({"at": "2s", )" + follow),
+              Warnings{"API server api has no running member as an endpoint from 2s to 5s. "
+                       "Configured endpoints: b1. Change the endpoints earlier, with a fault of "
+                       "type restart-api-server"});
 }
 
 TEST(LostEndpoints, StackedApiServersLoseThemWithTheirMember)
@@ -59,10 +60,10 @@ TEST(LostEndpoints, StackedApiServersLoseThemWithTheirMember)
                                  faults + "}",
                              "x.json"));
     };
-    EXPECT_EQ(
-        warnings(R"([{"at": "3s", "type": "crash", "target": "e2", "since": "warmup"}])"),
-        Warnings{"API server e2 knows no living member from 3s of the warm-up on: it was given "
-                 "e2. A fault of type restart-api-server gives other endpoints"});
+    EXPECT_EQ(warnings(R"([{"at": "3s", "type": "crash", "target": "e2", "since": "warmup"}])"),
+              Warnings{"API server e2 has no running member as an endpoint from 3s of the warm-up "
+                       "on. Configured endpoints: e2. Use a fault of type restart-api-server to "
+                       "change the endpoints"});
     // What comes back, whom nobody can name before, and who loses the power together with the member.
     EXPECT_EQ(warnings(R"([{"at": "3s", "type": "crash", "target": "e2", "for": "1s"},
                            {"at": "4s", "type": "crash", "target": "leader"},
@@ -80,9 +81,9 @@ TEST(LostEndpoints, ARestoreBesideTheOldClusterMakesTwo)
                              "x.json"));
     };
     EXPECT_EQ(warnings(""),
-              Warnings{"from 20s on there are two clusters, and API servers may write to both: e2, "
-                       "e3 of the old one still run. Stop them before a snapshot is restored "
-                       "elsewhere"});
+              Warnings{"from 20s on there are two clusters, and API servers may write to both. "
+                       "Still running in the old cluster: e2, e3. Stop all old members before "
+                       "restoring a snapshot elsewhere"});
     EXPECT_EQ(warnings(R"({"at": "9s", "type": "crash", "target": "e2"},
                           {"at": "9s", "type": "crash", "target": "e3"},)"),
               Warnings{});

@@ -72,15 +72,14 @@ INSTANTIATE_TEST_SUITE_P(
               "p.json:1: /phases/0: a phase needs a name"},
         Wrong{"phase twice",
               "{\"phases\": [{\"name\": \"a\"},\n{\"name\": \"a\"}]}",
-              "p.json:2: /phases/1/name: a phase before has the name \"a\""},
+              "p.json:2: /phases/1/name: an earlier phase is already named \"a\""},
         Wrong{"each",
               R"({"phases": [{"name": "a", "each": "x"}]})",
               "p.json:1: /phases/0/each: unknown objects \"x\". There is none"},
         Wrong{"no verb",
               WithSteps("{}"),
-              "p.json:2: /phases/0/steps/0: a step needs do: expected one of get, list, create, "
-              "update, "
-              "delete, wait, think, serial, parallel, repeat, lock, node"},
+              "p.json:2: /phases/0/steps/0: a step needs the key do: expected one of get, list, "
+              "create, update, delete, wait, think, serial, parallel, repeat, lock, node"},
         Wrong{
             "verb",
             WithSteps(R"({"do": "creat"})"),
@@ -89,8 +88,8 @@ INSTANTIATE_TEST_SUITE_P(
             "get, list, create, update, delete, wait, think, serial, parallel, repeat, lock, node"},
         Wrong{"foreign key",
               WithSteps(R"({"do": "think", "time": "1s", "objects": "maps"})"),
-              "p.json:2: /phases/0/steps/0/objects: a step \"think\" takes no objects: it takes "
-              "time"},
+              "p.json:2: /phases/0/steps/0/objects: a step \"think\" does not accept the key "
+              "objects. It accepts: time"},
         Wrong{"needed key",
               WithSteps(R"({"do": "think"})"),
               "p.json:2: /phases/0/steps/0: a step \"think\" needs time"},
@@ -104,17 +103,16 @@ INSTANTIATE_TEST_SUITE_P(
             "Known: maps"},
         Wrong{"no objects",
               WithSteps(R"({"do": "get"})"),
-              "p.json:2: /phases/0/steps/0: a step \"get\" needs objects where no phase's each "
-              "gives them"},
+              "p.json:2: /phases/0/steps/0: a step \"get\" needs the key objects, unless its phase "
+              "has the key each"},
         Wrong{"outcome",
               WithSteps(R"({"do": "get", "objects": "maps", "accept": ["Notfound"]})"),
               "p.json:2: /phases/0/steps/0/accept/0: unknown outcome \"Notfound\": did you mean "
               "\"NotFound\"? Known: ok, NotFound, AlreadyExists, Conflict"},
-        Wrong{
-            "condition",
-            WithSteps(R"({"do": "wait", "objects": "maps", "until": "established"})"),
-            "p.json:2: /phases/0/steps/0/until: only customresourcedefinitions become established: "
-            "\"maps\" has configmaps"},
+        Wrong{"condition",
+              WithSteps(R"({"do": "wait", "objects": "maps", "until": "established"})"),
+              "p.json:2: /phases/0/steps/0/until: only customresourcedefinitions can become "
+              "established, but \"maps\" contains configmaps"},
         Wrong{"variable",
               WithSteps(R"({"do": "list", "resource": "pods", "namespace": "${relase}"})"),
               "p.json:2: /phases/0/steps/0/namespace: unknown variable \"relase\": did you mean "
@@ -125,13 +123,14 @@ INSTANTIATE_TEST_SUITE_P(
               "\"${release\""},
         Wrong{"given variable",
               R"({"variables": {"release": {"text": "x"}}, "phases": [{"name": "one"}]})",
-              "p.json:1: /variables/release: \"release\" is given by the run: choose another name"},
+              "p.json:1: /variables/release: \"release\" is a predefined variable: choose another "
+              "name"},
         Wrong{"variable of variables",
               R"({"variables": {"a": {"text": "${b}"}}, "phases": [{"name": "one"}]})",
-              "p.json:1: /variables/a/text: a variable may use ${release} alone, found ${b}"},
+              "p.json:1: /variables/a/text: a variable can only refer to ${release}, found ${b}"},
         Wrong{"program of nothing",
               R"({"programs": {"a": {}}, "phases": [{"name": "one"}]})",
-              "p.json:1: /programs/a: a program needs steps, or builtin"},
+              "p.json:1: /programs/a: a program needs either steps or builtin"},
         Wrong{
             "program of both",
             R"({"programs": {"a": {"builtin": "prometheus-operator", "steps": [{"do": "think", "time": "1s"}]}}})",
@@ -167,21 +166,22 @@ INSTANTIATE_TEST_SUITE_P(
               "p.json:2: /objects/list/0: an object needs a name"},
         Wrong{"no bytes",
               WithObject(R"({"resource": "configmaps", "name": "a"})"),
-              "p.json:2: /objects/list/0: an object needs its bytes"},
+              "p.json:2: /objects/list/0: an object needs a size (bytes)"},
         Wrong{"too large",
               WithObject(R"({"resource": "configmaps", "name": "a", "bytes": "2MB"})"),
               "p.json:2: /objects/list/0/bytes: expected at most 1.5MiB, found \"2MB\""},
         Wrong{"twice",
               WithObject("{\"resource\": \"configmaps\", \"name\": \"a\", \"bytes\": \"1kB\"},\n"
                          R"({"resource": "configmaps", "name": "a", "bytes": "1kB"})"),
-              "p.json:3: /objects/list/1: the same object as in p.json:2"},
-        Wrong{"no pod",
-              WithObject(R"({"resource": "jobs", "name": "a", "bytes": "1kB"})"),
-              "p.json:2: /objects/list/0: jobs need a pod: the name of a template under pods"},
+              "p.json:3: /objects/list/1: duplicate of the object in p.json:2"},
+        Wrong{
+            "no pod",
+            WithObject(R"({"resource": "jobs", "name": "a", "bytes": "1kB"})"),
+            "p.json:2: /objects/list/0: jobs need the key pod: the name of a template under pods"},
         Wrong{"pod of others",
               WithObject(R"({"resource": "secrets", "name": "a", "bytes": "1kB", "pod": "web"})"),
-              "p.json:2: /objects/list/0/pod: secrets have no pods; these have: pods, deployments, "
-              "replicasets, daemonsets, statefulsets, jobs"},
+              "p.json:2: /objects/list/0/pod: secrets have no pods. These resources do: pods, "
+              "deployments, replicasets, daemonsets, statefulsets, jobs"},
         Wrong{"unknown pod",
               WithObject(R"({"resource": "jobs", "name": "a", "bytes": "1kB", "pod": "wob"})"),
               "p.json:2: /objects/list/0/pod: unknown pod template \"wob\": did you mean \"web\"? "
@@ -189,22 +189,22 @@ INSTANTIATE_TEST_SUITE_P(
         Wrong{
             "headless",
             WithObject(R"({"resource": "secrets", "name": "a", "bytes": "1kB", "headless": true})"),
-            "p.json:2: /objects/list/0/headless: of services alone, not of secrets"},
+            "p.json:2: /objects/list/0/headless: applies only to services, not to secrets"},
         Wrong{
             "defines nothing",
             WithObject(R"({"resource": "customresourcedefinitions", "name": "a", "bytes": "1kB"})"),
-            "p.json:2: /objects/list/0: customresourcedefinitions need defines: the resource that "
-            "they define"},
+            "p.json:2: /objects/list/0: customresourcedefinitions need the key defines: the "
+            "resource that they define"},
         Wrong{"defines",
               WithObject(R"({"resource": "secrets", "name": "a", "bytes": "1kB", "defines": {}})"),
-              "p.json:2: /objects/list/0/defines: of customresourcedefinitions alone, not of "
-              "secrets"},
+              "p.json:2: /objects/list/0/defines: applies only to customresourcedefinitions, not "
+              "to secrets"},
         Wrong{
             "half a definition",
             WithObject(
                 R"({"resource": "customresourcedefinitions", "name": "a", "bytes": "1kB", "defines": {"kind": "A"}})"),
-            "p.json:2: /objects/list/0/defines: needs resource, group, kind and at least one of "
-            "versions"}));
+            "p.json:2: /objects/list/0/defines: needs resource, group, kind and at least one entry "
+            "in versions"}));
 
 TEST(Profile, UnknownResourceNamesTheNearest)
 {

@@ -450,11 +450,10 @@ TEST(Warnings, AreGivenOnlyWhereTheyApply)
     using Lines = std::vector<std::string>;
     EXPECT_EQ(warnings(""), Lines{}); // 10 * 100 ms is just 1 s
     EXPECT_EQ(warnings(R"(, "topology": {"members": 4})"),
-              Lines{"4 members survive no more failures than 3: etcd recommends an odd number"});
-    EXPECT_EQ(
-        warnings(R"(, "links": {"e1-e2": {"rtt": "100.1ms"}})"),
-        Lines{"the election timeout (1s) is below 10 round trips between e1 and e2 (100.1ms each): "
-              "etcd's tuning guide asks for more"});
+              Lines{"4 members tolerate no more failures than 3: etcd recommends an odd number"});
+    EXPECT_EQ(warnings(R"(, "links": {"e1-e2": {"rtt": "100.1ms"}})"),
+              Lines{"the election timeout (1s) is less than 10 times the RTT between e1 and e2 "
+                    "(100.1ms), the minimum that etcd's tuning guide recommends"});
     EXPECT_EQ(warnings(R"(, "links": {"api-e2": {"rtt": "500ms"}})"),
               Lines{}); // not between members
     // A leader's first answer must come before its tenth tick, which may be 900 ms after its election: e3 is far from
@@ -466,13 +465,13 @@ TEST(Warnings, AreGivenOnlyWhereTheyApply)
     EXPECT_EQ(warnings(far("890ms")).size(), 1U); // only that the tuning guide asks for more
     const auto hopeless = warnings(far("900ms"));
     ASSERT_EQ(hopeless.size(), 2U);
-    EXPECT_EQ(
-        hopeless[0],
-        "no leader may last: it steps down if no majority answers it within an election timeout "
-        "(1s), and every member is 900ms or more, there and back, from a majority");
+    EXPECT_EQ(hopeless[0],
+              "the cluster may never have a stable leader: a leader steps down unless a quorum "
+              "responds within the election timeout (1s), and every member has an RTT of 900ms or "
+              "more to a quorum");
     EXPECT_EQ(warnings(R"(, "member_overrides": {"e2": {"election_timeout": "1050ms"}})"),
-              Lines{"the election timeout of e2 (1.05s) is no multiple of the heartbeat interval "
-                    "(100ms): etcd rounds it down to one"});
+              Lines{"the election timeout of e2 (1.05s) is not a multiple of the heartbeat "
+                    "interval (100ms), so etcd rounds it down"});
     EXPECT_EQ(warnings(R"(, "proxy": {}, "client": {"endpoints": "all"})"),
               Lines{"no client uses the proxy: client.endpoints is \"all\""});
     EXPECT_EQ(warnings(R"(, "proxy": {"targets": ["e1"]}, "leader": "e2")"),
@@ -481,8 +480,8 @@ TEST(Warnings, AreGivenOnlyWhereTheyApply)
     EXPECT_EQ(warnings(R"(, "links": {"e1-e2": {"rtt": "1ms", "loss": "0.1%"}})"), Lines{});
     EXPECT_EQ(warnings(R"(, "accounting": "thesis",
                            "links": {"e1-e2": {"rtt": "1ms", "loss": "0.1%"}})"),
-              Lines{"the thesis' accounting gives up safety: a lost message may lose a committed "
-                    "entry, and the run then stops"});
+              Lines{"accounting \"thesis\" is unsafe with packet loss: a committed entry can be "
+                    "lost, which stops the run"});
 }
 
 TEST(Warnings, OfTimeoutsCanBeLeftOut)

@@ -27,51 +27,56 @@ EtcdMember::GetTypeId()
                 .SetParent<ns3::Application>()
                 .SetGroupName("etcdlab")
                 .AddConstructor<EtcdMember>()
-                .AddTraceSource(
-                    "Leader",
-                    "The leader this member knows has changed: its name, empty for none.",
-                    ns3::MakeTraceSourceAccessor(&EtcdMember::m_leaderTrace),
-                    "etcdlab::EtcdMember::LeaderTracedCallback")
+                .AddTraceSource("Leader",
+                                "The leader known to this member has changed. Argument: its name, "
+                                "or empty if there is none.",
+                                ns3::MakeTraceSourceAccessor(&EtcdMember::m_leaderTrace),
+                                "etcdlab::EtcdMember::LeaderTracedCallback")
                 .AddTraceSource("Applied",
-                                "An entry was applied: its index.",
+                                "An entry was applied. Argument: its index.",
                                 ns3::MakeTraceSourceAccessor(&EtcdMember::m_appliedTrace),
                                 "etcdlab::EtcdMember::AppliedTracedCallback")
                 .AddTraceSource("Revision",
-                                "The store has come to a revision.",
+                                "The database has reached a new revision. Argument: the revision.",
                                 ns3::MakeTraceSourceAccessor(&EtcdMember::m_revisionTrace),
                                 "etcdlab::EtcdMember::RevisionTracedCallback")
                 .AddTraceSource("Synced",
-                                "A write to the log and its sync began: bytes, how long it takes, "
-                                "and the entries in it.",
+                                "A WAL write and its fsync have started. Arguments: bytes, "
+                                "duration, and the entries written.",
                                 ns3::MakeTraceSourceAccessor(&EtcdMember::m_syncedTrace),
                                 "etcdlab::EtcdMember::SyncedTracedCallback")
                 .AddTraceSource("Committed",
-                                "The backend has committed what was applied: how long it took.",
+                                "The backend has committed the applied entries. Argument: the "
+                                "commit's duration.",
                                 ns3::MakeTraceSourceAccessor(&EtcdMember::m_committedTrace),
                                 "etcdlab::EtcdMember::CommittedTracedCallback")
                 .AddTraceSource("Taken",
-                                "A client's request was taken: the body of its call, and "
-                                "the id it got (EtcdServer::Handle).",
+                                "A client request was accepted. Arguments: the body of the call, "
+                                "and the ID assigned to it (EtcdServer::Handle).",
                                 ns3::MakeTraceSourceAccessor(&EtcdMember::m_takenTrace),
                                 "etcdlab::EtcdMember::TakenTracedCallback")
-                .AddTraceSource("CpuWork",
-                                "Work for the processor has come up, and when it is done.",
-                                ns3::MakeTraceSourceAccessor(&EtcdMember::m_cpuWorkTrace),
-                                "etcdlab::CpuWork::TracedCallback")
+                .AddTraceSource(
+                    "CpuWork",
+                    "CPU work was scheduled. Argument: the work, with its completion time.",
+                    ns3::MakeTraceSourceAccessor(&EtcdMember::m_cpuWorkTrace),
+                    "etcdlab::CpuWork::TracedCallback")
                 .AddTraceSource("Heard",
-                                "A message of the leader was taken: the time since the one before.",
+                                "A message from the leader was received. Argument: the time since "
+                                "the previous one.",
                                 ns3::MakeTraceSourceAccessor(&EtcdMember::m_heardTrace),
                                 "etcdlab::EtcdMember::HeardTracedCallback")
                 .AddTraceSource("Ready",
-                                "The member has begun to serve clients.",
+                                "The member has started to serve clients.",
                                 ns3::MakeTraceSourceAccessor(&EtcdMember::m_readyTrace),
                                 "etcdlab::EtcdMember::ReadyTracedCallback")
-                .AddTraceSource("Changed",
-                                "It has started or stopped, or its state in Raft may have changed.",
-                                ns3::MakeTraceSourceAccessor(&EtcdMember::m_changedTrace),
-                                "etcdlab::EtcdMember::ChangedTracedCallback")
+                .AddTraceSource(
+                    "Changed",
+                    "The member has started or stopped, or its Raft state may have changed.",
+                    ns3::MakeTraceSourceAccessor(&EtcdMember::m_changedTrace),
+                    "etcdlab::EtcdMember::ChangedTracedCallback")
                 .AddTraceSource("Dropped",
-                                "No stream took a message for another member: the message.",
+                                "A message to a peer was dropped because no stream accepted it. "
+                                "Argument: the message.",
                                 ns3::MakeTraceSourceAccessor(&EtcdMember::m_droppedTrace),
                                 "etcdlab::EtcdMember::DroppedTracedCallback");
         AttributeDeclarer(type, &EtcdMember::m_config);

@@ -96,7 +96,7 @@ EtcdMember::OnApplied(const raft::Entry& entry)
 void
 EtcdMember::BeginToServe()
 {
-    NS_LOG_INFO(m_setup.name << ": serves clients");
+    NS_LOG_INFO(m_setup.name << ": ready to serve clients");
     m_ready = true;
     m_service->StartProbes();
     m_grpc.Listen(
@@ -238,7 +238,7 @@ EtcdMember::Receive(const raft::Message& message)
     auto& waiting = m_received[message.from];
     if (waiting >= RECEIVE_BUFFER_MESSAGES)
     {
-        NS_LOG_WARN(m_setup.name << ": drops a message of " << NameOf(message.from));
+        NS_LOG_WARN(m_setup.name << ": dropped a message from " << NameOf(message.from));
         ++m_receiveFailures;
         return;
     }

@@ -66,7 +66,7 @@ EtcdMember::StartApplication()
         JoinCluster(m_setup.newRecord ? m_setup.newRecord(m_setup.record) : nullptr);
     }
     m_clusters.resize(m_incarnation + 1, GetCluster());
-    NS_LOG_INFO(m_setup.name << ": starts");
+    NS_LOG_INFO(m_setup.name << ": starting");
     m_life = Lifetime();
     m_awaitsPlacedLeader =
         !m_setup.placedLeader.empty() && m_storage == nullptr; // not after a restart
@@ -207,7 +207,7 @@ EtcdMember::StartService()
     self.random = [random = m_watchRandom] { return random->GetValue(0, 1); };
     self.changed = [this](Revision revision) { m_revisionTrace(revision); };
     self.taken = [this](const MessagePtr& call, auto id) {
-        NS_LOG_LOGIC(m_setup.name << ": takes request " << id);
+        NS_LOG_LOGIC(m_setup.name << ": accepted request " << id);
         m_takenTrace(call, id);
     };
     m_service =
@@ -250,7 +250,7 @@ EtcdMember::StopApplication()
     {
         return;
     }
-    NS_LOG_INFO(m_setup.name << ": stops");
+    NS_LOG_INFO(m_setup.name << ": stopping");
     m_life.End();
     m_ready = false;
     m_stopping = false;

@@ -16,8 +16,8 @@ Retention::Retention(const std::string& mode, const std::string& text)
     {
         if (!isNumber)
         {
-            throw std::invalid_argument("expected a number of revisions, as \"25000\", found \"" +
-                                        text + "\"");
+            throw std::invalid_argument(
+                "expected a number of revisions, such as \"25000\", found \"" + text + "\"");
         }
         revisions = number;
         return;
@@ -25,8 +25,9 @@ Retention::Retention(const std::string& mode, const std::string& text)
     constexpr std::uint64_t MOST_HOURS = 24 * 365;
     if (isNumber && number > MOST_HOURS)
     {
-        throw std::invalid_argument("expected a time, as \"8h\", or at most 8760 hours, found \"" +
-                                    text + "\"; revisions need auto_compaction_mode \"revision\"");
+        throw std::invalid_argument(
+            "expected a duration such as \"8h\", or at most 8760 hours, found \"" + text +
+            "\"; a number of revisions needs auto_compaction_mode \"revision\"");
     }
     time = isNumber ? Duration(std::chrono::hours(number)) : ParseDuration(text);
 }

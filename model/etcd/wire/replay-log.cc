@@ -109,7 +109,7 @@ class RequestLogReader
         if (seconds < m_last)
         {
             m_decimals.CheckDoubts(m_label); // "1,000" after "999"
-            Fail("t_s: the line before was later: expected lines in the order of their times");
+            Fail("t_s: this line is earlier than the previous one: expected lines sorted by time");
         }
         m_last = seconds;
         // A double holds seconds since 1970 only to the microsecond.
@@ -145,7 +145,7 @@ TextOfRequestLog(const std::string& path)
     {
         throw ReplayLogError(path + ": expected at most " + std::to_string(LARGEST_MB) +
                              " MB, found " + std::to_string(megabytes) +
-                             " MB: replay a part of the log");
+                             " MB: replay a part of the request trace");
     }
     return AsUtf8(ReadFile(path));
 }

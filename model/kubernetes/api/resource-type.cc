@@ -213,7 +213,7 @@ ResourceTypes::Get(std::string_view resource) const
     {
         return *type;
     }
-    throw std::out_of_range("no resource is called \"" + std::string(resource) + "\"");
+    throw std::out_of_range("unknown resource \"" + std::string(resource) + "\"");
 }
 
 const ResourceType&

@@ -216,7 +216,7 @@ Cluster::Node(const std::string& name)
     const auto found = m_nodes.find(name);
     if (found == m_nodes.end())
     {
-        throw std::out_of_range("no node is called \"" + name + "\"");
+        throw std::out_of_range("unknown node \"" + name + "\"");
     }
     return *found->second;
 }

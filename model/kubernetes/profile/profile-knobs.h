@@ -15,195 +15,224 @@ template <class Visitor>
 void
 Describe(Visitor& v, ContainerConfig& c)
 {
-    v.Field("name", c.name, {.help = "the container's name"});
+    v.Field("name", c.name, {.help = "Name of the container"});
     v.Field("pull",
             c.pull,
-            {.help = "time to pull its image; 0s: the node has it", .max = LONGEST_WAIT});
-    v.Field("start", c.start, {.help = "from created to running", .max = LONGEST_WAIT});
+            {.help = "Time to pull the container's image. 0s means that the node already has it",
+             .max = LONGEST_WAIT});
+    v.Field(
+        "start",
+        c.start,
+        {.help = "Time from the container's creation until it is running", .max = LONGEST_WAIT});
     v.Field("ready",
             c.ready,
-            {.help = "after it runs, its readiness probe succeeds; null: it has none",
+            {.help = "Time from when the container is running until its readiness probe succeeds. "
+                     "If null, it has no probe",
              .max = LONGEST_WAIT});
     v.Field("runs",
             c.runs,
-            {.help = "it exits after running so long; null: never, or when its program ends",
+            {.help = "How long the container runs before it exits. If null, it runs forever or "
+                     "until its program ends",
              .max = LONGEST_WAIT});
-    v.Field("exit_code", c.exitCode, {.help = "with which it exits then", .max = 255});
-    v.Field("program", c.program, {.help = "what it asks of the API: a name under programs"});
+    v.Field("exit_code", c.exitCode, {.help = "The container's exit code", .max = 255});
+    v.Field("program",
+            c.program,
+            {.help = "The container's API requests: the name of an entry under programs"});
 }
 
 template <class Visitor>
 void
 Describe(Visitor& v, PodConfig& c)
 {
-    v.Map("labels", c.labels, {.help = "labels of its pods"});
+    v.Map("labels", c.labels, {.help = "Labels of the pods"});
     v.Field(
-        "bytes", c.bytes, {.help = "a new pod's size in etcd", .min = 1, .max = LARGEST_OBJECT});
+        "bytes", c.bytes, {.help = "Size of a new pod in etcd", .min = 1, .max = LARGEST_OBJECT});
     v.Field("restart_policy",
             c.restartPolicy,
-            {.help = "when a container that exits is started again",
+            {.help = "When a container that exits is restarted",
              .choices = {"always", "on-failure", "never"}});
-    v.Field("service_account", c.serviceAccount, {.help = "whose token it mounts"});
+    v.Field("service_account",
+            c.serviceAccount,
+            {.help = "The service account whose token the pod mounts"});
     v.Field("host_ports",
             c.hostPorts,
-            {.help = "ports of the node: two pods with the same one do not fit on a node"});
-    v.List("containers", c.containers, {.help = "its containers"});
+            {.help = "Host ports. Two pods with the same host port cannot run on one node"});
+    v.List("containers", c.containers, {.help = "The pod's containers"});
 }
 
 template <class Visitor>
 void
 Describe(Visitor& v, DefinedConfig& c)
 {
-    v.Field("resource", c.resource, {.help = "plural name, as in the API's paths"});
-    v.Field("group", c.group, {.help = "API group"});
-    v.Field("kind", c.kind, {.help = "the kind"});
-    v.Field("versions", c.versions, {.help = "served versions, each with a storage of its own"});
+    v.Field("resource", c.resource, {.help = "Plural name of the resource, as in API paths"});
+    v.Field("group", c.group, {.help = "API group of the resource"});
+    v.Field("kind", c.kind, {.help = "Kind of the resource"});
+    v.Field("versions", c.versions, {.help = "Served API versions, each with its own storage"});
 }
 
 template <class Visitor>
 void
 Describe(Visitor& v, ObjectConfig& c)
 {
-    v.Field("resource", c.resource, {.help = "plural name of its type, as in the API's paths"});
-    v.Field("name", c.name, {.help = "its name"});
     v.Field(
-        "namespace", c.nameSpace, {.help = "its namespace; of no meaning if its type has none"});
+        "resource", c.resource, {.help = "Plural name of the object's resource, as in API paths"});
+    v.Field("name", c.name, {.help = "Name of the object"});
+    v.Field("namespace",
+            c.nameSpace,
+            {.help = "Namespace of the object. It is ignored for cluster-scoped resources"});
     v.Field("bytes",
             c.bytes,
-            {.help = "its size in etcd when created, managed fields included",
+            {.help = "Size of the new object in etcd, including managed fields",
              .min = 1,
              .max = LARGEST_OBJECT});
-    v.Map("labels", c.labels, {.help = "labels; of pods: those of the template beside them"});
-    v.Field("pod", c.pod, {.help = "the template of its pods: a name under pods"});
-    v.Field("replicas", c.replicas, {.help = "replicas; of jobs, completions", .max = 1e5});
+    v.Map("labels",
+          c.labels,
+          {.help = "Labels of the object. A pod also gets the labels of its template"});
+    v.Field("pod", c.pod, {.help = "The pod template: the name of an entry under pods"});
+    v.Field("replicas",
+            c.replicas,
+            {.help = "Number of replicas or, for a job, of completions", .max = 1e5});
     v.Map("selector",
           c.selector,
-          {.help = "labels it selects pods by; by default its template's; a service without has no "
-                   "endpoints of its own"});
-    v.Field("headless", c.headless, {.help = "a service without a cluster IP"});
-    v.Optional("defines", c.defines, {.help = "what a custom resource definition defines"});
+          {.help = "Label selector for pods. It defaults to the labels of the pod template. A "
+                   "service without a selector gets no endpoints automatically"});
+    v.Field(
+        "headless", c.headless, {.help = "Whether the service is headless, without a cluster IP"});
+    v.Optional(
+        "defines", c.defines, {.help = "The resource that a custom resource definition defines"});
 }
 
 template <class Visitor>
 void
 Describe(Visitor& v, StepConfig& c)
 {
-    v.Field("do", c.verb, {.help = "what is done", .kind = "verb"});
+    v.Field("do", c.verb, {.help = "The action of the step", .kind = "verb"});
+    v.Field("objects",
+            c.objects,
+            {.help = "The objects to act on: the name of an entry under objects. It defaults to "
+                     "the current object of the phase"});
     v.Field(
-        "objects",
-        c.objects,
-        {.help = "the objects: a name under objects; by default the one its phase is done for"});
-    v.Field("mode",
-            c.mode,
-            {.help = "serial: one after another; parallel: all at once; batches: neighbours of one "
-                     "type at once, types one after another",
-             .choices = {"serial", "parallel", "batches"}});
+        "mode",
+        c.mode,
+        {.help =
+             "Order of the requests. serial sends one at a time, and parallel sends all at once. "
+             "batches sends consecutive objects of one type concurrently, one type after another",
+         .choices = {"serial", "parallel", "batches"}});
     v.Field("which",
             c.which,
-            {.help = "all of them, or those alone that this run has created",
+            {.help = "Whether to act on all objects, or only on those that this run has created",
              .choices = {"all", "created"}});
     v.Field("think",
             c.think,
-            {.help = "the client's own time before each request; requests that go out together are "
+            {.help = "Client-side processing time before each request. Concurrent requests are "
                      "prepared one after another",
              .max = LONGEST_WAIT});
     v.Field("accept",
             c.accept,
-            {.help = "outcomes that are right; the run ends with any other: ok, NotFound, "
-                     "AlreadyExists, Conflict",
+            {.help = "The expected outcomes, from ok, NotFound, AlreadyExists and Conflict. Any "
+                     "other outcome ends the run",
              .min = 1,
              .max = 4,
              .kind = "outcome"});
-    v.Field("resource", c.resource, {.help = "what is listed: plural name of a type"});
-    v.Field("namespace", c.nameSpace, {.help = "in which namespace; empty: in all"});
-    v.Field("from",
-            c.from,
-            {.help = "whether etcd is read, or the API server's watch cache (resourceVersion=0)",
-             .choices = {"etcd", "watch-cache"}});
+    v.Field("resource", c.resource, {.help = "Plural name of the resource to list"});
+    v.Field("namespace",
+            c.nameSpace,
+            {.help = "The namespace to list. If empty, all namespaces are listed"});
     v.Field(
-        "bytes",
-        c.bytes,
-        {.help = "the object's size from now on; null: as it is", .min = 1, .max = LARGEST_OBJECT});
+        "from",
+        c.from,
+        {.help =
+             "Whether to read from etcd or from the API server's watch cache (resourceVersion=0)",
+         .choices = {"etcd", "watch-cache"}});
+    v.Field("bytes",
+            c.bytes,
+            {.help = "New size of the object. If null, the size does not change",
+             .min = 1,
+             .max = LARGEST_OBJECT});
     v.Field("conditional",
             c.conditional,
-            {.help = "with the resource version that was last read: it may conflict"});
+            {.help = "Whether the request carries the last resourceVersion that was read, so that "
+                     "it can fail with a conflict"});
     v.Field(
         "until",
         c.until,
         {.help =
-             "what the objects are to be; complete holds at once for what is neither job nor pod",
+             "The condition to wait for. Objects other than jobs and pods are complete immediately",
          .choices = {"established", "complete", "running", "ready", "exists", "gone"}});
-    v.Field("poll",
-            c.poll,
-            {.help =
-                 "look so often, one object after another up to the first that is not; null: list "
-                 "and watch",
-             .min = 1e6,
-             .max = LONGEST_WAIT});
-    v.Field("timeout", c.timeout, {.help = "after which the run fails", .max = LONGEST_WAIT});
-    v.Field("time", c.time, {.help = "how long", .max = LONGEST_WAIT});
-    v.Field("times", c.times, {.help = "how often", .min = 1, .max = 1e7});
+    v.Field(
+        "poll",
+        c.poll,
+        {.help = "Polling interval. Each poll checks the objects in order and stops at the first "
+                 "that does not meet the condition. If null, the client lists and watches instead",
+         .min = 1e6,
+         .max = LONGEST_WAIT});
+    v.Field("timeout",
+            c.timeout,
+            {.help = "Time after which waiting fails the run", .max = LONGEST_WAIT});
+    v.Field("time", c.time, {.help = "Duration of the pause", .max = LONGEST_WAIT});
+    v.Field("times", c.times, {.help = "Number of repetitions", .min = 1, .max = 1e7});
     v.Field("every",
             c.every,
-            {.help = "start one so often, whether or not those before have ended; null: one after "
-                     "another",
+            {.help = "Interval between the starts of repetitions, whether or not earlier ones have "
+                     "finished. If null, they run one after another",
              .min = 1,
              .max = LONGEST_WAIT});
-    v.Field("counter", c.counter, {.help = "the variable that counts them, from 0"});
-    v.Field("lock", c.lock, {.help = "the name of a lock that all releases share"});
-    v.Field("node", c.node, {.help = "the node"});
-    v.Field("power", c.power, {.help = "off: it dies", .choices = {"on", "off"}});
-    v.List("steps", c.steps, {.help = "what is done within"});
+    v.Field("counter",
+            c.counter,
+            {.help = "Name of the variable that counts the repetitions, starting at 0"});
+    v.Field("lock", c.lock, {.help = "Name of a lock that all releases share"});
+    v.Field("node", c.node, {.help = "Name of the node"});
+    v.Field("power",
+            c.power,
+            {.help = "Whether to power the node on or off", .choices = {"on", "off"}});
+    v.List("steps", c.steps, {.help = "The nested steps"});
 }
 
 template <class Visitor>
 void
 Describe(Visitor& v, PhaseConfig& c)
 {
-    v.Field("name", c.name, {.help = "what results call it"});
+    v.Field("name", c.name, {.help = "Name of the phase in the results"});
     v.Field("each",
             c.each,
-            {.help = "the phase is run for each of these objects, one after another, which ${kind} "
-                     "and ${object} name; empty: once"});
+            {.help = "A list of objects for which the phase runs once each, in order, with ${kind} "
+                     "and ${object} set. If empty, the phase runs once"});
     v.Field("mode",
             c.mode,
-            {.help = "whether its steps are done one after another or at once",
+            {.help = "Whether the steps run one after another or concurrently",
              .choices = {"serial", "parallel"}});
-    v.List("steps", c.steps, {.help = "its steps"});
+    v.List("steps", c.steps, {.help = "The steps of the phase"});
 }
 
 template <class Visitor>
 void
 Describe(Visitor& v, ProgramConfig& c)
 {
-    v.Field(
-        "builtin",
-        c.builtin,
-        {.help = "a program that cannot be said in steps", .choices = {"", "prometheus-operator"}});
-    v.Field(
-        "fight",
-        c.fight,
-        {.help =
-             "prometheus-operator: it undoes what another one has made of its objects, for ever "
-             "(prometheus-operator issues 4829 and 4212)"});
+    v.Field("builtin",
+            c.builtin,
+            {.help = "A built-in program, for behavior that steps cannot express",
+             .choices = {"", "prometheus-operator"}});
+    v.Field("fight",
+            c.fight,
+            {.help = "For prometheus-operator: whether it keeps reverting the changes that another "
+                     "instance makes to its objects (prometheus-operator issues 4829 and 4212)"});
     v.Field("syncs",
             c.syncs,
-            {.help = "prometheus-operator: it looks at each object so often, and not at what "
-                     "becomes of it; null: "
-                     "whenever something changes",
+            {.help = "For prometheus-operator: how many times it reconciles each object, "
+                     "regardless of later changes. If null, it reconciles on every change",
              .min = 1,
              .max = 1e6});
-    v.List("steps", c.steps, {.help = "what it does; then it exits"});
+    v.List("steps", c.steps, {.help = "The steps that the program runs before it exits"});
 }
 
 template <class Visitor>
 void
 Describe(Visitor& v, VariableConfig& c)
 {
-    v.Field("text", c.text, {.help = "its value"});
+    v.Field("text", c.text, {.help = "Value of the variable"});
     v.Field("longest",
             c.longest,
-            {.help = "cut after so many characters, and at the end of that \"-\" is dropped",
+            {.help = "Maximum length. A longer value is truncated, and a trailing \"-\" is removed",
              .min = 1,
              .max = 253});
 }
@@ -212,21 +241,20 @@ template <class Visitor>
 void
 Describe(Visitor& v, Profile& c)
 {
-    v.Field("name", c.name, {.help = "by default the file's name"});
-    v.Field("description", c.description, {.help = "what the workload is, in one line"});
+    v.Field("name", c.name, {.help = "Name of the profile. It defaults to the file's name"});
+    v.Field("description", c.description, {.help = "One-line description of the workload"});
     v.Field("retry",
             c.retry,
-            {.help =
-                 "a request that the API server could not answer (no connection, 500, 504) is made "
-                 "again after so long; 0s: the run fails, as helm does",
+            {.help = "Delay before retrying a request that failed with no connection or with "
+                     "status 500 or 504. With 0s the run fails instead, as Helm does",
              .max = LONGEST_WAIT});
     v.Map("variables",
           c.variables,
-          {.help = "texts derived from ${release}, for use as ${name} in names and labels"});
-    v.Map("pods", c.pods, {.help = "pod templates, by name"});
-    v.Map("programs", c.programs, {.help = "what containers do, by name"});
-    v.Map("objects", c.objects, {.help = "lists of objects, by name"});
-    v.List("phases", c.phases, {.help = "what is done, one phase after another"});
+          {.help = "Strings derived from ${release}, for use as ${name} in names and labels"});
+    v.Map("pods", c.pods, {.help = "Pod templates, by name"});
+    v.Map("programs", c.programs, {.help = "Programs that containers run, by name"});
+    v.Map("objects", c.objects, {.help = "Lists of objects, by name"});
+    v.List("phases", c.phases, {.help = "The phases of the workload, which run in order"});
 }
 
 } // namespace etcdlab::kube

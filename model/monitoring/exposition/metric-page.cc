@@ -177,7 +177,7 @@ MetricPage::Find(std::string_view name)
 {
     if (!Has(name))
     {
-        throw std::out_of_range("no metric " + std::string(name));
+        throw std::out_of_range("unknown metric " + std::string(name));
     }
     return *std::lower_bound(
         m_families.begin(), m_families.end(), name, [](const auto& family, auto wanted) {
@@ -197,7 +197,7 @@ MetricPage::Set(std::string_view name, const Histogram& histogram)
     auto& family = Find(name);
     if (histogram.Buckets() != family.info->buckets)
     {
-        throw std::out_of_range("other buckets than those of " + std::string(name));
+        throw std::out_of_range("the buckets differ from those of " + std::string(name));
     }
     family.samples.clear();
     Append(family, "", histogram);

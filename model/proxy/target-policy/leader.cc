@@ -47,10 +47,10 @@ class LeaderPolicy : public TargetPolicy
     }
 };
 
-const bool targetPolicyLeaderRegistered =
-    TargetPolicyRegistry::Add("leader",
-                              "every connection to the member that leads, as the members say",
-                              [] { return std::make_unique<LeaderPolicy>(); });
+const bool targetPolicyLeaderRegistered = TargetPolicyRegistry::Add(
+    "leader", "forwards every connection to the member that is reported as the leader", [] {
+        return std::make_unique<LeaderPolicy>();
+    });
 
 } // namespace
 

@@ -31,8 +31,11 @@ class PinnedPolicy : public TargetPolicy
 
 const bool targetPolicyPinnedRegistered = TargetPolicyRegistry::Add(
     "pinned",
-    "every connection to pinned_target, or to the first target",
-    {{"pinned_target", "", {.help = "the target to use; empty: the first", .kind = "target"}}},
+    "forwards every connection to pinned_target, or to the first target",
+    {{"pinned_target",
+      "",
+      {.help = "The target that receives all connections. If empty, the first target is used",
+       .kind = "target"}}},
     [](const Settings& own) {
         return std::make_unique<PinnedPolicy>(own.Get<std::string>("pinned_target"));
     });

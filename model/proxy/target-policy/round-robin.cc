@@ -26,9 +26,9 @@ class RoundRobinPolicy : public TargetPolicy
 };
 
 const bool targetPolicyRoundRobinRegistered =
-    TargetPolicyRegistry::Add("round-robin", "one connection to each target in turn", [] {
-        return std::make_unique<RoundRobinPolicy>();
-    });
+    TargetPolicyRegistry::Add("round-robin",
+                              "distributes new connections over the targets in round-robin order",
+                              [] { return std::make_unique<RoundRobinPolicy>(); });
 
 } // namespace
 

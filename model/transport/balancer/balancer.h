@@ -111,7 +111,9 @@ struct BalancerRegistry : Registry<Balancer, const BalancerContext&>
     template <class Maker>
     static bool Add(const char* name, std::string summary, Maker make)
     {
-        const Knob knob{.help = "the member to use; empty: the first", .kind = "member"};
+        const Knob knob{
+            .help = "The member that receives all requests. If empty, the first endpoint is used",
+            .kind = "member"};
         return Add(name,
                    std::move(summary),
                    {{"pinned_endpoint", "", knob, Setting::Presence::OPTIONAL}},

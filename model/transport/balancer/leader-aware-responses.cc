@@ -27,13 +27,14 @@ class LeaderAwareResponses : public LeaderHint
     }
 };
 
-const bool balancerLeaderAwareResponsesRegistered = BalancerRegistry::Add(
-    "leader-aware-responses",
-    "writes to the leader, whom all answers name in up to 11 more bytes; all else round robin",
-    {},
-    [](const BalancerContext& context, const Settings&) {
-        return std::make_unique<LeaderAwareResponses>(context);
-    });
+const bool balancerLeaderAwareResponsesRegistered =
+    BalancerRegistry::Add("leader-aware-responses",
+                          "sends writes to the leader, which every response names in up to 11 "
+                          "extra bytes; other requests use round robin",
+                          {},
+                          [](const BalancerContext& context, const Settings&) {
+                              return std::make_unique<LeaderAwareResponses>(context);
+                          });
 
 } // namespace
 } // namespace etcdlab

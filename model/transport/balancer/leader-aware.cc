@@ -129,21 +129,23 @@ constexpr std::string_view LEADER_AWARE_SOURCE = "gyuho/etcd client/v3/leader_ro
 
 const bool balancerLeaderAwareRegistered = BalancerRegistry::Add(
     "leader-aware",
-    "writes to the leader, for whom it asks all members now and then; all else round robin",
+    "sends writes to the leader, which it finds by polling all members; other requests use round "
+    "robin",
     {{"leader_interval",
       Duration{30'000'000'000},
-      {.help = "time between two looks for the leader, give or take a tenth",
+      {.help = "Interval between leader discovery polls, with 10 % of jitter in either direction",
        .source = LEADER_AWARE_SOURCE,
        .min = 1e6,
        .max = 86400e9}},
      {"leader_delay",
       Duration{3'000'000'000},
-      {.help = "the first look, and one after a failure, comes within this time, at random",
+      {.help = "Maximum random delay before the first leader discovery poll, and before a poll "
+               "that follows a failure",
        .source = LEADER_AWARE_SOURCE,
        .max = 86400e9}},
      {"leader_timeout",
       Duration{5'000'000'000},
-      {.help = "how long a look waits for the answers of all members",
+      {.help = "How long a leader discovery poll waits for the responses of all members",
        .source = LEADER_AWARE_SOURCE,
        .min = 1e6,
        .max = 86400e9}}},

@@ -103,10 +103,10 @@ class Nearest : public Balancer
 
 const bool balancerNearestRegistered = BalancerRegistry::Add(
     "nearest",
-    "all calls to the member with the lowest round-trip time, which the client measures",
+    "sends all requests to the member with the lowest measured RTT",
     {{"nearest_interval",
       Duration{30'000'000'000},
-      {.help = "time between two measurements of all members' round-trip times",
+      {.help = "Interval between measurements of the RTT to each member",
        .min = 1e6,
        .max = 86400e9}}},
     [](const BalancerContext& context, const Settings& own) {

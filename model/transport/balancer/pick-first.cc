@@ -40,7 +40,7 @@ class PickFirst : public Balancer
 
 const bool balancerPickFirstRegistered = BalancerRegistry::Add(
     "pick-first",
-    "all calls to the first endpoint that can be reached, until it breaks",
+    "sends all requests to the first reachable endpoint, until that connection fails",
     {},
     [](const BalancerContext&, const Settings&) { return std::make_unique<PickFirst>(); });
 

@@ -41,8 +41,11 @@ class Pinned : public Balancer
 
 const bool balancerPinnedRegistered = BalancerRegistry::Add(
     "pinned",
-    "all calls to client.pinned_endpoint, waiting while it is away",
-    {{"pinned_endpoint", "", {.help = "the member to use; empty: the first", .kind = "member"}}},
+    "sends all requests to client.pinned_endpoint, and waits while it is unreachable",
+    {{"pinned_endpoint",
+      "",
+      {.help = "The member that receives all requests. If empty, the first endpoint is used",
+       .kind = "member"}}},
     [](const BalancerContext& context, const Settings& own) {
         return std::make_unique<Pinned>(context.endpoints, own.Get<std::string>("pinned_endpoint"));
     });

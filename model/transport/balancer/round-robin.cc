@@ -64,13 +64,13 @@ class RoundRobin : public Balancer
     std::size_t m_next = 0; //!< position in m_order
 };
 
-const bool balancerRoundRobinRegistered =
-    BalancerRegistry::Add("round-robin",
-                          "each call to the next connected endpoint, as etcd's client does",
-                          {},
-                          [](const BalancerContext& context, const Settings&) {
-                              return std::make_unique<RoundRobin>(context);
-                          });
+const bool balancerRoundRobinRegistered = BalancerRegistry::Add(
+    "round-robin",
+    "distributes requests over the connected endpoints in round-robin order, as etcd's client does",
+    {},
+    [](const BalancerContext& context, const Settings&) {
+        return std::make_unique<RoundRobin>(context);
+    });
 
 } // namespace
 } // namespace etcdlab

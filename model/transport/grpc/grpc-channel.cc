@@ -128,7 +128,7 @@ GrpcChannel::GrpcChannel(Network& network,
 {
     if (m_impl->endpoints.empty())
     {
-        throw std::invalid_argument("a gRPC channel needs at least one endpoint; there is none");
+        throw std::invalid_argument("a gRPC channel needs at least one endpoint");
     }
 }
 

@@ -250,13 +250,13 @@ MessageNetwork::Listen(ns3::Ptr<ns3::Node> node,
     const auto id = std::to_string(node->GetId());
     if (m_state->context->wan.FindPath(node, node) == nullptr)
     {
-        throw std::invalid_argument("node " + id + " is none of this network's");
+        throw std::invalid_argument("node " + id + " is not part of this network");
     }
     auto listener = std::make_shared<State::Listener>(State::Listener{options, std::move(accept)});
     if (!m_state->listeners.emplace(std::pair{node->GetId(), port}, std::move(listener)).second)
     {
         throw std::invalid_argument("port " + std::to_string(port) + " of node " + id +
-                                    " is taken");
+                                    " is already in use");
     }
 }
 

@@ -307,7 +307,8 @@ MessageWan::Unblock(const std::string& from, const std::string& to)
 void
 MessageWan::Capture(const std::filesystem::path&)
 {
-    throw std::invalid_argument("the transport \"message\" sends no packets: expected \"tcp\"");
+    throw std::invalid_argument(
+        "the transport \"message\" has no packets to capture: expected \"tcp\"");
 }
 
 } // namespace etcdlab

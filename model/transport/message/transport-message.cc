@@ -10,8 +10,8 @@ namespace etcdlab
 namespace
 {
 
-const bool transportMessageRegistered =
-    TransportRegistry::Add("message", "TCP's timing in closed form, no packets: for sweeps", [] {
+const bool transportMessageRegistered = TransportRegistry::Add(
+    "message", "computes TCP's timing without simulating packets; fast, and suited to sweeps", [] {
         auto transport = std::make_unique<Transport>();
         auto wan = std::make_unique<MessageWan>();
         transport->network = std::make_unique<MessageNetwork>(*wan);

@@ -400,7 +400,7 @@ AddressOf(const Ptr<Node>& node)
     if (!ipv4 || ipv4->GetNInterfaces() < 2 || ipv4->GetNAddresses(1) == 0)
     {
         throw std::invalid_argument("node " + std::to_string(node->GetId()) +
-                                    " has no IPv4 address besides the loopback's");
+                                    " has no IPv4 address other than loopback");
     }
     return ipv4->GetAddress(1, 0).GetLocal();
 }
@@ -424,7 +424,7 @@ TcpNetwork::Listen(Ptr<Node> node, std::uint16_t port, StreamOptions options, Ac
     if (socket->Bind(InetSocketAddress(Ipv4Address::GetAny(), port)) != 0)
     {
         throw std::invalid_argument("port " + std::to_string(port) + " of node " +
-                                    std::to_string(node->GetId()) + " is taken");
+                                    std::to_string(node->GetId()) + " is already in use");
     }
     // Accepted sockets are copies of this one.
     socket->SetUserTimeout(NanoSeconds(options.userTimeout.count()));

@@ -37,9 +37,13 @@ Make(bool bbr)
 }
 
 const bool transportTcpRegistered = TransportRegistry::Add(
-    "tcp", "packets, by ns-3's TCP/IP, with CUBIC: Linux' default", [] { return Make(false); });
-const bool transportTcpBbrRegistered = TransportRegistry::Add(
-    "tcp-bbr", "the same with BBR, as many cloud images have it", [] { return Make(true); });
+    "tcp", "simulates every packet with ns-3's TCP/IP stack and CUBIC, the Linux default", [] {
+        return Make(false);
+    });
+const bool transportTcpBbrRegistered =
+    TransportRegistry::Add("tcp-bbr",
+                           "like tcp, but with BBR congestion control, which many cloud images use",
+                           [] { return Make(true); });
 
 } // namespace
 

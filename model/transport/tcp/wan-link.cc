@@ -216,7 +216,7 @@ WanLink::WanLink(NodePair names,
       channel(CreateObject<WanChannel>())
 {
     NS_LOG_INFO(ends.first << " (node " << nodes[0]->GetId() << ") and " << ends.second << " (node "
-                           << nodes[1]->GetId() << ") are joined");
+                           << nodes[1]->GetId() << ") are connected");
     for (const std::size_t end : {0, 1})
     {
         devices[end] = MakeDevice(nodes[end], channel, config);

@@ -62,9 +62,9 @@ TEST(ReplayLog, BadLinesAreNamed)
     EXPECT_EQ(ErrorOf(HEADER + "1,Range,Range-get,pods,a,many,1,1\n"),
               "log.csv:2: request_bytes: expected a whole number, or -1 if it was not logged, "
               "found \"many\"");
-    EXPECT_EQ(
-        ErrorOf(HEADER + "2,Range,Range-get,pods,a,1,1,1\n1,Range,Range-get,pods,a,1,1,1\n"),
-        "log.csv:3: t_s: the line before was later: expected lines in the order of their times");
+    EXPECT_EQ(ErrorOf(HEADER + "2,Range,Range-get,pods,a,1,1,1\n1,Range,Range-get,pods,a,1,1,1\n"),
+              "log.csv:3: t_s: this line is earlier than the previous one: expected lines sorted "
+              "by time");
     EXPECT_EQ(ErrorOf(HEADER + "1,Range,Range-get,pods,\"a,1,1,1\n"),
               "log.csv:2: a quote is never closed");
 }
