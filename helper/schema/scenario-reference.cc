@@ -1,11 +1,16 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "helper/schema/scenario-reference.h"
 
+#include "helper/scenario/leaf-reader.h"
+#include "model/base/contains.h"
 #include "model/etcd/versions.h"
 #include "model/etcd/wire/wire-size.h"
 #include "model/kubernetes/versions.h"
 
 #include <nlohmann/json.hpp>
+
+#include <algorithm>
+#include <map>
 
 namespace etcdlab
 {
@@ -57,47 +62,147 @@ ObjectIn(const OrderedJson& root, const OrderedJson& schema)
     return schema.contains("properties") ? &schema : nullptr;
 }
 
+/// Escape the characters that would end a table cell or start an emphasis.
 std::string
-MarkdownCell(std::string text)
+MarkdownCell(std::string_view text)
 {
-    for (auto at = text.find('|'); at != std::string::npos; at = text.find('|', at + 2))
+    std::string cell;
+    for (const char c : text)
     {
-        text.insert(at, "\\");
+        cell += c == '|' || c == '*' ? std::string{'\\', c} : std::string{c};
+    }
+    return cell;
+}
+
+/// "`a`, `b`"
+std::string
+CodeList(const std::vector<std::string>& names)
+{
+    std::string text;
+    for (const auto& name : names)
+    {
+        text += (text.empty() ? "`" : ", `") + (name.empty() ? "\"\"" : name) + "`";
     }
     return text;
 }
 
-std::string
-Meaning(const OrderedJson& schema, const OrderedJson& resolved)
+/// A type of value that is written as a string with a unit.
+struct QuantityType
 {
-    auto text = schema.value("description", resolved.value("description", ""));
-    if (const auto choices = resolved.find("enum"); choices != resolved.end())
-    {
-        std::string names;
-        for (const auto& choice : *choices)
-        {
-            names += choice.is_null()
-                         ? ""
-                         : (names.empty() ? "`" : ", `") + choice.get<std::string>() + "`";
-        }
-        text += "; one of " + names;
-    }
-    return MarkdownCell(text);
+    std::string name;
+    std::string example;
+    std::string pattern; //!< Identifies the type in a schema.
+};
+
+std::vector<QuantityType>
+QuantityTypes()
+{
+    return {{"duration", "100ms", SyntaxOf(Duration{}).pattern},
+            {"size", "1KiB", SyntaxOf(ByteSize{}).pattern},
+            {"bandwidth", "1Gbps", SyntaxOf(DataRate{}).pattern},
+            {"percentage", "0.5%", SyntaxOf(Share{}).pattern},
+            {"rate", "500/s", SyntaxOfNumber("/s").pattern},
+            {"packets", "1000p", SyntaxOfCount("p").pattern}};
 }
 
-/// A table row for each key of an object, and for the keys of objects in it.
+/// The bounds of a number, such as " (1 to 9)"; empty if it has no practical maximum.
+std::string
+BoundsText(const OrderedJson& schema)
+{
+    constexpr double UNBOUNDED = 1e18;
+    if (schema.value("maximum", UNBOUNDED) >= UNBOUNDED)
+    {
+        return "";
+    }
+    return " (" + schema.at("minimum").dump() + " to " + schema.at("maximum").dump() + ")";
+}
+
+/// The name for readers of one JSON type that a schema allows; empty for null.
+std::string
+TypeName(const OrderedJson& schema, const std::string& type)
+{
+    if (type == "integer" || type == "number")
+    {
+        return type + BoundsText(schema);
+    }
+    if (type != "string")
+    {
+        return type == "null" ? "" : type == "array" ? "list" : type;
+    }
+    const auto pattern = schema.value("pattern", "");
+    for (const auto& quantity : QuantityTypes())
+    {
+        if (quantity.pattern == pattern)
+        {
+            return quantity.name;
+        }
+    }
+    return pattern == "^auto$" ? "`auto`" : type;
+}
+
+/// The allowed values if the schema lists them, otherwise its types: "list or integer (1 to 9)".
+std::string
+TypeText(const OrderedJson& root, const OrderedJson& schema)
+{
+    if (schema.contains("$ref"))
+    {
+        const auto& to = schema.at("$ref").get_ref<const std::string&>();
+        return to.starts_with('#')
+                   ? TypeText(root, root.at(OrderedJson::json_pointer(to.substr(1))))
+                   : "object"; // defined in another file
+    }
+    if (schema.contains("enum"))
+    {
+        std::vector<std::string> choices;
+        for (const auto& choice : schema.at("enum"))
+        {
+            if (!choice.is_null())
+            {
+                choices.push_back(choice.get<std::string>());
+            }
+        }
+        return CodeList(choices);
+    }
+    std::string text;
+    const auto add = [&text](const std::string& alternative) {
+        text += (text.empty() || alternative.empty() ? "" : " or ") + alternative;
+    };
+    for (const auto& alternative : schema.value("anyOf", OrderedJson::array()))
+    {
+        add(TypeText(root, alternative));
+    }
+    // Iterating over a single type visits it once.
+    for (const auto& type : schema.value("type", OrderedJson::array()))
+    {
+        add(TypeName(schema, type.get<std::string>()));
+    }
+    return text.empty() && !schema.contains("type") ? "any" : text;
+}
+
+constexpr const char* COLUMNS = "| Key | Type | Default | Description |\n|---|---|---|---|\n";
+
+/// @param lead text before the key's description
+std::string
+KeyRow(const OrderedJson& root,
+       const OrderedJson& schema,
+       const std::string& name,
+       const std::string& lead = "")
+{
+    const auto value = schema.contains("default") ? "`" + schema.at("default").dump() + "`" : "";
+    return "| `" + name + "` | " + TypeText(root, schema) + " | " + value + " | " + lead +
+           MarkdownCell(schema.value("description", "")) + ". |\n";
+}
+
+/// A table row for each key of an object, and for the keys of the objects in it.
 std::string
 KeyRows(const OrderedJson& root, const OrderedJson& object, const std::string& path)
 {
     std::string rows;
     for (const auto& [key, schema] : object.at("properties").items())
     {
-        const auto& resolved = Resolved(root, schema);
-        const auto name = path.empty() ? key : path + "." + key;
-        const auto given = schema.find("default");
-        const auto value = given == schema.end() ? "" : "`" + MarkdownCell(given->dump()) + "`";
-        rows += "| `" + name + "` | " + value + " | " + Meaning(schema, resolved) + " |\n";
-        if (const auto* below = ObjectIn(root, schema); below && !path.empty())
+        const auto name = path + "." + key;
+        rows += KeyRow(root, schema, name);
+        if (const auto* below = ObjectIn(root, schema))
         {
             rows += KeyRows(root, *below, name);
         }
@@ -105,47 +210,171 @@ KeyRows(const OrderedJson& root, const OrderedJson& object, const std::string& p
     return rows;
 }
 
-constexpr const char* COLUMNS = "| key | default | meaning |\n|---|---|---|\n";
-
-/// Tables of an object's keys. If the object has several types, each type has its own table.
-std::string
-ObjectTables(const OrderedJson& root, const OrderedJson& schema, const std::string& path)
+/// The tables for a list whose objects have different keys depending on their `type`, like faults.
+class TypedObjectTables
 {
-    const auto any = schema.find("anyOf");
-    if (any == schema.end() || any->size() < 2 || !any->at(1).contains("properties"))
+  public:
+    TypedObjectTables(const OrderedJson& root, const OrderedJson& alternatives)
+        : m_root(root)
     {
-        const auto& object = Resolved(root, schema);
-        return object.contains("properties") ? COLUMNS + KeyRows(root, object, path) : "";
-    }
-    std::string tables;
-    for (const auto& object : *any)
-    {
-        if (!object.contains("properties"))
+        for (const auto& object : alternatives)
         {
-            continue; // the alternative that is only a name
+            if (object.contains("properties")) // skips the alternative that is only a name
+            {
+                Add(object);
+            }
         }
-        tables += "\nOf type `" +
-                  object.at("/properties/type/enum/0"_json_pointer).get<std::string>() + "`:\n\n" +
-                  COLUMNS + KeyRows(root, object, path);
     }
-    return tables;
+
+    /// A table of the keys that each type takes, and one that describes each key.
+    std::string Text(const std::string& path) const
+    {
+        std::string text = "The other keys of an entry depend on its `type`. Keys that every type "
+                           "takes are not repeated in the first table.\n\n"
+                           "| Type | Required keys | Optional keys |\n|---|---|---|\n";
+        for (const auto* object : m_objects)
+        {
+            text += TypeRow(*object);
+        }
+        text += std::string("\n") + COLUMNS;
+        for (const auto& [key, meanings] : m_keys)
+        {
+            text += MeaningRows(path + "." + key, meanings);
+        }
+        return text;
+    }
+
+  private:
+    /// One definition of a key, and the types that share it.
+    struct Meaning
+    {
+        OrderedJson schema;
+        std::vector<std::string> types;
+    };
+
+    static std::string TypeOf(const OrderedJson& object)
+    {
+        return object.at("/properties/type/enum/0"_json_pointer).get<std::string>();
+    }
+
+    void Add(const OrderedJson& object)
+    {
+        m_objects.push_back(&object);
+        for (const auto& [key, given] : object.at("properties").items())
+        {
+            auto schema = given;
+            if (key == "type") // the first table lists its values
+            {
+                schema.erase("enum");
+                schema["type"] = "string";
+            }
+            auto& meanings = m_keys[key];
+            auto same = std::find_if(meanings.begin(), meanings.end(), [&](const Meaning& other) {
+                return other.schema.at("description") == schema.at("description");
+            });
+            if (same == meanings.end())
+            {
+                same = meanings.insert(same, {schema, {}});
+            }
+            same->types.push_back(TypeOf(object));
+        }
+    }
+
+    std::string TypeRow(const OrderedJson& object) const
+    {
+        const auto needed = object.value("required", std::vector<std::string>());
+        std::vector<std::string> required;
+        std::vector<std::string> optional;
+        for (const auto& [key, schema] : object.at("properties").items())
+        {
+            if (m_keys.at(key).front().types.size() < m_objects.size())
+            {
+                (Contains(needed, key) ? required : optional).push_back(key);
+            }
+        }
+        return "| `" + TypeOf(object) + "` | " + CodeList(required) + " | " + CodeList(optional) +
+               " |\n";
+    }
+
+    /// The most common meaning comes first. A meaning that only a few types share names them.
+    std::string MeaningRows(const std::string& name, std::vector<Meaning> meanings) const
+    {
+        constexpr std::size_t FEW = 3;
+        std::stable_sort(meanings.begin(), meanings.end(), [](const auto& a, const auto& b) {
+            return a.types.size() > b.types.size();
+        });
+        std::string rows;
+        for (const auto& [schema, types] : meanings)
+        {
+            const bool named = types.size() <= FEW || !rows.empty();
+            rows += KeyRow(m_root, schema, name, named ? "For " + CodeList(types) + ": " : "");
+        }
+        return rows;
+    }
+
+    const OrderedJson& m_root;
+    std::vector<const OrderedJson*> m_objects;
+    nlohmann::ordered_map<std::string, std::vector<Meaning>> m_keys;
+};
+
+/// For each object that has a table already: a link to it.
+using DescribedObjects = std::map<const OrderedJson*, std::string>;
+
+/// The section of a top-level key: its own keys, or those of the objects in its list or map. Empty
+/// if it has neither.
+std::string
+KeySection(const OrderedJson& root,
+           const OrderedJson& schema,
+           const std::string& key,
+           DescribedObjects& described)
+{
+    const auto heading = "\n## " + key + "\n\n";
+    const auto* value = &Resolved(root, schema);
+    auto path = key;
+    if (value->contains("items"))
+    {
+        value = &value->at("items");
+        path += "[]";
+        if (value->contains("anyOf"))
+        {
+            return heading + TypedObjectTables(root, value->at("anyOf")).Text(path);
+        }
+    }
+    else if (value->value("additionalProperties", OrderedJson()).is_object())
+    {
+        value = &value->at("additionalProperties");
+        path += ".NAME";
+    }
+    const auto* object = ObjectIn(root, *value);
+    if (object == nullptr)
+    {
+        return "";
+    }
+    const auto [first, added] = described.emplace(object, "[`" + path + "`](#" + key + ")");
+    return heading + (added ? COLUMNS + KeyRows(root, *object, path)
+                            : "`" + path + "` takes the same keys as " + first->second + ".\n");
 }
 
-/// Tables for the value of a key: for the object itself, or for the objects in a list or map.
 std::string
-TablesBelow(const OrderedJson& root, const OrderedJson& schema, const std::string& key)
+Introduction()
 {
-    const auto& resolved = Resolved(root, schema);
-    if (const auto items = resolved.find("items"); items != resolved.end())
+    std::string text =
+        "# Scenario keys\n\n"
+        "This page lists every key of a scenario file. `etcdlab schema --reference` generates it "
+        "from the JSON Schema.\n"
+        "[Scenario files](scenarios.md) explains the format, and [Faults](faults.md) explains "
+        "each fault type.\n\n"
+        "A dot separates an object from its keys, `NAME` stands for a name that you choose, and "
+        "`[]` stands for an entry of a list.\n"
+        "Where no default is shown, the key is unset unless you specify it or a disk or CPU "
+        "profile provides it.\n"
+        "These types of values are strings with a unit:\n\n"
+        "| Type | Example |\n|---|---|\n";
+    for (const auto& quantity : QuantityTypes())
     {
-        return ObjectTables(root, *items, key + "[]");
+        text += "| " + quantity.name + " | `" + quantity.example + "` |\n";
     }
-    if (const auto each = resolved.find("additionalProperties");
-        each != resolved.end() && each->is_object())
-    {
-        return ObjectTables(root, *each, key + ".NAME");
-    }
-    return ObjectTables(root, resolved, key);
+    return text;
 }
 
 /// The visitor for a version's Describe.
@@ -171,7 +400,7 @@ class FactWriter
   private:
     static std::string Text(std::string_view value)
     {
-        return std::string(value);
+        return std::string(value.empty() ? "none" : value);
     }
 
     static std::string Text(bool value)
@@ -212,13 +441,13 @@ FactsOf(const Version& version)
     return writer.facts;
 }
 
-/// Of all releases of a minor version: "yes", or "no, 3.5.11 on: yes".
+/// Of all releases of a minor version: "yes", or "no; from 3.5.11: yes".
 Facts
 FactsOf(const EtcdMinorVersion& version)
 {
     auto release = version.release;
-    Facts facts = {{"the release that the minor version alone stands for", Format(release)},
-                   {"the newest release that is known", ""}};
+    Facts facts = {{"The release that the minor version selects", Format(release)},
+                   {"The newest known release", ""}};
     release.patch = 0;
     auto last = FactsOf(EtcdVersionOf(release));
     facts.insert(facts.end(), last.begin(), last.end());
@@ -229,7 +458,7 @@ FactsOf(const EtcdMinorVersion& version)
         {
             if (now[i].value != last[i].value)
             {
-                facts[2 + i].value += ", " + Format(release) + " on: " + now[i].value;
+                facts[2 + i].value += "; from " + Format(release) + ": " + now[i].value;
             }
         }
         last = now;
@@ -273,21 +502,20 @@ std::string
 ScenarioReference(const std::string& schema)
 {
     const auto root = OrderedJson::parse(schema);
-    std::string page = "# Scenario reference\n"
-                       "All keys of scenario files, from their schema: `etcdlab schema "
-                       "--reference` prints this page.\n"
-                       "[README.md](README.md) explains how scenarios are written. Quantities are "
-                       "texts with a unit.\n\n";
-    page += COLUMNS + KeyRows(root, root, "");
+    std::string rows;
+    std::string sections;
+    DescribedObjects described;
     for (const auto& [key, value] : root.at("properties").items())
     {
-        const auto tables = TablesBelow(root, value, key);
-        page += tables.empty() ? "" : "\n## " + key + "\n" + tables;
+        rows += KeyRow(root, value, key);
+        sections += KeySection(root, value, key, described);
     }
-    return page +
-           "\n## Versions\nWhat `member.version` and `kubernetes.version` change. Whatever the "
-           "version, all else is simulated as in etcd 3.4 and Kubernetes 1.20.\n"
-           "[Which releases are followed](../model/versions.md).\n" +
+    return Introduction() + "\n## Top-level keys\n\n" + COLUMNS + rows + sections +
+           "\n## Differences between versions\n\n"
+           "These tables show what `member.version` and `kubernetes.version` change. All other "
+           "behavior is simulated as in etcd 3.4 and Kubernetes 1.20.\n"
+           "See also [the etcd model](../explanation/etcd-model.md) and "
+           "[the Kubernetes model](../explanation/kubernetes-model.md).\n" +
            VersionTable("etcd", ETCD_VERSIONS) +
            VersionTable("Kubernetes", kube::KUBERNETES_VERSIONS);
 }

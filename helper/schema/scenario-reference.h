@@ -7,8 +7,8 @@
 namespace etcdlab
 {
 
-/// Make the page from a JSON Schema (see ScenarioSchema). It is Markdown: a table of all keys with
-/// defaults and meanings, with a section for each object.
+/// Make the Markdown page from a JSON Schema (see ScenarioSchema): a section for each object,
+/// with the type, default and description of its keys. Keys that several objects share appear once.
 std::string ScenarioReference(const std::string& schema);
 
 } // namespace etcdlab

@@ -6,6 +6,7 @@
 
 #include "helper/scenario/read-profile.h"
 #include "helper/scenario/read-scenario.h"
+#include "helper/schema/scenario-reference.h"
 #include "test/thrown.h"
 
 #include <gtest/gtest.h>
@@ -438,18 +439,15 @@ IsBeyondSchemas(const std::string& message)
 {
     static const std::regex beyond(
         "expected at (least|most) [^ ]*(bps|B|s|m|%|p), found \"|finer than|unknown "
-        "(member|node|target|link|site|API server)|the new cluster's members|"
-        "above sync_max|ascending quantiles|auto_compaction_retention|above the "
-        "scrape interval|expected a node's name|above for_max|no way "
-        "between|has neither delay nor rtt|is both|refuses|a multiple of|weights|"
-        "from the start|at this time|nobody can be|means nothing|needs a|need at least|at port|at "
-        "least one API server|no node can be called|"
-        "without slashes|expected a profile's file|belong to a profile|is not after|expected the "
-        "member|when stacked|a default link has|cannot read|no shipped|etcdlab "
-        "ships|nothing "
-        "to choose|goes on as it begins|"
-        "nothing to remove|there are no sites|at least one node|node [^ ]+ is given "
-        "twice");
+        "(member|node|target|link|site|API server)|the new cluster's members|above "
+        "sync_max|ascending percentiles|auto_compaction_retention|exceed the scrape "
+        "interval|expected a node name|above for_max|no route between|has neither delay nor rtt|is "
+        "both|refuses|a multiple of|weights|from the start|at this time|no member can be|combined "
+        "with a rate|no effect without|needs a|need at least|on port|at least one API server|a "
+        "node cannot be named|without slashes|expected a profile's file|belong to a profile|is not "
+        "after|expected the name of|stacked|the default link has|cannot read|no shipped|etcdlab "
+        "ships|cannot apply|steady state|nothing to remove|there are no sites|at least one "
+        "node|node [^ ]+ is given twice");
     return std::regex_search(message, beyond);
 }
 
@@ -539,6 +537,64 @@ TEST(Schema, EverySettingIsDescribed)
         }
     };
     walk(walk, Schema().Root(), "");
+}
+
+std::size_t
+Occurrences(const std::string& text, const std::string& part)
+{
+    std::size_t count = 0;
+    for (auto at = text.find(part); at != std::string::npos; at = text.find(part, at + 1))
+    {
+        ++count;
+    }
+    return count;
+}
+
+TEST(ScenarioReference, ListsEveryKeyOfTheSchema)
+{
+    const auto page = ScenarioReference(ScenarioSchema());
+    std::vector<std::string> paths;
+    Schema().Paths(Schema().Root(), "", paths);
+    for (const auto& path : paths)
+    {
+        auto name = std::regex_replace(path.substr(1), std::regex("/[0-9]+"), "[]");
+        name = std::regex_replace(name, std::regex("/"), ".");
+        name = std::regex_replace(name, std::regex("^member_overrides\\.\\*"), "member");
+        name = std::regex_replace(name, std::regex("^default_link\\."), "links.*.");
+        name = std::regex_replace(name, std::regex("\\*"), "NAME");
+        EXPECT_GE(Occurrences(page, "\n| `" + name + "` | "), 1U) << name;
+    }
+}
+
+TEST(ScenarioReference, DescribesSharedKeysOnce)
+{
+    const auto page = ScenarioReference(ScenarioSchema());
+    for (const char* part : {".election_timeout` |",
+                             ".jitter_distribution` |",
+                             "| `faults[].at` |",
+                             "`member_overrides.NAME` takes the same keys as [`member`](#member).",
+                             "`default_link` takes the same keys as [`links.NAME`](#links).",
+                             "| `crash` | `target` | `for` |",
+                             "| `upgrade` | `for`, `target`, `version` |  |",
+                             "| `faults[].for` | duration |  | For `defrag`: "})
+    {
+        EXPECT_EQ(Occurrences(page, part), 1U) << part;
+    }
+}
+
+TEST(ScenarioReference, ShowsTypesAndDefaults)
+{
+    const auto page = ScenarioReference(ScenarioSchema());
+    for (const char* row : {"| `member.heartbeat_interval` | duration | `\"100ms\"` | ",
+                            "| `links.NAME.rate` | bandwidth | `\"1Gbps\"` | ",
+                            "| `workload.rate` | rate | `\"0/s\"` | ",
+                            "| `workload.arrivals` | `even`, `poisson` | `\"even\"` | ",
+                            "| `topology.members` | list or integer (1 to 9) | ",
+                            "| `seed` | integer | `1` | ",
+                            "| `proxy` | object | `null` | "})
+    {
+        EXPECT_EQ(Occurrences(page, row), 1U) << row;
+    }
 }
 
 } // namespace
