@@ -443,11 +443,11 @@ IsBeyondSchemas(const std::string& message)
         "sync_max|ascending percentiles|auto_compaction_retention|exceed the scrape "
         "interval|expected a node name|above for_max|no route between|has neither delay nor rtt|is "
         "both|refuses|a multiple of|weights|from the start|at this time|no member can be|combined "
-        "with a rate|no effect without|needs a|need at least|on port|at least one API server|a "
-        "node cannot be named|without slashes|expected a profile's file|belong to a profile|is not "
-        "after|expected the name of|stacked|the default link has|cannot read|no shipped|etcdlab "
-        "ships|cannot apply|steady state|nothing to remove|there are no sites|at least one "
-        "node|node [^ ]+ is given twice");
+        "with a rate|has no effect|needs a|need at least|on port|at least one API server|a node "
+        "cannot be named|without slashes|expected a profile file|belong to a profile|is not "
+        "after|expected the name of|stacked|the default link has|cannot read|no file or "
+        "built-in|built-in files|cannot apply|steady state|nothing to remove|there are no sites|at "
+        "least one node|node [^ ]+ is given twice");
     return std::regex_search(message, beyond);
 }
 
