@@ -167,16 +167,21 @@ OperationsOfSubject(const Summary& run, const study::Subject& subject)
     return operations;
 }
 
-/// @param counted says which requests these are
+/// @param withTimeouts whether the statistics count more than the successful requests
 std::string
-PercentilesText(const LatencyStatistics* latency, const std::string& counted)
+PercentilesText(const LatencyStatistics* latency, bool withTimeouts = false)
 {
-    return latency == nullptr ? ""
-                              : fmt::format("mean {} ms   p50 {} ms   p99 {} ms   ({})",
-                                            ShownNumber(latency->mean),
-                                            ShownNumber(latency->p50),
-                                            ShownNumber(latency->p99),
-                                            output::Grouped(SpokenCount(latency->count, counted)));
+    if (latency == nullptr)
+    {
+        return "";
+    }
+    const auto count = withTimeouts ? fmt::format("{} including timeouts", latency->count)
+                                    : SpokenCount(latency->count, "successful request");
+    return fmt::format("mean {} ms   p50 {} ms   p99 {} ms   ({})",
+                       ShownNumber(latency->mean),
+                       ShownNumber(latency->p50),
+                       ShownNumber(latency->p99),
+                       output::Grouped(count));
 }
 
 /// The summary has percentiles only by operation, so those of several need the requests.
@@ -195,7 +200,7 @@ JointLatencyText(const Summary& run,
     }
     const auto joint = MakeStatistics(std::move(latencies));
     const auto mean = subject.Mean(run);
-    return joint.count > 0 ? PercentilesText(&joint, "successful request")
+    return joint.count > 0 ? PercentilesText(&joint)
            : mean          ? "mean " + ShownNumber(*mean) + " ms"
                            : "";
 }
@@ -212,13 +217,9 @@ LatencyFields(const Summary& run,
         return {{label, operations.empty() ? "" : JointLatencyText(run, requests, subject)}};
     }
     const auto* succeeded = study::AnsweredLatency(run, operations.front(), ALL_MEMBERS);
-    auto whole = PercentilesText(study::TimeoutsOf(run, operations.front()), "request");
-    if (!whole.empty())
-    {
-        whole.insert(whole.size() - 1, " with timeouts");
-    }
-    return {{label, PercentilesText(succeeded, "successful request")},
-            {succeeded == nullptr ? label : "", whole}};
+    const auto* whole = study::TimeoutsOf(run, operations.front());
+    return {{label, PercentilesText(succeeded)},
+            {succeeded == nullptr ? label : "", PercentilesText(whole, true)}};
 }
 
 /// "1.619 s between responses (api), 1.7 s between successful writes (api)"

@@ -86,9 +86,8 @@ TEST(RunText, ShowsLatencyWithTimeouts)
 {
     auto run = Answered(300);
     run.latencyWithTimeouts["put"] = {310, 230, 4, 5, 7000, 1, 7000};
-    EXPECT_TRUE(HasField(RunDocument(run),
-                         "",
-                         "mean 230 ms   p50 4 ms   p99 7,000 ms   (310 requests with timeouts)"));
+    EXPECT_TRUE(HasField(
+        RunDocument(run), "", "mean 230 ms   p50 4 ms   p99 7,000 ms   (310 including timeouts)"));
 }
 
 TEST(RunText, SaysWhatWentWrong)
