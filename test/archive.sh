@@ -22,12 +22,19 @@ lib=${program%/bin/*}/lib
 strange=$("$lib/etcdlab" --library-path "$lib" --list "$lib/etcdlab-program" | grep '=>' | grep -vF "=> $lib/" || true)
 [[ -z $strange ]] || fail "these libraries are not its own: $strange"
 
-table=$(grep -A 4 "^| .* thesis' arithmetic" "$readme" | grep '^| ')
-commands=$(grep -A 9 '^```sh' "$readme" | grep '^etcdlab ')
-[[ $(etcdlab reproduce | grep '^| ') == "$table" ]] || fail "\`etcdlab reproduce\` does not print the README's table"
-while read -r command; do
-    eval "$command" >log 2>&1 || { cat log; fail "this command of the README fails: $command"; }
-done <<<"$commands"
+table=$(etcdlab reproduce | grep '^| ')
+! grep -vxFf "$readme" <<<"$table" || fail "\`etcdlab reproduce\` does not print the README's table"
+# The README's examples, as test/manual.py would run them. This system has no Python.
+awk '/^```/ { block = block == "" ? $0 : ""; file = split(block, part, "\"") == 3 ? part[2] : ""; next }
+     file != "" { print >file }
+     block == "```sh" || (block == "```console" && sub(/^\$ /, ""))' "$readme" >"$place/examples"
+grep -q etcdlab "$place/examples" || fail "the README has no example"
+bash -ex "$place/examples" >log 2>&1 || { cat log; fail "an example of the README fails"; }
+
+for file in doc/etcdlab/manual/{index,etcdlab}.html {bash-completion/completions/,zsh/vendor-completions/_}etcdlab \
+    fish/vendor_completions.d/etcdlab.fish; do
+    [[ -s $lib/../share/$file ]] || fail "share/$file is missing"
+done
 
 # What others start is the archive's script: here the task of a Slurm that takes any job.
 printf '#!/bin/sh\necho 1\n' >"$place/bin/sbatch"

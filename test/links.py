@@ -1,28 +1,41 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-2.0-only
-"""Each link of a manual leads to a file and a heading. Each function in the way of a put is in its file."""
+"""Every link of a page leads to a file and a heading, and the source files and functions that pages name exist."""
 import re
 import sys
+from collections.abc import Iterator
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
-PAGES = [*ROOT.glob("*.md"), *(page for folder in ("model", "helper", "analysis", "scenarios")
+PAGES = [*ROOT.glob("*.md"), *(page for folder in ("docs", "model", "helper", "analysis", "scenarios")
                                for page in (ROOT / folder).rglob("*.md")), *ROOT.glob("test/**/README.md")]
+WEB_APP = ROOT / "docs/etcdlab.html"  # docs/theme/hooks.py adds it to the site
 
 
-def anchors(page):
-    headings = re.findall(r"^#+ (.*)", page.read_text(encoding="utf-8"), re.M)
+def prose(page: Path) -> str:
+    return re.sub(r"^ *```.*?^ *```$", "", page.read_text(encoding="utf-8"), flags=re.M | re.S)
+
+
+def anchors(page: Path) -> set[str]:
+    headings = re.findall(r"^#+ (.*)", prose(page), re.M)
     return {re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-") for heading in headings}
 
 
-def broken(page):
-    text = page.read_text(encoding="utf-8")
+def broken(page: Path) -> Iterator[str]:
+    text = prose(page)
     for path, anchor in re.findall(r"\]\((?!https?:)([^)#\s]*)#?([^)\s]*)\)", text):
-        target = page.parent / path if path else page
+        target = (page.parent / path).resolve() if path else page
+        if target == WEB_APP and page.is_relative_to(WEB_APP.parent):
+            continue
         if not target.exists() or (anchor and target.suffix == ".md" and anchor not in anchors(target)):
             yield f"{path}#{anchor}"
-    for path, names in re.findall(r"^\|.*\]\((\S+\.cc)\) \| (`.*`) \|$", text, re.M):
-        source = (page.parent / path).read_text(encoding="utf-8")
+    if page.name != "CHANGES.md":
+        for path in re.findall(r"`((?:model|helper|analysis|scenarios|test|docs)/[\w./-]+)`", text):
+            if not (re.search("NAME|VERSION", path) or (ROOT / path).exists() or (page.parent / path).exists()):
+                yield path
+    # The steps of a put in docs/developers/architecture.md.
+    for path, names in re.findall(r"^\| \d+\. .* \| `(\S+\.cc)` \| (`.*`) \|$", text, re.M):
+        source = (ROOT / "model" / path).read_text(encoding="utf-8")
         yield from (f"{name} in {path}" for name in re.findall(r"`(\w+)`", names) if f"::{name}(" not in source)
 
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-only
-# scenarios/seed-topology.cc builds in an empty project, by the lines of helper/README.md.
+# scenarios/seed-topology.cc builds in an empty project, by the lines of docs/developers/ns3-module.md.
 #
 #   test/own-project.sh installed BUILD   with find_package, after that build has been installed
 #   test/own-project.sh fetched           with FetchContent, from this clone's last commit
@@ -9,7 +9,7 @@ root=$(cd "$(dirname "$0")/.." && pwd)
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 cp "$root/scenarios/seed-topology.cc" "$work"
-awk '/^```$/ { inside = 0 } inside; /^```cmake$/ { inside = 1 }' "$root/helper/README.md" |
+awk '/^```$/ { inside = 0 } inside; /^```cmake$/ { inside = 1 }' "$root/docs/developers/ns3-module.md" |
     sed "s|ADDRESS|file://$root|; s|COMMIT|$(git -C "$root" rev-parse HEAD 2>/dev/null)|" >"$work/CMakeLists.txt"
 if [[ $1 == installed ]]; then
     cmake --install "$2" --prefix "$work/prefix" >/dev/null

@@ -15,7 +15,7 @@ set(ETCDLAB_SLOW_TESTS
     # Exhaustive checks.
     */Labs.FitEachStudent/* */Labs.*/06_disks */Labs.*/10_large_objects LabClass.ThirtyStudentsInAnExam
     */Labs.WrongAnswers*/08_quorum */Labs.WrongAnswers*/12_five_cities */Labs.WrongAnswers*/14_clients_that_know
-    Schema.AgreesWithTheReader* Documentation.EveryCommandRuns
+    Schema.AgreesWithTheReader*
     # Whole Helm installs beyond the first.
     Install.SameWork* Install.ACrash* ReportProgram.ShowsTheThesis*)
 
@@ -27,6 +27,6 @@ set(ETCDLAB_TOO_SLOW_TO_SANITIZE
     Schema.AgreesWithTheReader* ReportProgram.ShowsTheThesis* RealPrometheus.ServesTheThesis*
     *ReferenceFigures.* Figures.TheLinkBetweenTheFollowersChangesNothing Program.FitFindsDelaysAndProxyCost
     SweepProgram.SensitivityFinds* SweepPlans.LeaderOrProxy* */Labs.*
-    Documentation.EveryCommandRuns Documentation.WhatIsShownAsFilesWorks
+    Documentation.WhatIsShownAsFilesWorks
     Fault.GracefulStopCutsOff* Fault.GracefulStopThatDrains* Crash.NothingAcknowledgedIsLostWhenAllMembersDieAtOnce
     Install.SameWork* Install.ACrash* Install.TheFitted* Install.Todays* Slurm.* Installed.*)

@@ -4,7 +4,7 @@
 #
 #   test/structure.sh licences         every source file names its licence
 #   test/structure.sh cycles           folders include each other in one direction only, also in TypeScript
-#   test/structure.sh layers           the includes of analysis/ follow the diagram of its README
+#   test/structure.sh layers           the includes of analysis/ follow the diagram in docs/developers/architecture.md
 #   test/structure.sh no-ns3 PROGRAM   this test program has tests, and links no ns-3
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -12,7 +12,7 @@ fail() { echo "$*" >&2; exit 1; }
 
 case ${1:-} in
     licences)
-        files=$(find model helper analysis scenarios test -type f | grep -E '\.(cc|h|cmake|sh|js|ts|css|py)$|/CMakeLists\.txt$')
+        files=$(find model helper analysis scenarios test docs -type f | grep -E '\.(cc|h|cmake|sh|js|ts|css|py)$|/CMakeLists\.txt$')
         missing=$(xargs -d '\n' grep -L SPDX-License-Identifier <<<"$files" || true)
         [[ -z $missing ]] || fail "These files have no SPDX-License-Identifier:"$'\n'"$missing"
         ;;
@@ -26,8 +26,8 @@ case ${1:-} in
         done | sort -u | tsort | grep -x analysis/app/web/shared
         ;;
     layers)
-        # The diagram of analysis/README.md has a line for each layer. A folder may include only those of lower lines.
-        layers=$(sed -n '/^+--/,/^$/p' analysis/README.md | sed -n 's/^| \([a-z /-]*\)|.*/\1/p' | grep -n .)
+        # The diagram has a line for each layer. A folder may include only those of lower lines.
+        layers=$(sed -n '/^+--/,/^$/p' docs/developers/architecture.md | sed -n 's/^| \([a-z /-]*\)|.*/\1/p' | grep -n .)
         grep -rH '^#include "analysis/' analysis | sed -E 's|^analysis/(.*)/[^/]*:#include "analysis/(.*)/[^/]*".*|\1 \2|' | sort -u |
             awk -v layers="$layers" '
                 BEGIN { for (i = split(layers, lines, "\n"); i > 0; --i)

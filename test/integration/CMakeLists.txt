@@ -26,8 +26,7 @@ if(ETCDLAB_SANITIZE)
 endif()
 
 # The files that the manual shows as examples of extensions are built: into the program, and into a test program.
-file(GLOB pages CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/model/*/README.md ${PROJECT_SOURCE_DIR}/model/*/*/README.md
-     ${PROJECT_SOURCE_DIR}/helper/*/README.md ${PROJECT_SOURCE_DIR}/analysis/*/README.md)
+set(pages ${PROJECT_SOURCE_DIR}/docs/developers/extending.md)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${pages})
 set(extracted ${CMAKE_CURRENT_BINARY_DIR}/extracted)
 file(REMOVE_RECURSE ${extracted})

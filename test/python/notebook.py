@@ -1,12 +1,12 @@
 # SPDX-License-Identifier: GPL-2.0-only
-"""Runs the example of analysis/app/python/README.md as a notebook. It must show its progress, and a figure."""
+"""Runs the example of docs/guides/python.md as a notebook. It must show its progress, and a figure."""
 import pathlib
 import re
 
 import nbclient
 import nbformat
 
-page = pathlib.Path(__file__).resolve().parents[2] / "analysis/app/python/README.md"
+page = pathlib.Path(__file__).resolve().parents[2] / "docs/guides/python.md"
 code = re.search(r"```python\n(.*?)```", page.read_text(encoding="utf-8"), re.DOTALL)[1]
 where = nbformat.v4.new_code_cell("print(etcdlab.__file__)")
 notebook = nbformat.v4.new_notebook(cells=[nbformat.v4.new_code_cell(code), where])

@@ -12,21 +12,29 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 cd "$work"
 
+# The commands directly below this one. --help-all has a heading for each; up to 0.5.0, --help had one list of them.
+subcommands() {
+    {
+        etcdlab --help-all | grep -B 1 '^==*$' | sed -nE "s/^etcdlab ${*:+$* }([a-z]+)\$/\\1/p" || true
+        etcdlab "$@" --help | sed -nE '/^Subcommands:/,/^$/s/^  ([a-z]+).*/\1/p'
+    } | awk '!seen[$0]++'
+}
 # A line for each command below this one, and for each option.
 options() {
     local help name
     help=$(etcdlab "$@" --help)
-    for name in $(sed -nE 's/^  (-[-a-zA-Z,]+).*/\1/p' <<<"$help" | tr , ' '); do
+    for name in $(sed -nE 's/^ {2,6}(-[-a-zA-Z]+(, ?-[-a-zA-Z]+)*).*/\1/p' <<<"$help" | tr , ' '); do
         echo "$* $name"
     done
-    sed -nE '/^Subcommands:/,/^$/s/^  ([a-z]+).*/\1/p' <<<"$help" | while read -r name; do
+    subcommands "$@" | while read -r name; do
         options "$@" "$name"
     done
 }
 options >options.txt
 
 mkdir cpp sweep
-find "$source"/{model,helper,analysis} -name README.md -exec awk -v to=cpp -f "$here/../shown-files.awk" {} +
+# Up to 0.5.0, the examples were in the READMEs of the source folders.
+find "$source" -path "$source/build" -prune -o -name '*.md' -exec awk -v to=cpp -f "$here/../shown-files.awk" {} +
 cp "$source"/scenarios/*.cc cpp
 "$here/api.py" "$source" >api.cc
 (cd "$source" && cp --parents scenarios/{.,plans,profiles}/*.{json,csv} "$work")

@@ -1,16 +1,15 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// What the documents say is what the program does: their commands run, their tables are the printed ones.
-#include "helper/scenario/read-profile.h"
+// Checks of the manual that test/manual.py cannot make: examples that must be compiled, and numbers in tables and prose.
 #include "test/system/files.h"
 #include "test/system/runs.h"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <cmath>
 #include <cstdio>
 #include <filesystem>
 #include <map>
-#include <set>
 #include <sstream>
 #include <string>
 #include <sys/wait.h>
@@ -89,44 +88,11 @@ class Documentation : public testing::Test
     const fs::path m_directory = m_temporary.Path();
 };
 
-TEST_F(Documentation, EveryCommandRuns)
-{
-    EXPECT_GE(RunCommands({"README.md",
-                           "model/README.md",
-                           "scenarios/README.md",
-                           "analysis/README.md",
-                           "analysis/study/advise/README.md",
-                           "analysis/study/change/README.md",
-                           "analysis/check/README.md",
-                           "analysis/closed-form/README.md",
-                           "analysis/app/cli/README.md",
-                           "analysis/study/compare/README.md",
-                           "analysis/study/compare/proxy-client-or-leader.md",
-                           "analysis/study/lab/README.md",
-                           "analysis/output/ladder/README.md",
-                           "analysis/process/README.md",
-                           "analysis/report/README.md",
-                           "analysis/results/README.md",
-                           "analysis/run/README.md",
-                           "analysis/study/swarm/README.md",
-                           "analysis/study/sweep/README.md",
-                           "analysis/study/simulator/README.md",
-                           "analysis/study/trust/README.md"}),
-              10);
-}
-
 TEST_F(Documentation, WhatIsShownAsFilesWorks)
 {
-    // The program has been built with the files that these pages show (test/CMakeLists.txt).
+    // The program has been built with the files that this page shows (test/integration/CMakeLists.txt).
     m_program = PROGRAM_WITH_SHOWN;
-    EXPECT_GE(RunCommands({"model/transport/balancer/README.md",
-                           "model/proxy/target-policy/README.md",
-                           "model/distribution/README.md",
-                           "model/fault/README.md",
-                           "model/workload/README.md",
-                           "helper/topology/README.md",
-                           "analysis/metric/README.md"}),
-              6);
+    EXPECT_GE(RunCommands({"docs/developers/extending.md"}), 6);
     // A setting that one policy has, declared in its one file, is known everywhere.
     for (const char* command : {"etcdlab list balancers | grep -q '^  preferred '",
                                 "etcdlab schema | grep -q preferred_endpoint",
@@ -136,26 +102,12 @@ TEST_F(Documentation, WhatIsShownAsFilesWorks)
     }
 }
 
-TEST_F(Documentation, EveryScenarioShownIsOne)
-{
-    for (const auto& block : Blocks(SOURCE / "scenarios/README.md", "json"))
-    {
-        if (block.find("\"phases\"") != std::string::npos)
-        {
-            EXPECT_NO_THROW(ReadProfileText(block, "shown.json"));
-        }
-        else
-        {
-            EXPECT_NO_THROW(ReadScenarioText(block, "shown.json", {}));
-        }
-    }
-}
-
 TEST_F(Documentation, TheLabShownMarksItself)
 {
-    const auto page = SOURCE / "analysis/study/lab/README.md";
-    fs::create_directories(m_directory / "my-labs/01-half-way");
-    std::ofstream(m_directory / "my-labs/01-half-way/lab.json") << Blocks(page, "json").at(0);
+    const auto page = SOURCE / "docs/reference/labs.md";
+    fs::create_directories(m_directory / "my-labs/01-forwarded-writes");
+    std::ofstream(m_directory / "my-labs/01-forwarded-writes/lab.json")
+        << Blocks(page, "json").at(0);
     std::istringstream commands(Blocks(page, "text").at(0));
     std::string start;
     std::string check;
@@ -172,7 +124,7 @@ TEST_F(Documentation, TheLabShownMarksItself)
 
 TEST_F(Documentation, TheScenarioTableNamesEveryShippedScenario)
 {
-    const auto text = Contents(SOURCE / "scenarios/README.md");
+    const auto text = Contents(SOURCE / "docs/reference/scenarios.md");
     for (const auto& entry : fs::directory_iterator(SOURCE / "scenarios"))
     {
         if (entry.path().extension() == ".json")
@@ -190,12 +142,11 @@ TEST_F(Documentation, TheReadmesTableIsTheOnePrinted)
     EXPECT_NE(Contents(SOURCE / "README.md").find(table), std::string::npos) << table;
 }
 
-TEST_F(Documentation, WhatAStalledLeaderCostsIsAsPrinted)
+TEST_F(Documentation, TheLoadBalancingTableIsAsPrinted)
 {
     ASSERT_EQ(Shell("etcdlab compare baseline three-zones three-regions --clients >out"), 0);
-    const auto page = SOURCE / "analysis/study/compare/proxy-client-or-leader.md";
+    const auto page = SOURCE / "docs/guides/load-balancing.md";
     const auto printed = Contents(m_directory / "out");
-    EXPECT_NE(printed.find(Blocks(page, "text").at(0)), std::string::npos) << printed;
     // The table's figures, by scenario and way.
     const auto text = Contents(page);
     for (const auto& [way, row] : std::map<std::string, std::string>{
@@ -205,6 +156,7 @@ TEST_F(Documentation, WhatAStalledLeaderCostsIsAsPrinted)
     {
         std::istringstream rows(printed);
         std::istringstream cells(text.substr(text.find(row) + row.size()));
+        int compared = 0;
         for (std::string line; std::getline(rows, line);)
         {
             if (line.starts_with(way) && line.find("late") == std::string::npos)
@@ -213,16 +165,11 @@ TEST_F(Documentation, WhatAStalledLeaderCostsIsAsPrinted)
                 std::string shown;
                 cells >> bar >> shown;
                 EXPECT_NE(line.find(" " + shown + " "), std::string::npos) << line << shown;
+                ++compared;
             }
         }
+        EXPECT_EQ(compared, 3) << way << printed;
     }
-}
-
-TEST_F(Documentation, TheAnswerForThreeRegionsIsTheOnePrinted)
-{
-    ASSERT_EQ(Shell("etcdlab advise three-regions >out"), 0);
-    const auto shown = Blocks(SOURCE / "scenarios/README.md", "text").at(0);
-    EXPECT_EQ(Contents(m_directory / "out").substr(0, shown.size()), shown);
 }
 
 /// The cells of a table's row; none if the line is no such row.
@@ -239,28 +186,23 @@ Cells(const std::string& line)
     return cells;
 }
 
-TEST_F(Documentation, TheReadmesTrustTableIsTakenFromThePage)
+TEST_F(Documentation, TheStatedAccuracyIsThatOfTheValidationData)
 {
-    std::set<std::vector<std::string>> page;
-    std::istringstream pageLines(Contents(SOURCE / "analysis/study/trust/how-far-to-trust-it.md"));
-    for (std::string line; std::getline(pageLines, line);)
+    const auto data = Contents(SOURCE / "docs/explanation/validation-data.md");
+    const auto start = data.find("\n| all ");
+    ASSERT_NE(start, std::string::npos) << "test/renew.sh regenerates the page";
+    // The cells are "all", the number of values, the number within 5 %, and the largest error.
+    const auto all = Cells(data.substr(start + 1, data.find('\n', start + 1) - start - 1));
+    const auto worst = std::to_string(std::lround(std::abs(std::stod(all.at(3)))));
+    for (const char* page : {"README.md", "docs/explanation/validation.md"})
     {
-        page.insert(Cells(line));
-    }
-    const auto readme = Contents(SOURCE / "README.md");
-    const auto start = readme.find("## How far to trust it");
-    ASSERT_NE(start, std::string::npos);
-    std::istringstream lines(readme.substr(start, readme.find("\n## ", start + 1) - start));
-    std::size_t rows = 0;
-    for (std::string line; std::getline(lines, line);)
-    {
-        if (const auto cells = Cells(line); !cells.empty())
+        auto text = Contents(SOURCE / page);
+        std::ranges::replace(text, '\n', ' ');
+        for (const auto& stated : {all.at(1) + " ", all.at(2) + " ", worst + " %"})
         {
-            ++rows;
-            EXPECT_TRUE(page.contains(cells)) << line;
+            EXPECT_NE(text.find(stated), std::string::npos) << page << " lacks " << stated;
         }
     }
-    EXPECT_GE(rows, 5U);
 }
 
 TEST_F(Documentation, TheLibraryProgramPrintsTheMean)

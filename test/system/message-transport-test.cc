@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// Transport "message" against transport "tcp", over shipped scenarios. model/transport/README.md has the table.
+// Transport "message" against transport "tcp", over shipped scenarios. docs/explanation/network-model.md has the table.
 #include "test/system/runs.h"
 
 #include <gtest/gtest.h>

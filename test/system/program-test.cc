@@ -170,7 +170,7 @@ TEST_F(Program, SchemaPrintsTheShippedSchema)
 TEST_F(Program, PagesOfReferenceAreWhatTheProgramPrints)
 {
     const auto reference = Run("schema --reference").out;
-    EXPECT_EQ(reference, Contents(ETCDLAB_SOURCE_DIR "/scenarios/reference.md"))
+    EXPECT_EQ(reference, Contents(ETCDLAB_SOURCE_DIR "/docs/reference/scenario-keys.md"))
         << "test/renew.sh quick writes it anew";
     EXPECT_NE(reference.find("\n| `member.disk"), std::string::npos)
         << "objects in objects are gone into";
@@ -181,7 +181,7 @@ TEST_F(Program, PagesOfReferenceAreWhatTheProgramPrints)
                       [](char c) { return std::string(" \n=[]").find(c) != std::string::npos; });
         return text;
     };
-    EXPECT_NE(withoutLayout(Contents(ETCDLAB_SOURCE_DIR "/analysis/app/cli/commands.md"))
+    EXPECT_NE(withoutLayout(Contents(ETCDLAB_SOURCE_DIR "/docs/reference/commands.md"))
                   .find(withoutLayout("```text\n" + Run("--help-all").out + "```\n")),
               std::string::npos)
         << "test/renew.sh quick writes it anew";

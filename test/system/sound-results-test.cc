@@ -316,7 +316,7 @@ TEST(LinkFaults, KeepTheReturnDelay)
 
 TEST(Warnings, AreAllInTheManual)
 {
-    const auto manual = Contents(ETCDLAB_SOURCE_DIR "/analysis/results/README.md");
+    const auto manual = Contents(ETCDLAB_SOURCE_DIR "/docs/reference/warnings.md");
     for (const auto& kind : WarningKinds())
     {
         const auto row = "| `" + std::string(kind.code) + "` | " + std::string(kind.meaning) + " |";

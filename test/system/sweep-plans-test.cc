@@ -59,7 +59,7 @@ TEST(SweepPlans, LeaderOrProxyIsAsCalculatedByHand)
             << sweep.plan.DescribePoint(row.key.point);
         measured[values[0]->text + " " + values[1]->text + " " + values[2]->text] = mean;
     }
-    // What analysis/study/sweep/README.md says of them.
+    // What the manual says of them.
     for (const char* place : {"0.1", "0.2", "0.3", "0.4", "0.6", "0.7", "0.8", "0.9"})
     {
         const auto at = [&](const std::string& rest) { return measured.at(place + (" " + rest)); };

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// Every measured figure against its simulation, and the page that tells of them: analysis/study/trust/how-far-to-trust-it.md holds
+// Every measured figure against its simulation, and the page that tells of them: docs/explanation/validation-data.md holds
 // the tables that `etcdlab trust` prints. After a change of figures: test/renew.sh.
 #include "analysis/output/renderers.h"
 #include "analysis/report/trust-page.h"
@@ -29,7 +29,7 @@ constexpr std::uint64_t TRIALS = 1000;
 std::string
 Page()
 {
-    return Contents(ETCDLAB_SOURCE_DIR "/analysis/study/trust/how-far-to-trust-it.md");
+    return Contents(ETCDLAB_SOURCE_DIR "/docs/explanation/validation-data.md");
 }
 
 std::vector<Reference>

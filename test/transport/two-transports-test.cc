@@ -285,7 +285,7 @@ TEST_P(RandomTwoNodeWorlds, LargeValuesOneAfterTheOtherTakeTheSameTime)
 {
     auto world = Draw(1500, 100e3);
     world.count = 300;
-    // At most every second message loses a segment: model/transport/README.md tells what happens beyond.
+    // At most every second message loses a segment: docs/explanation/network-model.md tells what happens beyond.
     world.link.loss.value = std::min(world.link.loss.value, 0.5 / world.Segments());
     SCOPED_TRACE(testing::PrintToString(world));
     ExpectAgreement(world);

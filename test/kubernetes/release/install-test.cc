@@ -98,7 +98,7 @@ TEST(Install, PhasesTakeAsLongAsOnRealPrograms)
         double measured[2]; //!< s, of the release that created the definitions, and of the other
     };
 
-    // helm's own log, from a phase's first request to the next one's. Those that are off stand in model/kubernetes/README.md, which
+    // helm's own log, from a phase's first request to the next one's. Those that are off stand in docs/explanation/kubernetes-model.md, which
     // the next test holds to the run.
     const Row rows[] = {{"render", {2.447, 2.243}},
                         {"existing-check", {23.288, 23.350}},
@@ -159,7 +159,7 @@ Both(const std::function<double(const kube::ReleaseResult&)>& seconds)
 
 TEST(Install, TheModelsReadmeSaysWhatTheRunGives)
 {
-    const auto readme = Contents(ETCDLAB_SOURCE_DIR "/model/kubernetes/README.md");
+    const auto readme = Contents(ETCDLAB_SOURCE_DIR "/docs/explanation/kubernetes-model.md");
     const auto all = AllTraffic();
     const auto phase = [](const std::string& name) {
         return Both(
@@ -260,7 +260,7 @@ WallSeconds(const std::string& scenario, const std::vector<std::string>& setting
     return ToSeconds(summary.kubernetes->wall.value());
 }
 
-// What `etcdlab fit scenarios/plans/fit-experiment-thesis.json` and fit-experiment.json find, and analysis/study/trust/README.md shows.
+// What `etcdlab fit scenarios/plans/fit-experiment-thesis.json` and fit-experiment.json find, and docs/reference/plans.md shows.
 TEST(Install, TheFittedPairsGiveTheThesisTimes)
 {
     struct Fitted
@@ -285,7 +285,7 @@ TEST(Install, TheFittedPairsGiveTheThesisTimes)
 
 TEST(Install, TodaysVersionsTakeWhatThePageSays)
 {
-    const auto page = Contents(ETCDLAB_SOURCE_DIR "/analysis/study/compare/proxy-client-or-leader.md");
+    const auto page = Contents(ETCDLAB_SOURCE_DIR "/docs/guides/kubernetes-and-helm.md");
     const auto row = [](const std::vector<std::string>& versions) {
         return FixedNumber(WallSeconds("helm-baseline-thesis", versions), 0) + " s | " +
                FixedNumber(WallSeconds("helm-optimised-thesis", versions), 0) + " s |";
@@ -352,7 +352,8 @@ TEST(Install, SameWorkSameLogWhateverTheWay)
     const auto told = "takes " + FixedNumber(ToSeconds(*baseline.kubernetes->wall), 0) +
                       " s where 122.4 s were measured, and " +
                       FixedNumber(ToSeconds(*optimised.kubernetes->wall), 0) + " s\n";
-    EXPECT_NE(Contents(ETCDLAB_SOURCE_DIR "/model/kubernetes/README.md").find(told), std::string::npos)
+    EXPECT_NE(Contents(ETCDLAB_SOURCE_DIR "/docs/explanation/thesis.md").find(told),
+              std::string::npos)
         << told;
 }
 
