@@ -31,6 +31,7 @@ file(CHMOD ${program} FILE_PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE GROU
 
 # The client of `etcdlab emulate` stays at home: its gRPC is as large as all the rest, and etcd comes from packages, too.
 file(REMOVE_RECURSE ${root}/libexec)
+file(REMOVE_RECURSE ${root}/share/doc-base) # only Debian reads it
 
 set(documents ${root}/share/doc/etcdlab)
 execute_process(COMMAND git rev-parse HEAD WORKING_DIRECTORY ${CMAKE_CURRENT_LIST_DIR} OUTPUT_VARIABLE commit ERROR_QUIET)

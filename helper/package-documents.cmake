@@ -13,6 +13,15 @@ execute_process(COMMAND ${CMAKE_COMMAND} -E env PYTHONDONTWRITEBYTECODE=1
 find_program(MKDOCS mkdocs)
 if(NOT failed)
     set(manual_packages mkdocs-material)
+    file(WRITE ${prefix}/share/doc-base/etcdlab.manual "Document: etcdlab-manual
+Title: etcdlab manual
+Abstract: Tutorial, guides and reference of etcdlab, a simulator of etcd clusters
+Section: Science/Engineering
+
+Format: HTML
+Index: /usr/share/doc/etcdlab/manual/index.html
+Files: /usr/share/doc/etcdlab/manual/*/*.html
+")
 elseif(NOT MKDOCS OR log MATCHES "Unrecognised theme name|No module named")
     message(WARNING "No manual: MkDocs or its Material theme is missing (scenarios/setup.sh --docs installs them)")
 else()

@@ -68,16 +68,22 @@ class Site(unittest.TestCase):
         wait = WebDriverWait(self.browser, browsers.PATIENCE_S, poll_frequency=0.05)
         return wait.until(lambda browser: browser.execute_script(f"return {expression}"), expression)
 
+    def enter(self, query: str) -> None:
+        """Enters the whole query at once, so that no result of a shorter one appears first."""
+        self.browser.execute_script("""const field = document.forms.search.query;
+            field.value = arguments[0];
+            field.dispatchEvent(new KeyboardEvent("keyup"));""", query)
+
     def first_hit(self, query: str) -> str:
-        self.browser.get(BASE + "reference/glossary.html")
-        self.browser.find_element(By.NAME, "query").click()
-        # All at once, so that no result of a shorter query appears first.
-        self.browser.execute_cdp_cmd("Input.insertText", {"text": query})
-        self.browser.execute_script("document.forms.search.query.dispatchEvent(new KeyboardEvent('keyup'))")
+        self.enter("")
+        self.wait_for("!document.querySelector('.md-search-result__link')")
+        self.enter(query)
         link = self.wait_for("document.querySelector('.md-search-result__link')?.href")
         return str(urlsplit(link.removeprefix(BASE)).path)
 
     def test_the_first_hit_is_the_right_page(self) -> None:
+        self.browser.get(BASE + "reference/glossary.html")
+        self.browser.find_element(By.NAME, "query").click()
         expected = {query: page for page, queries in FIRST_HITS.items() for query in queries}
         self.assertEqual({query: self.first_hit(query) for query in expected}, expected)
 

@@ -114,6 +114,8 @@ class Session:
         output = output.replace(str(self.home), "~")
         for scenarios in (self.program.parent / "share/etcdlab", ROOT / "scenarios"):
             output = output.replace(str(scenarios), "/usr/share/etcdlab")
+        output = re.sub(r"\(commit [\w-]+\)", "(commit ...)", output)
+        output = re.sub(r".*simulated seconds per second.*\n", "", output)  # the speed of `etcdlab swarm`
         return "".join(line.rstrip() + "\n" for line in output.splitlines())
 
 

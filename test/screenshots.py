@@ -39,12 +39,12 @@ def web_app(page: Page) -> None:
 
 def sites(page: Page) -> None:
     page.open("table=regions")
-    page.wait(lambda: page.state("advice?.choices[0].simulated"))
+    page.wait(lambda: page.state("advice?.choices.slice(0, 3).every((choice) => choice.simulated)"))
     save(page, "sites.png")
 
 
 with browsers.started() as browser:
-    browsers.resize(browser, 1200, 800)
+    browser.execute_cdp_cmd("Emulation.setScrollbarsHidden", {"hidden": True})
     reader = Page()
     reader.browser, reader.address = browser, places.FILE.as_uri()
     for take in (report, web_app, sites):

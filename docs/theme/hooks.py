@@ -10,6 +10,8 @@ from mkdocs.plugins import event_priority
 from mkdocs.structure.files import File, Files
 
 ROOT = Path(__file__).resolve().parents[2]
+# This folder's own files, the stemmers of other languages, the sitemap, and source maps.
+UNUSED = re.compile(r"^theme/|^assets/javascripts/lunr/|^sitemap\.xml$|\.map$")
 LIST_ITEM = re.compile(r"([-*]|1\.) ")
 
 
@@ -29,8 +31,8 @@ def on_config(config: Any) -> None:
 
 def on_files(files: Files, config: Any) -> Files:
     for file in list(files):
-        if file.src_uri.startswith(("theme/", "assets/javascripts/lunr/")) or file.src_uri.endswith(".map"):
-            files.remove(file)  # this folder, stemmers of other languages, and source maps
+        if UNUSED.search(file.src_uri):
+            files.remove(file)
     files.append(File("etcdlab.html", str(ROOT / "scenarios"), config["site_dir"], use_directory_urls=False))
     return files
 
