@@ -33,6 +33,8 @@ struct Quantity
     std::string_view example;    //!< a valid text
     std::span<const Unit> units; //!< smallest first
     std::uint64_t max;           //!< in the smallest unit
+    std::span<const Unit> aliases = {}; //!< Further units, which are read but never written.
+    bool sums = false;                  //!< Whether it may have several parts, as "1m30s" has.
 };
 
 constexpr std::array<Unit, 6> DURATION_UNITS{{{"ns", 1},
@@ -54,11 +56,30 @@ constexpr std::array<Unit, 7> SIZE_UNITS{{{"B", 1},
                                           {"GB", 1'000'000'000},
                                           {"GiB", 1ULL << 30}}};
 
-constexpr Quantity DURATION{
-    "a duration", "250ms", DURATION_UNITS, std::numeric_limits<std::int64_t>::max()};
+/// Go's time.ParseDuration takes the micro sign (U+00B5) and the Greek letter (U+03BC).
+constexpr std::array<Unit, 2> GO_DURATION_UNITS{{{"\xc2\xb5s", 1'000}, {"\xce\xbcs", 1'000}}};
+constexpr std::array<Unit, 8> KUBERNETES_SIZE_UNITS{{{"k", 1'000},
+                                                     {"Ki", 1ULL << 10},
+                                                     {"M", 1'000'000},
+                                                     {"Mi", 1ULL << 20},
+                                                     {"G", 1'000'000'000},
+                                                     {"Gi", 1ULL << 30},
+                                                     {"T", 1'000'000'000'000},
+                                                     {"Ti", 1ULL << 40}}};
+
+constexpr Quantity DURATION{"a duration",
+                            "250ms",
+                            DURATION_UNITS,
+                            std::numeric_limits<std::int64_t>::max(),
+                            GO_DURATION_UNITS,
+                            true};
 constexpr Quantity RATE{
     "a data rate", "1Gbps", RATE_UNITS, std::numeric_limits<std::uint64_t>::max()};
-constexpr Quantity SIZE{"a size", "1024B", SIZE_UNITS, std::numeric_limits<std::uint64_t>::max()};
+constexpr Quantity SIZE{"a size",
+                        "1024B",
+                        SIZE_UNITS,
+                        std::numeric_limits<std::uint64_t>::max(),
+                        KUBERNETES_SIZE_UNITS};
 
 /// The text for a message: in quotes, on one line, cut after 60 characters.
 std::string
@@ -131,14 +152,13 @@ SplitQuantity(std::string_view text, std::string_view what, std::string_view exa
     split.number = text.substr(0, text.size() - rest.size());
     if (!rest.empty() && rest[0] == ' ')
     {
-        throw std::invalid_argument(InQuotes(text) +
-                                    ": no space between number and unit, write for instance " +
+        throw std::invalid_argument(InQuotes(text) + ": remove the space before the unit, as in " +
                                     InQuotes(example));
     }
     if (rest.empty())
     {
         throw std::invalid_argument(std::string(text.substr(0, 60)) +
-                                    " has no unit: write for instance " + InQuotes(example));
+                                    " has no unit: write, for example, " + InQuotes(example));
     }
     split.unit = rest;
     return split;
@@ -160,20 +180,35 @@ UnknownUnit(std::string_view text,
     throw std::invalid_argument(message);
 }
 
-/// The value in base units, exactly.
-std::uint64_t
-ParseExact(std::string_view text, const Quantity& quantity)
+const Unit*
+FindUnit(std::string_view name, const Quantity& quantity)
 {
-    auto [number, whole, fraction, name] = SplitQuantity(text, quantity.what, quantity.example);
-    const Unit* unit = nullptr;
-    std::vector<std::string> names;
-    for (const auto& candidate : quantity.units)
+    for (const auto& units : {quantity.units, quantity.aliases})
     {
-        names.emplace_back(candidate.name);
-        unit = candidate.name == name ? &candidate : unit;
+        for (const auto& unit : units)
+        {
+            if (unit.name == name)
+            {
+                return &unit;
+            }
+        }
     }
+    return nullptr;
+}
+
+/// Add one number with its unit to `sum`, in base units. @param text the whole, for messages
+std::uint64_t
+AddPart(std::uint64_t sum, const Split& part, std::string_view text, const Quantity& quantity)
+{
+    auto [number, whole, fraction, name] = part;
+    const Unit* unit = FindUnit(name, quantity);
     if (!unit)
     {
+        std::vector<std::string> names;
+        for (const auto& known : quantity.units)
+        {
+            names.emplace_back(known.name);
+        }
         UnknownUnit(text, name, quantity.what, names);
     }
     const auto tooLarge = [&] {
@@ -209,12 +244,41 @@ ParseExact(std::string_view text, const Quantity& quantity)
         throw std::invalid_argument(InQuotes(text) + " is finer than 1" +
                                     std::string(quantity.units.front().name));
     }
-    value += share * unit->base / scale;
+    value += sum + share * unit->base / scale;
     if (value > quantity.max)
     {
         tooLarge();
     }
     return static_cast<std::uint64_t>(value);
+}
+
+/// The value in base units, exactly.
+std::uint64_t
+ParseExact(std::string_view text, const Quantity& quantity)
+{
+    auto part = SplitQuantity(text, quantity.what, quantity.example);
+    std::uint64_t sum = 0;
+    while (quantity.sums)
+    {
+        const auto next = part.unit.find_first_of("0123456789");
+        if (next == std::string_view::npos || !FindUnit(part.unit.substr(0, next), quantity))
+        {
+            break;
+        }
+        const auto rest = part.unit.substr(next);
+        part.unit = part.unit.substr(0, next);
+        sum = AddPart(sum, part, text, quantity);
+        try
+        {
+            part = SplitQuantity(rest, quantity.what, quantity.example);
+        }
+        catch (const std::invalid_argument&)
+        {
+            throw std::invalid_argument(
+                InQuotes(text) + ": expected a unit directly after each number, as in \"1m30s\"");
+        }
+    }
+    return AddPart(sum, part, text, quantity);
 }
 
 /// `value` base units in `unit`, without trailing zeros. Empty if the number is less than 1, or has
@@ -320,12 +384,16 @@ FormatDecimal(double value, int exponent)
 QuantitySyntax
 SyntaxOfQuantity(const Quantity& quantity)
 {
-    std::string pattern = "^[0-9]+(\\.[0-9]+)?(";
-    for (const auto& unit : quantity.units)
+    std::string part = "[0-9]+(\\.[0-9]+)?(";
+    for (const auto& units : {quantity.units, quantity.aliases})
     {
-        pattern += (pattern.back() == '(' ? "" : "|") + std::string(unit.name);
+        for (const auto& unit : units)
+        {
+            part += (part.back() == '(' ? "" : "|") + std::string(unit.name);
+        }
     }
-    return {quantity.what, quantity.example, pattern + ")$"};
+    return {
+        quantity.what, quantity.example, quantity.sums ? "^(" + part + "))+$" : "^" + part + ")$"};
 }
 
 } // namespace

@@ -51,6 +51,8 @@ struct Share
  *
  * Duration: ns, us, ms, s, m, h. DataRate: bps, kbps, Mbps, Gbps, Tbps (powers of 1000).
  * ByteSize: B, kB, MB, GB (powers of 1000), KiB, MiB, GiB (of 1024). Share: %.
+ * Durations may also be written as in Go ("1m30s", "500µs"), and sizes as in Kubernetes (k, M, G, T,
+ * Ki, Mi, Gi, Ti). Format writes neither.
  * Nothing is rounded: a fraction of a nanosecond, a bit per second or a byte is an error.
  *
  * @throws std::invalid_argument if there is no unit or an unknown one, or the number is invalid,

@@ -43,6 +43,39 @@ TEST(Units, DurationsAreExact)
     EXPECT_EQ(ParseDuration("1.500000000000000000000000s"), 1500ms);
 }
 
+TEST(Units, DurationsAsGoWritesThem)
+{
+    EXPECT_EQ(ParseDuration("1m30s"), 90s);
+    EXPECT_EQ(ParseDuration("1h0m0s"), 1h);
+    EXPECT_EQ(ParseDuration("2h45m0.5s"), 2h + 45min + 500ms);
+    EXPECT_EQ(ParseDuration("1m5ms"), 1min + 5ms);
+    EXPECT_EQ(ParseDuration("500\u00b5s"), 500us);
+    EXPECT_EQ(ParseDuration("1ms500\u03bcs"), 1500us);
+    EXPECT_EQ(ParseDuration("2562047h47m16.854775807s"), Duration::max());
+
+    const auto error = [](const char* text) { return ErrorIn([text] { ParseDuration(text); }); };
+    EXPECT_EQ(error("1m30"),
+              R"("1m30": expected a unit directly after each number, as in "1m30s")");
+    EXPECT_TRUE(error("1m30sec").starts_with(R"("1m30sec": unknown unit "sec")"));
+    EXPECT_TRUE(error("5min").starts_with(R"("5min": unknown unit "min")"));
+    EXPECT_TRUE(error("2562047h47m16.854775808s").ends_with("can be represented"));
+}
+
+TEST(Units, SizesAsKubernetesWritesThem)
+{
+    EXPECT_EQ(ParseByteSize("2Gi"), ParseByteSize("2GiB"));
+    EXPECT_EQ(ParseByteSize("512Mi"), ParseByteSize("512MiB"));
+    EXPECT_EQ(ParseByteSize("1.5Ki").bytes, 1536U);
+    EXPECT_EQ(ParseByteSize("1k").bytes, 1000U);
+    EXPECT_EQ(ParseByteSize("100M").bytes, 100'000'000U);
+    EXPECT_EQ(Format(ParseByteSize("1Ti")), "1024GiB");
+    EXPECT_EQ(Format(ParseByteSize("1G")), "1GB");
+    for (const auto* text : {"100m", "1K", "1Gi512Mi"}) // to Kubernetes, "m" is a thousandth
+    {
+        EXPECT_THROW(ParseByteSize(text), std::invalid_argument) << text;
+    }
+}
+
 TEST(Units, OtherQuantities)
 {
     EXPECT_EQ(ParseDataRate("1Gbps").bitsPerSecond, 1'000'000'000U);
@@ -78,12 +111,11 @@ TEST(Units, FormatIsTheShortestText)
 TEST(Units, ErrorsSayWhatWasExpectedAndFound)
 {
     const auto duration = [](const char* text) { return ErrorIn([text] { ParseDuration(text); }); };
-    EXPECT_EQ(duration("250"), R"(250 has no unit: write for instance "250ms")");
+    EXPECT_EQ(duration("250"), R"(250 has no unit: write, for example, "250ms")");
     EXPECT_EQ(
         duration("250mss"),
         R"("250mss": unknown unit "mss" of a duration: did you mean "ms"? Known: ns, us, ms, s, m, h)");
-    EXPECT_EQ(duration("250 ms"),
-              R"("250 ms": no space between number and unit, write for instance "250ms")");
+    EXPECT_EQ(duration("250 ms"), R"("250 ms": remove the space before the unit, as in "250ms")");
     EXPECT_EQ(duration("-1ms"), R"("-1ms" is negative: a duration starts at zero)");
     EXPECT_EQ(duration("nan"), R"(expected a duration such as "250ms", found "nan")");
     EXPECT_EQ(duration("inf"), R"(expected a duration such as "250ms", found "inf")");
@@ -97,7 +129,7 @@ TEST(Units, ErrorsSayWhatWasExpectedAndFound)
         ErrorIn([] { ParseDataRate("1gbps"); }),
         R"("1gbps": unknown unit "gbps" of a data rate: did you mean "Gbps"? Known: bps, kbps, Mbps, Gbps, Tbps)");
     EXPECT_EQ(ErrorIn([] { ParseShare("101%"); }), R"("101%" is more than 100%)");
-    EXPECT_EQ(ErrorIn([] { ParseShare("0.5"); }), R"(0.5 has no unit: write for instance "0.1%")");
+    EXPECT_EQ(ErrorIn([] { ParseShare("0.5"); }), R"(0.5 has no unit: write, for example, "0.1%")");
     EXPECT_EQ(ErrorIn([] { ParseNumber("5/m", "/s"); }),
               R"("5/m": unknown unit "/m" of a number: did you mean "/s"? Known: /s)");
 }
@@ -148,8 +180,23 @@ TEST(Units, WhatIsFormattedReadsBackTheSame)
 TEST(Units, PatternsAgreeWithTheParsers)
 {
     const std::regex duration(SyntaxOf(Duration{}).pattern);
-    for (const auto& text :
-         {"1ms", "1.5h", "007s", "1", "ms", "-1ms", "1 ms", "1.ms", ".5ms", "1MS", "1e3s"})
+    for (const auto& text : {"1ms",
+                             "1.5h",
+                             "007s",
+                             "1",
+                             "ms",
+                             "-1ms",
+                             "1 ms",
+                             "1.ms",
+                             ".5ms",
+                             "1MS",
+                             "1e3s",
+                             "1m30s",
+                             "1m30",
+                             "1m 30s",
+                             "1m.5s",
+                             "5\u00b5s",
+                             "5\u03bcs"})
     {
         EXPECT_EQ(std::regex_match(text, duration),
                   ErrorIn([text] { ParseDuration(text); }) == "(none)")
@@ -157,6 +204,7 @@ TEST(Units, PatternsAgreeWithTheParsers)
     }
     const std::regex size(SyntaxOf(ByteSize{}).pattern);
     EXPECT_TRUE(std::regex_match("64KiB", size));
+    EXPECT_TRUE(std::regex_match("2Gi", size));
     EXPECT_FALSE(std::regex_match("64Kib", size));
     EXPECT_TRUE(std::regex_match("1000p", std::regex(SyntaxOfCount("p").pattern)));
     EXPECT_FALSE(std::regex_match("1.5p", std::regex(SyntaxOfCount("p").pattern)));
