@@ -22,7 +22,7 @@ set(ETCDLAB_SIMULATED_FOLDERS
     model/kubernetes model/kubernetes/api-server model/kubernetes/cluster model/kubernetes/release
     model/simulator model/client model/proxy model/monitoring helper analysis/run)
 set(ETCDLAB_STUDIES_FOLDERS
-    helper/schema analysis/output analysis/output/ladder analysis/real/import
+    helper/schema analysis/yaml analysis/output analysis/output/ladder analysis/real/import
     analysis/report analysis/report/advice analysis/report/compare analysis/report/run analysis/report/sweep
     analysis/study/batch analysis/study/advise analysis/study/capacity analysis/study/change analysis/study/compare analysis/study/lab
     analysis/study/swarm analysis/study/sweep analysis/study/trust)
@@ -152,6 +152,7 @@ endif()
 find_package(CLI11 REQUIRED)
 find_package(SQLite3 REQUIRED)
 find_package(fmt 9 REQUIRED)
+find_library(YAML_LIBRARY yaml REQUIRED)
 find_package(GTest QUIET)
 
 # A simulation allocates and frees small objects all the time, and mimalloc takes half of glibc's instructions for that. Its own
@@ -163,7 +164,7 @@ if(NOT ETCDLAB_SANITIZE)
 endif()
 
 add_library(etcdlab-studies OBJECT ${ETCDLAB_STUDIES})
-target_link_libraries(etcdlab-studies PUBLIC etcdlab-pure SQLite::SQLite3 fmt::fmt)
+target_link_libraries(etcdlab-studies PUBLIC etcdlab-pure SQLite::SQLite3 fmt::fmt ${YAML_LIBRARY})
 target_compile_options(etcdlab-studies PRIVATE ${ETCDLAB_COMMAND_FLAGS})
 target_precompile_headers(etcdlab-studies PRIVATE ${ETCDLAB_STANDARD_HEADERS} <fmt/core.h>)
 

@@ -11,7 +11,7 @@ if ! grep -qs '^VERSION_CODENAME=trixie' /etc/os-release; then
 fi
 
 scenarios/setup.sh --page
-for package in ns3 utf8proc; do
+for package in ns3 utf8proc libyaml; do
     helper/debian-source.sh "$package" bookworm
 done
 sources=$(scenarios/page-sources.sh)
@@ -31,7 +31,8 @@ inert() { printf '<script type="text/plain" id="%s">' "$1"; cat; echo "</script>
 {
     cat "$page/begin"
     inert sources <<<"$sources"
-    cat LICENSE build/debian-source/utf8proc-*/LICENSE.md /usr/share/doc/{nlohmann-json3,libfmt}-dev/copyright | inert licences
+    cat LICENSE build/debian-source/utf8proc-*/LICENSE.md build/debian-source/libyaml-*/License \
+        /usr/share/doc/{nlohmann-json3,libfmt}-dev/copyright | inert licences
 } >"$page/page"
 { cat "$page/page"; echo "$end"; } >"$page/index.html"
 

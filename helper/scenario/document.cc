@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "helper/scenario/document.h"
 
+#include "helper/scenario/document-format.h"
 #include "helper/scenario/shipped.h"
 #include "model/base/file.h"
 #include "model/base/nearest.h"
@@ -56,7 +57,9 @@ Document::FileOf(std::string_view pointer) const
 std::filesystem::path
 Document::FileAt(std::string_view pointer, const std::string& kind) const
 {
-    const auto text = value.at(json::json_pointer(std::string(pointer))).get<std::string>();
+    const auto& given = value.at(json::json_pointer(std::string(pointer)));
+    const auto& raw = PlaceOf(pointer).raw;
+    const auto text = raw && !given.is_string() ? *raw : given.get<std::string>();
     const std::filesystem::path file = FileOf(pointer);
     try
     {
@@ -156,7 +159,7 @@ Unknown(const std::string& kind, std::string_view name, const std::vector<std::s
     // A version that there is not is hardly a misspelt other one.
     const auto nearest = kind.starts_with("version") ? std::nullopt : Nearest(name, known);
     message += nearest ? ": did you mean \"" + *nearest + "\"?" : ".";
-    message += known.empty() ? " There is none" : " Known: ";
+    message += known.empty() ? " There are none" : " Known: ";
     for (std::size_t i = 0; i < known.size(); ++i)
     {
         message += (i == 0 ? "" : ", ") + known[i];
@@ -200,14 +203,18 @@ ReadInputFile(const std::filesystem::path& path)
     const auto directory = path.parent_path().empty() ? fs::path(".") : path.parent_path();
     for (const auto& entry : fs::directory_iterator(directory, ignored))
     {
-        if ((entry.path().extension() == path.extension() || entry.path().extension() == ".json") &&
+        const auto extension = entry.path().extension();
+        if ((extension == path.extension() || extension == ".json" || HasYamlExtension(entry)) &&
             entry.is_regular_file(ignored))
         {
             names.push_back(entry.path().filename().string());
         }
     }
     std::sort(names.begin(), names.end()); // directories have no fixed order
-    const auto nearest = Nearest(path.filename().string(), names);
+    const auto sameStem = std::ranges::find(
+        names, path.stem(), [](const std::string& name) { return fs::path(name).stem(); });
+    const auto nearest =
+        sameStem != names.end() ? *sameStem : Nearest(path.filename().string(), names);
     throw InputError("cannot read " + Quoted(path.string()) + ": " + reason +
                      (nearest ? ", did you mean \"" + *nearest + "\"?" : ""));
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// Parsed JSON that remembers the file and line of each value.
+// Parsed JSON or YAML that remembers the file and line of each value.
 #pragma once
 
 #include "helper/scenario/read-scenario.h"
@@ -19,7 +19,7 @@ namespace etcdlab
 struct Place
 {
     std::string where;              //!< "scenarios/mine.json:7" or "--set leader=e2"
-    std::optional<std::string> raw; //!< of a setting: the text behind the "="
+    std::optional<std::string> raw; //!< The spelling of a setting's value or a YAML scalar.
     std::string file = {};          //!< Empty for a setting.
     std::size_t line = 0;           //!< From 1; 0 for a setting.
 };
@@ -72,12 +72,12 @@ std::string Unknown(const std::string& kind,
 InputProblem UnknownKey(const std::string& key, const std::vector<std::string>& known);
 
 /**
- * Parse JSON with comments.
+ * Parse JSON with comments and trailing commas, or YAML: see IsYaml in document-format.h.
  *
  * @param text UTF-8, with or without byte order mark
  * @param label the file's name, or a setting
- * @param setting whether the text is a setting's value: then places have no line
- * @throws InputError if the text is no JSON, has a key twice, or is nested deeper than 20 levels
+ * @param setting whether the text is a setting's value: then it is JSON, and places have no line
+ * @throws InputError for a syntax error, a duplicate key, or more than 20 levels of nesting
  */
 Document ParseDocument(std::string_view text, const std::string& label, bool setting = false);
 

@@ -34,7 +34,7 @@ JsonReader::Profile(const char* name,
         if (value.is_structured())
         {
             m_leaf.document.Fail(Below(givenAt, key),
-                                 Mismatch("a text, a number, true, false or null", Found(value)));
+                                 Mismatch("a string, a number, true, false or null", Found(value)));
         }
         parameters[key] = value.is_string() ? value.get<std::string>() : value.dump();
     }
@@ -60,7 +60,7 @@ JsonReader::Profile(const char* name,
         if (!fs::is_regular_file(path, ignored))
         {
             m_leaf.document.Fail(at,
-                                 Mismatch("a profile's file", "none at " + Quoted(path.string())));
+                                 Mismatch("a profile file", "none at " + Quoted(path.string())));
         }
         profile = ReadProfileFile(path, parameters);
     }
@@ -282,7 +282,7 @@ JsonReader::RefuseForeign(const Setting& setting,
     if (value && *value != setting.initial)
     {
         m_leaf.document.Fail(Below(m_pointer, name),
-                             "means nothing with " + key + " \"" + policy.name + "\": expected \"" +
+                             "has no effect with " + key + " \"" + policy.name + "\": expected \"" +
                                  owner + "\" there");
     }
 }
@@ -333,11 +333,11 @@ JsonReader::FinishTopology(TopologyConfig& topology)
             const auto most = topology.members.size();
             if (topology.apiServers.size() > most)
             {
-                m_leaf.document.Fail(Below(Below(m_pointer, "topology"), "api_servers"),
-                                     "when stacked, API servers stand on members' nodes: expected "
-                                     "at most " +
-                                         std::to_string(most) + ", found " +
-                                         Found(m_object.at(at)));
+                m_leaf.document.Fail(
+                    Below(Below(m_pointer, "topology"), "api_servers"),
+                    "in a stacked topology, API servers run on the members' nodes: expected "
+                    "at most " +
+                        std::to_string(most) + ", found " + Found(m_object.at(at)));
             }
             std::copy_n(
                 topology.members.begin(), topology.apiServers.size(), topology.apiServers.begin());

@@ -3,6 +3,7 @@
 
 #include "helper/scenario/composed-names.h"
 #include "helper/scenario/shipped.h"
+#include "helper/scenario/string-settings.h"
 #include "model/base/nearest.h"
 
 #include <algorithm>
@@ -251,6 +252,34 @@ WithWholeNames(std::vector<std::string> path)
     return path;
 }
 
+/// See RestoreStrings. @param keys the setting that `value` belongs to
+void
+RestoreStringsIn(const Document& document,
+                 json& value,
+                 const std::string& pointer,
+                 std::vector<std::string>& keys)
+{
+    if (value.is_structured())
+    {
+        for (const auto& [key, child] : value.items())
+        {
+            keys.push_back(key);
+            RestoreStringsIn(document, child, Below(pointer, key), keys);
+            keys.pop_back();
+        }
+    }
+    else if (value.is_number() || value.is_boolean())
+    {
+        const auto& raw = document.PlaceOf(pointer).raw;
+        // A profile's parameter takes any type, so it stays a number unless its spelling would change.
+        const bool parameter = keys.size() == 3 && keys[1] == "parameters";
+        if (raw && IsStringSetting(keys) && !(parameter && *raw == value.dump()))
+        {
+            value = *raw;
+        }
+    }
+}
+
 /// A path that is equal for the same file, however the user writes it.
 fs::path
 Identity(const fs::path& path)
@@ -287,8 +316,10 @@ class Loader
     {
         if (!document.value.is_object())
         {
-            document.Fail("", Mismatch("a scenario, i.e. an object {...}", Found(document.value)));
+            document.Fail(
+                "", Mismatch("a scenario, which is an object with keys", Found(document.value)));
         }
+        RestoreStrings(document, "", "");
         ComposeNames(document);
         Document merged;
         if (Gives(document.value, "extends"))
@@ -311,7 +342,9 @@ class Loader
         const auto& extends = document.value["extends"];
         if (!extends.is_string() || extends.get<std::string>().empty())
         {
-            document.Fail("/extends", Mismatch("a file's path in quotes", Found(extends)));
+            document.Fail(
+                "/extends",
+                Mismatch("a file path or the name of a built-in scenario", Found(extends)));
         }
         const auto path = document.FileAt("/extends", "scenario");
         const auto identity = Identity(path);
@@ -406,7 +439,7 @@ ApplySetting(Document& document, const std::string& path, const std::string& val
     {
         throw InputError(label,
                          (keys.empty() ? "expected path=value, as in member.disk=hdd"
-                                       : "extends can stand only in files"));
+                                       : "extends can be used only in a file"));
     }
     auto parsed = ParseSetting(value, label);
     *leaf = std::move(parsed.value);
@@ -430,14 +463,25 @@ ApplySetting(Document& document, const std::string& setting)
     ApplySetting(document, setting.substr(0, equals), setting.substr(equals + 1));
 }
 
+void
+RestoreStrings(Document& document, const std::string& pointer, const std::string& path)
+{
+    // A pointer does not lead to a key with control characters, which no setting has.
+    if (const json::json_pointer at(pointer); document.value.contains(at))
+    {
+        auto keys = WithWholeNames(SettingKeys(path));
+        RestoreStringsIn(document, document.value.at(at), pointer, keys);
+    }
+}
+
 Document
 LoadLayers(const std::filesystem::path& path)
 {
     if (path.extension() == ".csv")
     {
         throw InputError(path.string(),
-                         "expected a scenario (JSON), found a table: etcdlab advise and etcdlab "
-                         "import read tables");
+                         "expected a scenario (YAML or JSON), found a table: etcdlab init and "
+                         "etcdlab advise read tables of RTTs");
     }
     return Loader().Load(FileCalled(path.string(), "scenario"));
 }

@@ -42,6 +42,15 @@ void ApplySetting(Document& document, const std::string& path, const std::string
 /// The same for "path=value".
 void ApplySetting(Document& document, const std::string& setting);
 
+/**
+ * Turn YAML's unquoted numbers and booleans into strings where the scenario takes strings, so that
+ * `version: 1.20` is "1.20". Then the document's value can be written as JSON and keeps its meaning.
+ *
+ * @param pointer the value of a setting in the document; "" for a whole scenario
+ * @param path the setting, see SettingKeys; "" for a whole scenario
+ */
+void RestoreStrings(Document& document, const std::string& pointer, const std::string& path);
+
 /// Read a file and everything it extends. @param path a path, or a shipped scenario's name
 Document LoadLayers(const std::filesystem::path& path);
 

@@ -147,7 +147,7 @@ ReadQuantity(const Document& document,
     const auto example = "\"" + std::string(syntax.example) + "\"";
     if (j.is_number())
     {
-        document.Fail(at, j.dump() + " has no unit: write for instance " + example);
+        document.Fail(at, j.dump() + " has no unit: write, for example, " + example);
     }
     if (!j.is_string())
     {
@@ -190,7 +190,7 @@ LeafReader::Read(const json& j, const std::string& at, std::string& value, const
     }
     else
     {
-        document.Fail(at, Mismatch("a text in quotes", Found(j), InputProblem::Kind::NOT_A_STRING));
+        document.Fail(at, Mismatch("a string", Found(j), InputProblem::Kind::NOT_A_STRING));
     }
     CheckAllowedName(document, at, value, knob);
 }
@@ -216,7 +216,7 @@ LeafReader::Read(const json& j, const std::string& at, std::uint64_t& value, con
         const auto example = "\"100" + std::string(knob.unit) + "\"";
         if (j.is_number())
         {
-            document.Fail(at, j.dump() + " has no unit: write for instance " + example);
+            document.Fail(at, j.dump() + " has no unit: write, for example, " + example);
         }
         if (!j.is_string())
         {
@@ -246,7 +246,7 @@ LeafReader::Read(const json& j, const std::string& at, std::uint64_t& value, con
     }
     else
     {
-        document.Fail(at, Mismatch("a whole number from " + Plain(knob.min) + " on", Found(j)));
+        document.Fail(at, Mismatch("a whole number of at least " + Plain(knob.min), Found(j)));
     }
     CheckBounds(document,
                 at,
@@ -265,7 +265,7 @@ LeafReader::Read(const json& j, const std::string& at, double& value, const Knob
         const auto example = "\"100" + std::string(knob.unit) + "\"";
         if (j.is_number())
         {
-            document.Fail(at, j.dump() + " has no unit: write for instance " + example);
+            document.Fail(at, j.dump() + " has no unit: write, for example, " + example);
         }
         if (!j.is_string())
         {
@@ -497,18 +497,19 @@ LeafReader::ReadPair(const std::string& name, const std::string& at, const Scena
     }
     if (readings.empty())
     {
-        document.Fail(at,
-                      name.find('-') == std::string::npos
-                          ? "a link is named by its two nodes, as in \"a-b\", found " + Quoted(name)
-                          : Unknown(sites.empty() ? "node" : "node or site", unknown, nodes) +
-                                (document.FileOf("/topology").empty()
-                                     ? "; other nodes need other links: --set links=null --set "
-                                       "default_link.rtt=50ms joins all"
-                                     : ""));
+        document.Fail(
+            at,
+            name.find('-') == std::string::npos
+                ? "a link is named by its two nodes, as in \"a-b\", found " + Quoted(name)
+                : Unknown(sites.empty() ? "node" : "node or site", unknown, nodes) +
+                      (document.FileOf("/topology").empty()
+                           ? "; the links must match the new nodes. To connect all of them, add "
+                             "--set links=null --set default_link.rtt=50ms"
+                           : ""));
     }
     if (readings.size() > 1)
     {
-        std::string message = "can be read in several ways: ";
+        std::string message = "is ambiguous: it can mean ";
         for (const auto& [a, b] : readings)
         {
             message += (a == readings[0].first ? "" : ", or ") + a + " and " + b;

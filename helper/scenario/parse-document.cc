@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The parser of document.h. It uses nlohmann's parser, and adds places, an error for duplicate
-// keys, and clearer messages.
-#include "helper/scenario/document.h"
+// The JSON parser of document.h. It uses nlohmann's parser, and adds places, trailing commas, an
+// error for duplicate keys, and clearer messages.
+#include "helper/scenario/document-format.h"
 #include "model/base/utf8.h"
 
 #include <algorithm>
@@ -54,6 +54,51 @@ class Counting
     std::size_t* m_count;
 };
 
+/// The offset after the string or comment that begins at `at`. If none begins there, `at + 1`.
+std::size_t
+EndOfJsonToken(std::string_view text, std::size_t at)
+{
+    const auto rest = text.substr(at);
+    if (rest.starts_with("//"))
+    {
+        return std::min(text.find_first_of("\r\n", at), text.size());
+    }
+    if (rest.starts_with("/*"))
+    {
+        return std::min(text.find("*/", at + 2), text.size()) + 2;
+    }
+    auto end = at + 1;
+    while (text[at] == '"' && end < text.size() && text[end] != '"')
+    {
+        end += text[end] == '\\' ? 2 : 1;
+    }
+    return text[at] == '"' ? end + 1 : end;
+}
+
+/// Replace each comma between a value and a closing bracket by a space, so that offsets stay.
+std::string
+WithoutTrailingCommas(std::string text)
+{
+    char previous = ',';
+    auto comma = std::string::npos; // the previous token, if it is a comma after a value
+    for (std::size_t at = 0; at < text.size(); at = EndOfJsonToken(text, at))
+    {
+        const char c = text[at];
+        if (c == '/' || std::isspace(static_cast<unsigned char>(c)) != 0)
+        {
+            continue;
+        }
+        if ((c == '}' || c == ']') && comma != std::string::npos)
+        {
+            text[comma] = ' ';
+        }
+        const bool afterValue = std::string_view("[{,:").find(previous) == std::string_view::npos;
+        comma = c == ',' && afterValue ? at : std::string::npos;
+        previous = c;
+    }
+    return text;
+}
+
 /// Builds the tree from the parser's events.
 class Builder : public nlohmann::json_sax<json>
 {
@@ -72,7 +117,7 @@ class Builder : public nlohmann::json_sax<json>
         }
     }
 
-    Document Build()
+    ParsedDocument Build()
     {
         CheckUtf8();
         const char* begin = m_text.data();
@@ -82,7 +127,7 @@ class Builder : public nlohmann::json_sax<json>
                         json::input_format_t::json,
                         true,
                         true);
-        return std::move(m_document);
+        return {std::move(m_document), std::move(m_keyOrder)};
     }
 
     bool null() override
@@ -140,8 +185,9 @@ class Builder : public nlohmann::json_sax<json>
             throw InputError(Where(),
                              pointer,
                              "given twice" +
-                                 (m_setting ? "" : ", before in line " + std::to_string(first)));
+                                 (m_setting ? "" : ", first on line " + std::to_string(first)));
         }
+        m_keyOrder[m_open.back().pointer].push_back(name);
         return true;
     }
 
@@ -231,11 +277,10 @@ class Builder : public nlohmann::json_sax<json>
 
     bool Open(json container)
     {
-        constexpr std::size_t DEEPEST = 20; // a scenario has 4
-        if (m_open.size() == DEEPEST)
+        if (m_open.size() == MAX_NESTING)
         {
             throw InputError(Where(),
-                             "nested more than " + std::to_string(DEEPEST) + " levels deep");
+                             "nested more than " + std::to_string(MAX_NESTING) + " levels deep");
         }
         json* placed = Place(std::move(container));
         m_open.push_back({placed, m_pointer, LineAt(m_read == 0 ? 0 : m_read - 1)});
@@ -274,7 +319,7 @@ class Builder : public nlohmann::json_sax<json>
         const auto has = [&what](const char* part) { return what.find(part) != std::string::npos; };
         if (has("number overflow"))
         {
-            return WordAt(at) + " is too large a number";
+            return WordAt(at) + " is too large for a number";
         }
         if (has("missing closing '*/'"))
         {
@@ -282,7 +327,7 @@ class Builder : public nlohmann::json_sax<json>
         }
         if (has("missing closing quote") || (has("control character") && has("U+000A")))
         {
-            return "a text has no closing quote";
+            return "a string has no closing quote";
         }
         if (has("unexpected end of input"))
         {
@@ -291,8 +336,7 @@ class Builder : public nlohmann::json_sax<json>
         }
         if (has("invalid literal"))
         {
-            return Quoted(WordAt(at)) +
-                   " is neither a text in quotes nor a number, true, false or null";
+            return Quoted(WordAt(at)) + " is not a quoted string, a number, true, false or null";
         }
         if (const auto found = Between(what, "unexpected ", "; expected "); !found.empty())
         {
@@ -331,7 +375,6 @@ class Builder : public nlohmann::json_sax<json>
     std::string Expected(std::string expected, std::string found) const
     {
         // Both are the JSON library's names of tokens.
-        const bool trailing = expected == "string literal" && found == "'}'";
         if (expected == "'}'" || expected == "']'")
         {
             expected = "a comma or " + expected;
@@ -348,11 +391,11 @@ class Builder : public nlohmann::json_sax<json>
         {
             expected = "a value";
         }
-        found = found == "string literal"     ? "a text in quotes"
+        found = found == "string literal"     ? "a string"
                 : found == "number literal"   ? "a number"
                 : found.ends_with(" literal") ? found.substr(0, found.size() - 8)
                                               : found;
-        return "expected " + expected + ", found " + found + (trailing ? " after a comma" : "");
+        return "expected " + expected + ", found " + found;
     }
 
     void CheckUtf8() const
@@ -372,19 +415,21 @@ class Builder : public nlohmann::json_sax<json>
     std::string m_key;
     std::string m_pointer; //!< of the last value added
     Document m_document;
+    std::map<std::string, std::vector<std::string>> m_keyOrder;
 };
 
 } // namespace
 
-Document
-ParseDocument(std::string_view text, const std::string& label, bool setting)
+ParsedDocument
+ParseJson(std::string_view text, const std::string& label, bool setting)
 {
     if (text.empty())
     {
         throw InputError(label + (setting ? "" : ":1"),
                          "the file is empty: expected an object {...}");
     }
-    return Builder(text, label, setting).Build();
+    const auto strict = WithoutTrailingCommas(std::string(text));
+    return Builder(strict, label, setting).Build();
 }
 
 } // namespace etcdlab

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// Reads plans: JSON files that say what to run and which results to show.
+// Reads plans: YAML or JSON files that specify what to run and which results to show.
 #pragma once
 
-#include "helper/scenario/document.h"
+#include "helper/scenario/document-format.h"
 
 #include <filesystem>
 #include <stdexcept>
@@ -11,6 +11,10 @@
 
 namespace etcdlab
 {
+
+/// Parse a plan with settings and axes. In YAML, their values are strings where the scenario takes
+/// strings: see RestoreStrings.
+ParsedDocument ParsePlan(std::string_view text, const std::string& label);
 
 /// One object of a plan. Every function throws InputError with the place of the problem.
 class PlanReader

@@ -167,7 +167,7 @@ ParametersOf(const Document& document, const std::string& label, const ProfilePa
             if (value.is_structured())
             {
                 document.Fail(Below("/parameters", name),
-                              Mismatch("a text, a number, true, false or null", Found(value)));
+                              Mismatch("a string, a number, true, false or null", Found(value)));
             }
             names.push_back(name);
             values[name] = value;
@@ -184,9 +184,14 @@ ParametersOf(const Document& document, const std::string& label, const ProfilePa
     return values;
 }
 
-/// Replace each text that is exactly `${parameter}` by the parameter's value.
+/// Replace each text that is exactly `${parameter}` by the parameter's value. The value keeps its
+/// spelling, for a key that takes a string.
 void
-FillIn(json& value, const json& parameters)
+FillIn(Document& document,
+       json& value,
+       const std::string& pointer,
+       const json& parameters,
+       const ProfileParameters& given)
 {
     if (value.is_string())
     {
@@ -196,15 +201,19 @@ FillIn(json& value, const json& parameters)
             const auto name = text.substr(2, text.size() - 3);
             if (parameters.contains(name))
             {
+                auto place = document.PlaceOf(pointer);
+                place.raw = given.contains(name) ? given.at(name)
+                                                 : document.PlaceOf(Below("/parameters", name)).raw;
+                document.places[pointer] = std::move(place);
                 value = json(parameters[name]);
             }
         }
     }
     else if (value.is_structured())
     {
-        for (auto& element : value)
+        for (const auto& [key, element] : value.items())
         {
-            FillIn(element, parameters);
+            FillIn(document, element, Below(pointer, key), parameters, given);
         }
     }
 }
@@ -224,7 +233,7 @@ ReadProfile(Document document, const std::string& name, const ProfileParameters&
     profile.name = std::filesystem::path(name).stem().string();
     if (document.value.is_object())
     {
-        FillIn(document.value, ParametersOf(document, name, parameters));
+        FillIn(document, document.value, "", ParametersOf(document, name, parameters), parameters);
     }
     const LeafReader leaf{document};
     ProfileReader reader(leaf, document.value, "");

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// Reads workload profiles: JSON with comments, units in values, and parameters.
+// Reads workload profiles: JSON or YAML (document-format.h), with units and parameters.
 #pragma once
 
 #include "helper/scenario/document.h"

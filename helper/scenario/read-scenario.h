@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// Reads scenario files: JSON with comments, units in values, and `extends`.
+// Reads scenario files: JSON or YAML (document-format.h), with units in values and `extends`.
 #pragma once
 
 #include "helper/scenario/scenario.h"

@@ -22,7 +22,7 @@ ShippedDirectory()
             return fs::canonical(directory);
         }
     }
-    throw InputError("the files that etcdlab ships are missing: expected them in " +
+    throw InputError("the built-in files of etcdlab are missing: expected them in " +
                      beside.string() + " or " + above.string());
 }
 
@@ -70,10 +70,13 @@ FileCalled(const std::string& text, const std::string& kind, const fs::path& dir
         names.push_back(name);
         list += (list.empty() ? "" : ", ") + name;
     }
-    const auto meant =
-        fs::exists(path.string() + ".json", ignored) ? text + ".json" : Nearest(text, names);
-    throw InputError("no file and no shipped " + kind + " is called " + Quoted(text) +
-                     (meant ? ": did you mean \"" + *meant + "\"?" : ". Shipped are " + list));
+    auto meant = Nearest(text, names);
+    for (const char* extension : {".yml", ".yaml", ".json"})
+    {
+        meant = fs::exists(path.string() + extension, ignored) ? text + extension : meant;
+    }
+    throw InputError("no file or built-in " + kind + " is called " + Quoted(text) +
+                     (meant ? ": did you mean \"" + *meant + "\"?" : ". Built-in: " + list));
 }
 
 } // namespace etcdlab

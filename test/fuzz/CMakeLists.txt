@@ -17,12 +17,13 @@ find_package(Boost 1.74 REQUIRED CONFIG)
 find_package(nlohmann_json 3.11 REQUIRED)
 find_package(fmt 9 REQUIRED)
 find_library(UTF8PROC_LIBRARY utf8proc REQUIRED)
+find_library(YAML_LIBRARY yaml REQUIRED)
 
 # The readers, what they take names and sizes from, and whatever registers itself by a name that scenarios use. Compiling
 # with sanitizers takes longer than the fuzzing: the linker says when a file is missing here.
 file(GLOB sources CONFIGURE_DEPENDS ${root}/model/base/*.cc ${root}/model/fault/*.cc ${root}/model/transport/balancer/*.cc
      ${root}/model/proxy/target-policy/*.cc ${root}/model/workload/*.cc ${root}/helper/scenario/*.cc ${root}/helper/topology/*.cc
-     ${root}/analysis/real/import/*.cc ${root}/analysis/study/advise/rtt-*.cc)
+     ${root}/analysis/real/import/*.cc ${root}/analysis/study/advise/rtt-*.cc ${root}/analysis/yaml/*.cc)
 foreach(file
         model/etcd/wire/replay-log model/etcd/wire/wire-size
         model/kubernetes/profile/profile model/kubernetes/api/request-log model/kubernetes/api/resource-type
@@ -43,10 +44,10 @@ set_target_properties(etcdlab-readers PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATC
 target_include_directories(etcdlab-readers PUBLIC ${root})
 target_compile_options(etcdlab-readers PUBLIC -O1 -g1 -fsanitize=fuzzer-no-link,address,undefined
                        -fno-sanitize-recover=all)
-target_link_libraries(etcdlab-readers PUBLIC Boost::headers nlohmann_json::nlohmann_json fmt::fmt ${UTF8PROC_LIBRARY})
+target_link_libraries(etcdlab-readers PUBLIC Boost::headers nlohmann_json::nlohmann_json fmt::fmt ${UTF8PROC_LIBRARY} ${YAML_LIBRARY})
 target_precompile_headers(etcdlab-readers PRIVATE <algorithm> <functional> <map> <regex> <sstream> <string> <nlohmann/json.hpp>)
 
-foreach(name scenario setting profile plan sweep-plan rtt-matrix reference replay-log scraped-page summary quantity)
+foreach(name scenario yaml setting profile plan sweep-plan rtt-matrix reference replay-log scraped-page summary quantity)
     add_executable(fuzz-${name} fuzz-${name}.cc)
     target_link_libraries(fuzz-${name} PRIVATE etcdlab-readers)
     target_link_options(fuzz-${name} PRIVATE -fsanitize=fuzzer,address,undefined)

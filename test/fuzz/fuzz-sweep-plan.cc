@@ -22,7 +22,7 @@ LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
     }
     try
     {
-        const auto plan = study::ReadSweepPlan(text, "fuzz.json");
+        const auto plan = study::ReadSweepPlan(text, "fuzz"); // JSON or YAML
         for (std::size_t point = 0; point < plan.points.size(); ++point)
         {
             if (plan.points[point].values.size() != plan.parameters.size() ||

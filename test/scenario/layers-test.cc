@@ -302,10 +302,10 @@ TEST_F(Layers, ErrorsOfSettings)
                   ? error("member.dsk=null")
                   : "an unknown key even if it is null");
     EXPECT_EQ(error("links.api-e1.rtt=100"),
-              "--set links.api-e1.rtt=100: /links/api-e1/rtt: 100 has no unit: write for instance "
+              "--set links.api-e1.rtt=100: /links/api-e1/rtt: 100 has no unit: write, for example, "
               "\"250ms\"");
     EXPECT_EQ(error("seed=x"),
-              "--set seed=x: /seed: expected a whole number from 0 on, found \"x\"");
+              "--set seed=x: /seed: expected a whole number of at least 0, found \"x\"");
     EXPECT_EQ(error("topology.members.0=e9"),
               "--set topology.members.0=e9: /topology/members: is a list: set it as a whole, as in "
               "[\"a\",\"b\"]");
@@ -313,7 +313,7 @@ TEST_F(Layers, ErrorsOfSettings)
     EXPECT_EQ(error("=1"), "--set =1: expected path=value, as in member.disk=hdd");
     EXPECT_EQ(error("member..disk=hdd"),
               "--set member..disk=hdd: expected path=value, as in member.disk=hdd");
-    EXPECT_EQ(error("extends=x.json"), "--set extends=x.json: extends can stand only in files");
+    EXPECT_EQ(error("extends=x.json"), "--set extends=x.json: extends can be used only in a file");
     EXPECT_EQ(error("proxy={\"nagle\":"), "--set proxy={\"nagle\":: its \"{\" is never closed");
     EXPECT_EQ(error("proxy={\"nagel\":true}").substr(0, 76),
               "--set proxy={\"nagel\":true}: /proxy/nagel: unknown key \"nagel\": did you mean ");
@@ -375,7 +375,7 @@ TEST(InputError, HasItsPartsAsFields)
     EXPECT_EQ(number.Where(), "mine.json:2");
     EXPECT_EQ(number.Pointer(), "/member/version");
     EXPECT_EQ(number.Problem().kind, InputProblem::Kind::NOT_A_STRING);
-    EXPECT_EQ(number.Problem().expected, "a text in quotes");
+    EXPECT_EQ(number.Problem().expected, "a string");
     EXPECT_EQ(number.Problem().found, "the number 3.5");
     const auto key = errorOf(R"({"extends": "lan"})", {"member.dsk=hdd"});
     EXPECT_EQ(key.Where(), "--set member.dsk=hdd");

@@ -58,26 +58,29 @@ std::vector<Malformed> MalformedTexts() { return {
     "version": "3.4"
 )", R"(bad.json:4: the file ends too early: the "{" of line 3 is never closed)"},
     {"TruncatedText", R"({
-  "leader": "e)", R"(bad.json:2: a text has no closing quote)"},
+  "leader": "e)", R"(bad.json:2: a string has no closing quote)"},
     {"TruncatedList", R"({"topology": {"members": ["e1",
 )", R"(bad.json:1: the file ends too early: the "[" of line 1 is never closed)"},
     {"TextOverTwoLines", R"({
   "leader": "e1
-", "seed": 1})", R"(bad.json:2: a text has no closing quote)"},
+", "seed": 1})", R"(bad.json:2: a string has no closing quote)"},
     {"InvalidUtf8", "{\n  \"description\": \"caf\xe9""\"\n}", R"(bad.json:2: not UTF-8: byte 0xe9)"},
     {"OverlongUtf8", "{\"leader\": \"\xc0""\xaf""\"}", R"(bad.json:1: not UTF-8: byte 0xc0)"},
     {"NoComma", R"({
   "seed": 1
   "leader": "e1"
-})", R"(bad.json:3: expected a comma or '}', found a text in quotes)"},
-    {"TrailingComma", R"({
-  "seed": 1,
-})", R"(bad.json:3: expected a key in quotes, found '}' after a comma)"},
+})", R"(bad.json:3: expected a comma or '}', found a string)"},
+    {"TwoCommas", R"({
+  "seed": 1,,
+})", R"(bad.json:2: expected a key in quotes, found ',')"},
+    {"OnlyAComma", R"({"faults": [,]})", R"(bad.json:1: expected a value, found ',')"},
+    {"CommaForAValue", R"({"seed": ,})", R"(bad.json:1: expected a value, found ',')"},
+    {"YamlInAJsonFile", "seed: 1\n", R"(bad.json:1: expected JSON, found YAML: change the file's extension to .yaml)"},
     {"NoColon", R"({"seed" 1})", R"(bad.json:1: expected ':', found a number)"},
-    {"KeyWithoutQuotes", R"({seed: 1})", R"(bad.json:1: "seed" is neither a text in quotes nor a number, true, false or null)"},
-    {"TextWithoutQuotes", R"({"leader": e2})", R"(bad.json:1: "e2" is neither a text in quotes nor a number, true, false or null)"},
-    {"NotANumber", R"({"workload": {"put": NaN}})", R"(bad.json:1: "NaN" is neither a text in quotes nor a number, true, false or null)"},
-    {"LeadingPlus", R"({"seed": +1})", R"(bad.json:1: "+1" is neither a text in quotes nor a number, true, false or null)"},
+    {"KeyWithoutQuotes", R"({seed: 1})", R"(bad.json:1: "seed" is not a quoted string, a number, true, false or null)"},
+    {"TextWithoutQuotes", R"({"leader": e2})", R"(bad.json:1: "e2" is not a quoted string, a number, true, false or null)"},
+    {"NotANumber", R"({"workload": {"put": NaN}})", R"(bad.json:1: "NaN" is not a quoted string, a number, true, false or null)"},
+    {"LeadingPlus", R"({"seed": +1})", R"(bad.json:1: "+1" is not a quoted string, a number, true, false or null)"},
     {"BadNumber", R"({"seed": 1.})", R"(bad.json:1: not JSON: expected digit after '.')"},
     {"BadEscape", R"({"leader": "\q"})", R"(bad.json:1: not JSON: forbidden character after backslash)"},
     {"OpenComment", R"({
@@ -85,15 +88,15 @@ std::vector<Malformed> MalformedTexts() { return {
 })", R"(bad.json:3: the comment is never closed: "*/" is missing)"},
     {"TwoRoots", R"({"seed": 1}
 {"seed": 2})", R"(bad.json:2: expected the end of the file, found '{')"},
-    {"AList", R"([1, 2])", R"(bad.json:1: expected a scenario, i.e. an object {...}, found a list of 2)"},
-    {"ANumber", R"(42)", R"(bad.json:1: expected a scenario, i.e. an object {...}, found the number 42)"},
+    {"AList", R"([1, 2])", R"(bad.json:1: expected a scenario, which is an object with keys, found a list of 2)"},
+    {"ANumber", R"(42)", R"(bad.json:1: expected a scenario, which is an object with keys, found the number 42)"},
     {"TooDeep", R"([[[[[[[[[[[[[[[[[[[[[)", R"(bad.json:1: nested more than 20 levels deep)"},
-    {"HugeExponent", In(R"("workload": {"put": 1e999})"), R"(bad.json:3: 1e999 is too large a number)"},
+    {"HugeExponent", In(R"("workload": {"put": 1e999})"), R"(bad.json:3: 1e999 is too large for a number)"},
     {"DuplicateKey", R"({
   "seed": 1,
   "leader": "e1",
   "seed": 2
-})", R"(bad.json:4: /seed: given twice, before in line 2)"},
+})", R"(bad.json:4: /seed: given twice, first on line 2)"},
     // keys and types
     {"UnknownKey", In(R"("leeder": "e1")"), R"(bad.json:3: /leeder: unknown key "leeder": did you mean "leader"? Known: extends, $schema, name, description, defaults, seed, accounting, transport, topology, prometheus, proxy, links, default_link, delay_factor, leader, member, member_overrides, client, workload, until, automatic, kubernetes, faults, random_faults, metrics)"},
     {"UnknownKeyWithNull", In(R"("leeder": null)"), R"(bad.json:3: /leeder: unknown key "leeder": did you mean "leader"? Known: extends, $schema, name, description, defaults, seed, accounting, transport, topology, prometheus, proxy, links, default_link, delay_factor, leader, member, member_overrides, client, workload, until, automatic, kubernetes, faults, random_faults, metrics)"},
@@ -102,30 +105,30 @@ std::vector<Malformed> MalformedTexts() { return {
   "default_link": {"rtt": "1ms", "qeue": "10p"}
 })", R"(bad.json:2: /default_link/qeue: unknown key "qeue": did you mean "queue"? Known: delay, return_delay, rate, queue, loss, loss_burst, jitter, jitter_distribution, price_per_gb, delay_factor, rtt)"},
     {"KeyWithControlCharacter", In(R"("see\nd": 1)"), R"(bad.json:3: /see?d: unknown key "see\nd": did you mean "seed"? Known: extends, $schema, name, description, defaults, seed, accounting, transport, topology, prometheus, proxy, links, default_link, delay_factor, leader, member, member_overrides, client, workload, until, automatic, kubernetes, faults, random_faults, metrics)"},
-    {"WrongTypeText", In(R"("leader": 2)"), R"(bad.json:3: /leader: expected a text in quotes, found the number 2)"},
+    {"WrongTypeText", In(R"("leader": 2)"), R"(bad.json:3: /leader: expected a string, found the number 2)"},
     {"WrongTypeBool", In(R"("proxy": {"nagle": "yes"})"), R"(bad.json:3: /proxy/nagle: expected true or false, found "yes")"},
     {"WrongTypeObject", In(R"("proxy": true)"), R"(bad.json:3: /proxy: expected an object {...}, found true)"},
-    {"WrongTypeInteger", In(R"("seed": "1")"), R"(bad.json:3: /seed: expected a whole number from 0 on, found "1")"},
-    {"FractionOfInteger", In(R"("seed": 1.5)"), R"(bad.json:3: /seed: expected a whole number from 0 on, found the number 1.5)"},
-    {"NegativeInteger", In(R"("workload": {"count": -5})"), R"(bad.json:3: /workload/count: expected a whole number from 1 on, found the number -5)"},
+    {"WrongTypeInteger", In(R"("seed": "1")"), R"(bad.json:3: /seed: expected a whole number of at least 0, found "1")"},
+    {"FractionOfInteger", In(R"("seed": 1.5)"), R"(bad.json:3: /seed: expected a whole number of at least 0, found the number 1.5)"},
+    {"NegativeInteger", In(R"("workload": {"count": -5})"), R"(bad.json:3: /workload/count: expected a whole number of at least 1, found the number -5)"},
     {"HugeInteger", In(R"("seed": 18446744073709551616)"), R"(bad.json:3: /seed: expected at most 18446744073709551615, found the number 1.8446744073709552e+19)"},
     {"HugeCount", In(R"("workload": {"count": 1e20})"), R"(bad.json:3: /workload/count: expected at most 100000000, found the number 1e+20)"},
     {"HugePort", In(R"("member": {"client_port": 99999999999999999999})"), R"(bad.json:3: /member/client_port: expected at most 65535, found the number 1e+20)"},
     {"HugeMembers", In(R"("topology": {"members": 1e300})"), R"(bad.json:3: /topology/members: expected at most 9, found the number 1e+300)"},
     {"WrongTypeList", In(R"("proxy": {"targets": "e1"})"), R"(bad.json:3: /proxy/targets: expected a list of names, found "e1")"},
-    {"WrongTypeInList", In(R"("proxy": {"targets": ["e1", 2]})"), R"(bad.json:3: /proxy/targets/1: expected a text in quotes, found the number 2)"},
+    {"WrongTypeInList", In(R"("proxy": {"targets": ["e1", 2]})"), R"(bad.json:3: /proxy/targets/1: expected a string, found the number 2)"},
     {"WrongTypeDuration", In(R"("member": {"election_timeout": true})"), R"(bad.json:3: /member/election_timeout: expected a duration such as "250ms", found true)"},
     {"WrongTypeDisk", In(R"("member": {"disk": 7})"), R"(bad.json:3: /member/disk: expected a disk profile's name or an object {...}, found the number 7)"},
     {"WrongTypeLinks", In(R"("links": ["api-e1"])"), R"(bad.json:3: /links: expected an object {"a-b": {...}}, found a list of 1)"},
     {"WrongTypeLink", In(R"("links": {"api-e1": "50ms"})"), R"(bad.json:3: /links/api-e1: expected an object {...}, found "50ms")"},
     {"WrongTypeOverrides", In(R"("member_overrides": ["e1"])"), R"(bad.json:3: /member_overrides: expected an object {"member": {...}}, found a list of 1)"},
     // quantities
-    {"NoUnit", In(R"("member": {"heartbeat_interval": 250})"), R"(bad.json:3: /member/heartbeat_interval: 250 has no unit: write for instance "250ms")"},
-    {"NoUnitInText", In(R"("member": {"heartbeat_interval": "250"})"), R"(bad.json:3: /member/heartbeat_interval: 250 has no unit: write for instance "250ms")"},
+    {"NoUnit", In(R"("member": {"heartbeat_interval": 250})"), R"(bad.json:3: /member/heartbeat_interval: 250 has no unit: write, for example, "250ms")"},
+    {"NoUnitInText", In(R"("member": {"heartbeat_interval": "250"})"), R"(bad.json:3: /member/heartbeat_interval: 250 has no unit: write, for example, "250ms")"},
     {"WrongUnit", In(R"("member": {"heartbeat_interval": "100mss"})"), R"(bad.json:3: /member/heartbeat_interval: "100mss": unknown unit "mss" of a duration: did you mean "ms"? Known: ns, us, ms, s, m, h)"},
     {"WrongCaseOfUnit", R"({"default_link": {"rtt": "1ms", "rate": "1gbps"}})", R"(bad.json:1: /default_link/rate: "1gbps": unknown unit "gbps" of a data rate: did you mean "Gbps"? Known: bps, kbps, Mbps, Gbps, Tbps)"},
     {"UnitOfAnotherQuantity", R"({"default_link": {"rtt": "1MB"}})", R"(bad.json:1: /default_link/rtt: "1MB": unknown unit "MB" of a duration. Known: ns, us, ms, s, m, h)"},
-    {"SpaceBeforeUnit", In(R"("member": {"heartbeat_interval": "100 ms"})"), R"(bad.json:3: /member/heartbeat_interval: "100 ms": no space between number and unit, write for instance "250ms")"},
+    {"SpaceBeforeUnit", In(R"("member": {"heartbeat_interval": "100 ms"})"), R"(bad.json:3: /member/heartbeat_interval: "100 ms": remove the space before the unit, as in "250ms")"},
     {"EmptyQuantity", In(R"("member": {"heartbeat_interval": ""})"), R"(bad.json:3: /member/heartbeat_interval: expected a duration such as "250ms", found "")"},
     {"NoQuantity", In(R"("member": {"heartbeat_interval": "soon"})"), R"(bad.json:3: /member/heartbeat_interval: expected a duration such as "250ms", found "soon")"},
     {"NegativeDelay", R"({"default_link": {"delay": "-5ms"}})", R"(bad.json:1: /default_link/delay: "-5ms" is negative: a duration starts at zero)"},
@@ -137,11 +140,11 @@ std::vector<Malformed> MalformedTexts() { return {
     {"RateBelowBound", R"({"default_link": {"rtt": "1ms", "rate": "1bps"}})", R"(bad.json:1: /default_link/rate: expected at least 1kbps, found "1bps")"},
     {"LossAboveBound", R"({"default_link": {"rtt": "1ms", "loss": "60%"}})", R"(bad.json:1: /default_link/loss: expected at most 50%, found "60%")"},
     {"LossAboveAll", R"({"default_link": {"rtt": "1ms", "loss": "160%"}})", R"(bad.json:1: /default_link/loss: "160%" is more than 100%)"},
-    {"QueueWithoutUnit", R"({"default_link": {"rtt": "1ms", "queue": 100}})", R"(bad.json:1: /default_link/queue: 100 has no unit: write for instance "100p")"},
+    {"QueueWithoutUnit", R"({"default_link": {"rtt": "1ms", "queue": 100}})", R"(bad.json:1: /default_link/queue: 100 has no unit: write, for example, "100p")"},
     {"HugeQueue", R"({"default_link": {"rtt": "1ms", "queue": "99999999999999999999p"}})", R"(bad.json:1: /default_link/queue: expected at most 1000000p, found "99999999999999999999p")"},
     {"QueueInBytes", R"({"default_link": {"rtt": "1ms", "queue": "100kB"}})", R"(bad.json:1: /default_link/queue: "100kB": unknown unit "kB" of a whole number. Known: p)"},
     {"FractionOfPacket", R"({"default_link": {"rtt": "1ms", "queue": "1.5p"}})", R"(bad.json:1: /default_link/queue: "1.5p" is finer than 1p)"},
-    {"RateOfLoadWithoutUnit", In(R"("workload": {"rate": 100})"), R"(bad.json:3: /workload/rate: 100 has no unit: write for instance "100/s")"},
+    {"RateOfLoadWithoutUnit", In(R"("workload": {"rate": 100})"), R"(bad.json:3: /workload/rate: 100 has no unit: write, for example, "100/s")"},
     {"RateOfLoadWithWrongUnit", In(R"("workload": {"rate": "100/m"})"), R"(bad.json:3: /workload/rate: "100/m": unknown unit "/m" of a number: did you mean "/s"? Known: /s)"},
     {"PortOutOfRange", In(R"("proxy": {"listen_port": 70000})"), R"(bad.json:3: /proxy/listen_port: expected at most 65535, found the number 70000)"},
     {"CountTooLarge", In(R"("workload": {"count": 1000000000000})"), R"(bad.json:3: /workload/count: expected at most 100000000, found the number 1000000000000)"},
@@ -159,7 +162,7 @@ std::vector<Malformed> MalformedTexts() { return {
     {"ReadyzBeforeItsPatch", In(R"("member": {"version": "3.5.10", "readyz_interval": "1s"})"), R"(bad.json:3: /member/readyz_interval: /readyz needs a newer etcd than 3.5.10)"},
     {"ReadyzOfAnOldVersion", In(R"("member": {"version": "3.4", "readyz_interval": "1s"})"), R"(bad.json:3: /member/readyz_interval: /readyz needs a newer etcd than 3.4)"},
     {"UnknownKubernetes", In(R"("kubernetes": {"version": "1.30"})"), R"(bad.json:3: /kubernetes/version: unknown version of Kubernetes "1.30". Known: 1.19, 1.20, 1.32, 1.34, 1.36)"},
-    {"VersionAsNumber", In(R"("member": {"version": 3.4})"), R"(bad.json:3: /member/version: expected a text in quotes, found the number 3.4)"},
+    {"VersionAsNumber", In(R"("member": {"version": 3.4})"), R"(bad.json:3: /member/version: expected a string, found the number 3.4)"},
     {"UnknownChoice", In(R"("proxy": {"on_leader_change": "clse"})"), R"(bad.json:3: /proxy/on_leader_change: unknown value "clse": did you mean "close"? Known: close, keep)"},
     // nodes
     {"ZeroMembers", In(R"("topology": {"members": 0})"), R"(bad.json:3: /topology/members: expected at least 1, found the number 0)"},
@@ -173,7 +176,7 @@ std::vector<Malformed> MalformedTexts() { return {
     {"NoApiServer", In(R"("topology": {"api_servers": []})"), R"(bad.json:3: /topology/api_servers: expected at least one API server, found none)"},
     {"ApiServerApartWhenStacked", In(R"("topology": {"type": "stacked", "api_servers": ["e1", "e4"]})"), R"(bad.json:3: /topology/api_servers/1: when stacked, API servers stand on members' nodes (null: on all): unknown member "e4": did you mean "e1"? Known: e1, e2, e3)"},
     {"ApiServerTwiceWhenStacked", In(R"("topology": {"type": "stacked", "api_servers": ["e1", "e1"]})"), R"(bad.json:3: /topology/api_servers/1: API server e1 is given twice)"},
-    {"TooManyApiServersWhenStacked", In(R"("topology": {"type": "stacked", "api_servers": 4})"), R"(bad.json:3: /topology/api_servers: when stacked, API servers stand on members' nodes: expected at most 3, found the number 4)"},
+    {"TooManyApiServersWhenStacked", In(R"("topology": {"type": "stacked", "api_servers": 4})"), R"(bad.json:3: /topology/api_servers: in a stacked topology, API servers run on the members' nodes: expected at most 3, found the number 4)"},
     {"UnknownLeader", In(R"("leader": "e4")"), R"(bad.json:3: /leader: unknown member "e4": did you mean "e1"? Known: e1, e2, e3)"},
     {"TwoLeaders", In(R"("leader": ["e1", "e2"])"), R"(bad.json:3: /leader: expected the name of one member, found a list of 2)"},
     {"OverrideOfUnknownMember", In(R"("member_overrides": {"e11": {"disk": "hdd"}})"), R"(bad.json:3: /member_overrides/e11: unknown member "e11": did you mean "e1"? Known: e1, e2, e3)"},
@@ -195,9 +198,9 @@ std::vector<Malformed> MalformedTexts() { return {
     "e1-api": {"rtt": "2ms"}
   })"), R"(bad.json:5: /links/e1-api: the same link as "api-e1" at bad.json:4)"},
     {"AmbiguousLink", In(R"("topology": {"members": ["a", "a-b", "c", "b-c"]},
-  "links": {"a-b-c": {"rtt": "1ms"}})"), R"(bad.json:4: /links/a-b-c: can be read in several ways: a and b-c, or a-b and c: rename a node)"},
+  "links": {"a-b-c": {"rtt": "1ms"}})"), R"(bad.json:4: /links/a-b-c: is ambiguous: it can mean a and b-c, or a-b and c: rename a node)"},
     {"LinkAmbiguousTheOtherWayRound", In(R"("topology": {"members": ["a", "a-b", "c", "b-c"]},
-  "links": {"b-c-a": {"rtt": "1ms"}})"), R"(bad.json:4: /links/b-c-a: can be read in several ways: a and b-c, or a-b and c: rename a node)"},
+  "links": {"b-c-a": {"rtt": "1ms"}})"), R"(bad.json:4: /links/b-c-a: is ambiguous: it can mean a and b-c, or a-b and c: rename a node)"},
     {"DelayAndRtt", R"({"default_link": {"delay": "1ms", "rtt": "2ms"}})", R"(bad.json:1: /default_link: has both delay and rtt: expected one of them)"},
     {"RttAndReturnDelay", In(R"("links": {"api-e1": {"rtt": "2ms", "return_delay": "1ms"}})"), R"(bad.json:3: /links/api-e1: has both rtt and return_delay: expected delay with the latter)"},
     {"DefaultReturnDelay", R"({"default_link": {"delay": "1ms", "return_delay": "2ms"}})", R"(bad.json:1: /default_link/return_delay: a default link has the same delay both ways: name the link under links)"},
@@ -231,9 +234,9 @@ std::vector<Malformed> MalformedTexts() { return {
     {"UnknownTarget", In(R"("proxy": {"targets": ["e1", "e9"]})"), R"(bad.json:3: /proxy/targets/1: unknown member "e9": did you mean "e1"? Known: e1, e2, e3)"},
     {"ReleaseTwice", In(R"("kubernetes": {"releases": ["a", "b", "a"]})"), R"(bad.json:3: /kubernetes/releases/2: release "a" is given twice)"},
     {"ParametersOfNoProfile", In(R"("kubernetes": {"parameters": {"load_time": "1s"}})"), R"(bad.json:3: /kubernetes/parameters: parameters belong to a profile, and there is none)"},
-    {"NoSuchProfile", In(R"("kubernetes": {"profile": "no-such.json"})"), R"(bad.json:3: /kubernetes/profile: expected a profile's file, found none at "no-such.json")"},
+    {"NoSuchProfile", In(R"("kubernetes": {"profile": "no-such.json"})"), R"(bad.json:3: /kubernetes/profile: expected a profile file, found none at "no-such.json")"},
     {"UnknownResourceLock", In(R"("kubernetes": {"resource_lock": "lease"})"), R"(bad.json:3: /kubernetes/resource_lock: unknown value "lease": did you mean "leases"? Known: endpointsleases, leases, none)"},
-    {"NegativeNodes", In(R"("kubernetes": {"nodes": -1})"), R"(bad.json:3: /kubernetes/nodes: expected a whole number from 0 on, found the number -1)"},
+    {"NegativeNodes", In(R"("kubernetes": {"nodes": -1})"), R"(bad.json:3: /kubernetes/nodes: expected a whole number of at least 0, found the number -1)"},
     {"TargetTwice", In(R"("proxy": {"targets": ["e1", "e2", "e1"]})"), R"(bad.json:3: /proxy/targets/2: target e1 is given twice)"},
     {"OtherTargetPort", In(R"("proxy": {"target_port": 2380})"), R"(bad.json:3: /proxy/target_port: member e1 listens for clients at port 2379 (its client_port), found 2380)"},
     {"TargetPortOfSomeMembers", In(R"("proxy": {}, "member_overrides": {"e2": {"client_port": 4001}})"), R"(bad.json:3: /proxy/target_port: member e2 listens for clients at port 4001 (its client_port), found 2379)"},
@@ -243,12 +246,12 @@ std::vector<Malformed> MalformedTexts() { return {
     {"ListenPortOfMember", In(R"("proxy": {"listen_address": "e1"})"), R"(bad.json:3: /proxy/listen_port: member e1 listens at port 2379 of the same node: expected another port)"},
     {"ListenPortWhenStacked", In(R"("topology": {"type": "stacked"}, "proxy": {})"), R"(bad.json:3: /proxy/listen_port: member e1 listens at port 2379 of the same node: expected another port)"},
     {"PinnedTargetNotThere", In(R"("proxy": {"targets": ["e1"], "target_policy": "pinned", "pinned_target": "e2"})"), R"(bad.json:3: /proxy/pinned_target: unknown target "e2": did you mean "e1"? Known: e1)"},
-    {"PinnedTargetNotPinned", In(R"("proxy": {"pinned_target": "e2"})"), R"(bad.json:3: /proxy/pinned_target: means nothing with target_policy "leader": expected "pinned" there)"},
+    {"PinnedTargetNotPinned", In(R"("proxy": {"pinned_target": "e2"})"), R"(bad.json:3: /proxy/pinned_target: has no effect with target_policy "leader": expected "pinned" there)"},
     {"PinnedEndpointNotThere", In(R"("client": {"balancer": "pinned", "pinned_endpoint": "e5"})"), R"(bad.json:3: /client/pinned_endpoint: unknown member "e5": did you mean "e1"? Known: e1, e2, e3)"},
-    {"PinnedEndpointNotPinned", In(R"("client": {"pinned_endpoint": "e1"})"), R"(bad.json:3: /client/pinned_endpoint: means nothing with balancer "round-robin": expected "pinned" there)"},
+    {"PinnedEndpointNotPinned", In(R"("client": {"pinned_endpoint": "e1"})"), R"(bad.json:3: /client/pinned_endpoint: has no effect with balancer "round-robin": expected "pinned" there)"},
     {"PinnedEndpointBehindProxy", In(R"("proxy": {}, "client": {"balancer": "pinned", "pinned_endpoint": "e1"})"), R"(bad.json:3: /client/pinned_endpoint: there is nothing to choose: the only endpoint is the proxy)"},
     {"LookWithoutPause", In(R"("client": {"balancer": "leader-aware", "leader_interval": "0s"})"), R"(bad.json:3: /client/leader_interval: expected at least 1ms, found "0s")"},
-    {"LookOfAnotherBalancer", In(R"("client": {"balancer": "nearest", "leader_interval": "1s"})"), R"(bad.json:3: /client/leader_interval: means nothing with balancer "nearest": expected "leader-aware" there)"},
+    {"LookOfAnotherBalancer", In(R"("client": {"balancer": "nearest", "leader_interval": "1s"})"), R"(bad.json:3: /client/leader_interval: has no effect with balancer "nearest": expected "leader-aware" there)"},
     {"LocalWhenExternal", In(R"("client": {"endpoints": "local"})"), R"(bad.json:3: /client/endpoints: "local" needs a member on each client's node, as topology "stacked" has; api has none)"},
     {"ProxyWithoutProxy", In(R"("client": {"endpoints": "proxy"})"), R"(bad.json:3: /client/endpoints: "proxy" needs a proxy: the scenario has none)"},
     // workload, and the rest
@@ -292,7 +295,7 @@ std::vector<Malformed> MalformedTexts() { return {
   "faults": [{"type": "link-down", "link": "e1->e3"}]
 })", R"(bad.json:3: /faults/0/link: unknown link "e1->e3": did you mean "e1->e2"? Known: api->e1, e1->api, e1->e2, e2->e1, e2->e3, e3->e2)"},
     {"LinkChangeOfNothing", In(R"("faults": [{"type": "link-change", "link": "e1-e2"}])"), R"(bad.json:3: /faults/0: a fault of type "link-change" needs a delay, jitter, loss or rate: it has none of them)"},
-    {"LinkChangeWithoutUnit", In(R"("faults": [{"type": "link-change", "link": "e1-e2", "delay": 5}])"), R"(bad.json:3: /faults/0/delay: 5 has no unit: write for instance "250ms")"},
+    {"LinkChangeWithoutUnit", In(R"("faults": [{"type": "link-change", "link": "e1-e2", "delay": 5}])"), R"(bad.json:3: /faults/0/delay: 5 has no unit: write, for example, "250ms")"},
     {"SlowDiskOfNoSlowness", In(R"("faults": [{"type": "slow-disk", "target": "e1"}])"), R"(bad.json:3: /faults/0: a fault of type "slow-disk" needs a factor or a latency: it has neither)"},
     {"SlowDiskThatIsFast", In(R"("faults": [{"type": "slow-disk", "target": "e1", "factor": 0.5}])"), R"(bad.json:3: /faults/0/factor: expected at least 1, found the number 0.5)"},
     {"ClockThatStands", In(R"("faults": [{"type": "clock-drift", "target": "e1", "clock_rate": 0}])"), R"(bad.json:3: /faults/0/clock_rate: expected at least 0.01, found the number 0)"},
@@ -332,7 +335,7 @@ std::vector<Malformed> MalformedTexts() { return {
     {"RandomFaultsUntilBeforeFrom", In(R"("random_faults": {"from": "60s"})"), R"(bad.json:3: /random_faults/until: until (1m) is not after from (1m))"},
     {"RandomFaultsTooOften", In(R"("random_faults": {"every": "1ms", "until": "1h"})"), R"(bad.json:3: /random_faults/every: that would be more than 100000 faults: expected a longer time between them)"},
     {"RandomPartitionOfOne", In(R"("topology": {"members": 1}, "random_faults": {"types": ["partition"]})"), R"(bad.json:3: /random_faults/types/0: a fault of type "partition" finds nothing to strike here)"},
-    {"ExtendsNothing", In(R"("extends": 7)"), R"(bad.json:3: /extends: expected a file's path in quotes, found the number 7)"},
+    {"ExtendsNothing", In(R"("extends": 7)"), R"(bad.json:3: /extends: expected a file path or the name of a built-in scenario, found the number 7)"},
 }; }
 // clang-format on
 
@@ -355,6 +358,16 @@ TEST(MalformedScenario, EveryMessageIsOneLineWithItsPlaceAndIsSaidForOneReason)
         EXPECT_TRUE(names.insert(what).second) << what;
     }
     EXPECT_GE(MalformedTexts().size(), 45U);
+}
+
+TEST(MalformedScenario, TrailingCommasAreAllowedAndStringsKeepTheirs)
+{
+    const auto scenario = ReadScenarioText(In(R"("description": "a \",] b,} // c\\",
+  "topology": {"members": ["a", "b", "c", /* , "d" */ ], // ]
+  },)"),
+                                           "commas.json");
+    EXPECT_EQ(scenario.description, R"(a ",] b,} // c\)");
+    EXPECT_EQ(scenario.topology.members.size(), 3U);
 }
 
 TEST(MalformedScenario, TheSoundOneIsSound)

@@ -64,8 +64,8 @@ ScenarioOf(const nlohmann::json& question)
             document.value.at(at).is_string() && isFile(document.value.at(at).get<std::string>()))
         {
             document.Fail(pointer,
-                          "expected the name of something shipped, found " +
-                              Found(document.value.at(at)) + ": this page reads no files");
+                          "expected a built-in name, found " + Found(document.value.at(at)) +
+                              ": the web app cannot read files");
         }
     }
     auto scenario = ReadScenarioText(text, "scenario");
@@ -90,7 +90,7 @@ RefuseFilesIn(const std::vector<std::string>& settings)
     {
         if (document.value.contains(nlohmann::json::json_pointer(pointer)))
         {
-            document.Fail(pointer, "names a file, and this page reads no files");
+            document.Fail(pointer, "names a file, and the web app cannot read files");
         }
     }
 }

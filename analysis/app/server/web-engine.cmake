@@ -7,8 +7,9 @@ enable_language(C)
 set(packages ${PROJECT_SOURCE_DIR}/build/debian-source)
 file(GLOB ns3 ${packages}/ns3-bookworm/ns-3.*)
 set(utf8proc ${packages}/utf8proc-bookworm)
-if(NOT (ns3 AND EXISTS ${utf8proc}))
-    message(FATAL_ERROR "the sources of ns-3 and utf8proc are missing: scenarios/build-page.sh fetches them")
+set(yaml ${packages}/libyaml-bookworm)
+if(NOT (ns3 AND EXISTS ${utf8proc} AND EXISTS ${yaml}))
+    message(FATAL_ERROR "the sources of ns-3, utf8proc and libyaml are missing: scenarios/build-page.sh fetches them")
 endif()
 
 # Links, because /usr/include as a whole has another C library's headers, and ns-3's are to be included as ns3/….
@@ -57,9 +58,16 @@ set_target_properties(ns3 PROPERTIES CXX_STANDARD 17 UNITY_BUILD_BATCH_SIZE 40 U
 
 add_library(utf8proc OBJECT ${utf8proc}/utf8proc.c)
 
+# Only libyaml's parser. Its own build would define the version, which nothing here asks for.
+add_library(yaml OBJECT ${yaml}/src/api.c ${yaml}/src/reader.c ${yaml}/src/scanner.c ${yaml}/src/parser.c)
+target_include_directories(yaml SYSTEM PUBLIC ${yaml}/include)
+target_compile_definitions(yaml PRIVATE YAML_VERSION_MAJOR=0 YAML_VERSION_MINOR=0 YAML_VERSION_PATCH=0 YAML_VERSION_STRING="")
+target_compile_options(yaml PRIVATE -w)
+set_target_properties(yaml PROPERTIES UNITY_BUILD OFF) # its private header has no include guard
+
 # Of what people do with results, the page needs this. Where it begins to need more, the linker names that.
 set(studies ${ETCDLAB_STUDIES} ${ETCDLAB_ANALYSIS})
-string(JOIN "|" needed "(advice|advise|change|lab|ladder|app/server)/.*" "compare/(clients|figures)" batch/task
+string(JOIN "|" needed "(advice|advise|change|lab|ladder|yaml|app/server)/.*" "compare/(clients|figures)" batch/task
        "output/(document|html-page|renderers)" report-assets run-text run-headline fault-words outage-words warning-words run-logged
        "sweep/(expression|formula|plan-value)")
 list(FILTER studies INCLUDE REGEX "/(${needed})\\.cc$")
@@ -80,7 +88,7 @@ target_link_libraries(etcdlab-simulated PUBLIC etcdlab-pure)
 target_precompile_headers(etcdlab-simulated REUSE_FROM etcdlab-pure)
 
 add_executable(engine ${studies})
-target_link_libraries(engine PRIVATE etcdlab-simulated etcdlab-pure ns3 utf8proc)
+target_link_libraries(engine PRIVATE etcdlab-simulated etcdlab-pure ns3 utf8proc yaml)
 target_precompile_headers(engine REUSE_FROM etcdlab-pure)
 foreach(target etcdlab-pure etcdlab-simulated engine)
     etcdlab_join_by_folder(${target})

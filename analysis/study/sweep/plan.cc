@@ -23,27 +23,38 @@ const std::string COUNTS = "_requests";
 
 /// The keys of the object at a place of the plan, in the order of the text; of a list, its objects'.
 std::vector<std::string>
-WrittenKeys(const nlohmann::ordered_json& value)
+WrittenKeys(const ParsedDocument& plan, const std::string& pointer)
 {
-    std::vector<std::string> keys;
-    for (const auto& [key, part] : value.items())
+    if (const auto found = plan.keyOrder.find(pointer); found != plan.keyOrder.end())
     {
-        const auto own = value.is_array() ? WrittenKeys(part) : std::vector{key};
+        return found->second;
+    }
+    std::vector<std::string> keys;
+    for (std::size_t i = 0; plan.document.places.contains(Below(pointer, std::to_string(i))); ++i)
+    {
+        const auto own = WrittenKeys(plan, Below(pointer, std::to_string(i)));
         keys.insert(keys.end(), own.begin(), own.end());
     }
-    return value.is_structured() ? keys : std::vector<std::string>();
+    return keys;
 }
 
 std::vector<std::string>
-WrittenParameters(const nlohmann::ordered_json& plan)
+WrittenParameters(const ParsedDocument& plan)
 {
-    auto parts = nlohmann::ordered_json::array();
-    for (const auto& axis : plan.at("axes"))
+    std::vector<std::string> names;
+    const auto add = [&](const std::string& pointer) {
+        std::ranges::copy(WrittenKeys(plan, pointer), std::back_inserter(names));
+    };
+    for (std::size_t i = 0; i < plan.document.value.at("axes").size(); ++i)
     {
-        std::copy(axis.begin(), axis.end(), std::back_inserter(parts));
+        const auto axis = Below("/axes", std::to_string(i));
+        for (const auto& key : WrittenKeys(plan, axis))
+        {
+            add(Below(axis, key));
+        }
     }
-    parts.push_back(plan.value("derived", nlohmann::ordered_json()));
-    return WrittenKeys(parts);
+    add("/derived");
+    return names;
 }
 
 std::vector<SweepMetric>
@@ -93,7 +104,7 @@ ReadKept(const PlanReader& root)
     {
         if (!each.is_string())
         {
-            root.Fail("keep", Mismatch("a result file's name", Found(each)));
+            root.Fail("keep", Mismatch("the name of a result file", Found(each)));
         }
         const auto name = each.get<std::string>();
         if (std::find(FILES.begin(), FILES.end(), name) == FILES.end())
@@ -159,7 +170,8 @@ ReadLimits(const PlanReader& reader, SweepPlan& plan)
         if (limit < std::chrono::seconds(1) || limit > std::chrono::hours(24 * 30) ||
             limit % std::chrono::seconds(1) != limit.zero())
         {
-            reader.Fail("time", Mismatch("whole seconds, from 1s on", Found(reader.Get("time"))));
+            reader.Fail("time",
+                        Mismatch("whole seconds, from 1s to 720h", Found(reader.Get("time"))));
         }
         plan.timeLimit = static_cast<std::uint64_t>(
             std::chrono::duration_cast<std::chrono::seconds>(limit).count());
@@ -215,7 +227,8 @@ DesignText(Json plan)
 SweepPlan
 ReadSweepPlan(std::string_view text, const std::string& label)
 {
-    const auto document = ParseDocument(text, label);
+    const auto written = ParsePlan(text, label);
+    const auto& document = written.document;
     const PlanReader root(document, "");
     root.Known({"$schema",
                 "description",
@@ -234,10 +247,10 @@ ReadSweepPlan(std::string_view text, const std::string& label)
     SweepPlan plan;
     plan.description = root.Has("description") ? root.Text("description") : "";
     plan.scenario = root.ScenarioFile("scenario");
-    plan.text = text;
-    const auto written = nlohmann::ordered_json::parse(text, nullptr, true, true);
+    // A sweep's file keeps the text without its name, so the text itself must show its format.
+    plan.text = (written.isYaml && !IsYaml(text) ? "---\n" : "") + std::string(text);
     const auto metrics = (root.Get("metrics"), root.Object("metrics"));
-    plan.metrics = ReadMetrics(metrics, WrittenKeys(written.at("metrics")));
+    plan.metrics = ReadMetrics(metrics, WrittenKeys(written, "/metrics"));
     plan.keep = root.Has("keep") ? ReadKept(root) : std::vector<std::string>{};
     plan.keepsFigures =
         !root.Has("keep") || (!plan.keep.empty() && !Contains(plan.keep, "summary.json"));

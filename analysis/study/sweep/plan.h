@@ -92,7 +92,7 @@ struct SweepPlan
 };
 
 /**
- * Read a plan and compute its points:
+ * Read a plan, in JSON or YAML, and compute its points:
  *
  *     {
  *       "description": "…",
