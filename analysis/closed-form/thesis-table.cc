@@ -50,7 +50,7 @@ MeasuredColumn(const std::filesystem::path& reference)
 {
     const auto figures = ReadReference(reference);
     return {"real etcd 3.4.23",
-            FigureThatShows(figures, "put, mean over the members").measured[0],
+            FigureThatShows(figures, "create, round robin, mean").measured[0],
             FigureThatShows(figures, "create, relay to the leader, mean").measured[0]};
 }
 

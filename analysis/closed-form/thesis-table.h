@@ -32,7 +32,7 @@ QuickstartColumn MeasuredColumn(const std::filesystem::path& reference);
  *
  *     |                                | thesis' arithmetic | … | real etcd 3.4.23 |
  *     |--------------------------------|--------------------|---|------------------|
- *     | round robin over three members | 343.3 ms           | … | 458.2 ms         |
+ *     | round robin over three members | 343.3 ms           | … | 455.7 ms         |
  *     | leader proxy                   | 210 ms + proxy     | … | 215.6 ms         |
  *     | gain                           | 1.63               | … | 2.1              |
  *

@@ -107,7 +107,7 @@ Describe(Visitor& v, Scenario& c)
             c.defaults,
             {.help = "The etcdlab release whose defaults apply to every key that the scenario "
                      "omits. If empty, the running release is used",
-             .choices = {"", "0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0"}});
+             .choices = {"", "0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0"}});
     v.Field("seed",
             c.seed,
             {.help = "Seed of the random number generator. The same scenario and seed give the "
@@ -117,12 +117,12 @@ Describe(Visitor& v, Scenario& c)
             {.help = "How a write that a follower forwards to the leader is counted. With etcd, it "
                      "is replicated as in real etcd. With thesis, forwarding also counts as that "
                      "follower's acknowledgement, which is unsafe if messages are lost"});
-    v.Field(
-        "transport",
-        c.transport,
-        {.help = "Network model. tcp simulates every packet, with CUBIC. tcp-bbr uses BBR instead. "
+    v.Field("transport",
+            c.transport,
+            {.help =
+                 "Network model. tcp simulates every packet, with CUBIC. tcp-bbr uses BBR instead. "
                  "message computes TCP's timing without packets, which is faster and suits sweeps",
-         .kind = "transport"});
+             .kind = "transport"});
     v.Group("topology",
             c.topology,
             {.help = "The etcd members, the API servers, and the sites where they run"});

@@ -4,12 +4,12 @@
 # ordinary build. The preset asan+ubsan sanitizes everything.
 set(core model/base model/raft model/storage model/etcd model/transport model/client model/proxy model/simulator)
 # analysis/process sets no memory limit when it is sanitized: the sanitizer reserves more address space than any limit allows.
-set(parsers helper/scenario model/monitoring analysis/real/import analysis/results analysis/study/sweep analysis/study/advise analysis/process)
+set(parsers helper/scenario analysis/yaml model/monitoring analysis/real/import analysis/results analysis/study/sweep analysis/study/advise analysis/process)
 etcdlab_take_out(sources other_objects ${core} ${parsers})
 
 add_library(etcdlab-sanitized OBJECT EXCLUDE_FROM_ALL ${sources})
 target_link_libraries(etcdlab-sanitized PUBLIC etcdlab-flags Boost::headers nlohmann_json::nlohmann_json etcdlab-ns3 SQLite::SQLite3
-                      fmt::fmt ${UTF8PROC_LIBRARY})
+                      fmt::fmt ${UTF8PROC_LIBRARY} ${YAML_LIBRARY})
 target_compile_options(etcdlab-sanitized PRIVATE -Og -g1)
 etcdlab_sanitize(etcdlab-sanitized PUBLIC address,undefined)
 target_precompile_headers(etcdlab-sanitized PRIVATE ${PROJECT_SOURCE_DIR}/model/ns3-headers.h ${ETCDLAB_STANDARD_HEADERS})

@@ -45,7 +45,7 @@ TEST_F(Installed, WorksAnywhere)
     EXPECT_EQ(Contents(m_program).find(ETCDLAB_SOURCE_DIR "/scenarios"), std::string::npos);
 
     const auto table = Run("reproduce");
-    EXPECT_NE(table.out.find("458.2 ms"), std::string::npos) << "measured\n" << table.err;
+    EXPECT_NE(table.out.find("455.7 ms"), std::string::npos) << "measured\n" << table.err;
     EXPECT_EQ(Run("report results/baseline").code, 0);
     EXPECT_EQ(Run("sweep what-matters --dry-run").code, 0);
     const auto lab = Run("lab start 1");

@@ -25,7 +25,7 @@ TEST_F(Program, ReproducePrintsTheTableAndKeepsFourResults)
     EXPECT_EQ(run.code, 0) << run.err;
     EXPECT_NE(
         run.out.find("| round robin over three members | 343.3 ms           | 343.4 ms "
-                     "                     | 450.0 ms                   | 458.2 ms         |"),
+                     "                     | 450.0 ms                   | 455.7 ms         |"),
         std::string::npos)
         << run.out;
     EXPECT_NE(

@@ -10,6 +10,7 @@
 #include "analysis/report/compare/clients-report.h"
 #include "analysis/run/run-scenario.h"
 #include "analysis/study/simulator/ns3-simulator.h"
+#include "analysis/yaml/scenario-file.h"
 #include "helper/scenario/document.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/scenario/shipped.h"
@@ -82,7 +83,7 @@ PrintEarlyAnswer(const study::Advice& advice, const AdviseCommandOptions& option
     }
     if (::isatty(STDERR_FILENO) != 0)
     {
-        std::cerr << "By formula: " << answer << "\n";
+        std::cerr << "Estimate from the formulas: " << answer << "\n";
     }
     return std::nullopt;
 }
@@ -129,7 +130,7 @@ AdviseOnClusters(AdviseCommandOptions& options)
         if (advice.choices.front().failure.empty() && !options.output.empty())
         {
             advice.scenario.name = std::filesystem::path(options.output).stem().string();
-            WriteFileAtomically(options.output, EffectiveScenario(advice.scenario));
+            WriteFileAtomically(options.output, ScenarioFileText(advice.scenario, options.output));
         }
     };
     // `head -1` does not cost the file.
@@ -173,88 +174,91 @@ void
 AddAdviseCommand(CLI::App& app)
 {
     auto options = std::make_shared<AdviseCommandOptions>();
-    auto* command = app.add_subcommand(
-        "advise", "Which cluster to build: what it survives, and what a write costs there");
+    auto* command = AddCommand(
+        app,
+        {"advise",
+         "Choose regions for the members, or the heartbeat interval and election timeout",
+         {{"The best sites for three members, from a built-in table of RTTs",
+           "etcdlab advise regions"},
+          {"Five members and an API server in Frankfurt, saved as a scenario",
+           "etcdlab advise regions --members 5 --api-server frankfurt --out best.yaml"},
+          {"The heartbeat interval and election timeout for links that lose packets",
+           "etcdlab advise lan --timers --set default_link.loss=0.1%"}},
+         "All choices are ranked by formula. The best three are then simulated with each leader, "
+         "and with the loss of each site. Instead of a table you can give a plan, which has a "
+         "scenario and axes like that of `etcdlab sweep`.",
+         RTT_TABLE_FORMAT});
     command
-        ->add_option("plan",
-                     options->label,
-                     "a table of round-trip times between sites, or a plan of choices (JSON); or a "
-                     "shipped one's name")
+        ->add_option(
+            "input",
+            options->label,
+            "A table of RTTs or a plan; with --timers also a scenario. A file or a built-in name")
+        ->type_name("PLAN")
         ->required();
-    command->add_option("--members", options->placement.members, "of a table: members to place [3]")
+    command->add_option("--members", options->placement.members, "Number of members to place [3]")
         ->check(CLI::Range(1, 9));
-    command
-        ->add_option("--api-server",
-                     options->apiServers,
-                     "of a table: a site with an API server (repeatable), or all [one beside each "
-                     "member]")
-        ->type_name("SITE")
-        ->take_all()
-        ->expected(1);
-    command
-        ->add_option("--with", options->question.with, "of a table: a site that must have a member")
+    AddRepeatable(*command,
+                  "--api-server",
+                  options->apiServers,
+                  "A site with an API server, or `all` [each member's site]")
         ->type_name("SITE");
-    command
-        ->add_option("--topology",
-                     options->placement.topology,
-                     "of a table: stacked, where each API server uses the member beside it, or "
-                     "external, where they use all members [stacked if most members stand at sites "
-                     "with API servers]")
-        ->check(CLI::IsMember({"stacked", "external"}));
+    command->add_option("--with", options->question.with, "A site that must have a member")
+        ->type_name("SITE");
+    Choices(
+        command->add_option("--topology",
+                            options->placement.topology,
+                            "Whether each API server uses its co-located member, or all members "
+                            "[stacked if most members share a site with an API server]"),
+        {"stacked", "external"});
     command
         ->add_option("--price-per-gb",
                      options->placement.pricePerGb,
-                     "of a table: what traffic between sites costs, in US dollars")
+                     "Price of traffic between sites, in US dollars")
         ->check(CLI::NonNegativeNumber);
     command
         ->add_option("--survive",
                      options->placement.survives,
-                     "of a table: what may be lost while writes go on: site, or member [site]")
+                     "What the cluster must be able to lose without losing its quorum [site]")
+        ->type_name("site|member")
         ->transform(CLI::CheckedTransformer(std::map<std::string, study::Survives>{
             {"site", study::Survives::SITE}, {"member", study::Survives::MEMBER}}));
-    command->add_option("--operation", options->question.operation, "whose latency counts [put]");
+    command
+        ->add_option(
+            "--operation", options->question.operation, "The operation whose latency decides [put]")
+        ->type_name("NAME");
     command->add_flag("--all",
                       options->question.all,
-                      "simulate every choice that is shown with its losses, and clients' troubles; "
-                      "--keep and --json do so, too");
-    auto* keep = command->add_option("-k,--keep", options->question.keep, "choices to show [10]")
-                     ->check(CLI::Range(1, 10'000));
+                      "Simulate site losses and client faults for every choice that is shown. "
+                      "--keep and --json imply this");
+    auto* keep =
+        command->add_option("-k,--keep", options->question.keep, "Number of choices to show [10]")
+            ->check(CLI::Range(1, 10'000));
     command
         ->add_option("-n,--replications",
                      options->question.replications,
-                     "runs of each, with consecutive seeds [3]")
+                     "Runs of each choice, with consecutive seeds [3]")
         ->check(CLI::Range(1, 10'000));
     auto* timers = command->add_flag("--timers",
                                      options->asksForTimers,
-                                     "find heartbeat interval and election timeout instead, for a "
-                                     "scenario or the best placement");
+                                     "Choose the heartbeat interval and election timeout instead");
     command
         ->add_option("--false-elections",
                      options->timers.spuriousElections,
-                     "of --timers: so many a month are allowed [1]")
+                     "With --timers: acceptable spurious elections per month [1]")
         ->check(CLI::PositiveNumber)
         ->needs(timers);
     command
         ->add_option("--picture",
                      options->picture,
-                     "of --timers: draw the trade-off, as NAME.pdf and NAME.svg")
+                     "With --timers: plot the trade-off as NAME.pdf and NAME.svg")
         ->type_name("NAME")
         ->needs(timers);
     AddProxyRestartOption(*command, options->proxyRestart);
-    command->add_option("-o,--out", options->output, "a file for the best choice's scenario");
+    command->add_option("-o,--out", options->output, "Save the best choice as a scenario")
+        ->type_name("FILE");
     AddJsonOption(*command, options->json);
     AddSetOption(*command, options->settings);
-    command->add_option("-j,--jobs", options->jobs, "runs at a time [one for each core]")
-        ->check(CLI::Range(1, 1024));
-    command->footer(
-        "Every choice is judged by quorum arithmetic and the closed form; the best three are "
-        "simulated, "
-        "each with every\n"
-        "leader, and with the loss of each site. A plan has a scenario and axes, as a sweep's.\n\n"
-        "  etcdlab advise regions\n"
-        "  etcdlab advise regions --members 5 --api-server frankfurt --out best.json\n"
-        "  etcdlab advise where-to-lead\n"
-        "  etcdlab advise lan --timers --set default_link.loss=0.1%");
+    AddJobsOption(*command, options->jobs);
     command->callback([options, keep] {
         options->question.all = options->question.all || options->json || keep->count() > 0;
         options->label = InputFile(*options).string();

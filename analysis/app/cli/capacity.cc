@@ -66,25 +66,26 @@ void
 AddCapacityCommand(CLI::App& app)
 {
     auto options = std::make_shared<CapacityOptions>();
-    auto* command = app.add_subcommand(
-        "capacity", "Find the highest request rate that a cluster sustains, and its bottleneck");
-    command
-        ->add_option(
-            "scenario", options->file, "scenario file (JSON), or the name of a built-in one")
-        ->required();
-    command
-        ->add_option("--p99",
-                     options->p99,
-                     "find the highest rate with at most this p99 latency, as in 50ms")
+    auto* command =
+        AddCommand(app,
+                   {"capacity",
+                    "Find the saturation point and the bottleneck",
+                    {{"The highest request rate that the cluster sustains", "etcdlab capacity lan"},
+                     {"The highest rate with a p99 of at most 10 ms, and a report with the curve",
+                      "etcdlab capacity lan --p99 10ms --out capacity.html"}},
+                    "Rates are totals over all API servers. The runs use the transport message, "
+                    "unless --set names another.",
+                    SCENARIO_FORMAT});
+    AddScenarioArgument(*command, options->file);
+    command->add_option("--p99", options->p99, "Latency target, such as 50ms")
         ->type_name("DURATION");
-    command->add_option(
-        "-o,--out", options->report, "also write an HTML report with the curve to this file");
+    command
+        ->add_option("-o,--out",
+                     options->report,
+                     "Also write an HTML report with the latency-throughput curve")
+        ->type_name("FILE");
     AddSetOption(*command, options->settings);
     AddJsonOption(*command, options->json);
-    command->footer("Rates are totals over all API servers. The runs use the transport message, "
-                    "unless --set names another.\n\n"
-                    "  etcdlab capacity lan\n"
-                    "  etcdlab capacity lan --p99 5ms --out capacity.html");
     command->callback([options] { CapacityCommand(*options); });
 }
 

@@ -3,6 +3,8 @@
 #include "analysis/study/change/change.h"
 
 #include "analysis/app/cli/commands.h"
+#include "analysis/yaml/scenario-file.h"
+#include "helper/scenario/document-format.h"
 #include "helper/scenario/layers.h"
 #include "model/base/file.h"
 
@@ -22,23 +24,20 @@ struct ChangeOptions
     std::string out;
 };
 
-constexpr const char* CHANGE_FOOTER = R"(Changes:
-    crash, pause, cut-off, slow-disk   member=NAME at=TIME [for=TIME]
-    move-leader                        member=NAME at=TIME
-    site-loss                          site=NAME at=TIME [for=TIME]
-    end-fault                          fault=INDEX [at=TIME]
-    move-fault                         fault=INDEX at=TIME
-    drop-fault                         fault=INDEX
-    round-trip                         ends=NODE,NODE rtt=TIME
-    add-member, add-api-server         [round_trips.NODE=TIME ...]
-    remove                             node=NAME
-    proxy                              where=nowhere|beside|apart [round_trips.NODE=TIME ...]
-    load                               of=writes|reads|both
-    set                                path=PATH value=VALUE
-
-The new scenario extends nothing, and has no comments.
-
-  etcdlab change baseline proxy where=beside crash member=e2 at=5s for=6s)";
+constexpr std::string_view CHANGE_FORMAT = R"(Changes:
+  crash, pause, cut-off, slow-disk   member=NAME at=TIME [for=TIME]
+  move-leader                        member=NAME at=TIME
+  site-loss                          site=NAME at=TIME [for=TIME]
+  end-fault                          fault=INDEX [at=TIME]
+  move-fault                         fault=INDEX at=TIME
+  drop-fault                         fault=INDEX
+  round-trip                         ends=NODE,NODE rtt=TIME
+  add-member, add-api-server         [round_trips.NODE=TIME ...]
+  remove                             node=NAME
+  proxy                              where=nowhere|beside|apart [round_trips.NODE=TIME ...]
+  load                               of=writes|reads|both
+  set                                path=PATH value=VALUE
+)";
 
 void
 ChangeScenarioFile(const ChangeOptions& options)
@@ -58,7 +57,10 @@ ChangeScenarioFile(const ChangeOptions& options)
         std::cout << text;
         return;
     }
-    WriteFileAtomically(options.out, text);
+    WriteFileAtomically(options.out,
+                        HasYamlExtension(options.out)
+                            ? DocumentText(nlohmann::ordered_json::parse(text), options.out)
+                            : text);
 }
 
 } // namespace
@@ -67,15 +69,23 @@ void
 AddChangeCommand(CLI::App& app)
 {
     auto options = std::make_shared<ChangeOptions>();
-    auto* command = app.add_subcommand(
-        "change", "Make a new scenario: remove a member, add a proxy, let a member die");
-    command->add_option("scenario", options->file, "scenario file (JSON), or a shipped one's name")
+    auto* command = AddCommand(
+        app,
+        {"change",
+         "Edit a scenario: add or remove a node, a proxy or a fault",
+         {{"Add a leader proxy, and crash e2 for 6 s",
+           "etcdlab change baseline proxy where=beside crash member=e2 at=5s for=6s --out "
+           "new.yaml"}},
+         "The new scenario includes everything that the old one extends, and has no comments.",
+         CHANGE_FORMAT});
+    AddScenarioArgument(*command, options->file);
+    command
+        ->add_option(
+            "changes", options->words, "The name of each change, followed by its KEY=VALUE pairs")
         ->required();
-    command->add_option("changes", options->words, "each change's name, then its KEY=VALUE")
-        ->required();
-    command->add_option(
-        "-o,--out", options->out, "write the new scenario to this file, and print nothing");
-    command->footer(CHANGE_FOOTER);
+    command
+        ->add_option("-o,--out", options->out, "Write the scenario to this file [standard output]")
+        ->type_name("FILE");
     command->callback([options] { ChangeScenarioFile(*options); });
 }
 

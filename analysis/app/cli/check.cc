@@ -20,6 +20,7 @@ struct CheckOptions
 {
     std::vector<std::string> files;
     std::vector<std::string> settings;
+    study::Shorthand shorthand;
     bool effective = false;
     bool json = false;
 };
@@ -60,15 +61,16 @@ Check(const CheckOptions& options)
         auto json = nlohmann::ordered_json::array();
         for (const auto& file : options.files)
         {
-            json.push_back(
-                CheckedJson(file, ReadScenarioFile(file, options.settings), options.effective));
+            json.push_back(CheckedJson(file,
+                                       ReadWithOptions(file, options.settings, options.shorthand),
+                                       options.effective));
         }
         PrintJson(json);
         return;
     }
     for (const auto& file : options.files)
     {
-        const auto scenario = ReadScenarioFile(file, options.settings);
+        const auto scenario = ReadWithOptions(file, options.settings, options.shorthand);
         for (const auto& warning : WarningsOf(scenario))
         {
             std::cerr << file << ": warning: " << warning << "\n";
@@ -92,16 +94,23 @@ void
 AddCheckCommand(CLI::App& app)
 {
     auto options = std::make_shared<CheckOptions>();
-    auto* command = app.add_subcommand("check", "Check scenarios without running them");
+    auto* command =
+        AddCommand(app,
+                   {"check",
+                    "Check scenarios without running them",
+                    {{"", "etcdlab check cluster.yaml"},
+                     {"See all defaults", "etcdlab check lan --effective"}},
+                    "An invalid scenario gives exit code 2, and a message with the file and line.",
+                    SCENARIO_FORMAT});
     command
-        ->add_option("scenarios", options->files, "scenario files (JSON), or names of shipped ones")
+        ->add_option("scenarios", options->files, "Scenario files, or names of built-in scenarios")
+        ->type_name("SCENARIO")
         ->required();
+    AddShorthandOptions(*command, options->shorthand);
     AddSetOption(*command, options->settings);
     command->add_flag(
-        "--effective", options->effective, "print the scenario with every default spelled out");
+        "--effective", options->effective, "Print the scenario with all its defaults");
     AddJsonOption(*command, options->json);
-    command->footer("Exit code 2 and one message if something is wrong.\n\n"
-                    "  etcdlab check mine.json");
     command->callback([options] { Check(*options); });
 }
 

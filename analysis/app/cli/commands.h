@@ -3,8 +3,10 @@
 // work and throws on errors; main turns these into a line and an exit code.
 #pragma once
 
-#include "analysis/output/document.h"
+#include "analysis/app/cli/help.h"
+#include "analysis/output/renderers.h"
 #include "analysis/results/print-first.h"
+#include "analysis/study/batch/shorthand.h"
 #include "model/base/units.h"
 
 #include <CLI/CLI.hpp>
@@ -14,6 +16,8 @@
 namespace etcdlab::app
 {
 
+void AddInitCommand(CLI::App& app);
+void AddCompletionCommand(CLI::App& app);
 void AddRunCommand(CLI::App& app);
 void AddCompareCommand(CLI::App& app);
 void AddCapacityCommand(CLI::App& app);
@@ -45,11 +49,44 @@ struct PointsMissing
 {
 };
 
+/// What the scripts of `etcdlab completion` ask for: the candidates for the last of these words.
+void PrintCompletions(const CLI::App& app, const std::vector<std::string>& words);
+
+/// The width is that of COLUMNS, or else of the terminal. Only a terminal gets colour, unless
+/// NO_COLOR is set. @param stream a file descriptor
+output::TerminalStyle StyleOf(int stream);
+
 /// Write a document to standard output, and flush it.
 void Print(const output::Document& document);
 
+/// The last lines of an output: commands that follow from it. @param before labelled lines above them
+void PrintNext(const std::vector<std::string>& commands,
+               const std::vector<output::Field>& before = {});
+
 /// Write a warning to standard error.
 void PrintWarning(const std::string& warning);
+
+/// An option that takes one value each time it is given.
+CLI::Option* AddRepeatable(CLI::App& command,
+                           const std::string& name,
+                           std::vector<std::string>& values,
+                           const std::string& description);
+
+/// Let an option accept only these values, and show them in the help.
+CLI::Option* Choices(CLI::Option* option, const std::vector<std::string>& values);
+
+/// Add the required argument SCENARIO.
+void AddScenarioArgument(CLI::App& command, std::string& file);
+
+/// Add --rate, --duration, --concurrency and --fault. @return these options
+std::vector<CLI::Option*> AddShorthandOptions(CLI::App& command, study::Shorthand& shorthand);
+
+/// Read a scenario with what the options change. @throws InputError
+Scenario ReadWithOptions(const std::string& file,
+                         const std::vector<std::string>& settings,
+                         const study::Shorthand& shorthand);
+
+void AddJobsOption(CLI::App& command, std::size_t& jobs);
 
 /// Add the option --set, which all commands that read scenarios have.
 void AddSetOption(CLI::App& command, std::vector<std::string>& settings);

@@ -71,6 +71,12 @@ CompareAsAsked(const CompareCommandOptions& options)
     else if (options.inputs.size() == 1 &&
              first.ends_with(".measured.json")) // as `import` writes it
     {
+        if (!options.vary.empty() || options.shorthand != study::Shorthand())
+        {
+            throw InputError(first,
+                             "measurements are compared with the scenario as it was imported, so "
+                             "its load and settings cannot be changed");
+        }
         Print(report::MeasuredTables(study::SimulateMeasured(first, study::Ns3Simulator())));
     }
     else
@@ -85,47 +91,49 @@ void
 AddCompareCommand(CLI::App& app)
 {
     auto options = std::make_shared<CompareCommandOptions>();
-    auto* command =
-        app.add_subcommand("compare", "Put two or more scenarios or results side by side");
+    auto* command = AddCommand(
+        app,
+        {"compare",
+         "Compare scenarios, results, or the values of one setting",
+         {{"Three members against five", "etcdlab compare lan --vary topology.members=3,5"},
+          {"Two scenarios, with confidence intervals from ten seeds",
+           "etcdlab compare baseline optimised --replications 10"},
+          {"Results that you already have", "etcdlab compare results/baseline results/optimised"},
+          {"Round robin, a leader proxy and leader-aware clients",
+           "etcdlab compare three-regions --clients"}},
+         "Single runs also differ at random. Use --replications to find out whether a small "
+         "difference is real.",
+         SCENARIO_FORMAT});
     command
-        ->add_option(
-            "scenarios",
-            options->inputs,
-            "scenario files or names of shipped ones (they are run), or result directories "
-            "(they are read); or one file of measured figures, CLUSTER.measured.json")
+        ->add_option("scenarios",
+                     options->inputs,
+                     "Scenarios to run, or results directories to read, or one "
+                     "CLUSTER.measured.json from `etcdlab import`")
+        ->type_name("SCENARIO")
         ->required()
         ->expected(1, 100);
+    AddRepeatable(*command, "--vary", options->vary, "Run each scenario with each of these values")
+        ->type_name("KEY=V1,V2");
+    AddShorthandOptions(*command, options->shorthand);
     AddSetOption(*command, options->settings);
-    auto* out = command->add_option(
-        "-o,--out", options->directory, "directory for the results of runs [results]");
-    auto* replications =
-        command
-            ->add_option(
-                "-n,--replications",
-                options->replications,
-                "runs of each scenario, with consecutive seeds; differences are then those of "
-                "pairs, with 95 % intervals")
-            ->check(CLI::Range(1, 10'000));
+    auto* out =
+        command->add_option("-o,--out", options->directory, "Directory for the results [results]")
+            ->type_name("DIR");
+    auto* replications = command
+                             ->add_option("-n,--replications",
+                                          options->replications,
+                                          "Runs of each scenario, with consecutive seeds [1]")
+                             ->check(CLI::Range(1, 10'000));
     command
         ->add_flag("--clients",
                    options->clients,
-                   "of each scenario, the ways in which API servers can reach the members: round "
-                   "robin, leader proxy, clients that know the leader, the nearest member")
+                   "Compare how API servers reach etcd: round robin, a leader proxy, leader-aware "
+                   "clients, the nearest member")
         ->excludes(out)
         ->excludes(replications);
     AddProxyRestartOption(*command, options->proxyRestart);
-    command
-        ->add_option("-j,--jobs",
-                     options->jobs,
-                     "with --replications or --clients, runs at a time [one for each core]")
-        ->check(CLI::Range(1, 1024));
+    AddJobsOption(*command, options->jobs);
     AddJsonOption(*command, options->json);
-    command->footer("Single runs are put side by side. What differs beyond chance takes "
-                    "--replications.\n\n"
-                    "  etcdlab compare baseline optimised-nagle --replications 10\n"
-                    "  etcdlab compare baseline optimised\n"
-                    "  etcdlab compare results/baseline results/near-e1\n"
-                    "  etcdlab compare baseline --clients");
     command->callback([options] { CompareAsAsked(*options); });
 }
 

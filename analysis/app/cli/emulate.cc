@@ -18,7 +18,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include <iostream>
+#include <cmath>
 #include <memory>
 
 namespace etcdlab::app
@@ -31,6 +31,7 @@ struct EmulateOptions
 {
     std::string file;
     std::vector<std::string> settings;
+    study::Shorthand shorthand;
     std::string etcd;
     std::string apiServer;
     std::string directory;
@@ -63,8 +64,17 @@ void
 Run(const EmulateOptions& options)
 {
     const auto programs = real::FindPrograms(options.etcd, options.apiServer);
-    const auto scenario =
-        real::ReadForPrograms(options.file, options.settings, programs, PrintWarning);
+    auto scenario = real::ReadForPrograms(
+        options.file,
+        study::WithShorthand(study::ReaderOf(options.file), options.settings, options.shorthand),
+        programs,
+        PrintWarning);
+    if (auto& load = scenario.workload; load.rate > 0 && load.duration > Duration{0})
+    {
+        // The real client counts its requests.
+        load.count = static_cast<std::uint64_t>(
+            std::ceil(load.rate * ToSeconds(std::exchange(load.duration, {}))));
+    }
     if (const auto reason = WhyNotEmulated(scenario, !programs.apiServer.empty()); !reason.empty())
     {
         throw InputError(options.file, reason);
@@ -103,7 +113,7 @@ Run(const EmulateOptions& options)
     {
         Print(CompareWithSimulation(scenario, result, *costs));
     }
-    std::cout << "\nResults: " << directory << "/{summary.json,requests.csv,scenario.json}\n";
+    PrintNext({"etcdlab report " + ShellWord(directory)}, {{"Results", directory}});
 }
 
 } // namespace
@@ -112,40 +122,54 @@ void
 AddEmulateCommand(CLI::App& app)
 {
     auto options = std::make_shared<EmulateOptions>();
-    auto* command =
-        app.add_subcommand("emulate", "Run one scenario with real etcd on simulated links");
-    command->add_option("scenario", options->file, "scenario file (JSON), or a shipped one's name")
-        ->required();
+    auto* command = AddCommand(
+        app,
+        {"emulate",
+         "Run a scenario with real etcd on simulated links",
+         {{"Real etcd next to the simulation", "etcdlab emulate baseline --compare"},
+          {"Through a real API server",
+           "etcdlab emulate optimised --kube-apiserver ./kube-apiserver --compare"},
+          {"With another release of etcd",
+           "sudo etcdlab emulate leader-crash --etcd ./etcd-v3.6.0/etcd"}},
+         "Each etcd member, the gRPC client and any HAProxy run in network namespaces of their "
+         "own. ns-3 carries their packets in real time, with the scenario's delays, rates, losses "
+         "and faults. The results have the format of `etcdlab run`.\n\n"
+         "It needs Linux, and root if users cannot create namespaces. `scenarios/setup.sh "
+         "--emulation` installs the programs. It cleans up after itself, even if it is killed.",
+         SCENARIO_FORMAT});
+    AddScenarioArgument(*command, options->file);
+    AddShorthandOptions(*command, options->shorthand);
     AddSetOption(*command, options->settings);
-    command->add_option("--etcd", options->etcd, "the etcd to run, 3.4 to 3.7 [the installed one]");
-    command->add_option("--kube-apiserver",
-                        options->apiServer,
-                        "run this API server, and load etcd through it [none]");
-    command->add_option("--tries", options->tries, "runs at most, until the machine keeps time")
-        ->check(CLI::Range(1, 100))
-        ->capture_default_str();
-    command->add_option(
-        "-o,--out", options->directory, "directory for the results [results/NAME-emulated]");
-    command->add_option(
-        "--pcap", options->capture, "directory for the packets of each link, for Wireshark [none]");
-    command->add_option("--disk", options->disk, "directory on the disk for the members' data")
-        ->capture_default_str();
-    command->add_flag(
-        "--compare", options->compare, "simulate the same, and print both beside each other");
+    command
+        ->add_option(
+            "--etcd", options->etcd, "The etcd program to run, 3.4 to 3.7 [the installed one]")
+        ->type_name("FILE");
+    command
+        ->add_option("--kube-apiserver",
+                     options->apiServer,
+                     "Run this API server, and send the load through it")
+        ->type_name("FILE");
+    command
+        ->add_option("--tries",
+                     options->tries,
+                     "Most attempts, if the machine cannot keep up with real time [3]")
+        ->check(CLI::Range(1, 100));
+    command
+        ->add_option(
+            "-o,--out", options->directory, "Directory for the results [results/NAME-emulated]")
+        ->type_name("DIR");
+    command
+        ->add_option("--pcap",
+                     options->capture,
+                     "Capture the packets of each link in this directory, for Wireshark")
+        ->type_name("DIR");
+    command->add_option("--disk", options->disk, "Directory for the members' data [/var/tmp]")
+        ->type_name("DIR");
+    command->add_flag("--compare",
+                      options->compare,
+                      "Also simulate the scenario, and print both results side by side");
     AddJsonOption(*command, options->json);
     command->get_option("--compare")->excludes(command->get_option("--json"));
-    command->footer(
-        "Runs real etcd members, a gRPC client and, if the scenario has a proxy, HAProxy, each in "
-        "a\n"
-        "network namespace of its own. ns-3 carries their packets in real time, with the "
-        "scenario's\n"
-        "delays, rates, losses and faults. The results are the files that `run` writes.\n\n"
-        "Needs Linux, and root where users may not make namespaces. `scenarios/setup.sh "
-        "--emulation`\n"
-        "installs what it runs. Nothing is left behind, however it ends.\n\n"
-        "  etcdlab emulate baseline --compare\n"
-        "  etcdlab emulate optimised --kube-apiserver ./kube-apiserver --compare\n"
-        "  sudo etcdlab emulate leader-crash --etcd ./etcd-v3.6.0/etcd");
     command->callback([options] { Run(*options); });
 }
 

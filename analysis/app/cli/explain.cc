@@ -20,6 +20,7 @@ struct ExplainOptions
 {
     std::string file;
     std::vector<std::string> settings;
+    study::Shorthand shorthand;
     std::string leader;
     bool all = false;
     bool json = false;
@@ -28,15 +29,16 @@ struct ExplainOptions
 void
 ExplainScenario(const ExplainOptions& options)
 {
-    const auto scenario = ReadScenarioFile(options.file, options.settings);
+    const auto scenario = ReadWithOptions(options.file, options.settings, options.shorthand);
     const auto& members = scenario.topology.members;
     ScenarioFormOptions form;
     form.leader = options.leader.empty() ? scenario.leader : options.leader;
     if (form.leader.empty())
     {
-        throw InputError(options.file,
-                         "the members elect their leader, and latencies depend on who leads: say "
-                         "it with --leader MEMBER or --set leader=MEMBER");
+        throw InputError(
+            options.file,
+            "latency depends on which member is the leader, and the scenario names none: choose "
+            "one with --leader MEMBER or --set leader=MEMBER");
     }
     if (std::find(members.begin(), members.end(), form.leader) == members.end())
     {
@@ -56,24 +58,24 @@ void
 AddExplainCommand(CLI::App& app)
 {
     auto options = std::make_shared<ExplainOptions>();
-    auto* command = app.add_subcommand(
-        "explain", "Latency as a sum of named hops, by formula and without simulating");
-    command->add_option("scenario", options->file, "scenario file (JSON), or a shipped one's name")
-        ->required();
+    auto* command =
+        AddCommand(app,
+                   {"explain",
+                    "Break a request's latency down into hops, by formula",
+                    {{"", "etcdlab explain baseline"},
+                     {"With another leader", "etcdlab explain three-regions --leader e3"}},
+                    "The sums are those of one request on an idle cluster, and nothing is "
+                    "simulated. The notes below them list what they leave out or only estimate.",
+                    SCENARIO_FORMAT});
+    AddScenarioArgument(*command, options->file);
+    AddShorthandOptions(*command, options->shorthand);
     AddSetOption(*command, options->settings);
-    command->add_option("--leader", options->leader, "take this member for the leader");
-    command->add_flag(
-        "-a,--all", options->all, "also what the workload does not do, and the thesis' accounting");
+    command->add_option("--leader", options->leader, "Assume that this member is the leader")
+        ->type_name("MEMBER");
+    command->add_flag("-a,--all",
+                      options->all,
+                      "Also show other operations, and the thesis' model of a forwarded write");
     AddJsonOption(*command, options->json);
-    command->footer(
-        "In the thesis' accounting, a forwarded request also counts as the forwarding follower's\n"
-        "acknowledgement. --json has all of it. The sums are of one request on an idle cluster; "
-        "what "
-        "the\n"
-        "scenario has that they leave out or only estimate is said below them. The simulation is "
-        "tested\n"
-        "against them on links that only delay, with ideal disks and processors.\n\n"
-        "  etcdlab explain baseline");
     command->callback([options] { ExplainScenario(*options); });
 }
 

@@ -31,6 +31,7 @@ struct ExploreOptions
 {
     std::string file;
     std::vector<std::string> settings;
+    study::Shorthand shorthand;
     std::string listen = "127.0.0.1";
     std::uint16_t port = 0;
     bool quiet = false;
@@ -74,13 +75,25 @@ StartOf(const ExploreOptions& options)
 {
     if (options.file.empty())
     {
-        return {FirstScenario(options.settings)};
+        return {FirstScenario(
+            study::WithShorthand(FirstScenario, options.settings, options.shorthand))};
     }
     const auto file = FileToExplore(options.file);
     const auto content = ReadInputFile(file);
-    return study::IsRttTable(content)
-               ? StartOfTable(options, content)
-               : PageStart{ReadScenarioText(content, file.string(), options.settings)};
+    if (!study::IsRttTable(content, file.string()))
+    {
+        const auto read = [&](const std::vector<std::string>& settings) {
+            return ReadScenarioText(content, file.string(), settings);
+        };
+        return {read(study::WithShorthand(read, options.settings, options.shorthand))};
+    }
+    if (options.shorthand != study::Shorthand())
+    {
+        throw InputError(
+            options.file,
+            "a table has no load or faults to change: make a scenario of it with `etcdlab init`");
+    }
+    return StartOfTable(options, content);
 }
 
 /// Write the page with its own engine.
@@ -90,14 +103,13 @@ SavePage(const ExploreOptions& options)
     const auto& file = *options.save;
     if (!std::regex_search(file, std::regex("\\.html?$", std::regex::icase)))
     {
-        throw InputError("--save " + Quoted(file),
-                         "expected a file for the page, as cluster.html, which browsers open");
+        throw InputError("--save " + Quoted(file), "expected an HTML file, such as cluster.html");
     }
     const auto start = StartOf(options);
     TryPlace(file);
     WriteFileAtomically(file, BuiltPage(start.scenario, start.sites));
     std::cout << file
-              << " has the cluster to play with: any browser opens it, without a network.\n";
+              << " is the web app with your cluster. It opens in any browser, and works offline.\n";
 }
 
 void
@@ -112,7 +124,8 @@ Explore(const ExploreOptions& options)
     const Explorer explorer(start.scenario, true, HasBuiltPage(), start.sites);
     PageServer server(options.listen, options.port);
     const auto address = server.Address();
-    std::cout << "A cluster to play with: " << address << "\nCtrl-C ends it." << std::endl;
+    std::cout << "The web app is running at " << address << "\nPress Ctrl-C to stop it."
+              << std::endl;
     if (!options.quiet &&
         (std::getenv("DISPLAY") != nullptr || std::getenv("WAYLAND_DISPLAY") != nullptr))
     {
@@ -135,30 +148,35 @@ void
 AddExploreCommand(CLI::App& app)
 {
     auto options = std::make_shared<ExploreOptions>();
-    auto* command =
-        app.add_subcommand("explore", "A page on which you change, watch and break a cluster");
-    command->add_option(
-        "scenario",
-        options->file,
-        "scenario file (JSON), a shipped one's name, results, or a table of round-trip "
-        "times between sites [the thesis' topology]");
+    auto* command = AddCommand(
+        app,
+        {"explore",
+         "Open the web app, in which you can watch, change and break a cluster",
+         {{"", "etcdlab explore cluster.yaml"},
+          {"Serve it to other machines", "etcdlab explore three-regions --listen 192.168.1.5"},
+          {"Save it as one file that works offline",
+           "etcdlab explore three-regions --save regions.html"}},
+         "",
+         SCENARIO_FORMAT});
+    command
+        ->add_option("scenario",
+                     options->file,
+                     "A scenario, a results directory or a table of RTTs [the thesis' topology]")
+        ->type_name("SCENARIO");
+    AddShorthandOptions(*command, options->shorthand);
     AddSetOption(*command, options->settings);
-    auto* listen =
-        command->add_option("--listen",
-                            options->listen,
-                            "this machine's address to serve at, for others' browsers [127.0.0.1]");
-    auto* port = command->add_option("--port", options->port, "port to serve at [a free one]");
-    command->add_flag("--no-browser", options->quiet, "only print the page's address");
+    auto* listen = command
+                       ->add_option("--listen",
+                                    options->listen,
+                                    "The address of this machine to listen on [127.0.0.1]")
+                       ->type_name("ADDRESS");
+    auto* port = command->add_option("--port", options->port, "The port to listen on [a free one]");
+    command->add_flag("--no-browser", options->quiet, "Only print the address");
     command
         ->add_option(
-            "--save",
-            options->save,
-            "write the page into this file, which needs no program and no network, and end")
+            "--save", options->save, "Write the web app to this file instead of serving it")
         ->type_name("FILE")
         ->excludes(listen, port);
-    command->footer("  etcdlab explore\n"
-                    "  etcdlab explore three-regions --listen 192.168.1.5\n"
-                    "  etcdlab explore three-regions --save regions.html");
     command->callback([options] { Explore(*options); });
 }
 

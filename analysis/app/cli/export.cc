@@ -70,9 +70,10 @@ ExportPrometheus(const PrometheusOptions& options)
     const auto path = std::filesystem::path(options.result) / "metrics.om";
     if (!std::filesystem::exists(path))
     {
-        throw InputError(options.result,
-                         "no metrics.om: expected the results of a scenario with a Prometheus, as "
-                         "run with --set prometheus.node=api");
+        throw InputError(
+            options.result,
+            "no metrics.om: expected the results of a scenario with Prometheus, such as "
+            "one run with --set prometheus.node=api");
     }
     std::cout << WithLaterTimestamps(
         WithLogs(ReadFile(path), options.result), ParseUtcSeconds(options.start), path);
@@ -85,7 +86,8 @@ StoredText(const std::string& file, const std::string& key)
     if (text.empty())
     {
         throw InputError(
-            file, "expected a sweep of etcdlab 0.5.0 or later, which holds its plan and scenario");
+            file,
+            "expected a sweep of etcdlab 0.5.0 or later, which contains its plan and scenario");
     }
     return text + (text.ends_with('\n') ? "" : "\n");
 }
@@ -103,7 +105,7 @@ ExportHaproxy(const HaproxyOptions& options)
     if (!scenario.proxy)
     {
         throw InputError(options.scenario,
-                         Mismatch("a scenario with a proxy, as \"optimised\"", "none"));
+                         Mismatch("a scenario with a proxy, such as \"optimised\"", "none"));
     }
     for (const auto& member : scenario.topology.members)
     {
@@ -111,7 +113,7 @@ ExportHaproxy(const HaproxyOptions& options)
         {
             throw InputError(options.scenario,
                              "HAProxy reaches members by their names: "
-                             "expected a host's name in ASCII, found \"" +
+                             "expected an ASCII host name, found \"" +
                                  member + "\"");
         }
     }
@@ -141,50 +143,62 @@ void
 AddExportCommand(CLI::App& app)
 {
     auto* command =
-        app.add_subcommand("export", "Print results, or a proxy, in another tool's format");
+        AddCommand(app,
+                   {"export",
+                    "Print a sweep as CSV, metrics for Prometheus, or a configuration for HAProxy",
+                    {{"", "etcdlab export csv results/lan.db > runs.csv"},
+                     {"", "etcdlab export haproxy optimised > haproxy.cfg"}}});
     command->require_subcommand(1);
 
     auto file = std::make_shared<std::string>();
-    auto* csv = command->add_subcommand("csv", "A sweep's runs as CSV, a line each");
-    csv->add_option("file", *file, "results of a sweep")->required();
-    csv->callback([file] { std::cout << study::SweepCsv(study::OpenSweep(*file)); });
-
-    const auto addText = [&](const char* name, const char* what, const char* key) {
-        auto* text = command->add_subcommand(name, what);
-        text->add_option("file", *file, "results of a sweep")->required();
-        text->callback([file, key] { std::cout << StoredText(*file, key); });
+    const auto addOfSweep = [&](const std::string& name, const char* summary) {
+        auto* sub = AddCommand(
+            *command, {name, summary, {{"", "etcdlab export " + name + " results/lan.db"}}});
+        sub->add_option("file", *file, "The results of a sweep")->type_name("FILE")->required();
+        return sub;
     };
-    addText("plan", "The plan of a sweep, as it was written", "plan");
-    addText("scenario", "The scenario that a sweep's points change", "base");
+    addOfSweep("csv", "Print a sweep's runs as CSV, with a row for each")->callback([file] {
+        std::cout << study::SweepCsv(study::OpenSweep(*file));
+    });
+    addOfSweep("plan", "Print the plan of a sweep, as it was written")->callback([file] {
+        std::cout << StoredText(*file, "plan");
+    });
+    addOfSweep("scenario", "Print the scenario that a sweep varies")->callback([file] {
+        std::cout << StoredText(*file, "base");
+    });
 
     auto options = std::make_shared<PrometheusOptions>();
-    auto* prometheus = command->add_subcommand(
-        "prometheus", "What a run's Prometheus recorded, as OpenMetrics with timestamps");
+    auto* prometheus = AddCommand(
+        *command,
+        {"prometheus",
+         "Print what a run's Prometheus recorded, as OpenMetrics with timestamps",
+         {{"", "etcdlab run monitoring"},
+          {"", "etcdlab export prometheus results/monitoring > monitoring.om"}},
+         "`promtool tsdb create-blocks-from openmetrics` loads it into a real Prometheus. The "
+         "script prometheus.sh, in scenarios/ or share/etcdlab/, does all steps."});
     prometheus
         ->add_option(
-            "result", options->result, "directory of a run whose scenario has a Prometheus")
+            "result", options->result, "The results directory of a scenario with Prometheus")
+        ->type_name("DIR")
         ->required();
     prometheus
-        ->add_option(
-            "--start", options->start, "when the simulation began, in UTC [2026-01-01T00:00:00Z]")
+        ->add_option("--start",
+                     options->start,
+                     "The time at which the simulation begins, in UTC [2026-01-01T00:00:00Z]")
+        ->type_name("TIME")
         ->check(CheckMoment);
-    prometheus->footer("promtool tsdb create-blocks-from openmetrics makes blocks of it that a "
-                       "Prometheus serves;\n"
-                       "prometheus.sh, in scenarios/ or share/etcdlab/, does all of that.\n\n"
-                       "  etcdlab run monitoring\n"
-                       "  etcdlab export prometheus results/monitoring >monitoring.om");
     prometheus->callback([options] { ExportPrometheus(*options); });
 
     auto proxy = std::make_shared<HaproxyOptions>();
-    auto* haproxy = command->add_subcommand(
-        "haproxy", "A scenario's proxy as a configuration of HAProxy, which follows the leader");
-    haproxy
-        ->add_option("scenario", proxy->scenario, "scenario file (JSON), or a shipped one's name")
-        ->required();
+    auto* haproxy =
+        AddCommand(*command,
+                   {"haproxy",
+                    "Print a scenario's proxy as a configuration for HAProxy",
+                    {{"", "etcdlab export haproxy optimised > haproxy.cfg"},
+                     {"", "haproxy -db -f haproxy.cfg"}},
+                    "The members' names in the scenario are used as their host names."});
+    AddScenarioArgument(*haproxy, proxy->scenario);
     AddSetOption(*haproxy, proxy->settings);
-    haproxy->footer("Members are reached by their names in the scenario.\n\n"
-                    "  etcdlab export haproxy optimised >haproxy.cfg\n"
-                    "  haproxy -db -f haproxy.cfg");
     haproxy->callback([proxy] { ExportHaproxy(*proxy); });
 }
 

@@ -19,6 +19,17 @@ namespace etcdlab::app
 namespace
 {
 
+constexpr std::string_view FIT_PLAN_FORMAT = R"(A plan is a YAML or JSON file:
+
+  steps:
+    - scenario: baseline
+      vary: delay_factor
+      from: 0.3
+      to: 1.5
+      metric: /latency_ms/put/all/mean
+      target: 351
+)";
+
 struct FitOptions
 {
     std::string plan;
@@ -93,14 +104,8 @@ Fit(const FitOptions& options)
     CheckPlan(plan, options.directory);
     UnsavedRuns runs;
     std::vector<std::string> fitted;
-    std::vector<std::vector<std::string>> rows = {{"scenario",
-                                                   "fitted",
-                                                   "value",
-                                                   "figure",
-                                                   "target",
-                                                   "simulated",
-                                                   "with nothing fitted",
-                                                   "runs"}};
+    std::vector<std::vector<std::string>> rows = {
+        {"scenario", "fitted", "value", "metric", "target", "simulated", "before fitting", "runs"}};
     for (const auto& step : plan.steps)
     {
         const double unfitted = Figure(RunScenario(Read(step, {})), step);
@@ -121,7 +126,7 @@ Fit(const FitOptions& options)
     }
     PrintThenWrite([&] { PrintFitted(plan, rows, fitted); },
                    [&] { SaveRuns(options.directory, runs); });
-    std::cout << "Everything else is predicted. Results: " << options.directory << "\n";
+    std::cout << "All other values are predictions.\nResults: " << options.directory << "\n";
 }
 
 } // namespace
@@ -130,15 +135,22 @@ void
 AddFitCommand(CLI::App& app)
 {
     auto options = std::make_shared<FitOptions>();
-    auto* command = app.add_subcommand(
-        "fit", "Find the values of settings that make runs give measured figures");
-    command->add_option("plan", options->plan, "plan file (JSON), or a shipped one's name")
+    auto* command =
+        AddCommand(app,
+                   {"fit",
+                    "Calibrate settings so that the simulation matches your measurements",
+                    {{"", "etcdlab fit fit-request-latency"}},
+                    "Each step varies one setting until one value in summary.json reaches its "
+                    "target. It uses the settings that earlier steps found.",
+                    FIT_PLAN_FORMAT});
+    command->add_option("plan", options->plan, "A plan file, or the name of a built-in plan")
+        ->type_name("PLAN")
         ->required();
-    command->add_option("-o,--out", options->directory, "directory for the fitted runs [results]");
-    command->footer(
-        "A plan has steps; each varies one setting of one scenario until one figure of its\n"
-        "summary.json is as measured, with what the steps before it found.\n\n"
-        "  etcdlab fit fit-request-latency");
+    command
+        ->add_option("-o,--out",
+                     options->directory,
+                     "Directory for the results of the fitted runs [results]")
+        ->type_name("DIR");
     command->callback([options] {
         options->plan = FileCalled(options->plan, "plan").string();
         Fit(*options);

@@ -8,6 +8,7 @@
 #include "analysis/results/print-first.h"
 #include "analysis/study/advise/advise.h"
 #include "analysis/study/simulator/ns3-simulator.h"
+#include "analysis/yaml/scenario-file.h"
 #include "helper/scenario/document.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/file.h"
@@ -16,6 +17,7 @@
 #include <iostream>
 #include <memory>
 #include <set>
+#include <unistd.h>
 
 namespace etcdlab::app
 {
@@ -24,6 +26,13 @@ namespace
 {
 
 namespace fs = std::filesystem;
+
+constexpr std::string_view DUMP_FORMAT = R"(A metrics dump is what a member serves at /metrics:
+
+  etcd_server_has_leader 1
+  etcd_disk_wal_fsync_duration_seconds_bucket{le="0.002"} 9120
+  etcd_network_peer_round_trip_time_seconds_sum{To="8e9e05c52164694d"} 0.84
+)";
 
 struct ImportOptions
 {
@@ -51,9 +60,10 @@ AskServer(const ImportOptions& options, real::ClusterEvidence& evidence)
         {
             throw InputError(
                 options.prometheus,
-                fmt::format("knows nothing of {} {} s earlier: expected other --at or --seconds",
-                            instance,
-                            TrimmedNumber(seconds, 0)));
+                fmt::format(
+                    "has no metrics of {} from {} s earlier: choose another --at or --seconds",
+                    instance,
+                    TrimmedNumber(seconds, 0)));
         }
         evidence.members.push_back({real::NodeName(instance.substr(0, instance.rfind(':'))),
                                     page,
@@ -81,7 +91,8 @@ PrintList(const std::string& title, const std::vector<std::string>& lines)
 {
     for (const auto& line : lines)
     {
-        std::cout << (&line == &lines.front() ? "\n" + title + "\n" : "") << "  " << line << "\n";
+        std::cout << (&line == &lines.front() ? "\n" + title + "\n" : "")
+                  << output::Wrapped("  " + line, StyleOf(STDOUT_FILENO).width, 4) << "\n";
     }
 }
 
@@ -92,7 +103,7 @@ SaveImported(const real::ImportedCluster& imported,
              const fs::path& measured)
 {
     FileTexts files;
-    files[scenario.filename()] = [&] { return imported.scenario.dump(2) + "\n"; };
+    files[scenario.filename()] = [&] { return DocumentText(imported.scenario, scenario); };
     if (!imported.measured.is_null())
     {
         files[measured.filename()] = [&] { return imported.measured.dump(2) + "\n"; };
@@ -129,15 +140,17 @@ Import(const ImportOptions& options)
     }
     if (evidence.members.empty() && evidence.syncTimes.empty() && evidence.links.empty())
     {
-        throw InputError("import: expected pages of members, --prometheus, --fio or --ping");
+        throw InputError(
+            "import: expected metrics dumps of the members, --prometheus, --fio or --ping");
     }
-    const auto imported = real::ImportCluster(evidence, fs::path(options.out).filename().string());
-    const auto text = imported.scenario.dump(2) + "\n";
+    auto imported = real::ImportCluster(evidence, fs::path(options.out).filename().string());
+    imported.scenario["defaults"] = CURRENT_DEFAULTS;
+    const auto text = DocumentText(imported.scenario, options.out);
     const auto scenario = ReadScenarioText(text, options.out); // it must run
     const auto measured = fs::path(options.out).replace_extension(".measured.json").string();
     const auto print = [&] {
-        std::cout << options.out << ": " << imported.answer << ".\n";
-        PrintList("Taken from them:", imported.taken);
+        Print({.headline = {options.out + ": " + imported.answer + "."}});
+        PrintList("Measured:", imported.taken);
         PrintList("Assumed:", imported.assumed);
     };
     PrintThenWrite(print, [&] { SaveImported(imported, options.out, measured); });
@@ -146,12 +159,12 @@ Import(const ImportOptions& options)
     {
         std::cout << "\nWarning: " << warning << "\n";
     }
-    std::cout << "\nNext: etcdlab run " << ShellWord(options.out) << "\n";
+    std::vector<std::string> next = {"etcdlab run " + ShellWord(options.out)};
     if (!imported.measured.is_null())
     {
-        std::cout << "      etcdlab compare " << ShellWord(measured)
-                  << "    the cluster's figures beside the model's\n";
+        next.push_back("etcdlab compare " + ShellWord(measured));
     }
+    PrintNext(next);
 }
 
 } // namespace
@@ -160,33 +173,46 @@ void
 AddImportCommand(CLI::App& app)
 {
     auto options = std::make_shared<ImportOptions>();
-    auto* command =
-        app.add_subcommand("import", "Make a scenario of a real cluster, or of a planned one");
-    command->add_option(
-        "pages",
-        options->pages,
-        "members' /metrics as files, one or two of each; of two the difference counts");
-    command->add_option(
-        "--prometheus", options->prometheus, "server that scrapes them: http://HOST:PORT");
-    command->add_option(
-        "--match", options->match, "labels of the members there, as 'job=\"etcd\"'");
-    command->add_option("--at", options->at, "up to when, as Unix time [now]");
+    auto* command = AddCommand(
+        app,
+        {"import",
+         "Make a scenario from a live cluster's metrics, or from fio and ping",
+         {{"Save each member's metrics, and again into later/ after a minute",
+           "curl -s http://10.0.0.1:2381/metrics > e1.txt"},
+          {"", "etcdlab import e1.txt e2.txt e3.txt later/*.txt --out cluster.yaml"},
+          {"The last hour, from Prometheus",
+           "etcdlab import --prometheus http://prometheus:9090 --seconds 3600"},
+          {"Machines that run no etcd yet", "etcdlab import --fio fio.txt --ping e1-e2=ping.txt"}},
+         "The output lists what was measured and what had to be assumed.",
+         DUMP_FORMAT});
+    command
+        ->add_option("dumps",
+                     options->pages,
+                     "One or two metrics dumps of each member. With two, their difference is used")
+        ->type_name("FILE");
+    command
+        ->add_option("--prometheus",
+                     options->prometheus,
+                     "A Prometheus server that scrapes the members, as http://HOST:PORT")
+        ->type_name("URL");
+    command
+        ->add_option(
+            "--match", options->match, "The labels that select the members, such as 'job=\"etcd\"'")
+        ->type_name("LABELS");
+    command->add_option("--at", options->at, "The end of the period, as Unix time [now]");
     command
         ->add_option("--seconds",
                      options->seconds,
-                     "how much time counts [300; of files: what the pages tell]")
+                     "The length of the period [300; for dumps, the time that they cover]")
         ->check(CLI::PositiveNumber);
-    command->add_option("--fio", options->fio, "fio's output: how long the disks' syncs take");
-    command->add_option("--ping", options->pings, "ping's output for a link: LINK=FILE")
-        ->type_name("LINK=FILE")
-        ->take_all()
-        ->expected(1);
-    command->add_option("-o,--out", options->out, "the scenario [cluster.json]");
-    command->footer("  curl -s http://10.0.0.1:2381/metrics >e1.txt    likewise of e2 and e3; "
-                    "again after a minute\n"
-                    "  etcdlab import e1.txt e2.txt e3.txt later/*.txt\n"
-                    "  etcdlab import --prometheus http://prometheus:9090 --seconds 3600\n"
-                    "  etcdlab import --fio fio.txt --ping e1-e2=ping.txt");
+    command->add_option("--fio", options->fio, "The output of fio, for the fsync latency")
+        ->type_name("FILE");
+    AddRepeatable(*command, "--ping", options->pings, "The output of ping for a link")
+        ->type_name("LINK=FILE");
+    command
+        ->add_option(
+            "-o,--out", options->out, "The scenario to write, as YAML or JSON [cluster.json]")
+        ->type_name("FILE");
     command->callback([options] { Import(*options); });
 }
 

@@ -24,7 +24,7 @@ StartLabCommand(const study::LabOptions& options)
     const auto assignment = StartLab(options);
     if (options.exam && options.word.empty())
     {
-        PrintWarning("without --word, students can mark this exam themselves");
+        PrintWarning("without --word, students can grade this exam themselves");
     }
     Print(report::AssignmentDocument(assignment, options.page != nullptr));
 }
@@ -50,7 +50,7 @@ CheckLabCommand(const study::LabOptions& options)
     if (!options.csv.empty())
     {
         WriteFileAtomically(options.csv, report::ClassCsv(grades));
-        std::cout << "Table with the reasons: " << options.csv << "\n";
+        std::cout << "Grades and reasons: " << options.csv << "\n";
     }
 }
 
@@ -61,29 +61,55 @@ AddLabCommand(CLI::App& app)
 {
     auto options = std::make_shared<study::LabOptions>();
     options->simulator = study::Ns3Simulator();
-    auto* command = app.add_subcommand("lab", "Exercises that mark themselves");
+    auto* command =
+        AddCommand(app,
+                   {"lab",
+                    "Assign and grade exercises",
+                    {{"As a student", "etcdlab lab list"},
+                     {"", "etcdlab lab start 1"},
+                     {"", "etcdlab lab check 1"},
+                     {"As a teacher", "etcdlab lab start 1 class --names names.txt --page"},
+                     {"", "etcdlab lab check 1 --all class --csv grades.csv"}}});
     command->require_subcommand(1);
-    command->add_option("--labs", options->labs, "directory of the labs [the shipped ones]");
-    auto* list = command->add_subcommand("list", "What labs there are")->fallthrough();
+    command->add_option("--labs", options->labs, "Directory with your own labs [the built-in ones]")
+        ->type_name("DIR");
+
+    auto* list =
+        AddCommand(*command, {"list", "List the labs", {{"", "etcdlab lab list"}}})->fallthrough();
     list->callback([options] { Print(report::LabsDocument(study::ReadLabs(options->labs))); });
-    const auto add = [&](const char* name, const char* what, const char* where) {
-        auto* sub = command->add_subcommand(name, what)->fallthrough();
-        sub->add_option("lab", options->lab, "its number or name")->required();
-        sub->add_option("directory", options->directory, where);
+
+    const auto add = [&](CommandHelp help, const char* where) {
+        auto* sub = AddCommand(*command, std::move(help))->fallthrough();
+        sub->add_option("lab", options->lab, "The lab's number or name")
+            ->type_name("LAB")
+            ->required();
+        sub->add_option("directory", options->directory, where)->type_name("DIR");
         sub->add_option("--student",
                         options->student,
-                        "whose numbers: each student has others [the lab's own]");
-        sub->add_option(
-            "--word", options->word, "the teacher's secret, which is part of an exam's draw");
+                        "A student's name. Each student gets different numbers")
+            ->type_name("NAME");
+        sub->add_option("--word",
+                        options->word,
+                        "The teacher's secret, on which the numbers of an exam depend")
+            ->type_name("SECRET");
         return sub;
     };
-    auto* start = add("start", "Make a directory with a lab's task", "to be made [results/NAME]");
+    auto* start = add({"start",
+                       "Create a directory with a lab's task",
+                       {{"", "etcdlab lab start 1"},
+                        {"An exam for a class",
+                         "etcdlab lab start 1 class --names names.txt --exam --word SECRET"}}},
+                      "The directory to create [results/NAME]");
     start
-        ->add_option(
-            "--names", options->names, "file with a name in each line: make a directory for each")
+        ->add_option("--names",
+                     options->names,
+                     "A file with one name per line. Each student gets a directory")
+        ->type_name("FILE")
         ->excludes("--student");
-    start->get_option("--word")->needs(start->add_flag(
-        "--exam", options->exam, "no hints, and `lab check` does not say what is right"));
+    start->get_option("--word")->needs(
+        start->add_flag("--exam",
+                        options->exam,
+                        "Give no hints, and do not let `lab check` show the right answers"));
     start->add_flag_callback(
         "--page",
         [options] {
@@ -91,20 +117,25 @@ AddLabCommand(CLI::App& app)
                 return BuiltPage(given, {}, task);
             };
         },
-        "also write lab.html: the task for a browser, which saves a file to hand in");
+        "Also write lab.html, in which students solve the lab and save a file to submit");
     start->callback([options] { StartLabCommand(*options); });
+
     auto* check = add(
-        "check", "Mark what was handed in", "with the answers, or the page's file [results/NAME]");
-    check->add_flag("--why", options->why, "tell the reasons at once, without asking first");
-    check->add_option("--all", options->all, "mark each directory in this one, named by student");
-    check->add_option("--csv", options->csv, "file for the table of --all, with the reasons");
-    check->footer("Exit code 0 if all points are earned, 4 if not; with --all always 0.");
+        {"check",
+         "Grade a submission",
+         {{"", "etcdlab lab check 1"},
+          {"A whole class", "etcdlab lab check 1 --all class --csv grades.csv"}},
+         "The exit code is 0 if all points were earned, and 4 if not. With --all it is always 0."},
+        "The directory with the answers, or the file that lab.html saved [results/NAME]");
+    check->add_flag(
+        "--why", options->why, "Explain wrong answers at once, instead of giving a hint first");
+    check->add_option("--all", options->all, "Grade each student's directory in this one")
+        ->type_name("DIR");
+    check
+        ->add_option(
+            "--csv", options->csv, "With --all: write the grades and their reasons to this file")
+        ->type_name("FILE");
     check->callback([options] { CheckLabCommand(*options); });
-    command->footer("  etcdlab lab list\n"
-                    "  etcdlab lab start 1\n"
-                    "  etcdlab lab check 1\n"
-                    "  etcdlab lab start 1 class --names names.txt --page\n"
-                    "  etcdlab lab check 1 --all class --csv marks.csv");
 }
 
 } // namespace etcdlab::app

@@ -21,6 +21,7 @@ struct LadderOptions
 {
     std::string file;
     std::vector<std::string> settings;
+    study::Shorthand shorthand;
     std::string request = "first";
     bool all = false;
     std::string svg;
@@ -32,7 +33,7 @@ struct LadderOptions
 void
 DrawLadder(const LadderOptions& options)
 {
-    const auto scenario = ReadScenarioFile(options.file, options.settings);
+    const auto scenario = ReadWithOptions(options.file, options.settings, options.shorthand);
     PrintWarnings({scenario});
     for (const auto& file : {options.svg, options.trace, options.netanim})
     {
@@ -82,31 +83,37 @@ AddLadderCommand(CLI::App& app)
 {
     auto options = std::make_shared<LadderOptions>();
     auto* command =
-        app.add_subcommand("ladder", "One request of a run, message by message and sync by sync");
-    command
-        ->add_option(
-            "scenario", options->file, "scenario file (JSON), or a shipped one's name; it is run")
-        ->required();
+        AddCommand(app,
+                   {"ladder",
+                    "Show one request as a sequence diagram of messages and fsyncs",
+                    {{"The slowest request, also as a picture",
+                      "etcdlab ladder baseline --request slowest --svg ladder.svg"},
+                     {"The whole run, for Perfetto", "etcdlab ladder lan --trace trace.json"}},
+                    "The scenario is simulated first.",
+                    SCENARIO_FORMAT});
+    AddScenarioArgument(*command, options->file);
+    AddShorthandOptions(*command, options->shorthand);
     AddSetOption(*command, options->settings);
     command
-        ->add_option(
-            "-r,--request",
-            options->request,
-            "which one: first or slowest of those measured, or its number in requests.csv [first]")
+        ->add_option("-r,--request",
+                     options->request,
+                     "The first or slowest measured request, or a number from requests.csv [first]")
+        ->type_name("first|slowest|N")
         ->check(study::CheckRequest);
     command->add_flag("-a,--all",
                       options->all,
-                      "also what other requests send meanwhile, and heartbeats, PINGs, probes");
-    command->add_option("--svg", options->svg, "draw it into this file, too");
-    command->add_option("--trace",
-                        options->trace,
-                        "write the whole run into this file, for Perfetto or chrome://tracing");
-    command->add_option("--netanim",
-                        options->netanim,
-                        "write the whole run into this file, for ns-3's NetAnim to play");
+                      "Also show the messages of other requests, heartbeats, PINGs and probes");
+    command->add_option("--svg", options->svg, "Also draw the diagram into this file")
+        ->type_name("FILE");
+    command
+        ->add_option(
+            "--trace", options->trace, "Write the whole run for Perfetto or chrome://tracing")
+        ->type_name("FILE");
+    command
+        ->add_option(
+            "--netanim", options->netanim, "Write the whole run as an animation for ns-3's NetAnim")
+        ->type_name("FILE");
     AddJsonOption(*command, options->json);
-    command->footer("  etcdlab ladder baseline --request slowest --svg ladder.svg\n"
-                    "  etcdlab ladder lan --trace trace.json");
     command->callback([options] { DrawLadder(*options); });
 }
 

@@ -2,6 +2,7 @@
 // etcdlab list: lists everything that can be run, and the names for use in scenarios.
 #include "analysis/app/cli/commands.h"
 #include "analysis/metric/metric.h"
+#include "analysis/output/text.h"
 #include "helper/scenario/plan-reader.h"
 #include "helper/scenario/shipped.h"
 #include "helper/topology/topology.h"
@@ -18,9 +19,9 @@
 
 #include <algorithm>
 #include <functional>
-#include <iomanip>
 #include <iostream>
 #include <memory>
+#include <unistd.h>
 
 namespace etcdlab::app
 {
@@ -90,9 +91,9 @@ EntriesOf(const Profiles& profiles)
 std::vector<Section>
 Sections()
 {
-    return {ShippedSection("scenario", "shipped scenarios (etcdlab run NAME)"),
-            ShippedSection("plan", "shipped plans (etcdlab sweep, advise, fit, sensitivity NAME)"),
-            ShippedSection("profile", "shipped workload profiles (kubernetes.profile)"),
+    return {ShippedSection("scenario", "built-in scenarios (etcdlab run NAME)"),
+            ShippedSection("plan", "built-in plans (etcdlab sweep, advise, fit, sensitivity NAME)"),
+            ShippedSection("profile", "built-in workload profiles (kubernetes.profile)"),
             SectionOf<TopologyRegistry>("topologies", "topologies (topology.type)"),
             SectionOf<TransportRegistry>("transports", "transports (transport)"),
             SectionOf<BalancerRegistry>("balancers", "client balancers (client.balancer)"),
@@ -103,9 +104,9 @@ Sections()
                 "distributions",
                 "distributions (workload.value_distribution, a link's jitter_distribution)"),
             {"disks", "disk profiles (member.disk)", [] { return EntriesOf(DiskProfiles()); }},
-            {"cpus", "processor profiles (member.cpu)", [] { return EntriesOf(CpuProfiles()); }},
+            {"cpus", "CPU profiles (member.cpu)", [] { return EntriesOf(CpuProfiles()); }},
             SectionOf<FaultRegistry>("faults", "faults (faults, random_faults.types)"),
-            SectionOf<MetricRegistry>("metrics", "further figures of a run (metrics)")};
+            SectionOf<MetricRegistry>("metrics", "additional metrics of a run (metrics)")};
 }
 
 struct ListOptions
@@ -152,8 +153,10 @@ List(const ListOptions& options)
         std::cout << section.title << "\n";
         for (const auto& [name, summary] : entries)
         {
-            std::cout << "  " << std::left << std::setw(static_cast<int>(width) + 2) << name
-                      << summary << "\n";
+            std::cout << output::Wrapped(fmt::format("  {:{}}{}", name, width + 2, summary),
+                                         StyleOf(STDOUT_FILENO).width,
+                                         width + 4)
+                      << "\n";
         }
     }
 }
@@ -164,18 +167,21 @@ void
 AddListCommand(CLI::App& app)
 {
     auto options = std::make_shared<ListOptions>();
-    auto* command = app.add_subcommand("list",
-                                       "List shipped scenarios, plans and profiles, and what "
-                                       "scenarios can name, with one line each");
+    auto* command = AddCommand(app,
+                               {"list",
+                                "List the built-in scenarios, plans, disks, faults and more",
+                                {{"", "etcdlab list scenarios"},
+                                 {"", "etcdlab list faults"},
+                                 {"", "etcdlab list disks"}}});
     std::vector<std::string> names;
     for (const auto& section : Sections())
     {
         names.push_back(section.name);
     }
-    command->add_option("kind", options->kind, "only these")->check(CLI::IsMember(names));
+    Choices(command->add_option(
+                "kind", options->kind, "One of " + output::Join(names, ", ") + " [all]"),
+            names);
     AddJsonOption(*command, options->json);
-    command->footer("  etcdlab list scenarios\n"
-                    "  etcdlab list disks");
     command->callback([options] { List(*options); });
 }
 

@@ -1,17 +1,19 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab: a network simulation of an API server and its external etcd cluster.
 #include "analysis/app/cli/commands.h"
+#include "analysis/output/text.h"
 #include "analysis/results/build-commit.h"
 #include "analysis/results/summary.h"
 #include "analysis/run/run-scenario.h"
-#include "helper/scenario/read-scenario.h"
+#include "helper/scenario/document.h"
+#include "model/base/nearest.h"
 
 #include <iostream>
-#include <iterator>
 #include <memory>
-#include <set>
-#include <sstream>
+#include <utility>
 
+namespace etcdlab::app
+{
 namespace
 {
 
@@ -22,30 +24,6 @@ constexpr int WRONG_INPUT = 2;
 constexpr int VIOLATED = 3;
 constexpr int POINTS_MISSING = 4;
 
-/// CLI11 names the options that one excludes in the order of their addresses. Here: by name.
-class OrderedHelp : public CLI::Formatter
-{
-  public:
-    std::string make_option_opts(const CLI::Option* option) const override
-    {
-        constexpr std::string_view LABEL = "Excludes:";
-        auto text = CLI::Formatter::make_option_opts(option);
-        const auto label = text.find(LABEL);
-        if (label == std::string::npos)
-        {
-            return text;
-        }
-        std::istringstream words(text.substr(label + LABEL.size()));
-        const std::set<std::string> names{std::istream_iterator<std::string>(words), {}};
-        text.resize(label + LABEL.size());
-        for (const auto& name : names)
-        {
-            text += " " + name;
-        }
-        return text;
-    }
-};
-
 int
 Complain(const std::exception& error, int code)
 {
@@ -53,65 +31,179 @@ Complain(const std::exception& error, int code)
     return code;
 }
 
+std::string
+VersionText()
+{
+    return std::string("etcdlab " ETCDLAB_VERSION " (commit ") + BuildCommit() + ")";
+}
+
+/// @throws InputError with the nearest command, if there is none of this name
+const CLI::App&
+CommandCalled(const CLI::App& parent, const std::string& name)
+{
+    std::vector<std::string> names;
+    for (const auto* command : CommandsOf(parent))
+    {
+        if (names.emplace_back(command->get_name()) == name)
+        {
+            return *command;
+        }
+    }
+    const auto nearest = Nearest(name, names);
+    throw InputError(FullName(parent),
+                     "unknown command " + Quoted(name) +
+                         (nearest ? ": did you mean " + Quoted(*nearest) + "?"
+                                  : " (see " + FullName(parent) + " --help)"));
+}
+
+void
+PrintHelpOf(const CLI::App& command)
+{
+    std::cout << command.get_formatter()->make_help(&command, "", CLI::AppFormatMode::Normal);
+}
+
+void
+AddHelpCommand(CLI::App& app)
+{
+    auto names = std::make_shared<std::vector<std::string>>();
+    auto* help = AddCommand(app,
+                            {"help",
+                             "Show the examples and options of a command",
+                             {{"", "etcdlab help run"}, {"", "etcdlab help lab check"}}});
+    help->add_option("command", *names, "The command [none: list all commands]");
+    help->callback([&app, names] {
+        const auto* command = &std::as_const(app);
+        for (const auto& name : *names)
+        {
+            command = &CommandCalled(*command, name);
+        }
+        PrintHelpOf(*command);
+    });
+}
+
+void
+AddVersionCommand(CLI::App& app)
+{
+    AddCommand(app, {"version", "Print the version", {{"", "etcdlab version"}}})->callback([] {
+        std::cout << VersionText() << "\n";
+    });
+}
+
+void
+AddCommands(CLI::App& app)
+{
+    const std::vector<std::pair<const char*, std::vector<void (*)(CLI::App&)>>> groups = {
+        {"Start",
+         {AddInitCommand,
+          AddImportCommand,
+          AddListCommand,
+          AddCheckCommand,
+          AddChangeCommand,
+          AddExploreCommand}},
+        {"Simulate", {AddRunCommand, AddCompareCommand, AddCapacityCommand, AddAdviseCommand}},
+        {"Understand", {AddExplainCommand, AddLadderCommand, AddReportCommand, AddExportCommand}},
+        {"Experiment",
+         {AddSweepCommand,
+          AddSensitivityCommand,
+          AddPlotCommand,
+          AddMergeCommand,
+          AddVerifyCommand,
+          AddFitCommand}},
+        {"Validate", {AddReproduceCommand, AddEmulateCommand, AddTrustCommand, AddSwarmCommand}},
+        {"Teach", {AddLabCommand}},
+        {"Help", {AddHelpCommand, AddVersionCommand, AddSchemaCommand, AddCompletionCommand}}};
+    for (const auto& [group, adders] : groups)
+    {
+        for (const auto add : adders)
+        {
+            add(app);
+            app.get_subcommands({}).back()->group(group);
+        }
+    }
+}
+
+/// Say what is wrong with a command line, and suggest the nearest command or option.
+[[noreturn]] void
+RefuseArguments(const CLI::App& app, const CLI::ParseError& error)
+{
+    const auto* command = &app;
+    while (!command->get_subcommands().empty())
+    {
+        command = command->get_subcommands().front();
+    }
+    std::string reason = error.what();
+    const auto unknown = app.remaining(true);
+    const auto option =
+        std::ranges::find_if(unknown, [](const auto& word) { return word.starts_with("--"); });
+    if (!CommandsOf(*command).empty() && !unknown.empty() && !unknown.front().starts_with('-'))
+    {
+        CommandCalled(*command, unknown.front());
+    }
+    if (option != unknown.end())
+    {
+        std::vector<std::string> names;
+        for (const auto* known : OptionsOf(*command))
+        {
+            names.push_back(known->get_name());
+        }
+        const auto name = option->substr(0, option->find('='));
+        const auto nearest = Nearest(name, names);
+        reason = "unknown option " + name + (nearest ? ": did you mean " + *nearest + "?" : "");
+    }
+    else if (!CommandsOf(*command).empty())
+    {
+        reason = "expected a command: " +
+                 output::Join(CommandsOf(*command), ", ", [](const CLI::App* each) {
+                     return each->get_name();
+                 });
+    }
+    throw InputError("etcdlab", reason + " (see " + FullName(*command) + " --help)");
+}
+
+/// @return the exit code
+int
+ParseAndRun(CLI::App& app, int argc, char** argv)
+{
+    if (argc < 2)
+    {
+        PrintHelpOf(app);
+        return WRONG_INPUT;
+    }
+    if (argv[1] == std::string_view("__complete"))
+    {
+        PrintCompletions(app, {argv + 2, argv + argc});
+        return 0;
+    }
+    try
+    {
+        app.parse(argc, argv);
+        return 0;
+    }
+    catch (const CLI::ParseError& error)
+    {
+        if (error.get_exit_code() != 0)
+        {
+            RefuseArguments(app, error);
+        }
+        return app.exit(error); // --help, --version
+    }
+}
+
 /// Run the command in the arguments. @return the exit code
 int
 Execute(int argc, char** argv)
 {
-    using namespace etcdlab;
-    using namespace etcdlab::app;
-    CLI::App app("etcdlab simulates an etcd cluster under a Kubernetes API server, packet by "
-                 "packet on ns-3, "
-                 "and\nshows what a request costs where.",
+    CLI::App app("etcdlab simulates an etcd cluster and its Kubernetes API servers on ns-3. It "
+                 "predicts latency, "
+                 "throughput and failover time for your topology.",
                  "etcdlab");
-    app.formatter(std::make_shared<OrderedHelp>());
+    SetProgramHelp(app);
     app.require_subcommand(1);
-    app.set_help_all_flag("--help-all", "Print the help of all commands");
-    app.set_version_flag("--version",
-                         std::string("etcdlab " ETCDLAB_VERSION " (commit ") + BuildCommit() + ")");
-    app.footer(
-        "Start here:\n"
-        "  etcdlab reproduce                                  the thesis' comparison as a table\n"
-        "  etcdlab explain baseline                           where its milliseconds come from\n"
-        "  etcdlab run baseline --set links.api-e1.rtt=20ms   what if e1 were 20 ms away?\n"
-        "  etcdlab list scenarios                             what else there is to run\n"
-        "  etcdlab COMMAND --help                             more about one command");
-    AddReproduceCommand(app);
-    AddRunCommand(app);
-    AddExploreCommand(app);
-    AddEmulateCommand(app);
-    AddCompareCommand(app);
-    AddCapacityCommand(app);
-    AddImportCommand(app);
-    AddAdviseCommand(app);
-    AddReportCommand(app);
-    AddLadderCommand(app);
-    AddExplainCommand(app);
-    AddSwarmCommand(app);
-    AddCheckCommand(app);
-    AddChangeCommand(app);
-    AddListCommand(app);
-    AddSchemaCommand(app);
-    AddTrustCommand(app);
-    AddFitCommand(app);
-    AddSweepCommand(app);
-    AddSensitivityCommand(app);
-    AddPlotCommand(app);
-    AddExportCommand(app);
-    AddMergeCommand(app);
-    AddVerifyCommand(app);
-    AddLabCommand(app);
+    app.set_version_flag("--version", VersionText());
+    AddCommands(app);
     try
     {
-        app.parse(argc, argv);
-    }
-    catch (const CLI::ParseError& error)
-    {
-        if (error.get_exit_code() == 0)
-        {
-            return app.exit(error); // --help, --version
-        }
-        std::cerr << "etcdlab: " << error.what() << " (see etcdlab --help)\n";
-        return WRONG_INPUT;
+        return ParseAndRun(app, argc, argv);
     }
     catch (const InputError& error)
     {
@@ -130,14 +222,15 @@ Execute(int argc, char** argv)
     {
         return Complain(error, FAILED);
     }
-    return 0;
 }
 
 } // namespace
+} // namespace etcdlab::app
 
 int
 main(int argc, char** argv)
 {
+    using namespace etcdlab::app;
     const int code = Execute(argc, argv);
     if (!std::cout.flush() && code == 0)
     {

@@ -57,39 +57,52 @@ void
 AddPlotCommand(CLI::App& app)
 {
     auto options = std::make_shared<PlotOptions>();
-    auto* command = app.add_subcommand("plot", "A figure for print of a sweep's results");
+    auto* command =
+        AddCommand(app,
+                   {"plot",
+                    "Draw a sweep's results as a figure for print",
+                    {{"", "etcdlab sweep leader-or-proxy"},
+                     {"", "etcdlab plot results/leader-or-proxy.db --panels leader"}},
+                    "Each combination of the other parameters is a line, and error bars are 95 % "
+                    "confidence intervals over the replications. It writes a PDF and an SVG, the "
+                    "data as CSV, and the gnuplot script."});
     auto& choice = options->choice;
-    command->add_option("sweep", options->sweep, "file of the sweep")->required();
-    command->add_option(
-        "-o,--out", options->out, "the figure, without ending [beside the sweep's file]");
-    command->add_option("--x", choice.x, "column along the axis [the number with the most values]");
-    command->add_option("--y", choice.metrics, "metrics, a panel for each [the first]");
+    command->add_option("sweep", options->sweep, "The results of a sweep")
+        ->type_name("FILE")
+        ->required();
     command
         ->add_option(
-            "--panels", choice.panels, "columns with a panel for each choice of values [chosen]")
+            "-o,--out", options->out, "The figure's path without an extension [that of the sweep]")
+        ->type_name("FILE");
+    command
+        ->add_option(
+            "--x", choice.x, "The column on the x axis [the numeric one with the most values]")
+        ->type_name("COLUMN");
+    command->add_option("--y", choice.metrics, "The metrics, with a panel for each [the first]")
+        ->type_name("COLUMN...");
+    command
+        ->add_option("--panels",
+                     choice.panels,
+                     "Draw a panel for each combination of these columns [automatic]")
+        ->type_name("COLUMN,...")
         ->delimiter(',')
         ->allow_extra_args(false);
-    command->add_flag(
-        "--own-scales", choice.ownScales, "each panel has the scale of its own points");
-    command->add_option("--only", options->only, "points with this value alone: COLUMN=VALUE")
-        ->type_name("COLUMN=VALUE")
-        ->take_all()
-        ->expected(1);
-    command->add_option("--log", options->log, "axes with a logarithmic scale: x, y or xy")
-        ->check(CLI::IsMember({"x", "y", "xy"}));
-    command->add_option("--x-label", choice.xLabel, "text at the axis [from the column's name]");
-    command->add_option("--y-label", choice.yLabel, "text at the axis [from the metric's name]");
+    command->add_flag("--own-scales", choice.ownScales, "Give each panel its own scale");
+    AddRepeatable(*command, "--only", options->only, "Draw only the points with this value")
+        ->type_name("COLUMN=VALUE");
+    Choices(command->add_option("--log", options->log, "The axes with a logarithmic scale"),
+            {"x", "y", "xy"});
+    command->add_option(
+        "--x-label", choice.xLabel, "The label of the x axis [from the column's name]");
+    command->add_option(
+        "--y-label", choice.yLabel, "The label of the y axis [from the metric's name]");
     command
-        ->add_option(
-            "--width", choice.width, "mm [85, a journal's column; 175 for over three panels]")
+        ->add_option("--width",
+                     choice.width,
+                     "Width in mm [85, a journal's column; 175 for more than three panels]")
         ->check(CLI::Range(40, 1000));
-    command->add_option("--height", choice.height, "mm [by the number of panels]")
+    command->add_option("--height", choice.height, "Height in mm [depends on the number of panels]")
         ->check(CLI::Range(30, 1000));
-    command->footer("The other parameters make the lines. Bars are 95 % intervals over "
-                    "replications.\nWrites a PDF and an SVG with their fonts, the data as CSV, and "
-                    "gnuplot's script.\n\n"
-                    "  etcdlab sweep leader-or-proxy\n"
-                    "  etcdlab plot results/leader-or-proxy.db --panels leader");
     command->callback([options] { Plot(*options); });
 }
 

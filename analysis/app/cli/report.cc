@@ -39,7 +39,7 @@ struct ReportOptions
 output::Section
 LadderDetail(const report::ReportedRun& run, const std::string& which)
 {
-    const auto refusal = run.summary.facts.scenario + ": --ladder makes the run again: ";
+    const auto refusal = run.summary.facts.scenario + ": --ladder must repeat the run, but ";
     if (!run.WhyNotRepeatable().empty())
     {
         throw InputError(refusal + run.WhyNotRepeatable());
@@ -48,14 +48,14 @@ LadderDetail(const report::ReportedRun& run, const std::string& which)
     if (MakeSummary(logged.result).latency != run.summary.latency)
     {
         throw InputError(refusal +
-                         "its scenario.json gives another result than its summary.json says");
+                         "its scenario.json gives a different result from its summary.json");
     }
     const auto& requests = logged.result.requests;
     const auto request = study::ChooseRequest(requests, which, "--ladder");
     const auto ladder =
         output::MakeLadder(request, requests, run.scenario->Nodes(), logged.messages, logged.syncs);
     const output::Bar hops{"all hops", Milliseconds(request.end - request.start), {}, ladder.hops};
-    return {"A request, message by message",
+    return {"Sequence diagram of a request",
             output::RequestName(request),
             {output::DrawingPart(output::LadderSvg(ladder)),
              output::BarsPart({"ms", "", {{"", "", {hops}}}})}};
@@ -77,12 +77,12 @@ FilmOrWord(const report::ReportedRun& run, const std::string& which)
         {
             return *film;
         }
-        why = "their scenario.json gives another run than the results say";
+        why = "scenario.json does not reproduce these results";
     }
-    return {"No film",
+    return {"No animation",
             why,
-            {output::ScreenOnly(output::TextPart(
-                "Results do not hold messages. A film needs the same run once more."))}};
+            {output::ScreenOnly(output::TextPart("Results contain no messages, so an animation "
+                                                 "needs an exact repetition of the run."))}};
 }
 
 output::Document
@@ -134,7 +134,7 @@ ReportOf(const ReportOptions& options)
     if (files.size() > 1)
     {
         throw InputError(
-            fmt::format("a report is of one {}, or of runs: found {} results, with a {} among them",
+            fmt::format("a report shows either one {} or runs, but these {} results include a {}",
                         kind,
                         files.size(),
                         kind));
@@ -153,7 +153,7 @@ WriteReport(const ReportOptions& options)
 {
     TryPlace(options.file);
     const auto report = ReportOf(options);
-    PrintThenWrite([&] { std::cout << report.headline.sentence << "\n"; },
+    PrintThenWrite([&] { Print({.headline = {report.headline.sentence}}); },
                    [&] { WriteFileAtomically(options.file, output::HtmlPage(report)); });
     std::cout << "Report: " << options.file << "\n";
 }
@@ -164,23 +164,30 @@ void
 AddReportCommand(CLI::App& app)
 {
     auto options = std::make_shared<ReportOptions>();
-    auto* command = app.add_subcommand("report", "Results as one page of HTML, no network needed");
+    auto* command =
+        AddCommand(app,
+                   {"report",
+                    "Write results as one HTML file that works offline",
+                    {{"One run", "etcdlab report results/cluster"},
+                     {"A comparison",
+                      "etcdlab report results/baseline results/optimised --out comparison.html"},
+                     {"A sweep", "etcdlab report results/leader-or-proxy.db"}}});
     command
-        ->add_option("results",
-                     options->results,
-                     "result directories, or their summary.json; or the file of a sweep; or "
-                     "CLUSTER.measured.json")
+        ->add_option(
+            "results",
+            options->results,
+            "Results directories or their summary.json, or one sweep, or one CLUSTER.measured.json")
+        ->type_name("FILE")
         ->required()
         ->check(CLI::ExistingPath)
         ->expected(1, 100);
-    command->add_option("-o,--out", options->file, "the page [report.html]");
+    command->add_option("-o,--out", options->file, "The report to write [report.html]")
+        ->type_name("FILE");
     command
-        ->add_option("--ladder",
-                     options->ladder,
-                     "of each run a request message by message: first, slowest, or a number [none]")
+        ->add_option(
+            "--ladder", options->ladder, "Add a sequence diagram of this request of each run")
+        ->type_name("first|slowest|N")
         ->check(study::CheckRequest);
-    command->footer("  etcdlab report results/baseline results/optimised --out report.html\n"
-                    "  etcdlab report results/leader-or-proxy.db");
     command->callback([options] { WriteReport(*options); });
 }
 

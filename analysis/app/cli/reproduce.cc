@@ -22,13 +22,17 @@ void
 AddReproduceCommand(CLI::App& app)
 {
     auto options = std::make_shared<ReproduceOptions>();
-    auto* command =
-        app.add_subcommand("reproduce", "Run the thesis' comparison and print its table");
+    auto* command = AddCommand(
+        app,
+        {"reproduce",
+         "Compare round robin with a leader proxy: a thesis' arithmetic, simulated and measured",
+         {{"", "etcdlab reproduce"}},
+         "It simulates the scenarios baseline and optimised, both with etcd's protocol and with "
+         "the thesis' simpler model of a forwarded write. The table also shows what real etcd "
+         "3.4.23 took on the same links."});
     command->add_option("--source")->group(""); // of 0.1.0: accepted, ignored and hidden
-    command->add_option("-o,--out", options->directory, "directory for the results [results]");
-    command->footer("Simulates the scenarios baseline and optimised in both accountings and "
-                    "puts them beside\n"
-                    "the thesis' arithmetic and what real etcd 3.4.23 took on the same links.");
+    command->add_option("-o,--out", options->directory, "Directory for the results [results]")
+        ->type_name("DIR");
     command->callback([options] { Reproduce(options->directory); });
 }
 

@@ -24,6 +24,7 @@ struct RunOptions
 {
     std::string file;
     std::vector<std::string> settings;
+    study::Shorthand shorthand;
     std::string directory;
     std::string capture;
     bool json = false;
@@ -75,38 +76,40 @@ PrintRunAnswer(const RunResult& result, const Summary& summary, bool json)
     auto document = report::RunDocument(summary, result.requests);
     if (summary.kubernetes)
     {
-        document.Add({output::TextPart(ReleasesText(*summary.kubernetes))});
+        document.Add({output::PreformattedPart(ReleasesText(*summary.kubernetes))});
     }
     if (result.monitoring)
     {
-        document.Add({output::TextPart("Prometheus' targets at the end:\n" +
-                                       TargetsTable(result.monitoring->targets))});
+        document.Add({output::PreformattedPart("Prometheus targets at the end of the run:\n" +
+                                               TargetsTable(result.monitoring->targets))});
     }
     Print(document);
 }
 
-/// What the run left, and commands that tell more of it.
-std::string
-FurtherText(const RunResult& result, const std::string& directory)
+void
+PrintFurtherSteps(const RunOptions& options,
+                  const Scenario& scenario,
+                  const RunResult& result,
+                  const std::string& directory)
 {
-    return "\nResults: " + directory + "/{summary.json,requests.csv,members.csv,scenario.json" +
-           (result.monitoring ? ",targets.json,metrics.om" : "") +
-           (result.kubernetes ? ",etcd-requests.csv,api-requests.csv,pods.csv" : "") +
-           "}\nNext:    etcdlab ladder " + ShellWord(directory + "/scenario.json") +
-           " --request slowest    where the slowest request spent its time\n" +
-           "         etcdlab report " + ShellWord(directory) +
-           "    all of it over time, in report.html\n";
+    const auto saved = ShellWord(directory + "/scenario.json");
+    const bool overloaded = result.facts.bottleneck && scenario.HasSteadyState();
+    PrintNext({overloaded ? "etcdlab capacity " +
+                                (options.settings.empty() ? ShellWord(options.file) : saved)
+                          : "etcdlab ladder " + saved + " --request slowest",
+               "etcdlab report " + ShellWord(directory)},
+              {{"Assumed", report::AssumptionsLine(scenario)}, {"Results", directory}});
 }
 
 void
 Run(const RunOptions& options)
 {
-    const auto scenario = ReadScenarioFile(options.file, options.settings);
+    const auto scenario = ReadWithOptions(options.file, options.settings, options.shorthand);
     if (!options.capture.empty() && !scenario.transport.starts_with("tcp"))
     {
         throw InputError("--pcap",
                          "the transport \"" + scenario.transport +
-                             "\" sends no packets: expected \"tcp\"");
+                             "\" simulates no packets: add --set transport=tcp");
     }
     PrintWarnings({scenario});
     const auto directory = options.directory.empty() ? ResultDirectory(scenario)
@@ -119,7 +122,7 @@ Run(const RunOptions& options)
                    [&] { SaveRun(directory, scenario, result); });
     if (!options.json)
     {
-        std::cout << FurtherText(result, directory.string());
+        PrintFurtherSteps(options, scenario, result, directory.string());
     }
     if (summary.ok == 0)
     {
@@ -133,24 +136,33 @@ void
 AddRunCommand(CLI::App& app)
 {
     auto options = std::make_shared<RunOptions>();
-    auto* command = app.add_subcommand("run", "Simulate one scenario and keep the results");
-    command->add_option("scenario", options->file, "scenario file (JSON), or a shipped one's name")
-        ->required();
+    auto* command = AddCommand(
+        app,
+        {"run",
+         "Simulate a scenario: latency, throughput and outages",
+         {{"Latency at 500 writes per second", "etcdlab run cluster.yaml --rate 500/s"},
+          {"The leader crashes after 10 s, and restarts 20 s later",
+           "etcdlab run cluster.yaml --rate 100/s --fault crash:leader@10s+20s"},
+          {"A region is lost",
+           "etcdlab run three-regions --rate 100/s --fault site-loss:us-east@5s"},
+          {"A disk with an fsync p99 of 20 ms",
+           "etcdlab run lan --rate 100/s --set member.disk.sync_times='p50 2ms, p99 20ms'"}},
+         "Unless you give a length, the run lasts until its statistics are stable, or until 15 s "
+         "after the last --fault.\n\n"
+         "The results directory gets summary.json, requests.csv (a row for each request), "
+         "members.csv (each member over time) and scenario.json, which repeats the run exactly.",
+         SCENARIO_FORMAT});
+    AddScenarioArgument(*command, options->file);
+    AddShorthandOptions(*command, options->shorthand);
     AddSetOption(*command, options->settings);
-    command->add_option("-o,--out", options->directory, "directory for the results [results/NAME]");
-    command->add_option(
-        "--pcap", options->capture, "directory for the packets of each link, for Wireshark [none]");
+    command->add_option("-o,--out", options->directory, "Directory for the results [results/NAME]")
+        ->type_name("DIR");
+    command
+        ->add_option("--pcap",
+                     options->capture,
+                     "Capture the packets of each link in this directory, for Wireshark")
+        ->type_name("DIR");
     AddJsonOption(*command, options->json);
-    command->footer(
-        "The first line says what happened. --json prints summary.json.\n\n"
-        "Writes summary.json (latencies per operation and member, bytes, syncs), requests.csv (a "
-        "row\n"
-        "per request), members.csv (logs, traffic and leaders over time) and scenario.json (the\n"
-        "effective scenario: running it again gives the same bytes). With a Prometheus also\n"
-        "targets.json (its page Targets) and metrics.om (what it recorded, as OpenMetrics "
-        "text).\n\n"
-        "  etcdlab run baseline\n"
-        "  etcdlab run baseline --set links.api-e1.rtt=20ms --out results/near-e1");
     command->callback([options] { Run(*options); });
 }
 

@@ -14,19 +14,20 @@ namespace etcdlab::app
 void
 AddSchemaCommand(CLI::App& app)
 {
-    auto* command = app.add_subcommand("schema", "Print the JSON Schema of scenario files");
-    command->footer("Editors that know the schema complete keys and show their meaning:\n\n"
-                    "  etcdlab schema > etcdlab.schema.json\n"
-                    "  etcdlab schema --reference > reference.md\n"
-                    "  etcdlab schema --profiles > profile.schema.json");
+    auto* command = AddCommand(
+        app,
+        {"schema",
+         "Print the JSON Schema of scenarios, or a reference of their keys",
+         {{"For an editor, which can then complete keys", "etcdlab schema > etcdlab.schema.json"},
+          {"Look a key up", "etcdlab schema --reference | grep election_timeout"}}});
     auto profiles = std::make_shared<bool>(false);
     auto reference = std::make_shared<bool>(false);
-    auto* ofProfiles =
-        command->add_flag("--profiles", *profiles, "that of workload profiles instead");
-    command->add_flag("--reference", *reference, "the keys as a page of Markdown instead")
+    auto* ofProfiles = command->add_flag(
+        "--profiles", *profiles, "Describe workload profiles instead of scenarios");
+    command->add_flag("--reference", *reference, "Print the keys as Markdown")
         ->excludes(ofProfiles);
     auto results = std::make_shared<bool>(false);
-    command->add_flag("--results", *results, "the figures and columns of results instead");
+    command->add_flag("--results", *results, "Print the keys and columns of results as Markdown");
     command->callback([profiles, reference, results] {
         if (*results)
         {

@@ -16,6 +16,18 @@ namespace etcdlab::app
 namespace
 {
 
+constexpr std::string_view SENSITIVITY_PLAN_FORMAT =
+    R"(A plan is a YAML or JSON file with one axis of the type saltelli:
+
+  scenario: baseline
+  axes:
+    - saltelli:
+        links.api-e1.rtt: {from: 10ms, to: 200ms}
+        links.e1-e2.rtt: {from: 10ms, to: 200ms}
+      samples: 63
+  metrics: {mean_ms: /latency_ms/put/all/mean}
+)";
+
 /// By point, the mean of a metric over all ok replications; empty if there are none.
 std::vector<std::optional<double>>
 MeansByPoint(const FinishedSweep& finished, std::size_t metric)
@@ -51,8 +63,8 @@ Sensitivity(const SweepCommandOptions& options)
     {
         throw InputError(
             options.plan +
-            ": /axes: expected one axis {\"saltelli\": {...}, \"samples\": ...}: Sobol "
-            "indices need its design");
+            ": /axes: expected one axis {\"saltelli\": {...}, \"samples\": ...}, because Sobol "
+            "indices need that design");
     }
     if (options.dryRun)
     {
@@ -79,7 +91,7 @@ Sensitivity(const SweepCommandOptions& options)
                                 names,
                                 finished.sweep.plan.metrics[i].name)});
     }
-    document.foot += fmt::format("{}{} runs. Results: {}, table runs",
+    document.foot += fmt::format("{}{} runs.\nResults: {} (table `runs`)",
                                  document.foot.empty() ? "" : "\n",
                                  finished.counts.ended,
                                  finished.file);
@@ -93,16 +105,19 @@ void
 AddSensitivityCommand(CLI::App& app)
 {
     auto options = std::make_shared<SweepCommandOptions>();
-    auto* command = app.add_subcommand(
-        "sensitivity",
-        "Which parameters of a plan matter, and which in company only (Sobol indices)");
+    auto* command =
+        AddCommand(app,
+                   {"sensitivity",
+                    "Rank parameters by their effect, alone and in interaction (Sobol indices)",
+                    {{"", "etcdlab sensitivity what-matters"}},
+                    "A parameter's first-order index is the share of a metric's variance that it "
+                    "explains alone. Its total index includes its interactions. With k parameters "
+                    "and N samples, the plan has N (k + 2) points.",
+                    SENSITIVITY_PLAN_FORMAT});
+    command->add_option("plan", options->plan, "A plan file, or the name of a built-in plan")
+        ->type_name("PLAN")
+        ->required();
     AddSweepOptions(*command, *options);
-    command->footer("First order: the share of a metric's variance that goes if the parameter is "
-                    "known. Total: the share\n"
-                    "that stays if all others are. The plan has one axis, {\"saltelli\": ..., "
-                    "\"samples\": N}; with k\n"
-                    "parameters that makes N (k + 2) points.\n\n"
-                    "  etcdlab sensitivity what-matters");
     command->callback([options] { Sensitivity(*options); });
 }
 

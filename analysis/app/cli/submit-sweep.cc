@@ -79,16 +79,17 @@ SubmitSweep(const SweepCommandOptions& options, const study::Sweep& sweep)
     const auto merge = fmt::format("etcdlab merge {}.db {}.*-of-{}.db\n", stem, stem, array.count);
     if (array.shards.empty())
     {
-        std::cout << "nothing is left to do; " << merge;
+        std::cout << "All shards are complete. To merge them:\n  " << merge;
         return;
     }
     std::filesystem::create_directories(script.parent_path());
     WriteFileAtomically(script, study::SlurmScript(array));
     const auto job = Submit(script);
-    std::cout << "job " << job << ": " << array.shards.size() << " of " << array.count
-              << " shards have runs left\nwhen it has ended, the same command submits what is "
-                 "missing; at last\n  "
-              << merge;
+    std::cout
+        << "Submitted job " << job << ": " << array.shards.size() << " of " << array.count
+        << " shards have runs left.\nWhen it has ended, the same command submits any that are "
+           "missing. Then merge the shards:\n  "
+        << merge;
 }
 
 } // namespace etcdlab::app

@@ -30,7 +30,7 @@ RunSwarm(const study::SwarmOptions& options)
     // On standard error, because it differs between identical runs.
     const auto seconds = std::max(
         1e-9, std::chrono::duration<double>(std::chrono::steady_clock::now() - start).count());
-    std::cerr << fmt::format("{:.2f} worlds/s, {:.0f} simulated seconds per second, {:.1f} s\n",
+    std::cerr << fmt::format("{:.2f} scenarios/s, {:.0f} simulated seconds per second, {:.1f} s\n",
                              static_cast<double>(totals.worlds) / seconds,
                              totals.simulatedSeconds / seconds,
                              seconds);
@@ -43,11 +43,19 @@ void
 AddSwarmCommand(CLI::App& app)
 {
     auto options = std::make_shared<study::SwarmOptions>();
-    auto* command = app.add_subcommand(
-        "swarm", "Simulate random worlds in which much goes wrong, and judge them");
+    auto* command =
+        AddCommand(app,
+                   {"swarm",
+                    "Test the model with random scenarios and faults",
+                    {{"", "etcdlab swarm --seeds 1-1000"},
+                     {"Repeat one scenario", "etcdlab swarm --seeds 17"}},
+                    "Each run is checked for Raft's invariants, linearizability and durability. "
+                    "The exit code is 0 if all passed, 3 after a violation, and 1 if a run could "
+                    "not be checked. The output does not depend on the number of jobs."});
     command
         ->add_option(
-            "--seeds", options->seeds, "the worlds: one for each seed, as in 17 or 1-500 [1-100]")
+            "--seeds", options->seeds, "One scenario for each seed, such as 17 or 1-500 [1-100]")
+        ->type_name("RANGE")
         ->check([](const std::string& text) -> std::string {
             try
             {
@@ -59,26 +67,16 @@ AddSwarmCommand(CLI::App& app)
                 return error.what();
             }
         });
-    command->add_option("-j,--jobs", options->jobs, "worlds at a time [one for each core]")
-        ->check(CLI::Range(1, 1024));
+    AddJobsOption(*command, options->jobs);
     command
-        ->add_option("--limit",
-                     options->limit,
-                     "seconds on the clock after which a world is given up as broken [300]")
+        ->add_option(
+            "--limit", options->limit, "Time limit of each run, in wall-clock seconds [300]")
         ->check(CLI::Range(1, 86400));
-    command->add_flag("--first", options->first, "stop at the first world that has not passed");
-    command->add_option("-o,--out",
-                        options->directory,
-                        "directory for the scenarios of worlds that have not passed [none]");
-    command->footer(
-        "Every world is judged: Raft's promises at each step, what clients saw for "
-        "linearizability, "
-        "and what\nthey were told against what members hold in the end. Exit code 0: all passed; "
-        "3: a "
-        "promise was broken;\n1: a world could not be judged. The same seeds give the same text, "
-        "whatever the number of jobs.\n\n"
-        "  etcdlab swarm --seeds 1-1000\n"
-        "  etcdlab swarm --seeds 17        repeat one world");
+    command->add_flag("--first", options->first, "Stop at the first scenario that fails");
+    command
+        ->add_option(
+            "-o,--out", options->directory, "Save the scenarios that fail in this directory")
+        ->type_name("DIR");
     command->callback([options] { RunSwarm(*options); });
 }
 

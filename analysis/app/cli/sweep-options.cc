@@ -89,9 +89,9 @@ CheckModel(const std::filesystem::path& file,
     if (study::HasRunsLeft(sweep.plan, rows, how.shard, how.retryFailed))
     {
         const auto repeated = study::ConfirmModel(file, sweep, rows, how);
-        std::cerr << "etcdlab: " << file.string() << " is of etcdlab "
+        std::cerr << "etcdlab: " << file.string() << " was written by etcdlab "
                   << study::BuildOf(study::OpenSweep(file)) << ". " << repeated
-                  << " of its runs were repeated, and came out the same.\n";
+                  << " of its runs were repeated, with the same results.\n";
     }
 }
 
@@ -101,18 +101,16 @@ void
 AddSweepOptions(CLI::App& command, SweepCommandOptions& options)
 {
     options.jobs = study::DefaultJobs();
-    command.add_option("plan", options.plan, "plan file (JSON), or a shipped one's name")
-        ->required();
-    command.add_option(
-        "-o,--out", options.out, "file for the results, an SQLite database [results/PLAN.db]");
-    command.add_option("-j,--jobs", options.jobs, "runs at a time [one for each core]")
-        ->check(CLI::Range(1, 1024));
+    command
+        .add_option("-o,--out", options.out, "The SQLite file for the results [results/NAME.db]")
+        ->type_name("FILE");
+    AddJobsOption(command, options.jobs);
     command
         .add_option("--shard",
                     options.shard,
-                    "only this part of the points, as 3/16; auto or auto/16 take its number from "
-                    "Slurm, Kubernetes, MPI or "
-                    "GNU parallel")
+                    "Run only this part of the points, such as 3/16. auto and auto/16 take the "
+                    "number from Slurm, Kubernetes, MPI or GNU parallel")
+        ->type_name("PART")
         ->check([](const std::string& text) -> std::string {
             try
             {
@@ -124,13 +122,14 @@ AddSweepOptions(CLI::App& command, SweepCommandOptions& options)
                 return error.what();
             }
         });
-    command.add_flag("--retry-failed", options.retryFailed, "do again what is not ok");
-    command.add_flag("--set-aside",
-                     options.setAside,
-                     "go on although the plan has lost points: their runs wait in the file");
+    command.add_flag("--retry-failed", options.retryFailed, "Repeat the runs that failed");
+    command.add_flag(
+        "--set-aside",
+        options.setAside,
+        "Continue although points were removed from the plan. Their runs stay in the file");
     command.add_flag("--dry-run",
                      options.dryRun,
-                     "time one run over tcp and over message, and say what all would take");
+                     "Time one run with each transport, and estimate the whole sweep");
 }
 
 FinishedSweep
@@ -196,10 +195,11 @@ PrintDryRun(const SweepCommandOptions& options, const study::Sweep& sweep)
     const auto row = study::RunOnce(sweep, timed, study::SimulationOfRuns(study::Ns3Simulator()));
     if (row.status != study::RunStatus::OK)
     {
-        throw RunError(fmt::format("the run that was timed is no good: {}: {}\nto repeat it: {}",
-                                   NameOf(row.status),
-                                   row.message,
-                                   row.command));
+        throw RunError(
+            fmt::format("the run that was timed did not succeed: {}: {}\nTo repeat it: {}",
+                        NameOf(row.status),
+                        row.message,
+                        row.command));
     }
     estimate.fewest = Left(least);
     estimate.most = std::max(Left(most), estimate.fewest);
@@ -222,12 +222,11 @@ ComplainOfFailures(const FinishedSweep& finished)
     const auto all = fmt::format(" of {} runs ", counts.ended);
     if (counts.violated > 0)
     {
-        throw Violation(fmt::format("{}{}broke a promise", counts.violated, all));
+        throw Violation(fmt::format("{}{}violated an invariant", counts.violated, all));
     }
     if (counts.failed > 0)
     {
-        throw RunError(
-            fmt::format("{}{}are not ok: --retry-failed does them again", counts.failed, all));
+        throw RunError(fmt::format("{}{}failed: --retry-failed repeats them", counts.failed, all));
     }
 }
 

@@ -13,6 +13,7 @@
 #include "analysis/study/simulator/ns3-simulator.h"
 #include "analysis/study/sweep/merge.h"
 #include "analysis/study/sweep/same-model.h"
+#include "analysis/study/sweep/varied-plan.h"
 #include "model/base/file.h"
 
 #include <iostream>
@@ -24,10 +25,46 @@ namespace etcdlab::app
 namespace
 {
 
-void
-RunSweepCommand(const SweepCommandOptions& options)
+constexpr std::string_view SWEEP_PLAN_FORMAT =
+    R"(A plan is a YAML or JSON file. It can also sample at random, derive settings and choose metrics:
+
+  scenario: lan
+  settings: {transport: message}
+  axes:
+    - grid:
+        topology.members: [3, 5]
+        default_link.rtt: {from: 1ms, to: 100ms, count: 5, scale: log}
+  metrics: {p99_ms: /latency_ms/put/all/p99}
+  replications: 3
+)";
+
+/// With `vary`, the argument is a scenario instead of a plan.
+struct SweepOrVaryOptions : SweepCommandOptions
 {
-    auto sweep = study::ReadSweep(options.plan);
+    std::vector<std::string> vary;
+    std::vector<std::string> settings;
+    study::Shorthand shorthand;
+    std::uint64_t replications = 1;
+};
+
+study::Sweep
+SweepOf(const SweepOrVaryOptions& options)
+{
+    if (options.vary.empty())
+    {
+        return study::ReadSweep(options.plan);
+    }
+    return study::VariedSweep(
+        options.plan,
+        study::VariantsOf(
+            study::ReaderOf(options.plan), options.settings, options.shorthand, options.vary),
+        options.replications);
+}
+
+void
+RunSweepCommand(const SweepOrVaryOptions& options)
+{
+    auto sweep = SweepOf(options);
     PrintWarnings({sweep.ScenarioOf({0, 0})});
     if (options.dryRun)
     {
@@ -46,13 +83,14 @@ RunSweepCommand(const SweepCommandOptions& options)
     auto document = report::SweepTable(plan, finished.rows);
     const auto reported = study::ReadReportedSweep(finished.file);
     document.headline = report::SweepHeadline(reported);
-    document.remarks = report::SweepWarnings(reported);
+    document.warnings = report::SweepWarnings(reported);
     document.parts.insert(document.parts.begin(), output::TextPart(plan.description));
-    document.foot = fmt::format("{} runs, {} of them from before; +- is the half width of the 95 % "
-                                "interval\nResults: {}, table runs",
-                                finished.counts.ended,
-                                finished.counts.earlier,
-                                finished.file);
+    document.foot =
+        fmt::format("{} runs, {} of them already in the file. +- is the half-width of the 95 % "
+                    "confidence interval.\nResults: {} (table `runs`)",
+                    finished.counts.ended,
+                    finished.counts.earlier,
+                    finished.file);
     Print(document);
     if (!options.allowFailed)
     {
@@ -94,25 +132,54 @@ Merge(const MergeOptions& options)
 void
 AddSweepCommand(CLI::App& app)
 {
-    auto options = std::make_shared<SweepCommandOptions>();
-    auto* command =
-        app.add_subcommand("sweep", "Run all points of a plan, and go on where it was left");
-    AddSweepOptions(*command, *options);
-    command->add_flag(
-        "--allow-failed", options->allowFailed, "exit with 0 once all runs have ended, ok or not");
-    auto* engine =
+    auto options = std::make_shared<SweepOrVaryOptions>();
+    auto* command = AddCommand(
+        app,
+        {"sweep",
+         "Run every combination of some settings, and store the results",
+         {{"Two cluster sizes at three RTTs, with three seeds each",
+           "etcdlab sweep lan --vary topology.members=3,5 --vary default_link.rtt=1ms,10ms,50ms -n "
+           "3"},
+          {"A plan, after an estimate of its time", "etcdlab sweep leader-or-proxy --dry-run"},
+          {"", "etcdlab sweep leader-or-proxy"}},
+         "Each run has its own process, so a crash or timeout stops no other. Every finished run "
+         "is stored at once. After an interruption, the same command continues.",
+         SWEEP_PLAN_FORMAT});
+    command
+        ->add_option(
+            "plan", options->plan, "A plan, or with --vary a scenario. A file or a built-in name")
+        ->type_name("PLAN|SCENARIO")
+        ->required();
+    auto* vary =
+        AddRepeatable(
+            *command, "--vary", options->vary, "Run the scenario with each of these values")
+            ->type_name("KEY=V1,V2");
+    auto ofScenario = AddShorthandOptions(*command, options->shorthand);
+    AddSetOption(*command, options->settings);
+    ofScenario.push_back(command->get_option("--set"));
+    ofScenario.push_back(
         command
-            ->add_option("--engine", options->engine, "here, or slurm: submit a job array [here]")
-            ->check(CLI::IsMember({"here", "slurm"}));
-    engine->excludes("--out")->excludes("--shard")->excludes("--set-aside");
-    command->add_option("--shards", options->shards, "tasks of the array [16]")
+            ->add_option("-n,--replications",
+                         options->replications,
+                         "With --vary: runs of each combination, with consecutive seeds [1]")
+            ->check(CLI::Range(std::uint64_t{1}, study::MOST_REPLICATIONS)));
+    for (auto* option : ofScenario)
+    {
+        option->needs(vary);
+    }
+    AddSweepOptions(*command, *options);
+    command->add_flag("--allow-failed", options->allowFailed, "Exit with 0 even if runs failed");
+    Choices(
+        command->add_option("--engine",
+                            options->engine,
+                            "Run on this machine, or submit a plan as a Slurm job array [here]"),
+        {"here", "slurm"})
+        ->excludes("--out")
+        ->excludes("--shard")
+        ->excludes("--set-aside")
+        ->excludes(vary);
+    command->add_option("--shards", options->shards, "Number of tasks in the job array [16]")
         ->check(CLI::Range(1, 100'000));
-    command->footer("Runs happen in processes of their own; one that crashes, hangs or eats memory "
-                    "is recorded as that, and\n"
-                    "stops no other. What has ended is kept whatever happens; the same command "
-                    "does the rest.\n\n"
-                    "  etcdlab sweep leader-or-proxy --dry-run\n"
-                    "  etcdlab sweep leader-or-proxy");
     command->callback([options] { RunSweepCommand(*options); });
 }
 
@@ -120,12 +187,19 @@ void
 AddMergeCommand(CLI::App& app)
 {
     auto options = std::make_shared<MergeOptions>();
-    auto* command = app.add_subcommand("merge", "Join the results of a sweep's shards");
-    command->add_option("out", options->out, "file to add to; made if it is missing")->required();
-    command->add_option("parts", options->parts, "files of shards")->required();
-    command->footer("Refuses files of other sweeps, and rows that contradict each other; doing it "
-                    "again adds nothing.\n\n"
-                    "  etcdlab merge results/all.db results/plan.*-of-16.db");
+    auto* command = AddCommand(app,
+                               {"merge",
+                                "Merge the results of a sweep's shards",
+                                {{"", "etcdlab merge results/all.db results/plan.*-of-16.db"}},
+                                "It refuses files of other sweeps, and rows that contradict each "
+                                "other. Merging a file twice adds nothing."});
+    command
+        ->add_option("out", options->out, "The file to add to, which is created if it is missing")
+        ->type_name("FILE")
+        ->required();
+    command->add_option("parts", options->parts, "The files of the shards")
+        ->type_name("FILE")
+        ->required();
     command->callback([options] { Merge(*options); });
 }
 
@@ -133,17 +207,24 @@ void
 AddVerifyCommand(CLI::App& app)
 {
     auto options = std::make_shared<VerifyOptions>();
-    auto* command = app.add_subcommand("verify", "Prove that a sweep's results come from a plan");
-    command->add_option("file", options->file, "results of a sweep")->required();
-    command->add_option(
-        "plan", options->plan, "plan file, or a shipped one's name [the one in the file]");
-    command->add_option("--runs", options->runs, "repeat only so many, spread over the plan [all]")
+    auto* command = AddCommand(app,
+                               {"verify",
+                                "Check that a sweep's results can be reproduced from its plan",
+                                {{"", "etcdlab verify results/leader-or-proxy.db --runs 5"}},
+                                "The file must contain exactly the runs of the plan, and each must "
+                                "give the same result again. Otherwise the exit code is 1."});
+    command->add_option("file", options->file, "The results of a sweep")
+        ->type_name("FILE")
+        ->required();
+    command
+        ->add_option("plan",
+                     options->plan,
+                     "A plan file, or the name of a built-in plan [the one in the results]")
+        ->type_name("PLAN");
+    command
+        ->add_option(
+            "--runs", options->runs, "Repeat only this many runs, spread over the plan [all]")
         ->check(CLI::PositiveNumber);
-    command->footer("The file must have all runs of the plan and no others, and each must come out "
-                    "the same again.\n"
-                    "Exit code 1 if not.\n\n"
-                    "  etcdlab sweep leader-or-proxy\n"
-                    "  etcdlab verify results/leader-or-proxy.db leader-or-proxy --runs 5");
     command->callback([options] {
         std::cout << study::VerifySweep(options->file, options->plan, options->runs, OnAllCores())
                   << "\n";

@@ -30,24 +30,24 @@ void
 AddTrustCommand(CLI::App& app)
 {
     auto options = std::make_shared<TrustOptions>();
-    auto* command =
-        app.add_subcommand("trust", "Compare every measured figure with what is simulated");
+    auto* command = AddCommand(
+        app,
+        {"trust",
+         "Compare the model with all measurements of real clusters",
+         {{"", "etcdlab trust --output validation.md"}},
+         "It prints the manual's page of validation data as Markdown, which takes a few minutes."});
     command->add_option("--source")->group(""); // of 0.1.0: accepted, ignored and hidden
-    command->add_option("--output", options->output, "write the page into a file");
-    command->add_option("--trials", options->trials, "how often a leader is killed [1000]")
+    command
+        ->add_option("--output", options->output, "Write the page to this file [standard output]")
+        ->type_name("FILE");
+    command->add_option("--trials", options->trials, "Number of simulated leader crashes [1000]")
         ->check(CLI::Range(std::uint64_t{1}, std::uint64_t{1'000'000}));
     command
-        ->add_option("--measure",
-                     options->measure,
-                     "measure a reference file's figures again with this machine's etcd; \"all\": "
-                     "those of every file")
+        ->add_option(
+            "--measure",
+            options->measure,
+            "Repeat the measurements of this reference file, or `all`, with the installed etcd")
         ->type_name("NAME");
-    command->footer("Prints a page (Markdown): every figure that was measured on real systems "
-                    "beside the simulated one,\n"
-                    "what the death of a leader costs, and at which round-trip time default timers "
-                    "fail. Takes some\n"
-                    "minutes. In a clone, to renew the page that is there:\n\n"
-                    "  etcdlab trust --output analysis/study/trust/how-far-to-trust-it.md");
     command->callback([options] {
         TryPlace(options->output);
         const auto page = output::MarkdownText(

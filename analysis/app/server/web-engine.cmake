@@ -71,7 +71,7 @@ string(JOIN "|" needed "(advice|advise|change|lab|ladder|yaml|app/server)/.*" "c
        "output/(document|html-page|renderers)" report-assets run-text run-headline fault-words outage-words warning-words run-logged
        "sweep/(expression|formula|plan-value)")
 list(FILTER studies INCLUDE REGEX "/(${needed})\\.cc$")
-string(JOIN "|" unused page-server built-page report-film     # they serve, or read files
+string(JOIN "|" unused page-server built-page report-film starter # they serve, or read files
        spurious-elections timers timers-report advice-report # the page does not ask that
        lab-directories lab-mistakes submission               # for the directories of labs
        advise class-grades)                                  # they start processes

@@ -10,6 +10,7 @@
 #include "analysis/report/run/run-headline.h"
 #include "analysis/report/run/run-text.h"
 #include "analysis/report/warning-words.h"
+#include "helper/scenario/older-defaults.h"
 #include "model/base/precondition.h"
 
 namespace etcdlab::report
@@ -52,7 +53,7 @@ FootOf(const std::vector<study::Side>& sides)
         origin += seeds.size() > 1 ? " to " + std::to_string(seeds.back().facts.seed) : "";
         origin += facts.emulation ? ". Real etcd " + facts.emulation->etcd + " on simulated links."
                                   : ". Simulated, not measured.";
-        origin += facts.defaults.empty()
+        origin += facts.defaults.empty() || facts.defaults == CURRENT_DEFAULTS
                       ? ""
                       : " The scenario uses the defaults of etcdlab " + facts.defaults + ".";
         origin = output::Join(std::vector{origin, AssumedSentences(sides[i])}, " ");

@@ -9,6 +9,7 @@
 #include "analysis/results/measured-requests.h"
 #include "analysis/results/text.h"
 #include "analysis/study/compare/figures.h"
+#include "helper/scenario/older-defaults.h"
 
 #include <algorithm>
 #include <cmath>
@@ -40,7 +41,7 @@ IsSteady(const Outcomes& outcomes)
 std::string
 DefaultsLine(const RunFacts& facts)
 {
-    return facts.defaults.empty() || facts.defaults == facts.version
+    return facts.defaults.empty() || facts.defaults == CURRENT_DEFAULTS
                ? ""
                : "The scenario uses the defaults of etcdlab " + facts.defaults + ".\n";
 }

@@ -160,7 +160,7 @@ AlternativesOfPlan(const AdviseOptions& options)
 SweepPlan
 ReadAdvicePlan(std::string_view text, const std::string& label)
 {
-    const auto document = ParseDocument(text, label);
+    const auto document = ParsePlan(text, label).document;
     const PlanReader root(document, "");
     if (root.Has("topology") || root.Has("links") || root.Has("extends"))
     {
@@ -180,11 +180,11 @@ ReadAdvicePlan(std::string_view text, const std::string& label)
 std::optional<RttMatrix>
 TableToAdviseOn(const AdviseOptions& options)
 {
-    if (!IsRttTable(options.content))
+    if (!IsRttTable(options.content, options.label))
     {
         if (!options.question.with.empty())
         {
-            throw InputError("--with", Mismatch("a table of RTTs", "JSON"));
+            throw InputError("--with", Mismatch("a table of RTTs", "a plan or a scenario"));
         }
         return std::nullopt;
     }

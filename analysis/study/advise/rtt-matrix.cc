@@ -5,6 +5,7 @@
 #include "analysis/results/name-key.h"
 #include "analysis/study/advise/rtt-samples.h"
 #include "helper/scenario/composed-names.h"
+#include "helper/scenario/document-format.h"
 #include "model/base/errors.h"
 
 #include <algorithm>
@@ -242,8 +243,12 @@ RttMatrix::SiteCalled(const std::string& name) const
 }
 
 bool
-IsRttTable(std::string_view text)
+IsRttTable(std::string_view text, const std::string& label)
 {
+    if (IsYaml(text, label))
+    {
+        return false;
+    }
     const auto begin = text.find_first_not_of(" \t\r\n\xef\xbb\xbf");
     return begin == text.npos || (text[begin] != '{' && !text.substr(begin).starts_with("//") &&
                                   !text.substr(begin).starts_with("/*"));

@@ -30,8 +30,8 @@ inline constexpr Duration SAME_SITE_RTT{500'000};
 /// Between sites for which the table has no time.
 inline constexpr Duration UNKNOWN_RTT{-1};
 
-/// Whether a file's content is a table, and no JSON with or without comments.
-bool IsRttTable(std::string_view text);
+/// Whether a file's content is a table, and neither JSON nor YAML. @param label its name
+bool IsRttTable(std::string_view text, const std::string& label = "");
 
 /**
  * Read a table:

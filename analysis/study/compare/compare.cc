@@ -24,6 +24,25 @@ IsResult(const fs::path& input)
     return fs::is_directory(input) || input.filename() == "summary.json";
 }
 
+/// Each variant is named after its values: "lan-members=3".
+std::vector<Scenario>
+VariedScenarios(const std::string& path, const CompareOptions& options)
+{
+    const auto read = ReaderOf(path);
+    std::vector<Scenario> scenarios;
+    for (const auto& variant : VariantsOf(read, options.settings, options.shorthand, options.vary))
+    {
+        auto& name = scenarios.emplace_back(read(variant.settings)).name;
+        auto values = output::Join(variant.values, ",", [](const auto& value) {
+            return value.first.substr(value.first.find_last_of("./") + 1) + "=" + value.second;
+        });
+        std::erase(values, '"');
+        std::ranges::replace(values, '/', '_'); // it also names a directory
+        name += values.empty() ? "" : "-" + values;
+    }
+    return scenarios;
+}
+
 std::vector<CompareInput>
 ReadInputs(const CompareOptions& options)
 {
@@ -37,9 +56,10 @@ ReadInputs(const CompareOptions& options)
             inputs.push_back({path, {}, directory, ReadSummary(path)});
             continue;
         }
-        auto scenario = ReadScenarioFile(path, options.settings);
-        const auto directory = ResultDirectory(scenario, options.directory);
-        inputs.push_back({path, std::move(scenario), directory});
+        for (const auto& scenario : VariedScenarios(path, options))
+        {
+            inputs.push_back({path, scenario, ResultDirectory(scenario, options.directory)});
+        }
     }
     return inputs;
 }
@@ -59,18 +79,19 @@ CheckDirectories(const std::vector<CompareInput>& inputs)
         }
         if (first.scenario && input.scenario)
         {
-            throw InputError(
-                fmt::format("both {} and {} are called \"{}\": their results would go to the same "
-                            "directory; name one of them (\"name\"), or run one with --out",
-                            first.path,
-                            input.path,
-                            input.scenario->name));
+            throw InputError(fmt::format(
+                "both {} and {} are called \"{}\", so their results would go to the same "
+                "directory: give one of them another `name`, or run it with --out",
+                first.path,
+                input.path,
+                input.scenario->name));
         }
         const CompareInput& run = first.scenario ? first : input;
         const CompareInput& result = first.scenario ? input : first;
-        throw InputError(result.path,
-                         "the results of " + run.path +
-                             " would go there; give another directory (--out), or a name");
+        throw InputError(
+            result.path,
+            "the results of " + run.path +
+                " would overwrite these: choose another directory with --out, or another `name`");
     }
 }
 
@@ -84,7 +105,7 @@ CheckReplications(const std::vector<CompareInput>& inputs, std::uint64_t replica
         {
             throw InputError(
                 input.path,
-                "--replications takes scenarios, which are run; this is the result of one run");
+                "--replications needs scenarios to run, but this is the result of a run");
         }
         if (input.scenario->seed != inputs.front().scenario->seed)
         {
@@ -97,10 +118,11 @@ CheckReplications(const std::vector<CompareInput>& inputs, std::uint64_t replica
         }
         if (input.scenario->seed > std::numeric_limits<std::uint64_t>::max() - (replications - 1))
         {
-            throw InputError(fmt::format("{}: /seed: {} has not {} seeds after it",
-                                         input.path,
-                                         input.scenario->seed,
-                                         replications - 1));
+            throw InputError(
+                fmt::format("{}: /seed: {} is too large to be followed by {} more seeds",
+                            input.path,
+                            input.scenario->seed,
+                            replications - 1));
         }
     }
 }
@@ -138,20 +160,22 @@ RunReplication(const CompareInput& input, std::uint64_t replication, const Simul
 } // namespace
 
 ComparedRuns::ComparedRuns(const CompareOptions& options)
-    : m_options(options),
-      m_runs(options.inputs.size())
+    : m_options(options)
 {
-    if (options.inputs.size() < 2 && options.replications < 2)
+    if (options.inputs.size() < 2 && options.replications < 2 && options.vary.empty())
     {
-        throw InputError(
-            "compare",
-            Mismatch("two scenarios or results or more, or one and --clients or --replications",
-                     "one: " + options.inputs.front()));
+        throw InputError("compare",
+                         Mismatch("at least two scenarios or results, or one with --vary, "
+                                  "--clients or --replications",
+                                  "only " + options.inputs.front()));
     }
     m_inputs = ReadInputs(options);
-    if (!options.settings.empty() && Scenarios().empty())
+    m_runs.resize(m_inputs.size());
+    if (Scenarios().empty() &&
+        (!options.settings.empty() || !options.vary.empty() || options.shorthand != Shorthand()))
     {
-        throw InputError("--set", Mismatch("a scenario to change", "only results"));
+        throw InputError(options.settings.empty() ? "compare" : "--set",
+                         Mismatch("a scenario to change", "only results"));
     }
     CheckDirectories(m_inputs);
     if (options.replications > 1)
@@ -266,7 +290,7 @@ ComparedRuns::Finish() const
     if (!m_missing.empty())
     {
         const auto what =
-            fmt::format("{} of {} seeds came to a result; the first that is missing is seed {}: {}",
+            fmt::format("{} of {} seeds have a result. The first without one is seed {}: {}",
                         m_runs[0].size(),
                         m_options.replications,
                         m_missing[0].seed,
@@ -287,19 +311,20 @@ ReadClientScenarios(const CompareOptions& options)
     {
         if (IsResult(path))
         {
-            throw InputError(path, "--clients takes scenarios, which are run; this is a result");
-        }
-        auto scenario = ReadScenarioFile(path, options.settings);
-        CheckClientWays(scenario, path);
-        if (std::any_of(scenarios.begin(), scenarios.end(), [&](const auto& other) {
-                return other.name == scenario.name;
-            }))
-        {
             throw InputError(path,
-                             "another scenario is called \"" + scenario.name +
-                                 "\", too; name one of them (\"name\")");
+                             "--clients needs scenarios to run, but this is the result of a run");
         }
-        scenarios.push_back(std::move(scenario));
+        for (const auto& scenario : VariedScenarios(path, options))
+        {
+            CheckClientWays(scenario, path);
+            if (std::ranges::count(scenarios, scenario.name, &Scenario::name) > 0)
+            {
+                throw InputError(path,
+                                 "another scenario is also called \"" + scenario.name +
+                                     "\": give one of them another `name`");
+            }
+            scenarios.push_back(scenario);
+        }
     }
     return scenarios;
 }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "analysis/study/batch/batch.h"
+#include "analysis/study/batch/shorthand.h"
 #include "analysis/study/compare/clients.h"
 #include "analysis/study/compare/comparison.h"
 
@@ -21,6 +22,9 @@ struct CompareOptions
     std::string directory = "results";
     std::uint64_t replications = 1;
     std::size_t jobs = DefaultJobs();
+    Shorthand shorthand = {};
+    std::vector<std::string> vary =
+        {}; //!< Each scenario is run with each combination: see VariantsOf.
 };
 
 struct CompareInput

@@ -194,10 +194,15 @@ Sweep::OutlineOf(RunKey run) const
 Sweep
 ReadSweep(const std::filesystem::path& path)
 {
-    Sweep sweep;
     const auto file = FileCalled(path.string(), "plan");
-    const auto text = ReadInputFile(file);
-    sweep.plan = ReadSweepPlan(text, file.string());
+    return ReadSweepText(ReadInputFile(file), file.string());
+}
+
+Sweep
+ReadSweepText(const std::string& text, const std::string& label)
+{
+    Sweep sweep;
+    sweep.plan = ReadSweepPlan(text, label);
     ReadScenarioFile(sweep.plan.scenario, {}); // reports errors with their lines
     // Later changes of the file only affect later sweeps.
     auto scenario = LoadLayers(sweep.plan.scenario).value;
@@ -212,7 +217,7 @@ ReadSweep(const std::filesystem::path& path)
     }
     sweep.scenario = scenario.dump();
     sweep.command = PortableCommand(sweep.plan.scenario, scenario);
-    CheckMetrics(sweep, text, file.string());
+    CheckMetrics(sweep, text, label);
     return sweep;
 }
 

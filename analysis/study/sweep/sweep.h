@@ -44,6 +44,9 @@ struct Sweep
 /// @throws InputError also if no run can have one of the metrics (PossibleMetrics)
 Sweep ReadSweep(const std::filesystem::path& plan);
 
+/// The same for the text of a plan. @param label as for ReadSweepPlan
+Sweep ReadSweepText(const std::string& text, const std::string& label);
+
 /// Simulates a run, in its own process. Returns errors in the row instead of throwing them.
 using SweepSimulation = std::function<RunRow(const Sweep&, RunKey)>;
 

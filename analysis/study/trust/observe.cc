@@ -3,6 +3,7 @@
 
 #include "analysis/results/summary.h"
 #include "analysis/study/batch/batch.h"
+#include "helper/scenario/document-format.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/scenario/shipped.h"
 #include "model/base/errors.h"
@@ -52,7 +53,8 @@ Observatory::Observatory(std::uint64_t trials, Simulator simulator)
 Scenario
 Observatory::Read(const Observation& observation) const
 {
-    auto scenario = ReadScenarioFile(observation.scenario.ends_with(".json")
+    auto scenario = ReadScenarioFile(observation.scenario.ends_with(".json") ||
+                                             HasYamlExtension(observation.scenario)
                                          ? std::filesystem::path(observation.scenario)
                                          : ShippedDirectory() / (observation.scenario + ".json"),
                                      observation.settings);
@@ -181,7 +183,7 @@ SimulateMeasured(const std::filesystem::path& path, const Simulator& simulator)
     MeasuredCluster cluster{ReadReference(path)};
     Observatory observatory(1, simulator);
     const auto observe = [&](Observation& run) {
-        if (run.scenario.ends_with(".json")) // others are shipped
+        if (run.scenario.ends_with(".json") || HasYamlExtension(run.scenario)) // others are shipped
         {
             run.scenario = (path.parent_path() / run.scenario).string();
         }

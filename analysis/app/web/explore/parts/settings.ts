@@ -88,7 +88,8 @@ const showText = (session: Session) => {
   );
   set(text, { change: () => take(text.value) }); // before another button takes effect
   press("apply", () => take(text.value));
-  press("save", () => fileLink("scenario.json", `${text.value.trimEnd()}\n`).click());
+  const fileName = () => (/^\s*(\{\s*["}/]|\/)/.test(text.value) ? "scenario.json" : "scenario.yaml");
+  press("save", () => fileLink(fileName(), `${text.value.trimEnd()}\n`).click());
   onPicked("open", "file", take);
 };
 

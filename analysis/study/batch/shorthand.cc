@@ -1,0 +1,435 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/study/batch/shorthand.h"
+
+#include "analysis/output/text.h"
+#include "analysis/results/fault-table.h"
+#include "helper/scenario/document.h"
+#include "helper/scenario/read-scenario.h"
+#include "helper/scenario/shipped.h"
+#include "model/base/contains.h"
+#include "model/fault/fault-type.h"
+
+#include <algorithm>
+#include <regex>
+
+namespace etcdlab::study
+{
+namespace
+{
+
+using SettingList = std::vector<std::string>;
+
+/// A run goes on for so long after its last fault: an election, and etcd's request timeout of 7 s.
+constexpr std::chrono::seconds AFTER_THE_LAST_FAULT{15};
+
+/// Larger sweeps need a plan, which is checked without simulating and can be sharded.
+constexpr std::size_t MOST_VARIANTS = 1000;
+
+/// Split at the commas outside quotes, brackets and braces.
+std::vector<std::string>
+CommaSeparated(const std::string& text)
+{
+    std::vector<std::string> items(1);
+    int depth = 0;
+    bool quoted = false;
+    for (const char c : text)
+    {
+        quoted = quoted != (c == '"');
+        depth += quoted ? 0 : int{c == '[' || c == '{'} - int{c == ']' || c == '}'};
+        if (c == ',' && depth == 0 && !quoted)
+        {
+            items.emplace_back();
+        }
+        else if (c != ' ' || !items.back().empty())
+        {
+            items.back() += c;
+        }
+    }
+    return items;
+}
+
+bool
+SetsAny(const SettingList& settings, const std::vector<std::string>& keys)
+{
+    return std::ranges::any_of(settings, [&keys](const std::string& setting) {
+        return Contains(keys, setting.substr(0, setting.find('=')));
+    });
+}
+
+/// Empty if the scenario's `workload` decides its load.
+std::string
+WhyLoadIsFixed(const Scenario& scenario)
+{
+    return scenario.kubernetes
+               ? "the load of this scenario is that of a Kubernetes cluster: change "
+                 "its `kubernetes` section, or remove it with --set kubernetes=null"
+           : scenario.workload.type.name == "replay"
+               ? "this scenario replays a request trace, which determines its load"
+               : "";
+}
+
+/// An element of `faults`. What the target means depends on the keys that the type has.
+nlohmann::ordered_json
+FaultJson(const std::string& text)
+{
+    static const std::regex syntax(R"(([^:@]+)(?::(.+))?@([0-9][^+,]*)(?:\+([^,]+))?(?:,(.+))?)");
+    const auto place = "--fault " + text;
+    std::smatch parts;
+    if (!std::regex_match(text, parts, syntax))
+    {
+        throw InputError(
+            place,
+            "expected TYPE:TARGET@TIME or TYPE:TARGET@TIME+DURATION, as in crash:leader@10s+20s");
+    }
+    const auto type = FaultRegistry::All().find(parts.str(1));
+    if (type == FaultRegistry::All().end())
+    {
+        throw InputError(place, Unknown("fault", parts.str(1), FaultRegistry::Names()));
+    }
+    const auto has = [&type](std::string_view key) {
+        return std::ranges::count(type->second.settings, key, &Setting::name) > 0;
+    };
+    nlohmann::ordered_json fault = {{"type", parts.str(1)}, {"at", parts.str(3)}};
+    if (parts[4].matched)
+    {
+        fault["for"] = parts.str(4);
+    }
+    if (parts[2].matched && has("groups"))
+    {
+        fault["groups"].push_back(CommaSeparated(parts.str(2)));
+    }
+    else if (parts[2].matched && has("members"))
+    {
+        fault["members"] = CommaSeparated(parts.str(2));
+    }
+    else if (parts[2].matched)
+    {
+        fault[has("link") ? "link" : "target"] = parts.str(2);
+    }
+    for (const auto& item : parts[5].matched ? CommaSeparated(parts.str(5)) : SettingList())
+    {
+        const auto equals = item.find('=');
+        if (equals == std::string::npos)
+        {
+            throw InputError(place, Mismatch("KEY=VALUE after the time", Quoted(item)));
+        }
+        const auto key = item.substr(0, equals);
+        const auto value = item.substr(equals + 1);
+        const auto declared = std::ranges::find(type->second.settings, key, &Setting::name);
+        const bool isText = declared != type->second.settings.end() &&
+                            std::holds_alternative<std::string>(declared->initial);
+        fault[key] = isText ? nlohmann::ordered_json(value) : SettingJson(value);
+    }
+    return fault;
+}
+
+class ShorthandExpander
+{
+  public:
+    ShorthandExpander(const ScenarioReader& read, SettingList settings)
+        : m_read(read),
+          m_settings(std::move(settings)),
+          m_scenario(read(m_settings))
+    {
+    }
+
+    SettingList Expand(const Shorthand& shorthand)
+    {
+        const bool hasLength =
+            !shorthand.duration.empty() || SetsAny(m_settings, {"workload.count", DurationKey()});
+        if (!shorthand.rate.empty())
+        {
+            SetRate(shorthand.rate);
+        }
+        if (!shorthand.concurrency.empty())
+        {
+            const auto option = "--concurrency " + shorthand.concurrency;
+            CheckLoad(option, {"workload.rate", "workload.concurrency"});
+            Apply(option, {"workload.rate=0/s", "workload.concurrency=" + shorthand.concurrency});
+        }
+        if (!shorthand.duration.empty())
+        {
+            const auto option = "--duration " + shorthand.duration;
+            CheckConflicts(option, {"workload.count", DurationKey()});
+            Apply(option, {DurationKey() + "=" + shorthand.duration});
+            if (!m_scenario.kubernetes && m_scenario.workload.duration == Duration{0})
+            {
+                throw InputError(option, "expected a duration above 0, as in 60s");
+            }
+        }
+        if (!shorthand.faults.empty())
+        {
+            AddFaults(shorthand.faults);
+        }
+        if (!shorthand.faults.empty() && !hasLength)
+        {
+            ExtendPastFaults();
+        }
+        return m_settings;
+    }
+
+  private:
+    std::string DurationKey() const
+    {
+        return m_scenario.kubernetes ? "kubernetes.duration" : "workload.duration";
+    }
+
+    void Apply(const std::string& option, const SettingList& more)
+    {
+        m_settings.insert(m_settings.end(), more.begin(), more.end());
+        try
+        {
+            m_scenario = m_read(m_settings);
+        }
+        catch (const InputError& error)
+        {
+            throw InputError(option, error.Problem());
+        }
+    }
+
+    void CheckConflicts(const std::string& option, const std::vector<std::string>& keys) const
+    {
+        for (const auto& key : keys)
+        {
+            if (SetsAny(m_settings, {key}))
+            {
+                throw InputError(option, key + " is also given: use only one of the two");
+            }
+        }
+    }
+
+    void CheckLoad(const std::string& option, const std::vector<std::string>& keys) const
+    {
+        if (const auto why = WhyLoadIsFixed(m_scenario); !why.empty())
+        {
+            throw InputError(option, why);
+        }
+        CheckConflicts(option, keys);
+    }
+
+    void SetRate(const std::string& text)
+    {
+        const auto option = "--rate " + text;
+        CheckLoad(option, {"workload.rate", "workload.concurrency"});
+        const bool bare = text.find_first_not_of("0123456789.") == std::string::npos;
+        double total = 0;
+        try
+        {
+            total = ParseNumber(bare ? text + "/s" : text, "/s");
+        }
+        catch (const std::invalid_argument& error)
+        {
+            throw InputError(option, error.what());
+        }
+        if (total <= 0)
+        {
+            throw InputError(option, "expected a rate above 0, as in 500/s");
+        }
+        const auto each = total / static_cast<double>(m_scenario.ClientNodes().size());
+        Apply(option, {"workload.concurrency=1", "workload.rate=" + FormatNumber(each, "/s")});
+    }
+
+    /// A node that is in no site can be lost like one.
+    void GiveSite(nlohmann::ordered_json& fault)
+    {
+        const auto node = fault.value("target", "");
+        if (fault["type"] == "site-loss" && Contains(m_scenario.Nodes(), node) &&
+            m_scenario.topology.SiteOf(node).empty())
+        {
+            fault["target"] = node + "-site";
+            m_settings.push_back(Below("/topology/sites", node + "-site") + "=" +
+                                 nlohmann::json::array({node}).dump());
+        }
+    }
+
+    void AddFaults(const std::vector<std::string>& texts)
+    {
+        auto faults = nlohmann::ordered_json::parse(EffectiveScenario(m_scenario)).at("faults");
+        const auto first = faults.size();
+        for (const auto& text : texts)
+        {
+            faults.push_back(FaultJson(text));
+            GiveSite(faults.back());
+        }
+        m_settings.push_back("faults=" +
+                             faults.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
+        try
+        {
+            m_scenario = m_read(m_settings);
+        }
+        catch (const InputError& error)
+        {
+            for (std::size_t i = 0; i < texts.size(); ++i)
+            {
+                if ((error.Pointer() + "/").starts_with(fmt::format("/faults/{}/", first + i)))
+                {
+                    throw InputError("--fault " + texts[i], error.Problem());
+                }
+            }
+            throw InputError("--fault", error.Pointer(), error.Problem());
+        }
+    }
+
+    void ExtendPastFaults()
+    {
+        const auto& workload = m_scenario.workload;
+        const auto end =
+            std::chrono::ceil<std::chrono::seconds>(LastFault(m_scenario)) + AFTER_THE_LAST_FAULT;
+        const double seconds = m_scenario.kubernetes ? ToSeconds(m_scenario.kubernetes->duration)
+                               : workload.duration > Duration{0} ? ToSeconds(workload.duration)
+                               : workload.rate > 0
+                                   ? static_cast<double>(workload.count) / workload.rate
+                                   : 0;
+        if (seconds < ToSeconds(end) && workload.type.name != "replay")
+        {
+            Apply("--fault", {DurationKey() + "=" + Format(Duration(end))});
+        }
+    }
+
+    const ScenarioReader& m_read;
+    SettingList m_settings;
+    Scenario m_scenario; //!< With the settings so far.
+};
+
+/// Refuse a variant whose results would look like an answer, but are none.
+void
+CheckVariant(const Scenario& base,
+             const Scenario& varied,
+             const std::string& key,
+             const std::string& option)
+{
+    if (const auto why = WhyLoadIsFixed(varied); varied.kubernetes && key.starts_with("workload."))
+    {
+        throw InputError(option, why);
+    }
+    const auto nodes = varied.Nodes();
+    const auto added = std::ranges::find_if(nodes, [&](const std::string& node) {
+        return !Contains(base.Nodes(), node) && varied.topology.SiteOf(node).empty();
+    });
+    if (key.starts_with("topology.") && added != nodes.end() && !varied.links.empty())
+    {
+        throw InputError(
+            option,
+            fmt::format("the scenario has sites or links for its own nodes, and does not say "
+                        "where {} is. Write a second scenario, or let `etcdlab advise TABLE "
+                        "--members N` place the members",
+                        *added));
+    }
+}
+
+/// The variants with each value of one more key.
+std::vector<Variant>
+Multiplied(const std::vector<Variant>& variants, const std::string& vary)
+{
+    const auto option = "--vary " + vary;
+    const auto equals = vary.find('=');
+    const auto key = vary.substr(0, equals);
+    const auto values =
+        equals == std::string::npos ? SettingList() : CommaSeparated(vary.substr(equals + 1));
+    if (key.empty() || values.size() < 2 || Contains(values, ""))
+    {
+        throw InputError(option,
+                         "expected a key and at least two values, as in topology.members=3,5");
+    }
+    if (variants.size() * values.size() > MOST_VARIANTS)
+    {
+        throw InputError(
+            option,
+            fmt::format(
+                "expected at most {} combinations, found {}: write a plan for `etcdlab sweep`",
+                MOST_VARIANTS,
+                variants.size() * values.size()));
+    }
+    if (std::ranges::count(
+            variants.front().values, key, &std::pair<std::string, std::string>::first) > 0)
+    {
+        throw InputError(option, key + " is varied twice");
+    }
+    std::vector<Variant> all;
+    for (const auto& variant : variants)
+    {
+        for (const auto& value : values)
+        {
+            all.push_back(variant);
+            all.back().values.emplace_back(key, value);
+            all.back().settings.push_back(fmt::format("{}={}", key, value));
+        }
+    }
+    return all;
+}
+
+} // namespace
+
+ScenarioReader
+ReaderOf(const std::string& file)
+{
+    if (std::error_code ignored; std::filesystem::is_fifo(file, ignored))
+    {
+        return [file, text = ReadInputFile(file)](const SettingList& settings) {
+            return ReadScenarioText(text, file, settings);
+        };
+    }
+    return [file](const SettingList& settings) { return ReadScenarioFile(file, settings); };
+}
+
+SettingList
+WithShorthand(const ScenarioReader& read, SettingList settings, const Shorthand& shorthand)
+{
+    return shorthand == Shorthand()
+               ? settings
+               : ShorthandExpander(read, std::move(settings)).Expand(shorthand);
+}
+
+std::vector<Variant>
+VariantsOf(const ScenarioReader& read,
+           const SettingList& settings,
+           const Shorthand& shorthand,
+           const std::vector<std::string>& vary)
+{
+    std::vector<Variant> variants = {{{}, settings}};
+    for (const auto& each : vary)
+    {
+        variants = Multiplied(variants, each);
+    }
+    const auto base = vary.empty() ? Scenario() : read(settings);
+    std::map<std::string, std::string> seen; // the variants, by their effective scenarios
+    for (auto& variant : variants)
+    {
+        const auto name = output::Join(variant.values, " ", [](const auto& value) {
+            return value.first + "=" + value.second;
+        });
+        if (!vary.empty())
+        {
+            Scenario varied;
+            try
+            {
+                varied = read(variant.settings);
+            }
+            catch (const InputError& error)
+            {
+                throw InputError("--vary " + name, error.Pointer(), error.Problem());
+            }
+            for (const auto& [key, value] : variant.values)
+            {
+                CheckVariant(base, varied, key, "--vary " + name);
+            }
+            if (const auto [other, added] = seen.emplace(EffectiveScenario(varied), name); !added)
+            {
+                throw InputError("--vary " + name, "gives the same scenario as " + other->second);
+            }
+        }
+        variant.settings = WithShorthand(read, variant.settings, shorthand);
+    }
+    return variants;
+}
+
+nlohmann::ordered_json
+SettingJson(const std::string& value)
+{
+    const auto json = nlohmann::ordered_json::parse(value, nullptr, false);
+    return json.is_discarded() || (json.is_number() && json.dump() != value)
+               ? nlohmann::ordered_json(value)
+               : json;
+}
+
+} // namespace etcdlab::study
