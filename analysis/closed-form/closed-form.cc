@@ -4,9 +4,11 @@
 #include "analysis/closed-form/message-sizes.h"
 #include "model/base/contains.h"
 #include "model/base/nearest.h"
+#include "model/storage/sync-times.h"
 #include "model/workload/request-record.h"
 
 #include <algorithm>
+#include <cmath>
 #include <stdexcept>
 
 namespace etcdlab
@@ -14,6 +16,26 @@ namespace etcdlab
 
 namespace
 {
+
+Duration
+MeanFsyncTime(const DiskConfig& disk)
+{
+    if (disk.syncTimes.empty())
+    {
+        return (disk.syncMin + disk.syncMax) / 2;
+    }
+    // The midpoint rule, with steps that become finer towards the tail.
+    constexpr int STEPS = 100;
+    const auto shareAt = [](double step) { return 1 - std::pow(1 - step / STEPS, 4); };
+    const SyncTimes times(disk.syncTimes);
+    double mean = 0;
+    for (int i = 0; i < STEPS; ++i)
+    {
+        mean +=
+            (shareAt(i + 1) - shareAt(i)) * static_cast<double>(times.At(shareAt(i + 0.5)).count());
+    }
+    return Duration(std::llround(mean));
+}
 
 /// Collects the hops of a form, without those that take no time.
 class HopList
@@ -93,7 +115,7 @@ class Builder
         }
         const DiskConfig& disk = m_input.member(member).disk;
         const auto slow = m_input.slow.find(member);
-        return (disk.syncMin + disk.syncMax) / 2 + SendingTime(m_sizes.walBytes, disk.bandwidth) +
+        return MeanFsyncTime(disk) + SendingTime(m_sizes.walBytes, disk.bandwidth) +
                (slow == m_input.slow.end() ? Duration{0} : slow->second);
     }
 

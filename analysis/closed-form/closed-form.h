@@ -103,7 +103,7 @@ struct ProxyHop
  * A proxy p replaces d(c,m) by d(c,p) + d(p,m), also on the way back, and adds its CPU time per
  * chunk.
  *
- * Disks and CPUs are estimates for an idle cluster. F(x) is (syncMin + syncMax)/2, plus the entry's
+ * Disks and CPUs are estimates for an idle cluster. F(x) is the disk's mean latency, plus the entry's
  * bytes over the bandwidth. The request waits for this CPU work: at the member that takes it,
  * `request` and `request_wakeup`, and for writes `apply`; and `message` and `message_wakeup` for
  * each Raft message: the forward (at L), the append (x), its acknowledgement (L) and the notice
