@@ -15,6 +15,8 @@ namespace etcdlab::report
 namespace
 {
 
+constexpr double RAREST_SHOWN = 1e-3; //!< Elections a month.
+
 std::string
 Ms(Duration time)
 {
@@ -25,7 +27,7 @@ Ms(Duration time)
 std::string
 Rate(double perMonth)
 {
-    if (perMonth < 1e-3)
+    if (perMonth < RAREST_SHOWN)
     {
         return perMonth == 0 ? "none" : "<0.001";
     }
@@ -71,11 +73,11 @@ TailWarning(const study::TimerQuestion& question)
                     SpokenTime(known->longest))};
 }
 
-/// A rate of 0 is no finding if the tail that decides it is assumed.
+/// A rate near 0 is no finding if the tail that decides it is assumed.
 std::string
 Forecast(double perMonth, const study::TimerQuestion& question)
 {
-    return perMonth == 0 && TailWarning(question) ? "unknown" : Rate(perMonth);
+    return perMonth < RAREST_SHOWN && TailWarning(question) ? "unknown" : Rate(perMonth);
 }
 
 std::string
