@@ -98,6 +98,17 @@ OutageIn(Window window, const RequestList& requests, const RunFacts& facts)
     return outage;
 }
 
+/// Whether only API servers that were already down waited in a gap. The others had finished their load.
+bool
+ContinuesOwnOutages(const Window& gap, Duration threshold, const RunResult& result)
+{
+    return std::ranges::all_of(result.requests, [&](const RequestRecord& request) {
+        const auto& own = result.facts.outcomes->apiServers.at(request.client).longestOutage;
+        return request.end <= gap.start || request.start >= gap.end ||
+               (own && own->time.start + threshold < gap.start && own->time.end >= gap.end);
+    });
+}
+
 } // namespace
 
 void
@@ -170,6 +181,12 @@ AddOutages(RunResult& result)
                 break;
             }
         }
+    }
+    for (auto* common : {&outcomes.all, &outcomes.writes})
+    {
+        std::erase_if(common->windows, [&](const Window& gap) {
+            return ContinuesOwnOutages(gap, common->threshold, result);
+        });
     }
 }
 
