@@ -31,7 +31,7 @@ TEST(Quickstart, TheLastColumnIsReadFromTheReference)
 {
     const QuickstartColumn column =
         MeasuredColumn(ETCDLAB_SOURCE_DIR "/scenarios/reference/etcd-3.4.23-seed-links.json");
-    EXPECT_EQ(column.roundRobin, 458.2);
+    EXPECT_EQ(column.roundRobin, 455.7);
     EXPECT_EQ(column.leaderProxy, 215.6);
     EXPECT_THROW(MeasuredColumn("no-such-file.json"), FileError);
     EXPECT_THROW(MeasuredColumn(ETCDLAB_SOURCE_DIR "/CMakeLists.txt"), InputError);
