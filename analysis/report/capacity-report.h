@@ -13,7 +13,7 @@ namespace etcdlab::report
 /// The capacity and its bottleneck, then the latency-throughput curve as a chart and a table.
 Document CapacityDocument(const study::Capacity& capacity);
 
-/// analysis/study/capacity/README.md lists the keys.
+/// docs/reference/results.md lists the keys.
 nlohmann::ordered_json CapacityJson(const study::Capacity& capacity);
 
 } // namespace etcdlab::report

@@ -6,7 +6,7 @@
 #
 #   test/benchmark/run.sh [REPETITIONS [COMMIT]]
 #
-# REPETITIONS of a run against the bare ns-3 program; default 15. COMMIT to compare with; default 5c61b05, as in README.md here.
+# REPETITIONS of a run against the bare ns-3 program; default 15. COMMIT to compare with; default 5c61b05, as in docs/developers/benchmarks.md.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 

@@ -29,11 +29,9 @@ class Installed : public ProgramFixture
     {
         Write("complete",
               ". usr/share/bash-completion/completions/etcdlab\n"
-              "COMP_WORDS=(" +
-                  words +
-                  ") COMP_CWORD=$((${#COMP_WORDS[@]} - 1))\n"
-                  "_etcdlab usr/bin/etcdlab \"${COMP_WORDS[COMP_CWORD]}\"\n"
-                  "echo \"${COMPREPLY[@]}\"\n");
+              "COMP_LINE='" + words + "'; COMP_POINT=${#COMP_LINE}\n"
+              "_etcdlab usr/bin/etcdlab \"${COMP_LINE##*[ =]}\"\n"
+              "echo \"${COMPREPLY[@]}\"\n");
         Shell("bash complete >completions");
         return Contents(m_directory / "completions");
     }
@@ -56,7 +54,7 @@ TEST_F(Installed, WorksAnywhere)
         Run("run basline").err,
         "no file and no shipped scenario is called \"basline\": did you mean \"baseline\"?\n");
 
-    EXPECT_EQ(Completions("etcdlab exp"), "explore explain export\n");
+    EXPECT_EQ(Completions("etcdlab exp"), "explain explore export\n");
     EXPECT_EQ(Completions("etcdlab lab st"), "start\n");
     EXPECT_EQ(Completions("etcdlab run --p"), "--pcap\n");
     EXPECT_EQ(Completions("etcdlab explain optimised-"), "optimised-nagle optimised-thesis\n");
@@ -66,6 +64,9 @@ TEST_F(Installed, WorksAnywhere)
     EXPECT_EQ(Completions("etcdlab check mi"), "mine.json\n");
     EXPECT_EQ(Completions("etcdlab explore --save m"), "mine.json\n") << "no scenarios' names";
 
+    EXPECT_EQ(Completions("etcdlab run lan --set member.disk=h"), "hdd\n");
+
+    EXPECT_NE(Run("--help").out.find("/usr/share/doc/etcdlab/manual/index.html\n"), std::string::npos);
     Shell("gzip -dc usr/share/man/man1/etcdlab.1.gz >page");
     EXPECT_NE(Contents(m_directory / "page").find("\n.SS advise\n"), std::string::npos);
 }

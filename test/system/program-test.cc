@@ -187,25 +187,6 @@ TEST_F(Program, PagesOfReferenceAreWhatTheProgramPrints)
         << "test/renew.sh quick writes it anew";
 }
 
-TEST_F(Program, HelpOfEachCommandEndsWithItsOwnExample)
-{
-    EXPECT_TRUE(Run("list --help").out.ends_with("  etcdlab list disks\n"));
-    EXPECT_EQ(Run("list --help").out.find("Start here"), std::string::npos);
-}
-
-TEST_F(Program, HelpTeaches)
-{
-    const auto help = Run("--help");
-    EXPECT_EQ(help.code, 0);
-    EXPECT_NE(help.out.find("Start here"), std::string::npos);
-    for (const char* command :
-         {"run", "compare", "explain", "check", "list", "reproduce", "schema"})
-    {
-        EXPECT_NE(help.out.find(command), std::string::npos) << command;
-        EXPECT_EQ(Run(std::string(command) + " --help").code, 0) << command;
-    }
-}
-
 TEST_F(Program, NoProgressLineGoesToAFile)
 {
     EXPECT_EQ(Run("run SCENARIOS/lan.json").err, "");

@@ -130,7 +130,8 @@ ValueOfText(std::string_view text)
     {
         return {Kind::DATA_RATE, static_cast<double>(rate->bitsPerSecond), copy};
     }
-    if (const auto size = Try(ParseByteSize, text))
+    // "10G" may be a label, such as that of a link.
+    if (const auto size = Try(ParseByteSize, text); size && (text.ends_with('B') || text.ends_with('i')))
     {
         return {Kind::BYTE_SIZE, static_cast<double>(size->bytes), copy};
     }

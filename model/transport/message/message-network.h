@@ -16,7 +16,7 @@ namespace etcdlab
 /**
  * TcpNetwork's twin for sweeps. It has the same handshakes, slow start, acknowledgements, losses
  * and ends. It computes them for segments that are sent together, instead of simulating packets
- * (see message-stream.h). model/transport/README.md tells how well the two agree, and where they do not.
+ * (see message-stream.h). docs/explanation/network-model.md tells how well the two agree, and where they do not.
  *
  * Listen and Connect may be called before the simulation starts.
  */
