@@ -174,7 +174,7 @@ TEST_F(Emulation, RepeatsARunInWhichTheMachineStoodStill)
     EXPECT_EQ(Shell("sh stall.sh '" ETCDLAB_PROGRAM "'"), 0);
     const auto told = Contents(m_directory / "err");
     EXPECT_TRUE(std::regex_search(
-        told, std::regex(R"(it stood still for [1-9]\d\.\d % .* The run is repeated\.)")))
+        told, std::regex(R"(it stalled for [1-9]\d\.\d % .* Repeating the run\.)")))
         << told;
 }
 
@@ -273,11 +273,10 @@ TEST_F(Emulation, SaysWhatItCannotDo)
 {
     const auto etcd = Run("emulate seed --etcd /bin/true");
     EXPECT_EQ(etcd.code, 2);
-    EXPECT_NE(etcd.err.find("--etcd: expected an etcd of 3.4 to 3.7"), std::string::npos)
-        << etcd.err;
+    EXPECT_NE(etcd.err.find("--etcd: expected etcd 3.4 to 3.7"), std::string::npos) << etcd.err;
     const auto helm = Run("emulate helm-baseline");
     EXPECT_EQ(helm.code, 2);
-    EXPECT_NE(helm.err.find("a Kubernetes cluster is only simulated"), std::string::npos)
+    EXPECT_NE(helm.err.find("a Kubernetes cluster can only be simulated"), std::string::npos)
         << helm.err;
     const auto program = Run("emulate seed --kube-apiserver ./missing");
     EXPECT_EQ(program.code, 2);
@@ -285,8 +284,9 @@ TEST_F(Emulation, SaysWhatItCannotDo)
               std::string::npos)
         << program.err;
     fs::permissions(Write("api", "#!/bin/sh\necho Kubernetes v1.34.3"), fs::perms::owner_all);
-    for (const auto& [scenario, reason] : {std::pair("idle-cluster", "kubelets are only simulated"),
-                                           {"many-pods", "the profile's pods are only simulated"}})
+    for (const auto& [scenario, reason] :
+         {std::pair("idle-cluster", "kubelets can only be simulated"),
+          {"many-pods", "the profile's pods can only be simulated"}})
     {
         const auto run = Run(std::string("emulate --kube-apiserver ./api ") + scenario);
         EXPECT_EQ(run.code, 2);

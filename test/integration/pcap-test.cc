@@ -87,7 +87,8 @@ TEST_F(Pcap, NeedsPackets)
 {
     const auto run = Run("run SCENARIOS/baseline.json --set transport=message --pcap packets");
     EXPECT_EQ(run.code, 2);
-    EXPECT_EQ(run.err, "--pcap: the transport \"message\" sends no packets: expected \"tcp\"\n");
+    EXPECT_EQ(run.err,
+              "--pcap: the transport \"message\" has no packets to capture: expected \"tcp\"\n");
     Write("file", "");
     const auto nowhere =
         Run("run SCENARIOS/baseline.json --set workload.count=3 --pcap file/packets");

@@ -219,7 +219,7 @@ TEST_F(RealPrometheus, ExportSaysWhatIsMissing)
               "with --set prometheus.node=api\n");
     const auto when = Run("export prometheus lan --start yesterday");
     EXPECT_EQ(when.code, 2);
-    EXPECT_NE(when.err.find("expected a moment from 1970 on in UTC, such as 2026-01-01T00:00:00Z, "
+    EXPECT_NE(when.err.find("expected a UTC time in 1970 or later, such as 2026-01-01T00:00:00Z, "
                             "found \"yesterday\""),
               std::string::npos)
         << when.err;

@@ -74,7 +74,7 @@ class CourseOnProgram(OnProgram, Student):
         after = re.search(r"term (\d+)", self.text("#says"))[1]
         self.step_to("overwritten")
         results = self.text("#figures")
-        self.assertIn("No answered write was lost", results)
+        self.assertIn("No acknowledged write was lost", results)
         self.fill(term_before=before, term_after=after, votes=2, cut_off_wins="no", fate="overwritten", lost=0,
                   failed=re.search(r"(\d+) of \d+ writes failed", results)[1],
                   leaderless_ms=round(1000 * float(re.search(r"none for ([\d.]+) s", results)[1])))
@@ -105,7 +105,7 @@ class CourseOnProgram(OnProgram, Student):
             with self.subTest(lab):
                 self.open(f"lab={lab}")
                 control()
-                self.assertNotIn("what is given", " ".join(self.check()))
+                self.assertNotIn("a given setting", " ".join(self.check()))
 
     def follow(self, link):
         self.browser.execute_script("location.hash = arguments[0]", link)

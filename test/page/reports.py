@@ -45,9 +45,9 @@ class Reports(Page):
         self.report("crash")
         self.press(".views button + button")
         self.press(".sheet")  # its middle
-        self.assertRegex(self.text(".reading"), "nobody leads.*without an answer.*wait in vain")
+        self.assertRegex(self.text(".reading"), "there is no leader.*outage.*in flight will fail")
         self.find(".sheet").send_keys("0", Keys.RIGHT * 5)
-        self.assertRegex(self.text(".reading"), r"e\d leads\. A write takes")
+        self.assertRegex(self.text(".reading"), r"e\d is the leader\. The write latency is")
         self.hand.drag(self.find(".sheet"), 3)
         self.assertEqual(self.texts(".views [aria-pressed=true]"), [])
 

@@ -191,7 +191,7 @@ def check_headline(scenario, result):
 
     phrases = {
         r"completed no \w+ for (?:up to )?#": [outages[:1]],
-        r"While all were active, the mean was #": [mean([r.latency for r in together if r.write or not writes])],
+        r"While all were active, mean latency was #": [mean([r.latency for r in together if r.write or not writes])],
         r"# other API servers": [range(2, len(outages))],
         r"(?:was|were) unavailable for (?:up to )?#": [outages[1:]],
         r"stopped for #": [outages[:1] + [stop["longest_ms"] for stop in stops]],

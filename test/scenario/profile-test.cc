@@ -75,7 +75,7 @@ INSTANTIATE_TEST_SUITE_P(
               "p.json:2: /phases/1/name: an earlier phase is already named \"a\""},
         Wrong{"each",
               R"({"phases": [{"name": "a", "each": "x"}]})",
-              "p.json:1: /phases/0/each: unknown objects \"x\". There is none"},
+              "p.json:1: /phases/0/each: unknown objects \"x\". There are none"},
         Wrong{"no verb",
               WithSteps("{}"),
               "p.json:2: /phases/0/steps/0: a step needs the key do: expected one of get, list, "
@@ -95,7 +95,7 @@ INSTANTIATE_TEST_SUITE_P(
               "p.json:2: /phases/0/steps/0: a step \"think\" needs time"},
         Wrong{"no unit",
               WithSteps(R"({"do": "think", "time": 5})"),
-              "p.json:2: /phases/0/steps/0/time: 5 has no unit: write for instance \"250ms\""},
+              "p.json:2: /phases/0/steps/0/time: 5 has no unit: write, for example, \"250ms\""},
         Wrong{
             "objects",
             WithSteps(R"({"do": "get", "objects": "map"})"),
@@ -140,7 +140,7 @@ INSTANTIATE_TEST_SUITE_P(
               "p.json:1: /pods/a: a pod needs at least one container"},
         Wrong{"unknown program",
               R"({"pods": {"a": {"containers": [{"program": "x"}]}}, "phases": [{"name": "one"}]})",
-              "p.json:1: /pods/a/containers/0/program: unknown program \"x\". There is none"},
+              "p.json:1: /pods/a/containers/0/program: unknown program \"x\". There are none"},
         Wrong{
             "port",
             R"({"pods": {"a": {"containers": [{}], "host_ports": ["http"]}}, "phases": [{"name": "one"}]})",
@@ -151,7 +151,7 @@ INSTANTIATE_TEST_SUITE_P(
               "p.json:1: /objects/a: expected at least one object, found an empty list"},
         Wrong{"parameter's value",
               R"({"parameters": {"a": []}})",
-              "p.json:1: /parameters/a: expected a text, a number, true, false or null, found an "
+              "p.json:1: /parameters/a: expected a string, a number, true, false or null, found an "
               "empty list"}));
 
 INSTANTIATE_TEST_SUITE_P(
@@ -233,7 +233,7 @@ TEST(Profile, ParametersAreWhateverStandsInTheirPlace)
               "p.json: unknown parameter \"tim\": did you mean \"time\"? Known: poll, time, times");
     EXPECT_EQ(
         ErrorOf(text, {{"time", "1"}}),
-        "p.json:3: /phases/0/steps/0/steps/0/time: 1 has no unit: write for instance \"250ms\"");
+        "p.json:3: /phases/0/steps/0/steps/0/time: 1 has no unit: write, for example, \"250ms\"");
 }
 
 TEST(Profile, VariablesAreCutAsChartsDo)

@@ -35,7 +35,8 @@ class CommandLine : public ProgramFixture
 TEST_F(CommandLine, HelpHasGroupsAndSeveralSpellings)
 {
     const auto help = Run("--help").out;
-    for (const std::string group : {"Start", "Simulate", "Understand", "Experiment", "Validate", "Teach"})
+    for (const std::string group :
+         {"Start", "Simulate", "Understand", "Experiment", "Validate", "Teach"})
     {
         EXPECT_NE(help.find("\n" + group + ":\n"), std::string::npos) << group;
     }
@@ -147,6 +148,8 @@ TEST_F(CommandLine, WhatCannotApplyIsRefusedWithItsCause)
     ExpectRefusal("run lan --fault crsh:leader@1s", "did you mean \"crash\"?");
     ExpectRefusal("run lan --fault crash:e1@1s --fault crash:e9@2s", "--fault crash:e9@2s: ");
     ExpectRefusal("compare three-regions --vary topology.members=3,5", "where e4 is");
+    ASSERT_EQ(Run("init").code, 0);
+    ExpectRefusal("compare cluster.yaml --vary topology.members=3,5", "etcdlab advise");
     ExpectRefusal("compare lan --vary default_link.rtt=1s,1000ms", "the same scenario");
     ExpectRefusal("compare helm-baseline --vary workload.value_size=1kB,2kB", "Kubernetes");
     ExpectRefusal("sweep lan --vary seed=1,2", "--replications");
@@ -155,11 +158,14 @@ TEST_F(CommandLine, WhatCannotApplyIsRefusedWithItsCause)
 TEST_F(CommandLine, VaryNeedsNoSecondFile)
 {
     // Through the leader, a put takes one RTT to it and one to its quorum.
-    Write("a.yaml", "default_link: {rtt: 1ms}\nleader: e1\nclient: {balancer: pinned}\n"
-                    "member: {disk: ideal, cpu: ideal}\ntransport: message\n");
-    const std::string options = " a.yaml --vary default_link.rtt=10ms,30ms --rate 20/s --duration 2s";
+    Write("a.yaml",
+          "default_link: {rtt: 1ms}\nleader: e1\nclient: {balancer: pinned}\n"
+          "member: {disk: ideal, cpu: ideal}\ntransport: message\n");
+    const std::string options =
+        " a.yaml --vary default_link.rtt=10ms,30ms --rate 20/s --duration 2s";
     ASSERT_EQ(Run("compare" + options).code, 0);
-    const auto summary = nlohmann::json::parse(Contents(m_directory / "results/a-rtt=30ms/summary.json"));
+    const auto summary =
+        nlohmann::json::parse(Contents(m_directory / "results/a-rtt=30ms/summary.json"));
     EXPECT_NEAR(summary["latency_ms"]["put"]["all"]["mean"].get<double>(), 60, 0.1);
 
     ASSERT_EQ(Run("sweep" + options + " -n 2").code, 0);
@@ -171,7 +177,10 @@ TEST_F(CommandLine, VaryNeedsNoSecondFile)
 
 TEST_F(CommandLine, ATotalRateHoldsWhileTheApiServersVary)
 {
-    ASSERT_EQ(Run("sweep lan --vary topology.api_servers=1,4 --rate 200/s --duration 1s --set transport=message").code, 0);
+    ASSERT_EQ(Run("sweep lan --vary topology.api_servers=1,4 --rate 200/s --duration 1s --set "
+                  "transport=message")
+                  .code,
+              0);
     const auto csv = Run("export csv results/lan.db").out;
     EXPECT_NE(csv.find("\n0,0,1,1,200,"), std::string::npos) << csv;
     EXPECT_NE(csv.find("\n1,0,1,4,50,"), std::string::npos) << csv;
@@ -190,7 +199,9 @@ TEST_F(CommandLine, CompletionKnowsCommandsOptionsAndSettings)
 
 TEST_F(CommandLine, TextIsWrappedButHasNoColourInAFile)
 {
-    ASSERT_EQ(Shell("COLUMNS=50 '" ETCDLAB_PROGRAM "' run leader-crash --set transport=message >wrapped"), 0);
+    ASSERT_EQ(
+        Shell("COLUMNS=50 '" ETCDLAB_PROGRAM "' run leader-crash --set transport=message >wrapped"),
+        0);
     const auto text = Contents(m_directory / "wrapped");
     EXPECT_LE(text.find('\n'), 50U) << text;
     EXPECT_EQ(text.find('\033'), std::string::npos);

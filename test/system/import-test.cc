@@ -41,7 +41,8 @@ TEST_F(Import, PredictsWhatTheClientOfTheRealClusterMeasured)
 {
     const auto outcome = Run("import --seconds 12" + AllPages());
     ASSERT_EQ(outcome.code, 0) << outcome.err;
-    EXPECT_NE(outcome.out.find("3 members of etcd 3.4, e1-before leads"), std::string::npos)
+    EXPECT_NE(outcome.out.find("3 members running etcd 3.4, e1-before is the leader"),
+              std::string::npos)
         << outcome.out;
 
     ASSERT_EQ(
@@ -62,10 +63,9 @@ TEST_F(Import, PredictsARealClusterWithTls)
     const auto outcome = Run("import " + pages);
     ASSERT_EQ(outcome.code, 0) << outcome.err;
     EXPECT_TRUE(outcome.out.starts_with(
-        "cluster.json: 3 members of etcd 3.4, e2 leads, 19.6 requests a second"))
+        "cluster.json: 3 members running etcd 3.4, e2 is the leader, 19.6 requests per second"))
         << outcome.out;
-    EXPECT_NE(outcome.out.find("members speak TLS 1.3 with each other"), std::string::npos)
-        << outcome.out;
+    EXPECT_NE(outcome.out.find("TLS 1.3 between members"), std::string::npos) << outcome.out;
     const auto links = Scenario("cluster.json").at("links");
     for (const auto& [link, rtt] :
          std::map<std::string, double>{{"e1-e2", 20.2}, {"e1-e3", 5.2}, {"e2-e3", 50.2}})
@@ -89,8 +89,7 @@ TEST_F(Import, OfHostsIsFollowedByCommandsThatWork)
     ASSERT_EQ(Run("import --seconds 100 etcd-?.example.com.txt").code, 0);
     const auto compared = Run("compare cluster.measured.json");
     EXPECT_EQ(compared.code, 0) << compared.err;
-    EXPECT_NE(compared.out.find("| syncs of the log per entry, etcd-1.example.com |"),
-              std::string::npos)
+    EXPECT_NE(compared.out.find("| WAL fsyncs per entry, etcd-1.example.com |"), std::string::npos)
         << compared.out;
     ASSERT_EQ(Run("report cluster.measured.json").code, 0);
     const auto answer = compared.out.substr(0, compared.out.find(" your cluster"));
@@ -102,7 +101,8 @@ TEST_F(Import, AsksForTheTimeBetweenPagesWithoutAClock)
 {
     const auto outcome = Run("import" + AllPages());
     EXPECT_EQ(outcome.code, 2);
-    EXPECT_NE(outcome.err.find("do not tell how much time is between them: expected --seconds"),
+    EXPECT_NE(outcome.err.find(
+                  "do not show how much time passed between them: specify it with --seconds"),
               std::string::npos)
         << outcome.err;
 }
@@ -130,8 +130,8 @@ TEST_F(Import, ComparesTheScenarioWithThePages)
     const auto compared = Run("compare real.measured.json");
     EXPECT_EQ(compared.code, 0) << compared.err;
     EXPECT_NE(compared.out.find("fitted: workload.rate"), std::string::npos) << compared.out;
-    EXPECT_NE(compared.out.find("| requests a second"), std::string::npos) << compared.out;
-    EXPECT_NE(compared.out.find("| syncs of the log per entry, e1-before |"), std::string::npos)
+    EXPECT_NE(compared.out.find("| throughput"), std::string::npos) << compared.out;
+    EXPECT_NE(compared.out.find("| WAL fsyncs per entry, e1-before |"), std::string::npos)
         << compared.out;
 }
 
@@ -166,12 +166,13 @@ TEST_F(Import, SaysWhatIsWrongWithAFile)
     };
     EXPECT_EQ(wrong(""), "import: expected pages of members, --prometheus, --fio or --ping\n");
     Write("other.txt", "process_start_time_seconds 1.7e+09\n");
-    EXPECT_EQ(wrong("other.txt"),
-              "other.txt: expected the /metrics of an etcd member, found another program's\n");
+    EXPECT_EQ(
+        wrong("other.txt"),
+        "other.txt: expected the /metrics of an etcd member, found those of another program\n");
     Write("cut.txt", "etcd_server_has_leader 1\netcd_server_id{server_id=\"8e9");
     EXPECT_EQ(wrong("cut.txt"),
-              "cut.txt:2: expected a line of /metrics, as \"etcd_server_is_leader 1\", found "
-              "\"etcd_server_id{server_id=\\\"8e9\": the page is cut off\n");
+              "cut.txt:2: expected a line of /metrics, such as \"etcd_server_is_leader 1\", found "
+              "\"etcd_server_id{server_id=\\\"8e9\": the file is truncated\n");
     Write("no.txt", "connect: Network is unreachable\n");
     EXPECT_EQ(
         wrong("--ping e1-e2=no.txt"),

@@ -29,9 +29,11 @@ class Installed : public ProgramFixture
     {
         Write("complete",
               ". usr/share/bash-completion/completions/etcdlab\n"
-              "COMP_LINE='" + words + "'; COMP_POINT=${#COMP_LINE}\n"
-              "_etcdlab usr/bin/etcdlab \"${COMP_LINE##*[ =]}\"\n"
-              "echo \"${COMPREPLY[@]}\"\n");
+              "COMP_LINE='" +
+                  words +
+                  "'; COMP_POINT=${#COMP_LINE}\n"
+                  "_etcdlab usr/bin/etcdlab \"${COMP_LINE##*[ =]}\"\n"
+                  "echo \"${COMPREPLY[@]}\"\n");
         Shell("bash complete >completions");
         return Contents(m_directory / "completions");
     }
@@ -50,9 +52,8 @@ TEST_F(Installed, WorksAnywhere)
     EXPECT_EQ(lab.code, 0) << lab.out << lab.err;
     Write("mine.json", R"({"extends": "baseline", "leader": "e1"})");
     EXPECT_EQ(Run("check mine.json").code, 0);
-    EXPECT_EQ(
-        Run("run basline").err,
-        "no file and no shipped scenario is called \"basline\": did you mean \"baseline\"?\n");
+    EXPECT_EQ(Run("run basline").err,
+              "no file or built-in scenario is called \"basline\": did you mean \"baseline\"?\n");
 
     EXPECT_EQ(Completions("etcdlab exp"), "explain explore export\n");
     EXPECT_EQ(Completions("etcdlab lab st"), "start\n");
@@ -66,7 +67,8 @@ TEST_F(Installed, WorksAnywhere)
 
     EXPECT_EQ(Completions("etcdlab run lan --set member.disk=h"), "hdd\n");
 
-    EXPECT_NE(Run("--help").out.find("/usr/share/doc/etcdlab/manual/index.html\n"), std::string::npos);
+    EXPECT_NE(Run("--help").out.find("/usr/share/doc/etcdlab/manual/index.html\n"),
+              std::string::npos);
     Shell("gzip -dc usr/share/man/man1/etcdlab.1.gz >page");
     EXPECT_NE(Contents(m_directory / "page").find("\n.SS advise\n"), std::string::npos);
 }

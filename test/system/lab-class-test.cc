@@ -63,22 +63,25 @@ TEST_F(LabClass, ThirtyStudentsInAnExam)
     }
     ASSERT_EQ(Shell("rm -r class/s11 && cp -r class/s10 class/s11"), 0);
     // s26 has drawn the numbers of s10 by chance.
-    expected["s11"] =
-        "some: was given out to s10; has the answers of s10 or s26, whose task they fit";
+    expected["s11"] = "some: was assigned to s10; has the answers of s10 or s26, and they match "
+                      "that student's variant of the task";
     ASSERT_EQ(Shell("cp class/s12/answers.json class/s13"), 0);
-    expected["s13"] = "some: has the answers of s12, whose task they fit";
+    expected["s13"] =
+        "some: has the answers of s12, and they match that student's variant of the task";
 
     // s14 gives himself the lab, and earns all points there.
     ASSERT_EQ(Run("lab start 2 own --student s14").code, 0);
     Write("own/answers.json", Answers("s14", "").dump());
     EXPECT_EQ(Run("lab check 2 own").code, 0);
     ASSERT_EQ(Shell("cp own/answers.json class/s14"), 0);
-    expected["s14"] = "some: has the answers to the task that is drawn without the word";
+    expected["s14"] =
+        "some: has the answers to the variant of the task that is generated without the word";
 
     auto given = nlohmann::json::parse(Contents(m_directory / "class/s15/given.json"));
     given["leader"] = "e1";
     Write("class/s15/given.json", given.dump());
-    expected["s15"] = R"(all: has changed what is given: /leader: is given as "e2", found "e1")";
+    expected["s15"] =
+        R"(all: changed a given setting: /leader: the given value is "e2", found "e1")";
 
     // Her directory comes back from a Mac, and stands beside the one that was given out.
     ASSERT_EQ(Shell("cp -r class/Zo\u00eb class/Zoe\u0308"), 0);
@@ -89,7 +92,7 @@ TEST_F(LabClass, ThirtyStudentsInAnExam)
     Write("class/s16/answers.json", "{}");
     expected["s16"] = "none: ";
     ASSERT_EQ(Shell("rm class/s17/student.json"), 0);
-    expected["s17"] = "all: does not say to whom it was given out";
+    expected["s17"] = "all: does not specify the student it was assigned to";
 
     // s18 works on the page, and saves twice.
     auto saved = nlohmann::json::parse(Contents(m_directory / "class/s18/student.json"));
@@ -101,9 +104,9 @@ TEST_F(LabClass, ThirtyStudentsInAnExam)
 
     EXPECT_EQ(Table("--word Marzipan"), expected);
     EXPECT_EQ(Run("lab check 2 --all class").err,
-              "--all class: expected --word, with which this exam was given out\n");
+              "--all class: this is an exam: specify the --word that it was assigned with\n");
     EXPECT_EQ(Run("lab check 2 --all class --word nougat").err,
-              "--word: nothing in class was given out with this word\n");
+              "--word: no submission in class was assigned with this word\n");
     EXPECT_EQ(Run("lab check 2 class/s10 --word marzipan").code, 0);
     EXPECT_EQ(Run("lab check 2 class/s10 --word nougat").code, 2);
     EXPECT_EQ(Run("lab check 2 class/s10 --student s10").out.find("points"), std::string::npos);
@@ -125,10 +128,10 @@ TEST_F(LabClass, AListMayGrowAndNamesStayText)
 
     Write("names.txt", "cem\n../dua\n");
     EXPECT_EQ(Run("lab start 2 class --names names.txt").err,
-              "names.txt:2: expected a name that a directory can have, found \"../dua\"\n");
+              "names.txt:2: expected a name that is valid as a directory name, found \"../dua\"\n");
     Write("names.txt", "cem\nCem\n");
     EXPECT_EQ(Run("lab start 2 class --names names.txt").err,
-              "names.txt:2: expected each name once, found \"Cem\" in line 1, too\n");
+              "names.txt:2: expected each name once, but \"Cem\" is also in line 1\n");
     EXPECT_FALSE(std::filesystem::exists(m_directory / "class/cem"));
 }
 

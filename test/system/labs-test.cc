@@ -183,11 +183,11 @@ TEST_P(Labs, ALabThatWasStartedHasNoPointsYetAndCanBeHandedIn)
     const auto run = Run("lab check " + GetParam() + " collected");
     EXPECT_EQ(run.code, 4) << run.err;
     EXPECT_NE(run.out.find("no answer yet"), std::string::npos) << run.out;
-    EXPECT_EQ(run.out.find("changes what is given"), std::string::npos) << run.out;
+    EXPECT_EQ(run.out.find("changes a given setting"), std::string::npos) << run.out;
     const auto again = Run("lab start " + GetParam() + " collected");
     EXPECT_EQ(again.code, 2);
     EXPECT_EQ(again.err,
-              "collected: expected a new or an empty directory, found one with work in it\n");
+              "collected: expected a new or empty directory, found one that is not empty\n");
 }
 
 INSTANTIATE_TEST_SUITE_P(Shipped, Labs, testing::ValuesIn(ShippedLabs()), [](const auto& param) {
@@ -214,8 +214,8 @@ TEST_F(LabProgram, ListsAndNamesWhatIsThere)
         0U)
         << unknown.err;
     EXPECT_EQ(Run("lab check 1").err,
-              "results/01-arithmetic: expected the directory with what is handed in, found "
-              "none; " ETCDLAB_PROGRAM " lab start 01-arithmetic makes one\n");
+              "results/01-arithmetic: expected the directory of a submission, found "
+              "none; " ETCDLAB_PROGRAM " lab start 01-arithmetic creates one\n");
 }
 
 TEST_F(LabProgram, AsksFirstAndTellsTheReasonLater)
@@ -276,7 +276,7 @@ TEST_F(LabProgram, RefusesALabWithAMistakeBeforeStudentsMeetIt)
     EXPECT_EQ(start("links.api-e1.rtt", "/outcomes/elections/1/term"), "");
     Write("work/scenario.json",
           R"({"extends": "given.json", "links": {"api-e1": {"rtt": "9ms"}}})");
-    EXPECT_EQ(Run("lab --labs labs check 1 work").out.find("what is given"), std::string::npos);
+    EXPECT_EQ(Run("lab --labs labs check 1 work").out.find("a given setting"), std::string::npos);
 }
 
 TEST_F(LabProgram, AnExamKeepsItsMarks)
@@ -286,7 +286,7 @@ TEST_F(LabProgram, AnExamKeepsItsMarks)
     EXPECT_EQ(Contents(m_directory / "exam/ada/README.md").find("hint"), std::string::npos);
     const auto own = Run("lab check 2 exam/ada");
     EXPECT_EQ(own.code, 0) << own.err;
-    EXPECT_NE(own.out.find("0 of 6 questions are answered"), std::string::npos) << own.out;
+    EXPECT_NE(own.out.find("You have answered 0 of 6 questions."), std::string::npos) << own.out;
     EXPECT_EQ(own.out.find("points"), std::string::npos) << own.out;
     EXPECT_NE(Run("lab check 2 --all exam").out.find("points"), std::string::npos);
 }

@@ -111,8 +111,7 @@ TEST(Outcomes, OfALeadershipThatFlapsAreItsChanges)
     EXPECT_NEAR(static_cast<double>(outcomes.elections.size()), 60, 15);
     EXPECT_GT(outcomes.leaderChanges, 45U);
     EXPECT_GT(outcomes.leaderless, 30s);
-    EXPECT_NE(Printed(report::RunDocument(run.summary)).find("\n  leaders: changed "),
-              std::string::npos)
+    EXPECT_NE(Printed(report::RunDocument(run.summary)).find("\n  Leader "), std::string::npos)
         << Printed(report::RunDocument(run.summary));
 }
 

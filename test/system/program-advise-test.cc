@@ -102,10 +102,11 @@ TEST_F(Program, AdviseSaysWhichRegionsCannotBeCompared)
                   "Best is Switzerland North, Switzerland West, Italy North: a put takes 14.6 ms"),
               0U)
         << run.out;
-    EXPECT_TRUE(Has(run.err, "left out, for want of a time above 0 ms: Jio India West\n"))
+    EXPECT_TRUE(Has(
+        run.err, "these sites are ignored, because they have no RTT above 0 ms: Jio India West\n"))
         << run.err;
     EXPECT_TRUE(Has(run.err,
-                    "a choice has at most one of the others, which have none between them: "
+                    "a placement uses at most one of these sites, which have no RTTs between them: "
                     "Australia Central, "))
         << run.err;
 }
@@ -146,7 +147,7 @@ TEST_F(Program, AdviseSaysThatNothingSurvivesWithTwoSites)
     const bool south = Has(run.out, "writes stop while south is lost"); // they are equal
     EXPECT_TRUE(south || Has(run.out, "writes stop while north is lost")) << run.out;
     EXPECT_TRUE(Has(run.out, "is lost, which has 2 of 3 members")) << run.out;
-    EXPECT_TRUE(Has(run.out, "A third site changes that")) << run.out;
+    EXPECT_TRUE(Has(run.out, "A third site fixes that")) << run.out;
 }
 
 // Masters 2 ms apart, each using its own member. While dc1 leads, its API server waits 2 ms for dc2, and that of dc2 1 + 2 + 1 ms: 3 on
@@ -163,7 +164,7 @@ TEST_F(Program, AdviseTellsWitnessesFromMasters)
                      "3 elections), 81.0 ms while witness leads (1 of 3), and writes go on"),
         0U)
         << run.out;
-    EXPECT_TRUE(Has(run.out, "move-leader gains up to 78.0 ms")) << run.out;
+    EXPECT_TRUE(Has(run.out, "move-leader saves up to 78.0 ms")) << run.out;
     EXPECT_TRUE(Has(run.out, "42.01 if dc2 leads, 84.02 if witness")) << run.out;
     const auto external = Run(advise + " --topology external --json");
     ASSERT_EQ(external.code, 0) << external.err;

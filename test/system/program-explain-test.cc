@@ -44,7 +44,7 @@ TEST_F(Program, ExplainSaysWhatNaglesAlgorithmDoes)
 {
     const auto run = Run("explain SCENARIOS/optimised-nagle.json");
     EXPECT_EQ(run.code, 0);
-    EXPECT_NE(run.out.find("  - the proxy leaves Nagle's algorithm on"), std::string::npos)
+    EXPECT_NE(run.out.find("  - The proxy leaves Nagle's algorithm on"), std::string::npos)
         << run.out;
     EXPECT_EQ(Run("explain SCENARIOS/optimised.json").out.find("Nagle"), std::string::npos);
 }

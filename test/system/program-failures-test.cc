@@ -85,7 +85,7 @@ TEST_F(Program, ARunInWhichNothingSucceedsSaysWhyWithExitCodeOne)
           R"({"extends": ")" ETCDLAB_SOURCE_DIR R"(/scenarios/baseline.json", )" + HOPELESS + "}");
     const auto run = Run("run hopeless.json");
     EXPECT_EQ(run.code, 1);
-    EXPECT_TRUE(run.out.starts_with("None of 3 writes was answered")) << run.out;
+    EXPECT_TRUE(run.out.starts_with("All 3 writes failed")) << run.out;
     EXPECT_NE(run.out.find("\n  failed: 3 x etcdserver: request timed out\n"), std::string::npos)
         << run.out;
     EXPECT_NE(run.err.find("etcdlab: hopeless: no request succeeded\n"), std::string::npos)
@@ -119,7 +119,7 @@ TEST_F(Program, AClusterThatCannotElectALeaderIsSaidSoWithExitCodeOne)
     const auto run = Run("run SCENARIOS/baseline.json --set leader= --set links.e1-e2.rtt=4s"
                          " --set links.e2-e3.rtt=4s --set links.e1-e3.rtt=4s");
     EXPECT_EQ(run.code, 1);
-    EXPECT_NE(run.err.find("knows no leader"), std::string::npos) << run.err;
+    EXPECT_NE(run.err.find("has no leader"), std::string::npos) << run.err;
     EXPECT_FALSE(fs::exists(m_directory / "results"));
 }
 

@@ -108,7 +108,7 @@ TEST_P(RandomTraffic, EachConnectionHasItsOwnFirstWindow)
 TEST_P(RandomTraffic, WhatNeedsARateIsRefusedWithoutOne)
 {
     EXPECT_NE(WhatIsThrown<InputError>([] { Latencies({"workload.burst=5"}); }, "")
-                  .find("/workload/burst: means nothing without a rate"),
+                  .find("/workload/burst: has no effect without a rate"),
               std::string::npos);
 }
 

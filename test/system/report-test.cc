@@ -32,7 +32,8 @@ TEST_F(ReportProgram, ShowsDifferencesOfPairsAndTheRestOfTheFirstSeed)
     // Another run in the place of the first: what lies beside it is not of its scenario.
     ASSERT_EQ(Run("run SCENARIOS/optimised.json --set workload.count=20").code, 0);
     ASSERT_EQ(Run("report results/optimised").code, 0);
-    EXPECT_EQ(Contents(m_directory / "report.html").find("Over all seeds"), std::string::npos);
+    EXPECT_EQ(Contents(m_directory / "report.html").find("Means over all seeds"),
+              std::string::npos);
 }
 
 TEST_F(ReportProgram, ShowsTheThesisExperimentWithBothItsGraphsAndItsTime)
@@ -79,7 +80,7 @@ TEST_F(ReportProgram, ShowsWhatPrometheusSaw)
     ASSERT_EQ(Run("run SCENARIOS/monitoring.json --out monitoring").code, 0);
     ASSERT_EQ(Run("report monitoring").code, 0);
     const auto page = Contents(m_directory / "report.html");
-    EXPECT_NE(page.find("Prometheus' targets"), std::string::npos);
+    EXPECT_NE(page.find("Prometheus targets"), std::string::npos);
     EXPECT_NE(page.find(R"(job=\")"), std::string::npos);
     EXPECT_NE(page.find(R"(["crash e2",)"), std::string::npos);
 }
@@ -88,13 +89,14 @@ TEST_F(ReportProgram, HasAFilmOnlyOfItsOwnVersion)
 {
     ASSERT_EQ(Run("run baseline --set workload.count=3 --out r").code, 0);
     ASSERT_EQ(Run("report r").code, 0);
-    EXPECT_NE(Contents(m_directory / "report.html").find("A write, as a film"), std::string::npos);
+    EXPECT_NE(Contents(m_directory / "report.html").find("Animation of a write"),
+              std::string::npos);
     auto summary = nlohmann::ordered_json::parse(Contents(m_directory / "r/summary.json"));
     summary["version"] = "0.4.0";
     Write("r/summary.json", summary.dump());
     ASSERT_EQ(Run("report r").code, 0);
     EXPECT_NE(Contents(m_directory / "report.html")
-                  .find(R"("No film","gist":"these results are of etcdlab 0.4.0)"),
+                  .find(R"("No film","gist":"these results were written by etcdlab 0.4.0)"),
               std::string::npos);
 }
 

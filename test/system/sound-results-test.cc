@@ -387,7 +387,7 @@ TEST_F(SoundProgram, ChangeAsksAboutACommaAndNamesAnAssumedUnit)
         EXPECT_EQ(asked.code, 2);
         ExpectIn(asked.err, "comma");
     }
-    ExpectIn(Run("change lan crash member=e1 at=10").err, "taken as 10ms");
+    ExpectIn(Run("change lan crash member=e1 at=10").err, "read as 10ms");
     EXPECT_EQ(Run("change lan crash member=e1 at=1,5s").err, "");
 }
 
@@ -434,7 +434,7 @@ TEST_F(SoundProgram, AClosedLoopSaysWhatItsMeanIsOf)
     const std::string run = "run baseline --set transport=message --set links=null --set "
                             "default_link.rtt=2ms --set topology.members=1 --set "
                             "topology.api_servers=2 --set leader=e1 --set links.api2-e1.rtt=20ms";
-    ExpectIn(Run(run).out, "While all were active, the mean was 3.");
+    ExpectIn(Run(run).out, "While all were active, mean latency was 3.");
     EXPECT_TRUE(Run(run + " --set workload.duration=1s").out.starts_with("A write took 3."));
 }
 
@@ -463,7 +463,7 @@ TEST_F(SoundProgram, CapacityIsThatOfTheSlowestLink)
         Run("capacity " + CASES + "until-saturated.json --json -o c.html").out);
     EXPECT_NEAR(json["capacity_per_s"].get<double>(), 105, 5);
     EXPECT_EQ(json["bottleneck"]["at"], "api to e1");
-    ExpectIn(Contents(m_directory / "c.html"), "Latency by throughput");
+    ExpectIn(Contents(m_directory / "c.html"), "Latency against throughput");
 
     const auto none = nlohmann::json::parse(
         Run("capacity " + CASES + "until-saturated.json --json --p99 50ms").out);

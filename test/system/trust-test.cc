@@ -296,7 +296,8 @@ TEST(HopelessElection, IsSaidSo)
 {
     const auto scenario = ReadScenarioFile(ETCDLAB_SOURCE_DIR "/scenarios/election-rtt.json",
                                            {"default_link.rtt=1.2s"});
-    EXPECT_NE(ScenarioWarnings(scenario).at(0).find("no leader may last"), std::string::npos);
+    EXPECT_NE(ScenarioWarnings(scenario).at(0).find("may never have a stable leader"),
+              std::string::npos);
     try
     {
         RunScenario(scenario);
@@ -306,7 +307,7 @@ TEST(HopelessElection, IsSaidSo)
     {
         const std::string message = error.what();
         EXPECT_TRUE(message.starts_with(
-            "after 10m of simulated time member e1 does not serve clients yet: "))
+            "after 10m of simulated time, member e1 is still not serving clients: "))
             << message;
         EXPECT_NE(message.find("election timeout"), std::string::npos) << message;
     }

@@ -220,8 +220,14 @@ AddAdviseCommand(CLI::App& app)
                      options->placement.survives,
                      "What the cluster must be able to lose without losing its quorum [site]")
         ->type_name("site|member")
-        ->transform(CLI::CheckedTransformer(std::map<std::string, study::Survives>{
-            {"site", study::Survives::SITE}, {"member", study::Survives::MEMBER}}));
+        ->transform([](const std::string& text) -> std::string {
+            // CLI11 reads an enum as its number, which 0.5.0 accepted, too.
+            const std::vector<std::string> names = {"member", "site", "0", "1"};
+            const auto index = std::ranges::find(names, text) - names.begin();
+            return index < std::ssize(names)
+                       ? std::to_string(index % 2)
+                       : throw InputError("--survive", Mismatch("site or member", Quoted(text)));
+        });
     command
         ->add_option(
             "--operation", options->question.operation, "The operation whose latency decides [put]")

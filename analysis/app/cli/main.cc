@@ -134,7 +134,7 @@ RefuseArguments(const CLI::App& app, const CLI::ParseError& error)
     std::string reason = error.what();
     const auto unknown = app.remaining(true);
     const auto option =
-        std::ranges::find_if(unknown, [](const auto& word) { return word.starts_with("--"); });
+        std::ranges::find_if(unknown, [](const auto& word) { return word.starts_with('-'); });
     if (!CommandsOf(*command).empty() && !unknown.empty() && !unknown.front().starts_with('-'))
     {
         CommandCalled(*command, unknown.front());

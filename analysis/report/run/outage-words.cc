@@ -102,7 +102,7 @@ ReasonSentence(const Outage& outage)
     const auto reason = reasons.find(outage.reason);
     return reason == reasons.end() ? ""
            : outage.leaderless > Duration{0}
-               ? "The outage was longer than the failover because " + reason->second + "."
+               ? "The longest outage exceeded the failover time because " + reason->second + "."
                : "During the longest outage the cluster had a leader, but " + reason->second + ".";
 }
 

@@ -419,7 +419,10 @@ ResultsBlock(const Summary& run, const std::vector<RequestRecord>& requests)
     fields.push_back({"Throughput", ThroughputText(run)});
     fields.push_back({"95 % intervals", IntervalsText(run)});
     fields.push_back({"Failed", FailedText(run)});
-    fields.push_back({"", FailuresText(run)});
+    for (const auto& [outcome, count] : run.failures)
+    {
+        fields.push_back({"", fmt::format("{} x {}", count, outcome)});
+    }
     if (run.facts.outcomes)
     {
         std::ranges::move(OutcomeFields(run, requests), std::back_inserter(fields));

@@ -25,6 +25,9 @@ constexpr std::chrono::seconds AFTER_THE_LAST_FAULT{15};
 /// Larger sweeps need a plan, which is checked without simulating and can be sharded.
 constexpr std::size_t MOST_VARIANTS = 1000;
 
+constexpr const char* PLACEMENT_HINT =
+    "Write a second scenario, or let `etcdlab advise TABLE --members N` place the members";
+
 /// Split at the commas outside quotes, brackets and braces.
 std::vector<std::string>
 CommaSeparated(const std::string& text)
@@ -308,12 +311,11 @@ CheckVariant(const Scenario& base,
     });
     if (key.starts_with("topology.") && added != nodes.end() && !varied.links.empty())
     {
-        throw InputError(
-            option,
-            fmt::format("the scenario has sites or links for its own nodes, and does not say "
-                        "where {} is. Write a second scenario, or let `etcdlab advise TABLE "
-                        "--members N` place the members",
-                        *added));
+        throw InputError(option,
+                         fmt::format("the scenario has sites or links for its own nodes, and does "
+                                     "not say where {} is. {}",
+                                     *added,
+                                     PLACEMENT_HINT));
     }
 }
 
@@ -407,6 +409,14 @@ VariantsOf(const ScenarioReader& read,
             }
             catch (const InputError& error)
             {
+                if (error.Pointer().starts_with("/links/") &&
+                    SetsAny(variant.settings, {"topology.members"}))
+                {
+                    throw InputError("--vary " + name,
+                                     fmt::format("the scenario's links name its members, so it "
+                                                 "does not say where other members are. {}",
+                                                 PLACEMENT_HINT));
+                }
                 throw InputError("--vary " + name, error.Pointer(), error.Problem());
             }
             for (const auto& [key, value] : variant.values)

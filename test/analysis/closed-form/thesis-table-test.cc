@@ -42,7 +42,7 @@ TEST(Quickstart, TheTable)
     Scenario optimised = SeedScenario();
     optimised.proxy.emplace();
     EXPECT_EQ(QuickstartTable(ThesisArithmetic(SeedScenario(), optimised),
-                              {"simulated, thesis' accounting", 343.41, 210.04},
+                              {"simulated, thesis' model", 343.41, 210.04},
                               {"simulated, etcd's protocol", 450.08, 210.04},
                               {"real etcd 3.4.23", 458.2, 215.6}),
               "|                                | thesis' arithmetic | simulated, thesis' "

@@ -176,7 +176,8 @@ TEST(SavedTables, FilesMayBeUtf16AndHaveLimits)
     EXPECT_EQ(WhatIsThrown<InputError>([&] { ReadInputFile(path); }),
               path + ": expected at most 100 MB, found 1001 MB");
     EXPECT_EQ(WhatIsThrown<ReplayLogError>([&] { PlanReplayOfFile(path, 0); }),
-              path + ": expected at most 1000 MB, found 1001 MB: replay a part of the log");
+              path +
+                  ": expected at most 1000 MB, found 1001 MB: replay a part of the request trace");
     std::filesystem::remove(path);
 }
 

@@ -77,7 +77,7 @@ TEST(AdviceAnswers, HaveReasonsLimitsAndPrices)
     auto choices = AdviceOnTable(",a,b,c,d\na,,2,2,90\nb,,,2,100\nc,,,,110\n",
                                  R"({"price_per_gb": 1})")["choices"];
     EXPECT_EQ(choices[0]["reason"], "best");
-    EXPECT_EQ(choices[1]["reason"], "d is 90 ms from the next");
+    EXPECT_EQ(choices[1]["reason"], "d is 90 ms from the nearest other member");
     ASSERT_EQ(choices[1]["limits"].size(), 1U);
     EXPECT_EQ(choices[1]["limits"][0]["between"].dump(), R"(["b","d"])");
     EXPECT_NEAR(choices[1]["dollars_per_million"], 4.5, 0.3);

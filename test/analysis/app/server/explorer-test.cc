@@ -68,7 +68,7 @@ TEST(Explorer, ReadsNoFileWhoseNameLooksLikeAShippedOne)
     WriteFileAtomically("not-shipped", SMALL);
     const auto told = AskLive("cluster", {{"scenario", R"({"extends": "not-shipped"})"}}).back();
     std::filesystem::remove("not-shipped");
-    EXPECT_NE(told.dump().find("this page reads no files"), std::string::npos) << told;
+    EXPECT_NE(told.dump().find("the web app cannot read files"), std::string::npos) << told;
 }
 
 TEST(Explorer, AnOrdinaryQuestionHasOneObjectForAnAnswer)

@@ -41,7 +41,7 @@ TEST(SideBySide, TheAnswerIsTheLargestErrorThatChanceDoesNotExplain)
     const auto other = Printed(
         report::SideBySideDocument(outside, PairFigures(outside, {WithMean(90), WithMean(110)})));
     EXPECT_EQ(other.substr(0, other.find('\n')),
-              "s: the simulation is off by -20.0 % at most: put, mean.");
+              "s: the simulation's largest error is -20.0 %, for put, mean.");
 }
 
 } // namespace

@@ -110,9 +110,9 @@ TEST(Advice, TwoSitesAreToldWhatAThirdWouldChange)
         {MakeChoice("a x2, b", {9, 9}, "2 of 3 members")}, {.sites = 2, .replications = 2}, 1));
     EXPECT_EQ(
         FirstLine(text),
-        "Best is a x2, b: a put takes 9.0 ms, and writes stop while a is lost, which has 2 of "
+        "Best is a x2, b: a put takes 9.0 ms, and writes stop if a is lost, because it has 2 of "
         "3 members.");
-    EXPECT_NE(text.find("A third site changes that"), std::string::npos) << text;
+    EXPECT_NE(text.find("A third site fixes that"), std::string::npos) << text;
     EXPECT_NE(text.find("Writes that only a had are lost.\nTry it: etcdlab run two-sites\n"),
               std::string::npos)
         << text;
@@ -127,14 +127,14 @@ TEST(Advice, TiesAreSaidToBeTiesAndOneSeedSaysNothing)
                                      MakeChoice("slow", {10.6, 12.6}),
                                      MakeChoice("unsure", {10, 14})};
     EXPECT_NE(Printed(report::ChoicesDocument(two, {.replications = 2}, 4))
-                  .find("As good, within 5 %: tie.\n"
-                        "Slower, but with 2 runs that may be chance: unsure.\n"),
+                  .find("Equally good, within 5 %: tie.\n"
+                        "Slower, although with 2 runs the difference may be noise: unsure.\n"),
               std::string::npos);
     EXPECT_EQ(report::AdviceJson(two, {})["choices"][1]["as_good"], true);
     EXPECT_EQ(report::AdviceJson(two, {})["choices"][2]["as_good"], false);
     const std::vector<Choice> one = {MakeChoice("best", {1}), MakeChoice("slow", {17.9})};
     EXPECT_NE(Printed(report::ChoicesDocument(one, {.replications = 1}, 2))
-                  .find("With one run each, differences of latency may be chance.\n"),
+                  .find("With one run each, differences in latency may be noise.\n"),
               std::string::npos);
 }
 
@@ -145,16 +145,17 @@ TEST(Advice, TheLeadersShareIsSaidAndSoAreTimersBeyondPublishedLimits)
     choice.timers = {150ms, 1500ms, 149'500us, "a and c"};
     choice.trips = {{"a", "c", 149'500us}};
     const auto text = Printed(report::ChoicesDocument({choice}, {.replications = 1}, 1));
-    EXPECT_NE(
-        text.find("10.0 ms if it is at a, 14.0 ms at c: etcdctl move-leader gains up to 4.0 ms."),
-        std::string::npos)
+    EXPECT_NE(text.find("10.0 ms with the leader at a and 14.0 ms at c, so etcdctl move-leader "
+                        "saves up to 4.0 ms."),
+              std::string::npos)
         << text;
     EXPECT_NE(
-        text.find("Timers: --heartbeat-interval 150 --election-timeout 1500, because of 149.5 ms "
-                  "between a and c"),
+        text.find(
+            "Timeouts: --heartbeat-interval 150 --election-timeout 1500 suit an RTT of 149.5 ms "
+            "between a and c"),
         std::string::npos)
         << text;
-    EXPECT_NE(text.find("Beyond a published limit"), std::string::npos) << text;
+    EXPECT_NE(text.find("A published limit is exceeded"), std::string::npos) << text;
 }
 
 // Two of three members are at a: etcd elects one of these two times out of three.
@@ -183,7 +184,7 @@ TEST(Advice, SaysWhichMembersApiServersAreTakenToUse)
     auto choice = MakeChoice("a, b", {3});
     choice.endpoints = "local";
     const auto text = Printed(report::ChoicesDocument({choice}, {.sites = 3}, 1));
-    EXPECT_NE(text.find("each uses the member beside it"), std::string::npos) << text;
+    EXPECT_NE(text.find("each uses its co-located member"), std::string::npos) << text;
     EXPECT_NE(text.find("--topology external"), std::string::npos) << text;
     choice.endpoints = "all";
     EXPECT_NE(

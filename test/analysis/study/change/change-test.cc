@@ -188,7 +188,7 @@ TEST(ScenarioChange, AReasonNamesNoPlaceInAText)
         {"set path=topology.members.0 value=a",
          R"("topology.members.0" cannot be set to "a": is a list: set it as a whole, as in ["a","b"])"},
         {"set path=extends value=lan",
-         R"("extends" cannot be set to "lan": extends can stand only in files)"},
+         R"("extends" cannot be set to "lan": extends can be used only in a file)"},
         {R"(set path=workload value={"type":"replay","log":"mine"})",
          "a request trace is a file, and the web app cannot read files"},
         {"set path=kubernetes.profile value=mine.json",

@@ -127,8 +127,8 @@ TEST(Lab, ScenariosEarnPointsByWhatTheyMeasure)
     EXPECT_EQ(fast(215.5).says, "215.5, expected at most 215: think of a proxy");
     EXPECT_EQ(MarkOf(2, {.answers = {}, .summaries = {{{"seed", 1}}}}).says,
               "the run's summary.json has no value at /latency_ms/put/all/mean");
-    EXPECT_EQ(MarkOf(2, {.answers = {}, .whyNoSummary = "it changes what is given"}).says,
-              "it changes what is given");
+    EXPECT_EQ(MarkOf(2, {.answers = {}, .whyNoSummary = "it changes a given setting"}).says,
+              "it changes a given setting");
 
     const auto calm = [](Json elections) {
         return MarkOf(

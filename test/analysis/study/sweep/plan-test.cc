@@ -82,8 +82,10 @@ TEST(SweepPlan, AQuantileBringsTheNumberOfItsRequests)
     row.metrics = {5, 19, 9};
     const auto text = Printed(report::SweepTable(plan, {row}));
     EXPECT_EQ(text.find("p_requests"), std::string::npos) << "a table has no column for it";
-    EXPECT_NE(text.find("p is of 19 requests in each run. Too few: of less than 20"),
-              std::string::npos)
+    EXPECT_NE(
+        text.find(
+            "p is computed from 19 requests in each run. That is too few: with fewer than 20"),
+        std::string::npos)
         << text;
     row.metrics = {5, 20, 9};
     EXPECT_EQ(Printed(report::SweepTable(plan, {row})).find("Too few"), std::string::npos);
@@ -323,8 +325,8 @@ TEST(SweepPlan, SaysWhatIsWrong)
 {
     const std::pair<std::string, std::string> mistakes[] = {
         {"[]", "p.json:1: expected an object {...}, found an empty list"},
-        {"{}", "p.json:1: expected \"scenario\", which is not there"},
-        {R"({"scenario": "a.json"})", "p.json:1: expected \"metrics\", which is not there"},
+        {"{}", "p.json:1: expected \"scenario\", which is missing"},
+        {R"({"scenario": "a.json"})", "p.json:1: expected \"metrics\", which is missing"},
         {R"({"scenario": "a.json", "metrics": {}})",
          "p.json:1: /metrics: expected at least one metric, found none"},
         {R"({"scenario": "a.json", "metrics": {"a b": "/m"}})",
@@ -381,7 +383,7 @@ TEST(SweepPlan, SaysWhatIsWrong)
         {With(R"("axes": [{"variants": {"$a": {"x\u007fy": {}}}}])"),
          "p.json:1: /axes/0/variants/$a/x?y: expected a name without control characters"},
         {With(R"("axes": [{"sobol": {"a": [1]}}])"),
-         "p.json:1: /axes/0: expected \"samples\", which is not there"},
+         "p.json:1: /axes/0: expected \"samples\", which is missing"},
         {With(R"("axes": [{"sobol": {"a": {"from": 0.5, "to": 2, "whole": true}}, "samples": 2}])"),
          "p.json:1: /axes/0/sobol/a/whole: expected whole numbers for \"from\" and \"to\", and a "
          "linear scale"},
@@ -432,7 +434,7 @@ TEST(SweepPlan, SaysWhatIsWrong)
         {With(R"("axes": [], "until": {"metric": "mean", "within": 1, "confidence": 95})"),
          "p.json:1: /until/confidence: expected a number between 0 and 1, found the number 95"},
         {With(R"("axes": [], "limits": {"time": "1500ms"})"),
-         R"(p.json:1: /limits/time: expected whole seconds, from 1s on, found "1500ms")"},
+         R"(p.json:1: /limits/time: expected whole seconds, from 1s to 720h, found "1500ms")"},
         {With(R"("axes": [], "limits": {"memory": "0B"})"),
          R"(p.json:1: /limits/memory: expected more than 0, found "0B")"},
     };
@@ -462,7 +464,7 @@ TEST(SweepReport, SaysWhereTheStoppingRuleIsNotMet)
     {
         rows.push_back({{0, rows.size()}, rows.size(), {value}, RunStatus::OK, "", "", 1, "h"});
     }
-    const std::string remark = "The rule \"until\" is not met at 1 of 1 points";
+    const std::string remark = "The stopping rule \"until\" is not met at 1 of 1 points";
     EXPECT_NE(Printed(report::SweepTable(plan, rows)).find(remark),
               std::string::npos); // it is 4.968, see below
     plan.until->halfWidth = 5;
@@ -499,7 +501,7 @@ TEST(SweepReport, ShowsMeansWithTheirIntervalsAndWhatFailed)
               "0      1ms   3  4 +- 4.968\n" // by hand: 4.30265 * 2 / sqrt(3)
               "1      2ms   0           -\n"
               "\n2 timeout: took longer than 1 s\n"
-              "  first at point 1 (a=2ms); to repeat it:\n  etcdlab run a.json\n");
+              "  first at point 1 (a=2ms); to reproduce it:\n    etcdlab run a.json\n");
 }
 
 TEST(RunRow, CommandsSurviveTheShell)

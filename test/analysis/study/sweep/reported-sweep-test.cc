@@ -161,7 +161,7 @@ TEST(SweepReport, OfNothingButFailuresSaysSo)
     const ReportedSweep sweep{
         "none", {"a"}, {"m"}, {{{1}, 0, 2, {{}}}}, {}, {{2, RunStatus::CRASHED, "took <long>", "y"}}};
     const auto report = report::SweepReport(sweep, "");
-    EXPECT_EQ(report.headline.Text(), "2 of 2 runs came to no result.\n");
+    EXPECT_EQ(report.headline.Text(), "2 of 2 runs ended without a result.\n");
     EXPECT_EQ(report.next.at(0).command, "y");
     EXPECT_NE(output::HtmlPage(report).find("took \\u003clong>"), std::string::npos);
 }

@@ -108,12 +108,12 @@ TEST(FitPlan, BadOnesAreRefusedByPlace)
     EXPECT_EQ(
         PlanError(R"({"step": []})"),
         "p.json:1: /step: unknown key \"step\": did you mean \"steps\"? Known: description, steps");
-    EXPECT_EQ(PlanError("{}"), "p.json:1: expected \"steps\", which is not there");
+    EXPECT_EQ(PlanError("{}"), "p.json:1: expected \"steps\", which is missing");
     EXPECT_EQ(PlanError(R"({"steps": []})"),
               "p.json:1: /steps: expected a list of at least one step, found an empty list");
-    EXPECT_EQ(StepError("{}"), "p.json:1: /steps/0: expected \"scenario\", which is not there");
+    EXPECT_EQ(StepError("{}"), "p.json:1: /steps/0: expected \"scenario\", which is missing");
     EXPECT_EQ(StepError(R"({"scenario": "a.json", "vary": "b", "from": "1ms", "to": 2})"),
-              "p.json:1: /steps/0/to: expected a text, found the number 2");
+              "p.json:1: /steps/0/to: expected a string, found the number 2");
     EXPECT_EQ(StepError(R"({"scenario": "a.json", "vary": "b", "from": 2, "to": 2})"),
               "p.json:1: /steps/0/to: expected more than \"from\", found 2");
     EXPECT_EQ(
