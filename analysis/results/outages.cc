@@ -98,6 +98,26 @@ OutageIn(Window window, const RequestList& requests, const RunFacts& facts)
     return outage;
 }
 
+/// Whether only API servers that were already down waited in a gap. The others had finished their load.
+bool
+ContinuesOwnOutages(const Window& gap, Duration threshold, const RunResult& result)
+{
+    const auto wasDown = [&](const RequestRecord& request) {
+        const auto& own = result.facts.outcomes->apiServers.at(request.client).longestOutage;
+        return own && own->time.start + threshold < gap.start && own->time.end >= gap.end;
+    };
+    const auto isOutside = [&gap](const RequestRecord& request) {
+        return request.end <= gap.start || request.start >= gap.end;
+    };
+    return std::ranges::all_of(
+               result.requests,
+               [&](const auto& each) { return isOutside(each) || wasDown(each); }) &&
+           std::ranges::any_of(result.requests, [&](const auto& each) {
+               return each.outcome == "ok" && each.end <= gap.start &&
+                      each.end + threshold >= gap.start && !wasDown(each);
+           });
+}
+
 } // namespace
 
 void
@@ -170,6 +190,12 @@ AddOutages(RunResult& result)
                 break;
             }
         }
+    }
+    for (auto* common : {&outcomes.all, &outcomes.writes})
+    {
+        std::erase_if(common->windows, [&](const Window& gap) {
+            return ContinuesOwnOutages(gap, common->threshold, result);
+        });
     }
 }
 

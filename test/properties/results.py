@@ -57,6 +57,15 @@ def stalls(rows):
     return found
 
 
+def common_stalls(rows):
+    """The stalls without those in which only API servers wait that had been without a success before."""
+    def was_served(client, time):
+        return any(r.client == client and r.ok and time - 500 < r.end <= time + EPSILON for r in rows)
+
+    return [(a, b) for a, b in stalls(rows) if len({r.client for r in rows}) == 1
+            or any(was_served(client, a) for client in {r.client for r in rows if a < r.end and r.start < b})]
+
+
 def check_statistics(scenario, result):
     """Counts, latencies and throughput follow from the rows, and an overloaded run is named as one."""
     summary, rows = result.summary, result.rows
@@ -136,7 +145,7 @@ def check_outages(scenario, result):
         lengths = [w["end_ms"] - w["start_ms"] for w in report["windows"]]
         yield from differs(f"unavailable.{key}.total_ms", report["total_ms"], sum(lengths))
         reports.append((f"unavailable.{key}", rows, report["windows"], report["longest_ms"]))
-        for a, b in stalls(rows):
+        for a, b in common_stalls(rows):
             if not any(w["start_ms"] <= a + 500 and w["end_ms"] >= b - 500 for w in report["windows"]):
                 yield f"unavailable.{key} omits the stall from {a} to {b} ms"
     for name in scenario["topology"]["api_servers"]:
@@ -155,7 +164,7 @@ def check_outages(scenario, result):
         for w in windows:
             if any(r.ok and w["start_ms"] + EPSILON < r.end < w["end_ms"] - EPSILON for r in rows):
                 yield f"an outage of {name} contains a success: {w}"
-        for a, b in stalls(rows):
+        for a, b in common_stalls(rows):
             if longest < b - a - 500:
                 yield f"the longest outage of {name} is {longest} ms, but it stalled from {a} to {b} ms"
         usual = min(r.latency for r in rows if r.ok) if any(r.ok for r in rows) else 0

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Ordinary questions whose results are easy to get wrong. Most tests have a second input of the same class.
+#include "analysis/closed-form/scenario-form.h"
 #include "analysis/results/warnings.h"
 #include "test/system/program-fixture.h"
 #include "test/system/runs.h"
@@ -278,6 +279,19 @@ TEST(Outages, ThatNeverEndHaveAResult)
     EXPECT_FALSE(OutageAt(alone, "api").recovered);
 }
 
+TEST(Outages, OfOneApiServerAreNotTheClustersAfterTheLoad)
+{
+    // lon waits long after fra and nyc have finished. These two only lost the failover.
+    for (const auto* fault : {R"(faults=[{"at":"2s","type":"crash","target":"lon"}])",
+                              R"(faults=[{"at":"2s","type":"crash","target":"lon","for":"30s"}])"})
+    {
+        const auto run =
+            RunCase("three-cities.json", {"workload.rate=20/s", "workload.duration=15s", fault});
+        EXPECT_GT(OutageAt(run, "lon").time.Length(), 20s);
+        EXPECT_NEAR(ToSeconds(run.facts.outcomes->writes.Total()), 1.7, 0.7);
+    }
+}
+
 TEST(Outages, ThatDelayMostRequestsAreFound)
 {
     const auto run = RunCase("return-delay.json",
@@ -384,7 +398,20 @@ TEST_F(SoundProgram, TimersDoNotTakeAnUnknownTailForAHarmlessOne)
         const auto advice = Run("advise " + CASES + "only-p99-known.json --timers" + more).out;
         ExpectIn(advice, "unknown");
         ExpectIn(advice, "[assumed-disk-tail]");
+        EXPECT_EQ(advice.find("<0.001"), std::string::npos) << advice;
     }
+}
+
+TEST(Formulas, CountADiskThatIsGivenByPercentiles)
+{
+    // From 10 to 20 ms and from 20 to 40 ms, half of the fsyncs each. The upper half has the mean
+    // 20 / ln 2 = 28.9 ms. The lower one is 10 ms / (1 - share), with the mean 20 ln 2 = 13.9 ms.
+    const auto meanWith = [](const std::string& disk) {
+        const auto scenario =
+            ReadScenarioFile("lan", {"topology.members=1", "member.disk=" + disk});
+        return MakeScenarioForm(scenario, {.leader = "e1"}).MeanMilliseconds("put");
+    };
+    EXPECT_NEAR(meanWith(R"({"sync_times": "p50 20ms"})") - meanWith("ideal"), 21.36, 0.05);
 }
 
 TEST_F(SoundProgram, ImportKeepsTheRarestFsyncs)
