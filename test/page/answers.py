@@ -54,7 +54,8 @@ class AnswersOnFile(OnFile, Page):
                 scenario = {"extends": name, "transport": transport}
                 path = pathlib.Path(directory)
                 (path / "scenario.json").write_text(json.dumps(scenario), encoding="utf-8")
-                command = [PROGRAM, "run", "scenario.json", "--out", "out"]
+                # The web app keeps the lengths as they are written.
+                command = [PROGRAM, "run", "scenario.json", "--set", "automatic=null", "--out", "out"]
                 subprocess.run(command, cwd=path, check=True, capture_output=True)
                 expected = {file.name: file.read_bytes().decode() for file in (path / "out").iterdir()}
                 files = self.ask("results", scenario=scenario)["files"]
