@@ -102,11 +102,20 @@ OutageIn(Window window, const RequestList& requests, const RunFacts& facts)
 bool
 ContinuesOwnOutages(const Window& gap, Duration threshold, const RunResult& result)
 {
-    return std::ranges::all_of(result.requests, [&](const RequestRecord& request) {
+    const auto wasDown = [&](const RequestRecord& request) {
         const auto& own = result.facts.outcomes->apiServers.at(request.client).longestOutage;
-        return request.end <= gap.start || request.start >= gap.end ||
-               (own && own->time.start + threshold < gap.start && own->time.end >= gap.end);
-    });
+        return own && own->time.start + threshold < gap.start && own->time.end >= gap.end;
+    };
+    const auto isOutside = [&gap](const RequestRecord& request) {
+        return request.end <= gap.start || request.start >= gap.end;
+    };
+    return std::ranges::all_of(
+               result.requests,
+               [&](const auto& each) { return isOutside(each) || wasDown(each); }) &&
+           std::ranges::any_of(result.requests, [&](const auto& each) {
+               return each.outcome == "ok" && each.end <= gap.start &&
+                      each.end + threshold >= gap.start && !wasDown(each);
+           });
 }
 
 } // namespace
