@@ -68,7 +68,7 @@ CapacityHeadline(const study::Capacity& capacity)
         headline.Add(HasBottleneck(capacity)
                          ? "The busiest resource is then " +
                                BottleneckText(bottleneck, limit->leader) + "."
-                         : "No CPU, disk or link is close to saturation at that rate.");
+                         : "Even then, no CPU, disk or link is close to saturation.");
     }
     else
     {

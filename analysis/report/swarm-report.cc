@@ -108,14 +108,14 @@ SwarmDocument(const study::SwarmTotals& totals)
         rows.push_back(
             {CoverageLabel(name), number(totals.coverage, name), number(totals.worldsWith, name)});
     }
-    return {.headline = {fmt::format(
-                "{}: {} passed, {} with violations, {} undecided, {} broken; {} s simulated",
-                SpokenCount(totals.worlds, "simulation"),
-                totals.passed,
-                totals.violated,
-                totals.undecided,
-                totals.broken,
-                TrimmedNumber(totals.simulatedSeconds, 0))},
+    return {.headline = {fmt::format("{}: {} passed, {} with violations, {} undecided, {} ended "
+                                     "with an error; {} s simulated",
+                                     SpokenCount(totals.worlds, "simulation"),
+                                     totals.passed,
+                                     totals.violated,
+                                     totals.undecided,
+                                     totals.broken,
+                                     TrimmedNumber(totals.simulatedSeconds, 0))},
             .parts = {ColumnsPart(rows)}};
 }
 

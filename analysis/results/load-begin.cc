@@ -13,7 +13,7 @@ LoadBeginText(const std::vector<RequestRecord>& requests)
     return first == requests.end()
                ? ""
                : "the measured load started at " + TrimmedNumber(ToSeconds(first->start), 3) +
-                     " s, and fault times are relative to that";
+                     " s, so each fault came that much later than its scheduled time";
 }
 
 } // namespace etcdlab

@@ -188,11 +188,9 @@ AddOutcomeWarnings(const Scenario& scenario,
             result.requests, std::string_view(NEVER_COMPLETED), &RequestRecord::outcome);
         stuck > 0)
     {
-        warnings.push_back(
-            {"never-completed",
-             SpokenCount(static_cast<std::uint64_t>(stuck), "request") +
-                 " would never have completed, which counts as a failure at the end of the run; "
-                 "the throughput only covers the time until the last request was sent"});
+        warnings.push_back({"never-completed",
+                            SpokenCount(static_cast<std::uint64_t>(stuck), "request") +
+                                " would have waited forever, and count as failed"});
     }
     for (const auto& release : result.kubernetes ? std::span(result.kubernetes->releases)
                                                  : std::span<const kube::ReleaseResult>())

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab check: checks scenarios without running them.
 #include "analysis/app/cli/commands.h"
+#include "analysis/results/text.h"
 #include "analysis/study/advise/advise.h"
 #include "analysis/study/simulator/ns3-simulator.h"
 #include "helper/scenario/read-scenario.h"
@@ -80,10 +81,11 @@ Check(const CheckOptions& options)
             std::cout << EffectiveScenario(scenario);
             continue;
         }
-        std::cout << file << ": ok: " << scenario.topology.members.size() << " members, "
-                  << scenario.ClientNodes().size() << " API servers, " << scenario.AllLinks().size()
-                  << " links, "
-                  << (scenario.leader.empty() ? "leader elected" : "leader " + scenario.leader)
+        std::cout << file << ": ok: " << SpokenCount(scenario.topology.members.size(), "member")
+                  << ", " << SpokenCount(scenario.ClientNodes().size(), "API server") << ", "
+                  << SpokenCount(scenario.AllLinks().size(), "link") << ", "
+                  << (scenario.leader.empty() ? "the members elect a leader"
+                                              : "leader " + scenario.leader)
                   << "\n";
     }
 }

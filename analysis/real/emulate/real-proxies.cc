@@ -70,7 +70,6 @@ HaproxyConfig(const Scenario& scenario,
          << "    retries " << proxy.retries << "\n"
          << "    option redispatch 1\n"
          << "\nlisten etcd\n"
-         << "    # The thesis' options -li and -lp.\n"
          << "    bind " << bind << ":" << proxy.listenPort << "\n";
     if (leader)
     {
@@ -98,7 +97,6 @@ HaproxyConfig(const Scenario& scenario,
     {
         text << "    balance roundrobin\n";
     }
-    text << "    # The thesis' options -ti and -tp.\n";
     for (const auto& target : targets)
     {
         // HAProxy's own name of a server is ASCII.

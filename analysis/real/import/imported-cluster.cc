@@ -388,8 +388,8 @@ class Importer
             "linearizable reads and evenly spread requests, because the metrics show neither");
         if (!m_members.missing.empty())
         {
-            m_result.assumed.push_back(
-                "no requests to the members whose metrics dumps are missing");
+            m_result.assumed.push_back("the members whose metrics dumps are missing added nothing "
+                                       "to the total request rate");
             return;
         }
         PinClient();

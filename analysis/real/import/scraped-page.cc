@@ -252,9 +252,9 @@ ReadScrapedPage(std::string_view text, const std::string& origin)
     {
         throw InputError(
             origin,
-            Mismatch("the /metrics of an etcd member",
+            Mismatch("the /metrics of an etcd member, with etcd_server_has_leader",
                      (page.Has("process_start_time_seconds") ? "those of another program"
-                                                             : "no etcd metrics")));
+                                                             : "no such metric")));
     }
     return page;
 }

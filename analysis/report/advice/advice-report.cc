@@ -19,7 +19,7 @@ Part
 ChoicesTable(const std::vector<study::Choice>& choices, const study::AdviceQuestion& question)
 {
     Rows rows = {{"choice",
-                  question.unit + "s it can lose",
+                  question.unit + " losses survived",
                   question.operation + ", ms",
                   "best leader",
                   "worst leader"}};

@@ -256,7 +256,7 @@ TimersText(const study::Choice& best)
     text += (AreDefaults(timers) ? " (etcd's defaults) suit " : " suit ") +
             LongestPathText(timers) +
             ". etcd's tuning guide recommends one RTT for the heartbeat interval and ten for the "
-            "election timeout.\n";
+            "election timeout, where that is more than the defaults.\n";
     if (const auto limits = LimitsPassedBy(best); !limits.empty())
     {
         text += "A published limit is exceeded: " + limits.front().says + "\n";

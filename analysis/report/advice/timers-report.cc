@@ -87,7 +87,9 @@ Costs(const study::TimerChoice& choice, const study::TimerQuestion& question)
     const auto& elections = choice.spuriousElections;
     return Replaced(choice) + ", and the forecast of spurious elections per month is " +
            Forecast(elections.expected, question) +
-           (elections.atMost > 0 ? " (at most " + Rate(elections.atMost) + ")" : "") +
+           (elections.atMost > 0 && (elections.expected >= RAREST_SHOWN || !TailWarning(question))
+                ? " (at most " + Rate(elections.atMost) + ")"
+                : "") +
            (elections.atFirst >= 1 ? ", " + Rate(elections.atFirst) + " of them in the first hour"
                                    : "");
 }
@@ -118,7 +120,8 @@ Answer(const std::vector<study::TimerChoice>& choices, const study::TimerQuestio
     }
     if (best.election < question.guideElection)
     {
-        text += " etcd's tuning guide recommends a longer election timeout of ten RTTs: " +
+        text += " etcd's tuning guide recommends a longer election timeout (its default, or ten "
+                "RTTs if that is more): " +
                 Ms(question.guideElection) + " ms.";
     }
     return text;

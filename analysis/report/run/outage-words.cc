@@ -176,9 +176,9 @@ OutageExplanation(const Summary& run, bool withFailover)
     }
     const auto worst = WorstOutageOf(run);
     const auto longest = LongestOutageOf(*run.facts.outcomes);
-    return output::Join(std::vector{worst ? OtherServersSentence(*run.facts.outcomes, *worst) : "",
-                                    withFailover ? FailoverSentence(run) : "",
-                                    longest ? ReasonSentence(*longest) : ""},
+    return output::Join(std::vector{withFailover ? FailoverSentence(run) : "",
+                                    longest ? ReasonSentence(*longest) : "",
+                                    worst ? OtherServersSentence(*run.facts.outcomes, *worst) : ""},
                         " ");
 }
 

@@ -390,7 +390,11 @@ OutcomeFields(const Summary& run, const std::vector<RequestRecord>& requests)
     const bool showsTimes =
         !fields.empty() || !IsSteady(outcomes) || !ApiServerTable(run).IsEmpty();
     const bool troubled = showsTimes || run.failed > 0 || !run.facts.faults.empty();
-    fields.push_back({"Longest gap", troubled ? LongestGapText(outcomes) : ""});
+    // With an outage it says nothing more.
+    fields.push_back({"Longest gap",
+                      troubled && outcomes.writes.windows.empty() && outcomes.all.windows.empty()
+                          ? LongestGapText(outcomes)
+                          : ""});
     fields.push_back({"Failover", FailoverSentence(run)});
     fields.push_back({"Leader", LeadersText(run, outcomes)});
     std::ranges::move(UnderLabel("Membership", MemberChangeTexts(outcomes)),

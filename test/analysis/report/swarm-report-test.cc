@@ -96,7 +96,8 @@ TEST(SwarmReport, TotalsSayHowOftenAndInHowManyWorlds)
     totals.Add(SwarmResult());
     const auto text = Printed(report::SwarmDocument(totals));
     EXPECT_EQ(text.substr(0, text.find('\n')),
-              "2 simulations: 1 passed, 1 with violations, 1 undecided, 0 broken; 40 s simulated");
+              "2 simulations: 1 passed, 1 with violations, 1 undecided, 0 ended with an error; 40 "
+              "s simulated");
     EXPECT_NE(text.find("fault: crash                           3            1\n"),
               std::string::npos)
         << text;
