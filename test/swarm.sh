@@ -9,7 +9,7 @@ count=$(($3 - $2 + 1))
 for jobs in "${@:4}"; do
     report=$("$1" swarm --seeds "$2-$3" --jobs "$jobs" --limit 900) || { echo "$report"; exit 1; }
     echo "$report"
-    [[ $report == "$count worlds: $count passed"* ]] || { echo "expected a report of $count scenarios that passed" >&2; exit 1; }
+    [[ $report == "$count simulation"*": $count passed"* ]] || { echo "expected a report of $count scenarios that passed" >&2; exit 1; }
     [[ $report == "${previous:-$report}" ]] || { echo "with $jobs jobs, the report is another" >&2; exit 1; }
     previous=$report
 done

@@ -176,7 +176,8 @@ def check_outages(scenario, result):
 
 def check_headline(scenario, result):
     """Each number of the headline is, as rounded, one that its phrase can mean. An unknown phrase is a failure."""
-    summary, outcomes, text = result.summary, result.summary["outcomes"], result.headline.split(" Warning:")[0]
+    summary, outcomes = result.summary, result.summary["outcomes"]
+    text = re.sub(r"(?<=\d),(?=\d{3})", "", result.headline.split(" Warning:")[0])
     rows, failed = measured(result.rows), measured(result.rows, ok=False)
     writes, reads = ([r.latency for r in measured(rows, ok=True, write=write)] for write in (True, False))
     outages = sorted((server["longest_outage_ms"] for server in outcomes["api_servers"].values()), reverse=True)
@@ -193,28 +194,29 @@ def check_headline(scenario, result):
         r"completed no \w+ for (?:up to )?#": [outages[:1]],
         r"While all were active, mean latency was #": [mean([r.latency for r in together if r.write or not writes])],
         r"# other API servers": [range(2, len(outages))],
-        r"(?:was|were) unavailable for (?:up to )?#": [outages[1:]],
-        r"stopped for #": [outages[:1] + [stop["longest_ms"] for stop in stops]],
-        r"(?<=[^a]s )stopped # times": [[len(stop["windows"]) for stop in stops]],
-        r"for # in all and # at the longest": [[stop[key] for stop in stops] for key in ("total_ms", "longest_ms")],
+        r"(?<=server was |rvers were )unavailable for (?:up to )?#": [outages[1:]],
+        r"unavailable for #": [outages[:1] + [stop["longest_ms"] for stop in stops]],
+        r"unavailable # times": [[len(stop["windows"]) for stop in stops]],
+        r"for # in total \(longest outage #\)": [[stop[key] for stop in stops] for key in ("total_ms", "longest_ms")],
         r"no leader for the last #": [gaps[-1:]],
         r"no leader for (?:up to )?#": [[max(gaps, default=0)]],
-        r"All # \w+ were answered": [[] if failed else [len(rows)]],
+        r"All # \w+ succeeded": [[] if failed else [len(rows)]],
+        r"All # \w+ failed": [[len(failed)] if len(failed) == len(rows) else []],
         r"# of # \w+ failed": [[len(failed)], [len(rows)]],
-        r"after # each": [[median(r.latency for r in failed)] + mean([r.latency for r in failed]) if failed else []],
-        r"write took # on average": [mean(writes)],
-        r"a read #": [mean(reads)],
-        r"took up to #": [[max(writes, default=0), max(writes + reads, default=0)]],
-        r"That is # a second": [[throughput]],
+        r"each after #": [[median(r.latency for r in failed)] + mean([r.latency for r in failed]) if failed else []],
+        r"latency was # for (?:successful )?writes and # for": [mean(writes), mean(reads)],
+        r"(?:write latency|successful writes) was #": [mean(writes)],
+        r"latency peaked at #": [[max(writes, default=0), max(writes + reads, default=0)]],
+        r"Throughput was #": [[throughput]],
         r"completed # of # \w+ per second": [[throughput], [summary.get("offered_per_s", 0)]],
         r"# % busy": [[100 * summary.get("bottleneck", {}).get("utilization", 0)]],
-        r"# (?:faults struck|times)": [range(len(summary.get("faults", [])) + 1)],
-        r"held # new election": [[sum(e["time_ms"] > result.rows[0].start for e in outcomes["elections"])]],
-    } | {rf"hrough {name}(?: \(the leader\))?(?: a write took)? #":
-         [mean([r.latency for r in measured(rows, ok=True, write=True, member=name)])] for name in names}
+        r"# (?:faults were injected|times)": [range(len(summary.get("faults", [])) + 1)],
+        r"had # leader change": [[sum(e["time_ms"] > result.rows[0].start for e in outcomes["elections"])]],
+    } | {rf"# through {name}\b": [mean([r.latency for r in measured(rows, ok=True, write=True, member=name)])]
+         for name in names}
     # These two medians depend on where the run is split, so they are only bounded.
     rest, within = text, [min(writes + reads, default=0), max(writes + reads, default=0)]
-    phrases["then took # instead of #"] = [within, within]
+    phrases["(?:rose|fell) from # to #"] = [within, within]
     for phrase, meanings in phrases.items():
         pattern = phrase.replace("#", r"\b(\d+(?:\.\d+)?(?: (?:ms|s|min|h)\b)?)")
         for match in re.finditer(pattern, rest):
@@ -224,18 +226,18 @@ def check_headline(scenario, result):
         rest = re.sub(pattern, "", rest)
     if re.search(r"(?<!/)\b\d", rest):
         yield f"the headline has a number that is not checked: {rest}"
-    durations = re.findall(r"(?:stopped for|completed no \w+|in all and)[^.\d]*([\d.]+ (?:ms|s|min|h))\b", text)
+    durations = re.findall(r"(?:[^r]s were unavailable for|completed no \w+|longest outage(?= \d))[^.\d]*([\d.]+ (?:ms|s|min|h))\b", text)
     if outages[0] and "rest of the run" not in text and "overloaded" not in result.warnings:
         # The API servers recover within a few requests of each other, and the headline may give their common outage.
         most = max(outages[0], *(stop["longest_ms"] for stop in stops))
         if not any(rounds_to(shown, 0.9 * outages[0] - 200, most + 200) for shown in durations):
             yield f"the headline does not name the longest outage, {outages[0]:.0f} ms: {text}"
     latest = max((fault["start_ms"] for fault in summary.get("faults", [])), default=0)
-    if "went on" in text and latest < 1000 * summary["simulated_time_s"] - 2000:
+    if "s continued" in text and latest < 1000 * summary["simulated_time_s"] - 2000:
         if not any(r.ok and r.end > latest for r in rows):
             yield f"no request succeeded after the fault at {latest} ms: {text}"
     unrecovered = [s for s in outcomes["api_servers"].values() if not s.get("longest_outage", {}).get("recovered", 1)]
-    if re.search(r"(stopped|no \w+) for the rest of the run", text) and not unrecovered:
+    if re.search(r"(unavailable|no \w+) for the rest of the run", text) and not unrecovered:
         yield f"every API server recovered from its longest outage: {text}"
 
 

@@ -115,7 +115,6 @@ TEST(RunText, SaysWhatWentWrong)
         "  Failed          10 of 300 (3.33 %)\n"
         "                  10 x etcdserver: request timed out\n"
         "  Outage          writes: 2 s in 2 outages, from 5 to 6.5 s, 8 to 8.5 s\n"
-        "  Longest gap     0.6 s between responses (api), 1.7 s between successful writes (api)\n"
         "  Failover        The cluster had no leader for 1 s.\n"
         "  Leader          e1 until 5 s, then e2 (1 change, 1 s without a leader)\n"
         "  Stale reads     20 of 20 serializable reads through e3, by up to 30 s or 150 revisions\n"
