@@ -35,7 +35,7 @@ foreach(file
         analysis/study/swarm/random-world analysis/results/targets analysis/results/text analysis/results/kubernetes-summary
         analysis/results/name-key analysis/results/interruptions analysis/study/advise/placements analysis/study/advise/choose-sites
         analysis/study/sweep/axes analysis/study/sweep/columns analysis/study/sweep/expression analysis/study/sweep/formula
-        analysis/study/sweep/plan analysis/study/sweep/plan-value analysis/study/sweep/points)
+        analysis/study/sweep/plan analysis/study/sweep/plan-value analysis/study/sweep/points analysis/results/headline)
     list(APPEND sources ${root}/${file}.cc)
 endforeach()
 add_library(etcdlab-readers OBJECT ${sources})
