@@ -12,6 +12,6 @@ where = nbformat.v4.new_code_cell("print(etcdlab.__file__)")
 notebook = nbformat.v4.new_notebook(cells=[nbformat.v4.new_code_cell(code), where])
 example, place = (cell.outputs for cell in nbclient.execute(notebook, timeout=120).cells)
 said = "".join(output.get("text", "") for output in example)
-assert said.startswith("373.3") and "18 of 18 runs" in said, said
+assert "\n373.3" in said and "[short-election-timeout]" in said and "18 of 18 runs" in said, said
 assert any("image/png" in output.get("data", {}) for output in example), example
 assert "/venv/" in place[0].text, place
