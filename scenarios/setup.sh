@@ -46,7 +46,7 @@ add() {
             --quick-tests) need "${build[@]}" libgtest-dev python3 nodejs ;; # Node.js runs the web app's modules
             --default-tests) need python3-pandas python3-matplotlib ;;       # for the Python package and the manual's examples
             --linters) need "${build[@]}" libgtest-dev git clang-format clang-tidy shellcheck flake8 mypy && need_npm ;;
-            --integration) need prometheus tshark valgrind ;;                # tshark reads packets, Valgrind counts instructions
+            --integration) need prometheus tshark valgrind zsh fish ;;       # tshark reads packets, Valgrind counts instructions
             --browser) need chromium chromium-driver python3-selenium && need_npm ;; # npm fetches axe, which checks accessibility
             --firefox) need firefox-esr python3-selenium ;;
             --mutants) need patch ;;

@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 #include <vector>
 
 namespace etcdlab
@@ -51,7 +52,8 @@ std::string
 HopText(const Hop& hop)
 {
     const std::string node = hop.node.empty() ? "" : " (" + hop.node + ")";
-    return hop.name + " " + TrimmedNumber(Milliseconds(hop.duration), HOP_DECIMALS) + node;
+    return DisplayName(hop.name) + " " + TrimmedNumber(Milliseconds(hop.duration), HOP_DECIMALS) +
+           node;
 }
 
 /// One line about an operation: "through e1  etcd    710 ms = …". Totals are aligned to the right.
@@ -224,11 +226,11 @@ Legend(const Pair& pair, const std::vector<std::string>& operations)
     std::size_t width = std::string("thesis").size();
     for (const auto& [name, meaning] : LEGEND)
     {
-        width = Occurs(pair, name, operations) ? std::max(width, std::string(name).size()) : width;
+        width = Occurs(pair, name, operations) ? std::max(width, DisplayName(name).size()) : width;
     }
     std::string text;
     const auto add = [&text, width](const char* name, const char* meaning) {
-        text += "  " + Padded(name, width + 2) + meaning + "\n";
+        text += "  " + Padded(DisplayName(name), width + 2) + meaning + "\n";
     };
     for (const auto& [name, meaning] : LEGEND)
     {
@@ -339,6 +341,17 @@ CostsJson(const Scenario& scenario, const std::string& leader, const ClusterCond
                                                               make("serializable_range", false));
     const auto read = make(local ? "serializable_range" : "linearizable_range", transmission);
     return {{"write", FormListJson(transmission ? full : plain)}, {"read", FormListJson(read)}};
+}
+
+std::string
+DisplayName(const std::string& name)
+{
+    static const std::map<std::string, std::string> names = {
+        {"disk sync", "fsync"},
+        {"answer", "response"},
+        {"read index answer", "read index response"}};
+    const auto other = names.find(name);
+    return other == names.end() ? name : other->second;
 }
 
 std::string

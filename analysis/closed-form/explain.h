@@ -70,6 +70,9 @@ nlohmann::ordered_json CostsJson(const Scenario& scenario,
 /// The operations that a scenario's workload makes.
 std::vector<std::string> OperationsMade(const Scenario& scenario);
 
+/// How people see a hop or a message that JSON calls `name`: "fsync" for "disk sync".
+std::string DisplayName(const std::string& name);
+
 /// The text after a total: " ms = client link 125 + quorum 160 (e3) + …".
 std::string HopsText(const std::vector<Hop>& hops);
 

@@ -5,6 +5,7 @@
 #include "helper/scenario/round-trips.h"
 
 #include <algorithm>
+#include <set>
 
 namespace etcdlab
 {
@@ -92,6 +93,28 @@ WarnOfAccounting(const Scenario& scenario, std::vector<Warning>& warnings)
     }
 }
 
+/// A node that was added to a scenario with sites, but to none of them, is as close to every site
+/// as `default_link` says.
+void
+WarnOfNodesWithoutSite(const Scenario& scenario, std::vector<Warning>& warnings)
+{
+    const auto& topology = scenario.topology;
+    std::set<std::string> nodes(topology.members.begin(), topology.members.end());
+    nodes.insert(topology.apiServers.begin(), topology.apiServers.end());
+    for (const auto& node : nodes)
+    {
+        const bool linked = std::ranges::any_of(scenario.links, [&node](const auto& link) {
+            return link.first.first == node || link.first.second == node;
+        });
+        if (topology.sites.size() > 1 && topology.SiteOf(node).empty() && !linked)
+        {
+            warnings.push_back({"node-without-site",
+                                node + " is in no site, so default_link connects it to all sites, "
+                                       "however far apart they are: add it to topology.sites"});
+        }
+    }
+}
+
 void
 WarnOfProxy(const Scenario& scenario, const ProxyConfig& proxy, std::vector<Warning>& warnings)
 {
@@ -128,6 +151,7 @@ CodedScenarioWarnings(const Scenario& scenario, bool ofTimeouts)
     {
         WarnOfAllTimeouts(scenario, warnings);
     }
+    WarnOfNodesWithoutSite(scenario, warnings);
     WarnOfAccounting(scenario, warnings);
     if (scenario.proxy)
     {

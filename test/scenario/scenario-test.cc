@@ -451,6 +451,11 @@ TEST(Warnings, AreGivenOnlyWhereTheyApply)
     EXPECT_EQ(warnings(""), Lines{}); // 10 * 100 ms is just 1 s
     EXPECT_EQ(warnings(R"(, "topology": {"members": 4})"),
               Lines{"4 members tolerate no more failures than 3: etcd recommends an odd number"});
+    const std::string sites = R"(, "topology": {"sites": {"a": ["api", "e1"], "b": ["e2"]}})";
+    EXPECT_EQ(warnings(sites),
+              Lines{"e3 is in no site, so default_link connects it to all sites, however far apart "
+                    "they are: add it to topology.sites"});
+    EXPECT_EQ(warnings(sites + R"(, "links": {"e1-e3": {"rtt": "9ms"}})"), Lines{});
     EXPECT_EQ(warnings(R"(, "links": {"e1-e2": {"rtt": "100.1ms"}})"),
               Lines{"the election timeout (1s) is less than 10 times the RTT between e1 and e2 "
                     "(100.1ms), the minimum that etcd's tuning guide recommends"});

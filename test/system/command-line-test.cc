@@ -163,7 +163,9 @@ TEST_F(CommandLine, VaryNeedsNoSecondFile)
           "member: {disk: ideal, cpu: ideal}\ntransport: message\n");
     const std::string options =
         " a.yaml --vary default_link.rtt=10ms,30ms --rate 20/s --duration 2s";
-    ASSERT_EQ(Run("compare" + options).code, 0);
+    const auto compared = Run("compare" + options).out;
+    EXPECT_TRUE(compared.starts_with("With default_link.rtt=30ms, writes take 3 times as long."))
+        << compared;
     const auto summary =
         nlohmann::json::parse(Contents(m_directory / "results/a-rtt=30ms/summary.json"));
     EXPECT_NEAR(summary["latency_ms"]["put"]["all"]["mean"].get<double>(), 60, 0.1);

@@ -37,6 +37,28 @@ class Installed : public ProgramFixture
         Shell("bash complete >completions");
         return Contents(m_directory / "completions");
     }
+
+    /// What fish offers for the last of these words.
+    std::string FishCompletions(const std::string& words) const
+    {
+        Write("complete",
+              "source usr/share/fish/vendor_completions.d/etcdlab.fish\ncomplete -C '" + words +
+                  "'\n");
+        Shell("HOME=$PWD PATH=$PWD/usr/bin:$PATH fish complete >completions");
+        return Contents(m_directory / "completions");
+    }
+
+    /// The line after you type these words and a tab in zsh.
+    std::string ZshCompletion(const std::string& words) const
+    {
+        Write("complete", R"(zmodload zsh/zpty && zpty shell zsh -fi
+zpty -w shell 'fpath=($PWD/usr/share/zsh/vendor-completions $fpath); autoload compinit; compinit -uD'
+zpty -w shell "bindkey -e"$'\n'"$1"$'\t\C-aecho \C-e >completions; exit'
+zpty -r shell >/dev/null
+)");
+        Shell("PATH=$PWD/usr/bin:$PATH timeout 60 zsh -f complete '" + words + "'");
+        return Contents(m_directory / "completions");
+    }
 };
 
 // One test, because the package is made for each.
@@ -66,6 +88,9 @@ TEST_F(Installed, WorksAnywhere)
     EXPECT_EQ(Completions("etcdlab explore --save m"), "mine.json\n") << "no scenarios' names";
 
     EXPECT_EQ(Completions("etcdlab run lan --set member.disk=h"), "hdd\n");
+    EXPECT_EQ(FishCompletions("etcdlab run lan --set member.disk=h"), "member.disk=hdd\n");
+    EXPECT_EQ(ZshCompletion("etcdlab run lan --set member.hea"),
+              "etcdlab run lan --set member.heartbeat_interval=\n");
 
     EXPECT_NE(Run("--help").out.find("/usr/share/doc/etcdlab/manual/index.html\n"),
               std::string::npos);

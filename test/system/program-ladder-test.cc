@@ -79,7 +79,7 @@ TEST_F(Program, LadderKeepsAPutApartFromOthersUnderWay)
     ASSERT_EQ(run.code, 0) << run.err;
     std::vector<std::string> arrivals;
     const std::regex rung(
-        "^ *[0-9.]+ +([0-9]+)\\.[0-9]+ .* (/\\S+|Msg\\w+|disk sync|answer)(, .*)?$");
+        "^ *[0-9.]+ +([0-9]+)\\.[0-9]+ .* (/\\S+|Msg\\w+|fsync|response)(, .*)?$");
     std::istringstream lines(run.out);
     for (std::string line; std::getline(lines, line);)
     {
@@ -92,12 +92,12 @@ TEST_F(Program, LadderKeepsAPutApartFromOthersUnderWay)
     EXPECT_EQ(arrivals,
               (std::vector<std::string>{"125 /etcdserverpb.KV/Put",
                                         "275 MsgProp",
-                                        "275 disk sync",
+                                        "275 fsync",
                                         "355 MsgApp",
                                         "425 MsgApp",
-                                        "355 disk sync",
+                                        "355 fsync",
                                         "435 MsgAppResp",
-                                        "425 disk sync",
+                                        "425 fsync",
                                         "575 MsgAppResp",
                                         "585 MsgApp",
                                         "710 answer"}))

@@ -40,6 +40,16 @@ Print(const output::Document& document)
 }
 
 void
+PrintSums(const std::string& text)
+{
+    const auto width = StyleOf(STDOUT_FILENO).width;
+    std::cout << output::MapLines(text, [width](const std::string& line) {
+        const auto equals = line.find(" = ");
+        return equals == std::string::npos ? line : output::Wrapped(line, width, equals + 3);
+    });
+}
+
+void
 PrintNext(const std::vector<std::string>& commands, const std::vector<output::Field>& before)
 {
     constexpr std::size_t COLUMN = 9;

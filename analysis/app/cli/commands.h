@@ -59,6 +59,9 @@ output::TerminalStyle StyleOf(int stream);
 /// Write a document to standard output, and flush it.
 void Print(const output::Document& document);
 
+/// Print text that contains sums, "TOTAL = A + B". A sum that is too long continues below its first term.
+void PrintSums(const std::string& text);
+
 /// The last lines of an output: commands that follow from it. @param before labelled lines above them
 void PrintNext(const std::vector<std::string>& commands,
                const std::vector<output::Field>& before = {});

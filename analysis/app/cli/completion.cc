@@ -77,10 +77,9 @@ AddSettings(const nlohmann::json& root,
             const std::string& path,
             Candidates& all)
 {
-    if (schema.contains("$ref"))
+    if (const auto reference = schema.value("$ref", ""); reference.starts_with('#'))
     {
-        const nlohmann::json::json_pointer pointer(schema["$ref"].get<std::string>().substr(1));
-        AddSettings(root, root.at(pointer), path, all);
+        AddSettings(root, root.at(nlohmann::json::json_pointer(reference.substr(1))), path, all);
     }
     for (const auto& alternative : schema.value("anyOf", nlohmann::json::array()))
     {

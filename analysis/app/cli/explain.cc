@@ -7,7 +7,6 @@
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
-#include <iostream>
 #include <memory>
 
 namespace etcdlab::app
@@ -49,7 +48,7 @@ ExplainScenario(const ExplainOptions& options)
         PrintJson(ExplainJson(scenario, form));
         return;
     }
-    std::cout << Explain(scenario, form, options.all);
+    PrintSums(Explain(scenario, form, options.all));
 }
 
 } // namespace

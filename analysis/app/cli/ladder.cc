@@ -71,7 +71,7 @@ DrawLadder(const LadderOptions& options)
             PrintJson(output::LadderJson(ladder));
             return;
         }
-        std::cout << output::LadderText(ladder);
+        PrintSums(output::LadderText(ladder));
     };
     PrintThenWrite(print, write);
 }

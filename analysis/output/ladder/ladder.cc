@@ -48,11 +48,12 @@ Rungs(const Ladder& ladder)
     const auto start = ladder.request.start;
     for (const auto& message : ladder.messages)
     {
-        rungs.push_back({LaneOf(ladder, message.from),
-                         LaneOf(ladder, message.to),
-                         message.sent - start,
-                         message.received - start,
-                         message.name + ", " + std::to_string(message.bytes) + " bytes"});
+        rungs.push_back(
+            {LaneOf(ladder, message.from),
+             LaneOf(ladder, message.to),
+             message.sent - start,
+             message.received - start,
+             DisplayName(message.name) + ", " + std::to_string(message.bytes) + " bytes"});
     }
     for (const auto& sync : ladder.syncs)
     {
@@ -61,7 +62,7 @@ Rungs(const Ladder& ladder)
                          lane,
                          std::max(sync.begin, start) - start,
                          sync.end - start,
-                         SyncName(sync),
+                         DisplayName(SyncName(sync)),
                          true});
     }
     std::stable_sort(rungs.begin(), rungs.end(), [](const auto& a, const auto& b) {

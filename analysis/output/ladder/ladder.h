@@ -51,7 +51,7 @@ Ladder MakeLadder(const RequestRecord& request,
  *     sent, ms  arrived     api        e1         e2         e3
  *        0.000  125.010     o--------->                               /etcdserverpb.KV/Put, 1137 bytes
  *      125.010  275.020                o--------->                    MsgProp, 1135 bytes
- *      275.020  275.020                           #                   disk sync
+ *      275.020  275.020                           #                   fsync
  *
  *     710.031 ms = client link 125.01 + forward 150.011 + …
  */

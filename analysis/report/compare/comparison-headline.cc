@@ -21,7 +21,7 @@ SideMark(const std::vector<study::Side>& sides, std::size_t side, std::size_t ot
     constexpr std::size_t LONGEST_VALUE = 24;
     const auto rows = study::DifferentSettings({sides[side], sides[other]});
     auto name = "with " + SideName(sides, side);
-    if (rows.empty() || sides.size() > 2)
+    if (rows.empty() || sides.size() > 2 || !sides[side].variant.empty())
     {
         return name;
     }
@@ -259,6 +259,10 @@ SettingText(const RunFacts& facts)
 std::string
 SideName(const std::vector<study::Side>& sides, std::size_t side)
 {
+    if (!sides[side].variant.empty())
+    {
+        return sides[side].variant;
+    }
     const auto& name = sides[side].seeds.front().facts.scenario;
     const auto same = std::count_if(sides.begin(), sides.end(), [&name](const auto& each) {
         return each.seeds.front().facts.scenario == name;

@@ -382,6 +382,13 @@ WithShorthand(const ScenarioReader& read, SettingList settings, const Shorthand&
                : ShorthandExpander(read, std::move(settings)).Expand(shorthand);
 }
 
+std::string
+Variant::Name() const
+{
+    return output::Join(
+        values, " ", [](const auto& value) { return value.first + "=" + value.second; });
+}
+
 std::vector<Variant>
 VariantsOf(const ScenarioReader& read,
            const SettingList& settings,
@@ -397,9 +404,7 @@ VariantsOf(const ScenarioReader& read,
     std::map<std::string, std::string> seen; // the variants, by their effective scenarios
     for (auto& variant : variants)
     {
-        const auto name = output::Join(variant.values, " ", [](const auto& value) {
-            return value.first + "=" + value.second;
-        });
+        const auto name = variant.Name();
         if (!vary.empty())
         {
             Scenario varied;

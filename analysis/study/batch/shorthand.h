@@ -42,6 +42,9 @@ struct Variant
 {
     std::vector<std::pair<std::string, std::string>> values; //!< Keys and their values.
     std::vector<std::string> settings; //!< All of them, including the shorthand's.
+
+    /// "topology.members=5 member.disk=hdd"
+    std::string Name() const;
 };
 
 /// All combinations, with the last key changing fastest. Without `vary` there is one.

@@ -25,22 +25,26 @@ IsResult(const fs::path& input)
 }
 
 /// Each variant is named after its values: "lan-members=3".
-std::vector<Scenario>
-VariedScenarios(const std::string& path, const CompareOptions& options)
+void
+AddVariants(std::vector<CompareInput>& inputs,
+            const std::string& path,
+            const CompareOptions& options)
 {
     const auto read = ReaderOf(path);
-    std::vector<Scenario> scenarios;
     for (const auto& variant : VariantsOf(read, options.settings, options.shorthand, options.vary))
     {
-        auto& name = scenarios.emplace_back(read(variant.settings)).name;
+        auto scenario = read(variant.settings);
         auto values = output::Join(variant.values, ",", [](const auto& value) {
             return value.first.substr(value.first.find_last_of("./") + 1) + "=" + value.second;
         });
         std::erase(values, '"');
         std::ranges::replace(values, '/', '_'); // it also names a directory
-        name += values.empty() ? "" : "-" + values;
+        scenario.name += values.empty() ? "" : "-" + values;
+        inputs.push_back({.path = path,
+                          .scenario = scenario,
+                          .directory = ResultDirectory(scenario, options.directory),
+                          .variant = options.inputs.size() == 1 ? variant.Name() : ""});
     }
-    return scenarios;
 }
 
 std::vector<CompareInput>
@@ -56,10 +60,7 @@ ReadInputs(const CompareOptions& options)
             inputs.push_back({path, {}, directory, ReadSummary(path)});
             continue;
         }
-        for (const auto& scenario : VariedScenarios(path, options))
-        {
-            inputs.push_back({path, scenario, ResultDirectory(scenario, options.directory)});
-        }
+        AddVariants(inputs, path, options);
     }
     return inputs;
 }
@@ -212,7 +213,7 @@ ComparedRuns::Run(const Simulator& simulator)
     Comparison comparison{{}, m_missing};
     for (std::size_t i = 0; i < m_inputs.size() && !m_runs[i].empty(); ++i)
     {
-        comparison.sides.push_back({ScenarioOfInput(m_inputs[i]), m_runs[i]});
+        comparison.sides.push_back({ScenarioOfInput(m_inputs[i]), m_runs[i], m_inputs[i].variant});
     }
     return comparison;
 }

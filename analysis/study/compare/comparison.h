@@ -16,6 +16,7 @@ struct Side
 {
     std::optional<Scenario> scenario;
     std::vector<Summary> seeds;
+    std::string variant = {}; //!< "topology.members=5", if all sides are variants of one scenario
 };
 
 /// A seed that is not compared, because some scenario's run with it has no result.

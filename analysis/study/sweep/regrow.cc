@@ -26,9 +26,13 @@ IdentityOf(const SweepPlan& plan, const std::string& scenario, std::size_t point
     auto settings = plan.points.at(point).settings;
     try
     {
-        return output::HashOf(scenario.empty() ? Json(settings).dump()
-                                               : EffectiveScenario(ReadScenarioText(
-                                                     scenario, plan.scenario.string(), settings)));
+        if (scenario.empty())
+        {
+            return output::HashOf(Json(settings).dump());
+        }
+        auto read = ReadScenarioText(scenario, plan.scenario.string(), settings);
+        read.description.clear();
+        return output::HashOf(EffectiveScenario(read));
     }
     catch (const InputError&)
     {

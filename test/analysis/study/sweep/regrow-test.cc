@@ -79,6 +79,15 @@ TEST_F(Growth, RunsThatThePlanLosesAreRefusedOrWait)
     EXPECT_EQ(Figures("a.db"), before);
 }
 
+TEST_F(Growth, ANewDescriptionKeepsTheRuns)
+{
+    Grow(m_first);
+    auto sweep = MakeSweep(R"("replications": 2)", m_first);
+    sweep.scenario.insert(1, R"("description": "reworded", )");
+    SweepStore store(m_directory.Path() / "a.db", sweep.plan, sweep.scenario, {});
+    EXPECT_EQ(RunSweep(sweep, {.simulate = OfScenario}, store).earlier, 4U);
+}
+
 TEST_F(Growth, PartsOfDifferentAgesMerge)
 {
     Grow(m_first, "old.db");

@@ -18,6 +18,9 @@ export const hatching = (): SVGElement =>
     svg("path", { d: "M1 0v7" }),
   );
 
+/** The same as DisplayName in analysis/closed-form/explain.h. */
+const DISPLAY_NAMES: Record<string, string> = { "disk sync": "fsync", "read index answer": "read index response" };
+
 const kindOf = (hop: string) =>
   isWork(hop) ? "work" : /quorum/.test(hop) ? "copy" : /client|proxy/.test(hop) ? "write" : "pass";
 
@@ -34,7 +37,7 @@ export const stretchesOf = (
     ...hops.map(({ name, ms, node }) => ({
       kind: kindOf(name),
       time: ms * Math.min(1, took / total),
-      name: node ? `${name} (${node})` : name,
+      name: (DISPLAY_NAMES[name] ?? name) + (node ? ` (${node})` : ""),
     })),
     { kind: "work", time: took - total, name: "waiting" },
   ].filter(({ time }) => time > took / 200);
