@@ -25,12 +25,11 @@ IsResult(const fs::path& input)
 }
 
 /// Each variant is named after its values: "lan-members=3".
-void
-AddVariants(std::vector<CompareInput>& inputs,
-            const std::string& path,
-            const CompareOptions& options)
+std::vector<CompareInput>
+VariedInputs(const std::string& path, const CompareOptions& options)
 {
     const auto read = ReaderOf(path);
+    std::vector<CompareInput> inputs;
     for (const auto& variant : VariantsOf(read, options.settings, options.shorthand, options.vary))
     {
         auto scenario = read(variant.settings);
@@ -45,6 +44,7 @@ AddVariants(std::vector<CompareInput>& inputs,
                           .directory = ResultDirectory(scenario, options.directory),
                           .variant = options.inputs.size() == 1 ? variant.Name() : ""});
     }
+    return inputs;
 }
 
 std::vector<CompareInput>
@@ -60,7 +60,7 @@ ReadInputs(const CompareOptions& options)
             inputs.push_back({path, {}, directory, ReadSummary(path)});
             continue;
         }
-        AddVariants(inputs, path, options);
+        std::ranges::move(VariedInputs(path, options), std::back_inserter(inputs));
     }
     return inputs;
 }
@@ -315,8 +315,9 @@ ReadClientScenarios(const CompareOptions& options)
             throw InputError(path,
                              "--clients needs scenarios to run, but this is the result of a run");
         }
-        for (const auto& scenario : VariedScenarios(path, options))
+        for (const auto& input : VariedInputs(path, options))
         {
+            const auto& scenario = *input.scenario;
             CheckClientWays(scenario, path);
             if (std::ranges::count(scenarios, scenario.name, &Scenario::name) > 0)
             {

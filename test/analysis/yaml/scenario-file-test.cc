@@ -114,16 +114,17 @@ TEST(ScenarioFile, KeepsHostileNames)
 
 TEST(DocumentText, ReadsBackTheSame)
 {
-    using Json = nlohmann::ordered_json;
+    using nlohmann::ordered_json;
     const std::string wide(120, 'w');
     for (const auto& text : TextsThatNeedCare())
     {
-        const Json entry = {{text, text}};
-        const auto list = Json::array({text, 1, -0.5, 1e-7, true, nullptr, Json::array(), entry});
-        const Json document = {
+        const ordered_json entry = {{text, text}};
+        const auto list =
+            ordered_json::array({text, 1, -0.5, 1e-7, true, nullptr, ordered_json::array(), entry});
+        const ordered_json document = {
             {text, text},
-            {"flow", {{"list", Json::array({text, text})}, {"object", entry}}},
-            {"block", Json::array({list, {{text, list}, {wide, Json::object()}}})}};
+            {"flow", {{"list", ordered_json::array({text, text})}, {"object", entry}}},
+            {"block", ordered_json::array({list, {{text, list}, {wide, ordered_json::object()}}})}};
         const auto yaml = DocumentText(document, "a.yaml");
         ASSERT_EQ(ParseDocument(yaml, "a.yaml").value, nlohmann::json(document)) << yaml;
     }
