@@ -139,7 +139,7 @@ TEST(Recovery, WatchesMissChangesUnlessTheRevisionIsRaised)
     EXPECT_EQ(OutcomesOf(back).verdict, "ok");
     EXPECT_EQ(OutcomesOf(back).memberChanges.at(0).result,
               "ok; watches missed " + std::to_string(OutcomesOf(back).lost) +
-                  " changes, because the store's revision went back");
+                  " changes, because the revision went backwards");
     const auto raised = run(R"(,"bump_revision":1000000)");
     EXPECT_EQ(OutcomesOf(raised).verdict, "ok");
     EXPECT_EQ(OutcomesOf(raised).memberChanges.at(0).result, "ok");

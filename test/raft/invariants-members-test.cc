@@ -68,7 +68,7 @@ TEST(Invariants, ASnapshotStandsForWhatWasApplied)
     EXPECT_EQ(
         VerdictOnMembers(story(4, 1, 1)),
         "State machine safety violated (Raft paper, section 7): node 2 restores a snapshot at "
-        "entry 4 of term 1, which nobody has applied");
+        "entry 4 of term 1, which no node has applied");
     EXPECT_EQ(VerdictOnMembers(story(2, 1, 2)),
               "State machine safety violated (Raft paper, section 7): node 2 replaces its log by "
               "snapshot 1/2 of 1 2 3, but has committed up to 2");

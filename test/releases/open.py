@@ -40,7 +40,9 @@ class Specimen:
             if name not in helps:
                 helps[name] = self.etcdlab(*command, "--help")
                 self.assertRegex(helps[name], rf"Usage: \S+ {name}")
-            if option not in re.split(r"[\s,]", helps[name]):
+            if option in ("-h", "--help"):
+                self.assertEqual(self.etcdlab(*command, option), helps[name])
+            elif option not in re.split(r"[\s,]", helps[name]):
                 # A hidden option is known if the complaint is only about the unknown one.
                 self.assertNotIn(option, self.etcdlab(*command, option + "=1", "--unknown", code=2))
 
@@ -69,7 +71,7 @@ class Specimen:
     def test_sweeps(self):
         stored = rows((self.folder / "sweep/whole.csv").read_text())
         self.etcdlab("merge", "merged.db", *self.files("sweep/part-*.db"))
-        self.assertIn("of them from before", self.etcdlab("sweep", "sweep/plan.json", "--out", "merged.db"))
+        self.assertIn("of them already in the file", self.etcdlab("sweep", "sweep/plan.json", "--out", "merged.db"))
         self.etcdlab("sweep", "sweep/plan.json", "--out", "again.db")
         for file in ("sweep/whole.db", "merged.db"):
             self.assertEqual(rows(self.etcdlab("export", "csv", file)), stored)

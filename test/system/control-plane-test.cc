@@ -20,7 +20,7 @@ TEST_F(ControlPlane, ResultsBeginWithALostLock)
         "faults": [{"type": "crash", "target": "e1", "at": "5s", "for": "20s"}, {"type": "crash", "target": "e2", "at": "5s", "for": "20s"}]})");
     const auto run = Run("run outage.json --out out");
     ASSERT_EQ(run.code, 0) << run.err;
-    EXPECT_TRUE(run.out.starts_with("e1 and e2 died, and kube-controller-manager lost its "
+    EXPECT_TRUE(run.out.starts_with("e1 and e2 crashed, and kube-controller-manager lost its "
                                     "leader-election lease, so no controller ran for "))
         << run.out;
     const auto locks =

@@ -105,12 +105,12 @@ TEST_F(ExploreProgram, SaysWhyItSavesNoPage)
           R"(/test/etcd/etcd-requests-sample.csv"}})");
     const auto replay = Run("explore --save page.html replay.json");
     EXPECT_EQ(replay.code, 2);
-    EXPECT_NE(replay.err.find("reads no files"), std::string::npos) << replay.err;
+    EXPECT_NE(replay.err.find("cannot read files"), std::string::npos) << replay.err;
 
     EXPECT_EQ(Run("explore --save page.html basline").code, 2);
     const auto unknown = Run("explore --save page.html x");
     EXPECT_EQ(unknown.code, 2);
-    EXPECT_NE(unknown.err.find("Shipped are baseline, "), std::string::npos) << unknown.err;
+    EXPECT_NE(unknown.err.find("Built-in: baseline, "), std::string::npos) << unknown.err;
     EXPECT_EQ(Run("explore --save page.html --port 8000").code, 2);
     EXPECT_EQ(Run("explore --save nowhere/page.html").code, 1);
     EXPECT_FALSE(std::filesystem::exists(m_directory / "page.html"));

@@ -164,11 +164,12 @@ TEST_F(Import, SaysWhatIsWrongWithAFile)
         EXPECT_FALSE(std::filesystem::exists(m_directory / "cluster.json"));
         return outcome.err;
     };
-    EXPECT_EQ(wrong(""), "import: expected pages of members, --prometheus, --fio or --ping\n");
+    EXPECT_EQ(wrong(""),
+              "import: expected metrics dumps of the members, --prometheus, --fio or --ping\n");
     Write("other.txt", "process_start_time_seconds 1.7e+09\n");
-    EXPECT_EQ(
-        wrong("other.txt"),
-        "other.txt: expected the /metrics of an etcd member, with etcd_server_has_leader, found those of another program\n");
+    EXPECT_EQ(wrong("other.txt"),
+              "other.txt: expected the /metrics of an etcd member, with etcd_server_has_leader, "
+              "found those of another program\n");
     Write("cut.txt", "etcd_server_has_leader 1\netcd_server_id{server_id=\"8e9");
     EXPECT_EQ(wrong("cut.txt"),
               "cut.txt:2: expected a line of /metrics, such as \"etcd_server_is_leader 1\", found "

@@ -203,8 +203,7 @@ class LabProgram : public ProgramFixture
 TEST_F(LabProgram, ListsAndNamesWhatIsThere)
 {
     const auto list = Run("lab list");
-    EXPECT_NE(list.out.find("01-arithmetic\n    What did the thesis leave out?\n"),
-              std::string::npos)
+    EXPECT_NE(list.out.find("01-arithmetic\n  What did the thesis leave out?\n"), std::string::npos)
         << list.out;
     EXPECT_GE(std::count(list.out.begin(), list.out.end(), '\n'), 16) << "eight labs at least";
     const auto unknown = Run("lab start 01-arithmetics");
@@ -225,13 +224,14 @@ TEST_F(LabProgram, AsksFirstAndTellsTheReasonLater)
     EXPECT_NE(Contents(m_directory / "work/picture.svg").find(">e3</text>"), std::string::npos);
     Write("work/answers.json", R"({"lost_of_even": 2})");
     const auto first = Run("lab check 8 work").out;
-    EXPECT_NE(first.find("2: not yet. How many must be left for a majority?\n"), std::string::npos)
+    EXPECT_NE(first.find("2: not correct yet. How many must be left for a majority?\n"),
+              std::string::npos)
         << first;
     EXPECT_EQ(first.find("half of them"), std::string::npos) << first;
     Write("work/answers.json", R"({"lost_of_even": 2, "majority": 2})");
     const auto second = Run("lab check 8 work").out;
     EXPECT_NE(second.find("2: half of them are no majority"), std::string::npos) << second;
-    EXPECT_NE(second.find("2: not yet. Could two groups"), std::string::npos) << second;
+    EXPECT_NE(second.find("2: not correct yet. Could two groups"), std::string::npos) << second;
 }
 
 TEST_F(LabProgram, TimesInATextAreThoseOfTheFiles)

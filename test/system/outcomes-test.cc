@@ -241,7 +241,7 @@ TEST(Outcomes, OfOneSideThatFailsAreADifference)
         {RunsWith("calm", R"("type": "crash", "target": "e2")"),
          RunsWith("rough", R"("type": "partition", "groups": [["e1"]])")}));
     EXPECT_NE(text.find("\nfailed requests: 0 of 800 with calm, "), std::string::npos) << text;
-    EXPECT_NE(text.find("\nchanges of the leader: 1.00 +- 0.00 less with calm than with rough.\n"),
+    EXPECT_NE(text.find("\nleader changes: 1.00 +- 0.00 less with calm than with rough.\n"),
               std::string::npos)
         << text;
     EXPECT_EQ(text.find("no difference"), std::string::npos) << text;

@@ -143,8 +143,8 @@ TEST_F(PlacesOfResults, FinishedSweepsNeedNoRightToWrite)
     }
     Plan(R"("leader": ["e1", "e2"])", 2);
     EXPECT_EQ(Run("sweep plan.json").err,
-              "etcdlab: results/plan.db: runs are left to do, but it or its directory may only be "
-              "read\n");
+              "etcdlab: results/plan.db: the sweep has runs left, but this file or its directory "
+              "is read-only\n");
     Shell("chmod -R u+w results");
 }
 

@@ -51,7 +51,7 @@ TEST_P(PublishedTable, IsJudgedByQuorumArithmeticForEachLossOfASite)
             ".csv --json -k 3 -n 1 --set workload.count=10 --members " + std::to_string(members));
         ASSERT_EQ(run.code, 0) << run.err;
         const auto result = json::parse(run.out);
-        EXPECT_TRUE(Has(result["answer"], "writes go on when any one site is lost"))
+        EXPECT_TRUE(Has(result["answer"], "writes continue when any one site is lost"))
             << result["answer"];
         ASSERT_FALSE(result["choices"].empty());
         for (const auto& choice : result["choices"])
@@ -86,7 +86,8 @@ TEST_F(Program, AdviseChoosesAmongAllRegionsOfACloud)
         Run("advise " ETCDLAB_SOURCE_DIR "/test/system/tables/fifty-one-regions.csv -k 1 -n 1 "
             "--set workload.count=30");
     ASSERT_EQ(run.code, 0) << run.err;
-    EXPECT_EQ(run.out.find("Best is r18, r40, r48: a put takes 9.7 ms"), 0U) << run.out;
+    EXPECT_EQ(run.out.find("The best choice is r18, r40, r48: mean put latency is 9.7 ms"), 0U)
+        << run.out;
     EXPECT_TRUE(Has(run.out, "Simulated: 1 of 20825 choices")) << run.out;
 }
 
@@ -98,8 +99,8 @@ TEST_F(Program, AdviseSaysWhichRegionsCannotBeCompared)
         Run("advise " ETCDLAB_SOURCE_DIR
             "/test/system/tables/azure-western-europe.md -k 1 -n 1 --set workload.count=30");
     ASSERT_EQ(run.code, 0) << run.err;
-    EXPECT_EQ(run.out.find(
-                  "Best is Switzerland North, Switzerland West, Italy North: a put takes 14.6 ms"),
+    EXPECT_EQ(run.out.find("The best choice is Switzerland North, Switzerland West, Italy North: "
+                           "mean put latency is 14.6 ms"),
               0U)
         << run.out;
     EXPECT_TRUE(Has(
@@ -117,10 +118,10 @@ TEST_F(Program, AdviseAnswersByFormulaAndSimulatesTheBestThree)
 {
     const auto run = Run("advise regions");
     ASSERT_EQ(run.code, 0) << run.err;
-    EXPECT_EQ(
-        run.out.find("Best is frankfurt, amsterdam, london: a put takes 12.3 ms, and writes go "
-                     "on when any one site is lost.\nThe simulation confirms this: 12.32 ms.\n"),
-        0U)
+    EXPECT_EQ(run.out.find("The best choice is frankfurt, amsterdam, london: mean put latency is "
+                           "12.3 ms, and writes continue when any one site is lost.\nThe "
+                           "simulation confirms this: 12.32 ms.\n"),
+              0U)
         << run.out;
     EXPECT_TRUE(Has(run.out, " 9.47\n")) << run.out;
     EXPECT_TRUE(Has(run.out, "Simulated: 3 of 10 choices")) << run.out;
@@ -144,9 +145,9 @@ TEST_F(Program, AdviseSaysThatNothingSurvivesWithTwoSites)
     Write("two.csv", ",north,south\nnorth,0.4,8\nsouth,8,0.4\n");
     const auto run = Run("advise two.csv --set workload.count=30");
     ASSERT_EQ(run.code, 0) << run.err;
-    const bool south = Has(run.out, "writes stop while south is lost"); // they are equal
-    EXPECT_TRUE(south || Has(run.out, "writes stop while north is lost")) << run.out;
-    EXPECT_TRUE(Has(run.out, "is lost, which has 2 of 3 members")) << run.out;
+    const bool south = Has(run.out, "writes stop if south is lost"); // they are equal
+    EXPECT_TRUE(south || Has(run.out, "writes stop if north is lost")) << run.out;
+    EXPECT_TRUE(Has(run.out, "is lost, because it has 2 of 3 members")) << run.out;
     EXPECT_TRUE(Has(run.out, "A third site fixes that")) << run.out;
 }
 
@@ -159,13 +160,13 @@ TEST_F(Program, AdviseTellsWitnessesFromMasters)
         "advise witness.csv --api-server dc1 --api-server dc2 -n 1 --set workload.count=30";
     const auto run = Run(advise);
     ASSERT_EQ(run.code, 0) << run.err;
-    EXPECT_EQ(
-        run.out.find("Best is dc1, dc2, witness: a put takes 3.0 ms while dc1 or dc2 leads (2 of "
-                     "3 elections), 81.0 ms while witness leads (1 of 3), and writes go on"),
-        0U)
+    EXPECT_EQ(run.out.find("The best choice is dc1, dc2, witness: mean put latency is 3.0 ms with "
+                           "the leader at dc1 or dc2 (2 of 3 elections) or 81.0 ms with the leader "
+                           "at witness (1 of 3), and writes continue"),
+              0U)
         << run.out;
     EXPECT_TRUE(Has(run.out, "move-leader saves up to 78.0 ms")) << run.out;
-    EXPECT_TRUE(Has(run.out, "42.01 if dc2 leads, 84.02 if witness")) << run.out;
+    EXPECT_TRUE(Has(run.out, "42.01 with leader dc2, 84.02 with witness")) << run.out;
     const auto external = Run(advise + " --topology external --json");
     ASSERT_EQ(external.code, 0) << external.err;
     EXPECT_GT(json::parse(external.out)["choices"][0]["mean_ms"], 40);
@@ -177,7 +178,9 @@ TEST_F(Program, AdviseForTheThesisLinksNamesWhoShouldLead)
                          "--set workload.count=30");
     ASSERT_EQ(run.code, 0) << run.err;
     // The API server is 50 ms from e2, and e2's quorum 160 ms away: the README's 210 ms.
-    EXPECT_EQ(run.out.find("Best is leader=e2, $route=leader proxy: a put takes 210."), 0U)
+    EXPECT_EQ(
+        run.out.find("The best choice is leader=e2, $route=leader proxy: mean put latency is 210."),
+        0U)
         << run.out;
     EXPECT_TRUE(Has(run.out, "Simulated: 3 of 6 choices")) << run.out;
     const auto again = Run("advise SCENARIOS/plans/where-to-lead.json --keep 3 --replications 2 "
@@ -237,8 +240,8 @@ TEST_F(Program, AdviceNamesWhatIsWrongWithItsInput)
     const auto external = Run("advise rtt.csv --set topology.type=external");
     EXPECT_EQ(external.code, 2);
     EXPECT_TRUE(Has(external.err,
-                    "expected at least one API server, found none; with a table, --members and "
-                    "--api-server say it\n"))
+                    "expected at least one API server, found none; with a table of RTTs, use "
+                    "--members and --api-server instead\n"))
         << external.err;
     EXPECT_EQ(Run("advise none.csv").code, 2);
     EXPECT_EQ(Run("advise rtt.csv --proxy-restart soon").code, 2);

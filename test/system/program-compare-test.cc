@@ -36,11 +36,10 @@ TEST_F(Program, CompareRefusesToOverwriteWhatItCompares)
     {
         const auto run = Run(std::string("compare a.json ") + second);
         EXPECT_EQ(run.code, 2);
-        EXPECT_EQ(
-            run.err,
-            std::string("both a.json and ") + second +
-                " are called \"a\": their results would go to the same directory; name one of "
-                "them (\"name\"), or run one with --out\n");
+        EXPECT_EQ(run.err,
+                  std::string("both a.json and ") + second +
+                      " are called \"a\", so their results would go to the same directory: give "
+                      "one of them another `name`, or run it with --out\n");
     }
     EXPECT_EQ(Run("compare a.json SCENARIOS/optimised.json --set name=x").code, 2);
     EXPECT_FALSE(fs::exists(m_directory / "results"));
@@ -55,10 +54,9 @@ TEST_F(Program, CompareRefusesToOverwriteAResultItReads)
         const auto run = Run(std::string("compare ") + result + " SCENARIOS/baseline.json");
         EXPECT_EQ(run.code, 2);
         EXPECT_EQ(run.err,
-                  std::string(result) +
-                      ": the results of " ETCDLAB_SOURCE_DIR
-                      "/scenarios/baseline.json would go there; give another directory (--out), "
-                      "or a name\n");
+                  std::string(result) + ": the results of " ETCDLAB_SOURCE_DIR
+                                        "/scenarios/baseline.json would overwrite these: choose "
+                                        "another directory with --out, or another `name`\n");
     }
     EXPECT_EQ(Contents(m_directory / "results/baseline/summary.json"), before);
     EXPECT_EQ(Run("compare results/baseline results/baseline").code, 0); // nothing is written
@@ -73,14 +71,16 @@ TEST_F(Program, CompareTellsDifferencesOverSeveralSeeds)
     ASSERT_EQ(run.code, 0) << run.err;
     EXPECT_NE(run.out.find("seeds 1 to 3;"), std::string::npos) << run.out;
     // A request that waits for the acknowledgement of gRPC's own frame: a round trip to the leader.
-    EXPECT_NE(run.out.find("put: optimised takes 49.95 +- 0.0"), std::string::npos) << run.out;
+    EXPECT_NE(run.out.find("put: mean latency is 49.95 +- 0.00 ms lower with optimised than"),
+              std::string::npos)
+        << run.out;
     EXPECT_TRUE(fs::exists(m_directory / "results" / "optimised" / "summary.json"));
     ASSERT_EQ(Run("run SCENARIOS/optimised.json --set seed=3 --out third" + few).code, 0);
     EXPECT_EQ(Contents(m_directory / "results/optimised/seed-3/requests.csv"),
               Contents(m_directory / "third/requests.csv"));
     EXPECT_EQ(Run("compare results/optimised SCENARIOS/baseline.json --replications 3").err,
-              "results/optimised: --replications takes scenarios, which are run; this is the "
-              "result of one run\n");
+              "results/optimised: --replications needs scenarios to run, but this is the result of "
+              "a run\n");
     Write("other.json",
           R"({"extends": ")" ETCDLAB_SOURCE_DIR R"(/scenarios/baseline.json", "seed": 7})");
     const auto other = Run("compare SCENARIOS/baseline.json other.json --replications 3");
@@ -100,9 +100,9 @@ TEST_F(Program, CompareKeepsWhatEndedAndSaysThatItIsAPart)
     EXPECT_NE(cut.find("\nPARTIAL: "), std::string::npos) << cut;
     EXPECT_NE(cut.find("of the 10000 seeds 1 to 10000;"), std::string::npos) << cut;
     EXPECT_NE(cut.find(" to 10000: interrupted\n"), std::string::npos) << cut;
-    EXPECT_NE(cut.find("put: optimised takes "), std::string::npos) << cut;
+    EXPECT_NE(cut.find(" ms lower with optimised than"), std::string::npos) << cut;
     EXPECT_NE(Contents(m_directory / "why")
-                  .find(" of 10000 seeds came to a result; the first that is missing is seed "),
+                  .find(" of 10000 seeds have a result. The first without one is seed "),
               std::string::npos);
     EXPECT_EQ(Run("run results/optimised/scenario.json --out again").code, 0)
         << "the first seed's result is kept";
@@ -115,8 +115,7 @@ TEST_F(Program, CompareKeepsWhatEndedAndSaysThatItIsAPart)
     EXPECT_EQ(none.code, 1) << none.out << none.err;
     EXPECT_EQ(none.out, "");
     EXPECT_NE(
-        none.err.find(
-            "0 of 2 seeds came to a result; the first that is missing is seed 1: optimised: "),
+        none.err.find("0 of 2 seeds have a result. The first without one is seed 1: optimised: "),
         std::string::npos)
         << none.err;
 }

@@ -54,7 +54,7 @@ TEST_F(Program, LadderShowsAPutThroughAFollower)
     };
     EXPECT_NEAR(arrival("/etcdserverpb.KV/Put"), 125, 0.1) << run.out;
     EXPECT_NEAR(arrival("MsgProp"), 275, 0.1) << run.out;
-    EXPECT_NEAR(arrival("answer"), 710, 0.1) << run.out;
+    EXPECT_NEAR(arrival("response"), 710, 0.1) << run.out;
     EXPECT_NE(run.out.find("MsgAppResp, has"), std::string::npos) << run.out;
     EXPECT_EQ(run.out.find("Heartbeat"), std::string::npos) << run.out;
     EXPECT_EQ(Contents(m_directory / "ladder.svg").substr(0, 5), "<svg ");
@@ -100,11 +100,12 @@ TEST_F(Program, LadderKeepsAPutApartFromOthersUnderWay)
                                         "425 fsync",
                                         "575 MsgAppResp",
                                         "585 MsgApp",
-                                        "710 answer"}))
+                                        "710 response"}))
         << run.out;
-    EXPECT_NE(run.out.find("\n2 other requests were under way meanwhile; their messages are left "
-                           "out.\n"),
-              std::string::npos)
+    EXPECT_NE(
+        run.out.find(
+            "\n2 other requests were in flight at the same time; their messages are not shown.\n"),
+        std::string::npos)
         << run.out;
 }
 

@@ -114,11 +114,12 @@ TEST_F(SweepProgram, GivesTheSameRowsWithOneAndFourWorkersAndPrintsThem)
     ASSERT_EQ(Etcdlab("sweep " + plan + " -j1 -o one.db"), 0) << Text("err");
     EXPECT_NE(Text("out").find("point  default_link.rtt  leader  ok"), std::string::npos)
         << Text("out");
-    EXPECT_NE(Text("out").find("32 runs, 0 of them from before"), std::string::npos) << Text("out");
+    EXPECT_NE(Text("out").find("32 runs, 0 of them already in the file"), std::string::npos)
+        << Text("out");
     ASSERT_EQ(Etcdlab("sweep " + plan + " -j4"), 0) << Text("err");
     EXPECT_EQ(Rows("one.db"), Rows("results/small.db"));
     ASSERT_EQ(Etcdlab("sweep " + plan + " -j4"), 0);
-    EXPECT_NE(Text("out").find("32 runs, 32 of them from before"), std::string::npos)
+    EXPECT_NE(Text("out").find("32 runs, 32 of them already in the file"), std::string::npos)
         << Text("out");
 }
 
@@ -184,7 +185,7 @@ TEST_F(SweepProgram, RunsThatGoWrongAreToldFromEachOther)
       "limits": {"time": "3s"}})");
     EXPECT_EQ(Etcdlab("sweep " + plan.string() + " -o a.db"), 1);
     EXPECT_EQ(Text("err").substr(Text("err").rfind("etcdlab: ")),
-              "etcdlab: 2 of 3 runs are not ok: --retry-failed does them again\n");
+              "etcdlab: 2 of 3 runs failed: --retry-failed repeats them\n");
     EXPECT_NE(Text("out").find("1 timeout: took longer than 3 s\n  first at point 2 ($case=long)"),
               std::string::npos)
         << Text("out");
@@ -258,7 +259,7 @@ TEST_F(SweepProgram, MistakesHaveExitCodeTwo)
                           .string()),
               2);
     EXPECT_EQ(Etcdlab("sensitivity " + plan), 2);
-    EXPECT_NE(Text("err").find("Sobol indices need its design"), std::string::npos);
+    EXPECT_NE(Text("err").find("Sobol indices need that design"), std::string::npos);
     EXPECT_EQ(Etcdlab("export csv missing.db"), 2);
     EXPECT_EQ(Etcdlab("merge out.db " + plan), 2);
     EXPECT_FALSE(fs::exists(m_directory.Path() / "out.db"));

@@ -23,17 +23,15 @@ TEST_F(Program, ReproducePrintsTheTableAndKeepsFourResults)
 {
     const auto run = Run("reproduce");
     EXPECT_EQ(run.code, 0) << run.err;
-    EXPECT_NE(
-        run.out.find("| round robin over three members | 343.3 ms           | 343.4 ms "
-                     "                     | 450.0 ms                   | 455.7 ms         |"),
-        std::string::npos)
+    EXPECT_NE(run.out.find("| round robin over three members | 343.3 ms           | 343.4 ms       "
+                           "          | 450.0 ms                   | 455.7 ms         |"),
+              std::string::npos)
         << run.out;
-    EXPECT_NE(
-        run.out.find("| leader proxy                   | 210 ms + proxy     | 210.0 ms "
-                     "                     | 210.0 ms                   | 215.6 ms         |"),
-        std::string::npos)
+    EXPECT_NE(run.out.find("| leader proxy                   | 210 ms + proxy     | 210.0 ms       "
+                           "          | 210.0 ms                   | 215.6 ms         |"),
+              std::string::npos)
         << run.out;
-    EXPECT_NE(run.out.find("| 1.63               | 1.63                          | 2.14            "
+    EXPECT_NE(run.out.find("| 1.63               | 1.63                     | 2.14            "
                            "           | 2.1"),
               std::string::npos)
         << run.out;
@@ -56,7 +54,7 @@ TEST_F(Program, RunWritesSummaryRequestsAndTheEffectiveScenario)
     EXPECT_EQ(summary["latency_ms"]["put"]["e1"]["count"], 3);
     const auto requests = Contents(directory / "requests.csv");
     EXPECT_EQ(std::count(requests.begin(), requests.end(), '\n'), 1 + 12);
-    EXPECT_NE(run.out.find("Results: results/baseline/"), std::string::npos) << run.out;
+    EXPECT_NE(run.out.find("Results: results/baseline\n"), std::string::npos) << run.out;
 }
 
 TEST_F(Program, TheEffectiveScenarioGivesTheSameBytesAgain)

@@ -96,7 +96,7 @@ TEST_F(ReportProgram, HasAFilmOnlyOfItsOwnVersion)
     Write("r/summary.json", summary.dump());
     ASSERT_EQ(Run("report r").code, 0);
     EXPECT_NE(Contents(m_directory / "report.html")
-                  .find(R"("No film","gist":"these results were written by etcdlab 0.4.0)"),
+                  .find(R"("No animation","gist":"these results were written by etcdlab 0.4.0)"),
               std::string::npos);
 }
 
@@ -112,7 +112,7 @@ TEST_F(ReportProgram, ShowsASweep)
     const auto two = Run("report sweep.db sweep.db");
     EXPECT_EQ(two.code, 2);
     EXPECT_EQ(two.err,
-              "a report is of one sweep, or of runs: found 2 results, with a sweep among them\n");
+              "a report shows either one sweep or runs, but these 2 results include a sweep\n");
 }
 
 } // namespace

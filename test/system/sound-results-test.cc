@@ -435,7 +435,8 @@ TEST_F(SoundProgram, AClosedLoopSaysWhatItsMeanIsOf)
                             "default_link.rtt=2ms --set topology.members=1 --set "
                             "topology.api_servers=2 --set leader=e1 --set links.api2-e1.rtt=20ms";
     ExpectIn(Run(run).out, "While all were active, mean latency was 3.");
-    EXPECT_TRUE(Run(run + " --set workload.duration=1s").out.starts_with("A write took 3."));
+    EXPECT_TRUE(
+        Run(run + " --set workload.duration=1s").out.starts_with("Mean write latency was 3."));
 }
 
 TEST_F(SoundProgram, ImportNeverTurnsALowRateIntoFullSpeed)
@@ -481,7 +482,7 @@ TEST_F(SoundProgram, ACapacityHoldsInALongerRun)
                    " --set workload.count=20000 --set workload.rate=" + json[key].dump() + "/s")
             .out;
     };
-    ExpectIn(at("capacity_per_s"), "All 20000 writes");
+    ExpectIn(at("capacity_per_s"), "(20,000 successful requests)");
     EXPECT_TRUE(at("limit_per_s").starts_with("Overloaded"));
 }
 

@@ -71,7 +71,7 @@ TEST_F(SweepFigures, ReadsThatTheFirstPointDoesNotMakeAreEmptyCellsEverywhere)
     const auto swept = Run("sweep plan.json");
     ASSERT_EQ(swept.code, 0) << swept.err;
     const auto again = Run("sweep plan.json");
-    EXPECT_NE(again.out.find(" 8 of them from before"), std::string::npos) << again.out;
+    EXPECT_NE(again.out.find(" 8 of them already in the file"), std::string::npos) << again.out;
     const auto csv = Run("export csv results/plan.db").out;
     EXPECT_EQ(csv.find("nan"), std::string::npos) << csv;
     // Columns by name: puts, reads, reads_requests.
@@ -98,7 +98,7 @@ TEST_F(SweepFigures, SensitivityLeavesOutWhatSomePointsLack)
     EXPECT_EQ(outcome.code, 0) << outcome.err;
     EXPECT_EQ(outcome.out.find("reads_requests"), std::string::npos) << outcome.out;
     EXPECT_EQ(outcome.out.find("nan"), std::string::npos) << outcome.out;
-    EXPECT_NE(outcome.out.find(" that lack a value\n"), std::string::npos) << outcome.out;
+    EXPECT_NE(outcome.out.find(" without a value\n"), std::string::npos) << outcome.out;
 }
 
 /// The paths of all figures in a summary.

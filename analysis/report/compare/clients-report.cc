@@ -165,15 +165,17 @@ ClientWaysParts(const std::string& scenario, const std::vector<study::ClientFigu
     const auto fastest = output::Join(figures, " | ", [&](const study::ClientFigures& each) {
         return mean(each) <= least * (1 + study::SAME_LATENCY) ? each.way : "";
     });
-    return {TextPart(fmt::format(
-                "{}: mean {} latency is {} with {}, and {} with {} while {} is the leader.",
-                scenario,
-                operation,
-                output::LatencyText(least),
-                fastest,
-                output::LatencyText(mean(first)),
-                first.way,
-                LeaderText(first.run.facts))),
+    const auto otherwise =
+        mean(first) <= least * (1 + study::SAME_LATENCY)
+            ? ""
+            : fmt::format(", and {} with {}", output::LatencyText(mean(first)), first.way);
+    return {TextPart(fmt::format("{}: mean {} latency is {} with {}{} while {} is the leader.",
+                                 scenario,
+                                 operation,
+                                 output::LatencyText(least),
+                                 fastest,
+                                 otherwise,
+                                 LeaderText(first.run.facts))),
             CostsTable(figures),
             first.leaderPaused ? TroublesTable(figures) : Part()};
 }

@@ -44,6 +44,11 @@ VariedSweep(const std::string& file,
             const std::vector<Variant>& variants,
             std::uint64_t replications)
 {
+    if (std::ranges::any_of(variants.front().values,
+                            [](const auto& value) { return value.first == "seed"; }))
+    {
+        throw InputError("--vary", "a sweep chooses the seeds itself: use --replications instead");
+    }
     const auto first = ReadScenarioFile(file, variants.front().settings);
     auto common = nlohmann::ordered_json::object();
     auto points = nlohmann::ordered_json::array();
@@ -69,12 +74,12 @@ VariedSweep(const std::string& file,
         ReadSweepText(plan.dump(2, ' ', false, nlohmann::json::error_handler_t::replace), "--vary");
     for (std::size_t i = 0; i < variants.size(); ++i)
     {
-        // A plan has its own order of settings, and chooses the seeds.
+        // A plan has its own order of settings.
         if (sweep.ScenarioOf({i, 0}) != ReadScenarioFile(file, variants[i].settings))
         {
             throw InputError("--vary",
-                             "a sweep cannot vary the seed (use --replications), or apply settings "
-                             "that depend on their order (put these into a scenario file)");
+                             "a sweep cannot apply settings that depend on their order: put them "
+                             "into a scenario file");
         }
     }
     return sweep;

@@ -29,11 +29,11 @@ put, txn, delete_range from api
               thesis  343.33 ms
 
 linearizable_range from api
-  through e1  etcd       710 ms = client link 125 + read index request 150 + leadership quorum 160 (e3) + read index answer 150 + client link back 125
-              thesis     550 ms = client link 125 + read index request 150 + read index answer 150 + client link back 125
+  through e1  etcd       710 ms = client link 125 + read index request 150 + leadership quorum 160 (e3) + read index response 150 + client link back 125
+              thesis     550 ms = client link 125 + read index request 150 + read index response 150 + client link back 125
   through e2  both       210 ms = client link 25 + leadership quorum 160 (e3) + client link back 25
-  through e3  etcd       430 ms = client link 55 + read index request 80 + leadership quorum 160 (e3) + read index answer 80 + client link back 55
-              thesis     270 ms = client link 55 + read index request 80 + read index answer 80 + client link back 55
+  through e3  etcd       430 ms = client link 55 + read index request 80 + leadership quorum 160 (e3) + read index response 80 + client link back 55
+              thesis     270 ms = client link 55 + read index request 80 + read index response 80 + client link back 55
   mean        etcd       450 ms
               thesis  343.33 ms
 
@@ -43,15 +43,15 @@ serializable_range from api
   through e3  both       110 ms = client link 55 + client link back 55
   mean        both    136.67 ms
 
-  client link         one-way delay from the client to the member; "back" is the response
-  forward             the follower forwards the write, because only the leader can append it
-  quorum              RTT from the leader to the follower that completes the quorum
-  commit notice       the leader notifies the follower, which applies the write and responds
-  read index request  the follower asks the leader for the commit index that the read must see
-  leadership quorum   the round of heartbeats that confirms that the leader is still the leader
-  read index answer   the leader's response to the follower
-  etcd                etcd's protocol: a follower counts for the quorum once it acknowledges
-  thesis              the thesis' model: forwarding counts as that follower's acknowledgement
+  client link          one-way delay from the client to the member; "back" is the response
+  forward              the follower forwards the write, because only the leader can append it
+  quorum               RTT from the leader to the follower that completes the quorum
+  commit notice        the leader notifies the follower, which applies the write and responds
+  read index request   the follower asks the leader for the commit index that the read must see
+  leadership quorum    the round of heartbeats that confirms that the leader is still the leader
+  read index response  the leader's response to the follower
+  etcd                 etcd's protocol: a follower counts for the quorum once it acknowledges
+  thesis               the thesis' model: forwarding counts as that follower's acknowledgement
 )");
 }
 
@@ -87,7 +87,7 @@ TEST(Explain, BehindAProxyWithDiskAndProcessors)
               R"(optimised: latency of one request on an idle cluster with leader e2
 
 put, txn, delete_range from api
-  through e2  both    213.2 ms = proxy CPU 1 + proxy to member 25 + wake-up 1 + quorum 160 (e3) + disk sync 1 (e3) + message handling 0.2 + member to proxy 25
+  through e2  both    213.2 ms = proxy CPU 1 + proxy to member 25 + wake-up 1 + quorum 160 (e3) + fsync 1 (e3) + message handling 0.2 + member to proxy 25
 
 linearizable_range from api
   through e2  both    212.2 ms = proxy CPU 1 + proxy to member 25 + wake-up 1 + leadership quorum 160 (e3) + message handling 0.2 + member to proxy 25
@@ -99,7 +99,7 @@ serializable_range from api
   proxy to member    one-way delay; "member to proxy" is the response
   wake-up            scheduling delay in the member, which uses no CPU time
   quorum             RTT from the leader to the follower that completes the quorum
-  disk sync          time spent waiting for that member's WAL fsync
+  fsync              time spent waiting for that member's WAL fsync
   leadership quorum  the round of heartbeats that confirms that the leader is still the leader
   message handling   CPU time and wake-ups for the Raft messages on the request's path
   etcd               etcd's protocol: a follower counts for the quorum once it acknowledges

@@ -45,16 +45,16 @@ TEST(Quickstart, TheTable)
                               {"simulated, thesis' model", 343.41, 210.04},
                               {"simulated, etcd's protocol", 450.08, 210.04},
                               {"real etcd 3.4.23", 458.2, 215.6}),
-              "|                                | thesis' arithmetic | simulated, thesis' "
-              "accounting | simulated, etcd's protocol | real etcd 3.4.23 |\n"
-              "|--------------------------------|--------------------|-----------------------------"
-              "--|----------------------------|------------------|\n"
-              "| round robin over three members | 343.3 ms           | 343.4 ms                    "
-              "  | 450.1 ms                   | 458.2 ms         |\n"
-              "| leader proxy                   | 210 ms + proxy     | 210.0 ms                    "
-              "  | 210.0 ms                   | 215.6 ms         |\n"
-              "| gain                           | 1.63               | 1.63                        "
-              "  | 2.14                       | 2.1              |\n");
+              "|                                | thesis' arithmetic | simulated, thesis' model | "
+              "simulated, etcd's protocol | real etcd 3.4.23 |\n"
+              "|--------------------------------|--------------------|--------------------------|--"
+              "--------------------------|------------------|\n"
+              "| round robin over three members | 343.3 ms           | 343.4 ms                 | "
+              "450.1 ms                   | 458.2 ms         |\n"
+              "| leader proxy                   | 210 ms + proxy     | 210.0 ms                 | "
+              "210.0 ms                   | 215.6 ms         |\n"
+              "| gain                           | 1.63               | 1.63                     | "
+              "2.14                       | 2.1              |\n");
 }
 
 } // namespace

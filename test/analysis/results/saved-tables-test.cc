@@ -150,8 +150,8 @@ TEST(SavedTables, DoubtsOfALogAreTold)
         return WhatIsThrown<ReplayLogError>(
             [&] { ReadReplayLog(SAVED_LOG_HEADER + first + rest + second + rest, "l"); });
     };
-    EXPECT_TRUE(told("0", "\"1,250\"", "1").starts_with("l:3: \"1,250\" may have decimals or"));
-    EXPECT_TRUE(told("\"999,5\"", "1.250", "1").starts_with("l:3: \"1.250\" may have decimals or"));
+    EXPECT_TRUE(told("0", "\"1,250\"", "1").starts_with("l:3: \"1,250\" is ambiguous"));
+    EXPECT_TRUE(told("\"999,5\"", "1.250", "1").starts_with("l:3: \"1.250\" is ambiguous"));
     EXPECT_TRUE(told("0", "1", "2.000").ends_with("without a thousands separator"));
     EXPECT_TRUE(told("0", "1", "1,301").starts_with("l:2: expected 8 columns, found 9"));
     EXPECT_TRUE(told("1700000000000", "1700000000001", "1").ends_with("or a smaller unit?"));

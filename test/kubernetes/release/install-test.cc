@@ -323,7 +323,7 @@ TEST(Install, ParametersOfAProfileAreChecked)
     EXPECT_NE(message({"kubernetes.parameters.load_tme=1s"}).find("did you mean \"load_time\"?"),
               std::string::npos);
     EXPECT_EQ(message({"kubernetes.profile=no-such.json"}),
-              "--set kubernetes.profile=no-such.json: /kubernetes/profile: expected a profile's "
+              "--set kubernetes.profile=no-such.json: /kubernetes/profile: expected a profile "
               "file, found none at "
               "\"no-such.json\"");
 }

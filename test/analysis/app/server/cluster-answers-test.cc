@@ -87,7 +87,7 @@ TEST(AdviceAnswers, OfferTwoSitesAThirdWhateverTheirNames)
 {
     auto two = AdviceOnTable("\t(D.C., US).\twitness\n(D.C., US).\t\t2\n");
     EXPECT_EQ(two["choices"][0]["sites"][0]["in_scenario"], "D.C., US)");
-    EXPECT_EQ(two["choices"][0]["reason"], "(D.C., US). must not die");
+    EXPECT_EQ(two["choices"][0]["reason"], "cannot lose (D.C., US).");
     EXPECT_EQ(two["choices"][1]["as_good"], true);
     auto three = AdviceOnTable(two["third_site"]["table"], two["third_site"].dump());
     EXPECT_EQ(three["choices"][0]["name"], "(D.C., US)., witness, witness-2");

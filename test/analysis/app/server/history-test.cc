@@ -303,7 +303,7 @@ TEST_F(ToldHistory, OfARunThatTakesTooLong)
         },
         std::chrono::milliseconds(20));
     const auto told = HistoryAnswer(Question("[]", {"workload.count=300000"}), watch);
-    EXPECT_TRUE(told.value("trouble", "").starts_with("Stopped after"));
+    EXPECT_TRUE(told.value("trouble", "").starts_with("The simulation was stopped after"));
     EXPECT_TRUE(Tree::accept(AnswerText(told.at("history"))));
     EXPECT_EQ(parts, std::vector{true});
 }

@@ -54,7 +54,7 @@ TEST(Ladder, HasOnlyWhatServesTheRequest)
               "\n"
               "sent, ms  arrived    api       e1\n"
               "   0.000   20.000    o--------->          /etcdserverpb.KV/Put, 1137 bytes\n"
-              "  30.000   50.000    <---------o          answer, 60 bytes\n"
+              "  30.000   50.000    <---------o          response, 60 bytes\n"
               "\n"
               "50.000 ms = client link 20 + waits and CPU 10 (e1) + client link back 20\n");
     EXPECT_EQ(
@@ -85,8 +85,8 @@ TEST(Ladder, HasAllThatWasSentMeanwhileIfAsked)
         "sent, ms  arrived    api       e1        e2\n"
         "   0.000   20.000    o--------->         |          /etcdserverpb.KV/Put, 1137 bytes\n"
         "   1.000    2.000    |         <---------o          MsgHeartbeat, 30 bytes\n"
-        "  20.000   30.000    |         #         |          disk sync\n"
-        "  30.000   50.000    <---------o         |          answer, 60 bytes\n"
+        "  20.000   30.000    |         #         |          fsync\n"
+        "  30.000   50.000    <---------o         |          response, 60 bytes\n"
         "  30.000   80.000    |         o--------->          MsgApp, commit 3, 40 bytes\n"
         "\n"
         "50.000 ms = client link 20 + waits and CPU 10 (e1) + client link back 20\n");

@@ -100,7 +100,7 @@ TEST(ReportedRun, TrafficIsOfEachMemberBothWaysWithGapsWhereItWasDown)
     EXPECT_EQ(chart.series[3].hue, "e2");
     EXPECT_EQ(WithGapsAt(chart, 3, -1), (Points{{1, 0.5}, {2, 1}, {3, 1.5}, {4, 2}}));
     EXPECT_EQ(chart.text,
-              "At the end e1 4 MB received, 2 MB sent; e2 4 MB received, 2 MB "
+              "At the end of the run: e1 4 MB received, 2 MB sent; e2 4 MB received, 2 MB "
               "sent.");
 }
 

@@ -109,6 +109,7 @@ TEST(RunText, SaysWhatWentWrong)
     EXPECT_EQ(
         Printed(RunDocument(run)),
         "Writes were unavailable twice, for 2 s in total (longest outage 1.5 s).\n"
+        "The cluster had 1 leader change.\n"
         "\n"
         "  Write latency   mean 4.5 ms   p50 4 ms   p99 9 ms   (290 successful requests)\n"
         "  Throughput      2.5/s\n"

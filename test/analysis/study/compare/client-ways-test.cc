@@ -113,20 +113,20 @@ TEST(ClientWays, BeginWithWhatIsFastest)
     EXPECT_EQ(
         Printed(
             report::ClientWaysParts("baseline", {robin, proxy, Figures("leader-aware", 210, 100)})),
-        R"(baseline: a put takes 210.0 ms with leader proxy | leader-aware, and 450.0 ms with round-robin while e2 leads.
+        R"(baseline: mean put latency is 210.0 ms with leader proxy | leader-aware, and 450.0 ms with round-robin while e2 is the leader.
 
-clients       put, ms  at the leader, %  kB each
-round-robin     450.0                34      4.5
-leader proxy    210.4               100      4.5
-leader-aware    210.0               100      4.5
+clients       put, ms  sent to leader, %  kB per request
+round-robin     450.0                 34             4.5
+leader proxy    210.4                100             4.5
+leader-aware    210.0                100             4.5
 
-clients        follower paused     leader paused     leader moved       proxy dies
+clients        follower paused     leader paused     leader moved    proxy crashed
 round-robin   22 % late, 0.4 s  25 % late, 3.5 s  to e1: 450.0 ms                -
 leader proxy                 -                 -                -  1 % late, 1.0 s
 leader-aware                 -                 -                -                -
-late: of the puts in the minute that it lasts, those that take over a second or fail
-s: the longest time in which an API server had no put answered
-ms: a put in the minute after the leader was asked to hand over
+late: the share of puts that fail or take more than 1 s during the one-minute fault
+s: the longest gap between successful puts of an API server
+ms: mean put latency in the minute after the leadership transfer was requested
 )");
 }
 

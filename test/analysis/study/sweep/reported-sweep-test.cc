@@ -119,7 +119,7 @@ TEST(SweepReport, HasLinesSharesAHeatMapAndAllPoints)
     const auto& parts = report.sections.at(0).parts;
     EXPECT_EQ(report.sections[0].gist, "10 to 40");
     EXPECT_EQ(output::PartJson(parts.at(0)).at("text"),
-              "From 10 at delay_ms=10, leader=e1 to 40 at delay_ms=30, leader=e2.");
+              "It ranges from 10 at delay_ms=10, leader=e1 to 40 at delay_ms=30, leader=e2.");
     EXPECT_NEAR(
         output::PartJson(parts.at(2))["groups"][0]["bars"][0]["value"].get<double>(), 72.7, 0.05);
     EXPECT_EQ(output::PartJson(parts.at(3)).at("rows").at(1),

@@ -93,8 +93,8 @@ TEST(SobolIndices, OfAConstantSayNothing)
     const auto indices = EstimateSobolIndices(Evaluate(31, 2, [](const auto&) { return 4.0; }), 2);
     EXPECT_EQ(indices.variance, 0);
     EXPECT_EQ(Printed(report::SobolTable(indices, {"a", "b"}, "m")),
-              "m: mean 4, variance 0, 31 samples\nIt is the same everywhere: none of the "
-              "parameters matters.\n");
+              "m: mean 4, variance 0, 31 samples\nThe metric is constant, so none of the "
+              "parameters has an effect.\n");
 }
 
 TEST(SobolIndices, AreDescribedWithTheMostImportantFirst)
@@ -107,7 +107,7 @@ TEST(SobolIndices, AreDescribedWithTheMostImportantFirst)
     indices.total = {{0.2, 0.1, 0.3}, {0.9, 0.8, 1}};
     EXPECT_EQ(Printed(report::SobolTable(indices, {"a", "b"}, "m")),
               "m: mean 1.5, variance 2, 7 samples\n"
-              "parameter  first order            95 %  total            95 %\n"
+              "parameter  first order   95 % interval  total   95 % interval\n"
               "b                0.800  0.750 to 0.850  0.900  0.800 to 1.000\n"
               "a                0.100  0.050 to 0.150  0.200  0.100 to 0.300\n");
 }
