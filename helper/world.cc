@@ -158,7 +158,7 @@ World::FollowPower(const FaultRecord& fault)
     const auto nodes = m_scenario.ClientNodes();
     for (std::size_t i = 0; i < m_clients.size(); ++i)
     {
-        if (m_scenario.topology.SiteOf(nodes[i]) == fault.target)
+        if (m_scenario.topology.SiteOf(nodes[i]) == fault.target || nodes[i] == fault.target)
         {
             m_clients[i]->SetPower(power);
         }

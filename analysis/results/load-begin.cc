@@ -13,7 +13,7 @@ LoadBeginText(const std::vector<RequestRecord>& requests)
     return first == requests.end()
                ? ""
                : "the measured load started at " + TrimmedNumber(ToSeconds(first->start), 3) +
-                     " s, so each fault came that much later than its scheduled time";
+                     " s, and the times of faults in a scenario count from there";
 }
 
 } // namespace etcdlab

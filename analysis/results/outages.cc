@@ -81,9 +81,14 @@ ReasonOf(const Outage& outage, const RequestList& requests, const RunFacts& fact
                                                         : Outage::CLIENT_TIMEOUT;
     }
     const auto* reason = ReasonByFaults(facts, middle, last->member);
-    return reason == std::string_view(Outage::OTHER) && outage.leaderless * 2 >= time.Length()
+    if (reason != std::string_view(Outage::OTHER))
+    {
+        return reason;
+    }
+    // gRPC's backoff can outlast the fault that broke the connection.
+    return outage.leaderless * 2 >= time.Length()
                ? Outage::NO_LEADER
-               : reason;
+               : ReasonByFaults(facts, time.start + time.Length() / 4, last->member);
 }
 
 Outage
@@ -98,13 +103,21 @@ OutageIn(Window window, const RequestList& requests, const RunFacts& facts)
     return outage;
 }
 
-/// Whether only API servers that were already down waited in a gap. The others had finished their load.
+/// Whether only API servers that were already down, or had lost their own member, waited in a gap.
+/// The others had finished their load.
 bool
 ContinuesOwnOutages(const Window& gap, Duration threshold, const RunResult& result)
 {
     const auto wasDown = [&](const RequestRecord& request) {
         const auto& own = result.facts.outcomes->apiServers.at(request.client).longestOutage;
-        return own && own->time.start + threshold < gap.start && own->time.end >= gap.end;
+        if (!own || own->time.end < gap.end)
+        {
+            return false;
+        }
+        const bool isLocal =
+            own->leaderless == Duration{0} &&
+            (own->reason == Outage::DEAD_ENDPOINT || own->reason == Outage::PARTITION);
+        return isLocal || own->time.start + threshold < gap.start;
     };
     const auto isOutside = [&gap](const RequestRecord& request) {
         return request.end <= gap.start || request.start >= gap.end;

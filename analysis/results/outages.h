@@ -11,4 +11,12 @@ namespace etcdlab
 /// @param result with its requests, faults and reigns
 void AddOutages(RunResult& result);
 
+/// Whether one API server's outage is more than its share of the cluster's. API servers recover
+/// within a few requests of each other.
+inline bool
+ExceedsClusterOutage(Duration own, Duration cluster)
+{
+    return own > cluster * 11 / 10 + std::chrono::milliseconds(100);
+}
+
 } // namespace etcdlab

@@ -43,6 +43,9 @@ constexpr auto WARNING_KINDS = std::to_array<WarningKind>({
     {"node-without-site",
      "a member or an API server is in no site and has no link of its own",
      true},
+    {"assumed-disk-median",
+     "a disk is described only by its tail, so all its fsyncs are slow",
+     true},
     {"short-election-timeout", "the election timeout is below 10 RTTs", true},
     {"rounded-election-timeout",
      "the election timeout is not a multiple of the heartbeat interval",
@@ -193,7 +196,7 @@ AddOutcomeWarnings(const Scenario& scenario,
     {
         warnings.push_back({"never-completed",
                             SpokenCount(static_cast<std::uint64_t>(stuck), "request") +
-                                " would have waited forever, and count as failed"});
+                                " would have waited forever, which counts as a failure"});
     }
     for (const auto& release : result.kubernetes ? std::span(result.kubernetes->releases)
                                                  : std::span<const kube::ReleaseResult>())

@@ -20,7 +20,7 @@ MembersStruck(const FaultRecord& fault, const Scenario& scenario)
     if (fault.type == "site-loss")
     {
         std::erase_if(members, [&](const auto& name) {
-            return scenario.topology.SiteOf(name) != fault.target;
+            return scenario.topology.SiteOf(name) != fault.target && name != fault.target;
         });
         return members;
     }

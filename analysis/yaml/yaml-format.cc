@@ -437,6 +437,12 @@ class YamlComposer
                 mergeIndex = object.children.size();
             }
             object.children.push_back({*key, event.line, Compose(m_parser.Next(), below, depth)});
+            // YAML reads {rtt:10ms} as the key "rtt:10ms" without a value.
+            if (event.plain && key->find(':') != std::string::npos &&
+                object.children.back().node->value.is_null())
+            {
+                m_parser.Fail(event.line, "expected \"key: value\", with a space after the colon");
+            }
         }
         if (mergeIndex)
         {

@@ -8,6 +8,7 @@
 #include "model/base/utf8.h"
 
 #include <algorithm>
+#include <set>
 
 namespace etcdlab
 {
@@ -160,9 +161,13 @@ Unknown(const std::string& kind, std::string_view name, const std::vector<std::s
     const auto nearest = kind.starts_with("version") ? std::nullopt : Nearest(name, known);
     message += nearest ? ": did you mean \"" + *nearest + "\"?" : ".";
     message += known.empty() ? " There are none" : " Known: ";
-    for (std::size_t i = 0; i < known.size(); ++i)
+    std::set<std::string> listed = {""};
+    for (const auto& each : known)
     {
-        message += (i == 0 ? "" : ", ") + known[i];
+        if (listed.insert(each).second)
+        {
+            message += (listed.size() == 2 ? "" : ", ") + each;
+        }
     }
     return message;
 }

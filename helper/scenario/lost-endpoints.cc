@@ -49,7 +49,9 @@ class EndpointHistory
         }
         if (type == "site-loss" && !fault.Lasts())
         {
-            for (const auto& node : m_scope.sites.at(fault.Target()))
+            const auto site = m_scope.sites.find(fault.Target());
+            for (const auto& node :
+                 site == m_scope.sites.end() ? std::vector{fault.Target()} : site->second)
             {
                 m_known.erase(node); // nobody asks there any more
             }

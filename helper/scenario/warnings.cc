@@ -3,6 +3,7 @@
 #include "helper/scenario/lost-endpoints.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/scenario/round-trips.h"
+#include "model/storage/sync-times.h"
 
 #include <algorithm>
 #include <set>
@@ -116,6 +117,24 @@ WarnOfNodesWithoutSite(const Scenario& scenario, std::vector<Warning>& warnings)
 }
 
 void
+WarnOfAssumedMedian(const Scenario& scenario, std::vector<Warning>& warnings)
+{
+    std::set<std::string> given;
+    for (const auto& member : scenario.topology.members)
+    {
+        const auto& text = scenario.Member(member).disk.syncTimes;
+        if (!text.empty() && SyncTimes(text).LacksMedian() && given.insert(text).second)
+        {
+            warnings.push_back(
+                {"assumed-disk-median",
+                 "sync_times \"" + text +
+                     "\" has no median, so every fsync is assumed to take at least " +
+                     Format(SyncTimes(text).At(0)) + ": add p50"});
+        }
+    }
+}
+
+void
 WarnOfProxy(const Scenario& scenario, const ProxyConfig& proxy, std::vector<Warning>& warnings)
 {
     if (scenario.Endpoints() != "proxy")
@@ -152,6 +171,7 @@ CodedScenarioWarnings(const Scenario& scenario, bool ofTimeouts)
         WarnOfAllTimeouts(scenario, warnings);
     }
     WarnOfNodesWithoutSite(scenario, warnings);
+    WarnOfAssumedMedian(scenario, warnings);
     WarnOfAccounting(scenario, warnings);
     if (scenario.proxy)
     {

@@ -3,11 +3,28 @@
 #include "model/base/contains.h"
 #include "model/fault/fault-type.h"
 
+#include <algorithm>
+
 namespace etcdlab
 {
 
 namespace
 {
+
+/// A node that is in no site is a site of its own.
+bool
+IsLoneNode(const std::string& name, const FaultScope& scope)
+{
+    return Contains(scope.nodes, name) &&
+           std::ranges::none_of(scope.sites,
+                                [&name](const auto& site) { return Contains(site.second, name); });
+}
+
+std::vector<std::string>
+NodesOfSite(const std::string& name, const FaultScope& scope)
+{
+    return scope.sites.contains(name) ? scope.sites.at(name) : std::vector{name};
+}
 
 class SiteLossFault : public FaultType
 {
@@ -15,9 +32,14 @@ class SiteLossFault : public FaultType
     std::optional<FaultProblem> Check(const FaultConfig& config,
                                       const FaultScope& scope) const override
     {
+        if (IsLoneNode(config.Target(), scope))
+        {
+            return std::nullopt;
+        }
         if (scope.sites.empty())
         {
-            return FaultProblem{"target", "there are no sites: define them in topology.sites"};
+            return FaultProblem{
+                "target", "there are no sites: define them in topology.sites, or name a node"};
         }
         const auto site = scope.sites.find(config.Target());
         if (site == scope.sites.end())
@@ -41,7 +63,7 @@ class SiteLossFault : public FaultType
                   const FaultScope& scope,
                   FaultSite& site) const override
     {
-        const auto& nodes = scope.sites.at(config.Target());
+        const auto nodes = NodesOfSite(config.Target(), scope);
         std::vector<Undo> undos;
         for (const auto& [ends, link] : scope.links)
         {
@@ -93,7 +115,7 @@ class SiteLossFault : public FaultType
     std::vector<std::string> Touches(const FaultConfig& config,
                                      const FaultScope& scope) const override
     {
-        auto touched = scope.sites.at(config.Target());
+        auto touched = NodesOfSite(config.Target(), scope);
         std::erase_if(touched,
                       [&scope](const auto& node) { return !Contains(scope.members, node); });
         return touched;
@@ -106,7 +128,8 @@ const bool siteLossRegistered = FaultRegistry::Add(
     {ForSetting(),
      {"target",
       "",
-      {.help = "The name of the site in topology.sites", .kind = "site"},
+      {.help = "The name of a site in topology.sites, or of a node that is in no site",
+       .kind = "site"},
       Setting::Presence::NEEDED}},
     [](const Settings&) { return std::make_unique<SiteLossFault>(); });
 

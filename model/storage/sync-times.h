@@ -33,6 +33,12 @@ class SyncTimes
         return m_points[m_points.size() - 2].first;
     }
 
+    /// Whether only one quantile of the tail was given, so that the median is an assumption.
+    bool LacksMedian() const
+    {
+        return m_points.size() == 3 && KnownShare() > 0.5;
+    }
+
   private:
     std::vector<std::pair<double, double>> m_points; //!< share and logarithm of nanoseconds
 };

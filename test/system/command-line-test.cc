@@ -136,7 +136,6 @@ TEST_F(CommandLine, FaultsAreAddedAndReached)
                   {"type": "link-change", "link": "e1-e2", "at": "1s", "for": "1s", "loss": "1%", "rate": "1Mbps"}]')"));
     EXPECT_EQ(Effective("leader-crash --fault pause:e3@1s+1s")["faults"].size(), 2U);
     EXPECT_EQ(Effective("lan --fault crash:e1@10s --duration 11s")["workload"]["duration"], "11s");
-    EXPECT_EQ(Effective("lan --fault site-loss:e2@1s")["topology"]["sites"]["e2-site"][0], "e2");
 }
 
 TEST_F(CommandLine, WhatCannotApplyIsRefusedWithItsCause)
@@ -149,7 +148,7 @@ TEST_F(CommandLine, WhatCannotApplyIsRefusedWithItsCause)
     ExpectRefusal("run lan --fault crash:e1@1s --fault crash:e9@2s", "--fault crash:e9@2s: ");
     ExpectRefusal("compare three-regions --vary topology.members=3,5", "where e4 is");
     ASSERT_EQ(Run("init").code, 0);
-    ExpectRefusal("compare cluster.yaml --vary topology.members=3,5", "etcdlab advise");
+    ExpectRefusal("compare cluster.yaml --vary topology.members=3,5", "etcdlab init");
     ExpectRefusal("compare lan --vary default_link.rtt=1s,1000ms", "the same scenario");
     ExpectRefusal("compare helm-baseline --vary workload.value_size=1kB,2kB", "Kubernetes");
     ExpectRefusal("sweep lan --vary seed=1,2", "--replications");
@@ -186,6 +185,78 @@ TEST_F(CommandLine, ATotalRateHoldsWhileTheApiServersVary)
     const auto csv = Run("export csv results/lan.db").out;
     EXPECT_NE(csv.find("\n0,0,1,1,200,"), std::string::npos) << csv;
     EXPECT_NE(csv.find("\n1,0,1,4,50,"), std::string::npos) << csv;
+}
+
+/// The starter: three regions, in each of which an API server uses only its own member.
+class Starter : public CommandLine
+{
+  protected:
+    void SetUp() override
+    {
+        ASSERT_EQ(Run("init").code, 0);
+    }
+
+    std::string Output(const std::string& command, const std::string& options) const
+    {
+        return Run(command + " cluster.yaml --rate 30/s " + options).out;
+    }
+
+    static void ExpectPart(const std::string& text, const std::string& part)
+    {
+        EXPECT_NE(text.find(part), std::string::npos) << part << " is not in:\n" << text;
+    }
+};
+
+TEST_F(Starter, AFollowersCrashAtTheEndIsNoOutageOfTheCluster)
+{
+    for (const std::string at : {"4.5s", "4.85s"})
+    {
+        const auto text = Output("run", "--set leader=lon --duration 5s --fault crash:nyc@" + at);
+        ExpectPart(text, "nyc crashed, and the API server nyc completed no write");
+        EXPECT_EQ(text.find("  Outage"), std::string::npos) << text;
+    }
+}
+
+TEST_F(Starter, TheLossOfTheQuorumIsTheHeadline)
+{
+    ExpectPart(Output("run", "--set leader=lon --fault crash:fra@2s --fault crash:lon@12s"),
+               "fra and lon crashed, and writes were unavailable for the rest of the run.");
+}
+
+TEST_F(Starter, ANodeLosesPowerLikeASite)
+{
+    ExpectPart(Output("run", "--set leader=lon --duration 10s --fault site-loss:nyc@5s"),
+               "nyc lost power, and writes continued.");
+    // fra and lon send 100 requests each, and nyc half of that.
+    const auto summary =
+        nlohmann::json::parse(Contents(m_directory / "results/cluster/summary.json"));
+    EXPECT_NEAR(summary["requests"]["ok"].get<double>(), 250, 1);
+}
+
+TEST_F(Starter, AnElectionTimeoutIsComparedByItsOutage)
+{
+    const std::string options =
+        "--set leader=lon --vary member.election_timeout=1s,5s --fault crash:leader@3s+10s";
+    const auto compared = Output("compare", options);
+    ExpectPart(compared, "With member.election_timeout=5s, writes are unavailable for ");
+    ExpectPart(compared, "In both cases, the worst-affected API server is unavailable for ");
+    ExpectPart(Output("sweep", options), "the maximum is at member.election_timeout=5s");
+}
+
+TEST_F(Starter, LeadersThatDifferByChanceAreNamedAsACause)
+{
+    const std::string caveat = "The runs elected different leaders";
+    ExpectPart(Output("compare", "--duration 2s --vary seed=1,2,3,4,5,6"), caveat);
+    EXPECT_EQ(Output("compare", "--duration 2s --vary leader=lon,nyc").find(caveat),
+              std::string::npos);
+}
+
+TEST_F(Starter, AssumptionsAboutMissingInputAreStated)
+{
+    ExpectPart(Output("run", "--duration 1s --set links.fra-nyc=null"),
+               "routing through other nodes for fra-nyc");
+    ExpectPart(Run("check cluster.yaml --set member.disk.sync_times='p99 20ms'").err,
+               "every fsync is assumed to take at least 10ms");
 }
 
 TEST_F(CommandLine, CompletionKnowsCommandsOptionsAndSettings)

@@ -183,7 +183,8 @@ class ProgramFormatter : public CLI::FormatterBase
                         {"A disk with an fsync p99 of 20 ms",
                          "etcdlab run cluster.yaml --rate 100/s --set member.disk.sync_times='p50 "
                          "2ms, p99 20ms'"},
-                        {"Three members against five, in the built-in scenario lan",
+                        {"Three members against five on a LAN. For regions, init a second file and "
+                         "compare both",
                          "etcdlab compare lan --vary topology.members=3,5"},
                     }) +
                     "\nUsage: etcdlab COMMAND [OPTIONS]\n";

@@ -2,9 +2,11 @@
 #include "analysis/report/compare/comparison-headline.h"
 
 #include "analysis/output/text.h"
+#include "analysis/report/run/outage-words.h"
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 namespace etcdlab::report
 {
@@ -42,16 +44,73 @@ SideMark(const std::vector<study::Side>& sides, std::size_t side, std::size_t ot
                : fmt::format("with {} {}", path, value);
 }
 
-/// Whether an API server was still down at the end, with every seed. Its outage is then as long as the run allows.
+/// Whether the outage lasted until the end, with every seed. It is then as long as the run allows.
 bool
-NeverRecovers(const study::Side& side)
+NeverRecovers(const study::Criterion& criterion, const study::Side& side)
 {
-    return std::ranges::all_of(side.seeds, [](const Summary& run) {
-        return run.facts.outcomes &&
-               std::ranges::any_of(run.facts.outcomes->apiServers, [](const auto& server) {
-                   return !server.second.longestOutage.value_or(Outage{}).recovered;
-               });
+    const auto staysDown = [](const auto& server) {
+        return !server.second.longestOutage.value_or(Outage{}).recovered;
+    };
+    return std::ranges::all_of(side.seeds, [&](const Summary& run) {
+        const auto& outcomes = run.facts.outcomes;
+        return outcomes && std::ranges::any_of(outcomes->apiServers, staysDown) &&
+               (criterion.ofOneServer || !WorstOutageOf(run));
     });
+}
+
+/// @param amount empty: there was no outage
+std::string
+OutageStatement(const study::Criterion& criterion,
+                const study::Side& side,
+                const std::string& amount)
+{
+    if (amount.empty())
+    {
+        return criterion.ofOneServer ? "no API server has an outage"
+                                     : criterion.noun + "s have no outage";
+    }
+    return (criterion.ofOneServer ? "the worst-affected API server is" : criterion.noun + "s are") +
+           " unavailable for " +
+           (NeverRecovers(criterion, side) ? "the rest of the run (" + amount + ")" : amount);
+}
+
+/// What differs from the default model: "transport message, "
+std::string
+ModelText(const RunFacts& facts)
+{
+    return (facts.accounting == Accounting::ETCD ? "" : "thesis accounting, ") +
+           (facts.transport == "tcp" ? "" : "transport " + facts.transport + ", ");
+}
+
+/// The first leader of each seed, without repetitions.
+std::set<std::string>
+FirstLeaders(const std::vector<Summary>& runs)
+{
+    std::set<std::string> leaders;
+    for (const auto& run : runs)
+    {
+        leaders.insert(run.facts.firstLeader.value_or(run.facts.leader));
+    }
+    return leaders;
+}
+
+/// With one seed, a difference may only show which member happened to win the first election.
+std::string
+ElectionCaveat(const std::vector<study::Side>& sides)
+{
+    std::vector<Summary> runs;
+    bool elected = false;
+    for (const auto& side : sides)
+    {
+        runs.push_back(side.seeds.front());
+        elected = elected || (side.scenario && side.scenario->leader.empty());
+    }
+    const auto leaders = FirstLeaders(runs);
+    return !elected || sides.front().seeds.size() > 1 || leaders.size() < 2
+               ? ""
+               : fmt::format("The runs elected different leaders ({}), which alone can cause this "
+                             "difference: add --set leader=MEMBER or --replications 10.",
+                             output::Join(leaders, ", "));
 }
 
 class ComparisonWords
@@ -81,6 +140,7 @@ class ComparisonWords
             answer.headline.sentence = NoDifference(answer.criterion);
         }
         AddOtherCriteria(answer.headline);
+        answer.headline.Add(m_ranking.decisive ? ElectionCaveat(m_sides) : "");
         if (const auto seeds = m_sides[0].seeds.size(); seeds > 1)
         {
             const auto count = SpokenCount(seeds, "seed");
@@ -131,11 +191,7 @@ class ComparisonWords
         case CriterionKind::RELEASES:
             return criterion.noun + (value ? " takes " + amount : " fails");
         case CriterionKind::OUTAGE:
-            return criterion.noun +
-                   (none ? "s have no outage"
-                    : NeverRecovers(m_sides[side])
-                        ? "s are unavailable for the rest of the run (" + amount + ")"
-                        : "s are unavailable for " + amount);
+            return OutageStatement(criterion, m_sides[side], none ? "" : amount);
         case CriterionKind::FAILED:
             return none ? "no request fails" : amount + " of the requests fail";
         default:
@@ -180,7 +236,7 @@ class ComparisonWords
             }
         }
         else if (ratio && criterion.kind == CriterionKind::OUTAGE && m_sides.size() == 2 &&
-                 !NeverRecovers(m_sides[m_against]))
+                 !NeverRecovers(criterion, m_sides[m_against]))
         {
             answer.headline = {With(m_told,
                                     Statement(criterion, m_told) + " instead of " +
@@ -251,9 +307,15 @@ std::string
 SettingText(const RunFacts& facts)
 {
     const auto& leader = facts.firstLeader ? *facts.firstLeader : facts.leader;
-    return (facts.accounting == Accounting::ETCD ? "" : "thesis accounting, ") +
-           (facts.transport == "tcp" ? "" : "transport " + facts.transport + ", ") + "leader " +
-           (leader.empty() ? "none" : leader);
+    return ModelText(facts) + "leader " + (leader.empty() ? "none" : leader);
+}
+
+std::string
+SettingTextOfSeeds(const std::vector<Summary>& seeds)
+{
+    const auto& first = seeds.front().facts;
+    return FirstLeaders(seeds).size() > 1 ? ModelText(first) + "leader depends on the seed"
+                                          : SettingText(first);
 }
 
 std::string

@@ -17,6 +17,7 @@ std::string RunLabel(std::size_t run);
 /// The kind of a run: "thesis accounting, transport message, leader e2". What is ordinary is
 /// left out: etcd's accounting, transport tcp. The leader is the one that the measured load began with.
 std::string SettingText(const RunFacts& facts);
+std::string SettingTextOfSeeds(const std::vector<Summary>& seeds);
 
 /// The scenario's name. Where two sides have the same, their numbers stand before it: "[2] lan".
 std::string SideName(const std::vector<study::Side>& sides, std::size_t side);

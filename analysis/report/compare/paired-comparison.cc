@@ -103,7 +103,7 @@ RunFields(const std::vector<Replications>& runs)
             failed += run.failed;
         }
         rows.push_back({RunLabel(i) + " " + runs[i][0].facts.scenario,
-                        SettingText(runs[i][0].facts) + ": " + std::to_string(ok) + " succeeded, " +
+                        SettingTextOfSeeds(runs[i]) + ": " + std::to_string(ok) + " succeeded, " +
                             std::to_string(failed) + " failed" +
                             (failed > 0 ? " (latency is that of successful requests)" : "")});
     }

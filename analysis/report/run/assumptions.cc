@@ -89,17 +89,38 @@ AssumedVersions(const Scenario& scenario)
     return "etcd " + SpokenList(versions) + (upgrades ? " before the upgrade" : "");
 }
 
+/// A link that was forgotten looks the same as one that was left out.
+std::string
+AssumedRoutes(const Scenario& scenario)
+{
+    const auto links = scenario.AllLinks();
+    std::vector<std::string> pairs;
+    for (const auto& a : scenario.topology.members)
+    {
+        for (const auto& b : scenario.topology.members)
+        {
+            if (a < b && !links.contains(MakeNodePair(a, b)))
+            {
+                pairs.push_back(a + "-" + b);
+            }
+        }
+    }
+    return pairs.empty() ? ""
+                         : ", routing through other nodes for " + SpokenList(pairs) + " (no link)";
+}
+
 } // namespace
 
 std::string
 AssumptionsLine(const Scenario& scenario)
 {
     return fmt::format(
-        "{}, {}, {} transport, {}{}.",
+        "{}, {}, {} transport, {}{}{}.",
         AssumedDisks(scenario),
         AssumedCpus(scenario),
         scenario.transport,
         AssumedVersions(scenario),
+        AssumedRoutes(scenario),
         scenario.accounting == Accounting::ETCD ? "" : ", the thesis' model of a forwarded write");
 }
 

@@ -3,6 +3,7 @@
 
 #include "analysis/output/text.h"
 #include "analysis/report/run/fault-words.h"
+#include "analysis/results/outages.h"
 #include "model/base/contains.h"
 
 #include <algorithm>
@@ -119,8 +120,9 @@ WorstOutageOf(const Summary& run)
         return std::nullopt;
     }
     const auto& common = outcomes->writes.windows.empty() ? outcomes->all : outcomes->writes;
-    // API servers recover within a few requests of each other.
-    if (longest->time.Length() <= common.Longest() * 11 / 10 + std::chrono::milliseconds(100))
+    const bool clusterStaysDown = !longest->recovered && !common.windows.empty() &&
+                                  common.windows.back().end >= longest->time.end;
+    if (clusterStaysDown || !ExceedsClusterOutage(longest->time.Length(), common.Longest()))
     {
         return std::nullopt;
     }
@@ -129,7 +131,7 @@ WorstOutageOf(const Summary& run)
     {
         const auto& own = server.longestOutage;
         if (own && own->recovered == longest->recovered &&
-            !IsClearlyLonger(longest->time.Length(), own->time.Length()))
+            (!own->recovered || !IsClearlyLonger(longest->time.Length(), own->time.Length())))
         {
             worst.servers.push_back(name);
         }

@@ -421,6 +421,12 @@ ResultsBlock(const Summary& run, const std::vector<RequestRecord>& requests)
     std::ranges::move(LatencyFields(run, requests, {study::Subject::READS}),
                       std::back_inserter(fields));
     fields.push_back({"Throughput", ThroughputText(run)});
+    const bool losesPower = std::ranges::any_of(
+        run.facts.faults, [](const auto& fault) { return fault.record.type == "site-loss"; });
+    fields.push_back({"",
+                      losesPower && run.facts.offeredPerSecond
+                          ? "An API server without power sends no requests, so none of them fails."
+                          : ""});
     fields.push_back({"95 % intervals", IntervalsText(run)});
     fields.push_back({"Failed", FailedText(run)});
     for (const auto& [outcome, count] : run.failures)

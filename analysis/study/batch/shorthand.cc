@@ -25,8 +25,8 @@ constexpr std::chrono::seconds AFTER_THE_LAST_FAULT{15};
 /// Larger sweeps need a plan, which is checked without simulating and can be sharded.
 constexpr std::size_t MOST_VARIANTS = 1000;
 
-constexpr const char* PLACEMENT_HINT =
-    "Write a second scenario, or let `etcdlab advise TABLE --members N` place the members";
+constexpr const char* PLACEMENT_HINT = "Describe the other cluster with `etcdlab init --rtt "
+                                       "A-B=TIME ... -o other.yaml`, and compare the two files";
 
 /// Split at the commas outside quotes, brackets and braces.
 std::vector<std::string>
@@ -232,19 +232,6 @@ class ShorthandExpander
         Apply(option, {"workload.concurrency=1", "workload.rate=" + FormatNumber(each, "/s")});
     }
 
-    /// A node that is in no site can be lost like one.
-    void GiveSite(nlohmann::ordered_json& fault)
-    {
-        const auto node = fault.value("target", "");
-        if (fault["type"] == "site-loss" && Contains(m_scenario.Nodes(), node) &&
-            m_scenario.topology.SiteOf(node).empty())
-        {
-            fault["target"] = node + "-site";
-            m_settings.push_back(Below("/topology/sites", node + "-site") + "=" +
-                                 nlohmann::json::array({node}).dump());
-        }
-    }
-
     void AddFaults(const std::vector<std::string>& texts)
     {
         auto faults = nlohmann::ordered_json::parse(EffectiveScenario(m_scenario)).at("faults");
@@ -252,7 +239,6 @@ class ShorthandExpander
         for (const auto& text : texts)
         {
             faults.push_back(FaultJson(text));
-            GiveSite(faults.back());
         }
         m_settings.push_back("faults=" +
                              faults.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));

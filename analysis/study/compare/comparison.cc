@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/compare/comparison.h"
 
+#include "analysis/results/outages.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/precondition.h"
 
@@ -61,6 +62,42 @@ AddDifferences(const std::string& path,
     }
 }
 
+/// The outage of the worst API server comes first, where it exceeds that of the cluster.
+void
+AddOutageCriteria(std::vector<Criterion>& criteria,
+                  const std::vector<Summary>& runs,
+                  const Subject& subject)
+{
+    const auto ofCluster = [writes = subject.kind == Subject::WRITES](const Summary& run) {
+        const auto& outcomes = run.facts.outcomes;
+        return outcomes ? (writes ? outcomes->writes : outcomes->all).Total() : Duration{0};
+    };
+    const auto ofWorst = [ofCluster](const Summary& run) {
+        auto longest = ofCluster(run);
+        const auto& outcomes = run.facts.outcomes;
+        const auto servers = outcomes ? outcomes->apiServers : decltype(outcomes->apiServers)();
+        for (const auto& [name, server] : servers)
+        {
+            longest = std::max(longest, server.longestOutage.value_or(Outage{}).time.Length());
+        }
+        return longest;
+    };
+    const auto add = [&](const auto& outage, bool ofOneServer) {
+        criteria.push_back({Criterion::Kind::OUTAGE,
+                            subject.Noun(),
+                            [outage](const Summary& run) { return Milliseconds(outage(run)); },
+                            subject,
+                            ofOneServer});
+    };
+    if (std::ranges::any_of(runs, [&](const Summary& run) {
+            return ExceedsClusterOutage(ofWorst(run), ofCluster(run));
+        }))
+    {
+        add(ofWorst, true);
+    }
+    add(ofCluster, false);
+}
+
 /// All that apply, the most important first.
 std::vector<Criterion>
 CriteriaOf(const std::vector<Side>& sides)
@@ -78,16 +115,6 @@ CriteriaOf(const std::vector<Side>& sides)
         return run.kubernetes->wall ? std::optional(Milliseconds(*run.kubernetes->wall))
                                     : std::nullopt;
     };
-    const auto outage = [writes = subject.kind == Subject::WRITES](const Summary& run) {
-        const auto& outcomes = run.facts.outcomes;
-        auto longest = outcomes ? (writes ? outcomes->writes : outcomes->all).Total() : Duration{0};
-        const auto servers = outcomes ? outcomes->apiServers : decltype(outcomes->apiServers)();
-        for (const auto& [name, server] : servers)
-        {
-            longest = std::max(longest, server.longestOutage.value_or(Outage{}).time.Length());
-        }
-        return Milliseconds(longest);
-    };
     const auto failed = [](const Summary& run) {
         return 100 * static_cast<double>(run.failed) /
                std::max(1.0, static_cast<double>(run.ok + run.failed));
@@ -101,7 +128,7 @@ CriteriaOf(const std::vector<Side>& sides)
             {Criterion::Kind::RELEASES, ReleasesNoun(*all.front().kubernetes), wall});
         return criteria;
     }
-    criteria.push_back({Criterion::Kind::OUTAGE, subject.Noun(), outage, subject});
+    AddOutageCriteria(criteria, all, subject);
     criteria.push_back({Criterion::Kind::FAILED, "request", failed, {Subject::REQUESTS}});
     criteria.push_back({Criterion::Kind::LATENCY,
                         subject.Noun(),

@@ -56,6 +56,7 @@ struct Criterion
     std::string noun; //!< "write", "the install"
     RunFigure figure;
     Subject subject = {Subject::WRITES}; //!< The requests that a chart of it shows.
+    bool ofOneServer = false;            //!< Whether an outage is that of the worst API server.
 
     /// Whether it is a time that every run has, rather than a kind of trouble.
     bool IsSpeed() const

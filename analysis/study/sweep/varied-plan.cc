@@ -16,6 +16,12 @@ nlohmann::ordered_json
 UsualMetrics(const Scenario& scenario)
 {
     nlohmann::ordered_json metrics;
+    // The first metric that varies makes the headline, and latency leaves out failed requests.
+    if (!scenario.faults.empty() || scenario.randomFaults)
+    {
+        metrics["failed"] = "/requests/failed";
+        metrics["failover_ms"] = "/outcomes/failover_ms";
+    }
     if (scenario.kubernetes && scenario.kubernetes->profile)
     {
         metrics["install_s"] = "/kubernetes/wall_s";
@@ -30,10 +36,6 @@ UsualMetrics(const Scenario& scenario)
     }
     metrics["throughput_per_s"] = "/throughput_per_s";
     metrics["failed"] = "/requests/failed";
-    if (!scenario.faults.empty() || scenario.randomFaults)
-    {
-        metrics["failover_ms"] = "/outcomes/failover_ms";
-    }
     return metrics;
 }
 

@@ -152,6 +152,7 @@ TEST(Yaml, ErrorsNameTheLine)
         {"leader: {{ name }}\n", "2: /leader: expected a name as the key"},
         {"leader: \"e1\nseed: 1\n", "2: a string has no closing quote"},
         {"seed:1\nleader: e1\n", R"(2: expected "key: value", with a space after the colon)"},
+        {"member: {disk:hdd}\n", R"(2: expected "key: value", with a space after the colon)"},
         {"description: a: b\n", R"(2: unexpected ":")"},
         {"member:\n    disk: hdd\n  cpu: ideal\n", "4: expected a key of the object of line 1"},
         {"topology: {members: [a, b}\n", R"(2: expected a comma, or "]" to close the "[" of line 2)"},
