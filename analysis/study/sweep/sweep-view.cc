@@ -235,8 +235,10 @@ MetricWords::MetricWords(const SweepView& view)
         {"serializable_range", "serializable read"}};
     static const std::map<std::string, std::pair<std::string, std::string>> FIGURES = {
         {"/throughput_per_s", {"Throughput is", "requests/s"}},
-        {"/unavailable/writes/longest_ms", {"The longest write outage is", "ms"}},
-        {"/unavailable/all/longest_ms", {"The longest outage is", "ms"}}};
+        {"/requests/failed", {"The number of failed requests is", ""}},
+        {"/outcomes/failover_ms", {"Failover time is", "ms"}},
+        {"/outcomes/unavailable/writes/longest_ms", {"The longest write outage is", "ms"}},
+        {"/outcomes/unavailable/all/longest_ms", {"The longest outage is", "ms"}}};
     const auto path = view.sweep.paths.empty() ? "" : view.sweep.paths[view.metric];
     std::vector<std::string> keys;
     std::istringstream text(path);
