@@ -212,4 +212,20 @@ AddOutages(RunResult& result)
     }
 }
 
+bool
+ExceedsClusterOutage(Duration own, Duration cluster)
+{
+    return own > cluster * 11 / 10 + std::chrono::milliseconds(100);
+}
+
+bool
+ClusterStaysDown(const Outcomes& outcomes)
+{
+    const auto& common = (outcomes.writes.windows.empty() ? outcomes.all : outcomes.writes).windows;
+    return !common.empty() && std::ranges::any_of(outcomes.apiServers, [&](const auto& server) {
+        const auto& own = server.second.longestOutage;
+        return own && !own->recovered && own->time.end <= common.back().end;
+    });
+}
+
 } // namespace etcdlab

@@ -13,10 +13,9 @@ void AddOutages(RunResult& result);
 
 /// Whether one API server's outage is more than its share of the cluster's. API servers recover
 /// within a few requests of each other.
-inline bool
-ExceedsClusterOutage(Duration own, Duration cluster)
-{
-    return own > cluster * 11 / 10 + std::chrono::milliseconds(100);
-}
+bool ExceedsClusterOutage(Duration own, Duration cluster);
+
+/// Whether an outage of the whole cluster lasts until the end of the run.
+bool ClusterStaysDown(const Outcomes& outcomes);
 
 } // namespace etcdlab

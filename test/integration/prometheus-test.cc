@@ -215,8 +215,8 @@ TEST_F(RealPrometheus, ExportSaysWhatIsMissing)
     const auto without = Run("export prometheus lan");
     EXPECT_EQ(without.code, 2);
     EXPECT_EQ(without.err,
-              "lan: no metrics.om: expected the results of a scenario with a Prometheus, as run "
-              "with --set prometheus.node=api\n");
+              "lan: no metrics.om: expected the results of a scenario with Prometheus, such as one "
+              "run with --set prometheus.node=api\n");
     const auto when = Run("export prometheus lan --start yesterday");
     EXPECT_EQ(when.code, 2);
     EXPECT_NE(when.err.find("expected a UTC time in 1970 or later, such as 2026-01-01T00:00:00Z, "

@@ -177,7 +177,7 @@ TEST_F(Slurm, AnArrayDoesASweepAndAKilledTasksPointsAreFoundAndRunAgain)
     const std::string sweep = "'" ETCDLAB_PROGRAM "' sweep plan.json ";
     ASSERT_EQ(Run(sweep + "-o whole.db"), 0) << Text("err");
     ASSERT_EQ(Run(sweep + "--engine slurm --shards 4 -j1"), 0) << Text("err");
-    EXPECT_NE(Text("out").find(": 4 of 4 shards have runs left\n"), std::string::npos)
+    EXPECT_NE(Text("out").find(": 4 of 4 shards have runs left.\n"), std::string::npos)
         << Text("out");
     ASSERT_TRUE(Comes([&] { return fs::exists(m_directory / "results/plan.1-of-4.db"); }));
     // kill -9 of whatever runs; the others have not begun.
@@ -185,11 +185,11 @@ TEST_F(Slurm, AnArrayDoesASweepAndAKilledTasksPointsAreFoundAndRunAgain)
     Run("scancel --name=plan");
     ASSERT_TRUE(Comes([&] { return QueueIsEmpty(); }));
     ASSERT_EQ(Run(sweep + "--engine slurm --shards 4 -j1"), 0) << Text("err");
-    EXPECT_EQ(Text("out").find("nothing is left"), std::string::npos)
+    EXPECT_EQ(Text("out").find("All shards are complete"), std::string::npos)
         << "there was something left to do";
     ASSERT_TRUE(Comes([&] { return QueueIsEmpty(); }));
     ASSERT_EQ(Run(sweep + "--engine slurm --shards 4 -j1"), 0) << Text("err");
-    EXPECT_NE(Text("out").find("nothing is left to do"), std::string::npos)
+    EXPECT_NE(Text("out").find("All shards are complete"), std::string::npos)
         << Text("out") << Text("results/plan.1-of-4.log");
     ASSERT_EQ(Run("'" ETCDLAB_PROGRAM "' merge merged.db results/plan.*-of-4.db"), 0)
         << Text("err");

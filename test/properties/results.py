@@ -226,7 +226,8 @@ def check_headline(scenario, result):
         rest = re.sub(pattern, "", rest)
     if re.search(r"(?<!/)\b\d", rest):
         yield f"the headline has a number that is not checked: {rest}"
-    durations = re.findall(r"(?:[^r]s were unavailable for|completed no \w+|longest outage(?= \d))[^.\d]*([\d.]+ (?:ms|s|min|h))\b", text)
+    subjects = r"[^r]s were unavailable for|completed no \w+|longest outage(?= \d)"
+    durations = re.findall(rf"(?:{subjects})[^.\d]*([\d.]+ (?:ms|s|min|h))\b", text)
     if outages[0] and "rest of the run" not in text and "overloaded" not in result.warnings:
         # The API servers recover within a few requests of each other, and the headline may give their common outage.
         most = max(outages[0], *(stop["longest_ms"] for stop in stops))

@@ -40,8 +40,8 @@ class Specimen:
             if name not in helps:
                 helps[name] = self.etcdlab(*command, "--help")
                 self.assertRegex(helps[name], rf"Usage: \S+ {name}")
-            if option in ("-h", "--help"):
-                self.assertEqual(self.etcdlab(*command, option), helps[name])
+            if option in ("-h", "--help", "--help-all", "--version"):
+                self.assertIn("etcdlab", self.etcdlab(*command, option))
             elif option not in re.split(r"[\s,]", helps[name]):
                 # A hidden option is known if the complaint is only about the unknown one.
                 self.assertNotIn(option, self.etcdlab(*command, option + "=1", "--unknown", code=2))

@@ -30,7 +30,8 @@ std::vector<std::string>
 WarningsOf(const Scenario& scenario)
 {
     auto warnings = ScenarioWarnings(scenario);
-    if (const auto order = study::MessageOrderWarning(scenario, study::Ns3Simulator()); !order.empty())
+    if (const auto order = study::MessageOrderWarning(scenario, study::Ns3Simulator());
+        !order.empty())
     {
         warnings.push_back(order);
     }

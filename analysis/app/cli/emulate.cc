@@ -89,8 +89,8 @@ Run(const EmulateOptions& options)
     std::optional<real::MachineCosts> costs;
     if (options.compare)
     {
-        costs = real::MeasureMachine(
-            scenario, {programs, PrintWarning, place / "idle", {}, options.tries});
+        costs = real::MeasureMachine(scenario,
+                                     {programs, PrintWarning, place / "idle", {}, options.tries});
     }
     const auto result = real::Emulate(
         scenario, {programs, PrintWarning, place / "run", options.capture, options.tries});

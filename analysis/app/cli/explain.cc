@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab explain: shows where a request's latency comes from, by formula.
-#include "analysis/app/cli/commands.h"
 #include "analysis/closed-form/explain.h"
+
+#include "analysis/app/cli/commands.h"
 #include "helper/scenario/document.h"
 
 #include <nlohmann/json.hpp>

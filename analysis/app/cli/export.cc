@@ -118,8 +118,8 @@ ExportHaproxy(const HaproxyOptions& options)
         }
     }
     std::cout << real::HaproxyConfig(scenario,
-                               scenario.proxy->OnApiServers() ? "127.0.0.1" : "*",
-                               [](const auto& member) { return member; });
+                                     scenario.proxy->OnApiServers() ? "127.0.0.1" : "*",
+                                     [](const auto& member) { return member; });
 }
 
 /// A check for CLI11. @return the problem with the text; empty: none

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab fit: finds values of settings with which runs give measured figures.
+#include "analysis/study/trust/fit.h"
+
 #include "analysis/app/cli/commands.h"
 #include "analysis/results/print-first.h"
 #include "analysis/results/summary.h"
 #include "analysis/results/text.h"
 #include "analysis/run/run-scenario.h"
-#include "analysis/study/trust/fit.h"
 #include "helper/scenario/plan-reader.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/scenario/shipped.h"
@@ -44,7 +45,7 @@ Figure(const RunResult& result, const study::FitStep& step)
     if (!json.contains(pointer) || !json.at(pointer).is_number())
     {
         throw study::FitError(step.scenario.string() + ": its summary.json has no number at " +
-                       step.metric);
+                              step.metric);
     }
     return json.at(pointer);
 }

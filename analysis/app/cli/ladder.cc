@@ -40,12 +40,13 @@ DrawLadder(const LadderOptions& options)
         TryPlace(file);
     }
     const auto run = study::RunLogged(scenario);
-    const auto ladder = output::MakeLadder(study::ChooseRequest(run.result.requests, options.request),
-                                   run.result.requests,
-                                   scenario.Nodes(),
-                                   run.messages,
-                                   run.syncs,
-                                   options.all);
+    const auto ladder =
+        output::MakeLadder(study::ChooseRequest(run.result.requests, options.request),
+                           run.result.requests,
+                           scenario.Nodes(),
+                           run.messages,
+                           run.syncs,
+                           options.all);
     const auto write = [&] {
         if (!options.svg.empty())
         {
@@ -55,14 +56,16 @@ DrawLadder(const LadderOptions& options)
         {
             WriteFileAtomically(
                 options.trace,
-                output::TraceJson(scenario.Nodes(), run.result.requests, run.messages, run.syncs, run.work)
+                output::TraceJson(
+                    scenario.Nodes(), run.result.requests, run.messages, run.syncs, run.work)
                         .dump() +
                     "\n");
         }
         if (!options.netanim.empty())
         {
-            WriteFileAtomically(options.netanim,
-                                output::NetAnimXml(scenario, run.result.facts, run.messages, options.all));
+            WriteFileAtomically(
+                options.netanim,
+                output::NetAnimXml(scenario, run.result.facts, run.messages, options.all));
         }
     };
     const auto print = [&] {

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab reproduce: repeats the thesis' comparison, beside simulated and measured latencies.
-#include "analysis/app/cli/commands.h"
 #include "analysis/run/reproduce.h"
+
+#include "analysis/app/cli/commands.h"
 
 #include <memory>
 

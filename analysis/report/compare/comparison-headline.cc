@@ -2,7 +2,7 @@
 #include "analysis/report/compare/comparison-headline.h"
 
 #include "analysis/output/text.h"
-#include "analysis/report/run/outage-words.h"
+#include "analysis/results/outages.h"
 
 #include <algorithm>
 #include <map>
@@ -53,8 +53,9 @@ NeverRecovers(const study::Criterion& criterion, const study::Side& side)
     };
     return std::ranges::all_of(side.seeds, [&](const Summary& run) {
         const auto& outcomes = run.facts.outcomes;
-        return outcomes && std::ranges::any_of(outcomes->apiServers, staysDown) &&
-               (criterion.ofOneServer || !WorstOutageOf(run));
+        return outcomes &&
+               (criterion.ofOneServer ? std::ranges::any_of(outcomes->apiServers, staysDown)
+                                      : ClusterStaysDown(*outcomes));
     });
 }
 

@@ -120,9 +120,8 @@ WorstOutageOf(const Summary& run)
         return std::nullopt;
     }
     const auto& common = outcomes->writes.windows.empty() ? outcomes->all : outcomes->writes;
-    const bool clusterStaysDown = !longest->recovered && !common.windows.empty() &&
-                                  common.windows.back().end >= longest->time.end;
-    if (clusterStaysDown || !ExceedsClusterOutage(longest->time.Length(), common.Longest()))
+    if (ClusterStaysDown(*outcomes) ||
+        !ExceedsClusterOutage(longest->time.Length(), common.Longest()))
     {
         return std::nullopt;
     }

@@ -62,7 +62,7 @@ class TrialRun
             member->TraceConnectWithoutContext(
                 "Leader",
                 ns3::Callback<void, std::string>(
-                    [this, name = member->GetName()](std::string leader) {
+                    [this, name = member->GetName()](const std::string& leader) {
                         OnLeader(name, leader);
                     }));
         }
