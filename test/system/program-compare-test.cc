@@ -92,10 +92,13 @@ TEST_F(Program, CompareTellsDifferencesOverSeveralSeeds)
 
 TEST_F(Program, CompareKeepsWhatEndedAndSaysThatItIsAPart)
 {
-    // Ctrl-C long before all is done, and after two seeds or more.
+    // Ctrl-C long before all is done, once the third seed has a result.
     const std::string scenarios = ETCDLAB_SOURCE_DIR "/scenarios/";
-    Shell("timeout --signal=INT 5 '" ETCDLAB_PROGRAM "' compare " + scenarios + "optimised.json " +
-          scenarios + "baseline.json --replications 10000 --set workload.count=3 >cut 2>why");
+    Shell("{ timeout --signal=INT 600 '" ETCDLAB_PROGRAM "' compare " + scenarios +
+          "optimised.json " + scenarios +
+          "baseline.json --replications 10000 --set workload.count=3 >cut 2>why & }; "
+          "while kill -0 $! && ! test -d results/baseline/seed-3; do sleep 0.1; done; kill -INT "
+          "$!; wait");
     const auto cut = Contents(m_directory / "cut");
     EXPECT_NE(cut.find("\nPARTIAL: "), std::string::npos) << cut;
     EXPECT_NE(cut.find("of the 10000 seeds 1 to 10000;"), std::string::npos) << cut;
