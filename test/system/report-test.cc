@@ -45,7 +45,7 @@ TEST_F(ReportProgram, ShowsTheThesisExperimentWithBothItsGraphsAndItsTime)
     const auto& kubernetes = summary["kubernetes"];
     for (const std::string text : {"Measured on real systems",
                                    R"(["both installs, round robin, s",122.413,)",
-                                   "Write-ahead logs, used and allocated",
+                                   "Write-ahead log (WAL) size, used and allocated",
                                    "Traffic between members and their clients"})
     {
         EXPECT_NE(page.find(text), std::string::npos) << text;
