@@ -20,7 +20,7 @@ class LongRuns:
         self.assertTrue(self.state("busy"))
         self.press("#stop")
         self.wait_until_simulated()
-        self.assertIn("So far", self.text("#figures"))
+        self.assertIn("Partial results", self.text("#figures"))
         self.change(self.press, "#undo")
         self.assertEqual(self.bars(), FIRST_BARS)
 

@@ -10,7 +10,7 @@ set(needed
     "analysis/results/(text|reference)" "analysis/closed-form/(closed-form|scenario-form|message-sizes|thesis-table)"
     # The reader of scenarios. It also checks their faults and profiles.
     "helper/scenario/(read-.+|.*document|layers|json-reader|leaf-reader|.*check.*|composed-names)"
-    "helper/scenario/(scenario|older-defaults|shipped|round-trips)"
+    "helper/scenario/(scenario|document-format|string-settings|older-defaults|shipped|round-trips)"
     "model/fault/(fault-type|fault-checks|random-faults)" "model/kubernetes/(api/resource-type|profile/profile)")
 string(JOIN "|" but csv-rows table table-numbers replay-log recorded-series exponential lognormal pareto
        target-policy/pinned target-policy/round-robin stacked)
