@@ -118,16 +118,17 @@ class EmulatedWan::Port
 
   private:
     /// In the reader's thread. The packets are sent at the time at which they were read.
-    void Read(std::uint8_t* data, ssize_t size)
+    void Read(std::uint8_t* buffer, ssize_t size)
     {
+        // The event owns the buffer, and may never run if the simulation stops first.
+        const std::shared_ptr<std::uint8_t> data(buffer, std::free);
         ns3::Simulator::ScheduleWithContext(m_node->GetId(), ns3::Time(), [this, data, size] {
-            const auto* const end = data + size;
-            for (const auto* packet = data; packet < end; packet += SizeOf(packet))
+            const auto* const end = data.get() + size;
+            for (const auto* packet = data.get(); packet < end; packet += SizeOf(packet))
             {
                 PassOn(
                     ns3::Create<ns3::Packet>(packet, static_cast<std::uint32_t>(SizeOf(packet))));
             }
-            std::free(data);
         });
     }
 
