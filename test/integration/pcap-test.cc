@@ -88,7 +88,7 @@ TEST_F(Pcap, NeedsPackets)
     const auto run = Run("run SCENARIOS/baseline.json --set transport=message --pcap packets");
     EXPECT_EQ(run.code, 2);
     EXPECT_EQ(run.err,
-              "--pcap: the transport \"message\" has no packets to capture: expected \"tcp\"\n");
+              "--pcap: the transport \"message\" simulates no packets: add --set transport=tcp\n");
     Write("file", "");
     const auto nowhere =
         Run("run SCENARIOS/baseline.json --set workload.count=3 --pcap file/packets");
