@@ -193,8 +193,8 @@ def check_headline(scenario, result):
     phrases = {
         r"completed no \w+ for (?:up to )?#": [outages[:1]],
         r"While all were active, mean latency was #": [mean([r.latency for r in together if r.write or not writes])],
-        r"# other API servers": [range(2, len(outages))],
         r"(?<=server was |rvers were )unavailable for (?:up to )?#": [outages[1:]],
+        r"# other API servers": [range(2, len(outages))],
         r"unavailable for #": [outages[:1] + [stop["longest_ms"] for stop in stops]],
         r"unavailable # times": [[len(stop["windows"]) for stop in stops]],
         r"for # in total \(longest outage #\)": [[stop[key] for stop in stops] for key in ("total_ms", "longest_ms")],
