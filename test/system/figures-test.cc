@@ -93,13 +93,13 @@ TEST(Figures, NaglesAlgorithmAndALostPacketDoNotStopARun)
 
 TEST(Figures, LossCostsTheSameWithEveryVersionOfNs3)
 {
-    // How ns-3's TCP sends again what was lost has changed since 3.37, with which six seeds gave 271 ms with a deviation of
-    // 6, and 5.1 s with one of 0.45. Four deviations are allowed.
+    // How ns-3's TCP sends again what was lost has changed since 3.37, with which six seeds gave 273 ms with a deviation of
+    // 6, and 2.75 s with one of 0.24. Four deviations are allowed.
     const auto small = RunShipped("optimised", {"links.api-e2.loss=5%", "workload.count=500"});
-    EXPECT_NEAR(small.Mean("put"), 271, 4 * 6);
+    EXPECT_NEAR(small.Mean("put"), 273, 4 * 6);
     const auto large = RunShipped(
         "optimised", {"links.api-e2.loss=0.5%", "workload.count=20", "workload.value_size=975kB"});
-    EXPECT_NEAR(large.Mean("put"), 5100, 4 * 450);
+    EXPECT_NEAR(large.Mean("put"), 2750, 4 * 240);
 }
 
 TEST(Figures, AnIdleConnectionStartsSlowlyAgain)

@@ -293,5 +293,16 @@ TEST_P(RandomTwoNodeWorlds, LargeValuesOneAfterTheOtherTakeTheSameTime)
 
 INSTANTIATE_TEST_SUITE_P(Seeds, RandomTwoNodeWorlds, testing::Range(0, 8));
 
+// Reno's mean window is 1.22 / sqrt(loss) segments (Mathis et al. 1997): 27 here, or 9.9 MB/s. CUBIC's
+// own curve gives 1.05 * (RTT / loss)^0.75, which is 2 segments (RFC 9438 section 5.1).
+TEST(LossyShortPath, CarriesAsMuchAsWithReno)
+{
+    TwoNodeWorld world{.link = {}, .interval = {}, .request = 30'000'000, .answer = 50, .count = 1};
+    world.link.delay = Ms(2);
+    world.link.loss = {0.002};
+    EXPECT_NEAR((Exchange<WanBuilder, TcpNetwork>(world).Latencies().front()), 3.0, 0.9);
+    EXPECT_NEAR((Exchange<MessageWan, MessageNetwork>(world).Latencies().front()), 3.0, 0.9);
+}
+
 } // namespace
 } // namespace etcdlab

@@ -103,6 +103,7 @@ CongestionWindow::Cubic(std::uint64_t segments, Duration now)
         m_credit -= price;
         m_window += m_segment;
     }
+    m_window = std::max(m_window, m_reno.AtLeast(m_window / m_segment, segments) * m_segment);
 }
 
 std::uint64_t

@@ -3,6 +3,7 @@
 // behave as those of linux-tcp-socket.h.
 #pragma once
 
+#include "model/transport/reno-friendly-window.h"
 #include "model/transport/tcp-config.h"
 
 #include <algorithm>
@@ -87,6 +88,7 @@ class CongestionWindow
     std::uint64_t m_credit = 0; //!< acknowledged segments that the window has not grown for yet
     Duration m_epoch{-1};       //!< when growth began after the last reduction; -1: not yet
     double m_plateauTime = 0;   //!< seconds from m_epoch until m_origin is reached
+    RenoFriendlyWindow m_reno;
 };
 
 } // namespace etcdlab

@@ -112,10 +112,18 @@ void
 LinuxCubic::IncreaseWindow(Ptr<TcpSocketState> state, std::uint32_t segmentsAcked)
 {
     const std::uint32_t window = state->m_cWnd.Get();
-    if (window < state->m_ssThresh.Get() ? window < 2 * m_maxFlight : m_limited)
+    const bool slowStart = window < state->m_ssThresh.Get();
+    if (slowStart ? window >= 2 * m_maxFlight : !m_limited)
     {
-        LetWindowGrow(*state);
-        TcpCubic::IncreaseWindow(state, segmentsAcked);
+        return;
+    }
+    LetWindowGrow(*state);
+    TcpCubic::IncreaseWindow(state, segmentsAcked);
+    if (!slowStart)
+    {
+        const auto least = static_cast<std::uint32_t>(
+            m_reno.AtLeast(state->GetCwndInSegments(), segmentsAcked) * state->m_segmentSize);
+        state->m_cWnd = std::max(state->m_cWnd.Get(), least);
     }
 }
 
@@ -149,7 +157,7 @@ LinuxTcpSocket::Make(const TcpConfig& config, bool loopback, bool nagle)
     socket->SetRtt(rtt);
     socket->m_bbr = config.bbr;
     auto cubic = CreateObject<LinuxCubic>();
-    // unknown before ns-3 3.41
+    // Unknown before ns-3 3.41. RenoFriendlyWindow replaces it in all versions.
     cubic->SetAttributeFailSafe("TcpFriendliness", BooleanValue(false));
     socket->SetCongestionControlAlgorithm(cubic);
     socket->SetRecoveryAlgorithm(CreateObject<TcpPrrRecovery>());

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "model/transport/acknowledgement-mode.h"
+#include "model/transport/reno-friendly-window.h"
 #include "model/transport/tcp/direct-ip.h"
 #include "model/transport/tcp/tcp-network.h"
 
@@ -58,6 +59,7 @@ class LinuxCubic : public ns3::TcpCubic
     std::uint32_t m_maxFlight = 0;       //!< bytes, in the round trip that ends at m_roundEnd
     ns3::SequenceNumber32 m_roundEnd{0}; //!< end of the data sent when m_maxFlight was measured
     bool m_limited = false;              //!< m_maxFlight filled the window
+    RenoFriendlyWindow m_reno;
 };
 
 /**
