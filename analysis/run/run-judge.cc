@@ -44,6 +44,16 @@ AddExpirations(check::History& history, const KvStore& store)
     });
 }
 
+/// Whether a member has all that another one applied in its log, but not yet in its store. A member
+/// that is down, stalled or without a leader never learns that these entries are committed.
+bool
+HasOnlyLogged(const EtcdMember& member, const EtcdMember& furthest)
+{
+    const auto index = furthest.GetAppliedIndex();
+    return member.GetCluster() == furthest.GetCluster() && member.GetAppliedIndex() < index &&
+           member.GetRaft().GetLog().Matches(index, furthest.GetRaft().GetLog().TermAt(index));
+}
+
 } // namespace
 
 RunJudge::RunJudge(World& world)
@@ -177,15 +187,15 @@ RunJudge::AddStores(std::vector<check::ClusterLog>& clusters) const
             continue; // Kubernetes compacts the stores, but not that of a member that is down
         }
         const auto* belongs = Furthest().GetMembers().Find(member->GetMemberId());
-        auto& cluster = clusters[member->GetCluster()];
-        // Without a leader, a member never learns that the entries in its log are committed.
-        const bool waits = member->IsRunning() && member->GetLeader().empty() &&
-                           member->GetCluster() == Furthest().GetCluster() &&
-                           member->GetAppliedIndex() < Furthest().GetAppliedIndex() &&
-                           member->GetRaft().GetLog().LastIndex() >= Furthest().GetAppliedIndex();
-        cluster.stores.push_back(
-            check::StoreOf(member->GetName(), waits ? Furthest().GetStore() : member->GetStore()));
-        cluster.stores.back().votes = belongs != nullptr && !belongs->learner;
+        auto& stores = clusters[member->GetCluster()].stores;
+        stores.push_back(check::StoreOf(member->GetName(), member->GetStore()));
+        stores.back().votes = belongs != nullptr && !belongs->learner;
+        // Its log votes in place of its store, which is still compared with the others.
+        if (stores.back().votes && HasOnlyLogged(*member, Furthest()))
+        {
+            stores.back().votes = false;
+            stores.push_back(check::StoreOf(member->GetName(), Furthest().GetStore()));
+        }
     }
 }
 

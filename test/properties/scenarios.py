@@ -58,6 +58,8 @@ def random_scenario(rng):
                 "client": {"timeout": rng.choice(["0s", "0s", "3s", "10s"])}, "workload": workload}
     if rng.random() < 0.75:
         scenario["faults"] = [random_fault(rng, scenario, seconds) for _ in range(rng.randint(1, 3))]
+        if scenario["seed"] % 5 == 0:  # Nothing is repaired, so the run often ends without a quorum.
+            scenario["faults"] = [{k: v for k, v in fault.items() if k != "for"} for fault in scenario["faults"]]
     elif rng.random() < 0.5:
         workload |= {"count": 900 // len(servers), "think_time": "50us"}
         if "rate" in workload:
