@@ -154,56 +154,101 @@ class YamlParser
         }
     }
 
-    /// libyaml has no error codes, so its messages select the common mistakes.
+    /// The text from one of libyaml's marks on. They count characters, after a byte order mark.
+    std::string_view TextFrom(const yaml_mark_t& mark) const
+    {
+        auto rest = m_text.substr(m_text.starts_with("\xef\xbb\xbf") ? 3 : 0);
+        for (auto left = mark.index; left > 0 && !rest.empty(); --left)
+        {
+            do
+            {
+                rest.remove_prefix(1);
+            } while (!rest.empty() && (rest.front() & 0xc0) == 0x80); // UTF-8 continuation bytes
+        }
+        return rest;
+    }
+
+    std::size_t LineOf(const yaml_mark_t& mark) const
+    {
+        return std::min(mark.line + 1, m_lastLine);
+    }
+
+    /// Explain the common mistakes within a token, by the characters at the error.
+    void CheckToken() const
+    {
+        const auto& problem = m_parser.problem_mark;
+        const auto& context = m_parser.context_mark;
+        if (m_parser.context == nullptr)
+        {
+            if (TextFrom(problem).starts_with(':'))
+            {
+                Fail(LineOf(problem),
+                     "unexpected \":\": check the indentation and the line above, and quote a "
+                     "value that contains \": \"");
+            }
+            return;
+        }
+        const auto token = TextFrom(context);
+        if (token.find_first_of("\"'") == 0 &&
+            token.find(token.front(), 1) == std::string_view::npos)
+        {
+            Fail(LineOf(context), "a string has no closing quote");
+        }
+        if (token.find_first_of("@%`") == 0)
+        {
+            Fail(LineOf(context), R"(a value that begins with "@", "%" or "`" needs quotes)");
+        }
+        const auto isAwaitedKey = [&context](const yaml_simple_key_t& key) {
+            return key.possible != 0 && key.required != 0 && key.mark.index == context.index;
+        };
+        if (problem.line > context.line &&
+            std::any_of(m_parser.simple_keys.start, m_parser.simple_keys.top, isAwaitedKey))
+        {
+            Fail(LineOf(context), "expected \"key: value\", with a space after the colon");
+        }
+    }
+
+    /// Explain the common mistakes between tokens, by what the parser was reading.
+    void CheckStructure() const
+    {
+        const auto line = LineOf(m_parser.problem_mark);
+        const auto ofBegin = " of line " + std::to_string(LineOf(m_parser.context_mark));
+        const auto state = m_parser.state;
+        const auto begin = TextFrom(m_parser.context_mark);
+        if (state == YAML_PARSE_BLOCK_MAPPING_KEY_STATE ||
+            state == YAML_PARSE_BLOCK_SEQUENCE_ENTRY_STATE)
+        {
+            Fail(line,
+                 (state == YAML_PARSE_BLOCK_MAPPING_KEY_STATE ? "expected a key of the object"
+                                                              : "expected an item of the list") +
+                     ofBegin + ": check the indentation and the quotes");
+        }
+        if (state == YAML_PARSE_FLOW_MAPPING_KEY_STATE && begin.starts_with('{'))
+        {
+            Fail(line, R"(expected a comma, or "}" to close the "{")" + ofBegin);
+        }
+        if (state == YAML_PARSE_FLOW_SEQUENCE_ENTRY_STATE && begin.starts_with('['))
+        {
+            Fail(line, R"(expected a comma, or "]" to close the "[")" + ofBegin);
+        }
+    }
+
     [[noreturn]] void FailWithSyntaxError() const
     {
         if (m_parser.error == YAML_MEMORY_ERROR)
         {
             throw std::bad_alloc();
         }
-        const auto problem = StringOf(m_parser.problem);
+        const auto problem = "invalid YAML: " + StringOf(m_parser.problem);
         if (m_parser.error == YAML_READER_ERROR)
         {
-            Fail(LineAt(m_parser.problem_offset), "invalid YAML: " + problem);
+            Fail(LineAt(m_parser.problem_offset), problem);
         }
-        const auto context = StringOf(m_parser.context);
-        const auto line = std::min(m_parser.problem_mark.line + 1, m_lastLine);
-        const auto begin = std::min(m_parser.context_mark.line + 1, m_lastLine);
-        const auto ofBegin = " of line " + std::to_string(begin);
+        const auto line = LineOf(m_parser.problem_mark);
         CheckPastedText(line);
-        if (context.ends_with("quoted scalar") && problem.starts_with("found unexpected"))
-        {
-            Fail(begin, "a string has no closing quote");
-        }
-        if (context.ends_with("simple key"))
-        {
-            Fail(begin, "expected \"key: value\", with a space after the colon");
-        }
-        if (problem.starts_with("mapping values are not allowed"))
-        {
-            Fail(line,
-                 "unexpected \":\": check the indentation and the line above, and quote a value "
-                 "that contains \": \"");
-        }
-        if (context.ends_with("block mapping") || context.ends_with("block collection"))
-        {
-            Fail(line,
-                 (context.ends_with("mapping") ? "expected a key of the object"
-                                               : "expected an item of the list") +
-                     ofBegin + ": check the indentation and the quotes");
-        }
-        if (context.ends_with("flow mapping") || context.ends_with("flow sequence"))
-        {
-            Fail(line,
-                 (context.ends_with("mapping") ? R"(expected a comma, or "}" to close the "{")"
-                                               : R"(expected a comma, or "]" to close the "[")") +
-                     ofBegin);
-        }
-        if (problem.ends_with("cannot start any token"))
-        {
-            Fail(line, "a value that begins with \"@\", \"%\" or \"`\" needs quotes");
-        }
-        Fail(line, "invalid YAML: " + problem + (context.empty() ? "" : " " + context));
+        m_parser.error == YAML_SCANNER_ERROR ? CheckToken() : CheckStructure();
+        const auto context = StringOf(m_parser.context);
+        Fail(line, context.empty() ? problem : problem + " " + context);
     }
 
     std::string_view m_text;
