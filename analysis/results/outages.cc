@@ -222,10 +222,21 @@ bool
 ClusterStaysDown(const Outcomes& outcomes)
 {
     const auto& common = (outcomes.writes.windows.empty() ? outcomes.all : outcomes.writes).windows;
-    return !common.empty() && std::ranges::any_of(outcomes.apiServers, [&](const auto& server) {
-        const auto& own = server.second.longestOutage;
-        return own && !own->recovered && own->time.end <= common.back().end;
-    });
+    bool waiting = false; // An API server's load may end before the outage does.
+    for (const auto& [name, server] : outcomes.apiServers)
+    {
+        const auto& own = server.longestOutage;
+        if (!own || common.empty())
+        {
+            continue;
+        }
+        if (own->recovered && own->time.end >= common.back().end)
+        {
+            return false;
+        }
+        waiting = waiting || (!own->recovered && own->time.end <= common.back().end);
+    }
+    return waiting;
 }
 
 } // namespace etcdlab

@@ -54,8 +54,9 @@ NeverRecovers(const study::Criterion& criterion, const study::Side& side)
     return std::ranges::all_of(side.seeds, [&](const Summary& run) {
         const auto& outcomes = run.facts.outcomes;
         return outcomes &&
-               (criterion.ofOneServer ? std::ranges::any_of(outcomes->apiServers, staysDown)
-                                      : ClusterStaysDown(*outcomes));
+               (study::EndsWithoutLeader(run.facts) ||
+                (criterion.ofOneServer ? std::ranges::any_of(outcomes->apiServers, staysDown)
+                                       : ClusterStaysDown(*outcomes)));
     });
 }
 
@@ -72,7 +73,8 @@ OutageStatement(const study::Criterion& criterion,
     }
     return (criterion.ofOneServer ? "the worst-affected API server is" : criterion.noun + "s are") +
            " unavailable for " +
-           (NeverRecovers(criterion, side) ? "the rest of the run (" + amount + ")" : amount);
+           (NeverRecovers(criterion, side) ? "the rest of the run (" + amount + " in total)"
+                                           : amount);
 }
 
 /// What differs from the default model: "transport message, "
@@ -114,6 +116,56 @@ ElectionCaveat(const std::vector<study::Side>& sides)
                              output::Join(leaders, ", "));
 }
 
+/// With one seed each, a difference in mean latency is in doubt if the runs' own intervals overlap.
+std::string
+ChanceCaveat(const study::Subject& subject, const study::Side& one, const study::Side& other)
+{
+    const auto& first = one.seeds.front().facts.intervals;
+    const auto& second = other.seeds.front().facts.intervals;
+    if (one.seeds.size() > 1 || !first || !second)
+    {
+        return "";
+    }
+    bool overlap = false;
+    for (const auto& [operation, bounds] : first->latency)
+    {
+        if (const auto found = second->latency.find(operation);
+            subject.Has(operation) && found != second->latency.end())
+        {
+            const auto& mean = found->second.mean;
+            if (bounds.mean.high < mean.low || mean.high < bounds.mean.low)
+            {
+                return "";
+            }
+            overlap = true;
+        }
+    }
+    return overlap ? "The confidence intervals overlap, so this difference may be chance: add "
+                     "--replications 10."
+                   : "";
+}
+
+/// "a completed 219 of 300 requests per second"; empty if no seed was overloaded.
+std::string
+OverloadClause(const study::Side& side, const std::string& name)
+{
+    auto runs = side.seeds;
+    std::erase_if(runs, [](const Summary& run) { return !run.facts.bottleneck; });
+    if (runs.empty())
+    {
+        return "";
+    }
+    const auto [least, most] = std::ranges::minmax(runs, {}, &Summary::throughputPerSecond);
+    return fmt::format("{} completed {} of {} requests per second{}",
+                       name,
+                       output::SpanText(output::Grouped(ThreeDigits(least.throughputPerSecond)),
+                                        output::Grouped(ThreeDigits(most.throughputPerSecond))),
+                       output::Grouped(ThreeDigits(least.facts.offeredPerSecond.value_or(0))),
+                       side.seeds.size() > 1
+                           ? fmt::format(" with {} of {} seeds", runs.size(), side.seeds.size())
+                           : "");
+}
+
 class ComparisonWords
 {
   public:
@@ -141,7 +193,15 @@ class ComparisonWords
             answer.headline.sentence = NoDifference(answer.criterion);
         }
         AddOtherCriteria(answer.headline);
-        answer.headline.Add(m_ranking.decisive ? ElectionCaveat(m_sides) : "");
+        if (m_ranking.decisive)
+        {
+            const auto& criterion = answer.criterion;
+            const auto election = ElectionCaveat(m_sides);
+            answer.headline.Add(
+                election.empty() && m_told != m_against && criterion.kind == CriterionKind::LATENCY
+                    ? ChanceCaveat(criterion.subject, m_sides[m_told], m_sides[m_against])
+                    : election);
+        }
         if (const auto seeds = m_sides[0].seeds.size(); seeds > 1)
         {
             const auto count = SpokenCount(seeds, "seed");
@@ -353,14 +413,8 @@ AnswerComparison(const std::vector<study::Side>& sides)
 {
     auto answer = ComparisonWords(sides).Answer();
     const auto overloads = output::Join(sides, "; ", [&sides](const study::Side& side) {
-        const auto& run = side.seeds.front();
-        return !run.facts.bottleneck
-                   ? ""
-                   : fmt::format(
-                         "{} completed {} of {} requests per second",
-                         SideName(sides, static_cast<std::size_t>(&side - sides.data())),
-                         output::Grouped(ThreeDigits(run.throughputPerSecond)),
-                         output::Grouped(ThreeDigits(run.facts.offeredPerSecond.value_or(0))));
+        return OverloadClause(side,
+                              SideName(sides, static_cast<std::size_t>(&side - sides.data())));
     });
     if (!overloads.empty())
     {

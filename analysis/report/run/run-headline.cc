@@ -54,10 +54,14 @@ class HeadlineBuilder
                            : calm           ? Speed()
                            : GoesOn()       ? m_all.Noun() + "s continued"
                                             : "no " + m_all.Noun() + " was sent afterwards";
-        const auto cause = FaultsClause(m_run, first == Stopped() ? CausesOfOutages() : m_faults);
+        const auto causes = first == Stopped() ? CausesOfOutages() : m_faults;
+        const auto cause = FaultsClause(m_run, causes);
         Headline headline{(cause.empty() ? SentenceCase(first) : cause + ", and " + first) + "."};
-        headline.Add(Rescue());
+        headline.Add(Rescue().empty() ? ""
+                                      : FaultsClause(m_run, Rescue()) +
+                                            ", which is a manual step by an operator.");
         headline.Add(OutageExplanation(m_run, !brief));
+        headline.Add(OtherFaults(causes));
         for (std::size_t i = 1; i < effects.size(); ++i)
         {
             headline.Add(brief && effects[i] == Failed() ? "" : SentenceCase(effects[i]) + ".");
@@ -171,7 +175,7 @@ class HeadlineBuilder
     }
 
     /// An outage that an operator ended says nothing about how fast etcd recovers.
-    std::string Rescue() const
+    std::vector<LoggedFault> Rescue() const
     {
         for (const auto& fault : m_faults)
         {
@@ -182,10 +186,21 @@ class HeadlineBuilder
             if ((record.type == "force-new-cluster" || record.type == "restore-snapshot") &&
                 std::any_of(m_outages.windows.begin(), m_outages.windows.end(), during))
             {
-                return FaultsClause(m_run, {fault}) + ", which is a manual step by an operator.";
+                return {fault};
             }
         }
-        return "";
+        return {};
+    }
+
+    /// The faults that the first sentence leaves out may explain the rest of the results.
+    std::string OtherFaults(const std::vector<LoggedFault>& causes) const
+    {
+        auto others = m_faults;
+        std::erase_if(others, [&causes](const LoggedFault& fault) {
+            return std::ranges::count(causes, fault) > 0;
+        });
+        // A recovery consists of many steps, which are not news.
+        return others.empty() || !Rescue().empty() ? "" : FaultsClause(m_run, others) + " as well.";
     }
 
     std::string Lost() const
@@ -273,16 +288,21 @@ class HeadlineBuilder
                 return request.end >= windows.back().end && request.outcome == "ok" &&
                        stopped.Has(request.operation);
             });
-        const auto total = SpokenTime(m_outages.Total());
-        return stopped.Noun() + "s were unavailable " +
-               (!resumed ? "for the rest of the run"
-                : windows.size() == 1
-                    ? "for " + total
-                    : fmt::format("{}, for {} in total (longest outage {})",
-                                  windows.size() == 2 ? "twice"
-                                                      : SpokenCount(windows.size(), "time"),
-                                  total,
-                                  SpokenTime(m_outages.Longest())));
+        const auto total = m_outages.Total();
+        const auto clause = stopped.Noun() + "s were unavailable ";
+        if (!resumed && 2 * windows.back().Length() > total)
+        {
+            return clause + "for the rest of the run";
+        }
+        return windows.size() == 1
+                   ? clause + "for " + SpokenTime(total)
+                   : fmt::format("{}{}, for {} in total (longest outage {}){}",
+                                 clause,
+                                 windows.size() == 2 ? "twice"
+                                                     : SpokenCount(windows.size(), "time"),
+                                 SpokenTime(total),
+                                 SpokenTime(m_outages.Longest()),
+                                 resumed ? "" : ", the last time until the run ended");
     }
 
     std::string Failed() const

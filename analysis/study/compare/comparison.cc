@@ -62,6 +62,14 @@ AddDifferences(const std::string& path,
     }
 }
 
+/// API servers without power send nothing, so their requests do not show an outage.
+bool
+LostPower(const RunFacts& facts)
+{
+    return std::ranges::any_of(
+        facts.faults, [](const LoggedFault& fault) { return fault.record.type == "site-loss"; });
+}
+
 /// The outage of the worst API server comes first, where it exceeds that of the cluster.
 void
 AddOutageCriteria(std::vector<Criterion>& criteria,
@@ -70,7 +78,9 @@ AddOutageCriteria(std::vector<Criterion>& criteria,
 {
     const auto ofCluster = [writes = subject.kind == Subject::WRITES](const Summary& run) {
         const auto& outcomes = run.facts.outcomes;
-        return outcomes ? (writes ? outcomes->writes : outcomes->all).Total() : Duration{0};
+        return outcomes ? std::max((writes ? outcomes->writes : outcomes->all).Total(),
+                                   LostPower(run.facts) ? outcomes->leaderless : Duration{0})
+                        : Duration{0};
     };
     const auto ofWorst = [ofCluster](const Summary& run) {
         auto longest = ofCluster(run);
@@ -199,6 +209,13 @@ OnlyAddsProxy(const std::vector<Side>& sides, std::size_t side, std::size_t othe
            !sides[other].scenario->proxy;
 }
 
+bool
+EndsWithoutLeader(const RunFacts& facts)
+{
+    return facts.outcomes && facts.outcomes->failover &&
+           facts.outcomes->failover->end >= facts.simulatedTime;
+}
+
 Ranking
 RankSides(const std::vector<Side>& sides)
 {
@@ -213,7 +230,13 @@ RankSides(const std::vector<Side>& sides)
     for (std::size_t i = 0; i < criteria.size() && !ranking.decisive; ++i)
     {
         const auto [best, worst] = BestAndWorst(sides, criteria[i]);
-        if (sides.size() == 1 || DifferBy(criteria[i], sides[best], sides[worst]))
+        // After that, a side would win by the requests that it never sent.
+        const bool silenced = criteria[i].kind == Criterion::Kind::OUTAGE &&
+                              std::ranges::any_of(sides, [](const Side& side) {
+                                  const auto& facts = side.seeds.front().facts;
+                                  return LostPower(facts) && EndsWithoutLeader(facts);
+                              });
+        if (sides.size() == 1 || silenced || DifferBy(criteria[i], sides[best], sides[worst]))
         {
             ranking.decisive = i;
         }

@@ -40,6 +40,9 @@ std::vector<std::vector<std::string>> DifferentSettings(const std::vector<Side>&
 /// Whether there are two sides, and `side` differs from `other` only in having a proxy.
 bool OnlyAddsProxy(const std::vector<Side>& sides, std::size_t side, std::size_t other);
 
+/// Whether the longest time without a leader lasted until the run ended.
+bool EndsWithoutLeader(const RunFacts& facts);
+
 /// What sides are compared by. Less is better.
 struct Criterion
 {

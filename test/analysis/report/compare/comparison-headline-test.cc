@@ -66,6 +66,50 @@ TEST(ComparisonHeadline, SetsTheBestOfManyAgainstTheWorst)
         "With c, writes are 3 times as fast as with b.");
 }
 
+TEST(ComparisonHeadline, DoubtsADifferenceBetweenSingleRunsWhoseIntervalsOverlap)
+{
+    const auto why = [](double high) {
+        std::vector sides = {SideTaking("a", {21}), SideTaking("b", {15})};
+        sides[0].seeds[0].facts.intervals.emplace().latency["put"].mean = {18, 24};
+        sides[1].seeds[0].facts.intervals.emplace().latency["put"].mean = {11, high};
+        return report::AnswerComparison(sides).headline.why;
+    };
+    EXPECT_NE(why(19).find("may be chance"), std::string::npos);
+    EXPECT_EQ(why(17).find("may be chance"), std::string::npos);
+}
+
+TEST(ComparisonHeadline, GivesTheOverloadOfAllSeeds)
+{
+    auto side = SideTaking("b", {10, 10, 10});
+    for (const std::size_t seed : {1, 2})
+    {
+        auto& run = side.seeds[seed];
+        run.facts.bottleneck.emplace();
+        run.facts.offeredPerSecond = 300;
+        run.throughputPerSecond = seed == 1 ? 262 : 179;
+    }
+    EXPECT_EQ(SentenceOfSides({SideTaking("a", {10, 10, 10}), side}),
+              "Overloaded: b completed 179 to 262 of 300 requests per second with 2 of 3 seeds.");
+}
+
+TEST(ComparisonHeadline, DoesNotPreferAClusterThatLostAllPower)
+{
+    // No request fails, because no API server sends any.
+    auto dead = SideTaking("dead", {5});
+    auto& facts = dead.seeds[0].facts;
+    facts.faults.push_back({{"site-loss", "fra", 10s, {}}, {}, {"e1", "e2", "e3"}});
+    facts.simulatedTime = 30s;
+    facts.outcomes->leaderless = 20s;
+    facts.outcomes->failover = Window{10s, 30s};
+    EXPECT_EQ(SentenceOfSides({SideTaking("a", {10}), dead}),
+              "With dead, writes are unavailable for the rest of the run (20 s in total).");
+    // An outage of about the same length, in which requests fail, is not worse.
+    auto failing = SideTaking("a", {10});
+    failing.seeds[0].facts.outcomes->writes.windows = {{1s, 18s}};
+    failing.seeds[0].failed = 50;
+    EXPECT_EQ(report::AnswerComparison({failing, dead}).best, 0U);
+}
+
 TEST(ComparisonHeadline, HasTheIntervalOfThePairs)
 {
     // Ratios 1.9, 2 and 2.1: t(2) = 4.303, times 0.1, over the root of 3.

@@ -46,13 +46,14 @@ TEST(RunHeadline, NamesTheFaultThatAnOutageBeganWith)
     MadeRun run;
     run.Strike({"pause", "e3", 1s, 2s}).Strike({"crash", "e1", 5s, {}}).Fail(50, 66, 2s);
     run.facts.outcomes->acknowledged = 84;
+    EXPECT_EQ(HeadlineOfMade(run).Text(),
+              "The leader crashed, and writes were unavailable for 1.6 s.\ne3 was paused as well. "
+              "16 of 100 writes failed, "
+              "each after 2 s. The mean latency of successful writes was 4 ms. No acknowledged "
+              "write was lost.\n");
     EXPECT_EQ(
-        HeadlineOfMade(run).Text(),
-        "The leader crashed, and writes were unavailable for 1.6 s.\n16 of 100 writes failed, "
-        "each after 2 s. The mean latency of successful writes was 4 ms. No acknowledged "
-        "write was lost.\n");
-    EXPECT_EQ(BriefRunHeadline(MakeSummary(run), run.requests).Text(),
-              "The leader crashed, and writes were unavailable for 1.6 s.\n");
+        BriefRunHeadline(MakeSummary(run), run.requests).Text(),
+        "The leader crashed, and writes were unavailable for 1.6 s.\ne3 was paused as well.\n");
     run.facts.outcomes->lost = 3;
     EXPECT_EQ(HeadlineOfMade(run).sentence,
               "e3 was paused, the leader crashed, and 3 acknowledged writes were lost.");
@@ -64,6 +65,17 @@ TEST(RunHeadline, GivesNoLengthToAnOutageThatNeverEnded)
                   MadeRun().Strike({"site-loss", "fra", 5s, {}}, {"e1", "e2"}).Fail(50, 100, 7s))
                   .sentence,
               "fra lost power, and writes were unavailable for the rest of the run.");
+}
+
+TEST(RunHeadline, DoesNotHideEarlierOutagesBehindAShortOneAtTheEnd)
+{
+    const auto sentence =
+        HeadlineOfMade(MadeRun().Strike({"crash", "e1", 1s, {}}).Fail(10, 60, 1s).Fail(95, 100, 1s))
+            .sentence;
+    // From 1 to 6 s, and from 9.5 s to the end of the last request at 10.9 s.
+    EXPECT_EQ(sentence,
+              "The leader crashed, and writes were unavailable twice, for 6.4 s in total (longest "
+              "outage 5 s), the last time until the run ended.");
 }
 
 TEST(RunHeadline, CountsFailures)
