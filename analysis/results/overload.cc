@@ -22,6 +22,15 @@ constexpr double SATURATED = 0.85;
 constexpr double EXCESS = 1.1;
 /// With so much more, larger batches will not let it catch up.
 constexpr double HOPELESS = 2;
+/// With packet loss, chance can lower the throughput to this share of the offered rate.
+constexpr double LOSS_SHORTFALL = 0.95;
+
+bool
+HasPacketLoss(const Scenario& scenario)
+{
+    return std::ranges::any_of(scenario.AllLinks(),
+                               [](const auto& link) { return link.second.loss.value > 0; });
+}
 
 bool
 WasShed(const RequestRecord* request)
@@ -161,8 +170,15 @@ FindOverload(const Scenario& scenario, const RunResult& result)
     {
         return std::nullopt;
     }
+    // After a burst of packet losses, a backlog grows for seconds and then drains again.
+    const double throughput = ThroughputUnderLoad(result, arrivals);
+    if (!saturated && HasPacketLoss(scenario) &&
+        throughput > LOSS_SHORTFALL * workload.rate * static_cast<double>(clients.size()))
+    {
+        return std::nullopt;
+    }
     const bool mayGrow = scenario.automatic.value_or(AutomaticConfig()).count;
-    return Overload{ThroughputUnderLoad(result, arrivals), demand > (mayGrow ? HOPELESS : 1)};
+    return Overload{throughput, demand > (mayGrow ? HOPELESS : 1)};
 }
 
 Utilization

@@ -2,10 +2,12 @@
 #include "analysis/results/warnings.h"
 
 #include "analysis/results/headline.h"
+#include "analysis/results/measured-requests.h"
 #include "analysis/results/statistics.h"
 #include "analysis/results/text.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/storage/sync-times.h"
+#include "model/transport/tcp-config.h"
 
 #include <algorithm>
 #include <array>
@@ -28,6 +30,9 @@ constexpr auto WARNING_KINDS = std::to_array<WarningKind>({
     {"no-steady-state",
      "the statistics of a run with faults, Kubernetes or logged requests vary over time"},
     {"assumed-disk-tail", "the result depends on fsync latencies above the last given percentile"},
+    {"loss-limited",
+     "the load is close to what TCP can carry over a lossy link, where the model is least "
+     "accurate"},
     {"ideal-resources", "a capacity is only an upper bound, because disks or CPUs cost no time"},
     {"flat-curve",
      "a capacity is imprecise, because p99 is close to its target over a wide range of rates"},
@@ -168,6 +173,46 @@ DiskTailWarning(const Scenario& scenario, const SteadyState& state)
     return std::nullopt;
 }
 
+/// Packet loss bounds a connection's throughput (Mathis et al. 1997). Near that bound, latency is
+/// mostly the wait for the congestion window, and depends on every detail of loss recovery.
+std::optional<Warning>
+LossWarning(const Scenario& scenario, const RunResult& result)
+{
+    constexpr double MATHIS_CONSTANT = 1.22;
+    constexpr double NEAR = 0.5; // of the bound
+    if (result.requests.empty())
+    {
+        return std::nullopt;
+    }
+    const auto seconds =
+        ToSeconds(result.facts.simulatedTime - ArrivalWindow(result.requests).start);
+    const auto links = scenario.AllLinks();
+    for (const auto& load : result.load)
+    {
+        const auto link = links.find(load.ends);
+        if (link == links.end() || link->second.loss.value == 0)
+        {
+            continue;
+        }
+        const auto& config = link->second;
+        const double bound = MATHIS_CONSTANT * TcpConfig().segmentSize /
+                             ToSeconds(2 * config.MeanDelay() + config.jitter) /
+                             std::sqrt(config.loss.value / config.lossBurst);
+        if (static_cast<double>(std::ranges::max(load.bytes)) > NEAR * bound * seconds)
+        {
+            return Warning{"loss-limited",
+                           "packet loss limits a TCP connection on link " + load.ends.first + "-" +
+                               load.ends.second + " to about " + ThreeDigits(8 * bound / 1e6) +
+                               " Mbit/s, and the load is close to that, so real latency may differ "
+                               "severalfold" +
+                               (scenario.transport == "message"
+                                    ? "; the transport tcp is more accurate here"
+                                    : "")};
+        }
+    }
+    return std::nullopt;
+}
+
 void
 AddOutcomeWarnings(const Scenario& scenario,
                    const RunResult& result,
@@ -268,7 +313,8 @@ AddSteadyState(const Scenario& scenario, const SteadyState& state, RunResult& re
     }
     const auto obstacle = ObstacleWarning(state, result);
     for (const auto& warning : {obstacle ? obstacle : PrecisionWarning(scenario, state.widest),
-                                DiskTailWarning(scenario, state)})
+                                DiskTailWarning(scenario, state),
+                                LossWarning(scenario, result)})
     {
         if (warning)
         {

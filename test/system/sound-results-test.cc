@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Ordinary questions whose results are easy to get wrong. Most tests have a second input of the same class.
 #include "analysis/closed-form/scenario-form.h"
+#include "analysis/results/outages.h"
 #include "analysis/results/warnings.h"
 #include "test/system/program-fixture.h"
 #include "test/system/runs.h"
@@ -79,6 +80,22 @@ TEST(SteadyState, NeedsALostRetransmission)
     }
 }
 
+TEST(SteadyState, HoldsOnALossyLan)
+{
+    // 0.1 % loss leaves a window of about 39 segments, or 28 MB/s at an RTT of 2 ms. That is ten times
+    // the load, so the mean stays near that without loss, also in a long run.
+    const auto mean = [](const std::string& loss) {
+        return Puts(RunCase("lan",
+                            {"default_link.rtt=2ms",
+                             "default_link.loss=" + loss,
+                             "member.disk=hdd",
+                             "workload.concurrency=200",
+                             "workload.duration=15s"}))
+            .mean;
+    };
+    EXPECT_NEAR(mean("0.1%") / mean("0%"), 1, 0.08);
+}
+
 TEST(SteadyState, IsFoundAgainFromTheSavedScenario)
 {
     const auto scenario = ReadScenarioFile("lan", {"transport=message", "workload.count=auto"});
@@ -155,6 +172,27 @@ RunWithSlowFollowers(std::vector<std::string> settings)
                      "workload.value_size=4KiB",
                      "workload.count=2000"});
     return RunCase("lan", settings);
+}
+
+TEST(Overload, IsNotClaimedForABurstOfLossesButTheirLimitIsNamed)
+{
+    // At 2 % loss and an RTT of 20 ms, TCP carries 1.22 * 1448 B / 20 ms / sqrt(0.02) = 625 kB/s.
+    const auto at = [](const std::string& rate) {
+        return RunCase("lan",
+                       {"topology.type=stacked",
+                        "topology.api_servers=3",
+                        "leader=e1",
+                        "seed=2",
+                        "default_link.rtt=20ms",
+                        "default_link.loss=2%",
+                        "workload.duration=10s",
+                        "workload.rate=" + rate});
+    };
+    const auto near = at("130/s"); // 390 puts of 1.2 kB per second to each follower
+    EXPECT_TRUE(Warns(near, "loss-limited"));
+    EXPECT_FALSE(Warns(near, "overloaded"));
+    EXPECT_FALSE(Warns(at("20/s"), "loss-limited"));
+    EXPECT_TRUE(Warns(at("400/s"), "overloaded"));
 }
 
 TEST(Overload, IsThatOfTheQuorum)
@@ -292,6 +330,18 @@ TEST(Outages, OfOneApiServerAreNotTheClustersAfterTheLoad)
     }
 }
 
+TEST(Outages, OfTheClusterEndWithAResponseToAnyApiServer)
+{
+    // a1's last request failed at 20 s. The cluster answered a2 again at 25 s.
+    Outcomes outcomes;
+    outcomes.writes.windows = {{15s, 25s}};
+    outcomes.apiServers["a1"].longestOutage = Outage{.time = {5s, 20s}, .recovered = false};
+    outcomes.apiServers["a2"].longestOutage = Outage{.time = {15s, 25s}, .recovered = true};
+    EXPECT_FALSE(ClusterStaysDown(outcomes));
+    outcomes.apiServers["a2"].longestOutage->recovered = false;
+    EXPECT_TRUE(ClusterStaysDown(outcomes));
+}
+
 TEST(Outages, ThatDelayMostRequestsAreFound)
 {
     const auto run = RunCase("return-delay.json",
@@ -314,6 +364,23 @@ TEST(Durability, CountsEntriesThatNoLeaderCanCommitAgain)
              "leader=e3",
              R"(faults=[{"at":"1s","type":"crash","target":"e2"}, {"at":"3s","type":"crash","target":"e1","for":"2s"}, {"at":"4s","type":"partition","groups":[["e1"]]}])"});
         EXPECT_EQ(run.facts.outcomes->lost, 0U);
+    }
+}
+
+TEST(Durability, CountsEntriesInTheLogOfAMemberThatIsDown)
+{
+    // lon stops after it has logged a write, and before it hears that the write is committed.
+    for (const std::string type : {"crash", "site-loss", "stuck-disk", "pause"})
+    {
+        const auto run = RunCase(
+            "three-cities.json",
+            {"leader=fra",
+             "workload.rate=100/s",
+             "workload.duration=3s",
+             R"(faults=[{"at":"1s","type":"crash","target":"nyc"}, {"at":"2s","target":"lon","type":")" +
+                 type + R"("}])"});
+        EXPECT_GT(run.facts.outcomes->acknowledged, 300U) << type;
+        EXPECT_EQ(run.facts.outcomes->lost, 0U) << type;
     }
 }
 
