@@ -38,7 +38,9 @@ AddTrustCommand(CLI::App& app)
          "It prints the manual's page of validation data as Markdown, which takes a few minutes."});
     command->add_option("--source")->group(""); // of 0.1.0: accepted, ignored and hidden
     command
-        ->add_option("--output", options->output, "Write the page to this file [standard output]")
+        ->add_option("--output",
+                     options->output,
+                     "Write the results to this Markdown file [standard output]")
         ->type_name("FILE");
     command->add_option("--trials", options->trials, "Number of simulated leader crashes [1000]")
         ->check(CLI::Range(std::uint64_t{1}, std::uint64_t{1'000'000}));
