@@ -103,6 +103,58 @@ OutageIn(Window window, const RequestList& requests, const RunFacts& facts)
     return outage;
 }
 
+/// Whether a site lost power in this time.
+bool
+LosesPower(const RunFacts& facts, Window time)
+{
+    return std::ranges::any_of(facts.faults, [&time](const LoggedFault& fault) {
+        const auto& record = fault.record;
+        return record.type == "site-loss" && time.start <= record.start && record.start <= time.end;
+    });
+}
+
+/// API servers without power send nothing, so requests do not show all of an outage. This adds a time
+/// without a leader that followed a power loss, if requests waited in it or it lasted to the end.
+/// @param counts which requests these outages are of
+void
+AddBlackout(Unavailability& outages, Window leaderless, const RunResult& result, auto counts)
+{
+    const auto threshold = outages.threshold;
+    const auto overlaps = [&leaderless](const Window& outage) {
+        return outage.start <= leaderless.end && leaderless.start <= outage.end;
+    };
+    auto& windows = outages.windows;
+    if (!LosesPower(result.facts, {leaderless.start - threshold, leaderless.end}) ||
+        (leaderless.end < result.facts.simulatedTime && std::ranges::none_of(windows, overlaps)))
+    {
+        return;
+    }
+    Window whole = leaderless;
+    Duration seen{0};
+    for (const auto& outage : windows)
+    {
+        if (overlaps(outage))
+        {
+            whole = {std::min(whole.start, outage.start), std::max(whole.end, outage.end)};
+            seen += outage.Length();
+        }
+    }
+    for (const auto& request : result.requests)
+    {
+        if (counts(request) && Succeeded(&request) && request.end < whole.end)
+        {
+            whole.start = std::max(whole.start, request.end);
+        }
+    }
+    if (std::ranges::any_of(result.requests, counts) && whole.Length() > seen + threshold)
+    {
+        std::erase_if(windows, [&whole](const Window& outage) {
+            return whole.start <= outage.start && outage.end <= whole.end;
+        });
+        windows.insert(std::ranges::upper_bound(windows, whole.start, {}, &Window::start), whole);
+    }
+}
+
 /// Whether only API servers that were already down, or had lost their own member, waited in a gap.
 /// The others had finished their load.
 bool
@@ -122,7 +174,8 @@ ContinuesOwnOutages(const Window& gap, Duration threshold, const RunResult& resu
     const auto isOutside = [&gap](const RequestRecord& request) {
         return request.end <= gap.start || request.start >= gap.end;
     };
-    return std::ranges::all_of(
+    return !LosesPower(result.facts, {gap.start - threshold, gap.start + threshold}) &&
+           std::ranges::all_of(
                result.requests,
                [&](const auto& each) { return isOutside(each) || wasDown(each); }) &&
            std::ranges::any_of(result.requests, [&](const auto& each) {
@@ -209,6 +262,11 @@ AddOutages(RunResult& result)
         std::erase_if(common->windows, [&](const Window& gap) {
             return ContinuesOwnOutages(gap, common->threshold, result);
         });
+    }
+    for (const auto& time : leaderless)
+    {
+        AddBlackout(outcomes.all, time, result, [](const auto&) { return true; });
+        AddBlackout(outcomes.writes, time, result, IsWrite);
     }
 }
 

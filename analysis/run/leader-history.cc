@@ -76,7 +76,9 @@ LeaderHistory::IsFollowed(const EtcdMember& leader) const
     const auto& running = m_world.GetMembers();
     const auto followers = std::count_if(running.begin(), running.end(), [&](const auto& member) {
         const auto* info = members.Find(member->GetMemberId());
-        return info != nullptr && !info->learner && member->GetLeader() == name;
+        // Members that are paused together with their leader never notice its silence.
+        return info != nullptr && !info->learner && member->GetLeader() == name &&
+               !(leader.IsPaused() && member->IsPaused());
     });
     return 2 * followers > voters;
 }
@@ -90,15 +92,20 @@ LeaderHistory::Followed() const
     return leader == members.end() ? "" : (*leader)->GetName();
 }
 
+const EtcdMember&
+LeaderHistory::Leader() const
+{
+    return **std::ranges::find_if(
+        m_world.GetMembers(), [this](const auto& member) { return member->GetName() == m_leader; });
+}
+
 /// When the reign that is over ended: now, or when a majority last heard from the leader if that was
 /// more than two heartbeats ago.
 Duration
 LeaderHistory::EndOfReign() const
 {
     const auto& running = m_world.GetMembers();
-    const auto& leader = **std::find_if(running.begin(), running.end(), [this](const auto& member) {
-        return member->GetName() == m_leader;
-    });
+    const auto& leader = Leader();
     std::vector<Duration> heard; // by the voters
     for (const auto& member : running)
     {
@@ -123,7 +130,7 @@ LeaderHistory::Reigns(Duration now) const
     auto reigns = m_reigns;
     if (!m_leader.empty())
     {
-        reigns.back().time.end = now;
+        reigns.back().time.end = Leader().IsPaused() ? std::min(now, EndOfReign()) : now;
     }
     return reigns;
 }

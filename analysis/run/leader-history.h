@@ -38,6 +38,7 @@ class LeaderHistory
     void OnNews(const EtcdMember& member, const std::string& leader);
     bool IsFollowed(const EtcdMember& leader) const;
     std::string Followed() const;
+    const EtcdMember& Leader() const; //!< The member called m_leader.
     Duration EndOfReign() const;
 
     World& m_world;

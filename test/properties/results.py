@@ -238,8 +238,9 @@ def check_headline(scenario, result):
         if not any(r.ok and r.end > latest for r in rows):
             yield f"no request succeeded after the fault at {latest} ms: {text}"
     unrecovered = [s for s in outcomes["api_servers"].values() if not s.get("longest_outage", {}).get("recovered", 1)]
-    if re.search(r"(unavailable|no \w+) for the rest of the run", text) and not unrecovered:
-        yield f"every API server recovered from its longest outage: {text}"
+    led = all(end < 1000 * summary["simulated_time_s"] - EPSILON for _, end in leaderless(result))
+    if re.search(r"(unavailable|no \w+) for the rest of the run", text) and not unrecovered and led:
+        yield f"the cluster ended with a leader, and every API server recovered from its longest outage: {text}"
 
 
 def rounds_to(shown, low, high):

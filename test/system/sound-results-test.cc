@@ -342,6 +342,44 @@ TEST(Outages, OfTheClusterEndWithAResponseToAnyApiServer)
     EXPECT_TRUE(ClusterStaysDown(outcomes));
 }
 
+TEST(Outages, IncludeTheTimeInWhichNoApiServerHadPower)
+{
+    const auto lose = [](const std::string& more) {
+        std::string faults;
+        for (const std::string site : {"fra", "lon", "nyc"})
+        {
+            faults += (faults.empty() ? "" : ",");
+            faults += R"({"at":"2s","type":"site-loss","target":")" + site + '"' + more + "}";
+        }
+        return RunCase("three-cities.json",
+                       {"workload.rate=20/s", "workload.duration=25s", "faults=[" + faults + "]"})
+            .facts.outcomes->writes;
+    };
+    // Ten seconds without power, an election, and at most etcd's request timeout of 7 s.
+    const auto restored = lose(R"(,"for":"10s")");
+    EXPECT_GT(restored.Longest(), 10s);
+    EXPECT_LT(restored.Total(), 20s);
+    EXPECT_NEAR(ToSeconds(lose("").Total()), 23, 0.2);
+}
+
+TEST(Outages, OfALeaderThatIsPausedWithItsQuorumHaveNoLeader)
+{
+    for (const std::string third : {"", R"(,{"at":"1s","type":"pause","target":"e3"})"})
+    {
+        const auto run = RunCase(
+            "lan",
+            {"workload.concurrency=1",
+             "workload.rate=20/s",
+             "workload.duration=5s",
+             R"(faults=[{"at":"1s","type":"pause","target":"e1"}, {"at":"1s","type":"pause","target":"e2"})" +
+                 third + "]"});
+        const auto failover = run.facts.outcomes->failover.value();
+        EXPECT_NEAR(ToSeconds(failover.start - run.facts.faults.front().record.start), 0, 0.2);
+        EXPECT_EQ(failover.end, run.facts.simulatedTime);
+        EXPECT_EQ(OutageAt(run, "api").reason, Outage::NO_LEADER);
+    }
+}
+
 TEST(Outages, ThatDelayMostRequestsAreFound)
 {
     const auto run = RunCase("return-delay.json",

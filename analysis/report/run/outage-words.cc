@@ -177,10 +177,12 @@ OutageExplanation(const Summary& run, bool withFailover)
     }
     const auto worst = WorstOutageOf(run);
     const auto longest = LongestOutageOf(*run.facts.outcomes);
-    return output::Join(std::vector{withFailover ? FailoverSentence(run) : "",
-                                    longest ? ReasonSentence(*longest) : "",
-                                    worst ? OtherServersSentence(*run.facts.outcomes, *worst) : ""},
-                        " ");
+    const auto failover = run.facts.outcomes->failover.value_or(Window{}).Length();
+    return output::Join(
+        std::vector{withFailover ? FailoverSentence(run) : "",
+                    longest && longest->time.Length() > failover ? ReasonSentence(*longest) : "",
+                    worst ? OtherServersSentence(*run.facts.outcomes, *worst) : ""},
+        " ");
 }
 
 Part
