@@ -62,14 +62,6 @@ AddDifferences(const std::string& path,
     }
 }
 
-/// API servers without power send nothing, so their requests do not show an outage.
-bool
-LostPower(const RunFacts& facts)
-{
-    return std::ranges::any_of(
-        facts.faults, [](const LoggedFault& fault) { return fault.record.type == "site-loss"; });
-}
-
 /// The outage of the worst API server comes first, where it exceeds that of the cluster.
 void
 AddOutageCriteria(std::vector<Criterion>& criteria,
@@ -78,9 +70,7 @@ AddOutageCriteria(std::vector<Criterion>& criteria,
 {
     const auto ofCluster = [writes = subject.kind == Subject::WRITES](const Summary& run) {
         const auto& outcomes = run.facts.outcomes;
-        return outcomes ? std::max((writes ? outcomes->writes : outcomes->all).Total(),
-                                   LostPower(run.facts) ? outcomes->leaderless : Duration{0})
-                        : Duration{0};
+        return outcomes ? (writes ? outcomes->writes : outcomes->all).Total() : Duration{0};
     };
     const auto ofWorst = [ofCluster](const Summary& run) {
         auto longest = ofCluster(run);
@@ -230,13 +220,12 @@ RankSides(const std::vector<Side>& sides)
     for (std::size_t i = 0; i < criteria.size() && !ranking.decisive; ++i)
     {
         const auto [best, worst] = BestAndWorst(sides, criteria[i]);
-        // After that, a side would win by the requests that it never sent.
-        const bool silenced = criteria[i].kind == Criterion::Kind::OUTAGE &&
-                              std::ranges::any_of(sides, [](const Side& side) {
-                                  const auto& facts = side.seeds.front().facts;
-                                  return LostPower(facts) && EndsWithoutLeader(facts);
-                              });
-        if (sides.size() == 1 || silenced || DifferBy(criteria[i], sides[best], sides[worst]))
+        // The failures and latencies of a cluster that stays down depend on how long its run went on.
+        const bool staysDown = criteria[i].kind == Criterion::Kind::OUTAGE &&
+                               std::ranges::any_of(sides, [](const Side& side) {
+                                   return EndsWithoutLeader(side.seeds.front().facts);
+                               });
+        if (sides.size() == 1 || staysDown || DifferBy(criteria[i], sides[best], sides[worst]))
         {
             ranking.decisive = i;
         }

@@ -2,6 +2,7 @@
 #include "analysis/study/sweep/varied-plan.h"
 
 #include "analysis/closed-form/explain.h"
+#include "analysis/results/outcomes.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/contains.h"
 
@@ -19,6 +20,15 @@ UsualMetrics(const Scenario& scenario)
     // The first metric that varies makes the headline, and latency leaves out failed requests.
     if (!scenario.faults.empty() || scenario.randomFaults)
     {
+        // A closed loop has few failures, however long it waits.
+        const bool writes =
+            std::ranges::any_of(OperationsMade(scenario), [](const auto& operation) {
+                RequestRecord request;
+                request.operation = operation;
+                return IsWrite(request);
+            });
+        metrics["outage_ms"] =
+            writes ? "/outcomes/unavailable/writes/total_ms" : "/outcomes/unavailable/all/total_ms";
         metrics["failed"] = "/requests/failed";
         metrics["failover_ms"] = "/outcomes/failover_ms";
     }

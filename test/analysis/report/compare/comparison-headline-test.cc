@@ -97,9 +97,8 @@ TEST(ComparisonHeadline, DoesNotPreferAClusterThatLostAllPower)
     // No request fails, because no API server sends any.
     auto dead = SideTaking("dead", {5});
     auto& facts = dead.seeds[0].facts;
-    facts.faults.push_back({{"site-loss", "fra", 10s, {}}, {}, {"e1", "e2", "e3"}});
     facts.simulatedTime = 30s;
-    facts.outcomes->leaderless = 20s;
+    facts.outcomes->writes.windows = {{10s, 30s}};
     facts.outcomes->failover = Window{10s, 30s};
     EXPECT_EQ(SentenceOfSides({SideTaking("a", {10}), dead}),
               "With dead, writes are unavailable for the rest of the run (20 s in total).");
