@@ -10,6 +10,7 @@ set(CMAKE_INSTALL_DEFAULT_DIRECTORY_PERMISSIONS
     OWNER_READ OWNER_WRITE OWNER_EXECUTE GROUP_READ GROUP_EXECUTE WORLD_READ WORLD_EXECUTE)
 install(TARGETS etcdlab DESTINATION bin)
 if(TARGET etcdlab-client)
+    add_dependencies(etcdlab etcdlab-client)
     install(TARGETS etcdlab-client DESTINATION libexec/etcdlab)
 endif()
 install(DIRECTORY scenarios/ DESTINATION share/etcdlab

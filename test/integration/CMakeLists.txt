@@ -5,9 +5,6 @@ etcdlab_test_program(etcdlab-test-integration "${sources}" ${ETCDLAB_ALL_PARTS})
 target_precompile_headers(etcdlab-test-integration REUSE_FROM etcdlab-test-simulated)
 target_compile_definitions(etcdlab-test-integration PRIVATE ETCDLAB_PROGRAM="${program}")
 add_dependencies(etcdlab-test-integration etcdlab)
-if(TARGET etcdlab-client)
-    add_dependencies(etcdlab-test-integration etcdlab-client)
-endif()
 
 # Emulations run alone, because other work delays their packets.
 etcdlab_discover(etcdlab-test-integration integration EXCEPT Emulation.* Slurm.*)
