@@ -86,9 +86,9 @@ etcdlab_script_test(AnalysisFollowsItsLayers quick ${tests}/structure.sh layers)
 etcdlab_script_test(PureTestsLinkNoNs3 quick ${tests}/structure.sh no-ns3 $<TARGET_FILE:etcdlab-test-pure>)
 etcdlab_script_test(LinksOfManualsLeadSomewhere quick ${tests}/links.py)
 
-# The swarm, in shards that run in parallel: the 200 scenarios that test/mutation uses.
+# The swarm, in shards that run in parallel: the scenarios that test/mutation uses.
 etcdlab_script_test(Swarm.SaysTheSameWhateverTheNumberOfJobs system ${tests}/swarm.sh ${program} 1 3 1 3)
-set(shards 0 1 2 3 4 5 6 7)
+set(shards 0 1 2 3 4 5 6 7 12)
 set(size 25)
 if(ETCDLAB_SANITIZE) # each takes several times as long
     set(shards 0 1)

@@ -73,7 +73,7 @@ part_sanitizers() { # the parsers and the core of the model under AddressSanitiz
     build sanitized-tests
     run sanitizers
 }
-part_slow() { # long simulations: validation against measurements, statistics, Helm installs, 200 random scenarios; the manual's examples
+part_slow() { # long simulations: validation against measurements, statistics, Helm installs, 225 random scenarios; the manual's examples
     setup --default-tests
     build default-tests
     run slow
