@@ -30,8 +30,8 @@ class Page(unittest.TestCase):
             notes = self.browser.get_log("browser")
             self.assertEqual([note["message"] for note in notes if note["source"] != "network"], [])
 
-    def open(self, situation=""):
-        """Open the page. @param situation what stands in its address after "#\""""
+    def open(self, situation="view=messages"):
+        """Open the web app, by default in the cluster view. @param situation the part of its address after "#\""""
         self.browser.get("about:blank")  # else the page that is open would only become another situation
         self.browser.get(self.address + (f"#{situation}" if situation else ""))
         self.wait_until_simulated()

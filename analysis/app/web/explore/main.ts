@@ -7,6 +7,7 @@ import { type Course, showLessons } from "./lessons/panel";
 import type { Situation } from "./link/situation";
 import { ClusterMap } from "./map/map";
 import { Menu } from "./map/menu";
+import { Tabs } from "./navigation/tabs";
 import { showAnswer } from "./parts/answer";
 import { showControls } from "./parts/controls";
 import { showHeader } from "./parts/header";
@@ -34,6 +35,7 @@ const session = new Session(ask, completer(ask, adviser, start, given.first, exa
 const player = new Player(session);
 const menu = new Menu(find("menu"));
 
+new Tabs(session);
 showHeader(session);
 showAnswer(session);
 showLogs();

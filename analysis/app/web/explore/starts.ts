@@ -7,7 +7,7 @@ import { LECTURES } from "./lessons/lectures";
 import { LESSONS } from "./lessons/lessons";
 import type { Course } from "./lessons/panel";
 import { STORIES } from "./lessons/stories";
-import type { Situation } from "./link/situation";
+import { playsRun, type Situation } from "./link/situation";
 import type { Change } from "../shared/run/cluster";
 import type { Complete } from "./core/session";
 import type { Adviser } from "./sites/adviser";
@@ -57,7 +57,14 @@ export const completer = (
   };
   return async (asked) => {
     if (asked.scenario !== undefined) return { ...asked, table: undefined };
-    const { table, ...given } = { ...shownBy(asked), ...asked };
+    if (Object.keys(asked).length === 0 && start.scenario === first && !start.sites && !task)
+      return { view: "compare" };
+    if (!playsRun(asked)) return asked;
+    const { table = asked.view === "sites" && !asked.sites && !start.sites ? examples[0].name : undefined, ...given } =
+      {
+        ...shownBy(asked),
+        ...asked,
+      };
     const sites = table
       ? called("table", table, examples).question
       : !(given.lab || given.lesson || given.story || given.sites) && start.sites;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Lets the time on screen pass: as fast as one reads, or one step at a time.
 import { INSTANT, latest } from "../../shared/run/members";
+import { playsRun } from "../link/situation";
 import type { Session } from "./session";
 import { state, update, watch } from "./state";
 import { LONGEST_FRAME, readingTime, STILL_AT, type Step } from "../../shared/story/step";
@@ -32,7 +33,7 @@ export class Player {
 
   /** Plays, unless the reader wants nothing to move. */
   goOn(): void {
-    if (state.now < this.until()) this.play(!still.matches);
+    if (playsRun(state.situation) && state.now < this.until()) this.play(!still.matches);
   }
 
   go(now: number): void {

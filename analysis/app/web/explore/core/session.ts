@@ -3,7 +3,7 @@
 // simulated.
 import type { Ask } from "../engine/engines";
 import { type Address, keepInAddress } from "../link/address";
-import type { Situation } from "../link/situation";
+import { playsRun, type Situation } from "../link/situation";
 import { placesOf } from "../../shared/map/places";
 import type { Change, Cluster } from "../../shared/run/cluster";
 import type { Told } from "../../shared/run/history";
@@ -131,10 +131,13 @@ export class Session {
     if (this.drafted !== changes) this.draft(this.drafted);
   }
 
-  /** Begins with another situation. */
+  /** Begins with another situation, at the time that it names. */
   async open(situation: Situation): Promise<void> {
     update({ trouble: "" });
-    await this.inTurn(async () => this.become(await this.complete(situation), 0));
+    await this.inTurn(async () => {
+      const whole = await this.complete(situation);
+      this.become(whole, whole.at ?? 0);
+    });
     await this.simulation;
   }
 
@@ -196,7 +199,8 @@ export class Session {
 
   private show(situation: Situation) {
     update({ situation, canUndo: this.address.canGoBack() });
-    if (situation.scenario !== this.asked || this.questions.signal.aborted) {
+    if (!playsRun(situation)) update({ playing: false });
+    else if (situation.scenario !== this.asked || this.questions.signal.aborted) {
       this.stop();
       this.questions = new AbortController();
       this.simulate(state.now >= this.from ? this.from : 0);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // All that the page shows, in one place. Parts draw it; session.ts and player.ts change most of it.
-import type { Situation } from "../link/situation";
+import { playsRun, type Situation } from "../link/situation";
 import type { Places } from "../../shared/map/places";
 import type { Cluster } from "../../shared/run/cluster";
 import type { Operation, Run } from "../../shared/run/run";
@@ -23,6 +23,7 @@ export interface State {
   trouble: string;
   operation?: Operation; // of the headline, if the reader chose one
   client?: string; // of the bars, likewise
+  mayChange?: string[]; // the settings in which the cluster may differ, while a lab is open that grades it
   size: number; // counts the changes of the page's size
 }
 
@@ -71,8 +72,8 @@ export const watch = (of: () => unknown[], draw: () => void): void => {
 /** The same for parts that show a run. A new run and a new size count as changes. */
 export const watchRun = (of: (shown: Shown) => unknown[], draw: (shown: Shown) => void): void =>
   watch(
-    () => (state.run ? [state.run, state.size, ...of(state as Shown)] : []),
-    () => state.run && draw(state as Shown),
+    () => (state.run && playsRun(state.situation) ? [state.run, state.size, ...of(state as Shown)] : []),
+    () => state.run && playsRun(state.situation) && draw(state as Shown),
   );
 
 /** The same for parts that the view of sites does not have. */

@@ -5,11 +5,18 @@ import type { Places } from "../../shared/map/places";
 import type { AdviceQuestion } from "../../shared/run/advice";
 import { fromBase64, through, toBase64 } from "./bytes";
 
-/** Bars that were pinned to compare. */
+/** Bars that a link of 0.5.0 has pinned next to the current ones. */
 export interface Pinned {
   operation: string;
   mean?: number;
   ways: [client: string, member: string, ms: number][];
+}
+
+export type SideName = "A" | "B";
+
+/** The two scenarios of a comparison, and what is shown of them. */
+export interface Pair extends Record<SideName, { title: string; scenario: string }> {
+  vary?: { setting: string; from: string; to: string }; // none: the breakdown
 }
 
 export interface Situation {
@@ -25,13 +32,30 @@ export interface Situation {
   table?: string;
   part?: string; // of the lecture
   present?: string; // any: for a projector, and at rest
-  view?: "sites" | "messages"; // none: sites for a table, else the cluster's messages
+  view?: "compare" | "learn" | "sites" | "messages"; // none: sites for a table, else the cluster's messages
+  example?: string; // the name of one in examples.ts
+  compare?: Pair; // also while one of its sides is open in the cluster view
+  side?: SideName; // that side
   sites?: AdviceQuestion;
   choice?: string; // the placement; none: the best
   leads?: string; // the site that leads at first; none: the best
   lost?: string; // the site whose power is cut
   [more: string]: unknown; // of newer pages; kept
 }
+
+/** The tab that shows a situation. Lessons are shown in the cluster view or the view of sites. */
+export type View = "cluster" | "compare" | "sites" | "learn";
+
+export const viewOf = ({ view }: Situation): View =>
+  view === "compare" || view === "learn" || view === "sites" ? view : "cluster";
+
+/** Whether a situation's view plays a run. */
+export const playsRun = (situation: Situation): boolean => ["cluster", "sites"].includes(viewOf(situation));
+
+const isPair = ({ A, B, vary }: Pair) =>
+  [A.title, A.scenario, B.title, B.scenario, ...(vary ? [vary.setting, vary.from, vary.to] : [])].every(
+    (text) => typeof text === "string",
+  );
 
 const isSituation = (value: unknown): value is Situation => {
   if (typeof value !== "object" || value === null) return false;
@@ -40,6 +64,7 @@ const isSituation = (value: unknown): value is Situation => {
     places = {},
     at = 0,
     pinned,
+    compare,
     lab = "",
     lesson = "",
     story = "",
@@ -52,6 +77,7 @@ const isSituation = (value: unknown): value is Situation => {
     at >= 0 &&
     typeof places === "object" &&
     Object.values(places).every((spot) => Number.isFinite(spot?.x) && Number.isFinite(spot?.y)) &&
+    (!compare || isPair(compare)) &&
     (!pinned || (Number.isFinite(pinned.mean ?? 0) && pinned.ways.every(([, , ms]) => Number.isFinite(ms))))
   );
 };
@@ -98,12 +124,12 @@ export const fromLink = async (link: string): Promise<Situation> => {
     const situation =
       format === "1"
         ? JSON.parse(await unpack(letters))
-        : /^(lab|lesson|story|topic|lecture|table|at)=/.test(text) && named(text);
+        : /^(view|example|lab|lesson|story|topic|lecture|table|at)=/.test(text) && named(text);
     if (isSituation(situation)) return situation;
   } catch {
     // Cut off, or changed.
   }
   throw new Error(
-    "This link is damaged, or of a newer version: a part of it may be missing. The page shows its start instead.",
+    "This link is incomplete, or comes from a newer version of etcdlab. The opening view is shown instead.",
   );
 };

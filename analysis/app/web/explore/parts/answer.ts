@@ -6,7 +6,7 @@ import { ailmentsOf } from "../../shared/map/node";
 import { latest, momentOf, votersOf } from "../../shared/run/members";
 import { meanOf, type Operation, waysAt } from "../../shared/run/run";
 import type { Session } from "../core/session";
-import { type Shown, state, update, watchCluster } from "../core/state";
+import { type Shown, update, watchCluster } from "../core/state";
 import { headlineAt } from "../../shared/story/headline";
 import { clientsOf, ms } from "../../shared/story/words";
 import { type Bar, barFor } from "./bars";
@@ -60,7 +60,7 @@ const drawCosts = (shown: Shown, width: number): Map<string, Bar> => {
   write(find("headline"), answer);
   write(find("why"), why);
   write(find("pinned"), pinned ? difference(pinned, operation, meanOf(ways)) : "");
-  write(find("pin"), pinned ? "Unpin" : "Pin to compare");
+  find("unpin").hidden = !pinned;
   const longest =
     Math.max(0, ...ways.map((way) => way.ms), ...(pinned?.ways.map(([, , time]) => time) ?? [])) ||
     4 * run.cluster.election_ms;
@@ -134,15 +134,5 @@ export const showAnswer = (session: Session): void => {
       }
     },
   );
-  press("pin", () => {
-    if (!state.run) return;
-    const operation = operationOf(state as Shown);
-    const ways = waysAt(state.run, state.now, operation);
-    const pinned: Pinned = {
-      operation,
-      mean: meanOf(ways),
-      ways: ways.map((way) => [way.client, way.member, Number(way.ms.toPrecision(4))]),
-    };
-    session.note({ pinned: state.situation.pinned ? undefined : pinned });
-  });
+  press("unpin", () => session.note({ pinned: undefined }));
 };

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The page's first line, and its messages: Undo, Share, Present, the theme, progress and trouble.
+// The header's commands (Undo, Share, Present and the theme), the progress of a simulation, and errors.
 import { find, press, set, write } from "../../shared/dom";
 import { copyText } from "../../shared/copy-text";
 import { showTheme, toast } from "../../shared/look/frame";
 import type { Session } from "../core/session";
-import { complain, state, update, watch, watchCluster } from "../core/state";
+import { complain, state, update, watch } from "../core/state";
 
 const root = document.documentElement;
 
@@ -12,16 +12,12 @@ const share = async (session: Session) => {
   await copyText(await session.link());
   const local = location.protocol === "file:" || ["127.0.0.1", "localhost", "[::1]"].includes(location.hostname);
   toast(
-    `Link copied. It holds the cluster, all that you did to it, and this moment.${local ? " On other machines, put what follows # behind the address of any page like this." : ""}`,
+    `Link copied. It contains this view and all your changes.${local ? " On another machine, append the part from # onwards to the address of any copy of the web app." : ""}`,
   );
 };
 
 export const showHeader = (session: Session): void => {
   root.classList.toggle("embedded", window.top !== window);
-  watch(
-    () => [state.situation.view],
-    () => root.classList.toggle("sites", state.situation.view === "sites"),
-  );
   showTheme();
   press("undo", () => {
     if (state.canUndo) history.back();
@@ -40,22 +36,18 @@ export const showHeader = (session: Session): void => {
     session.stop();
   });
   press("dismiss", () => update({ trouble: "" }));
-  watchCluster(
-    () => [],
-    ({ run }) => write(find("description"), run.cluster.description),
-  );
   watch(
     () => [state.canUndo, state.progress, state.trouble, state.busy, state.run],
     () => {
       set(find("undo"), { "aria-disabled": String(!state.canUndo) });
       write(find("progress"), state.progress);
       write(find("error"), state.trouble);
-      find("stop").hidden = !state.progress;
+      find("running").hidden = !state.progress;
       find("trouble").hidden = !state.trouble;
       set(root, { "data-empty": !state.run });
       if (state.run || (state.advice && state.situation.view === "sites")) return;
-      write(find("headline"), state.busy ? "The cluster starts." : "There is no run to show.");
-      write(find("why"), state.busy ? "" : "The scenario's text is under Settings.");
+      write(find("headline"), state.busy ? "The cluster is starting." : "There is no run to show.");
+      write(find("why"), state.busy ? "" : "You can edit the scenario under Settings.");
     },
   );
 };

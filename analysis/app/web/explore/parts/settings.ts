@@ -78,7 +78,7 @@ const showFiles = (files: Record<string, string>) => {
 const showText = (session: Session) => {
   const text = find<HTMLTextAreaElement>("scenario");
   const take = (scenario: string) =>
-    session.open({ ...state.situation, scenario, places: undefined, story: undefined });
+    session.open({ ...state.situation, scenario, places: undefined, story: undefined, at: undefined });
   watch(
     () => [state.situation.scenario],
     () => {
@@ -113,7 +113,7 @@ export const showSettings = (session: Session): void => {
       write(find("figures"), run.text ?? run.trouble ?? "");
     },
   );
-  press("restart", () => session.open({ lab: state.situation.lab }));
+  press("restart", () => session.open({ view: "messages", lab: state.situation.lab }));
   press("results", () =>
     session.ask<{ files: Record<string, string> }>("results").then(({ files }) => showFiles(files), complain),
   );

@@ -4,7 +4,7 @@ import { find, html, press, renew, write } from "../../shared/dom";
 import type { Menu } from "../map/menu";
 import type { Player } from "../core/player";
 import type { Session } from "../core/session";
-import { state, watch } from "../core/state";
+import { state } from "../core/state";
 import { seconds } from "../../shared/story/words";
 import type { Adviser } from "./adviser";
 import { showChoices } from "./choices";
@@ -75,14 +75,6 @@ export const showSites = (
       find("doubts").hidden = table.warnings.length === 0;
     },
   );
-  let sites = examples[0].question; // the last table: lessons have none
-  watch(
-    () => [state.situation.sites],
-    () => {
-      sites = state.situation.sites ?? sites;
-      write(find("to-sites"), state.situation.sites ? "‹ Sites" : "Sites");
-    },
-  );
   addEventListener("beforeprint", () => placed() && player.go(0)); // on paper the headline is the decision
   showChoices(decisions);
   showPower(decisions);
@@ -95,13 +87,9 @@ export const showSites = (
     find("take").scrollIntoView();
     find("take").focus({ preventScroll: true });
   });
-  press("to-sites", async () => {
-    await decisions.open({ sites });
-    find("to-write").focus({ preventScroll: true });
-  });
   press("to-write", async () => {
     await decisions.open({ view: undefined });
-    find("to-sites").focus();
+    find("next").focus({ preventScroll: true });
     player.goOn();
   });
 };
