@@ -244,17 +244,14 @@ CheckAnswer(const nlohmann::json& question, PageWatch& watch)
     const auto labs = study::ReadLabs({});
     const auto name = FieldOf(question, "lab", "");
     const auto& lab = study::FindLab(labs, name);
+    const auto graded =
+        study::StudentsLab(lab, FieldOf(question, "student", ""), RunsFor(watch))
+            .Check([&] { return FieldOf(question, "answers", nlohmann::json::object()).dump(); },
+                   [&] { return ScenarioOf(question); });
     auto lines = OrderedJson::array();
-    for (const auto& line :
-         study::StudentsLab(lab, FieldOf(question, "student", ""), RunsFor(watch))
-             .Check([&] { return FieldOf(question, "answers", nlohmann::json::object()).dump(); },
-                    [&] { return ScenarioOf(question); }))
+    for (std::size_t i = 0; i < graded.size(); ++i)
     {
-        lines.push_back({{"what", line.what},
-                         {"points", line.verdict.points},
-                         {"of", line.of},
-                         {"says", line.verdict.says},
-                         {"asks", line.verdict.asks}});
+        lines.push_back(study::PageGrade(lab.marks.at(i), graded[i].verdict));
     }
     return {{"lines", lines}};
 }

@@ -83,6 +83,35 @@ ChoicesFor(const Lab& lab, const LabQuestion& question)
     return mark == lab.marks.end() ? std::vector<std::string>() : Choices(*mark);
 }
 
+unsigned
+PointsFor(const Lab& lab, const LabQuestion& question)
+{
+    unsigned points = 0;
+    for (const auto& mark : lab.marks)
+    {
+        points += mark.answer == question.key ? mark.points : 0;
+    }
+    return points;
+}
+
+/// The lab's own explanation in a verdict, without the answer that precedes it. Otherwise the whole
+/// verdict.
+std::string
+ExplanationIn(const LabVerdict& verdict, const LabMark& mark)
+{
+    const auto isGiven = [&](const std::string& because) {
+        return verdict.says.ends_with(": " + because);
+    };
+    for (const auto& mistake : mark.mistakes)
+    {
+        if (isGiven(mistake.because))
+        {
+            return mistake.because;
+        }
+    }
+    return isGiven(mark.because) ? mark.because : verdict.says;
+}
+
 /// The goal, the minutes, and what comes before and after.
 std::string
 Outline(const Lab& lab)
@@ -266,7 +295,16 @@ PageTask(const Lab& lab, const LabValues& values)
     {
         questions.push_back({{"key", question.key},
                              {"ask", WithValues(question.ask, values)},
-                             {"choices", ChoicesFor(lab, question)}});
+                             {"choices", ChoicesFor(lab, question)},
+                             {"points", PointsFor(lab, question)}});
+    }
+    auto checks = OrderedJson::array();
+    for (const auto& mark : lab.marks)
+    {
+        if (mark.answer.empty())
+        {
+            checks.push_back({{"what", mark.what}, {"points", mark.points}});
+        }
     }
     return {{"name", lab.name},
             {"title", lab.title},
@@ -278,7 +316,22 @@ PageTask(const Lab& lab, const LabValues& values)
             {"text", TextsIn(&LabText::page, lab.text, values)},
             {"hints", TextsIn(&LabText::page, lab.hints, values)},
             {"questions", questions},
+            {"checks", checks},
             {"may_change", lab.mayChange}};
+}
+
+OrderedJson
+PageGrade(const LabMark& mark, const LabVerdict& verdict)
+{
+    const bool ofCluster = mark.answer.empty(); // its feedback includes the measured value
+    return {{"what", mark.what},
+            {"points", verdict.points},
+            {"of", mark.points},
+            {"says", verdict.says},
+            {"asks", verdict.asks},
+            {"answer", mark.answer},
+            {"feedback", ofCluster ? verdict.says : ExplanationIn(verdict, mark)},
+            {"hint", ofCluster || verdict.asks.empty() ? verdict.asks : mark.helps}};
 }
 
 } // namespace etcdlab::study

@@ -12,7 +12,7 @@
 namespace etcdlab::study
 {
 
-/// All topics, as the page takes them (explore/page/lessons/topics.ts).
+/// All topics, for the web app (explore/lessons/topics.ts).
 nlohmann::ordered_json ReadTopics();
 
 std::vector<std::string> TopicNames();
@@ -40,7 +40,10 @@ std::map<std::string, std::string> LabFiles(const Lab& lab,
                                             const LabValues& values,
                                             const LabCommands& commands);
 
-/// The same for the page (explore/page/lessons/lab.ts), without the scenario. It tells no answer.
+/// The same for the web app (`Task` in explore/lessons/lab.ts), without the scenario or solutions.
 nlohmann::ordered_json PageTask(const Lab& lab, const LabValues& values);
+
+/// A mark's verdict for the web app (`Grade` in explore/lessons/grades.ts).
+nlohmann::ordered_json PageGrade(const LabMark& mark, const LabVerdict& verdict);
 
 } // namespace etcdlab::study

@@ -63,6 +63,33 @@ TEST(Explorer, ALiveAnswerEndsWithItsStatus)
     EXPECT_EQ(AskLive("simulat", Json::object()).back().at("status"), 404);
 }
 
+TEST(Explorer, ALabListsItsPointsAndEachGradeNamesItsAnswer)
+{
+    const auto task = AskLive("lab", {{"lab", "3"}}).back().at("answer");
+    ASSERT_EQ(task.at("questions").size(), 3U);
+    EXPECT_EQ(task.at("questions").at(0).at("points"), 1);
+    ASSERT_EQ(task.at("checks").size(), 1U);
+    EXPECT_EQ(task.at("checks").at(0).at("points"), 3);
+
+    const Json question = {{"lab", "3"},
+                           {"scenario", task.at("scenario")},
+                           {"answers", {{"linearizable_e1_ms", 98765}}}};
+    const auto lines = AskLive("check", question).back().at("answer").at("lines");
+    std::vector<std::string> answers;
+    for (const auto& line : lines)
+    {
+        answers.push_back(line.at("answer"));
+    }
+    EXPECT_EQ(answers,
+              (std::vector<std::string>{"linearizable_e1_ms", "serializable_e1_ms", "stale", ""}));
+    // The feedback is shown next to the answer, so it does not repeat it.
+    const auto& wrong = lines.at(0);
+    EXPECT_EQ(wrong.at("says"), "98765: " + wrong.at("feedback").get<std::string>());
+    EXPECT_EQ(wrong.at("hint").get<std::string>().find("98765"), std::string::npos);
+    EXPECT_TRUE(wrong.at("hint").get<std::string>().ends_with('?'));
+    EXPECT_EQ(lines.at(1).at("hint"), "");
+}
+
 TEST(Explorer, ReadsNoFileWhoseNameLooksLikeAShippedOne)
 {
     WriteFileAtomically("not-shipped", SMALL);
