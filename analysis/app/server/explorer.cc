@@ -2,6 +2,7 @@
 #include "analysis/app/server/explorer.h"
 
 #include "analysis/app/server/cluster-answers.h"
+#include "analysis/app/server/compare-answers.h"
 #include "analysis/app/server/json-writer.h"
 #include "analysis/app/server/page-scenario.h"
 #include "analysis/app/server/request.h"
@@ -57,6 +58,11 @@ AnswerQuestion(const std::string& path, const nlohmann::json& question, PageWatc
                                                               {"results", ResultsAnswer},
                                                               {"film", FilmAnswer},
                                                               {"advise", AdviseAnswer},
+                                                              {"setup", SetupAnswer},
+                                                              {"side", SideAnswer},
+                                                              {"verdict", VerdictAnswer},
+                                                              {"point", PointAnswer},
+                                                              {"report", ReportAnswer},
                                                               {"lab", LabAnswer},
                                                               {"check", CheckAnswer}};
     const auto answerer = answerers.find(path);

@@ -47,7 +47,7 @@ FirstScenario(std::vector<std::string> settings)
 }
 
 Scenario
-ScenarioOf(const nlohmann::json& question)
+WrittenScenarioOf(const nlohmann::json& question)
 {
     const auto text = FieldOf(question, "scenario", "{}");
     const auto document = ParseDocument(text, "scenario");
@@ -68,8 +68,15 @@ ScenarioOf(const nlohmann::json& question)
                               ": the web app cannot read files");
         }
     }
-    auto scenario = ReadScenarioText(text, "scenario");
-    // The web app plays a run while it goes on, so it cannot begin again.
+    const auto settings = FieldOf(question, "settings", std::vector<std::string>{});
+    RefuseFilesIn(settings);
+    return ReadScenarioText(text, "scenario", settings);
+}
+
+Scenario
+ScenarioOf(const nlohmann::json& question)
+{
+    auto scenario = WrittenScenarioOf(question);
     scenario.automatic.reset();
     return scenario;
 }

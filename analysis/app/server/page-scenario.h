@@ -16,7 +16,11 @@ namespace etcdlab::app
 /// second, through e1, e2 and e3 in turn. @param settings as for ReadScenarioFile
 Scenario FirstScenario(std::vector<std::string> settings);
 
-/// The scenario of a question. It can name what is shipped, but no files. @throws InputError
+/// The `scenario` of a question with its `settings`, as the command line reads them. It can name what
+/// is built in, but no files. @throws InputError
+Scenario WrittenScenarioOf(const nlohmann::json& question);
+
+/// The same with a fixed length, because a run that is played while it goes on cannot begin again.
 Scenario ScenarioOf(const nlohmann::json& question);
 
 /// Check that no setting, as `--set` takes it, names a file. @throws InputError

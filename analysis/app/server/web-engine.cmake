@@ -67,11 +67,12 @@ set_target_properties(yaml PROPERTIES UNITY_BUILD OFF) # its private header has 
 
 # Of what people do with results, the page needs this. Where it begins to need more, the linker names that.
 set(studies ${ETCDLAB_STUDIES} ${ETCDLAB_ANALYSIS})
-string(JOIN "|" needed "(advice|advise|change|lab|ladder|yaml|app/server)/.*" "compare/(clients|figures)" batch/task
-       "output/(document|html-page|renderers|wrapping)" report-assets run-text run-headline fault-words outage-words warning-words run-logged
-       "sweep/(expression|formula|plan-value)")
+string(JOIN "|" needed "(advice|advise|change|lab|ladder|yaml|app/server)/.*" report/run/.* batch/task
+       "compare/(clients|figures|comparison|comparison-headline|paired-comparison|thesis-measurements)"
+       "output/(charts|document|html-page|renderers|wrapping)" report-assets warning-words run-logged
+       "sweep/(expression|formula|plan-value|usual-metrics)")
 list(FILTER studies INCLUDE REGEX "/(${needed})\\.cc$")
-string(JOIN "|" unused page-server built-page report-film starter # they serve, or read files
+string(JOIN "|" unused page-server built-page starter             # they serve, or read files
        spurious-elections timers timers-report advice-report # the page does not ask that
        lab-directories lab-mistakes submission               # for the directories of labs
        advise class-grades)                                  # they start processes

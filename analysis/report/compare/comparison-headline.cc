@@ -197,10 +197,14 @@ class ComparisonWords
         {
             const auto& criterion = answer.criterion;
             const auto election = ElectionCaveat(m_sides);
-            answer.headline.Add(
-                election.empty() && m_told != m_against && criterion.kind == CriterionKind::LATENCY
+            const auto chance =
+                m_told != m_against && criterion.kind == CriterionKind::LATENCY
                     ? ChanceCaveat(criterion.subject, m_sides[m_told], m_sides[m_against])
-                    : election);
+                    : "";
+            answer.headline.Add(election.empty() ? chance : election);
+            answer.doubt = !election.empty() ? ComparisonAnswer::Doubt::ELECTION
+                           : !chance.empty() ? ComparisonAnswer::Doubt::CHANCE
+                                             : ComparisonAnswer::Doubt::NONE;
         }
         if (const auto seeds = m_sides[0].seeds.size(); seeds > 1)
         {

@@ -27,11 +27,20 @@ std::string EventLabel(const std::string& name);
 
 struct ComparisonAnswer
 {
+    /// Why a difference between single runs may not be real.
+    enum class Doubt
+    {
+        NONE,
+        ELECTION, //!< The runs elected different leaders.
+        CHANCE    //!< Their confidence intervals overlap.
+    };
+
     Headline headline;
     study::Criterion criterion;
     std::size_t best = 0;         //!< a side
     std::string factor = {};      //!< "2.14 times as fast"; empty if the sentence has none
     std::string shortFactor = {}; //!< "2.14 times"
+    Doubt doubt = Doubt::NONE;
 };
 
 /**

@@ -253,6 +253,22 @@ ReadReportedRun(const fs::path& result)
     return run;
 }
 
+ReportedRun
+ReportedRunOf(const Scenario& scenario, RunResult result, const std::string& source)
+{
+    ReportedRun run;
+    run.summary = MakeSummary(result);
+    run.scenario = scenario;
+    run.source = source;
+    if (const auto files = ResultFiles(result); files.contains("pods.csv"))
+    {
+        run.pods = ParsePods(files.at("pods.csv")(), "pods.csv");
+    }
+    run.requests = std::move(result.requests);
+    run.samples = std::move(result.samples);
+    return run;
+}
+
 std::vector<ReportedRun>
 JoinReplications(const std::vector<ReportedRun>& runs)
 {

@@ -38,6 +38,9 @@ struct ReportedRun
 /// @param result a directory, or its summary.json @throws InputError, FileError
 ReportedRun ReadReportedRun(const std::filesystem::path& result);
 
+/// The same for a run that has just been simulated. @param source see ReportedRun
+ReportedRun ReportedRunOf(const Scenario& scenario, RunResult result, const std::string& source);
+
 /// Puts runs of one scenario that differ only in their seeds together: the first one keeps the others as its replications.
 /// Each scenario must have run once with the same seeds. Otherwise the runs come back as they are.
 std::vector<ReportedRun> JoinReplications(const std::vector<ReportedRun>& runs);

@@ -5,6 +5,7 @@
 #include "analysis/report/compare/comparison-headline.h"
 #include "analysis/report/compare/paired-comparison.h"
 #include "analysis/report/run/course.h"
+#include "analysis/report/run/installs.h"
 #include "analysis/report/run/latency-parts.h"
 #include "analysis/report/run/run-details.h"
 #include "analysis/report/run/run-headline.h"
@@ -106,7 +107,7 @@ SeedsChart(const study::Side& side, const study::Criterion& criterion)
          {group}});
 }
 
-/// The ways of a request if the sentence is about its latency, else the runs over time.
+/// The paths of a request if the headline is about its latency. Otherwise the runs over time.
 Part
 ComparisonChart(const std::vector<ReportedRun>& runs,
                 const std::vector<study::Side>& sides,
@@ -135,7 +136,10 @@ ComparisonChart(const std::vector<ReportedRun>& runs,
             courses.emplace_back(SideName(sides, i), &runs[i]);
         }
     }
-    return courses.empty() ? BarsPart(ways) : CoursePart(courses, subject);
+    return courses.empty() ? BarsPart(ways)
+           : answer.criterion.kind == study::Criterion::Kind::RELEASES
+               ? InstallsPart(courses)
+               : CoursePart(courses, subject);
 }
 
 /// Latencies, failures and traffic. With several seeds each figure has its interval beside it, and so has each difference of pairs.

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/sweep/varied-plan.h"
 
-#include "analysis/closed-form/explain.h"
-#include "analysis/results/outcomes.h"
+#include "analysis/study/sweep/usual-metrics.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/contains.h"
 
@@ -10,46 +9,6 @@
 
 namespace etcdlab::study
 {
-namespace
-{
-
-nlohmann::ordered_json
-UsualMetrics(const Scenario& scenario)
-{
-    nlohmann::ordered_json metrics;
-    // The first metric that varies makes the headline, and latency leaves out failed requests.
-    if (!scenario.faults.empty() || scenario.randomFaults)
-    {
-        // A closed loop has few failures, however long it waits.
-        const bool writes =
-            std::ranges::any_of(OperationsMade(scenario), [](const auto& operation) {
-                RequestRecord request;
-                request.operation = operation;
-                return IsWrite(request);
-            });
-        metrics["outage_ms"] =
-            writes ? "/outcomes/unavailable/writes/total_ms" : "/outcomes/unavailable/all/total_ms";
-        metrics["failed"] = "/requests/failed";
-        metrics["failover_ms"] = "/outcomes/failover_ms";
-    }
-    if (scenario.kubernetes && scenario.kubernetes->profile)
-    {
-        metrics["install_s"] = "/kubernetes/wall_s";
-    }
-    else if (const auto operations = OperationsMade(scenario);
-             !scenario.kubernetes && !operations.empty())
-    {
-        for (const std::string statistic : {"mean", "p50", "p99"})
-        {
-            metrics[statistic + "_ms"] = "/latency_ms/" + operations.front() + "/all/" + statistic;
-        }
-    }
-    metrics["throughput_per_s"] = "/throughput_per_s";
-    metrics["failed"] = "/requests/failed";
-    return metrics;
-}
-
-} // namespace
 
 Sweep
 VariedSweep(const std::string& file,

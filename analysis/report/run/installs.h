@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// The chart of Helm installs: their phases, the WAL and the client traffic, from a common zero.
+#pragma once
+
+#include "analysis/report/run/course.h"
+
+namespace etcdlab::report
+{
+
+/// An `Install` of app/web/shared/chart/installs.ts. The run must have releases.
+nlohmann::ordered_json InstallJson(const ReportedRun& run, const std::string& name);
+
+/// Runs with releases, on the same axes.
+Part InstallsPart(const NamedRuns& runs);
+
+} // namespace etcdlab::report

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/study/sweep/usual-metrics.h"
+
+#include "analysis/closed-form/explain.h"
+#include "analysis/results/outcomes.h"
+#include "model/base/errors.h"
+
+#include <algorithm>
+
+namespace etcdlab::study
+{
+
+nlohmann::ordered_json
+UsualMetrics(const Scenario& scenario)
+{
+    nlohmann::ordered_json metrics;
+    // The first metric that varies makes the headline, and latency leaves out failed requests.
+    if (!scenario.faults.empty() || scenario.randomFaults)
+    {
+        // A closed loop has few failures, however long it waits.
+        const bool writes =
+            std::ranges::any_of(OperationsMade(scenario), [](const auto& operation) {
+                RequestRecord request;
+                request.operation = operation;
+                return IsWrite(request);
+            });
+        metrics["outage_ms"] =
+            writes ? "/outcomes/unavailable/writes/total_ms" : "/outcomes/unavailable/all/total_ms";
+        metrics["failed"] = "/requests/failed";
+        metrics["failover_ms"] = "/outcomes/failover_ms";
+    }
+    if (scenario.kubernetes && scenario.kubernetes->profile)
+    {
+        metrics["install_s"] = INSTALL_TIME;
+    }
+    else if (const auto operations = OperationsMade(scenario);
+             !scenario.kubernetes && !operations.empty())
+    {
+        for (const std::string statistic : {"mean", "p50", "p99"})
+        {
+            metrics[statistic + "_ms"] = "/latency_ms/" + operations.front() + "/all/" + statistic;
+        }
+    }
+    metrics["throughput_per_s"] = "/throughput_per_s";
+    metrics["failed"] = "/requests/failed";
+    return metrics;
+}
+
+void
+CheckSucceeded(const Summary& run, bool needsInstall)
+{
+    if (run.ok == 0)
+    {
+        throw RunError("no request succeeded");
+    }
+    if (!needsInstall || !run.kubernetes)
+    {
+        return;
+    }
+    for (const auto& release : run.kubernetes->releases)
+    {
+        if (!release.error.empty())
+        {
+            throw RunError("the release " + release.release + " failed: " + release.error);
+        }
+    }
+}
+
+} // namespace etcdlab::study
