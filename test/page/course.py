@@ -1,29 +1,51 @@
 # SPDX-License-Identifier: GPL-2.0-only
-"""The course: topics, lectures, and labs with nothing but what the page shows."""
+"""The course: topics, lectures, and labs that are solved with only what the web app shows."""
 import pathlib
 import re
 import subprocess
 import tempfile
 
+import browsers
 from page import Page
 from places import OnFile, OnProgram, PROGRAM
+from selenium.webdriver.support.expected_conditions import staleness_of
+from selenium.webdriver.support.ui import Select
 
 
 class Student(Page):
+    def tearDown(self):
+        self.browser.execute_script("localStorage.clear()")
+        super().tearDown()
+
     def fill(self, **answers):
         for key, answer in answers.items():
-            field = self.find(f"#task [name={key}]")
-            if field.tag_name == "input":
+            field = self.find(f"#worksheet [name={key}]")
+            if field.tag_name == "select":
+                Select(field).select_by_value(answer)
+            else:
                 field.clear()
-            field.send_keys(str(answer))
+                field.send_keys(str(answer))
+
+    def grades(self):
+        return self.texts("#worksheet .grade")
 
     def check(self):
-        self.browser.execute_script("document.getElementById('points').replaceChildren()")
+        """@returns the feedback on each row"""
         self.press("#check")
-        return self.wait(lambda: self.texts("#points li"))
+        self.wait(lambda: " of " in self.text("#total"))
+        return self.texts("#worksheet .feedback")
 
     def assert_all_points(self):
-        self.assertEqual([mark for mark in self.check() if not re.match(r"(\d+)/\1 ", mark)], [])
+        self.check()
+        self.assertEqual(self.texts("#worksheet li:not(.right)"), [])
+
+    def follow(self, selector):
+        """Press a link, and wait for what it opens."""
+        link = self.find(selector)
+        self.hand.press(link)
+        self.wait(lambda: staleness_of(link)(self.browser))
+        self.wait_until_simulated()
+        self.assertEqual(self.state("trouble"), "")
 
     def trip(self, ends):
         return float(self.find(f"#map [data-key='{ends}']").get_property("value"))
@@ -43,18 +65,48 @@ class Student(Page):
 
 
 class CourseOnProgram(OnProgram, Student):
-    def test_lab_1_asks_first_and_keeps_the_answers(self):
+    def test_lab_1_shows_each_grade_next_to_its_answer(self):
         self.open("lab=01-arithmetic")
         self.do_lab_1()
-        self.fill(thesis_mean_ms=450)
-        self.assertIn("How many round trips", self.check()[0])
-        self.assertIn("that is what etcd takes", self.check()[0])
-        self.fill(thesis_mean_ms=343.3)
-        self.change(self.press, "#task dd button")
-        self.assertIn("why it has three members", self.text("#task h2"))
-        self.change(self.press, "#task .plain")
-        self.assert_all_points()
+        self.assertEqual(self.text(".crumbs span"), "Lab 1 of 14 · 15 min")
+        self.assertEqual((self.grades(), self.text("#total")), (["1 point"] * 2 + ["2 points", "1 point"], "5 points"))
+        self.fill(left_out="commit-notice")
+        self.assertEqual(self.text("[name=left_out] :checked"), "commit notice")
+        hint = self.check()[2]
+        self.assertEqual(self.grades(), ["✓ 1 / 1", "✓ 1 / 1", "✕ 0 / 2", "✓ 1 / 1"])
+        self.assertEqual(self.text("#total"), "3 of 5 points")
+        self.assertRegex(hint, r"\?$")  # the first feedback is a question, and the second is the reason
+        self.assertRegex(self.check()[2], r"\.$")
         self.assert_it_is_accessible()
+        self.fill(left_out="quorum")
+        self.assertEqual((self.grades()[2], self.text("#worksheet .feedback").strip()), ("2 points", ""))
+        self.assert_all_points()
+        self.follow("[rel=next]")
+        self.assertEqual(self.find(".crumbs span").text, "Lab 2 of 14 · 15 min")
+
+    def test_the_grade_of_a_cluster_lasts_until_it_changes(self):
+        self.open("lab=05-leader-placement")
+        self.find("#checks")
+        self.assertEqual(self.state("mayChange"), ["leader"])
+        self.choose("e3", "Make leader")
+        self.check()
+        self.assertEqual(self.grades()[-1], "✓ 2 / 2")
+        self.follow("#task dd a")
+        self.assertIsNone(self.state("mayChange"))
+        self.follow(".crumbs a")  # from the topic back to the lab
+        self.assertEqual(self.find("#checks .grade").text, "✓ 2 / 2")
+        self.change(self.press, "#again")
+        self.assertEqual(self.grades()[-1], "2 points")
+
+    def test_a_lab_and_its_cluster_fit_on_a_laptop(self):
+        self.addCleanup(browsers.resize, self.browser, 1440, 900)
+        browsers.resize(self.browser, 1280, 720)
+        self.open("lab=13-overwritten-log")
+        text, check, cluster = (self.find(part).rect for part in ("#reading", "#check", "#map"))
+        self.assertLess(text["x"] + text["width"], cluster["x"])
+        self.assertGreater(cluster["width"], 500)
+        self.assertLess(check["y"] + check["height"], 720)
+        self.assertLessEqual(self.browser.execute_script("return document.documentElement.scrollWidth"), 1280)
 
     def test_lab_2(self):
         self.open("lab=02-forwarding")
@@ -85,7 +137,7 @@ class CourseOnProgram(OnProgram, Student):
         round_robin = self.headline_ms()
         self.choose_setting("client.balancer", "leader-aware")
         self.go(2000)
-        self.choose("e3", "Make it lead")
+        self.choose("e3", "Make leader")
         self.go(5000)
         self.assertEqual(self.headline_ms(), 370)  # 50 to e2, 160 on to e3, 160 for a majority
         self.fill(after_move="forwarded", reads="all-members")
@@ -96,10 +148,10 @@ class CourseOnProgram(OnProgram, Student):
 
     def test_controls_change_only_what_labs_allow(self):
         controls = {
-            "03-reads": lambda: self.choose("api", "Ask the leader"),
+            "03-reads": lambda: self.choose("api", "Leader-aware client"),
             "05-leader-placement": lambda: self.choose_setting("leader", "e3"),
             "08-quorum": lambda: self.change(self.press, "#add"),
-            "12-five-cities": lambda: self.choose("api", "Proxy here"),
+            "12-five-cities": lambda: self.choose("api", "Add local proxy"),
         }
         for lab, control in controls.items():
             with self.subTest(lab):
@@ -107,23 +159,16 @@ class CourseOnProgram(OnProgram, Student):
                 control()
                 self.assertNotIn("a given setting", " ".join(self.check()))
 
-    def follow(self, link):
-        self.browser.execute_script("location.hash = arguments[0]", link)
-        name, value = link.split("&")[-1].split("=")
-        self.wait(lambda: self.state(f"situation.{name}") == value)
-        self.wait_until_simulated()
-        self.assertEqual(self.state("trouble"), "")
-
     def test_ten_topics_lead_from_one_to_the_next(self):
         self.open("topic=cluster")
         titles = [self.text("#task h2")]
-        while self.texts("#task a.framed"):
-            self.follow(self.find("#task a.framed").get_attribute("href").split("#")[1])
+        while self.texts("[rel=next]"):
+            self.follow("[rel=next]")
             self.assertTrue(self.find("#task dfn").is_displayed())
             self.assertEqual(len(self.texts("#task a[href^='https://']")), 2)
             titles.append(self.text("#task h2"))
         self.assertEqual(len(set(titles)), 10)
-        self.assertIn("Members go to", self.text("h1"))
+        self.assertTrue(self.find("#site-map").is_displayed())
         self.assert_it_is_accessible()
 
     def test_lectures_take_ninety_minutes_and_their_notes_have_the_figures_shown(self):
@@ -131,18 +176,28 @@ class CourseOnProgram(OnProgram, Student):
             self.open(f"lecture={lecture}")
             self.assertRegex(self.texts(".part small")[-1], "to 90$")
             for part in range(len(self.texts(".part"))):
-                self.follow(f"lecture={lecture}&part={part + 1}")
+                self.follow(f".part [href$='part={part + 1}']")
                 shown = " ".join(self.state("steps.map((step) => step.says)") + self.texts("#answer"))
                 shown += "".join(f" {link['rtt_ms']:g} ms" for link in self.state("run.cluster.links"))
-                for figure in re.findall(r"\d+ ms", self.text("[aria-current]")):
+                for figure in re.findall(r"\d+ ms", self.text(".part[aria-current]")):
                     self.assertIn(figure, shown.replace("\u00a0", " "), (lecture, part))
         self.assert_it_is_accessible()
 
+    def test_the_lecture_on_two_leaders_has_two_leaders(self):
+        self.open("lecture=students&part=5")
+        for ms, leaders in ((5050, ["e2"]), (5150, ["e2", "e3"]), (5900, ["e2", "e3"]), (6000, ["e3"])):
+            self.go(ms)
+            shown = self.browser.execute_script(
+                "return [...document.querySelectorAll('#map .node.leader')].map((node) => node.dataset.key)")
+            self.assertEqual(shown, leaders, ms)
+        self.assertIn("From 5.1 s to 5.9 s there are two leaders", self.text(".part[aria-current]"))
+
     def test_the_projector_has_the_story_and_no_notes(self):
         self.open("lecture=operators&part=2&present=1")
-        self.assertFalse(self.find("#lessons").is_displayed())
-        self.step_to("dc1 has no power")
-        self.assertEqual(self.text("h1"), "Writes stop.")
+        self.assertFalse(self.find("#reading").is_displayed())
+        self.press("#next")
+        self.assertIn("dc1", self.text("#says"))
+        self.assertGreaterEqual(self.state("now"), 2000)  # the power cut
 
 
 class HandedOutOnFile(OnFile, Student):
@@ -159,9 +214,12 @@ class HandedOutOnFile(OnFile, Student):
 
     def test_homework_marks_itself_with_the_numbers_of_its_student(self):
         self.hand_out()
-        self.assertNotEqual(self.headline_ms(), 450)
+        self.assertEqual(self.texts(".crumbs, [rel=next]"), ["Assigned to Zoë Lee · 15 min"])
         self.do_lab_1()
         self.assert_all_points()
+        self.press("#tabs [data-key=learn]")
+        self.assertEqual(self.wait(lambda: self.texts("[data-kind=lab] .score")), ["5 of 5 points"])
+        self.assertEqual(len(self.texts("[data-kind=lab] li")), 1)
 
     def test_an_exam_is_handed_in_as_a_file(self):
         self.hand_out("--exam", "--word", "marzipan")

@@ -2,10 +2,10 @@
 // The scenario of a situation that names none: that of its lab, lesson, topic, lecture, story or placement, or the
 // page's start.
 import type { Ask } from "./engine/engines";
+import type { Course } from "./lessons/course";
 import { partOf } from "./lessons/lecture";
 import { LECTURES } from "./lessons/lectures";
 import { LESSONS } from "./lessons/lessons";
-import type { Course } from "./lessons/panel";
 import { STORIES } from "./lessons/stories";
 import { playsRun, type Situation } from "./link/situation";
 import type { Change } from "../shared/run/cluster";
@@ -49,11 +49,11 @@ export const completer = (
           ];
     return changed(JSON.stringify(placement.scenario), [...runChanges(placement, leads, lost), ...fewer]);
   };
-  const shownBy = ({ topic, lecture, part, lesson, story, table, sites }: Situation): Situation => {
+  const shownBy = ({ topic, lecture, part, lesson, story, table, sites, view }: Situation): Situation => {
     if (sites) return {}; // the reader has gone on from there
     if (topic) return called("topic", topic, topics).shows;
     if (lecture) return partOf(called("lecture", lecture, LECTURES), part).shows;
-    return task && !(lesson || story || table) ? { lab: task.name } : {};
+    return task && !(lesson || story || table || view === "sites") ? { lab: task.name } : {};
   };
   return async (asked) => {
     if (asked.scenario !== undefined) return { ...asked, table: undefined };
@@ -69,6 +69,7 @@ export const completer = (
       ? called("table", table, examples).question
       : !(given.lab || given.lesson || given.story || given.sites) && start.sites;
     const situation: Situation = sites ? { view: "sites", ...given, sites } : given;
-    return { ...situation, scenario: await scenarioOf(situation) };
+    const at = situation.at ?? STORIES.find(({ name }) => name === situation.story)?.at;
+    return { ...situation, at, scenario: await scenarioOf(situation) };
   };
 };

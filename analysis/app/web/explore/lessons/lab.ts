@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// A lab's task, and its marks. The engine gives both, as on the command line.
-import { html, set } from "../../shared/dom";
+// An open lab: its text and hints, the worksheet, and its commands.
+import { html } from "../../shared/dom";
 import { fileLink } from "../../shared/files";
+import { list } from "../../shared/story/words";
 import type { Session } from "../core/session";
 import { complain, state } from "../core/state";
-import { keep, recall } from "./kept";
-import { paragraph } from "./prose";
+import { type Course, type Kind, linkTo, listOf } from "./course";
+import { heading, nextLink } from "./frame";
+import type { Check, Question, Row } from "./grades";
+import { inline, paragraph } from "./prose";
+import type { Worksheet } from "./worksheet";
 
 export interface Task {
   name: string;
@@ -17,99 +21,83 @@ export interface Task {
   afterwards: string;
   text: string[];
   hints: string[];
-  questions: { key: string; ask: string; choices: string[] }[];
+  questions: Question[];
+  checks: Check[];
   may_change: string[];
-  // if `etcdlab lab start --page` has made this page
+  scenario?: string; // of a built-in lab
+  // if `etcdlab lab start --page` made this file
   hand_in?: { student: string; exam: boolean; seal: string; release: string };
-  marked?: boolean; // false: only the teacher can mark it
+  marked?: boolean; // false: only the teacher can grade it
 }
 
-interface Mark {
-  what: string;
-  points: number;
-  of: number;
-  says: string;
-  asks: string;
-}
-
-type Field = HTMLInputElement | HTMLSelectElement;
-
-const answerOf = (typed: string) =>
-  typed.trim() === "" ? null : /^-?(0?\.\d+|\d+(\.\d+)?)$/.test(typed.trim()) ? Number(typed) : typed.trim();
-
-const answersIn = (fields: Field[]) => Object.fromEntries(fields.map((field) => [field.name, answerOf(field.value)]));
-
-const placeOf = ({ name, hand_in }: Task, what: string) => `${name} ${hand_in?.student ?? ""} ${what}`;
-
-const fieldsOf = (task: Task): Field[] =>
-  task.questions.map(({ key, choices }) => {
-    const field =
-      choices.length > 0
-        ? html("select", {}, ...["", ...choices].map((choice) => html("option", {}, choice)))
-        : html("input", { autocomplete: "off" });
-    field.value = recall(placeOf(task, key));
-    const note = () => keep(placeOf(task, key), field.value);
-    set(field, { name: key, input: note, change: note });
-    return field;
-  });
-
-/** Who is wrong for the first time gets a question, and the reason later. */
-const markView = (task: Task, { what, points, of, says, asks }: Mark) => {
-  const first = asks !== "" && !recall(placeOf(task, `asked ${what}`));
-  if (first) keep(placeOf(task, `asked ${what}`), "yes");
-  return html("li", { class: points === of && "right" }, `${points}/${of} ${what}: ${first ? asks : says}`);
+const outline = (course: Course, { goal, topics, follows, afterwards }: Task) => {
+  const links = (kind: Kind, names: string[]) =>
+    listOf(course, kind).flatMap(({ name, title }, i) =>
+      names.includes(name)
+        ? html("a", { href: linkTo({ kind, name }) }, kind === "lab" ? `Lab ${i + 1}: ${title}` : title)
+        : [],
+    );
+  const fact = (term: string, parts: (Node | string)[]) =>
+    parts.some(Boolean) ? [html("dt", {}, term), html("dd", {}, ...parts)] : [];
+  return html(
+    "dl",
+    {},
+    ...fact("Goal", inline(goal)),
+    ...fact("Before", [...links("topic", topics), ...links("lab", follows)]),
+    ...fact("After", inline(afterwards)),
+  );
 };
 
-const save = ({ name, hand_in }: Task, fields: Field[]) => {
-  const work = { lab: name, ...hand_in, answers: answersIn(fields), scenario: state.situation.scenario };
+const rules = ({ may_change }: Task) =>
+  may_change.length === 0
+    ? "Only your answers are graded, so you can change the cluster freely."
+    : `The cluster in the cluster view is graded too. It may differ from the given one only in ${list(may_change.map((path) => `\`${path}\``))}.`;
+
+const saveSubmission = (sheet: Worksheet) => {
+  const { name, hand_in } = sheet.task;
+  const work = { lab: name, ...hand_in, answers: sheet.answers(), scenario: state.situation.scenario };
   fileLink(`${hand_in?.student || name}.hand-in.json`, `${JSON.stringify(work, null, 2)}\n`).click();
 };
 
-/** @param before what comes before it @param solved called when it earns all points */
-export const labView = (session: Session, task: Task, before: Node[], solved: () => void): Node[] => {
-  const { name, title, goal, minutes, afterwards, text, hints, questions, may_change, hand_in, marked = true } = task;
-  const fields = fieldsOf(task);
-  const marks = html("ul", { id: "points", "aria-live": "polite" });
-  const check = async () => {
-    const { lines } = await session.ask<{ lines: Mark[] }>("check", {
-      lab: name,
-      student: hand_in?.student,
-      answers: answersIn(fields),
-    });
-    marks.replaceChildren(...lines.map((line) => markView(task, line)));
-    marks.scrollIntoView({ block: "nearest" });
-    if (lines.every(({ points, of }) => points === of)) solved();
-  };
-  const rule =
-    may_change.length === 0
-      ? "Change the cluster as you like: only your answers are marked."
-      : `The cluster on screen is marked, too. In it only ${may_change.join(", ")} may differ, and no fault may be added.`;
-  const fact = (term: string, ...told: (Node | string)[]) =>
-    told[0] ? [html("dt", {}, term), html("dd", {}, ...told)] : [];
-  const button = (id: string, says: string, click: () => unknown) =>
-    html("button", { id, class: "framed", click }, says);
-  return [
-    html("h2", {}, title),
-    html(
-      "dl",
-      {},
-      ...fact("For", hand_in?.student ?? ""),
-      ...fact("Goal", goal),
-      ...fact("Time", minutes > 0 ? `${minutes} minutes` : ""),
-      ...fact("Before", ...before),
-      ...fact("After", afterwards),
-    ),
-    ...text.map(paragraph),
-    html("small", {}, `${rule} "Begin again" brings back the given cluster, and keeps your answers.`),
-    ...hints.map((hint, i) => html("details", {}, html("summary", {}, `Hint ${i + 1}`), paragraph(hint))),
-    ...questions.map(({ ask }, i) => html("label", { class: "asked" }, ask, fields[i])),
+export const labView = (session: Session, course: Course, sheet: Worksheet): Node[] => {
+  const { name, title, text, hints, hand_in, marked = true } = sheet.task;
+  const button = (id: string, look: string, label: string, click: () => unknown) =>
+    html("button", { type: "button", id, class: look, click }, label);
+  const rows = (id: string, all: Row[]) => all.length > 0 && html("ol", { id }, ...all.map(({ element }) => element));
+  const form = html(
+    "form",
+    { id: "worksheet", "aria-label": "Your answers" },
+    rows("questions", sheet.questions),
+    sheet.checks.length > 0 && html("h3", {}, "Checks of your cluster"),
+    rows("checks", sheet.checks),
     html(
       "div",
-      { class: "doings" },
-      marked && button("check", "Check", () => check().catch(complain)),
-      hand_in && button("hand-in", "Save to hand in", () => save(task, fields)),
-      button("again", "Begin again", () => session.open({ lab: name })),
+      { id: "rules" },
+      html("small", {}, ...inline(rules(sheet.task)), " Start over restores the given cluster and keeps your answers."),
+      button("again", "framed", "Start over", () => session.open({ lab: name })),
     ),
-    marks,
+    html(
+      "div",
+      { id: "sum" },
+      sheet.total,
+      marked && html("button", { id: "check", class: "primary" }, "Check answers"),
+      hand_in && button("hand-in", marked ? "framed" : "primary", "Save to submit", () => saveSubmission(sheet)),
+      nextLink(course, { kind: "lab", name }),
+    ),
+  );
+  form.addEventListener("submit", (event) => {
+    event.preventDefault();
+    if (marked) sheet.check().catch(complain);
+  });
+  return [
+    html(
+      "div",
+      { id: "task" },
+      ...heading(course, { kind: "lab", name }, title),
+      outline(course, sheet.task),
+      ...text.map(paragraph),
+      ...hints.map((hint, i) => html("details", {}, html("summary", {}, `Hint ${i + 1}`), paragraph(hint))),
+    ),
+    form,
   ];
 };

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// Plans for ninety minutes in front of people. The figures in their notes are those that the demonstrations show.
+// Plans for lectures of ninety minutes. The numbers in their notes are those that the demos show.
 import type { Situation } from "../link/situation";
 
 export interface Part {
@@ -10,7 +10,7 @@ export interface Part {
 }
 
 export interface Lecture {
-  name: string; // links have it
+  name: string; // used in links
   title: string;
   parts: Part[];
 }
@@ -22,137 +22,143 @@ const part = (minutes: number, title: string, shows: Situation, ...notes: string
   notes,
 });
 
+/** In ms. A site loses power after 2 s (sites/placement.ts). */
+const BEFORE_POWER_CUT = 1600;
+
 export const LECTURES: Lecture[] = [
   {
     name: "students",
-    title: "For students: how three machines agree",
+    title: "For students: how Raft reaches consensus",
     parts: [
       part(
         10,
-        "Why three?",
+        "Why three members?",
         { story: "no-leader" },
-        "**Say** that Kubernetes keeps all it knows in etcd, and that one machine is not enough.",
-        "**Ask** before the second member dies: the leader lives and has all data, so why should it stop?",
-        "**Conclude** that it cannot tell dead members from members that go on without it. Only a majority may decide.",
+        "**Explain** that Kubernetes stores all its state in etcd, so a single machine would be a single point of failure.",
+        "**Ask** before the second member crashes: the leader is still running and has all the data, so why should it stop accepting writes?",
+        "**Conclude** that it cannot distinguish crashed members from members that continue without it. Only a quorum, which is a majority of the members, may commit a write.",
       ),
       part(
         15,
         "One write, message by message",
         { story: "write" },
-        "**Ask** for a guess first: e1 is 250 ms away. How long does a write through it take?",
-        "**Step** through the first write, and add up on the board: to e1, on to the leader, to a majority, and all the way back. It takes 710 ms.",
-        "**Ask** them to add up the other two ways in pairs: 210 ms and 430 ms. The mean is 450 ms.",
+        "**Ask** for a guess first. The round-trip time (RTT) from the API server to e1 is 250 ms. What is the latency of a write through e1?",
+        "**Step** through the first write, and add up its hops on the board: to e1, to the leader, to a quorum, and all the way back. The total is 710 ms.",
+        "**Ask** the students to calculate the other two paths in pairs. They take 210 ms and 430 ms, so the mean is 450 ms.",
       ),
       part(
         12,
-        "The leader dies",
+        "Leader failover",
         { story: "election" },
-        "**Step** to the death of e2. Ask who notices it, and by what.",
-        "**Show** the term on each member as the votes come in. A member votes once in a term, so two cannot win it.",
-        "**Show** the logs when e2 is back: it gets what it missed, and does not get the lead back.",
+        "**Step** to the crash of e2. Ask how the followers can detect it.",
+        "**Show** each member's term as the votes arrive. A member votes only once per term, so a term has at most one leader.",
+        "**Show** the Raft logs after e2 restarts. It receives the entries that it missed, and it remains a follower.",
       ),
       part(
         8,
-        "Nobody wins",
+        "A split vote",
         { story: "split-vote" },
-        "**Ask** what happens if two timers run out together. Then step to it.",
-        "**Conclude** that chance in the timeouts ends the tie. Ask what a shorter timeout would gain, and what it would risk on these links.",
+        "**Ask** what happens if two election timeouts expire at almost the same time. Then step to the split vote.",
+        "**Conclude** that randomized timeouts break the tie. Ask what a shorter election timeout would gain, and what it would risk with these RTTs.",
       ),
       part(
         15,
-        "Two who think that they lead",
+        "Two leaders at once",
         { story: "partition" },
-        "**Step** to the cut. The API server still reaches e2. Let them vote: is a write that e2 appends now safe?",
-        "**Show** the dashed entry in the log of e2, and how it is overwritten when the link is back.",
-        "**Conclude** that no client was told it is safe. A request that fails may or may not have happened.",
+        "**Step** to the partition. The API server can still reach e2. Take a vote: can e2 commit a write that it appends now?",
+        "**Step** to the election of e3. From 5.1 s to 5.9 s there are two leaders: e2 in term 2, and e3 in term 3. Only e3 has a quorum, so only e3 can commit.",
+        "**Explain** why e2 then steps down, although it has not heard of e3. With CheckQuorum, a leader checks once per election timeout whether a quorum has responded since its last check. The overlap depends on timing, and in many runs the old leader steps down first.",
+        "**Show** the dashed entry in the Raft log of e2, and how it is overwritten after the partition ends.",
+        "**Conclude** that this write was never acknowledged, so no guarantee is violated. In general, a client cannot know whether a write that timed out was applied.",
       ),
       part(
         8,
-        "Is a read free?",
+        "Are reads free?",
         { story: "reads" },
-        "**Ask** why e1 cannot simply answer from what it has. Remind them of e2 behind the cut.",
-        "**Step** through the read. Nothing is written, and yet it takes 710 ms.",
+        "**Ask** why e1 cannot simply respond from its own database. Remind the students of the partitioned e2, whose data could be stale.",
+        "**Step** through the linearizable read. It writes nothing, and it still takes 710 ms.",
       ),
       part(
         7,
-        "Can it be faster?",
+        "Can writes be faster?",
         { story: "proxy" },
-        "**Collect** ideas: another leader, fewer members, asking the leader directly.",
-        "**Show** the proxy: a write takes 240 ms. Ask what it must do when the leader dies, then step there.",
+        "**Collect** ideas, such as a different leader, fewer members, or sending requests directly to the leader.",
+        "**Show** the proxy, which reduces write latency to 240 ms. Ask what it must do when the leader crashes, and then step to the crash.",
       ),
       part(
         15,
-        "Their turn",
+        "Exercise",
         { story: "write" },
-        "**Let** them open the page in pairs, at `#lesson=better-leader`: find a leader with whom the mean is lowest.",
-        "**Ask** why it is not the member next to the API server.",
-        "**Give** labs 1 and 13 as homework. `etcdlab lab start 1 class --names names.txt --page` gives each student numbers of his own.",
+        "**Ask** the students to open the web app at `#lesson=better-leader` in pairs, and to find the leader with the lowest mean latency.",
+        "**Ask** why it is not the member closest to the API server.",
+        "**Assign** labs 1 and 13 as homework. `etcdlab lab start 1 class --names names.txt --page` gives each student their own numbers.",
       ),
     ],
   },
   {
     name: "operators",
-    title: "For operators: we stretch our control plane over three sites",
+    title: "For operators: a control plane across three sites",
     parts: [
       part(
         10,
         "What every write waits for",
         { story: "write" },
-        "**Say** that each change in Kubernetes is a write, and so is each renewal of a node's lease.",
-        "**Step** through one: 710 ms through a far follower, 210 ms through the leader. Distance is paid up to three times.",
+        "**Explain** that every change in Kubernetes is a write to etcd, and so is every renewal of a node's lease.",
+        "**Step** through a write. It takes 710 ms through the distant follower and 210 ms through the leader. A write needs up to three round trips: to a member, to the leader and to a quorum.",
       ),
       part(
         12,
         "Two data centres are not enough",
-        { table: "two-sites", lost: "dc1", view: "messages" },
-        "**Ask** where the third member goes if there are two sites.",
-        "**Step** to the power cut of the site with two members. The last member lives, and no write is answered.",
-        "**Ask** whether two and two would help. Then the loss of either site stops writes.",
+        { table: "two-sites", lost: "dc1", view: "messages", at: BEFORE_POWER_CUT },
+        "**Ask** where the third member should go if there are only two sites.",
+        "**Step** to the power cut at the site with two members. The third member keeps running, but no write succeeds.",
+        "**Ask** whether two members at each site would help. They would not: the quorum is then three, so losing either site stops writes.",
       ),
       part(
         13,
-        "A witness far away",
-        { table: "witness", lost: "dc1", view: "messages" },
-        "**Show** that the witness costs nothing in calm times: the two near members are a majority.",
-        "**Step** to the power cut. Writes go on after an election, and each now waits for the witness.",
-        "**Conclude** that the cluster must be fast enough on its bad day.",
+        "A distant witness",
+        { table: "witness", lost: "dc1", view: "messages", at: BEFORE_POWER_CUT },
+        "**Show** that a write takes 3 ms while the leader is in dc1, because the members in the two data centres form a quorum.",
+        "**Explain** that etcd has no special witness role. The witness is a full member and can be elected like the other two. As the leader, it raises write latency to 81 ms, which `etcdlab advise` and the Regions tab both report.",
+        "**Step** to the power cut. Writes resume after an election, and each one now waits for the witness.",
+        "**Conclude** that the cluster must be fast enough with any leader, and after the loss of any site.",
       ),
       part(
         15,
         "Three regions",
-        { table: "three-regions", lost: "us-east", view: "messages" },
-        "**Step** through a write, and ask which region should lead.",
-        "**Step** to the loss of that region. Show how long nobody leads, and what a write costs afterwards.",
-        "**Say** that nobody gives the lead back. Somebody has to run `etcdctl move-leader`.",
+        { table: "three-regions", lost: "us-east", view: "messages", at: BEFORE_POWER_CUT },
+        "**Show** the write latency through each member, and ask which region should have the leader.",
+        "**Step** to the loss of the leader's region. Show the failover time, and the write latency afterwards.",
+        "**Explain** that etcd does not move leadership back when the region recovers. An operator has to run `etcdctl move-leader`.",
       ),
       part(
         10,
-        "A link breaks, and all sites live",
+        "A network partition with all sites up",
         { story: "partition" },
-        "**Step** to the cut. API servers that still reach the old leader wait, and then fail.",
-        "**Ask** what their monitoring would show: every process is up.",
+        "**Step** to the partition. The old leader accepts one more write, which it cannot commit. That write fails only when the request times out.",
+        "**Ask** what the audience's monitoring would show, given that every process is still running.",
       ),
       part(
         8,
         "One slow disk",
         { story: "slow-disk" },
-        "**Step** to the slow disk of e1: only writes through e1 suffer.",
-        "**Step** to that of e3, which is in the quickest majority. Now every write waits.",
+        "**Step** to the slow disk of e1. Only writes through e1 become slower.",
+        "**Step** to the slow disk of e3, which is part of the fastest quorum. Now every write is slower.",
       ),
       part(
         7,
         "Maintenance",
         { story: "hand-over" },
-        "**Show** that a leader can hand over without anybody waiting for a timeout. Writes are refused for a moment.",
-        "**Conclude** with the rule: one member at a time, the leader last.",
+        "**Show** that a leadership transfer does not wait for an election timeout. The leader drops writes only while the transfer is in progress.",
+        "**Conclude** with the rule for rolling restarts: restart one member at a time, and the leader last.",
       ),
       part(
         15,
-        "Our own sites",
+        "Your own sites",
         { table: "regions" },
-        "**Paste** your own table of round trips anywhere on the page.",
-        "**Cut** the power of each site in turn, and note the longest pause and the dearest write.",
-        '**End** with "What to type": timers and lines for kubeadm. Decide who measures the real links again before anything is built.',
+        "**Paste** your own table of RTTs anywhere in the web app.",
+        "**Cut** the power at each site in turn, and note the longest outage and the highest write latency.",
+        "**Finish** with the configuration below the map: the heartbeat interval, the election timeout and the settings for kubeadm. Agree on who will measure the real links again before anything is built.",
       ),
     ],
   },

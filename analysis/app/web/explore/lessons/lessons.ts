@@ -1,20 +1,20 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// Short lessons on the page's first cluster: a question, or a goal that marks itself while one plays.
+// The challenges (`lesson` in links) on the app's first cluster: a question, or a goal that is checked during playback.
 import { largestGroup, momentOf, turnsOf } from "../../shared/run/members";
 import { meanOf, type Run, waysAt } from "../../shared/run/run";
 import { isOverwritten } from "../../shared/story/repairs";
 
 export interface Lesson {
-  name: string; // links have it
+  name: string; // used in links
   title: string;
   minutes: number;
   text: string;
-  question?: { choices: string[]; right: number; helps: string };
+  question?: { choices: string[]; right: number; hint: string };
   goal?: (run: Run, now: number) => boolean;
   because: string;
 }
 
-/** Whether the cluster is still the thesis', and met only faults of one type. */
+/** Whether the cluster is still the thesis', and has had only faults of one type. */
 const only = (type: string, { cluster, history }: Run) =>
   cluster.links
     .map(({ ends, rtt_ms }) => `${[...ends].sort()} ${rtt_ms}`)
@@ -30,51 +30,52 @@ const meanAt = (run: Run, now: number) => meanOf(waysAt(run, now, "write")) ?? I
 export const LESSONS: Lesson[] = [
   {
     name: "hops",
-    title: "Where do 710 ms come from?",
+    title: "Why does a write take 710 ms?",
     minutes: 2,
-    text: "e1 is 250 ms from the API server. Yet a write through e1 takes 710 ms. What are the other 460?",
+    text: "The RTT from the API server to e1 is 250 ms, but a write through e1 takes 710 ms. What adds the other 460 ms?",
     question: {
       choices: [
-        "e1's disk and processor",
-        "the way to the leader and back, and a majority's copies",
-        "the API server asks twice",
+        "The disk and CPU of e1",
+        "Forwarding to the leader, and replication to a quorum",
+        "A retry by the API server",
       ],
       right: 1,
-      helps: "Look at the bar of e1: what stands between its two ends?",
+      hint: "Look at the bar of e1. Which segments lie between its two ends?",
     },
-    because: "300 ms to the leader and back, and 160 ms until e2 knows that e3 has a copy.",
+    because: "The RTT from e1 to the leader is 300 ms, and the leader waits 160 ms for e3 to acknowledge the entry.",
   },
   {
     name: "better-leader",
     title: "Find a better leader",
     minutes: 3,
-    text: "Bring the average below 410 ms. Move nobody, kill nobody, and change no round trip.",
+    text: "Click a member and choose Make leader. Which leader brings the mean write latency below 410 ms? Do not change anything else.",
     goal: (run, now) => only("move-leader", run) && meanAt(run, now) < 410,
     because:
-      "e3 stands in the middle: no member is farther than 160 ms from it. The best leader is not the one next to the API server.",
+      "e3 is in the middle, with an RTT of 160 ms to both other members. With round robin, that matters more than being close to the API server.",
   },
   {
     name: "dead-member",
-    title: "Faster with a dead member",
+    title: "Cut latency with a crash",
     minutes: 3,
-    text: "Kill one member so that a write takes less than 350 ms. Why does it, and what did you pay for it?",
+    text: "Crash one member so that the mean write latency drops below 350 ms. Why does it drop, and what does the cluster lose?",
     goal: (run, now) =>
       only("crash", run) && largestGroup(momentOf(run.lives, now)).length === 2 && meanAt(run, now) < 350,
-    because: "Without e1 nobody takes the long way. But now one more death stops all writes.",
+    because: "Without e1, no write takes the slowest path. However, one more crash would now stop all writes.",
   },
   {
     name: "unheard-leader",
-    title: "A leader that nobody hears",
+    title: "Isolate the leader",
     minutes: 5,
-    text: "Cut the leader off just before a write reaches it, and connect it again 5 s later. What becomes of the entry that only it has?",
+    text: "Isolate the leader just before a write reaches it, and reconnect it 5 s later. What happens to the entry that only the old leader has?",
     goal: (run, now) => turnsOf(run.lives, isOverwritten).some(({ t }) => t <= now),
-    because: "It is overwritten. No client was told that it is safe, so no promise is broken.",
+    because:
+      "The new leader overwrites it. The entry was never committed or acknowledged, so no guarantee is violated.",
   },
   {
     name: "longest-wait",
-    title: "The longest wait",
+    title: "Make a write wait for 3 s",
     minutes: 4,
-    text: "Kill the leader, and drag the mark × on the time line to other times. Make a write wait for more than 3 s, and still succeed.",
+    text: "Crash the leader, then drag the × on the timeline. Find a time at which a write that is in flight takes more than 3 s and still succeeds.",
     goal: (run) =>
       only("crash", run) &&
       run.history.faults.length === 1 &&
@@ -82,6 +83,6 @@ export const LESSONS: Lesson[] = [
         ({ start, end, outcome }) => outcome === "ok" && end - start > 3000 && start < run.history.faults[0].start,
       ),
     because:
-      "The leader had sent its copies, but died before it could say that they are safe. The next leader has the entry, and makes it safe.",
+      "The leader replicated the entry, but crashed before it announced the commit. The new leader has the entry and commits it.",
   },
 ];

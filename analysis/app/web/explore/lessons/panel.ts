@@ -1,171 +1,175 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// Beside the map: the list of all that there is to learn from, or the one that is open.
-import { find, html, set, write } from "../../shared/dom";
-import type { Ask } from "../engine/engines";
-import type { Situation } from "../link/situation";
-import type { Player } from "../core/player";
+// Shows the catalogue or the open lesson, and records progress. Labs, topics and lectures are shown next to any view,
+// challenges and stories inside the cluster view.
+import { find, html } from "../../shared/dom";
 import { latest } from "../../shared/run/members";
+import type { Player } from "../core/player";
 import type { Session } from "../core/session";
-import { complain, state, watch, watchRun } from "../core/state";
-import { keep, recall } from "./kept";
+import { complain, state, update, watch, watchRun } from "../core/state";
+import type { Ask } from "../engine/engines";
+import { fromLink, type Situation } from "../link/situation";
+import { catalogueView } from "./catalogue";
+import { challengeView, showVerdict } from "./challenge";
+import { type Course, type Entry, entryOf, linkTo, progressOf, saveProgress } from "./course";
+import { heading, nextLink } from "./frame";
 import { labView, type Task } from "./lab";
-import { lectureView, minutesOf } from "./lecture";
+import { lectureView } from "./lecture";
 import { LECTURES } from "./lectures";
-import { LESSONS, type Lesson } from "./lessons";
+import { LESSONS } from "./lessons";
+import { paragraph } from "./prose";
+import { save } from "./saved";
 import { STORIES } from "./stories";
-import { type Topic, topicView } from "./topics";
+import { topicView } from "./topics";
+import { Worksheet } from "./worksheet";
 
-export interface Listed {
-  name: string;
-  title: string;
-  minutes?: number;
-}
+export type { Course };
 
-/** What the program gives the page. */
-export interface Course {
-  topics: Topic[];
-  labs: Listed[];
-  task?: Task; // a lab that this page was made for
-}
+const named = <T extends { name: string }>(all: T[], name?: string) => all.find((each) => each.name === name);
 
-/** Stories and settings have the names of some topics. */
-const keyOf = (kind: string, name: string) => (kind === "topic" ? `topic ${name}` : name);
+const invitation = () =>
+  html(
+    "p",
+    { id: "invitation" },
+    "New to etcd? Watch ",
+    html("a", { href: linkTo({ kind: "story", name: STORIES[0].name }) }, "one write, message by message"),
+    ", or browse ",
+    html("a", { href: "#view=learn" }, "all lessons"),
+    ".",
+  );
 
-const solve = (name: string) => keep(name, "solved");
+class Lessons {
+  private readonly catalogue = find("catalogue");
+  private readonly reading = find("reading");
+  private readonly inCluster = find("lessons");
+  private readonly labs = new Map<string, Situation>(); // as the student left them
+  private entry?: Entry; // the open lesson
+  private lab?: string; // the open lab, or the one that was left for a topic
+  private sheet?: Worksheet;
+  private followed = false; // whether the student has followed a link here, so that the focus has to move
 
-const openLesson = () => LESSONS.find(({ name }) => name === state.situation.lesson);
-
-const judge = ({ name, because, question }: Lesson, right: boolean) => {
-  set(find("verdict"), { class: right && "right" });
-  write(find("verdict"), right ? `Right. ${because}` : (question?.helps ?? ""));
-  if (right) solve(name);
-};
-
-const lessonView = (lesson: Lesson) => [
-  html("h2", {}, lesson.title),
-  html("p", {}, lesson.text),
-  ...(lesson.question?.choices ?? []).map((choice, i) =>
-    html(
-      "label",
-      {},
-      html("input", { type: "radio", name: "choice", change: () => judge(lesson, i === lesson.question?.right) }),
-      choice,
-    ),
-  ),
-  html("div", { id: "verdict", role: "status" }, lesson.goal && "Not yet."),
-];
-
-export const showLessons = (
-  session: Session,
-  player: Player,
-  ask: Ask,
-  { topics, labs, task: handedOut }: Course,
-): void => {
-  const panel = find("lessons");
-  const open = (situation: Situation) => session.open(situation).then(() => situation.lecture || player.goOn());
-  const list = (heading: string, kind: string, all: Listed[]) => [
-    html("h2", {}, heading),
-    html(
-      "ol",
-      {},
-      ...all.map(({ name, title, minutes }) =>
-        html(
-          "li",
-          {},
-          html(
-            "button",
-            { class: "lesson", "data-key": keyOf(kind, name), click: () => open({ [kind]: name }) },
-            html("span", { class: "done" }, recall(name) && "✓"),
-            title,
-            html("small", {}, Boolean(minutes) && `${minutes} min`),
-          ),
-        ),
-      ),
-    ),
-  ];
-  const lists = () => [
-    ...list("Find out yourself", "lesson", LESSONS),
-    ...list("What you need to know", "topic", topics),
-    ...list("Watch", "story", STORIES),
-    ...list("Labs", "lab", labs),
-    ...list(
-      "Lectures",
-      "lecture",
-      LECTURES.map((lecture) => ({ ...lecture, minutes: minutesOf(lecture.parts) })),
-    ),
-  ];
-
-  let left: Situation | undefined; // a lab that was left for one of its topics
-  const before = ({ topics: names, follows }: Task) => [
-    ...topics
-      .filter(({ name }) => names.includes(name))
-      .map(({ name, title }) =>
-        html(
-          "button",
-          {
-            class: "linked",
-            click: () => {
-              left = state.situation;
-              open({ topic: name });
-            },
-          },
-          title,
-        ),
-      ),
-    ...follows.map((name) => html("span", {}, `Lab ${name}`)),
-  ];
-  const backTo = (name: string) => {
-    const lab = state.situation.lab ? undefined : (left ?? (handedOut && { lab: handedOut.name }));
-    const click = () =>
-      lab
-        ? session.open(lab)
-        : session.note({ lesson: undefined, lab: undefined, topic: undefined, lecture: undefined, part: undefined });
-    return (
-      (lab || !handedOut) &&
-      html("button", { class: "plain", "data-key": name, click }, lab ? "‹ Back to the lab" : "‹ All lessons")
+  constructor(
+    private readonly session: Session,
+    private readonly player: Player,
+    private readonly ask: Ask,
+    private readonly course: Course,
+  ) {
+    for (const place of [this.catalogue, this.reading, this.inCluster])
+      place.addEventListener("click", (event) => this.follow(event).catch(complain));
+    watch(
+      () => {
+        const [{ view, part }, entry] = [state.situation, entryOf(state.situation)];
+        return [view === "learn", entry?.kind, entry?.name, part];
+      },
+      () => this.show(),
     );
-  };
-  const viewOf = ({ topic, lecture, part }: Situation): Node[] => {
-    const [lesson, at, plan] = [
-      openLesson(),
-      topics.findIndex(({ name }) => name === topic),
-      LECTURES.find(({ name }) => name === lecture),
-    ];
-    if (lesson) return lessonView(lesson);
-    if (at >= 0) return topicView(topics[at], topics[at + 1]);
-    return plan ? lectureView(plan, part) : [];
-  };
-  const taskOf = async (lab: string) => (handedOut?.name === lab ? handedOut : ask<Task>("lab", { lab }));
+    watch(
+      () => [state.situation],
+      () => state.situation.lab && this.labs.set(state.situation.lab, state.situation),
+    );
+    watch(
+      () => [state.situation.scenario],
+      () => this.sheet?.clusterChanged(),
+    );
+    // A link without a time gets its story's start time only when it is completed.
+    watch(
+      () => [state.situation.at, this.entry],
+      () => state.situation.story && state.situation.at && update({ now: state.situation.at }),
+    );
+    watchRun(
+      ({ run, steps, now, busy }) => [latest(steps, now), latest(run.phases, now), busy],
+      ({ run, steps, now, busy, situation: { story, lesson } }) => {
+        if (busy) return;
+        if (story && latest(steps, now) === steps.at(-1)) this.finish({ kind: "story", name: story });
+        const challenge = named(LESSONS, lesson);
+        if (challenge?.goal?.(run, now)) {
+          showVerdict(challenge, true);
+          this.finish({ kind: "lesson", name: challenge.name });
+        }
+      },
+    );
+  }
 
-  let last = ""; // the focus comes back to it
-  watch(
-    () => ["lesson", "lab", "topic", "lecture", "part"].map((key) => state.situation[key]),
-    () => {
-      const [{ lab, topic, lecture }, lesson, focused] = [
-        state.situation,
-        openLesson(),
-        panel.contains(document.activeElement),
-      ];
-      const name = lesson?.name ?? (topic && keyOf("topic", topic)) ?? lab ?? lecture;
-      last = name ?? last;
-      if (!topic) left = undefined;
-      const task = html("div", { id: "task" }, name && backTo(name));
-      panel.replaceChildren(...(name ? [task] : lists()));
-      set(panel, { class: name ? false : "list of-cluster" });
-      document.documentElement.classList.toggle("reading", Boolean(name && !lesson));
-      panel.scrollTop = 0;
-      if (focused) panel.querySelector<HTMLElement>(`[data-key="${CSS.escape(last)}"]`)?.focus();
-      task.append(...viewOf(state.situation));
-      task.querySelector("[aria-current]")?.scrollIntoView({ block: "nearest" });
-      if (lab && name === lab)
-        taskOf(lab).then((told) => task.append(...labView(session, told, before(told), () => solve(lab))), complain);
-    },
-  );
-  watchRun(
-    ({ run, steps, now, busy }) => [latest(steps, now), latest(run.phases, now), busy],
-    ({ run, now, busy }) => {
-      const lesson = openLesson();
-      if (!busy && lesson?.goal?.(run, now)) judge(lesson, true);
-    },
-  );
+  /** Opens a link to a lesson and starts to play it. A lab continues with the cluster that it was left with. */
+  private async follow(event: MouseEvent) {
+    const link = (event.target as Element).closest<HTMLAnchorElement>('a[href^="#"]:not([target])');
+    if (!link || event.ctrlKey || event.metaKey || event.shiftKey) return;
+    event.preventDefault();
+    const situation = await fromLink(link.hash.slice(1));
+    this.followed = true;
+    if (situation.lecture) update({ playing: false });
+    await this.session.open(this.labs.get(situation.lab ?? "") ?? situation);
+    this.followed = false;
+    if (!situation.lecture && state.situation.view !== "sites") this.player.goOn();
+  }
+
+  private finish(entry: Entry) {
+    saveProgress(this.course, entry, { done: true });
+  }
+
+  private show() {
+    const [before, entry, followed] = [this.entry, entryOf(state.situation), this.followed];
+    const isReading = entry !== undefined && entry.kind !== "story" && entry.kind !== "lesson";
+    [this.entry, this.sheet] = [entry, undefined];
+    if (entry?.kind !== "topic") this.lab = entry?.kind === "lab" ? entry.name : undefined;
+    update({ mayChange: undefined });
+    document.documentElement.classList.toggle("reading", isReading);
+    for (const place of [this.catalogue, this.reading, this.inCluster]) place.replaceChildren();
+    this.inCluster.dataset.kind = entry?.kind ?? "";
+    if (followed) scrollTo(0, 0);
+
+    if (entry) this.open(entry, isReading ? this.reading : this.inCluster, followed).catch(complain);
+    else if (state.situation.view !== "learn") this.inCluster.append(invitation());
+    else {
+      this.catalogue.append(...catalogueView(this.course));
+      const left = before && this.catalogue.querySelector<HTMLElement>(`[href="${CSS.escape(linkTo(before))}"]`);
+      if (followed) (left ?? this.catalogue.querySelector("a"))?.focus();
+    }
+  }
+
+  private async open(entry: Entry, place: HTMLElement, focus: boolean) {
+    if (entry.kind === "lab") await this.openLab(entry);
+    else place.append(...this.viewOf(entry));
+    place.scrollTop = 0;
+    const part = state.situation.part ? place.querySelector("[aria-current]") : undefined;
+    part?.scrollIntoView({ block: "nearest" });
+    if (focus) (part ?? place).querySelector<HTMLElement>("h2, h3 a")?.focus({ preventScroll: true });
+  }
+
+  private async openLab(entry: Entry) {
+    const { course, session } = this;
+    const task = course.task?.name === entry.name ? course.task : await this.ask<Task>("lab", { lab: entry.name });
+    if (entry !== this.entry) return;
+    if (task !== course.task) save("last lesson", { ...entry, name: task.name }); // a link may give only its number
+    this.sheet = new Worksheet(session, course, task);
+    this.reading.append(...labView(session, course, this.sheet));
+    update({ mayChange: task.may_change.length > 0 ? task.may_change : undefined });
+  }
+
+  private viewOf(entry: Entry): Node[] {
+    const { course } = this;
+    const pick = <T extends { name: string }>(kind: string, all: T[]) =>
+      entry.kind === kind ? named(all, entry.name) : undefined;
+    const [story, topic] = [pick("story", STORIES), pick("topic", course.topics)];
+    const [challenge, lecture] = [pick("lesson", LESSONS), pick("lecture", LECTURES)];
+    const title = (story ?? topic ?? challenge ?? lecture)?.title;
+    if (!title) return [];
+    if (!lecture) save("last lesson", entry);
+    if (topic || !progressOf(course, entry)) saveProgress(course, entry, { done: Boolean(topic) });
+    return [
+      html(
+        "div",
+        { id: "task" },
+        ...heading(course, entry, title, topic && (this.lab ?? course.task?.name)),
+        story && paragraph(story.intro),
+        ...(topic ? topicView(topic) : []),
+        ...(challenge ? challengeView(challenge, () => this.finish(entry)) : []),
+        ...(lecture ? lectureView(lecture, state.situation.part) : []),
+        !lecture && nextLink(course, entry),
+      ),
+    ];
+  }
+}
+
+export const showLessons = (session: Session, player: Player, ask: Ask, course: Course): void => {
+  new Lessons(session, player, ask, course);
 };

@@ -1,37 +1,69 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// Stories to watch: what is done to the page's first cluster for each. Their sentences come from the run, as always.
+// Stories: the changes that each makes to the app's first cluster. Their narration is derived from the run.
 import type { Change } from "../../shared/run/cluster";
 
 export interface Story {
-  name: string; // links have it
+  name: string; // used in links
   title: string;
+  intro: string;
+  at?: number; // where it starts, in ms: just before its first fault
   changes: Change[];
 }
 
 const set = (path: string, value: string): Change => ({ do: "set", path, value });
-const kill = (member: string, at: string, lasts?: string): Change => ({ do: "crash", member, at, for: lasts });
+const crash = (member: string, at: string, lasts?: string): Change => ({ do: "crash", member, at, for: lasts });
 
-/** With the first seed, two timers run out together. */
+/** With the default seed, two election timeouts expire together. */
 const NO_SPLIT = set("seed", "2");
 
 export const STORIES: Story[] = [
-  { name: "write", title: "One write, message by message", changes: [] },
-  { name: "election", title: "The leader dies", changes: [NO_SPLIT, kill("e2", "2.8s", "6s")] },
+  {
+    name: "write",
+    title: "One write, message by message",
+    intro: "Follow a write from the API server to a follower, the leader and a quorum, and back.",
+    changes: [],
+  },
+  {
+    name: "election",
+    title: "Leader failover",
+    intro: "The leader crashes, and the other two members elect a new one.",
+    at: 2500,
+    changes: [NO_SPLIT, crash("e2", "2.8s", "6s")],
+  },
   {
     name: "split-vote",
-    title: "A split vote, without PreVote",
-    changes: [set("member.version", "3.4"), kill("e2", "2.8s", "8s")],
+    title: "A split vote without PreVote",
+    intro: "The leader crashes, and both followers start an election at almost the same time.",
+    at: 2500,
+    changes: [set("member.version", "3.4"), crash("e2", "2.8s", "8s")],
   },
-  { name: "hand-over", title: "The leader hands over", changes: [{ do: "move-leader", member: "e3", at: "2.6s" }] },
+  {
+    name: "hand-over",
+    title: "Leadership transfer",
+    intro: "The leader transfers leadership to e3, without waiting for an election timeout.",
+    at: 2450,
+    changes: [{ do: "move-leader", member: "e3", at: "2.6s" }],
+  },
   {
     name: "partition",
-    title: "The leader is cut off",
-    changes: [NO_SPLIT, { do: "cut-off", member: "e2", at: "3.8s", for: "5s" }],
+    title: "The leader is partitioned",
+    intro: "The leader loses contact with both followers. For a moment, two members are in the leader role.",
+    at: 3500,
+    // With this seed e3 times out early, and the partition starts just late enough for e2 to pass one more quorum check.
+    changes: [set("seed", "7"), { do: "cut-off", member: "e2", at: "3.8s", for: "5s" }],
   },
-  { name: "no-leader", title: "No majority, no leader", changes: [kill("e1", "2.8s"), kill("e3", "4.8s", "5s")] },
+  {
+    name: "no-leader",
+    title: "Loss of quorum",
+    intro: "Two of three members crash, one after the other. Writes stop until one of them restarts.",
+    at: 2500,
+    changes: [crash("e1", "2.8s"), crash("e3", "4.8s", "5s")],
+  },
   {
     name: "slow-disk",
     title: "A slow disk",
+    intro: "First e1 has a slow disk, and later e3. Only one of them slows down every write.",
+    at: 2500,
     changes: [
       { do: "slow-disk", member: "e1", at: "2.8s", for: "4s" },
       { do: "slow-disk", member: "e3", at: "8.8s" },
@@ -40,31 +72,42 @@ export const STORIES: Story[] = [
   {
     name: "five-members",
     title: "Five members lose two",
+    intro: "A follower crashes, and then the leader. The remaining three members are still a quorum.",
+    at: 3500,
     changes: [
       { do: "add-member", round_trips: { api: "150ms", e1: "130ms", e2: "200ms", e3: "140ms" } },
       { do: "add-member", round_trips: { api: "120ms", e1: "280ms", e2: "100ms", e3: "110ms", e4: "230ms" } },
       NO_SPLIT,
-      kill("e5", "3.8s"),
-      kill("e2", "6.8s"),
+      crash("e5", "3.8s"),
+      crash("e2", "6.8s"),
     ],
   },
   {
     name: "snapshot",
-    title: "Away too long, with logs kept short",
+    title: "Catching up from a snapshot",
+    intro: "While e1 is down, the leader compacts its Raft log, which is kept very short here.",
+    at: 2500,
     changes: [
       set("member.snapshot_count", "4"),
       set("member.snapshot_catchup_entries", "2"),
-      kill("e1", "2.8s", "10s"),
+      crash("e1", "2.8s", "10s"),
     ],
   },
-  { name: "reads", title: "What a read costs", changes: [{ do: "load", of: "reads" }] },
+  {
+    name: "reads",
+    title: "A linearizable read",
+    intro: "A read adds nothing to the Raft log, but it still waits for the leader and a quorum.",
+    changes: [{ do: "load", of: "reads" }],
+  },
   {
     name: "proxy",
     title: "A proxy follows the leader",
+    intro: "A proxy sends every request to the leader. When the leader crashes, the proxy has to find the new one.",
+    at: 2500,
     changes: [
       { do: "proxy", where: "apart", round_trips: { api: "20ms", e1: "230ms", e2: "60ms", e3: "90ms" } },
       NO_SPLIT,
-      kill("e2", "2.8s"),
+      crash("e2", "2.8s"),
     ],
   },
 ];

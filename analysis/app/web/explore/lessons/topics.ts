@@ -1,21 +1,25 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// What you need to know: a short text, while the page shows what it is about. The texts are in
-// scenarios/labs/topics.json.
+// A topic: a short text next to the story that it explains. The texts are in scenarios/labs/topics.json.
 import { html } from "../../shared/dom";
 import type { Situation } from "../link/situation";
 import { paragraph } from "./prose";
 
 export interface Topic {
-  name: string; // links have it
+  name: string; // used in links
   title: string;
   shows: Situation;
   text: string[];
-  sources: Record<string, string>; // addresses, by title
+  sources: Record<string, string>; // URLs, by title
 }
 
-export const topicView = ({ title, text, sources }: Topic, next?: Topic): Node[] => [
-  html("h2", {}, title),
+export const topicView = ({ text, sources }: Topic): Node[] => [
   ...text.map(paragraph),
-  ...Object.entries(sources).map(([source, href]) => html("a", { href, target: "_blank", rel: "noreferrer" }, source)),
-  ...(next ? [html("a", { class: "framed", href: `#topic=${next.name}` }, `Next: ${next.title}`)] : []),
+  html("h3", {}, "Sources"),
+  html(
+    "ul",
+    { class: "sources" },
+    ...Object.entries(sources).map(([source, href]) =>
+      html("li", {}, html("a", { href, target: "_blank", rel: "noreferrer" }, source)),
+    ),
+  ),
 ];
