@@ -2,11 +2,11 @@
 // Bars on one scale, with their hops, intervals and means.
 import { html, set, svg } from "../shared/dom";
 import { round, stretchesOf } from "../shared/look/charts";
-import { isPrinting } from "./paper";
+import { isPrinting } from "../shared/chart/paper";
 import type { Bars } from "./report";
-import { extent, type Scale, scaleOf } from "./scales";
-import { animate, figureOf, isStill, NARROW, sheetOf } from "./sheet";
-import { digits, exact, label, Row, shortened, widthOf, wrapped } from "./words";
+import { extent, type Scale, scaleOf } from "../shared/chart/scales";
+import { animate, figureOf, isStill, NARROW, sheetOf } from "../shared/chart/sheet";
+import { digits, exact, label, Row, shortened, widthOf, wrapped } from "../shared/chart/words";
 
 type Group = Bars["groups"][number];
 type Bar = Group["bars"][number];

@@ -5,11 +5,11 @@ import { sum } from "../shared/run/run";
 import { long, seconds } from "../shared/story/words";
 import { laneOf, lanesAt } from "./lanes";
 import { type Axis, Lens } from "./lens";
-import { isPrinting } from "./paper";
+import { isPrinting } from "../shared/chart/paper";
 import type { Course } from "./report";
-import { extent, heightsOf, momentsOf, type Range, type Scale, scaleOf } from "./scales";
-import { figureOf, NARROW, type Picture, sheetOf } from "./sheet";
-import { exact, label, Row, shortened, widthOf } from "./words";
+import { extent, heightsOf, momentsOf, type Range, type Scale, scaleOf } from "../shared/chart/scales";
+import { figureOf, NARROW, type Picture, sheetOf } from "../shared/chart/sheet";
+import { exact, label, Row, shortened, widthOf } from "../shared/chart/words";
 
 type Run = Course["runs"][number];
 type Heights = ReturnType<typeof heightsOf>;

@@ -2,8 +2,8 @@
 // A lane below a run's requests: when a member led, was away or ailed, and what struck it.
 import { clamp, svg } from "../shared/dom";
 import type { Course } from "./report";
-import type { Scale } from "./scales";
-import { label, Row, widthOf } from "./words";
+import type { Scale } from "../shared/chart/scales";
+import { label, Row, widthOf } from "../shared/chart/words";
 
 type Lane = Course["runs"][number]["lanes"][number];
 

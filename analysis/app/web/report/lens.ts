@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Reading and enlarging a chart along its lower axis, by pointer and by keys.
 import { clamp, html, set, svg } from "../shared/dom";
-import { type Range, type Scale, scaleOf } from "./scales";
-import { animate, type Sheet } from "./sheet";
+import { type Range, type Scale, scaleOf } from "../shared/chart/scales";
+import { animate, type Sheet } from "../shared/chart/sheet";
 
 export interface Axis {
   name: string;

@@ -2,12 +2,12 @@
 // Series over a number: their axes, their key, and what they are where one points.
 import { html, set, svg } from "../shared/dom";
 import { Lens } from "./lens";
-import { isPrinting } from "./paper";
+import { isPrinting } from "../shared/chart/paper";
 import type { Lines } from "./report";
-import { extent, heightsOf, type Range, scaleOf, ticksOf } from "./scales";
+import { extent, heightsOf, type Range, scaleOf, ticksOf } from "../shared/chart/scales";
 import { heldAt, type Series, sampleOf, seriesOf, stacked, traceOf } from "./series";
-import { figureOf, NARROW, type Picture, sheetOf } from "./sheet";
-import { digits, exact, label, Row, shortened, widthOf } from "./words";
+import { figureOf, NARROW, type Picture, sheetOf } from "../shared/chart/sheet";
+import { digits, exact, label, Row, shortened, widthOf } from "../shared/chart/words";
 
 const [TOP, FOOT] = [28, 40];
 

@@ -8,11 +8,11 @@ import { commandOf } from "./copy";
 import { courseOf } from "./course";
 import { filmOf } from "./film";
 import { linesOf } from "./lines";
-import { isPrinting, watchPrinting } from "./paper";
+import { isPrinting, watchPrinting } from "../shared/chart/paper";
 import type { Part, Report } from "./report";
 import { seriesOf } from "./series";
 import { tableOf } from "./table";
-import { unbroken } from "./words";
+import { unbroken } from "../shared/chart/words";
 
 /** The program has escaped the texts in it. */
 const drawingOf = (markup: string) =>

@@ -2,7 +2,7 @@
 // How a series looks. Series differ in colour, and also in dash and shape: some readers do not tell colours apart.
 import { svg } from "../shared/dom";
 import type { Lines } from "./report";
-import type { Scale } from "./scales";
+import type { Scale } from "../shared/chart/scales";
 
 export type Series = Lines["series"][number] & { colour: string; number: number };
 

@@ -4,10 +4,10 @@ import { html, write } from "../shared/dom";
 import { tabbed } from "../shared/files";
 import { sum } from "../shared/run/run";
 import { copyButton } from "./copy";
-import { COLUMN_WIDTH, isPrinting, PAPER_WIDTH, watchPrinting } from "./paper";
+import { COLUMN_WIDTH, isPrinting, PAPER_WIDTH, watchPrinting } from "../shared/chart/paper";
 import type { Table } from "./report";
 import { type Cell, makeSearchable } from "./search";
-import { widthOf } from "./words";
+import { widthOf } from "../shared/chart/words";
 
 const MOST_ROWS = 200; // that are drawn until the reader asks for more
 const LONG_TEXT = 24; // letters; a longer cell may have several lines

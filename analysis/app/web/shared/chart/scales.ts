@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Where a value lies on an axis, and which values an axis names.
-import { round } from "../shared/look/charts";
+import { round } from "../look/charts";
 import { exact } from "./words";
 
 export type Range = [from: number, to: number];

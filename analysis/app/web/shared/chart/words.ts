@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Figures and labels: their digits, their width, and a place where they cover no other.
-import { html, svg } from "../shared/dom";
-import { figure } from "../shared/story/words";
+import { html, svg } from "../dom";
+import { figure } from "../story/words";
 
 /** The page's figure, also of what is tiny or negative. */
 export const digits = (value: number): string =>

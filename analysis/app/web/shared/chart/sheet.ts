@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // What a chart is drawn on. It is drawn anew for each width, so its words keep their size.
-import { html, set, svg, zoom } from "../shared/dom";
+import { html, set, svg, zoom } from "../dom";
 import { isPrinting, watchPrinting } from "./paper";
 
 /** A chart that is narrower is a phone's. */
