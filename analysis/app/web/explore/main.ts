@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Puts the page together.
 import { find } from "../shared/dom";
+import { CompareView } from "./compare/view";
 import { startEngines } from "./engine/engines";
 import type { Task } from "./lessons/lab";
 import { type Course, showLessons } from "./lessons/panel";
 import type { Situation } from "./link/situation";
 import { ClusterMap } from "./map/map";
 import { Menu } from "./map/menu";
+import { withExample } from "./navigation/examples";
+import { Gallery } from "./navigation/gallery";
+import { showSave } from "./navigation/save";
 import { Tabs } from "./navigation/tabs";
 import { showAnswer } from "./parts/answer";
 import { showControls } from "./parts/controls";
@@ -31,11 +35,18 @@ const ask = startEngines(start.program, start.engine);
 const adviser = new Adviser(ask);
 const examples = examplesOf(given.tables);
 const course = { ...given, task: start.task };
-const session = new Session(ask, completer(ask, adviser, start, given.first, examples, course));
+const complete = completer(ask, adviser, start, given.first, examples, course);
+const session = new Session(ask, (situation) => complete(withExample(situation)));
 const player = new Player(session);
 const menu = new Menu(find("menu"));
 
-new Tabs(session);
+const tabs = new Tabs(session, player);
+const gallery = new Gallery(session, player);
+showSave(session, ask, menu);
+new CompareView(session, ask, menu, {
+  cluster: () => tabs.last.cluster.scenario ?? start.scenario ?? given.first,
+  pickExample: (take) => gallery.pick(take),
+});
 showHeader(session);
 showAnswer(session);
 showLogs();

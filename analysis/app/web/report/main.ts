@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Draws a report around its headline, from the data in the page.
+import { installsOf } from "../shared/chart/installs";
 import { find, html, svg, write } from "../shared/dom";
 import { hatching } from "../shared/look/charts";
 import { showTheme } from "../shared/look/frame";
@@ -30,6 +31,8 @@ const partOf = (part: Part): HTMLElement => {
       return tableOf(part);
     case "course":
       return courseOf(part);
+    case "installs":
+      return html("figure", { class: "chart" }, ...installsOf(part.runs));
     case "bars":
       return barsOf(part);
     case "drawing":

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // What the program writes into a report (output/renderers.cc). Times are ms since the run began. All texts are plain text.
+import type { Install } from "../shared/chart/installs";
 import type { Film } from "./film";
 
 export interface Report {
@@ -11,7 +12,7 @@ export interface Report {
   foot: string;
 }
 
-export type Part = (Words | Table | Course | Bars | Lines | Drawing | Film) & { screen_only?: true };
+export type Part = (Words | Table | Course | Installs | Bars | Lines | Drawing | Film) & { screen_only?: true };
 
 export interface Words {
   kind: "text" | "command";
@@ -44,6 +45,12 @@ export interface Course {
       marks: { at: number; is: "fault" | "heals" | "note"; says: string }[];
     }[];
   }[];
+}
+
+/** The releases of several runs, from a common zero. */
+export interface Installs {
+  kind: "installs";
+  runs: Install[];
 }
 
 /** Bars on one scale: the ways of a write, or any figures. */

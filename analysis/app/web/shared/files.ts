@@ -2,10 +2,10 @@
 // Files that people open and save.
 import { find, html, press } from "./dom";
 
-export const fileLink = (name: string, text: string): HTMLAnchorElement =>
+export const fileLink = (name: string, content: string | Blob): HTMLAnchorElement =>
   html(
     "a",
-    { download: name, href: URL.createObjectURL(new Blob([text], { type: "application/octet-stream" })) },
+    { download: name, href: URL.createObjectURL(new Blob([content], { type: "application/octet-stream" })) },
     name,
   );
 
@@ -31,12 +31,15 @@ export const onPicked = (button: string, field: string, take: (text: string) => 
   });
 };
 
-/** For a spreadsheet, which must take no text for a formula. */
-export const tabbed = (rows: (string | number | null)[][]): string =>
-  rows
-    .map((row) =>
-      row
-        .map((cell) => (typeof cell === "string" ? cell.replace(/\s/g, " ").replace(/^ *[=+@"-]/, "'$&") : cell))
-        .join("\t"),
-    )
-    .join("\n");
+type Cell = string | number | null;
+
+/** A spreadsheet must take no text for a formula. */
+const inert = (cell: Cell) => (typeof cell === "string" ? cell.replace(/\s/g, " ").replace(/^ *[=+@"-]/, "'$&") : cell);
+
+export const tabbed = (rows: Cell[][]): string => rows.map((row) => row.map(inert).join("\t")).join("\n");
+
+/** RFC 4180 */
+export const csvOf = (rows: Cell[][]): string => {
+  const quoted = (cell: Cell) => (/[",;]/.test(String(cell)) ? `"${String(cell).replaceAll('"', '""')}"` : cell);
+  return rows.map((row) => `${row.map(inert).map(quoted).join(",")}\n`).join("");
+};

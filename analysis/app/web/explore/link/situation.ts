@@ -14,9 +14,17 @@ export interface Pinned {
 
 export type SideName = "A" | "B";
 
-/** The two scenarios of a comparison, and what is shown of them. */
+/** The two scenarios of a comparison, and what is shown of them. A side without a title is named after its routing. */
 export interface Pair extends Record<SideName, { title: string; scenario: string }> {
-  vary?: { setting: string; from: string; to: string }; // none: the breakdown
+  vary?: Varied; // none: the breakdown
+}
+
+/** What is left out or does not fit the scenarios gets a default. */
+export interface Varied {
+  setting?: string; // its path
+  from?: number;
+  to?: number;
+  metric?: string;
 }
 
 export interface Situation {
@@ -53,9 +61,8 @@ export const viewOf = ({ view }: Situation): View =>
 export const playsRun = (situation: Situation): boolean => ["cluster", "sites"].includes(viewOf(situation));
 
 const isPair = ({ A, B, vary }: Pair) =>
-  [A.title, A.scenario, B.title, B.scenario, ...(vary ? [vary.setting, vary.from, vary.to] : [])].every(
-    (text) => typeof text === "string",
-  );
+  [A.title, A.scenario, B.title, B.scenario].every((text) => typeof text === "string") &&
+  [vary?.from ?? 0, vary?.to ?? 0].every(Number.isFinite);
 
 const isSituation = (value: unknown): value is Situation => {
   if (typeof value !== "object" || value === null) return false;

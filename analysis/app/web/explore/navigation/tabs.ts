@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The tabs of the header. Each opens what its view showed last.
 import { find, html, set } from "../../shared/dom";
+import { comparing } from "../compare/pairs";
+import type { Player } from "../core/player";
 import type { Session } from "../core/session";
 import { state, watch } from "../core/state";
 import { type Situation, type View, viewOf } from "../link/situation";
@@ -19,11 +21,14 @@ export class Tabs {
     learn: { view: "learn" },
   };
 
-  constructor(session: Session) {
+  constructor(session: Session, player: Player) {
+    const open = async (view: View) => {
+      if (view === tabOf(state.situation) && view !== "learn") return;
+      await session.open(this.last[view]);
+      if (view === "cluster" && !state.situation.at) player.goOn();
+    };
     const views = Object.keys(TITLES) as View[];
-    const buttons = views.map((view) =>
-      html("button", { "data-key": view, click: () => session.open(this.last[view]) }, TITLES[view]),
-    );
+    const buttons = views.map((view) => html("button", { "data-key": view, click: () => open(view) }, TITLES[view]));
     find("tabs").append(...buttons);
     watch(
       () => [state.situation],
@@ -34,7 +39,10 @@ export class Tabs {
         root.dataset.view = viewOf(situation);
         root.classList.toggle("sites", viewOf(situation) === "sites");
         for (const [i, button] of buttons.entries()) set(button, { "aria-current": views[i] === tab && "page" });
-        if (tab !== "learn") this.last[tab] = situation;
+        if (tab === "learn") return;
+        // A side that is open in the cluster view returns to its comparison with the edits.
+        if (situation.side) this.last.compare = comparing(situation);
+        this.last[tab] = { ...situation, ...(tab === "cluster" && { side: undefined, compare: undefined }) };
       },
     );
   }

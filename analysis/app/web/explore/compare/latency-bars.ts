@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// The breakdown of latency: for each side its mean, and the hops of a request through each member.
+import { type BreakdownRow, breakdownOf, breakdownText, type Segment, timeText } from "../../shared/chart/breakdown";
+import { sheetOf } from "../../shared/chart/sheet";
+import { digits } from "../../shared/chart/words";
+import { html, set } from "../../shared/dom";
+import { stretchesOf } from "../../shared/look/charts";
+import type { Path, Result, Setup } from "./answers";
+import { type Both, SIDES } from "./pairs";
+
+const KEY = {
+  write: "API server to member and back",
+  pass: "follower to leader and back",
+  copy: "wait for a quorum (a majority)",
+  work: "fsync, CPU and queueing",
+  omitted: "the wait that the thesis omits",
+  ghost: "the wait that the thesis omits",
+  whole: "with faults or Kubernetes, only the total is known",
+};
+
+/** By the hops' names in `etcdlab explain --json`. */
+const HOP_NAMES: Record<string, string> = { "client link": "request", "client link back": "response" };
+
+const segmentOf = (name: string, ms: number, look: string): Segment => ({
+  ms,
+  look,
+  labels: [`${name} ${digits(ms)}`, digits(ms)],
+});
+
+const rowOf = ({ member, ms, hops, omitted_ms }: Path, leader: string, isThesis: boolean): BreakdownRow => {
+  const segments = stretchesOf(hops, ms).flatMap(({ kind, time, name }) => {
+    if (hops.length === 0) return [{ ms: time, look: "whole", labels: [timeText(time)] }];
+    const omitted = kind === "copy" && !isThesis ? Math.min(time, omitted_ms) : 0;
+    return [segmentOf(name, omitted, "omitted"), segmentOf(HOP_NAMES[name] ?? name, time - omitted, kind)].filter(
+      (segment) => segment.ms > ms / 1000,
+    );
+  });
+  return {
+    names: [`via ${member}${member === leader && hops.length > 0 ? " (leader)" : ""}`, `via ${member}`],
+    total: timeText(ms),
+    segments,
+    ghost:
+      isThesis && omitted_ms > 0
+        ? { ms: omitted_ms, look: "ghost", labels: [`omitted: quorum ${digits(omitted_ms)}`, "omitted"] }
+        : undefined,
+  };
+};
+
+export const latencyBarsOf = (titles: Both<string>, setups: Both<Setup>, results: Both<Result>): HTMLElement[] => {
+  const sides = SIDES.map((side) => {
+    const { mean_ms, paths, leader, install, noun } = results[side];
+    const time = mean_ms === undefined ? "" : timeText(mean_ms);
+    return {
+      name: titles[side],
+      ms: mean_ms,
+      labels: time
+        ? [`mean ${results.A.noun === results.B.noun ? "" : `${noun} `}${time}`, time]
+        : ["No request succeeded."],
+      measured: install ? undefined : setups[side].measured_ms,
+      rows: paths.map((path) => rowOf(path, leader, setups[side].cluster.accounting === "thesis")),
+    };
+  });
+  const rows = sides.flatMap((side) => side.rows);
+  // With the ghosts, the scale is the same in both models.
+  const ends = rows.map(({ segments, ghost }) => segments.reduce((end, { ms }) => end + ms, ghost?.ms ?? 0));
+  const most = 1.03 * Math.max(0.001, ...ends, ...sides.flatMap(({ ms = 0, measured = 0 }) => [ms, measured]));
+  const bars = sheetOf((width) => breakdownOf(sides, most, rows.length > 6 ? 20 : rows.length > 4 ? 26 : 34, width));
+  set(bars.element, { role: "img", "aria-label": breakdownText(sides) });
+  const looks = new Set(rows.flatMap(({ segments, ghost }) => [...segments, ghost].map((each) => each?.look)));
+  const key = Object.entries(KEY).filter(([look]) => looks.has(look));
+  return [
+    bars.element,
+    html("div", { class: "key" }, ...key.map(([look, text]) => html("span", { class: look }, text))),
+  ];
+};

@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// The two sides with their maps and menus, and the settings in which they differ.
+import { isStill } from "../../shared/chart/sheet";
+import { html, refill, set, write } from "../../shared/dom";
+import { fileLink, textOf } from "../../shared/files";
+import { type Places, placesOf } from "../../shared/map/places";
+import type { Session } from "../core/session";
+import { complain, state } from "../core/state";
+import type { Pair, SideName } from "../link/situation";
+import type { Item, Menu } from "../map/menu";
+import type { Result, Setup } from "./answers";
+import { differencesOf } from "./differences";
+import type { Edits } from "./edits";
+import { type Both, both, otherOf, pairOf, SIDES } from "./pairs";
+import { SideMap } from "./side-map";
+import type { Simulations } from "./simulations";
+import { titleOf } from "./wording";
+
+/** Where else a side's scenario can come from. */
+export interface Sources {
+  cluster(): string;
+  pickExample(take: (title: string, scenario: string) => void): void;
+}
+
+/** How long the slower side's requests take on screen before they repeat, in ms. */
+const ON_SCREEN = 7000;
+
+export const badge = (side: SideName): HTMLElement => html("span", { class: `badge side-${side}` }, side);
+
+export class SetupPanel {
+  private readonly inBoth = html("input", { type: "checkbox", id: "in-both", checked: true });
+  private readonly moving = html("input", { type: "checkbox", id: "animate", checked: !isStill() });
+  private readonly differences = html("div", {
+    id: "differences",
+    tabindex: 0,
+    role: "group",
+    "aria-label": "What differs",
+  });
+  private readonly titles = both((side) =>
+    html("button", { class: "down", "aria-haspopup": "dialog", click: () => this.openMenu(side) }),
+  );
+  private readonly maps = both(
+    (side) =>
+      new SideMap(side, {
+        rtt: (ends, text) => this.edits.rtt(side, ends, text, this.inBoth.checked),
+        leader: (member) => this.edits.leader(side, member),
+      }),
+  );
+  private readonly cards = both((side) =>
+    html(
+      "section",
+      { id: `side-${side}`, class: `side card side-${side}`, "aria-label": `Scenario ${side}` },
+      html("h2", {}, badge(side), this.titles[side]),
+      this.maps[side].element,
+    ),
+  );
+  readonly element = html(
+    "div",
+    { id: "setup" },
+    this.cards.A,
+    html(
+      "div",
+      { id: "differs" },
+      this.differences,
+      html("p", {}, "Type a round-trip time (RTT) on a map, or click a member to make it the leader."),
+      html("label", {}, this.inBoth, "Edit RTTs in both A and B"),
+      html("label", {}, this.moving, "Animate messages"),
+    ),
+    this.cards.B,
+  );
+  private readonly places = new Map<string, Places>(); // by the nodes' names, so that an edit moves no node
+  private frame = 0;
+
+  constructor(
+    private readonly session: Session,
+    private readonly simulations: Simulations,
+    private readonly edits: Edits,
+    private readonly menu: Menu,
+    private readonly sources: Sources,
+  ) {
+    set(this.moving, { change: () => this.animate() });
+  }
+
+  show(pair: Pair, setups: Both<Setup>, results?: Both<Result>, varied?: string[]): void {
+    const most = Math.max(...SIDES.map((side) => setups[side].cluster.nodes.length));
+    this.element.classList.toggle("crowded", most > 4);
+    for (const side of SIDES) {
+      const { cluster } = setups[side];
+      const names = String(cluster.nodes.map(({ name }) => name));
+      const places = this.places.get(names) ?? placesOf(cluster);
+      this.places.set(names, places);
+      write(this.titles[side], titleOf(pair, setups, side));
+      this.maps[side].show(cluster, places, results?.[side], varied);
+    }
+    const rows = differencesOf(setups).map((row) =>
+      html(
+        "tr",
+        {},
+        html("th", { scope: "row", title: row.path }, row.name),
+        ...SIDES.map((side) => html("td", { class: `side-${side}` }, row[side])),
+      ),
+    );
+    const head = html("tr", {}, html("th", {}, "What differs"), ...SIDES.map((side) => html("th", {}, badge(side))));
+    const none = html("tr", {}, html("td", { colspan: 3 }, "A and B are identical."));
+    refill(this.differences, [
+      html("table", {}, html("thead", {}, head), html("tbody", {}, ...(rows.length > 0 ? rows : [none]))),
+    ]);
+    this.animate();
+  }
+
+  /** Both maps have the same clock, so the faster side completes more requests. */
+  private animate() {
+    cancelAnimationFrame(this.frame);
+    const pace = Math.max(...SIDES.map((side) => this.maps[side].period)) / ON_SCREEN;
+    const next = (time: number) => {
+      const goesOn = this.moving.checked && state.situation.view === "compare";
+      for (const side of SIDES) this.maps[side].animate(goesOn ? time * pace : Number.NaN);
+      if (goesOn) this.frame = requestAnimationFrame(next);
+    };
+    next(performance.now());
+  }
+
+  private openMenu(side: SideName) {
+    const [pair, other] = [pairOf(state.situation), otherOf(side)];
+    const choose = (title: string, scenario: string) => this.edits.choose(side, title, scenario);
+    const picker = html("input", { type: "file", accept: ".json,.yaml,.yml" });
+    set(picker, {
+      change: async () => {
+        for (const file of picker.files ?? []) choose(file.name.replace(/\.\w+$/, ""), await textOf(file));
+      },
+    });
+    const { lab } = state.situation;
+    const items: Item[] = [
+      [
+        "Open in Cluster",
+        "to add faults or change any setting",
+        () => this.session.open({ view: "messages", scenario: pair[side].scenario, compare: pair, side, lab }),
+      ],
+      [`Copy of ${other}`, "the same scenario", () => this.edits.copy(side, false)],
+      [`${other} with a leader proxy`, "next to each API server", () => this.edits.copy(side, true)],
+      ["Current cluster", "from the Cluster tab", () => choose("", this.sources.cluster())],
+      ["Example…", "a built-in scenario", () => this.sources.pickExample(choose)],
+      ["Open a file…", "a scenario in YAML or JSON", () => picker.click()],
+      [
+        `Save ${side}.json`,
+        "for the command line",
+        () => this.simulations.saved(pair, side).then((text) => fileLink(`${side}.json`, text).click(), complain),
+      ],
+    ];
+    this.menu.open(this.titles[side], `Scenario ${side}`, items);
+  }
+}

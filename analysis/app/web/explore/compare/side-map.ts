@@ -1,0 +1,161 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// The map of one side: its nodes and RTTs, the links that requests use, and requests on their way.
+import { html, refill, set, svg, zoom } from "../../shared/dom";
+import { type LinkView, linkView, placeLinks } from "../../shared/map/links";
+import { between, FRAME, type Places, type Spot } from "../../shared/map/places";
+import type { Cluster, ClusterNode, Link } from "../../shared/run/cluster";
+import { clientsOf } from "../../shared/story/words";
+import type { Result } from "./answers";
+
+/** A message of a request. Its kind is the class of a colour, and its times are ms since the request began. */
+interface Leg {
+  from: string;
+  to: string;
+  kind: "write" | "pass" | "copy";
+  start: number;
+  end: number;
+}
+
+export interface MapEdits {
+  rtt(ends: Link["ends"], text: string): void;
+  leader(member: string): void;
+}
+
+/** With more links, only those that requests use have a label. */
+const FEW_LINKS = 6;
+
+const joins = (ends: string[], a: string, b: string) => ends.includes(a) && ends.includes(b);
+
+/** The messages of one request through each member that served some, one request after the other. */
+const legsOf = (cluster: Cluster, { paths, leader }: Result): Leg[] => {
+  const { nodes, links, accounting } = cluster;
+  const rtt = (a: string, b: string) => (a === b ? 0 : (links.find(({ ends }) => joins(ends, a, b))?.rtt_ms ?? 0));
+  const followers = nodes.filter(({ member, name }) => member && name !== leader).map(({ name }) => name);
+  const quorum = followers.sort((a, b) => rtt(a, leader) - rtt(b, leader)).slice(0, (followers.length + 1) >> 1);
+  const proxy = nodes.find((node) => node.proxy && !node.api)?.name;
+  const legs: Leg[] = [];
+  let now = 0;
+  const travel = (kind: Leg["kind"], ...pairs: [from: string, to: string][]) => {
+    const sent = pairs.map(([from, to]) => ({ from, to, kind, start: now, end: now + rtt(from, to) / 2 }));
+    legs.push(...sent.filter(({ from, to }) => from !== to));
+    now = Math.max(now, ...sent.map(({ end }) => end));
+  };
+  for (const { member, omitted_ms } of leader ? paths : []) {
+    const client = cluster.endpoints === "local" ? member : clientsOf(cluster)[0];
+    const via = proxy ?? client;
+    const peers = accounting === "thesis" && omitted_ms > 0 ? [] : quorum;
+    travel("write", [client, via]);
+    travel("write", [via, member]);
+    travel("pass", [member, leader]);
+    travel("copy", ...peers.map((peer): [string, string] => [leader, peer]));
+    travel("copy", ...peers.map((peer): [string, string] => [peer, leader]));
+    travel("pass", [leader, member]);
+    travel("write", [member, via]);
+    travel("write", [via, client]);
+  }
+  return legs;
+};
+
+export class SideMap {
+  private readonly lines = svg("svg", { "aria-hidden": "true" });
+  private readonly messages = svg("svg", { "aria-hidden": "true" });
+  private readonly controls = html("div");
+  readonly element = html("div", { class: "side-map" }, this.lines, this.messages, this.controls);
+  private shape = ""; // the elements stay while this does, because one of them may have the focus
+  private nodes = new Map<string, HTMLElement>();
+  private links: LinkView[] = [];
+  private spots: Record<string, Spot> = {};
+  private legs: Leg[] = [];
+
+  constructor(
+    private readonly side: string,
+    private readonly edits: MapEdits,
+  ) {}
+
+  /** How long the requests take after which the messages repeat, in ms. */
+  get period(): number {
+    return Math.max(0, ...this.legs.map(({ end }) => end));
+  }
+
+  /** @param varied the link whose RTT is being varied */
+  show(cluster: Cluster, places: Places, result?: Result, varied?: string[]): void {
+    this.build(cluster);
+    const leader = result?.leader ?? cluster.settings.leader?.value;
+    this.legs = result ? legsOf(cluster, result) : [];
+    const [width, height, by] = [this.element.clientWidth, this.element.clientHeight, zoom()];
+    // The side's title is in the top left corner.
+    const crowded = Object.values(places).some(({ x, y }) => (x / FRAME.x) * width < 230 * by && y < FRAME.y / 4);
+    const [side, top, bottom] = [52, crowded ? 84 : 46, 36].map((edge) => edge * by);
+    this.spots = Object.fromEntries(
+      Object.entries(places).map(([name, { x, y }]) => [
+        name,
+        { x: side + (x / FRAME.x) * (width - 2 * side), y: top + (y / FRAME.y) * (height - top - bottom) },
+      ]),
+    );
+    for (const [name, node] of this.nodes) {
+      Object.assign(node.style, { left: `${this.spots[name].x}px`, top: `${this.spots[name].y}px` });
+      if (node instanceof HTMLButtonElement) set(node, { "aria-pressed": String(name === leader) });
+    }
+    const lines = this.links.flatMap((link, i) => {
+      const kinds = [
+        ...new Set(this.legs.filter(({ from, to }) => joins(link.ends, from, to)).map(({ kind }) => kind)),
+      ];
+      const isVaried = varied !== undefined && joins(link.ends, varied[0], varied[1]);
+      link.show(cluster.links[i].rtt_ms);
+      link.label.classList.toggle("unused", kinds.length === 0);
+      link.label.classList.toggle("varied", isVaried);
+      link.label.hidden = kinds.length === 0 && !isVaried && this.links.length > FEW_LINKS;
+      const [a, b] = link.ends.map((name) => this.spots[name]);
+      return (kinds.length > 0 ? kinds : ["unused"]).map((kind, at, all) => {
+        const [from, to] = [0, 1].map((part) => between(a, b, part, 4.5 * (at - (all.length - 1) / 2)));
+        return svg("line", { class: kind, x1: from.x, y1: from.y, x2: to.x, y2: to.y });
+      });
+    });
+    this.lines.replaceChildren(...lines);
+    const shown = this.links.filter(({ label }) => !label.hidden);
+    placeLinks(shown, this.spots, {
+      width,
+      height,
+      node: 50 * by,
+      zoom: by,
+      toPixels: (at) => at,
+      toPlace: (at) => at,
+    });
+  }
+
+  /** @param ms the time on a clock that both sides share */
+  animate(ms: number): void {
+    const now = ms % this.period;
+    this.messages.replaceChildren(
+      ...this.legs
+        .filter(({ start, end }) => start <= now && now < end)
+        .map(({ from, to, kind, start, end }) => {
+          const { x, y } = between(this.spots[from], this.spots[to], (now - start) / (end - start));
+          return svg("circle", { class: kind, cx: x.toFixed(1), cy: y.toFixed(1), r: 6 });
+        }),
+    );
+  }
+
+  private build(cluster: Cluster) {
+    const shape = JSON.stringify([cluster.nodes, cluster.links.map(({ ends }) => ends)]);
+    if (shape === this.shape) return;
+    this.shape = shape;
+    this.nodes = new Map(cluster.nodes.map((node) => [node.name, this.nodeOf(node, cluster)]));
+    this.links = cluster.links.map((link) => linkView(link, (text) => this.edits.rtt(link.ends, text)));
+    refill(this.controls, [...this.nodes.values(), ...this.links.map(({ label }) => label)]);
+  }
+
+  private nodeOf({ name, member, api, proxy }: ClusterNode, cluster: Cluster) {
+    if (member) {
+      const title = `Make ${name} the leader of ${this.side}`;
+      const click = () => this.edits.leader(name);
+      return html(
+        "button",
+        { class: "member", "data-key": name, title, "aria-label": title, click },
+        html("span", {}, name),
+      );
+    }
+    const text = api && clientsOf(cluster).length === 1 ? "API server" : name;
+    return html("div", { class: "host" }, proxy && text !== "proxy" && html("i", {}, "proxy"), html("span", {}, text));
+  }
+}

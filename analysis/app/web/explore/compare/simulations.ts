@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// The requests that Compare makes of the engine. Answers are kept, so that Undo and the switches need no simulation.
+import type { Change } from "../../shared/run/cluster";
+import type { Ask } from "../engine/engines";
+import type { Pair, SideName } from "../link/situation";
+import type { Point, Result, Setup, Verdict } from "./answers";
+import { type Both, SIDES } from "./pairs";
+
+/** Enough for several sweeps of 210 runs. */
+const MOST_KEPT = 2000;
+
+/** A side as the engine takes it. Its letter is its name in headlines. */
+export const askedSide = (pair: Pair, side: SideName): { scenario: string; settings: string[] } => ({
+  scenario: pair[side].scenario,
+  settings: [`name=${side}`],
+});
+
+export class Simulations {
+  private readonly kept = new Map<string, unknown>();
+
+  constructor(private readonly ask: Ask) {}
+
+  setup(pair: Pair, side: SideName, signal?: AbortSignal): Promise<Setup> {
+    return this.once("setup", askedSide(pair, side), signal);
+  }
+
+  result(pair: Pair, side: SideName, signal: AbortSignal): Promise<Result> {
+    return this.once("side", askedSide(pair, side), signal);
+  }
+
+  verdict(pair: Pair, results: Both<Result>, signal: AbortSignal): Promise<Verdict> {
+    const sides = SIDES.map((side) => ({ ...askedSide(pair, side), summary: results[side].summary }));
+    return this.once("verdict", { sides }, signal);
+  }
+
+  point(scenario: string, settings: string[], signal: AbortSignal): Promise<Point> {
+    return this.once("point", { scenario, settings }, signal);
+  }
+
+  async changed(scenario: string, changes: Change[]): Promise<string> {
+    if (changes.length === 0) return scenario;
+    return (await this.once<{ scenario: string }>("change", { scenario, changes })).scenario;
+  }
+
+  /** The file of a side, for the command line. */
+  saved(pair: Pair, side: SideName): Promise<string> {
+    return this.changed(pair[side].scenario, [{ do: "set", path: "name", value: side }]);
+  }
+
+  private async once<Answer>(what: string, question: object, signal?: AbortSignal): Promise<Answer> {
+    const key = what + JSON.stringify(question);
+    const answer = this.kept.get(key) ?? (await this.ask(what, question, { signal }));
+    this.kept.delete(key);
+    this.kept.set(key, answer);
+    if (this.kept.size > MOST_KEPT) this.kept.delete([...this.kept.keys()][0]);
+    signal?.throwIfAborted();
+    return answer as Answer;
+  }
+}

@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// Which setting is varied, and over which values.
+import type { Varied } from "../../link/situation";
+import type { NamedSetting, Setup } from "../answers";
+import type { Both } from "../pairs";
+
+export interface Range {
+  setting: NamedSetting;
+  metric: string;
+  unit: string;
+  now?: number; // the value in the scenarios, if it is the same in both
+  stops: number[]; // of choices: their positions
+  values: string[]; // by stop, as `--set` takes them
+}
+
+type Offer = Pick<Setup, "settings" | "metrics">;
+
+const MS_OF: Record<string, number | undefined> = { ns: 1e-6, us: 1e-3, µs: 1e-3, ms: 1, s: 1e3, min: 6e4, h: 3.6e6 };
+
+const clean = (value: number) => Number(value.toPrecision(9));
+
+/** A number as people type it, and its unit. Durations are in ms. */
+export const quantityOf = (text: string): [value: number, unit: string] | undefined => {
+  const grouped = text.trim().replace(/^[1-9]\d{0,2}([, \u00a0\u202f]\d{3})+(?!\d)/, (all) => all.replace(/\D/g, ""));
+  const [, number, unit] = grouped.match(/^(\d*[.,]?\d+(?:e[+-]?\d+)?)\s*([^\d\s.,]*)$/) ?? [];
+  if (number === undefined) return undefined;
+  return [clean(Number(number.replace(",", ".")) * (MS_OF[unit] ?? 1)), MS_OF[unit] ? "ms" : unit];
+};
+
+/** Both ends, and about `most` round values between them. */
+export const stopsOf = (from: number, to: number, most: number, whole: boolean): number[] => {
+  const power = 10 ** Math.floor(Math.log10((to - from) / most));
+  const steps = [1, 2, 2.5, 5, 10].map((factor) => clean(factor * power));
+  const step = steps.find((each) => clean(each * most) >= clean(to - from) && (!whole || Number.isInteger(each))) ?? 1;
+  const first = Math.ceil(clean(from / step + 0.25));
+  const inner = Array.from({ length: Math.floor(clean(to / step - 0.25)) - first + 1 }, (_, i) =>
+    clean((first + i) * step),
+  );
+  return [from, ...inner, to];
+};
+
+/** The settings that either side has and that can be varied, the common ones first. */
+export const variablesOf = ({ A, B }: Both<Offer>): NamedSetting[] =>
+  [...new Map([...A.settings, ...B.settings].map((setting) => [setting.path, setting])).values()]
+    .filter(({ quantity, choices }) => quantity || choices)
+    .sort((a, b) => Number(!a.common) - Number(!b.common));
+
+/** The metrics that both sides have. */
+export const metricsOf = ({ A, B }: Both<Offer>): string[] =>
+  Object.keys(A.metrics).filter((name) => A.metrics[name] === B.metrics[name]);
+
+const endsAround = (value: number, { path, quantity }: NamedSetting, unit: string): [number, number] => {
+  if (value === 0) return unit === "/s" ? [100, 2000] : [0, unit === "%" ? 2 : 10];
+  if (path.endsWith("rtt")) return [Math.min(1, value / 2), value * (value < 100 ? 10 : 2)];
+  return [quantity === "whole" ? Math.ceil(value / 2) : value / 2, value * (value === 1 ? 10 : 4)];
+};
+
+export const rangeOf = (varied: Varied, setups: Both<Offer>): Range => {
+  const variables = variablesOf(setups);
+  const leader = setups.A.settings.find(({ path }) => path === "leader")?.value ?? "";
+  const setting =
+    variables.find(({ path }) => path === varied.setting) ??
+    variables.find(({ ends }) => ends?.includes("api") && ends.includes(leader)) ??
+    variables[0];
+  const metrics = metricsOf(setups);
+  const metric = metrics.find((name) => name === varied.metric) ?? metrics[0];
+  if (setting.choices)
+    return { setting, metric, unit: "", stops: setting.choices.map((_, i) => i), values: setting.choices };
+  const [value, unit] = quantityOf(setting.value) ?? [0, ""];
+  const [least, most] = endsAround(value, setting, unit).map(clean);
+  const { from = least, to = most } = setting.path === varied.setting ? varied : {};
+  const [low, high] = from < to ? [from, to] : [least, most];
+  // A Helm install takes a hundred times as long to simulate.
+  const stops = stopsOf(low, high, metrics.includes("install_s") ? 10 : 20, setting.quantity === "whole");
+  const isShared = [setups.A, setups.B].every(({ settings }) =>
+    settings.every((each) => each.path !== setting.path || each.value === setting.value),
+  );
+  return { setting, metric, unit, now: isShared ? value : undefined, stops, values: stops.map((stop) => stop + unit) };
+};

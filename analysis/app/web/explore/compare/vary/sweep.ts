@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// Simulates each side at each value with several seeds, in the background.
+import type { Pair } from "../../link/situation";
+import type { Setup } from "../answers";
+import { settingOf } from "../differences";
+import { type Both, both, SIDES } from "../pairs";
+import type { Simulations } from "../simulations";
+import type { Sample } from "./curves";
+import type { Range } from "./range";
+
+export const SEEDS = 5;
+
+/** Each simulation has a worker with memory of its own. */
+const MOST_AT_ONCE = 4;
+
+/** By stop, then by seed. */
+export type Samples = Both<(Sample | undefined)[][]>;
+
+/**
+ * The first seed of every value comes first, so that the whole curve appears early. A side without the setting stays as
+ * it is. Runs that would be the same are simulated once.
+ * @param arrived called at the start and after each run, with the share of the runs that have ended
+ */
+export const sweep = async (
+  simulations: Simulations,
+  pair: Pair,
+  setups: Both<Setup>,
+  { setting: { path }, values }: Range,
+  arrived: (samples: Samples, done: number) => void,
+  signal: AbortSignal,
+): Promise<void> => {
+  const samples: Samples = both(() => values.map(() => []));
+  const jobs = new Map<string, { scenario: string; settings: string[]; takers: ((sample: Sample) => void)[] }>();
+  for (let seed = 0; seed < SEEDS; ++seed) {
+    for (const [stop, value] of values.entries()) {
+      for (const side of SIDES) {
+        const first = BigInt(settingOf(setups[side], "seed")?.value ?? 1);
+        const settings = [`seed=${first + BigInt(seed)}`];
+        if (settingOf(setups[side], path)) settings.push(`${path}=${value}`);
+        const { scenario } = pair[side];
+        const job = jobs.get(scenario + settings) ?? { scenario, settings, takers: [] };
+        jobs.set(scenario + settings, job);
+        job.takers.push((sample) => {
+          samples[side][stop][seed] = sample;
+        });
+      }
+    }
+  }
+  const waiting = [...jobs.values()];
+  let ended = 0;
+  const work = async () => {
+    for (let job = waiting.shift(); job; job = waiting.shift()) {
+      const sample = await simulations
+        .point(job.scenario, job.settings, signal)
+        .catch((error) => ({ error: error.message }));
+      signal.throwIfAborted();
+      for (const take of job.takers) take(sample);
+      arrived(samples, ++ended / jobs.size);
+    }
+  };
+  arrived(samples, 0);
+  await Promise.all(Array.from({ length: Math.min(MOST_AT_ONCE, navigator.hardwareConcurrency || 2) }, work));
+};

@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// The headline of a sweep, and the names of its metrics.
+import { capital, list } from "../../../shared/story/words";
+import type { SideName } from "../../link/situation";
+import { type Both, otherOf, SIDES } from "../pairs";
+import { type Crossover, type CurvePoint, crossoversOf, lowerOf } from "./curves";
+import type { Range } from "./range";
+
+export interface Metric {
+  name: string;
+  unit: string;
+  lower: string; // what the side with the lower value is
+}
+
+/** @param path in summary.json */
+export const metricOf = (column: string, path: string): Metric => {
+  const [, group, operation, , statistic] = path.split("/");
+  if (group === "latency_ms") {
+    const noun = operation === "put" ? "write" : operation.endsWith("izable_range") ? "read" : operation;
+    return { name: `${statistic === "mean" ? "Mean" : statistic} ${noun} latency`, unit: "ms", lower: "is faster" };
+  }
+  const known: Record<string, Metric> = {
+    install_s: { name: "Install time", unit: "s", lower: "is faster" },
+    outage_ms: { name: "Total outage", unit: "ms", lower: "has the shorter outage" },
+    failover_ms: { name: "Failover time", unit: "ms", lower: "fails over faster" },
+    failed: { name: "Failed requests", unit: "", lower: "has fewer failures" },
+    throughput_per_s: { name: "Throughput", unit: "/s", lower: "has the lower throughput" },
+  };
+  return known[column] ?? { name: column, unit: "", lower: "is lower" };
+};
+
+export const withUnit = (value: number | string, unit: string): string =>
+  `${value}${unit && !unit.startsWith("/") ? "\u00a0" : ""}${unit}`;
+
+export const amountOf = (value: number, unit: string): string =>
+  withUnit(value >= 1000 ? Math.round(value).toLocaleString("en") : Number(value.toPrecision(3)), unit);
+
+/** A crossover lies between two stops, so it has no more digits than their distance supports. */
+export const crossoverText = ({ x, between }: Crossover, unit: string): string => {
+  const step = 10 ** Math.floor(Math.log10((between[1] - between[0]) / 2.5));
+  return `about ${withUnit(Number((Math.round(x / step) * step).toPrecision(9)), unit)}`;
+};
+
+/** "the RTT between e1 and e2" */
+const subjectOf = ({ setting: { name, path } }: Range) =>
+  name === path ? name : `the ${/^.[A-Z]/.test(name) ? name : name.charAt(0).toLowerCase() + name.slice(1)}`;
+
+const ofOneCurve = (range: Range, { name, unit }: Metric, points: CurvePoint[]): [string, string] => {
+  const sound = points.filter(({ y, trouble }) => y !== undefined && !trouble);
+  if (sound.length < 2) return ["Too few runs have a result to show a trend.", ""];
+  const at = ({ x }: CurvePoint) => (range.setting.choices ? range.values[x] : withUnit(x, range.unit));
+  const amount = ({ y = 0 }: CurvePoint) => amountOf(y, unit);
+  const sorted = [...sound].sort((a, b) => (a.y ?? 0) - (b.y ?? 0));
+  const [least, most] = [sorted[0], sorted[sorted.length - 1]];
+  if ((least.high ?? 0) >= (most.low ?? 0) || amount(least) === amount(most))
+    return [
+      `${name} does not clearly depend on ${subjectOf(range)}.`,
+      `It stays near ${amount(least)}, within the range of the seeds.`,
+    ];
+  const extremes = `The lowest value is ${amount(least)} at ${at(least)}, and the highest is ${amount(most)} at ${at(most)}.`;
+  if (range.setting.choices) {
+    const tied = sorted.filter(({ low = 0 }) => low <= (least.high ?? 0)).map(at);
+    return [
+      `${name} is lowest with ${list(tied)}: ${amount(least)}.`,
+      `The highest value is ${amount(most)}, with ${at(most)}.`,
+    ];
+  }
+  const [first, last] = [sound[0], sound[sound.length - 1]];
+  return [
+    `${name} goes from ${amount(first)} to ${amount(last)} as ${subjectOf(range)} goes from ${at(first)} to ${at(last)}.`,
+    [least, most].every((point) => point === first || point === last) ? "All other settings stay the same." : extremes,
+  ];
+};
+
+const ofTwoCurves = (
+  range: Range,
+  metric: Metric,
+  curves: Both<CurvePoint[]>,
+  names: Both<string>,
+): [string, string] => {
+  const lower = curves.A.map((point, i) => lowerOf(point, curves.B[i]));
+  const at = (i: number) => (range.setting.choices ? range.values[i] : withUnit(range.stops[i], range.unit));
+  const where = (side?: SideName) => lower.flatMap((each, i) => (each === side ? i : []));
+  const wins = (side: SideName) => `${capital(names[side])} ${metric.lower}`;
+  const winners = SIDES.filter((side) => where(side).length > 0);
+  if (winners.length === 0)
+    return [
+      "There is no clear difference between A and B.",
+      `Neither is lower with all seeds at any value of ${subjectOf(range)}.`,
+    ];
+  if (winners.length === 1 && where().length === 0)
+    return [
+      `${wins(winners[0])} ${range.setting.choices ? "with every choice" : "over the whole range"}.`,
+      range.setting.choices
+        ? ""
+        : `The curves do not cross as ${subjectOf(range)} goes from ${at(0)} to ${at(lower.length - 1)}.`,
+    ];
+  const unclear =
+    where().length > 1 ? `At ${where().length} of the ${lower.length} values, neither is clearly better.` : "";
+  if (range.setting.choices)
+    return [winners.map((side) => `${wins(side)} with ${list(where(side).map(at))}.`).join(" "), unclear];
+  const crossovers = crossoversOf(curves);
+  if (crossovers.length === 0) {
+    const stops = where(winners[0]);
+    return [
+      `${wins(winners[0])} at ${stops.length} of ${lower.length} values, and the curves do not clearly cross.`,
+      `These values lie between ${at(stops[0])} and ${at(stops[stops.length - 1])}. At the others, neither is clearly better.`,
+    ];
+  }
+  const [first] = crossovers;
+  const isWide = range.stops.filter((stop) => first.between[0] < stop && stop < first.between[1]).length > 1;
+  const until = isWide
+    ? `somewhere between ${first.between.map((stop) => withUnit(stop, range.unit)).join(" and ")}`
+    : crossoverText(first, range.unit);
+  const then =
+    crossovers.length > 1
+      ? `The curves cross ${crossovers.length} times.`
+      : `Above that, ${names[otherOf(first.before)]} ${metric.lower}.`;
+  return [
+    `${wins(first.before)} until ${subjectOf(range)} reaches ${until}.`,
+    `${then} ${unclear || "All other settings stay the same."}`,
+  ];
+};
+
+/** @param names of the sides within a sentence; none if they are the same scenario */
+export const sweepHeadline = (
+  range: Range,
+  metric: Metric,
+  curves: Both<CurvePoint[]>,
+  names?: Both<string>,
+): [string, string] => {
+  const [sentence, why] = names ? ofTwoCurves(range, metric, curves, names) : ofOneCurve(range, metric, curves.A);
+  const troubled = range.stops.filter((_, i) => curves.A[i].trouble || curves.B[i].trouble);
+  const trouble = [...curves.A, ...curves.B].find((point) => point.trouble)?.trouble.replace(/\.$/, "");
+  const count = troubled.length === 1 ? "One value is" : `${troubled.length} values are`;
+  return [sentence, trouble ? `${why} ${count} marked with a cross and left out: ${trouble}.` : why];
+};

@@ -1,0 +1,209 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// The Compare view: it follows the situation's pair, simulates it, and shows the result.
+import { timeText } from "../../shared/chart/breakdown";
+import { installsOf } from "../../shared/chart/installs";
+import { find, html, press, set, write } from "../../shared/dom";
+import { toast } from "../../shared/look/frame";
+import type { Session } from "../core/session";
+import { state, watch } from "../core/state";
+import type { Ask } from "../engine/engines";
+import type { Pair } from "../link/situation";
+import type { Menu } from "../map/menu";
+import type { Result, Setup } from "./answers";
+import { settingOf } from "./differences";
+import { Edits, type Model } from "./edits";
+import { latencyBarsOf } from "./latency-bars";
+import { type Both, both, bothAwaited, comparing, pairOf, SIDES } from "./pairs";
+import { SetupPanel, type Sources } from "./setup-panel";
+import { Simulations } from "./simulations";
+import { VaryPane } from "./vary/pane";
+import { type Headline, headlineOf, noteOf, speedOf, titleOf } from "./wording";
+
+const button = (id: string, text: string, click: () => void) => html("button", { id, click }, text, html("b"));
+
+const choice = (name: string, ...buttons: HTMLElement[]) =>
+  html(
+    "div",
+    { class: "choice", role: "group", "aria-label": name },
+    html("span", {}, name),
+    html("div", { class: "switch" }, ...buttons),
+  );
+
+const pressed = (id: string, is: boolean) => set(find(id), { "aria-pressed": String(is) });
+
+/** Whether a follower served a write, so that the model of a forwarded write matters. */
+const forwards = ({ noun, paths, leader }: Result) => noun === "write" && paths.some(({ member }) => member !== leader);
+
+export class CompareView {
+  private readonly simulations: Simulations;
+  private readonly edits: Edits;
+  private readonly panel: SetupPanel;
+  private readonly vary: VaryPane;
+  private readonly root = find("compare");
+  private readonly workloads: HTMLElement;
+  private readonly models: HTMLElement;
+  private work = new AbortController();
+  private drawMaps = () => {};
+
+  constructor(session: Session, ask: Ask, menu: Menu, sources: Sources) {
+    this.simulations = new Simulations(ask);
+    this.edits = new Edits(session, this.simulations, () => this.drawMaps());
+    this.panel = new SetupPanel(session, this.simulations, this.edits, menu, sources);
+    this.vary = new VaryPane(this.simulations, this.edits);
+    const { edits } = this;
+    this.workloads = choice(
+      "Workload",
+      button("single", "Single requests", () => edits.workload(false)),
+      button("helm", "Two Helm installs", () => edits.workload(true)),
+    );
+    this.models = choice(
+      "Forwarded writes",
+      button("model-etcd", "etcd’s protocol", () => edits.model("etcd")),
+      button("model-thesis", "Thesis’ model", () => edits.model("thesis")),
+    );
+    const panes = html(
+      "div",
+      { class: "tabs" },
+      button("to-breakdown", "Breakdown", () => edits.replace((pair) => ({ ...pair, vary: undefined }))),
+      button("to-vary", "Vary a setting", () => edits.replace((pair) => ({ vary: {}, ...pair }))),
+    );
+    const back = () => session.open({ ...state.situation, view: "messages", compare: undefined });
+    this.root.append(
+      html("button", { id: "to-cluster", class: "linked", click: back }, "‹ Back to the cluster"),
+      html(
+        "div",
+        { id: "verdict-of-pair", "aria-live": "polite" },
+        html("h1", { id: "compared" }, "Simulating both scenarios…"),
+        html("p", { id: "because" }),
+      ),
+      this.panel.element,
+      html(
+        "div",
+        { id: "result", class: "card" },
+        html("div", { id: "tools" }, panes, this.workloads, this.models),
+        html("div", { id: "breakdown" }),
+        this.vary.element,
+        html("ul", { id: "cautions" }),
+        html("p", { id: "note" }),
+      ),
+    );
+    press("pin", () => session.open(comparing(state.situation)));
+    watch(
+      () => [state.situation.side, state.situation.lab],
+      () => {
+        const { side, lab } = state.situation;
+        write(find("pin"), side ? `Back to Compare, as ${side}` : "Pin to compare");
+        find("to-cluster").hidden = !lab;
+      },
+    );
+    watch(
+      () => [state.situation.view === "compare" && JSON.stringify(pairOf(state.situation))],
+      () => this.follow(),
+    );
+    new ResizeObserver(() => requestAnimationFrame(() => this.root.offsetParent && this.drawMaps())).observe(
+      this.panel.element,
+    );
+  }
+
+  private async follow() {
+    this.work.abort();
+    if (state.situation.view !== "compare") return;
+    this.work = new AbortController();
+    const [pair, { signal }] = [pairOf(state.situation), this.work];
+    set(this.root, { "data-stale": true, "aria-busy": "true" });
+    try {
+      await this.show(pair, signal);
+    } catch (error) {
+      if (signal.aborted) return;
+      this.say(["These scenarios could not be compared.", (error as Error).message]);
+      find("breakdown").replaceChildren();
+      find("cautions").replaceChildren();
+      this.vary.element.hidden = true;
+    }
+    if (!signal.aborted) set(this.root, { "data-stale": false, "aria-busy": false });
+  }
+
+  private async show(pair: Pair, signal: AbortSignal) {
+    const named = <T>(side: string, answer: Promise<T>) =>
+      answer.catch((error) => Promise.reject(new Error(`${side}: ${error.message}`)));
+    pressed("to-breakdown", !pair.vary);
+    pressed("to-vary", Boolean(pair.vary));
+    const setups = await bothAwaited((side) => named(side, this.simulations.setup(pair, side, signal)));
+    const titles = both((side) => titleOf(pair, setups, side));
+    const varied = pair.vary && this.vary.prepare(pair, setups);
+    this.drawMaps = () => this.panel.show(pair, setups, undefined, varied);
+    this.drawMaps();
+    this.showSwitches(setups);
+    const results = await bothAwaited((side) => named(side, this.simulations.result(pair, side, signal)));
+    const verdict = await this.simulations.verdict(pair, results, signal);
+    this.drawMaps = () => this.panel.show(pair, setups, results, varied);
+    this.drawMaps();
+    this.models.hidden = !SIDES.some((side) => forwards(results[side]) || setups[side].cluster.accounting === "thesis");
+    this.vary.element.hidden = !pair.vary;
+    find("breakdown").hidden = Boolean(pair.vary);
+    write(find("note"), noteOf(setups, Boolean(results.A.install), !pair.vary));
+    this.showWarnings(pair.vary ? undefined : results);
+    set(this.root, { "data-stale": false });
+    if (pair.vary) return this.vary.run(titles, setups, (headline) => this.say(headline), signal);
+    this.say(headlineOf(setups, results, verdict));
+    this.showBreakdown(titles, setups, results);
+    if (this.models.hidden || !verdict.only_speed || setups.A.cluster.accounting !== setups.B.cluster.accounting)
+      return;
+    // The other model's result labels its button, and is ready when the button is pressed.
+    const model = setups.A.cluster.accounting;
+    const other: Model = model === "etcd" ? "thesis" : "etcd";
+    const switched = await this.edits.withModel(pair, other);
+    const others = await bothAwaited((side) => this.simulations.result(switched, side, signal)).catch(() => undefined);
+    if (!others) return;
+    const side = forwards(results.A) ? "A" : "B";
+    for (const [name, speed] of Object.entries({ [model]: speedOf(results[side]), [other]: speedOf(others[side]) }))
+      write(find(`model-${name} b`), speed === undefined ? "" : timeText(speed));
+    if (results.A.install)
+      this.showBreakdown(titles, setups, results, Math.max(...SIDES.map((each) => speedOf(others[each]) ?? 0)));
+  }
+
+  private showSwitches(setups: Both<Setup>) {
+    const every = (holds: (setup: Setup) => unknown) => SIDES.every((side) => holds(setups[side]));
+    const isHelm = every((setup) => settingOf(setup, "kubernetes.releases")?.value === "prometheus, prometheus1");
+    const isSingle = every(({ cluster }) => cluster.load);
+    this.workloads.hidden = !isHelm && !isSingle;
+    pressed("single", isSingle);
+    pressed("helm", isHelm);
+    for (const model of ["etcd", "thesis"]) {
+      pressed(
+        `model-${model}`,
+        every(({ cluster }) => cluster.accounting === model),
+      );
+      write(find(`model-${model} b`), "");
+    }
+  }
+
+  /** @param least how long the time axis of installs is at least, in ms */
+  private showBreakdown(titles: Both<string>, setups: Both<Setup>, results: Both<Result>, least = 0) {
+    const installs = SIDES.flatMap((side) => {
+      const { install } = results[side];
+      return install ? { ...install, name: titles[side] } : [];
+    });
+    find("breakdown").replaceChildren(
+      ...(installs.length === SIDES.length ? installsOf(installs, least) : latencyBarsOf(titles, setups, results)),
+    );
+  }
+
+  private showWarnings(results?: Both<Result>) {
+    const sides = new Map<string, string[]>();
+    for (const side of SIDES)
+      for (const { message } of results?.[side].warnings ?? [])
+        sides.set(message, [...(sides.get(message) ?? []), side]);
+    find("cautions").replaceChildren(
+      ...[...sides].map(([message, names]) => html("li", {}, `Warning for ${names.join(" and ")}: ${message}.`)),
+    );
+  }
+
+  private say([sentence, why]: Headline) {
+    const heading = find("compared");
+    // On a phone, the headline is out of view while a map is edited.
+    if (sentence !== heading.textContent && heading.getBoundingClientRect().bottom < 0) toast(sentence);
+    write(heading, sentence);
+    write(find("because"), why);
+  }
+}
