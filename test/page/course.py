@@ -102,10 +102,10 @@ class CourseOnProgram(OnProgram, Student):
         self.addCleanup(browsers.resize, self.browser, 1440, 900)
         browsers.resize(self.browser, 1280, 720)
         self.open("lab=13-overwritten-log")
-        text, check, cluster = (self.find(part).rect for part in ("#reading", "#check", "#map"))
+        text, cluster, step = (self.find(part).rect for part in ("#reading", "#map", "#next"))
         self.assertLess(text["x"] + text["width"], cluster["x"])
         self.assertGreater(cluster["width"], 500)
-        self.assertLess(check["y"] + check["height"], 720)
+        self.assertLess(step["y"] + step["height"], 720)
         self.assertLessEqual(self.browser.execute_script("return document.documentElement.scrollWidth"), 1280)
 
     def test_lab_2(self):
@@ -179,6 +179,10 @@ class CourseOnProgram(OnProgram, Student):
                 self.follow(f".part [href$='part={part + 1}']")
                 shown = " ".join(self.state("steps.map((step) => step.says)") + self.texts("#answer"))
                 shown += "".join(f" {link['rtt_ms']:g} ms" for link in self.state("run.cluster.links"))
+                if "witness" in self.text(".part[aria-current] h3"):  # its notes also say what happens if it leads
+                    self.choose("e3", "Make leader")
+                    self.go(1990)
+                    shown += self.text("h1")
                 for figure in re.findall(r"\d+ ms", self.text(".part[aria-current]")):
                     self.assertIn(figure, shown.replace("\u00a0", " "), (lecture, part))
         self.assert_it_is_accessible()

@@ -12,6 +12,7 @@ export const showVerdict = ({ because, question }: Lesson, right: boolean): void
 export const challengeView = (lesson: Lesson, solved: () => void): Node[] => {
   const choose = (right: boolean) => {
     showVerdict(lesson, right);
+    find("verdict").scrollIntoView({ block: "nearest" });
     if (right) solved();
   };
   return [

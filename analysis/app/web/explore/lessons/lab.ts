@@ -34,7 +34,7 @@ const outline = (course: Course, { goal, topics, follows, afterwards }: Task) =>
   const links = (kind: Kind, names: string[]) =>
     listOf(course, kind).flatMap(({ name, title }, i) =>
       names.includes(name)
-        ? html("a", { href: linkTo({ kind, name }) }, kind === "lab" ? `Lab ${i + 1}: ${title}` : title)
+        ? html("a", { href: linkTo({ kind, name }) }, kind === "lab" ? `Lab ${i + 1}` : title)
         : [],
     );
   const fact = (term: string, parts: (Node | string)[]) =>

@@ -30,7 +30,7 @@ const meanAt = (run: Run, now: number) => meanOf(waysAt(run, now, "write")) ?? I
 export const LESSONS: Lesson[] = [
   {
     name: "hops",
-    title: "Why does a write take 710 ms?",
+    title: "Why does a write take 710\u00a0ms?",
     minutes: 2,
     text: "The RTT from the API server to e1 is 250 ms, but a write through e1 takes 710 ms. What adds the other 460 ms?",
     question: {
@@ -73,7 +73,7 @@ export const LESSONS: Lesson[] = [
   },
   {
     name: "longest-wait",
-    title: "Make a write wait for 3 s",
+    title: "Make a write wait for 3\u00a0s",
     minutes: 4,
     text: "Crash the leader, then drag the × on the timeline. Find a time at which a write that is in flight takes more than 3 s and still succeeds.",
     goal: (run) =>

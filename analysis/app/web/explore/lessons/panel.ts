@@ -70,10 +70,10 @@ class Lessons {
       () => [state.situation.scenario],
       () => this.sheet?.clusterChanged(),
     );
-    // A link without a time gets its story's start time only when it is completed.
+    // A link without a time gets its lesson's start time only when it is completed.
     watch(
       () => [state.situation.at, this.entry],
-      () => state.situation.story && state.situation.at && update({ now: state.situation.at }),
+      () => this.entry && state.situation.at && update({ now: state.situation.at }),
     );
     watchRun(
       ({ run, steps, now, busy }) => [latest(steps, now), latest(run.phases, now), busy],

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// Text with `code` and **terms**.
+// Text with `code` and **terms**. A duration stays on one line.
 import { html } from "../../shared/dom";
 
 export const inline = (text: string): (Node | string)[] =>
   text
+    .replace(/(\d) (?=m?s\b)/g, "$1\u00a0")
     .split(/(`[^`]+`|\*\*[^*]+\*\*)/)
     .map((part, i) =>
       i % 2 === 0
