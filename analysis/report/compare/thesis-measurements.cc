@@ -36,6 +36,12 @@ SetupOf(Scenario scenario)
     scenario.transport = plain.transport;
     scenario.accounting = plain.accounting;
     scenario.automatic.reset();
+    scenario.workload.count = plain.workload.count;
+    scenario.workload.warmup = plain.workload.warmup;
+    if (scenario.proxy && scenario.proxy->targets == scenario.topology.members)
+    {
+        scenario.proxy->targets.clear(); // which means all members
+    }
     return EffectiveScenario(scenario);
 }
 

@@ -33,8 +33,10 @@ UsualMetrics(const Scenario& scenario)
     {
         metrics["install_s"] = INSTALL_TIME;
     }
-    else if (const auto operations = OperationsMade(scenario);
-             !scenario.kubernetes && !operations.empty())
+    // Most of what a Kubernetes cluster writes are updates of leases and statuses.
+    else if (const auto operations = scenario.kubernetes ? std::vector<std::string>{"Txn-update"}
+                                                         : OperationsMade(scenario);
+             !operations.empty())
     {
         for (const std::string statistic : {"mean", "p50", "p99"})
         {

@@ -19,13 +19,14 @@ export const differencesOf = (setups: Both<Pick<Setup, "settings">>): Difference
   const all = new Map([...setups.A.settings, ...setups.B.settings].map((setting) => [setting.path, setting]));
   const wholes: string[] = [];
   const found: Difference[] = [];
-  for (const { path, name, value, ends } of all.values()) {
+  for (const { path, name, ends } of all.values()) {
     const { A, B } = both((side) => settingOf(setups[side], path));
     if ((A?.json ?? A?.value) === (B?.json ?? B?.value) || wholes.some((whole) => path.startsWith(whole))) continue;
     const isLink = path.endsWith("rtt");
     if (!isLink || !A || !B) wholes.push(isLink ? path.slice(0, -"rtt".length) : `${path}.`);
+    const isBlock = [A, B].some((setting) => setting?.value === "yes");
     const text = (setting?: NamedSetting) =>
-      setting ? readable(setting.value) || "none" : value === "yes" ? "no" : "–";
+      readable(setting?.value ?? "") || (isBlock ? "no" : setting ? "none" : "–");
     const alike = text(A) === text(B);
     found.push({
       path,

@@ -19,7 +19,10 @@ export const bothAwaited = async <T>(of: (side: SideName) => Promise<T>): Promis
 export const builtInPair = (A: string, B: string, more: object = {}): Pair =>
   both((side) => ({ title: "", scenario: JSON.stringify({ extends: { A, B }[side], transport: "message", ...more }) }));
 
-const THESIS_PAIR = builtInPair("baseline", "optimised");
+/** Nothing is random in the thesis' setup, so a short run has the same mean as a long one. */
+export const SHORT_RUN = { workload: { count: 60, warmup: 6 } };
+
+export const THESIS_PAIR = builtInPair("baseline", "optimised", SHORT_RUN);
 
 export const pairOf = ({ compare }: Situation): Pair => compare ?? THESIS_PAIR;
 

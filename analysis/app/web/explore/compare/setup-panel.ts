@@ -3,7 +3,6 @@
 import { isStill } from "../../shared/chart/sheet";
 import { html, refill, set, write } from "../../shared/dom";
 import { fileLink, textOf } from "../../shared/files";
-import { type Places, placesOf } from "../../shared/map/places";
 import type { Session } from "../core/session";
 import { complain, state } from "../core/state";
 import type { Pair, SideName } from "../link/situation";
@@ -12,7 +11,7 @@ import type { Result, Setup } from "./answers";
 import { differencesOf } from "./differences";
 import type { Edits } from "./edits";
 import { type Both, both, otherOf, pairOf, SIDES } from "./pairs";
-import { SideMap } from "./side-map";
+import { orderOf, SideMap } from "./side-map";
 import type { Simulations } from "./simulations";
 import { titleOf } from "./wording";
 
@@ -68,7 +67,7 @@ export class SetupPanel {
     ),
     this.cards.B,
   );
-  private readonly places = new Map<string, Places>(); // by the nodes' names, so that an edit moves no node
+  private readonly orders = new Map<string, string[]>(); // by the nodes' names, so that an edit moves no node
   private frame = 0;
 
   constructor(
@@ -87,10 +86,10 @@ export class SetupPanel {
     for (const side of SIDES) {
       const { cluster } = setups[side];
       const names = String(cluster.nodes.map(({ name }) => name));
-      const places = this.places.get(names) ?? placesOf(cluster);
-      this.places.set(names, places);
+      const order = this.orders.get(names) ?? orderOf(cluster);
+      this.orders.set(names, order);
       write(this.titles[side], titleOf(pair, setups, side));
-      this.maps[side].show(cluster, places, results?.[side], varied);
+      this.maps[side].show(cluster, order, results?.[side], varied);
     }
     const rows = differencesOf(setups).map((row) =>
       html(

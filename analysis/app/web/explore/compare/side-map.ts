@@ -2,7 +2,7 @@
 // The map of one side: its nodes and RTTs, the links that requests use, and requests on their way.
 import { html, refill, set, svg, zoom } from "../../shared/dom";
 import { type LinkView, linkView, placeLinks } from "../../shared/map/links";
-import { between, FRAME, type Places, type Spot } from "../../shared/map/places";
+import { between, FRAME, placesOf, type Spot } from "../../shared/map/places";
 import type { Cluster, ClusterNode, Link } from "../../shared/run/cluster";
 import { clientsOf } from "../../shared/story/words";
 import type { Result } from "./answers";
@@ -56,6 +56,31 @@ const legsOf = (cluster: Cluster, { paths, leader }: Result): Leg[] => {
   return legs;
 };
 
+/** The nodes clockwise from the left, as the cluster view arranges them. */
+export const orderOf = (cluster: Cluster): string[] => {
+  const places = placesOf(cluster);
+  const angle = (name: string) =>
+    (Math.atan2(places[name].y - FRAME.y / 2, places[name].x - FRAME.x / 2) + 1.4 * Math.PI) % (2 * Math.PI);
+  return Object.keys(places).sort((a, b) => angle(a) - angle(b));
+};
+
+/**
+ * Where a node stands, as shares of the map's size. The map is too small for distances that follow the RTTs, so the
+ * nodes form a ring, which leaves the top left corner to the title.
+ */
+const slotOf = (i: number, count: number, narrow: boolean): Spot => {
+  const [x, y] =
+    count <= 4
+      ? [
+          [0.1, 0.76],
+          [0.46, narrow ? 0.36 : 0.24],
+          [0.9, 0.24],
+          [0.76, 0.8],
+        ][count === 3 && i === 2 ? 3 : i]
+      : [0.5 - 0.39 * Math.cos((2 * Math.PI * i) / count), 0.57 - 0.32 * Math.sin((2 * Math.PI * i) / count)];
+  return { x, y };
+};
+
 export class SideMap {
   private readonly lines = svg("svg", { "aria-hidden": "true" });
   private readonly messages = svg("svg", { "aria-hidden": "true" });
@@ -77,20 +102,17 @@ export class SideMap {
     return Math.max(0, ...this.legs.map(({ end }) => end));
   }
 
-  /** @param varied the link whose RTT is being varied */
-  show(cluster: Cluster, places: Places, result?: Result, varied?: string[]): void {
+  /** @param order see orderOf @param varied the link whose RTT is being varied */
+  show(cluster: Cluster, order: string[], result?: Result, varied?: string[]): void {
     this.build(cluster);
     const leader = result?.leader ?? cluster.settings.leader?.value;
     this.legs = result ? legsOf(cluster, result) : [];
     const [width, height, by] = [this.element.clientWidth, this.element.clientHeight, zoom()];
-    // The side's title is in the top left corner.
-    const crowded = Object.values(places).some(({ x, y }) => (x / FRAME.x) * width < 230 * by && y < FRAME.y / 4);
-    const [side, top, bottom] = [52, crowded ? 84 : 46, 36].map((edge) => edge * by);
     this.spots = Object.fromEntries(
-      Object.entries(places).map(([name, { x, y }]) => [
-        name,
-        { x: side + (x / FRAME.x) * (width - 2 * side), y: top + (y / FRAME.y) * (height - top - bottom) },
-      ]),
+      order.map((name, i) => {
+        const { x, y } = slotOf(i, order.length, width < 450 * by);
+        return [name, { x: x * width, y: y * height }];
+      }),
     );
     for (const [name, node] of this.nodes) {
       Object.assign(node.style, { left: `${this.spots[name].x}px`, top: `${this.spots[name].y}px` });

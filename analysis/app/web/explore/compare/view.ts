@@ -24,7 +24,7 @@ const button = (id: string, text: string, click: () => void) => html("button", {
 const choice = (name: string, ...buttons: HTMLElement[]) =>
   html(
     "div",
-    { class: "choice", role: "group", "aria-label": name },
+    { class: "toggle", role: "group", "aria-label": name },
     html("span", {}, name),
     html("div", { class: "switch" }, ...buttons),
   );
@@ -53,7 +53,7 @@ export class CompareView {
     const { edits } = this;
     this.workloads = choice(
       "Workload",
-      button("single", "Single requests", () => edits.workload(false)),
+      button("single", "Single writes", () => edits.workload(false)),
       button("helm", "Two Helm installs", () => edits.workload(true)),
     );
     this.models = choice(
@@ -167,6 +167,8 @@ export class CompareView {
     const isHelm = every((setup) => settingOf(setup, "kubernetes.releases")?.value === "prometheus, prometheus1");
     const isSingle = every(({ cluster }) => cluster.load);
     this.workloads.hidden = !isHelm && !isSingle;
+    const readsToo = !every(({ cluster }) => cluster.load !== "reads" && cluster.load !== "both");
+    write(find("single"), readsToo ? "Single requests" : "Single writes");
     pressed("single", isSingle);
     pressed("helm", isHelm);
     for (const model of ["etcd", "thesis"]) {
@@ -192,8 +194,10 @@ export class CompareView {
   private showWarnings(results?: Both<Result>) {
     const sides = new Map<string, string[]>();
     for (const side of SIDES)
-      for (const { message } of results?.[side].warnings ?? [])
-        sides.set(message, [...(sides.get(message) ?? []), side]);
+      // That warning is about latency and throughput, which the chart of installs does not show.
+      for (const { code, message } of results?.[side].warnings ?? [])
+        if (code !== "no-steady-state" || !results?.[side].install)
+          sides.set(message, [...(sides.get(message) ?? []), side]);
     find("cautions").replaceChildren(
       ...[...sides].map(([message, names]) => html("li", {}, `Warning for ${names.join(" and ")}: ${message}.`)),
     );

@@ -50,7 +50,9 @@ const reasonOf = (setups: Both<Setup>, results: Both<Result>, speeds: Both<numbe
   }
   if (thesis) {
     const real =
-      proxy && measured.A ? ` Real etcd does wait, and its measured latency is ${timeText(measured.A)}.` : "";
+      proxy && measured.A && !results.A.install
+        ? ` Real etcd does wait, and its measured latency is ${timeText(measured.A)}.`
+        : "";
     return `That model omits the leader’s wait for a quorum when a follower forwards a write.${real}`;
   }
   if (!verdict.clear) return "The difference is less than 1 %.";

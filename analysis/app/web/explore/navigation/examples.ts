@@ -1,29 +1,21 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The built-in examples: comparisons, and the scenarios of `etcdlab run NAME`.
-import { builtInPair } from "../compare/pairs";
+import { builtInPair, SHORT_RUN, THESIS_PAIR } from "../compare/pairs";
 import type { Pair, Situation } from "../link/situation";
 
 export const COMPARISONS: Record<string, [title: string, about: string, pair: Pair]> = {
-  proxy: [
-    "Round robin or a leader proxy",
-    "Mean write latency is 450 ms or 210 ms.",
-    builtInPair("baseline", "optimised"),
-  ],
+  proxy: ["Round robin or a leader proxy", "Mean write latency is 450 ms or 210 ms.", THESIS_PAIR],
   thesis: [
     "The thesis’ model",
     "It predicts 343 ms for round robin.",
-    builtInPair("baseline-thesis", "optimised-thesis"),
+    builtInPair("baseline-thesis", "optimised-thesis", SHORT_RUN),
   ],
   helm: [
     "Two Helm installs at once",
     "The thesis measured 122.4 s and 99.3 s.",
     builtInPair("helm-baseline-thesis", "helm-optimised-thesis"),
   ],
-  crossover: [
-    "When does the proxy stop helping?",
-    "Vary the RTT to the leader.",
-    { ...builtInPair("baseline", "optimised"), vary: {} },
-  ],
+  crossover: ["When does the proxy stop helping?", "Vary the RTT to the leader.", { ...THESIS_PAIR, vary: {} }],
 };
 
 /** Titles by group and name. The comparisons cover the other built-in scenarios, apart from the validation's. */

@@ -16,7 +16,14 @@ export interface Metric {
 export const metricOf = (column: string, path: string): Metric => {
   const [, group, operation, , statistic] = path.split("/");
   if (group === "latency_ms") {
-    const noun = operation === "put" ? "write" : operation.endsWith("izable_range") ? "read" : operation;
+    const noun =
+      operation === "put"
+        ? "write"
+        : operation === "Txn-update"
+          ? "update"
+          : operation.endsWith("izable_range")
+            ? "read"
+            : operation;
     return { name: `${statistic === "mean" ? "Mean" : statistic} ${noun} latency`, unit: "ms", lower: "is faster" };
   }
   const known: Record<string, Metric> = {
