@@ -80,8 +80,7 @@ TEST_F(LabClass, ThirtyStudentsInAnExam)
     auto given = nlohmann::json::parse(Contents(m_directory / "class/s15/given.json"));
     given["leader"] = "e1";
     Write("class/s15/given.json", given.dump());
-    expected["s15"] =
-        R"(all: changed a given setting: /leader: the given value is "e2", found "e1")";
+    expected["s15"] = "all: changed the given scenario: `leader` is e1 instead of e2";
 
     // Her directory comes back from a Mac, and stands beside the one that was given out.
     ASSERT_EQ(Shell("cp -r class/Zo\u00eb class/Zoe\u0308"), 0);

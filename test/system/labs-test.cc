@@ -130,9 +130,10 @@ TEST_P(Labs, FitEachStudent)
         }
         for (const auto& work : earlier)
         {
-            fitAnother += std::all_of(lab.marks.begin(), lab.marks.end(), [&](const study::LabMark& mark) {
-                return mark.answer.empty() || study::Mark(mark, work, own.Values()).points > 0;
-            });
+            fitAnother +=
+                std::all_of(lab.marks.begin(), lab.marks.end(), [&](const study::LabMark& mark) {
+                    return mark.answer.empty() || study::Mark(mark, work, own.Values()).points > 0;
+                });
         }
         earlier.push_back({.answers = answers});
         // Each common mistake is refused with its reason. The scenario need not run again.
@@ -160,12 +161,19 @@ TEST_P(Labs, TellWhatTheyAreForInWordsThatFitThePage)
     EXPECT_FALSE(lab.goal.empty() || lab.afterwards.empty() || lab.topics.empty() ||
                  lab.minutes == 0);
     auto texts = study::PageTask(lab, study::StudentsLab(lab, "", {}).Values()).dump();
+    for (const auto& question : lab.questions)
+    {
+        EXPECT_TRUE(question.ask.ends_with(question.key.ends_with("_ms") ? ", in ms?" : "?"))
+            << question.ask;
+    }
     for (const auto& mark : lab.marks)
     {
         EXPECT_TRUE(mark.helps.ends_with('?')) << mark.what;
+        EXPECT_TRUE(mark.because.empty() || mark.because.ends_with('.')) << mark.because;
         texts += mark.helps + mark.because;
         for (const auto& mistake : mark.mistakes)
         {
+            EXPECT_TRUE(mistake.because.ends_with('.')) << mistake.because;
             texts += mistake.because;
         }
     }
@@ -183,7 +191,7 @@ TEST_P(Labs, ALabThatWasStartedHasNoPointsYetAndCanBeHandedIn)
     const auto run = Run("lab check " + GetParam() + " collected");
     EXPECT_EQ(run.code, 4) << run.err;
     EXPECT_NE(run.out.find("no answer yet"), std::string::npos) << run.out;
-    EXPECT_EQ(run.out.find("changes a given setting"), std::string::npos) << run.out;
+    EXPECT_EQ(run.out.find("does not allow"), std::string::npos) << run.out;
     const auto again = Run("lab start " + GetParam() + " collected");
     EXPECT_EQ(again.code, 2);
     EXPECT_EQ(again.err,
@@ -220,18 +228,18 @@ TEST_F(LabProgram, ListsAndNamesWhatIsThere)
 TEST_F(LabProgram, AsksFirstAndTellsTheReasonLater)
 {
     ASSERT_EQ(Run("lab start 8 work").code, 0);
-    EXPECT_NE(Contents(m_directory / "work/before.md").find("**majority**"), std::string::npos);
+    EXPECT_NE(Contents(m_directory / "work/before.md").find("**quorum**"), std::string::npos);
     EXPECT_NE(Contents(m_directory / "work/picture.svg").find(">e3</text>"), std::string::npos);
     Write("work/answers.json", R"({"lost_of_even": 2})");
     const auto first = Run("lab check 8 work").out;
-    EXPECT_NE(first.find("2: not correct yet. How many must be left for a majority?\n"),
+    EXPECT_NE(first.find("2 is not correct. How many members must remain to form a quorum?\n"),
               std::string::npos)
         << first;
-    EXPECT_EQ(first.find("half of them"), std::string::npos) << first;
+    EXPECT_EQ(first.find("Exactly half"), std::string::npos) << first;
     Write("work/answers.json", R"({"lost_of_even": 2, "majority": 2})");
     const auto second = Run("lab check 8 work").out;
-    EXPECT_NE(second.find("2: half of them are no majority"), std::string::npos) << second;
-    EXPECT_NE(second.find("2: not correct yet. Could two groups"), std::string::npos) << second;
+    EXPECT_NE(second.find("2 is not correct: Exactly half"), std::string::npos) << second;
+    EXPECT_NE(second.find("2 is not correct. Could two groups"), std::string::npos) << second;
 }
 
 TEST_F(LabProgram, TimesInATextAreThoseOfTheFiles)
@@ -276,7 +284,7 @@ TEST_F(LabProgram, RefusesALabWithAMistakeBeforeStudentsMeetIt)
     EXPECT_EQ(start("links.api-e1.rtt", "/outcomes/elections/1/term"), "");
     Write("work/scenario.json",
           R"({"extends": "given.json", "links": {"api-e1": {"rtt": "9ms"}}})");
-    EXPECT_EQ(Run("lab --labs labs check 1 work").out.find("a given setting"), std::string::npos);
+    EXPECT_EQ(Run("lab --labs labs check 1 work").out.find("does not allow"), std::string::npos);
 }
 
 TEST_F(LabProgram, AnExamKeepsItsMarks)
@@ -307,7 +315,7 @@ TEST_F(LabProgram, MarksByTheTextThatWasHandedOut)
         Write("class/" + name + "/answers.json", R"({"n": 3})");
     }
     // The next release changes the lab, and keeps this one's beside an older one.
-    lab("labs/" ETCDLAB_VERSION "/01-count", 3);
+    lab("labs/" + study::AssigningRelease() + "/01-count", 3);
     lab("labs/0.2.0/01-count", 2);
     lab("labs/01-count", 4);
     EXPECT_EQ(Run("lab --labs labs check 1 class/ada").code, 0);
@@ -318,6 +326,33 @@ TEST_F(LabProgram, MarksByTheTextThatWasHandedOut)
     ASSERT_EQ(Run("lab --labs labs check 1 --all class --csv marks.csv").code, 0);
     const auto rows = ReadTable(Contents(m_directory / "marks.csv"), "marks.csv");
     EXPECT_EQ(rows.at(1).At(1) + rows.at(2).At(1) + rows.at(3).At(1), "110") << "one text for all";
+}
+
+/// Lab 1 had the thesis' RTTs up to 0.5.0.
+TEST_F(LabProgram, GradesDirectoriesAndHandInFilesByTheEditionThatAssignedThem)
+{
+    const Json before = {{"thesis_mean_ms", 343.3},
+                         {"etcd_mean_ms", 450},
+                         {"left_out", "quorum"},
+                         {"slower_ms", 21.3}};
+    const auto today = Json::parse(Contents(SOLUTIONS / "01-arithmetic/answers.json"));
+    const auto exitCodes = [this](const std::string& release, const Json& answers) {
+        auto given = Json::parse(Contents(m_directory / "work/given.json"));
+        given["defaults"] = release;
+        Write("work/given.json", given.dump());
+        Write("work/answers.json", answers.dump());
+        Write("ada.hand-in.json",
+              Json{{"lab", "01-arithmetic"}, {"release", release}, {"answers", answers}}.dump());
+        return std::pair(Run("lab check 1 work").code, Run("lab check 1 ada.hand-in.json").code);
+    };
+    ASSERT_EQ(Run("lab start 1 work --page").code, 0);
+    const std::string assigned = Json::parse(Contents(m_directory / "work/given.json"))["defaults"];
+    EXPECT_NE(Contents(m_directory / "work/lab.html").find(R"("release":")" + assigned + '"'),
+              std::string::npos);
+    EXPECT_EQ(exitCodes(assigned, today), std::pair(0, 0));
+    EXPECT_EQ(exitCodes(assigned, before), std::pair(4, 4));
+    EXPECT_EQ(exitCodes("0.5.0", before), std::pair(0, 0));
+    EXPECT_EQ(exitCodes("0.5.0", today), std::pair(4, 4));
 }
 
 TEST_F(LabProgram, PrintsCommandsThatWorkFromHere)

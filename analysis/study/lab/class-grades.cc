@@ -131,7 +131,7 @@ RowOf(const LabOptions& options, const Lab& lab, const Submission& work, bool by
         const auto given = row.notes.empty() ? work.Given(lab) : std::nullopt;
         if (const auto changes = given ? own.ForbiddenIn(*given) : ""; !changes.empty())
         {
-            row.notes.push_back("changed a given setting: " + changes);
+            row.notes.push_back("changed the given scenario: " + changes);
         }
     }
     catch (const InputError& error)

@@ -102,7 +102,7 @@ AssignLab(const LabOptions& options, const Lab& lab)
     {
         auto task = PageTask(lab, own.Values());
         task["hand_in"] = owner;
-        task["hand_in"]["release"] = ETCDLAB_VERSION;
+        task["hand_in"]["release"] = AssigningRelease();
         task["marked"] = !options.exam && options.labs.empty(); // the page has the shipped labs
         files["lab.html"] = options.page(own.Given(), task);
     }
@@ -200,7 +200,7 @@ ReleaseOfWork(const std::filesystem::path& directory)
         if (given.contains("defaults") && given["defaults"].is_string())
         {
             const auto named = given["defaults"].get<std::string>();
-            return ReleaseIn(named) ? named : ETCDLAB_VERSION;
+            return ReleaseIn(named) ? named : AssigningRelease();
         }
         // Before 0.5.0 it names no release. Processors have had profiles since 0.4.0.
         if (given.contains(Pointer("/member/cpu/cores")))
@@ -212,7 +212,7 @@ ReleaseOfWork(const std::filesystem::path& directory)
     {
         // The marks name what is wrong with the file, if they need it.
     }
-    return ETCDLAB_VERSION;
+    return AssigningRelease();
 }
 
 Lab

@@ -44,12 +44,14 @@ Matches(const LabMark& mark, const Json& answer, const Json& value)
     return std::abs(answer.get<double>() - number) <= tolerance;
 }
 
+/// @param found a sentence without its full stop
+/// @param because sentences, or a clause
 LabVerdict
 Wrong(const LabMark& mark, const std::string& found, const std::string& because)
 {
     return {0,
-            because.empty() ? found : found + ": " + because,
-            mark.helps.empty() ? "" : found + ": not correct yet. " + mark.helps};
+            found + (because.empty() ? "." : ": " + because),
+            mark.helps.empty() ? "" : found + ". " + mark.helps};
 }
 
 LabVerdict
@@ -57,7 +59,7 @@ MarkAnswer(const LabMark& mark, const Json& typed, const LabValues& values)
 {
     if (typed.is_null())
     {
-        return {0, "no answer yet"};
+        return {0, "This question has no answer yet."};
     }
     const auto right = values(mark.is);
     const auto [answer, flaw] = AnswerAsWanted(mark, typed, right.is_string());
@@ -67,21 +69,22 @@ MarkAnswer(const LabMark& mark, const Json& typed, const LabValues& values)
     {
         return {mark.points, found};
     }
+    const auto incorrect = (answer.is_string() ? Quoted(found) : found) + " is not correct";
     for (const auto& mistake : mark.mistakes)
     {
         if (Matches(mark, answer, values(mistake.is)))
         {
-            return Wrong(mark, found, mistake.because);
+            return Wrong(mark, incorrect, mistake.because);
         }
     }
     if (!flaw.empty())
     {
         return {0, flaw};
     }
-    return Wrong(mark, found, mark.because.empty() ? "incorrect" : mark.because);
+    return Wrong(mark, incorrect, mark.because);
 }
 
-/// The median of a figure over all runs; of two in the middle the lower one.
+/// The median of a metric over all runs. Of two middle values, it is the lower one.
 std::optional<double>
 MedianAt(const std::vector<Json>& summaries, const std::string& at)
 {
@@ -99,6 +102,15 @@ MedianAt(const std::vector<Json>& summaries, const std::string& at)
     return values[(values.size() - 1) / 2];
 }
 
+/// A value with the unit that its path in summary.json names.
+std::string
+WithUnit(double value, const std::string& at)
+{
+    const bool inMs = at.ends_with("_ms") || (at.starts_with("/latency_ms/") &&
+                                              !at.ends_with("/count") && !at.ends_with("/#"));
+    return Number(value) + (inMs ? " ms" : at.ends_with("_per_s") ? "/s" : "");
+}
+
 LabVerdict
 MarkMeasurement(const LabMark& mark, const LabWork& work, const LabValues& values)
 {
@@ -109,7 +121,7 @@ MarkMeasurement(const LabMark& mark, const LabWork& work, const LabValues& value
     const auto value = MedianAt(work.summaries, mark.measure);
     if (!value)
     {
-        return {0, "the run's summary.json has no value at " + mark.measure};
+        return {0, "The results have no value at " + mark.measure + "."};
     }
     const auto limit = [&values](const std::optional<LabValue>& bound) {
         return bound ? std::optional(values(*bound).get<double>()) : std::nullopt;
@@ -118,22 +130,21 @@ MarkMeasurement(const LabMark& mark, const LabWork& work, const LabValues& value
     const auto most = limit(mark.atMost);
     if ((!least || *value >= *least) && (!most || *value <= *most))
     {
-        return {mark.points, Number(*value)};
+        return {mark.points, WithUnit(*value, mark.measure)};
     }
     constexpr double HOUR_MS = 3.6e6;
     const auto found = *value >= HOUR_MS / 2 && mark.measure.starts_with("/latency_ms/")
-                           ? "requests failed, and each counts as one hour"
-                           : Number(*value);
-    const auto wanted =
-        most && *value > *most ? "at most " + Number(*most) : "at least " + Number(*least);
-    return Wrong(mark, found + ", expected " + wanted, mark.because);
+                           ? "Requests failed, and each counts as one hour, which"
+                           : WithUnit(*value, mark.measure);
+    const auto missed = most && *value > *most
+                            ? " is above the limit of " + WithUnit(*most, mark.measure)
+                            : " is below the minimum of " + WithUnit(*least, mark.measure);
+    return Wrong(mark, found + missed, mark.because);
 }
 
 bool
-MayChange(const Lab& lab, const std::string& pointer)
+MayChange(const Lab& lab, const std::string& path)
 {
-    auto path = pointer.substr(1);
-    std::replace(path.begin(), path.end(), '/', '.');
     const auto covers = [&](std::string allowed) {
         if (allowed.ends_with(".rtt")) // an effective scenario has delays
         {
@@ -145,35 +156,79 @@ MayChange(const Lab& lab, const std::string& pointer)
            std::any_of(lab.mayChange.begin(), lab.mayChange.end(), covers);
 }
 
+/// How a setting differs from the given one, as a clause.
+std::string
+DescribeChange(const std::string& path, const Json& given, const Json& handed)
+{
+    if (path == "faults")
+    {
+        return handed.size() > given.size()   ? "a fault was added"
+               : handed.size() < given.size() ? "a fault was removed"
+                                              : "a fault was changed";
+    }
+    const auto name = "`" + path + "`";
+    if (given.is_null() || handed.is_null())
+    {
+        return name + (given.is_null() ? " was added" : " was removed");
+    }
+    if (given.is_structured() || handed.is_structured())
+    {
+        return name + " was changed";
+    }
+    const auto text = [](const Json& value) {
+        return value.is_string() && value != "" ? value.get<std::string>() : value.dump();
+    };
+    return name + " is " + text(handed) + " instead of " + text(given);
+}
+
+/// Whether both directions of a link have its `delay`.
+bool
+IsSymmetricLink(const std::string& path, const Json& value)
+{
+    return (path.starts_with("links.") || path == "default_link") && value.contains("delay") &&
+           value.value("return_delay", Json()).is_null();
+}
+
+/// Students see and type RTTs, but an effective scenario has one-way delays.
+Json
+RttOf(const Json& link)
+{
+    const auto delay = ValueOf(link.at("delay"));
+    return MakeQuantity(delay.kind, 2 * delay.number).text;
+}
+
+/// @param path of `given` and `handed`, as in `may_change`; empty: the whole scenario
 void
 FindChanges(const Lab& lab,
             const Json& given,
             const Json& handed,
-            const std::string& pointer,
+            const std::string& path,
             std::vector<std::string>& found)
 {
-    if (given == handed || (!pointer.empty() && MayChange(lab, pointer)))
+    if (given == handed || MayChange(lab, path))
     {
         return;
     }
-    if (given.is_object() && handed.is_object())
+    if (!given.is_object() || !handed.is_object())
     {
-        auto all = given;
-        all.update(handed);
-        for (const auto& [key, unused] : all.items())
+        found.push_back(DescribeChange(path, given, handed));
+        return;
+    }
+    auto all = given;
+    all.update(handed);
+    for (const auto& [key, unused] : all.items())
+    {
+        const auto below = path.empty() ? key : path + "." + key;
+        if (key == "delay" && !MayChange(lab, below) && IsSymmetricLink(path, given) &&
+            IsSymmetricLink(path, handed))
         {
-            FindChanges(lab,
-                        given.value(key, Json()),
-                        handed.value(key, Json()),
-                        Below(pointer, key),
-                        found);
+            FindChanges(lab, RttOf(given), RttOf(handed), path + ".rtt", found);
         }
-        return;
+        else
+        {
+            FindChanges(lab, given.value(key, Json()), handed.value(key, Json()), below, found);
+        }
     }
-    const auto text = [](const Json& value) {
-        return value.is_structured() ? Found(value) : value.dump();
-    };
-    found.push_back(pointer + ": the given value is " + text(given) + ", found " + text(handed));
 }
 
 } // namespace

@@ -21,7 +21,7 @@ namespace etcdlab::study
 /// A value from a simulated run: a scenario, settings, and a place in summary.json.
 struct LabMeasurement
 {
-    std::filesystem::path scenario; //!< empty: the lab's own
+    std::filesystem::path scenario;    //!< empty: the lab's own
     std::vector<std::string> settings; //!< a value may be one of the lab's variables
     std::string
         at; //!< JSON pointer (RFC 6901). With "/#" at its end: the length of that list or object
@@ -99,8 +99,8 @@ struct Lab
     std::vector<std::string> follows; //!< the labs that come before
     std::string afterwards;           //!< what one will know
     std::vector<LabText> text;
-    std::vector<LabText> hints;         //!< each one says more than the one before
-    std::filesystem::path scenario;     //!< the scenario to start from
+    std::vector<LabText> hints;     //!< each one says more than the one before
+    std::filesystem::path scenario; //!< the scenario to start from
     /// For each of its scenarios: fixed lengths, so that answers do not depend on how a release
     /// chooses them, and an older release's defaults.
     std::vector<std::string> settings = {"automatic=null"};
@@ -127,8 +127,8 @@ struct Lab
 Lab ReadLab(std::string_view text, const std::filesystem::path& path);
 
 /**
- * Changes in a scenario that the lab does not allow: "/links/api-e1/delay: is given as \"125ms\",
- * found \"10ms\"". Name, description and the release of the defaults may always change.
+ * The changes in a scenario that the lab does not allow, each as a clause such as "a fault was
+ * added". The name, the description and the release of the defaults may always change.
  *
  * @param given, handed: effective scenarios
  */
@@ -142,8 +142,8 @@ nlohmann::json ValueAt(const nlohmann::json& summary, const std::string& at);
 /// The result of a mark.
 struct LabVerdict
 {
-    unsigned points = 0; //!< the points earned
-    std::string says;    //!< what was found, and what is wrong with it
+    unsigned points = 0;   //!< the points earned
+    std::string says;      //!< what was found, and what is wrong with it
     std::string asks = {}; //!< what was found, and the question that helps; empty: there is none
 };
 
@@ -153,7 +153,7 @@ struct LabWork
     std::map<std::string, nlohmann::json> answers;
     std::string whyNoAnswers = {};              //!< the problem of answers.json; empty: none
     std::vector<nlohmann::json> summaries = {}; //!< of the scenario's runs, one for each seed
-    std::string whyNoSummary = {}; //!< the reason: "links are not yours to change: …"
+    std::string whyNoSummary = {};              //!< why the scenario was not simulated
 };
 
 /// What is wrong with the form of an answer; empty if nothing is. It does not tell the right value.

@@ -9,8 +9,10 @@
 #include "analysis/study/sweep/expression.h"
 #include "helper/scenario/document.h"
 #include "helper/scenario/layers.h"
+#include "helper/scenario/older-defaults.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/scenario/shipped.h"
+#include "model/base/versions.h"
 
 #include <algorithm>
 
@@ -135,6 +137,13 @@ FindLab(const std::vector<Lab>& labs, const std::string& name)
         }
     }
     throw InputError(Unknown("lab", name, LabNames(labs)));
+}
+
+std::string
+AssigningRelease()
+{
+    return ReleaseIn(ETCDLAB_VERSION) < ReleaseIn(CURRENT_DEFAULTS) ? CURRENT_DEFAULTS
+                                                                    : ETCDLAB_VERSION;
 }
 
 Json
@@ -291,7 +300,7 @@ StudentsLab::Files(const LabCommands& commands)
     given.erase("description");
     if (given["defaults"] == "")
     {
-        given["defaults"] = ETCDLAB_VERSION; // see ReleaseOfWork
+        given["defaults"] = AssigningRelease(); // see ReleaseOfWork
     }
     auto files = LabFiles(m_lab, given, Values(), commands);
     files["picture.svg"] = output::TopologyPicture(scenario, scenario.leader);
@@ -304,7 +313,7 @@ StudentsLab::ForbiddenIn(const Scenario& scenario) const
     const auto changes = ForbiddenChanges(m_lab, m_given, Json::parse(EffectiveScenario(scenario)));
     if (changes.size() > 1)
     {
-        return changes.front() + ", and " + std::to_string(changes.size() - 1) + " more";
+        return changes.front() + " (the first of " + std::to_string(changes.size()) + " changes)";
     }
     return changes.empty() ? "" : changes.front();
 }
@@ -314,7 +323,8 @@ StudentsLab::RunHandedIn(const Scenario& scenario, LabWork& work)
 {
     if (const auto changes = ForbiddenIn(scenario); !changes.empty())
     {
-        work.whyNoSummary = "the scenario changes a given setting: " + changes;
+        work.whyNoSummary = "Your cluster has a change that this lab does not allow: " + changes +
+                            ". Undo it. In the web app, Start over restores the given cluster.";
         return;
     }
     try
@@ -329,7 +339,7 @@ StudentsLab::RunHandedIn(const Scenario& scenario, LabWork& work)
     catch (const RunError& error)
     {
         work.summaries.clear();
-        work.whyNoSummary = std::string("the run failed: ") + error.what();
+        work.whyNoSummary = std::string("The simulation failed: ") + error.what();
     }
 }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// Gives out labs and marks them. Each student has numbers of his own.
+// Assigns labs and grades them. Each student has their own numbers.
 #pragma once
 
 #include "analysis/study/batch/run-cache.h"
@@ -24,6 +24,10 @@ std::vector<std::string> LabNames(const std::vector<Lab>& labs);
 /// Find a lab by its number or its name. @throws InputError with the most similar name
 const Lab& FindLab(const std::vector<Lab>& labs, const std::string& name);
 
+/// The release that is recorded in assignments, and whose edition of a lab grades them. It is the
+/// program's version, or the upcoming release if the program already has that release's defaults.
+std::string AssigningRelease();
+
 /// A lab with a student's numbers.
 class StudentsLab
 {
@@ -47,7 +51,7 @@ class StudentsLab
     /// The files to give out: those of LabFiles, and picture.svg.
     std::map<std::string, std::string> Files(const LabCommands& commands);
 
-    /// What a scenario changes although it may not; empty: nothing.
+    /// A clause about the changes that the lab does not allow; empty: there are none.
     std::string ForbiddenIn(const Scenario& scenario) const;
 
     struct Line

@@ -135,11 +135,11 @@ Submission::Release() const
     {
         const auto document = DocumentIn(m_saved);
         const auto named = PlanReader(document, "").Text("release");
-        return ReleaseIn(named) ? named : ETCDLAB_VERSION;
+        return ReleaseIn(named) ? named : AssigningRelease();
     }
     catch (const InputError&)
     {
-        return ETCDLAB_VERSION; // the marks name what is wrong with the file
+        return AssigningRelease(); // the marks name what is wrong with the file
     }
 }
 

@@ -55,20 +55,20 @@ NumberInAnswer(const std::string& key, const std::string& typed)
     if (error != std::errc() || end != text.data() + text.size() || !std::isfinite(number))
     {
         return {typed,
-                typed + (inMs ? ": expected a number of milliseconds" : ": expected a number") +
-                    ", such as 1234.5"};
+                Quoted(typed) + " is not a number" + (inMs ? " of milliseconds" : "") +
+                    ", such as 1234.5."};
     }
     const auto point = text.find('.');
     if (point != std::string::npos && point + 4 == text.size() && std::abs(number) >= 1 &&
         std::abs(number) < 1000)
     {
-        return {typed,
-                fmt::format(
-                    "{}: this may contain a thousands separator; write {}{} or {}, without quotes",
-                    typed,
-                    text.substr(0, point),
-                    text.substr(point + 1),
-                    text)};
+        return {
+            typed,
+            fmt::format("{} may contain a thousands separator. Write {}{} or {}, without quotes.",
+                        Quoted(typed),
+                        text.substr(0, point),
+                        text.substr(point + 1),
+                        text)};
     }
     return {number};
 }
@@ -129,7 +129,8 @@ AnswerAsWanted(const LabMark& mark, const Json& answer, bool wantsWord)
     if (answer.is_number())
     {
         const auto number = TrimmedNumber(answer.get<double>(), 3);
-        return {answer, wantsWord ? number + ": expected a word in quotes" : ""};
+        return {answer,
+                wantsWord ? number + " is a number, but the answer is a word in quotes." : ""};
     }
     const auto text = answer.get<std::string>();
     if (!wantsWord)
@@ -139,7 +140,7 @@ AnswerAsWanted(const LabMark& mark, const Json& answer, bool wantsWord)
     const auto choices = Choices(mark);
     const auto chosen = [&](const std::string& word) { return IsWord(text, word); };
     const bool known = choices.empty() || std::any_of(choices.begin(), choices.end(), chosen);
-    return {answer, known ? "" : text + ": not one of the possible answers"};
+    return {answer, known ? "" : Quoted(text) + " is not one of the possible answers."};
 }
 
 } // namespace etcdlab::study

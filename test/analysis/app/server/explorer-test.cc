@@ -84,7 +84,7 @@ TEST(Explorer, ALabListsItsPointsAndEachGradeNamesItsAnswer)
               (std::vector<std::string>{"linearizable_e1_ms", "serializable_e1_ms", "stale", ""}));
     // The feedback is shown next to the answer, so it does not repeat it.
     const auto& wrong = lines.at(0);
-    EXPECT_EQ(wrong.at("says"), "98765: " + wrong.at("feedback").get<std::string>());
+    EXPECT_EQ(wrong.at("says"), "98765 is not correct: " + wrong.at("feedback").get<std::string>());
     EXPECT_EQ(wrong.at("hint").get<std::string>().find("98765"), std::string::npos);
     EXPECT_TRUE(wrong.at("hint").get<std::string>().ends_with('?'));
     EXPECT_EQ(lines.at(1).at("hint"), "");

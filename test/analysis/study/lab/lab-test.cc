@@ -78,8 +78,8 @@ TEST(Lab, AnswersEarnPointsOrAReason)
     EXPECT_EQ(mean(450).points, 2U);
     EXPECT_EQ(mean(454.5).points, 2U) << "within a hundredth";
     EXPECT_EQ(mean(454.6).points, 0U);
-    EXPECT_EQ(mean(454.6).says, "454.6: add up");
-    EXPECT_EQ(mean(500).says, "500: that is e1's");
+    EXPECT_EQ(mean(454.6).says, "454.6 is not correct: add up");
+    EXPECT_EQ(mean(500).says, "500 is not correct: that is e1's");
     for (const char* typed : {"450",
                               "450 ms",
                               " 450ms ",
@@ -92,13 +92,15 @@ TEST(Lab, AnswersEarnPointsOrAReason)
         EXPECT_EQ(mean(typed).says, "450") << typed;
         EXPECT_EQ(mean(typed).points, mean(450).points) << typed;
     }
-    EXPECT_EQ(mean("450 s").says, "450 s: expected a number of milliseconds, such as 1234.5");
+    EXPECT_EQ(mean("450 s").says, R"("450 s" is not a number of milliseconds, such as 1234.5.)");
     EXPECT_EQ(mean("1,250").says,
-              "1,250: this may contain a thousands separator; write 1250 or 1.250, without quotes");
-    EXPECT_EQ(MarkOf(0, {}).says, "no answer yet");
+              R"("1,250" may contain a thousands separator. Write 1250 or 1.250, without quotes.)");
+    EXPECT_EQ(MarkOf(0, {}).says, "This question has no answer yet.");
+    EXPECT_EQ(MarkOf(1, {.answers = {{"who", "e1"}}}).says, R"("e1" is not correct.)");
     EXPECT_EQ(MarkOf(1, {.answers = {{"who", "e2"}}}).points, 1U);
     EXPECT_EQ(MarkOf(1, {.answers = {{"who", " E2. "}}}).points, 1U);
-    EXPECT_EQ(MarkOf(1, {.answers = {{"who", 2}}}).says, "2: expected a word in quotes");
+    EXPECT_EQ(MarkOf(1, {.answers = {{"who", 2}}}).says,
+              "2 is a number, but the answer is a word in quotes.");
 }
 
 TEST(Lab, AWordIsKnownHoweverItIsSpelled)
@@ -109,8 +111,8 @@ TEST(Lab, AWordIsKnownHoweverItIsSpelled)
     EXPECT_EQ(missing("commit-notice").points, 1U);
     EXPECT_EQ(missing("Commit notice").points, 1U);
     EXPECT_EQ(missing("COMMIT_NOTICE").points, 1U);
-    EXPECT_EQ(missing("Quorum").says, "Quorum: it is in both");
-    EXPECT_EQ(missing("notice").says, "notice: not one of the possible answers");
+    EXPECT_EQ(missing("Quorum").says, R"("Quorum" is not correct: it is in both)");
+    EXPECT_EQ(missing("notice").says, R"("notice" is not one of the possible answers.)");
     EXPECT_EQ(Choices(TheLab().marks.at(4)), (std::vector<std::string>{"commit-notice", "quorum"}));
     EXPECT_TRUE(Choices(TheLab().marks.at(1)).empty()) << "the only word known is the answer";
 }
@@ -124,9 +126,9 @@ TEST(Lab, ScenariosEarnPointsByWhatTheyMeasure)
     };
     EXPECT_EQ(fast(215).points, 3U);
     EXPECT_EQ(fast(215.5).points, 0U);
-    EXPECT_EQ(fast(215.5).says, "215.5, expected at most 215: think of a proxy");
+    EXPECT_EQ(fast(215.5).says, "215.5 ms is above the limit of 215 ms: think of a proxy");
     EXPECT_EQ(MarkOf(2, {.answers = {}, .summaries = {{{"seed", 1}}}}).says,
-              "the run's summary.json has no value at /latency_ms/put/all/mean");
+              "The results have no value at /latency_ms/put/all/mean.");
     EXPECT_EQ(MarkOf(2, {.answers = {}, .whyNoSummary = "it changes a given setting"}).says,
               "it changes a given setting");
 
@@ -136,8 +138,8 @@ TEST(Lab, ScenariosEarnPointsByWhatTheyMeasure)
             {.answers = {}, .summaries = {{{"outcomes", {{"elections", std::move(elections)}}}}}});
     };
     EXPECT_EQ(calm({1, 2}).points, 1U) << "the length of the list";
-    EXPECT_EQ(calm(Json::array()).says, "0, expected at least 1");
-    EXPECT_EQ(calm({1, 2, 3}).says, "3, expected at most 2");
+    EXPECT_EQ(calm(Json::array()).says, "0 is below the minimum of 1.");
+    EXPECT_EQ(calm({1, 2, 3}).says, "3 is above the limit of 2.");
 }
 
 TEST(Lab, TheMedianOfAllSeedsCounts)
@@ -145,11 +147,12 @@ TEST(Lab, TheMedianOfAllSeedsCounts)
     const auto run = [](double mean) {
         return Json{{"latency_ms", {{"put", {{"all", {{"mean", mean}}}}}}}};
     };
-    EXPECT_EQ(MarkOf(2, {.answers = {}, .summaries = {run(900), run(210), run(214)}}).says, "214");
+    EXPECT_EQ(MarkOf(2, {.answers = {}, .summaries = {run(900), run(210), run(214)}}).says,
+              "214 ms");
     EXPECT_EQ(MarkOf(2, {.answers = {}, .summaries = {run(900), run(210), run(3.6e6)}}).points, 0U);
-    EXPECT_EQ(
-        MarkOf(2, {.answers = {}, .summaries = {run(3.6e6)}}).says,
-        "requests failed, and each counts as one hour, expected at most 215: think of a proxy");
+    EXPECT_EQ(MarkOf(2, {.answers = {}, .summaries = {run(3.6e6)}}).says,
+              "Requests failed, and each counts as one hour, which is above the limit of 215 ms: "
+              "think of a proxy");
 }
 
 TEST(Lab, AMistakeInAFileCostsItsOwnPoints)
@@ -176,24 +179,33 @@ TEST(Lab, TextsHaveTheStudentsNumbers)
 
 TEST(Lab, OnlyWhatMayBeChangedMayBe)
 {
-    const Json given = {{"name", "baseline"},
-                        {"leader", "e2"},
-                        {"links", {{"a-b", {{"rtt", "5ms"}}}}},
-                        {"proxy", nullptr},
-                        {"leaders", 1}};
+    const Json given = {
+        {"name", "baseline"},
+        {"leader", "e2"},
+        {"links",
+         {{"a-b", {{"delay", "5ms"}}}, {"a-c", {{"delay", "5ms"}, {"return_delay", "7ms"}}}}},
+        {"faults", Json::array()},
+        {"proxy", nullptr},
+        {"leaders", 1}};
     auto handed = given;
     handed["name"] = "mine";
     handed["leader"] = "e1";
     handed["proxy"] = {{"nagle", true}};
     EXPECT_TRUE(ForbiddenChanges(TheLab(), given, handed).empty());
-    handed["links"]["a-b"]["rtt"] = "1ms";
+    handed["links"]["a-b"]["delay"] = "1ms";
+    handed["links"]["a-c"]["delay"] = "1ms";
+    handed["links"]["a-d"]["delay"] = "1ms";
     handed["leaders"] = 2; // not below "leader"
-    handed["faults"] = Json::array();
-    EXPECT_EQ(
-        ForbiddenChanges(TheLab(), given, handed),
-        (std::vector<std::string>{"/faults: the given value is null, found an empty list",
-                                  "/leaders: the given value is 1, found 2",
-                                  "/links/a-b/rtt: the given value is \"5ms\", found \"1ms\""}));
+    handed["faults"].push_back({{"type", "move-leader"}});
+    EXPECT_EQ(ForbiddenChanges(TheLab(), given, handed),
+              (std::vector<std::string>{"a fault was added",
+                                        "`leaders` is 2 instead of 1",
+                                        "`links.a-b.rtt` is 2ms instead of 10ms",
+                                        "`links.a-c.delay` is 1ms instead of 5ms",
+                                        "`links.a-d` was added"}));
+    const auto undone = ForbiddenChanges(TheLab(), handed, given);
+    EXPECT_EQ(undone.front(), "a fault was removed");
+    EXPECT_EQ(undone.back(), "`links.a-d` was removed");
 }
 
 TEST(Lab, StartsWithItsTaskAndNothingAnswered)
@@ -295,7 +307,7 @@ TEST(Lab, TheWayOfTypingCostsNothing)
         EXPECT_FALSE(IsWord(typed, "no")) << typed;
     }
     const LabWork work{.answers = ReadAnswers(TheLab(), R"({"mean_ms": [450], "who": "E 2"})", "")};
-    EXPECT_EQ(MarkOf(0, work).says, "[450]: expected a number of milliseconds, such as 1234.5");
+    EXPECT_EQ(MarkOf(0, work).says, R"("[450]" is not a number of milliseconds, such as 1234.5.)");
     EXPECT_EQ(MarkOf(1, work).points, 1U);
 }
 
