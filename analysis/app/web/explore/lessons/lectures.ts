@@ -120,7 +120,7 @@ export const LECTURES: Lecture[] = [
         { table: "witness", lost: "dc1", view: "messages", at: BEFORE_POWER_CUT },
         "**Show** that a write takes 3 ms while the leader is in dc1, because the members in the two data centres form a quorum.",
         "**Explain** that etcd has no special witness role. The witness is a full member and can be elected like the other two. As the leader, it raises write latency to 81 ms, and you should expect that after about one election in three.",
-        "**Step** to the power cut. Writes resume after an election, and each one now waits for the witness.",
+        "**Step** to the power cut. Writes resume after an election, and each one now waits for the witness. In this run the witness wins the election, and a write takes 84 ms.",
         "**Conclude** that the cluster must be fast enough with any leader, and after the loss of any site.",
       ),
       part(
