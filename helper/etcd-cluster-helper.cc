@@ -2,6 +2,7 @@
 #include "helper/etcd-cluster-helper.h"
 
 #include "helper/random-streams.h"
+#include "helper/unreachable-members.h"
 #include "model/etcd/kv-messages.h"
 #include "model/etcd/member/restored-snapshot.h"
 #include "model/etcd/store/member-id.h"
@@ -65,10 +66,19 @@ EtcdClusterHelper::Install(const Wan& wan, const std::vector<std::string>& membe
     {
         m_cluster.push_back({name, MemberId(name), wan.GetNode(name)});
     }
+    const auto routes = wan.ComputeRoutes();
+    const auto reached = std::ranges::count_if(members, [&](const std::string& name) {
+        return !m_configs.contains(name) || !m_configs.contains(m_leader) ||
+               !CannotConnect(routes, name, m_configs.at(name), m_leader, m_configs.at(m_leader));
+    });
     for (const auto& name : members)
     {
+        // The initial leader campaigns once it is connected to all members. If that cannot happen,
+        // it campaigns after its election timeout, and the others wait only if it can win.
+        const bool waits = reached == std::ssize(members) ||
+                           (2 * reached > std::ssize(members) && name != m_leader);
         MemberSetup setup;
-        setup.placedLeader = m_leader;
+        setup.placedLeader = waits ? m_leader : "";
         Create(wan, name, std::move(setup));
     }
     AssignStreams(MEMBER_STREAMS);

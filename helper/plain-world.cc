@@ -4,6 +4,8 @@
 #include "helper/kv-client-helper.h"
 #include "helper/random-streams.h"
 #include "helper/tcp-proxy-helper.h"
+#include "helper/unreachable-members.h"
+#include "model/base/contains.h"
 #include "model/etcd/store/member-id.h"
 #include "model/simulator/clock.h"
 
@@ -42,6 +44,41 @@ WithNames(std::string message, const std::vector<std::string>& members)
         }
     }
     return message;
+}
+
+/// Whether every member serves clients, except those that cannot connect to the leader.
+bool
+MembersAreReady(const Wan& wan, const std::vector<ns3::Ptr<EtcdMember>>& members)
+{
+    const auto ready = static_cast<std::size_t>(
+        std::ranges::count_if(members, [](const auto& member) { return member->IsReady(); }));
+    return ready == members.size() ||
+           (ready > 0 &&
+            ready + FindUnreachable(wan.ComputeRoutes(), members).members.size() == members.size());
+}
+
+/// Watches, leases and Kubernetes' API servers start only when all their endpoints are connected.
+bool
+NeedsAllEndpoints(const Scenario& scenario)
+{
+    return scenario.kubernetes || scenario.workload.watchers > 0 || scenario.workload.leases > 0;
+}
+
+/// Enough time for the TCP, TLS and HTTP/2 handshakes of every client with every member.
+Duration
+TimeToConnect(const Scenario& scenario, const Wan& wan)
+{
+    constexpr int ONE_WAY_TRIPS = 10;
+    const auto routes = wan.ComputeRoutes();
+    Duration longest{0};
+    for (const auto& client : scenario.ClientNodes())
+    {
+        for (const auto& member : scenario.topology.members)
+        {
+            longest = std::max(longest, routes.Delay(client, member).value_or(Duration{0}));
+        }
+    }
+    return 1s + ONE_WAY_TRIPS * longest;
 }
 
 } // namespace
@@ -148,6 +185,11 @@ PlainWorld::EndpointsOf(const std::string& client) const
     {
         return {*onNode(members)};
     }
+    if (NeedsAllEndpoints(m_scenario))
+    {
+        const auto unreachable = FindUnreachable(m_wan.ComputeRoutes(), m_members).members;
+        std::erase_if(members, [&](const auto& each) { return Contains(unreachable, each.name); });
+    }
     return members;
 }
 
@@ -157,7 +199,12 @@ PlainWorld::Advance()
     const auto all = [](const auto& things, auto ready) {
         return std::all_of(things.begin(), things.end(), ready);
     };
-    if (m_phase == Phase::MEMBERS && all(m_members, [](const auto& m) { return m->IsReady(); }))
+    const auto begin = [this] {
+        m_phase = Phase::WORKLOAD;
+        m_begin = Now();
+        Begin();
+    };
+    if (m_phase == Phase::MEMBERS && MembersAreReady(m_wan, m_members))
     {
         m_phase = Phase::PROXIES;
         if (m_scenario.proxy)
@@ -169,12 +216,17 @@ PlainWorld::Advance()
     {
         m_phase = Phase::CLIENTS;
         BuildClients();
+        if (!all(m_members, [](const auto& m) { return m->IsReady(); }) &&
+            m_scenario.Endpoints() != "proxy" && !NeedsAllEndpoints(m_scenario))
+        {
+            // As etcd's client does, they use the endpoints that accept and keep dialling the rest.
+            ns3::Simulator::Schedule(ToTime(TimeToConnect(m_scenario, m_wan)), begin);
+            return;
+        }
     }
     if (m_phase == Phase::CLIENTS && ClientsAreReady())
     {
-        m_phase = Phase::WORKLOAD;
-        m_begin = Now();
-        Begin();
+        begin();
     }
     else if (Now() < READY_LIMIT)
     {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/run/member-recorder.h"
 
+#include "helper/unreachable-members.h"
 #include "model/base/contains.h"
 #include "model/etcd/proposal.h"
 #include "model/etcd/store/member-id.h"
@@ -50,6 +51,7 @@ MemberRecorder::MemberRecorder(World& world, RunLog& log)
         one.now.member = name;
         one.now.standing.seat =
             Contains(scenario.topology.members, name) ? Seat::VOTER : Seat::NONE;
+        LookAtFaults(one);
         one.logged = log.course.states.size();
         log.course.states.push_back(one.now);
     }
@@ -227,9 +229,17 @@ MemberRecorder::LookAtFaults(Followed& one)
     const auto& name = one.now.member;
     auto& standing = one.now.standing;
     standing.apart.clear();
+    const auto& scenario = m_world.GetScenario();
+    const auto members = scenario.AllMembers();
+    const bool delaysChange = std::ranges::any_of(
+        scenario.faults, [](const auto& fault) { return fault.type.name == "link-change"; });
+    const auto isTooFar = [&](const std::string& node) {
+        return !delaysChange && Contains(members, node) &&
+               CannotConnect(m_routes, name, scenario.Member(name), node, scenario.Member(node));
+    };
     for (const auto& node : m_world.GetWan().Nodes())
     {
-        if (IsCut(name, node) || IsCut(node, name))
+        if (IsCut(name, node) || IsCut(node, name) || isTooFar(node))
         {
             standing.apart.push_back(node);
         }

@@ -19,6 +19,7 @@
 #include "analysis/run/run-recorder.h"
 #include "analysis/run/run-until.h"
 #include "helper/scenario/read-scenario.h"
+#include "helper/unreachable-members.h"
 #include "helper/world.h"
 #include "model/simulator/clock.h"
 
@@ -211,6 +212,31 @@ Accuse(const World& world, const std::vector<check::Finding>& findings)
                     evidence);
 }
 
+/// Call when the load begins.
+std::vector<Warning>
+UnreachableWarnings(World& world)
+{
+    const auto routes = world.GetWan().ComputeRoutes();
+    const auto unreachable = FindUnreachable(routes, world.GetMembers());
+    const auto& scenario = world.GetScenario();
+    std::vector<Warning> warnings;
+    for (const auto& member : unreachable.members)
+    {
+        warnings.push_back(
+            {"unreachable-member",
+             member + " served no clients when the load began, because it cannot connect to the " +
+                 "leader " + unreachable.leader + ": their RTT (" +
+                 Format(2 * routes.Delay(member, unreachable.leader).value_or(Duration{0})) +
+                 ") is not below etcd's peer dial timeout (" +
+                 Format(scenario.Member(member).PeerDialTimeout()) +
+                 ", the election timeout plus 1s)" +
+                 (member == scenario.leader
+                      ? "; it cannot be the initial leader, because it reaches no quorum"
+                      : "")});
+    }
+    return warnings;
+}
+
 /// @param recorder may be nullptr
 /// @param result is filled step by step, so that it has the requests if the judge finds a violation
 void
@@ -246,7 +272,11 @@ RunAndJudge(World& world, const RunWatch& watch, RunRecorder* recorder, RunResul
         utilization.emplace(world);
     }
     std::vector<LinkLoad> warmup;
-    world.OnLoad([&] { warmup = CollectLoad(scenario, world.GetWan()); });
+    std::vector<Warning> unreachable;
+    world.OnLoad([&] {
+        warmup = CollectLoad(scenario, world.GetWan());
+        unreachable = UnreachableWarnings(world);
+    });
     try
     {
         ProgressLine line(scenario.name);
@@ -263,6 +293,7 @@ RunAndJudge(World& world, const RunWatch& watch, RunRecorder* recorder, RunResul
             recorder->EndLoad();
         }
         result.facts = CollectFacts(scenario, world, world.GetEnd());
+        result.facts.warnings = unreachable;
         result.facts.until = until ? std::optional(until->Facts()) : std::nullopt;
         result.load = CollectLoad(scenario, world.GetWan(), warmup);
         if (sampler)
