@@ -3,10 +3,12 @@
 
 #include "analysis/output/text.h"
 #include "analysis/results/name-key.h"
+#include "analysis/study/advise/rtt-ping.h"
 #include "analysis/study/advise/rtt-samples.h"
 #include "helper/scenario/composed-names.h"
 #include "helper/scenario/document-format.h"
 #include "model/base/errors.h"
+#include "model/base/utf8.h"
 
 #include <algorithm>
 #include <map>
@@ -245,6 +247,10 @@ RttMatrix::SiteCalled(const std::string& name) const
 bool
 IsRttTable(std::string_view text, const std::string& label)
 {
+    if (IsPingOutput(AsUtf8(std::string(text)))) // it can begin like YAML: "fra:", "---"
+    {
+        return true;
+    }
     if (IsYaml(text, label))
     {
         return false;

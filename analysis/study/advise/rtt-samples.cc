@@ -5,6 +5,7 @@
 #include "analysis/results/name-key.h"
 #include "analysis/study/advise/rtt-cells.h"
 #include "analysis/study/advise/rtt-parts.h"
+#include "analysis/study/advise/rtt-ping.h"
 #include "helper/scenario/document.h"
 #include "model/base/errors.h"
 #include "model/base/nearest.h"
@@ -322,7 +323,12 @@ class RttSampleReader
 RttSamples
 ReadRttSamples(std::string_view text, const std::string& label)
 {
-    auto rows = ReadTable(WithoutColours(AsUtf8(std::string(text))), label);
+    const auto plain = WithoutColours(AsUtf8(std::string(text)));
+    if (!FirstNotUtf8(plain) && IsPingOutput(plain))
+    {
+        return ReadPingSamples(plain, label);
+    }
+    auto rows = ReadTable(plain, label);
     for (auto& row : rows)
     {
         for (auto& cell : row.cells)

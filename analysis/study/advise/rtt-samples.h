@@ -24,7 +24,7 @@ struct RttSamples
     std::vector<std::string> doubts;  //!< what may have been misread, a line each
 };
 
-/// Read all tables of a text. @throws InputError with file, line and column
+/// Read all tables of a text, or all outputs of ping. @throws InputError with file, line and column
 RttSamples ReadRttSamples(std::string_view text, const std::string& label);
 
 } // namespace etcdlab::study
