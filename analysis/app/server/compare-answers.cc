@@ -76,6 +76,24 @@ PathsJson(report::ReportedRun run, const study::Subject& subject)
     return paths;
 }
 
+/// @throws RunError unless a request succeeded, and every release did
+void
+CheckSucceeded(const Summary& run)
+{
+    if (run.ok == 0)
+    {
+        throw RunError("no request succeeded");
+    }
+    const auto cluster = run.kubernetes.value_or(KubernetesSummary());
+    for (const auto& release : cluster.releases)
+    {
+        if (!release.error.empty())
+        {
+            throw RunError("the release " + release.release + " failed: " + release.error);
+        }
+    }
+}
+
 OrderedJson
 WarningsJson(const Summary& run)
 {
@@ -159,7 +177,7 @@ PointAnswer(const nlohmann::json& question, PageWatch& watch)
 {
     const auto scenario = WrittenScenarioOf(question);
     const auto summary = MakeSummary(RunScenario(scenario, {.look = watch.Look()}));
-    study::CheckSucceeded(summary, true);
+    CheckSucceeded(summary);
     const auto json = SummaryJson(summary);
     const auto paths = study::UsualMetrics(scenario);
     auto metrics = OrderedJson::object();

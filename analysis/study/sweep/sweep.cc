@@ -6,7 +6,6 @@
 #include "analysis/results/summary.h"
 #include "analysis/study/batch/progress.h"
 #include "analysis/study/sweep/possible-figures.h"
-#include "analysis/study/sweep/usual-metrics.h"
 #include "helper/scenario/layers.h"
 #include "helper/scenario/plan-reader.h"
 #include "helper/scenario/read-scenario.h"
@@ -49,9 +48,10 @@ SimulateRun(const Sweep& sweep, RunKey run, const Simulator& simulator)
             quantiles.insert(quantiles.end(), {"p95", "p99.9"}); // those that people add most often
         }
         const auto summary = MakeSummary(result, quantiles);
-        CheckSucceeded(summary, std::ranges::any_of(sweep.plan.metrics, [](const auto& metric) {
-                           return metric.path.text == INSTALL_TIME;
-                       }));
+        if (summary.ok == 0)
+        {
+            throw RunError("no request succeeded");
+        }
         std::vector<std::string> codes;
         std::ranges::transform(summary.facts.warnings, std::back_inserter(codes), &Warning::code);
         codes.erase(std::unique(codes.begin(), codes.end()), codes.end());

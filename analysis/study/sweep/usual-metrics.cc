@@ -3,7 +3,6 @@
 
 #include "analysis/closed-form/explain.h"
 #include "analysis/results/outcomes.h"
-#include "model/base/errors.h"
 
 #include <algorithm>
 
@@ -31,7 +30,7 @@ UsualMetrics(const Scenario& scenario)
     }
     if (scenario.kubernetes && scenario.kubernetes->profile)
     {
-        metrics["install_s"] = INSTALL_TIME;
+        metrics["install_s"] = "/kubernetes/wall_s";
     }
     // Most of what a Kubernetes cluster writes are updates of leases and statuses.
     else if (const auto operations = scenario.kubernetes ? std::vector<std::string>{"Txn-update"}
@@ -46,26 +45,6 @@ UsualMetrics(const Scenario& scenario)
     metrics["throughput_per_s"] = "/throughput_per_s";
     metrics["failed"] = "/requests/failed";
     return metrics;
-}
-
-void
-CheckSucceeded(const Summary& run, bool needsInstall)
-{
-    if (run.ok == 0)
-    {
-        throw RunError("no request succeeded");
-    }
-    if (!needsInstall || !run.kubernetes)
-    {
-        return;
-    }
-    for (const auto& release : run.kubernetes->releases)
-    {
-        if (!release.error.empty())
-        {
-            throw RunError("the release " + release.release + " failed: " + release.error);
-        }
-    }
 }
 
 } // namespace etcdlab::study

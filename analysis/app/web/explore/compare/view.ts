@@ -193,8 +193,8 @@ export class CompareView {
 
   private showWarnings(results?: Both<Result>) {
     const sides = new Map<string, string[]>();
+    // That warning is about latency and throughput, which the chart of installs does not show.
     for (const side of SIDES)
-      // That warning is about latency and throughput, which the chart of installs does not show.
       for (const { code, message } of results?.[side].warnings ?? [])
         if (code !== "no-steady-state" || !results?.[side].install)
           sides.set(message, [...(sides.get(message) ?? []), side]);

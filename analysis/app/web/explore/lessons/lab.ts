@@ -33,9 +33,7 @@ export interface Task {
 const outline = (course: Course, { goal, topics, follows, afterwards }: Task) => {
   const links = (kind: Kind, names: string[]) =>
     listOf(course, kind).flatMap(({ name, title }, i) =>
-      names.includes(name)
-        ? html("a", { href: linkTo({ kind, name }) }, kind === "lab" ? `Lab ${i + 1}` : title)
-        : [],
+      names.includes(name) ? html("a", { href: linkTo({ kind, name }) }, kind === "lab" ? `Lab ${i + 1}` : title) : [],
     );
   const fact = (term: string, parts: (Node | string)[]) =>
     parts.some(Boolean) ? [html("dt", {}, term), html("dd", {}, ...parts)] : [];

@@ -1,0 +1,163 @@
+# SPDX-License-Identifier: GPL-2.0-only
+"""The Compare view. The latencies are sums of the thesis' RTTs, as in docs/explanation/write-latency.md."""
+import base64
+import csv
+import json
+import pathlib
+import re
+import sqlite3
+import subprocess
+import tempfile
+import xml.etree.ElementTree
+
+import browsers
+from page import Page
+from places import PROGRAM, ROOT, OnFile, OnProgram
+from selenium.webdriver.common.keys import Keys
+from selenium.webdriver.support.ui import Select
+
+
+class Compare:
+    def compared(self, action, *arguments):
+        """Do something, and return the headline when the comparison after it is complete."""
+        before = self.state("situation")
+        action(*arguments)
+        self.wait(lambda: self.state("situation") != before or self.state("trouble"))
+        self.assertEqual(self.state("trouble"), "")
+        return self.headline()
+
+    def headline(self):
+        self.wait_until_simulated()
+        self.wait(lambda: self.find("#compare").get_attribute("aria-busy") is None)
+        return self.text("#compared")
+
+    def move_leader_closer(self):
+        self.type("#side-B [data-key='api e2']", "20", Keys.ENTER)
+
+    def pick(self, owner, item):
+        self.press(owner)
+        self.press(f"#menu button:nth-of-type({self.texts('#menu b').index(item) + 1})")
+
+    def saved(self, action, *arguments):
+        """The file that an action saves, as bytes."""
+        self.browser.execute_script("""
+            window.saved = undefined;
+            HTMLAnchorElement.prototype.click = () => {};
+            URL.createObjectURL = ((create) => (blob) => {
+              if (blob.type === "application/octet-stream") window.saved = blob;
+              return create(blob);
+            })(URL.createObjectURL);""")
+        action(*arguments)
+        self.wait(lambda: self.browser.execute_script("return Boolean(window.saved)"))
+        address = self.browser.execute_async_script("""
+            const reader = new FileReader();
+            reader.onload = () => arguments[0](reader.result);
+            reader.readAsDataURL(window.saved);""")
+        return base64.b64decode(address.split(",")[1])
+
+    def test_the_app_opens_on_the_comparison_and_the_other_results_are_one_click_away(self):
+        self.open("")
+        self.assertEqual(self.headline(), "The leader proxy cuts mean write latency from 450 ms to 210 ms.")
+        self.assertIn("Kubernetes", self.text("header"))
+        self.assertEqual(self.texts("#tools b:not(:empty)"), ["450 ms", "343 ms"])
+        self.assertEqual(self.texts("#breakdown g:has(> .omitted) title"), ["quorum 160"] * 2)
+        for measured in ("455.7 ms", "215.6 ms"):
+            self.assertIn(f"measured {measured}", self.text("#breakdown"))
+        self.assert_it_is_accessible()
+        scale = self.find("#breakdown .side-B > .sided").get_attribute("width")
+        self.assertIn("from 343 ms to 210 ms", self.compared(self.press, "#model-thesis"))
+        self.assertEqual(len(self.texts("#breakdown rect.ghost")), 2)
+        self.assertAlmostEqual(float(self.find("#breakdown .side-B > .sided").get_attribute("width")), float(scale), 0)
+
+        seconds = re.search(r"Helm install time from ([\d.]+) s to ([\d.]+) s", self.compared(self.press, "#helm"))
+        for simulated, measured in zip(seconds.groups(), (122.4, 99.3)):
+            self.assertAlmostEqual(float(simulated) / measured, 1, delta=0.1)  # the tolerance of thesis-2023.json
+            self.assertIn(f"measured {measured} s", self.text("#breakdown"))
+        self.assertEqual(self.texts(".growth b"), ["WAL size", "Cumulative client traffic"])
+        self.assert_it_is_accessible()
+
+    def test_edits_change_the_headline_and_remove_the_measurement(self):
+        self.open("")
+        self.headline()
+        # Round robin gains a third of the 30 ms, and the proxy all of them.
+        self.assertIn("from 440 ms to 180 ms", self.compared(self.move_leader_closer))
+        self.assertNotIn("measured", self.text("#breakdown"))
+        self.assertIn("440 ms in A and 270 ms in B", self.compared(self.press, "#side-B [data-key=e3]"))
+        self.assertEqual(self.texts("#differences tbody th"), ["Initial leader", "Proxy"])
+        self.assertIn("from 440 ms to 180 ms", self.compared(self.browser.back))
+        self.type("#side-A [data-key='api e2']", "far", Keys.ENTER)
+        self.assertIn("far", self.wait(lambda: self.text("#error")))
+
+    def test_a_side_goes_to_the_cluster_view_and_comes_back(self):
+        self.open("")
+        self.headline()
+        self.compared(self.pick, "#side-A h2 button", "Open in Cluster")
+        self.change(self.type, "#map [data-key='api e1']", "100", Keys.ENTER)
+        self.assertIn("400 ms in A and 210 ms in B", self.compared(self.press, "#tabs [data-key=compare]"))
+        self.compared(self.press, "#tabs [data-key=cluster]")
+        self.assertIn("400 ms in both", self.compared(self.press, "#pin"))
+        self.assertIn("from 400 ms to 210 ms", self.compared(self.pick, "#side-B h2 button", "A with a leader proxy"))
+
+    def test_a_varied_setting_gives_the_numbers_of_its_commands(self):
+        self.open("")
+        self.headline()
+        # Round robin has (1300 + x) / 3 ms, and the proxy 160 + x.
+        self.assertIn("reaches about 410 ms", self.compared(self.press, "#to-vary"))
+        self.assert_it_is_accessible()
+        drawing = xml.etree.ElementTree.fromstring(self.saved(self.press, "#takeaway .framed:last-child"))
+        self.assertIn("crossover at about 410", "".join(drawing.itertext()))
+        self.compared(Select(self.find("#varied")).select_by_visible_text, "Disk")  # with real disks, seeds differ
+        rows = list(csv.DictReader(self.saved(self.press, "#takeaway .framed").decode().splitlines()))
+        self.assertTrue(any(row["min"] != row["max"] for row in rows))
+        with tempfile.TemporaryDirectory() as directory:
+            for i, (side, command) in enumerate(zip("AB", self.find("#command").text.splitlines())):
+                scenario = self.saved(self.press, f"#takeaway p button:nth-of-type({i + 1})")
+                pathlib.Path(directory, f"{side}.json").write_bytes(scenario)
+                subprocess.run([PROGRAM, *command.split()[1:]], cwd=directory, check=True, capture_output=True)
+                swept = sqlite3.connect(f"{directory}/results/{side}.db").execute(
+                    "SELECT min(mean_ms), max(mean_ms) FROM runs GROUP BY point ORDER BY point").fetchall()
+                self.assertEqual([(float(row["min"]), float(row["max"])) for row in rows if row["side"] == side], swept)
+
+    def test_examples_cover_the_built_in_scenarios(self):
+        self.open("")
+        self.press("#to-gallery")
+        self.assert_it_is_accessible()
+        listed = self.browser.execute_script(
+            "return [...document.querySelectorAll('#gallery button')].map((each) => each.dataset.key)")
+        built_in = {file.stem for file in (ROOT / "scenarios").glob("*.json")}
+        compared = r"(helm-)?(baseline|optimised)(-thesis)?|reference-rig.*|etcdlab\.schema"
+        self.assertEqual(set(listed[4:]), {name for name in built_in if not re.fullmatch(compared, name)})
+        self.compared(self.press, "#gallery [data-key=linearizable-reads]")
+        self.assertEqual(self.scenario(), {"extends": "linearizable-reads"})
+        self.assertTrue(self.find("#map").is_displayed())
+
+    def test_a_phone_has_the_result_before_the_maps(self):
+        browsers.resize(self.browser, 390, 844)
+        self.addCleanup(browsers.resize, self.browser, 1440, 900)
+        self.open("example=thesis")
+        self.headline()
+        self.assertLess(self.find("#result").location["y"], self.find("#side-A").location["y"])
+        self.assertEqual(self.browser.execute_script("return document.documentElement.scrollWidth > innerWidth"), False)
+        self.assertIn("from 333 ms to 180 ms", self.compared(self.move_leader_closer))
+        self.assertIn("from 333 ms to 180 ms", self.text("#toast"))
+
+    def test_a_view_is_saved_as_a_report_and_as_a_picture(self):
+        self.open("example=helm")
+        self.headline()
+        self.assertTrue(self.saved(self.pick, "#export", "Picture").startswith(b"\x89PNG"))
+        page = self.saved(self.pick, "#export", "Report").decode()
+        report = json.loads(re.search(r'id="report">(.*?)</script>', page, re.S)[1])
+        for run in report["parts"][0]["runs"]:
+            self.assertEqual([release["phases"][0]["from"] for release in run["releases"]], [0, 0])
+            self.assertEqual({len(release["phases"]) for release in run["releases"]}, {5})
+            self.assertEqual(run["growth"][-1][0], run["wall"])
+        self.open("view=learn")
+        self.assertNotIn("<script", self.saved(self.pick, "#export", "Report").decode())
+
+
+class CompareOnProgram(OnProgram, Compare, Page):
+    pass
+
+
+class CompareOnFile(OnFile, Compare, Page):
+    pass
