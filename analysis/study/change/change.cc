@@ -176,6 +176,8 @@ ChangedScenario(const Document& layers,
         throw InputError(Mismatch("a list of changes", Found(changes)));
     }
     ScenarioDraft draft(layers, std::move(scenario), files);
+    const auto given = draft.Written();
+    std::vector<std::string> outdated = {"name", "description"}; // unless a change sets them
     for (const auto& fields : changes)
     {
         const ChangeRequest change(fields, assumed);
@@ -189,9 +191,19 @@ ChangedScenario(const Document& layers,
             }
         }
         rule.make(draft, change);
+        std::erase(outdated, kind == "set" ? change.Text("path") : "");
     }
     draft.Read();
-    return ReadableScenario(draft.Written());
+    auto written = draft.Written();
+    // The web app changes scenarios that it did not get from a file, and does not show these keys.
+    if (files == NamingFiles::REFUSED && written != given)
+    {
+        for (const auto& key : outdated)
+        {
+            written.erase(key);
+        }
+    }
+    return ReadableScenario(std::move(written));
 }
 
 nlohmann::json
