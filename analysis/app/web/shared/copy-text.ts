@@ -14,5 +14,7 @@ export const copyText = async (text: string): Promise<void> => {
   const copied = document.execCommand("copy");
   field.remove();
   if (!copied)
-    throw new Error("This browser does not let the page copy. Copy the address from the browser's own line.");
+    throw new Error(
+      "This browser does not allow access to the clipboard. Copy the text, or the link in the address bar, manually.",
+    );
 };

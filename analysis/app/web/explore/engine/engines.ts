@@ -33,7 +33,9 @@ export const askOf =
   async <Answer, Part>(what: string, question: object, { signal, onPartial }: Asking<Part> = {}) => {
     const text = JSON.stringify({ ...question, live: true });
     if (new TextEncoder().encode(text).length > MOST_BYTES)
-      throw new Error("This is more than 1 MB, too large for a scenario on this page. Was it another file?");
+      throw new Error(
+        "The input is larger than 1 MB, which is the web app's limit. Check that you chose the right file.",
+      );
     const ask = async () => {
       const reasons: NoAnswer[] = [];
       for (const engine of engines) {

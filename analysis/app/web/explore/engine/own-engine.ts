@@ -22,8 +22,8 @@ const checkBrowser = () => {
     !WebAssembly.validate(new Uint8Array(CATCHES))
   ) {
     throw new NoAnswer(
-      "This browser cannot run the simulation. Chrome and Edge can from version 97 on, Firefox from 113, " +
-        "Safari from 16.4, unless WebAssembly is switched off.",
+      "This browser cannot run the simulation. It needs WebAssembly and at least Chrome 97, Edge 97, " +
+        "Firefox 113 or Safari 16.4.",
     );
   }
 };
@@ -32,7 +32,9 @@ const file = async (name: string): Promise<Response> => {
   // An old engine from the cache would not fit a new page.
   const response = await fetch(name, { cache: "no-cache" }).catch(() => undefined);
   if (!response?.ok)
-    throw new NoAnswer(`The simulation cannot start: there is no ${name}. It belongs beside this page.`);
+    throw new NoAnswer(
+      `The simulation cannot start, because ${name} is missing. It must be in the same directory as this HTML file.`,
+    );
   return response;
 };
 
@@ -63,7 +65,7 @@ const answerOf = (
     const lose = (reason: string) =>
       reject(
         new NoAnswer(
-          `The simulation broke off in this browser (${reason}). Ask for fewer requests, or use the command line.`,
+          `The simulation failed in this browser (${reason}). Reduce the request count, or use the command line.`,
         ),
       );
     worker.onerror = ({ message }) => lose(message);
@@ -87,7 +89,7 @@ export const ownEngine = (): Engine => {
       throw error instanceof NoAnswer
         ? error
         : new NoAnswer(
-            `The simulation cannot start. A part of this page may be missing: get it again. (${error.message})`,
+            `The simulation cannot start (${error.message}). The web app may be incomplete, so download or load it again.`,
           );
     });
     const worker = new Worker(code);

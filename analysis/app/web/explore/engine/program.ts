@@ -33,5 +33,7 @@ export const program: Engine = async (what, question, tell, signal) => {
   } catch {
     // It has ended, or does so now.
   }
-  throw new NoAnswer("No answer: etcdlab has ended. Start it again; what follows # in this address works there, too.");
+  throw new NoAnswer(
+    "etcdlab explore is no longer responding. Start it again, and append the part of this URL from # onwards to its new URL.",
+  );
 };

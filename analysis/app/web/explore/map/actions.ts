@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// What one can do with a node at a moment. The engine decides what that means for the scenario.
+// The items of a node's menu at a moment. The engine turns each into a change of the scenario.
 import type { Change, Cluster, ClusterNode, Strike } from "../../shared/run/cluster";
 import { leaderOf, momentOf } from "../../shared/run/members";
 import type { Run } from "../../shared/run/run";
@@ -25,11 +25,11 @@ const areAlike = ({ links }: Cluster) => links.every(({ rtt_ms }) => rtt_ms === 
 export const addMember = (cluster: Cluster, places: Places): Action | false =>
   membersOf(cluster).length < MOST_MEMBERS && [
     "Add a member",
-    "where there is most room",
+    "in the largest free area of the map",
     { do: "add-member", round_trips: areAlike(cluster) ? undefined : tripsOfNew(cluster, places) },
   ];
 
-const ofMember = (run: Run, name: string, now: number): (Action | false)[] => {
+const ofMember = (run: Run, name: string, now: number, setsLeader: boolean): (Action | false)[] => {
   const moment = momentOf(run.lives, now);
   const [member, at] = [moment.get(name), timeText(run, now)];
   const strike = (says: string, means: string, what: Strike): Action => [says, means, { do: what, member: name, at }];
@@ -46,23 +46,30 @@ const ofMember = (run: Run, name: string, now: number): (Action | false)[] => {
     ];
   };
   if (!member || member.seat === "none") return [];
+  const { value: initial, choices = [] } = run.cluster.settings.leader ?? {};
+  const makeInitial: Action | false = initial !== name &&
+    choices.includes(name) && ["Make leader", "Sets the initial leader.", { do: "set", path: "leader", value: name }];
   if (!member.up)
     return [
-      heal("Start", "with what is on its disk", "crash", "graceful-stop"),
-      heal("Power back", "for its whole site", "site-loss"),
+      heal("Restart", "It starts from the data on its disk.", "crash", "graceful-stop"),
+      heal("Restore power", "Its whole site restarts.", "site-loss"),
+      setsLeader && makeInitial,
     ];
   const leader = leaderOf(moment);
   return [
-    strike("Kill", "its process ends, its disk stays", "crash"),
-    heal("Go on", "it does not know how long it slept", "pause") || strike("Pause", "it stands still", "pause"),
-    heal("Reconnect", "its links work again", "partition") ||
-      (moment.size > 1 && strike("Cut off", "no other member reaches it", "cut-off")),
-    heal("Quick disk", "as it was before", "slow-disk", "stuck-disk") ||
-      strike("Slow disk", "200 ms more for each sync", "slow-disk"),
-    leader !== undefined &&
-      leader !== name &&
-      member.seat === "voter" &&
-      strike("Make it lead", "the leader hands over", "move-leader"),
+    strike("Crash", "Kills the process. Its disk is kept.", "crash"),
+    heal("Resume", "The process continues (SIGCONT).", "pause") ||
+      strike("Pause", "Freezes the process (SIGSTOP).", "pause"),
+    heal("Reconnect", "Ends the partition.", "partition") ||
+      (moment.size > 1 && strike("Isolate", "Cuts its links to the other members.", "cut-off")),
+    heal("Restore disk", "Returns to normal fsync latency.", "slow-disk", "stuck-disk") ||
+      strike("Slow disk", "Adds 200 ms to each fsync.", "slow-disk"),
+    setsLeader
+      ? makeInitial
+      : leader !== undefined &&
+        leader !== name &&
+        member.seat === "voter" &&
+        strike("Make leader", "Transfers leadership to it now.", "move-leader"),
   ];
 };
 
@@ -72,23 +79,30 @@ const ofApiServer = (cluster: Cluster, places: Places): (Action | false)[] => {
     settings["client.balancer"]?.value !== value && [says, means, { do: "set", path: "client.balancer", value }];
   const round_trips = tripsOfNew(cluster, places);
   return [
-    asks("Ask all", "one member after the other, as etcd's client does", "round-robin"),
-    asks("Ask the leader", "with a client that learns who it is", "leader-aware-responses"),
-    !proxy && ["Proxy here", "it follows the leader", { do: "proxy", where: "beside" }],
-    !proxy && ["Proxy apart", "the same, on its own machine", { do: "proxy", where: "apart", round_trips }],
+    asks("Round robin", "Uses all members, like etcd's client.", "round-robin"),
+    asks("Leader-aware client", "Sends writes to the leader.", "leader-aware-responses"),
+    !proxy && ["Add local proxy", "A leader proxy on this node.", { do: "proxy", where: "beside" }],
+    !proxy && ["Add remote proxy", "A leader proxy on its own node.", { do: "proxy", where: "apart", round_trips }],
     load === "both"
-      ? ["Only write", "no more reads", { do: "load", of: "writes" }]
-      : load !== undefined && ["Read and write", "as many of each", { do: "load", of: "both" }],
-    endpoints !== "local" && ["One more", "API server", { do: "add-api-server", round_trips }],
+      ? ["Only writes", "Sends no reads.", { do: "load", of: "writes" }]
+      : load !== undefined && ["Reads and writes", "Sends both in equal shares.", { do: "load", of: "both" }],
+    endpoints !== "local" && ["Add API server", "It sends the same load.", { do: "add-api-server", round_trips }],
   ];
 };
 
-export const actionsFor = (run: Run, { name, member, api }: ClusterNode, now: number, places: Places): Action[] => {
+/** @param mayChange the settings that an open lab allows to differ */
+export const actionsFor = (
+  run: Run,
+  { name, member, api }: ClusterNode,
+  now: number,
+  places: Places,
+  mayChange: string[] = [],
+): Action[] => {
   const { cluster } = run;
   const needed = (member && membersOf(cluster).length === 1) || (api && clientsOf(cluster).length === 1);
-  const remove: Action = ["Remove", "as if it had never been", { do: "remove", node: name }];
+  const remove: Action = ["Remove", "Removes it from the whole run.", { do: "remove", node: name }];
   return [
-    ...(member ? ofMember(run, name, now) : []),
+    ...(member ? ofMember(run, name, now, mayChange.includes("leader")) : []),
     ...(api ? ofApiServer(cluster, places) : []),
     !needed && remove,
   ].filter((action) => action !== false);

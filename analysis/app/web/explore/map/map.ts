@@ -44,7 +44,7 @@ export class ClusterMap {
       ({ run, now, playing, client }) => this.drawing.draw(run, now, playing, client),
     );
     press("add", () => state.run && !state.busy && this.act(addMember(state.run.cluster, state.places)));
-    if (matchMedia("(pointer: coarse)").matches) write(find("hint"), "Tap a member to kill it. Drag it.");
+    if (matchMedia("(pointer: coarse)").matches) write(find("hint"), "Tap a member for actions, or drag it.");
   }
 
   private change(changes: Change[]) {
@@ -99,14 +99,14 @@ export class ClusterMap {
   }
 
   private openMenu(node: ClusterNode, element: HTMLElement) {
-    const { run, now, places } = state as Shown;
+    const { run, now, places, mayChange } = state as Shown;
     this.player.play(false);
     const title = node.member
-      ? `${node.name}, at ${seconds(now, 2)}`
+      ? `${node.name} at ${seconds(now, 2)}`
       : node.api
         ? capital(clientName(run.cluster, node.name))
         : node.name;
-    const actions = actionsFor(run, node, now, places);
+    const actions = actionsFor(run, node, now, places, mayChange);
     this.menu.open(
       element,
       title,

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// What a request costs at the moment on screen: the headline, its bars, and what is pinned beside them.
+// The latency at the current playback time: the headline, its bars, and the marks that an older link has pinned.
 import { find, html, press, refill, write, zoom } from "../../shared/dom";
 import type { Pinned } from "../link/situation";
-import { ailmentsOf } from "../../shared/map/node";
+import { ailmentsOf, whyDown } from "../../shared/map/node";
+import { shortNames } from "../../shared/map/short-names";
 import { latest, momentOf, votersOf } from "../../shared/run/members";
 import { meanOf, type Operation, waysAt } from "../../shared/run/run";
 import type { Session } from "../core/session";
@@ -25,12 +26,12 @@ const clientFor = ({ client, run: { cluster } }: Shown, member: string) =>
     : (clientsOf(cluster).find((name) => name === client) ?? clientsOf(cluster)[0]);
 
 const difference = (pinned: Pinned, operation: Operation, mean?: number) => {
-  if (pinned.mean === undefined) return `Pinned: no ${pinned.operation}s.`;
+  if (pinned.mean === undefined) return `Pinned: no ${pinned.operation} succeeds.`;
   const other =
     mean !== undefined && ms(mean) !== ms(pinned.mean)
-      ? ` Now ${ms(Math.abs(mean - pinned.mean))} ${mean < pinned.mean ? "less" : "more"}.`
+      ? ` Latency is now ${ms(Math.abs(mean - pinned.mean))} ${mean < pinned.mean ? "lower" : "higher"}.`
       : "";
-  return `Pinned: ${pinned.operation === operation ? "" : `a ${pinned.operation}, `}${ms(pinned.mean)}.${other}`;
+  return `Pinned: ${pinned.operation === operation ? "" : `${pinned.operation} latency `}${ms(pinned.mean)}.${other}`;
 };
 
 const drawChoices = (shown: Shown) => {
@@ -65,13 +66,16 @@ const drawCosts = (shown: Shown, width: number): Map<string, Bar> => {
     Math.max(0, ...ways.map((way) => way.ms), ...(pinned?.ways.map(([, , time]) => time) ?? [])) ||
     4 * run.cluster.election_ms;
   const scale = { longest, width };
+  const voters = votersOf(momentOf(run.lives, now));
+  const labels = shortNames(voters, 9);
   const bars = new Map(
-    votersOf(momentOf(run.lives, now)).map((member) => {
+    voters.map((member) => {
       const own = (client: string, via: string) => via === member && client === clientFor(shown, member);
       return [
         member,
         barFor(
           member,
+          labels.get(member) ?? member,
           ways.find((way) => own(way.client, way.member)),
           pinned?.ways.find(([client, via]) => own(client, via))?.[2],
           scale,
@@ -81,7 +85,6 @@ const drawCosts = (shown: Shown, width: number): Map<string, Bar> => {
   );
   find("ways").replaceChildren(...[...bars.values()].map(({ element }) => element));
   find("work").hidden = !find("ways").querySelector(".work");
-  write(find("majority"), operation === "write" ? " has it" : " agrees");
   return bars;
 };
 
@@ -129,7 +132,7 @@ export const showAnswer = (session: Session): void => {
         const member = moment.get(name);
         bar.draw(
           request && member?.up ? now - request.start : undefined,
-          member ? (ailmentsOf(moment, member)[0] ?? "") : "",
+          member ? (ailmentsOf(moment, member, whyDown(run, name, now))[0] ?? "") : "",
         );
       }
     },

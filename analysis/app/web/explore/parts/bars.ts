@@ -18,6 +18,7 @@ export interface Scale {
 
 export const barFor = (
   member: string,
+  label: string,
   way: TakenWay | undefined,
   pinned: number | undefined,
   { longest, width }: Scale,
@@ -38,11 +39,11 @@ export const barFor = (
   ];
   const before =
     pinned !== undefined &&
-    html("span", { class: "before", style: `width:${share(pinned)}`, title: `pinned: ${ms(pinned)}` });
+    html("span", { class: "before", style: `width:${share(pinned)}`, title: `Pinned: ${ms(pinned)}` });
   const element = html(
     "div",
     { class: used ? "way" : "way unused" },
-    html("span", { title: member }, "through ", html("b", {}, member)),
+    html("span", { title: member }, "through ", html("b", {}, label)),
     html("div", { class: "bar" }, ...parts, before, waits, runner),
     total,
   );

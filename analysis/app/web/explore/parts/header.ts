@@ -44,7 +44,7 @@ export const showHeader = (session: Session): void => {
       write(find("error"), state.trouble);
       find("running").hidden = !state.progress;
       find("trouble").hidden = !state.trouble;
-      set(root, { "data-empty": !state.run });
+      set(root, { "data-empty": !state.run, "data-busy": state.busy });
       if (state.run || (state.advice && state.situation.view === "sites")) return;
       write(find("headline"), state.busy ? "The cluster is starting." : "There is no run to show.");
       write(find("why"), state.busy ? "" : "You can edit the scenario under Settings.");

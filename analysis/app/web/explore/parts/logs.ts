@@ -2,19 +2,20 @@
 // The members' logs, one below the other, with the same entry in the same column.
 import { find, html, zoom } from "../../shared/dom";
 import type { Member } from "../../shared/run/history";
+import { shortNames } from "../../shared/map/short-names";
 import { momentOf, termAt } from "../../shared/run/members";
 import { watchCluster } from "../core/state";
 
 const BOX = 29.2; // px, with its gap
 
 const box = (member: Member, entry: number) => {
-  if (entry <= member.snapshot) return html("li", { class: "snapshot", title: `entry ${entry}, in a snapshot` });
+  if (entry <= member.snapshot) return html("li", { class: "snapshot", title: `Entry ${entry}, in a snapshot` });
   const [term, safe] = [termAt(member, entry), entry <= member.commit];
   return html(
     "li",
     {
       class: safe ? term % 2 === 1 && "odd" : "open",
-      title: `entry ${entry}, of term ${term}, ${safe ? "" : "not known to be "}committed`,
+      title: `Entry ${entry}, term ${term}, ${safe ? "" : "not known to be "}committed`,
     },
     String(term),
   );
@@ -37,12 +38,13 @@ export const showLogs = (): void => {
       const atBegin = [...momentOf(run.lives, 0).values()].map(({ commit }) => commit);
       const longest = Math.max(...[...moment.values()].map(({ last }) => last));
       const first = Math.max(1, longest - room + 1, Math.min(longest, Math.max(...atBegin)));
+      const labels = shortNames([...moment.keys()], 7);
       find("entries").replaceChildren(
         ...[...moment].map(([name, member]) =>
           html(
             "tr",
             {},
-            html("th", { scope: "row" }, name),
+            html("th", { scope: "row", title: name }, labels.get(name)),
             html(
               "td",
               {},

@@ -2,6 +2,7 @@
 // A whole run on one axis: a stroke or a dot for each request, and below a lane for each member.
 import { svg } from "../../shared/dom";
 import { hatching, round } from "../../shared/look/charts";
+import { shortNames } from "../../shared/map/short-names";
 import type { History } from "../../shared/run/history";
 import type { Turn } from "../../shared/run/members";
 import { outagesOf, type Run, waysAt } from "../../shared/run/run";
@@ -76,7 +77,7 @@ const dots = (run: Run, xOf: Plot["xOf"], top: number): SVGElement[] => {
   });
   const gaps = outagesOf(run).flatMap(([from, to]) => [
     svg("rect", { class: "gap", x: xOf(from), y: 2, width: xOf(to) - xOf(from), height: top - 2 }),
-    said(xOf((from + to) / 2), top / 2, seconds(to - from), "middle"),
+    said(xOf((from + to) / 2), top / 2, `outage ${seconds(to - from)}`, "middle"),
   ]);
   return [
     hatching(),
@@ -112,7 +113,7 @@ const lane = (life: Turn[], until: number, xOf: Plot["xOf"], y: number, thick: n
       svg(
         "text",
         { class: "term", x: left + thick, y, dy: "0.35em" },
-        right - left > 8 * thick && `leads, term ${term}`,
+        right - left > 8 * thick && `leader, term ${term}`,
       ),
     ];
   });
@@ -127,8 +128,9 @@ export const plotOf = (
 ): Plot => {
   const { history, lives } = run;
   const names = [...lives.keys()];
-  const label = (name: string) =>
-    (siteOf?.(name) ?? name).replace(width > 600 ? /^(.{19}).{2,}/su : /^(.{9}).{2,}/su, "$1…");
+  const title = (name: string) => siteOf?.(name) ?? name;
+  const labels = shortNames(names.map(title), width > 600 ? 20 : 10);
+  const label = (name: string) => labels.get(title(name)) ?? name;
   const gutter = Math.max(siteOf ? 56 : 42, ...names.map((name) => 6.6 * label(name).length + 10)) * zoom;
   const [top, pitch, foot] = [50, names.length > 4 ? 14 : 17, 18].map((size) => size * zoom);
   const height = top + 10 + names.length * pitch + foot;

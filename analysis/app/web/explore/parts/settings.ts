@@ -1,30 +1,64 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// What few people need, in a drawer: settings, the run's results, and the scenario as text.
+// The Settings drawer: settings, warnings, the run's results, and the scenario's text.
 import { find, html, press, refill, set, write } from "../../shared/dom";
 import { fileLink, onPicked } from "../../shared/files";
 import { copyText } from "../../shared/copy-text";
 import type { Setting } from "../../shared/run/cluster";
+import type { Run } from "../../shared/run/run";
+import { capital, seconds } from "../../shared/story/words";
 import type { Session } from "../core/session";
 import { complain, state, watch, watchRun } from "../core/state";
 import { toast } from "../../shared/look/frame";
 
 const LABELS = {
-  "member.version": "etcd's version",
-  "member.disk": "Disks",
-  "member.cpu": "Processors",
+  "member.version": "etcd version",
+  "member.disk": "Disk",
+  "member.cpu": "CPU",
   "member.heartbeat_interval": "Heartbeat interval",
   "member.election_timeout": "Election timeout",
-  leader: "First leader",
+  leader: "Initial leader",
   "client.balancer": "Balancer",
-  "workload.rate": "Requests a second",
-  "workload.count": "Requests in all",
+  "workload.rate": "Request rate",
+  "workload.count": "Request count",
   transport: "Transport",
   seed: "Seed",
 };
 
+/** Warnings that most short runs have. They concern tuning or the precision of statistics, and not what is shown. */
+const ROUTINE_WARNINGS = [
+  "too-short",
+  "start-up",
+  "rare-events",
+  "no-steady-state",
+  "assumed-disk-tail",
+  "undecided",
+  "even-members",
+  "short-election-timeout",
+  "rounded-election-timeout",
+];
+
+const showResults = ({ summary, cluster, history, text, trouble }: Run) => {
+  const ofResult = summary?.warnings ?? [];
+  const all = new Set([...ofResult.map(({ message }) => message), ...cluster.warnings]);
+  write(find("warnings"), [...all].map((message) => `Warning: ${message}.`).join("\n"));
+  const serious = ofResult.filter(({ code }) => !ROUTINE_WARNINGS.includes(code));
+  find("to-warnings").hidden = serious.length === 0;
+  write(
+    find("to-warnings"),
+    `${serious.length > 1 ? `${serious.length} warnings` : "Warning"}: ${serious[0]?.message ?? ""}.`,
+  );
+  write(find("figures"), text ?? capital(trouble ?? ""));
+  write(
+    find("clocks"),
+    text && history.begin > 0
+      ? `Points in time below count from the start of the simulation. The timeline starts with the measured load, so subtract ${seconds(history.begin, 2)} to find them there.`
+      : "",
+  );
+};
+
 const fieldFor = (session: Session, path: string, { choices }: Setting) => {
   const field = choices
-    ? html("select", {}, ...choices.map((value) => html("option", { value }, value || "whoever is elected")))
+    ? html("select", {}, ...choices.map((value) => html("option", { value }, value || "any (elected)")))
     : html("input");
   const change = () => {
     set(field, { "data-typing": false });
@@ -106,13 +140,12 @@ export const showSettings = (session: Session): void => {
   showText(session);
   watchRun(
     () => [],
-    ({ run }) => {
-      const ofResult = run.summary?.warnings?.map(({ message }) => message) ?? [];
-      const warnings = [...new Set([...run.cluster.warnings, ...ofResult])];
-      write(find("warnings"), warnings.map((warning) => `Mind: ${warning}.`).join("\n"));
-      write(find("figures"), run.text ?? run.trouble ?? "");
-    },
+    ({ run }) => showResults(run),
   );
+  press("to-warnings", () => {
+    toggle(true);
+    find("warnings").scrollIntoView({ block: "nearest" });
+  });
   press("restart", () => session.open({ view: "messages", lab: state.situation.lab }));
   press("results", () =>
     session.ask<{ files: Record<string, string> }>("results").then(({ files }) => showFiles(files), complain),
@@ -125,6 +158,6 @@ export const showSettings = (session: Session): void => {
           html("iframe", { src, title: "etcdlab", width: "100%", height: 700, allow: "clipboard-write" }).outerHTML,
         ),
       )
-      .then(() => toast("Copied. Paste it into your page's HTML."), complain),
+      .then(() => toast("Copied. Paste the iframe into the HTML of your web page."), complain),
   );
 };

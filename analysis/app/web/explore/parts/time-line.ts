@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The time line: the run's plot, the moment on screen, and marks of faults that can be moved and taken back.
+// The timeline: the run's plot, periods without a leader, the playback time, and faults that can be moved or removed.
 import { clamp, find, html, refill, set, write, zoom } from "../../shared/dom";
 import { grab } from "../core/grab";
 import { timeText } from "../map/actions";
 import type { Player } from "../core/player";
 import type { Fault } from "../../shared/run/history";
-import type { Run } from "../../shared/run/run";
+import type { Change } from "../../shared/run/cluster";
+import { leaderlessOf, type Run } from "../../shared/run/run";
 import type { Session } from "../core/session";
 import { placed } from "../sites/decisions";
 import { laneName } from "../sites/placement";
 import { state, watchRun } from "../core/state";
-import { seconds } from "../../shared/story/words";
+import { long, seconds } from "../../shared/story/words";
 import { type Plot, plotOf } from "./plot";
 
 /** The signs of a fault's start, and of its end if that is the scenario's to choose. */
@@ -39,7 +40,7 @@ const marksOf = (
   [start, end].flatMap((t, ends) => {
     const sign = (SIGNS[type] ?? ["!"])[ends];
     if (!sign || t === undefined || t < 0 || t > run.history.until) return [];
-    const title = `${ends ? "End of " : ""}${type}: ${target}, at ${seconds(t, 2)}.${fault === undefined ? "" : " Drag it to another time. Press it to take it back."}`;
+    const title = `${ends ? "End" : "Start"} of the fault "${type}" (${target}) at ${seconds(t, 2)}.${fault === undefined ? "" : " Drag to move it, or press to remove it."}`;
     const mark = html(
       "button",
       {
@@ -54,19 +55,41 @@ const marksOf = (
       sign,
     );
     if (fault === undefined) return mark;
+    // A change drops the description, by which the Regions view recognizes the run of its placement.
+    const kept: Change[] = placed() ? [{ do: "set", path: "description", value: run.cluster.description }] : [];
     const takeBack = () => {
       if (state.busy && !state.progress) return; // the number of the fault may be another's by now
       find("moment").focus({ preventScroll: true });
-      session.change([{ do: ends ? "end-fault" : "drop-fault", fault }]);
+      session.change([{ do: ends ? "end-fault" : "drop-fault", fault }, ...kept]);
     };
     grab(mark, takeBack, () => async (dx, _, dropped) => {
       const to = clamp(t + dx / (plot.xOf(1) - plot.xOf(0)), ends ? start + 1 : 0, run.history.until);
       mark.style.left = `${plot.xOf(to)}px`;
-      if (dropped && !(await session.change([{ do: ends ? "end-fault" : "move-fault", fault, at: timeText(run, to) }])))
+      if (
+        dropped &&
+        !(await session.change([{ do: ends ? "end-fault" : "move-fault", fault, at: timeText(run, to) }, ...kept]))
+      )
         mark.style.left = `${plot.xOf(t)}px`;
     });
     return mark;
   });
+
+/** A band for each period without a leader. A label that would cover the previous one is only read aloud. */
+const bandsOf = (run: Run, plot: Plot): HTMLElement[] => {
+  const half = 3 * 16 * zoom(); // of a label's width
+  let free = -Infinity;
+  return leaderlessOf(run).map(([from, to]) => {
+    const [left, right] = [plot.xOf(from), plot.xOf(to)];
+    const middle = clamp(Math.max((left + right) / 2, free + half), half, plot.xOf(run.history.until) - half);
+    const fits = middle >= free + half && middle - half < right;
+    if (fits) free = middle + half;
+    return html(
+      "div",
+      { class: "leaderless", style: `left:${left}px;width:${Math.max(2, right - left)}px` },
+      html("span", { class: !fits && "crowded", style: `left:${middle - left}px` }, `no leader ${long(to - from)}`),
+    );
+  });
+};
 
 /** The slider's positions. */
 const NOTCHES = 2000;
@@ -81,6 +104,7 @@ export const showTimeLine = (session: Session, player: Player): void => {
       plot = plotOf(run, find("plot").clientWidth, zoom(), choice && ((member) => laneName(choice, member)));
       set(find("plot"), { style: `height:${plot.height}px;--gutter:${plot.xOf(0)}px;--foot:${plot.foot}px` });
       find("course").replaceChildren(...plot.parts);
+      find("bands").replaceChildren(...(choice ? [] : bandsOf(run, plot)));
       refill(
         find("events"),
         run.history.faults.flatMap((fault) => marksOf(session, run, plot, fault)),

@@ -3,8 +3,9 @@
 import { find, html, renew, write } from "../../shared/dom";
 import { state } from "../core/state";
 import { capital, list, ms } from "../../shared/story/words";
-import type { Choice } from "../../shared/run/advice";
+import type { Advice, Choice } from "../../shared/run/advice";
 import { type Decisions, type Placed, placed, watchSites } from "./decisions";
+import { abbreviated } from "./names";
 import { byCost, choicesOf, sitesAt } from "./placement";
 import { counted, fatalOf, spread } from "./sentences";
 
@@ -13,8 +14,8 @@ const isFragile = (choice: Choice, best: Choice) =>
   fatalOf(choice).length > 0 && (choice.as_good || fatalOf(choice).join() !== fatalOf(best).join());
 
 const row = (
+  advice: Advice,
   choice: Choice,
-  best: Choice,
   most: number,
   checked: boolean,
   leader: string | undefined,
@@ -26,7 +27,7 @@ const row = (
     html("u", {
       class: checked && site === leader && "leads",
       style: `left:${(100 * cost) / most}%`,
-      title: `${ms(cost)} if ${site} leads`,
+      title: `${ms(cost)} with the leader in ${site}`,
     }),
   );
   return html(
@@ -42,9 +43,9 @@ const row = (
     html(
       "span",
       {},
-      html("b", {}, counted(choice).join(", ")),
+      html("b", {}, abbreviated(advice, counted(choice).join(", "))),
       " ",
-      html("small", { class: isFragile(choice, best) && "bad" }, choice.reason),
+      html("small", { class: isFragile(choice, advice.choices[0]) && "bad" }, abbreviated(advice, choice.reason)),
     ),
     html(
       "span",
@@ -57,24 +58,27 @@ const row = (
   );
 };
 
+const RESOURCES: Record<string, string | undefined> = { disks: "disk", processors: "CPU" };
+
 const remarks = ({
   advice: { choices },
   choice: { free_of_charge, dollars_per_million, simulated: confirmed },
 }: Placed) => {
   const simulated = choices.filter((choice) => choice.simulated).length;
   return [
-    free_of_charge.length > 0 && `${capital(list(free_of_charge))} take no time here.`,
-    dollars_per_million !== undefined && `Traffic: $${dollars_per_million.toFixed(2)} for a million writes.`,
+    free_of_charge.length > 0 &&
+      `${capital(list(free_of_charge.map((name) => RESOURCES[name] ?? name)))} time is not modelled.`,
+    dollars_per_million !== undefined && `Traffic costs $${dollars_per_million.toFixed(2)} per million writes.`,
     state.confirming || !confirmed
-      ? `By formula; simulated: ${simulated} of ${choices.length}${state.confirming ? " …" : "."}`
-      : `Confirmed by simulation${simulated < choices.length ? `: ${simulated} of ${choices.length}, and any that you pick` : ""}.`,
+      ? `Estimated by formula. Simulated so far: ${simulated} of ${choices.length}${state.confirming ? " …" : "."}`
+      : `Confirmed by simulation${simulated < choices.length ? ` for ${simulated} of ${choices.length} placements. Select another to simulate it` : ""}.`,
   ]
     .filter(Boolean)
     .join(" ");
 };
 
 /** What narrows the question, each with a way to take it back. */
-const conditions = (decisions: Decisions) => {
+const conditions = (advice: Advice, decisions: Decisions) => {
   const { members = 3, with: site, api_servers } = state.situation.sites ?? {};
   renew(
     find("members"),
@@ -92,12 +96,12 @@ const conditions = (decisions: Decisions) => {
     ),
   );
   const chip = (says: string, click: () => unknown) => [
-    html("button", { "data-key": says, title: "Take this back", click }, `${says} ×`),
+    html("button", { "data-key": says, title: "Remove this constraint", click }, `${abbreviated(advice, says)} ×`),
   ];
   renew(find("conditions"), [
-    ...(site ? chip(`with ${site}`, () => decisions.ask({ with: undefined })) : []),
+    ...(site ? chip(`A member in ${site}`, () => decisions.ask({ with: undefined })) : []),
     ...(api_servers
-      ? chip(`API servers at ${list([...new Set(api_servers)])}`, () => decisions.ask({ api_servers: undefined }))
+      ? chip(`API servers in ${list([...new Set(api_servers)])}`, () => decisions.ask({ api_servers: undefined }))
       : []),
   ]);
 };
@@ -112,11 +116,11 @@ export const showChoices = (decisions: Decisions): void => {
       renew(
         find("list"),
         choices.map((choice) =>
-          row(choice, now.advice.choices[0], most, choice === now.choice, leader(), () => decisions.pick(choice.name)),
+          row(now.advice, choice, most, choice === now.choice, leader(), () => decisions.pick(choice.name)),
         ),
       );
       write(find("remarks"), remarks(now));
-      conditions(decisions);
+      conditions(now.advice, decisions);
     },
   );
   find("list").addEventListener("keydown", (event) => {

@@ -9,7 +9,7 @@ import type { Session } from "../core/session";
 import { state, watch } from "../core/state";
 import { ms, seconds } from "../../shared/story/words";
 import type { Advice, AdviceQuestion, Choice, Site } from "../../shared/run/advice";
-import { choicesOf, chosen, powerCutOf, sitesAt } from "./placement";
+import { byCost, choicesOf, chosen, powerCutOf, sitesAt } from "./placement";
 
 export interface Placed {
   advice: Advice;
@@ -71,7 +71,7 @@ export class Decisions {
     const third = state.advice?.third_site;
     if (!third) return;
     this.ask({ table: third.table, api_servers: third.api_servers });
-    toast(`The third site is taken to be ${ms(third.assumed_ms)} away. Put its true round trips into the table.`);
+    toast(`The third site is assumed to have an RTT of ${ms(third.assumed_ms)}. Enter its measured RTTs in the table.`);
   }
 
   /** Whether a site has no power at the moment on screen, or is about to lose it. */
@@ -80,12 +80,26 @@ export class Decisions {
     return cut?.site.name === name && state.now < cut.end;
   }
 
-  /** A power cut plays as in life. Then it waits for the power to be brought back. */
+  /** The site that is without power now, or is about to lose it. A run has at most one. */
+  cutSite(): string | undefined {
+    return placed()?.choice.sites.find(({ name }) => this.isCut(name))?.name;
+  }
+
+  /** The site that has the leader when the next power cut begins. */
+  nextLeader({ leaders }: Choice): string {
+    const wanted = this.leader() ?? state.situation.leads;
+    return wanted !== undefined && Object.hasOwn(leaders, wanted) ? wanted : byCost(leaders)[0][0];
+  }
+
+  /** A power cut plays in real time. Playback then stops until the power is restored. */
   async switchPower(name: string): Promise<void> {
     if (this.isCut(name)) {
       const end = this.cut()?.end ?? Infinity;
       return end === Infinity ? this.open({}) : this.player.playPart(end, Infinity);
     }
+    const other = this.cutSite();
+    if (other)
+      toast(`This view cuts the power of one site at a time, so it starts a new run in which ${other} has power.`);
     await this.open({ lost: name, leads: this.leader() ?? state.situation.leads });
     const cut = this.cut();
     if (cut) this.player.playPart(cut.start - 500, Math.min(cut.end - 100, (cut.answered ?? cut.start) + 2000));
@@ -94,32 +108,35 @@ export class Decisions {
   itemsFor({ choice }: Placed, { name, members, api_servers }: Site): Item[] {
     const { writes_go_on, pause_s, longest_pause_s = 0 } = choice.losses[name];
     const outcome = !writes_go_on
-      ? "writes stop until it is back"
-      : pause_s && members.length > 0
-        ? `if it leads, writes go on after ${seconds(1000 * pause_s)}, at most ${seconds(1000 * longest_pause_s)}`
-        : "writes go on";
+      ? "Writes stop until power is restored."
+      : this.nextLeader(choice) !== name
+        ? "It does not have the leader, so no failover is needed."
+        : pause_s
+          ? `Causes a failover. In ten simulated losses, the mean outage was ${seconds(1000 * pause_s)} and the longest ${seconds(1000 * longest_pause_s)}.`
+          : "Causes a failover.";
+    const cut = this.cutSite();
     const others = choice.sites
       .filter((site) => site.name !== name)
       .flatMap((site) => site.api_servers.map(() => site.name));
-    const mayLead = members.length > 0 && this.leader() !== name && !choice.sites.some((site) => this.isCut(site.name));
+    const mayLead = members.length > 0 && this.leader() !== name && !cut;
     const items: (Item | false)[] = [
       this.isCut(name)
-        ? ["Power back", "it starts, and gets what it missed", () => this.switchPower(name)]
-        : ["Cut the power", outcome, () => this.switchPower(name)],
+        ? ["Restore power", "The site restarts and catches up.", () => this.switchPower(name)]
+        : ["Cut power", cut ? `Starts a new run in which ${cut} has power.` : outcome, () => this.switchPower(name)],
       mayLead && [
-        "Make it lead",
-        `a write takes ${ms(choice.leaders[name].mean_ms)} then`,
+        "Make leader",
+        `Mean write latency becomes ${ms(choice.leaders[name].mean_ms)}.`,
         () => this.open({ leads: name }),
       ],
       api_servers.length === 0
         ? [
-            "Give it an API server",
-            "writes begin there, too",
+            "Add API server",
+            "This site then sends writes too.",
             () => this.ask({ api_servers: [...others, name] }, choice.name),
           ]
         : others.length > 0 && [
-            "Take its API server away",
-            "a member alone is enough to vote",
+            "Remove API server",
+            "This site then sends no writes.",
             () => this.ask({ api_servers: others }, choice.name),
           ],
     ];

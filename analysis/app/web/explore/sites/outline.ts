@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// A site on the map: an outline with its members and API servers, and what a write costs from there.
+// A site on the map: an outline with its members and API servers, and the write latency from there.
 import { html, set, write } from "../../shared/dom";
 import type { Moment } from "../../shared/run/members";
 import { meanOf } from "../../shared/run/run";
@@ -7,7 +7,7 @@ import { ms, seconds } from "../../shared/story/words";
 import type { Site } from "../../shared/run/advice";
 import type { SitesMoment } from "./placement";
 
-export const outlineOf = ({ name, members, api_servers }: Site): HTMLElement => {
+export const outlineOf = ({ name, members, api_servers }: Site, label: string): HTMLElement => {
   const api = () => html("span", { class: "api" }, "API");
   const nodes = [
     ...api_servers.filter((node) => !members.includes(node)).map(api),
@@ -24,7 +24,7 @@ export const outlineOf = ({ name, members, api_servers }: Site): HTMLElement => 
   return html(
     "button",
     { class: "site", "data-key": name, "aria-haspopup": "dialog" },
-    html("strong", {}, name),
+    html("strong", { title: label !== name && name }, label),
     " ",
     html("span", { class: "nodes" }, ...nodes),
     " ",
@@ -44,10 +44,10 @@ export const drawOutline = (
     site === dead
       ? ["no power", ""]
       : waits
-        ? [`waits ${seconds(waited(site))}`, ""]
+        ? [`waiting ${seconds(waited(site))}`, ""]
         : mean === undefined
           ? ["", "no API server"]
-          : [ms(mean), " a write"];
+          : [ms(mean), " per write"];
   set(outline, { class: `site${site === dead ? " dark-site" : waits ? " waiting" : ""}` });
   for (const [i, part] of outline.querySelectorAll(".cost > *").entries()) write(part, words[i]);
   for (const member of outline.querySelectorAll(".member"))

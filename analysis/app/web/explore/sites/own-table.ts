@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// A table of one's own: pasted anywhere, dropped, or opened. The engine reads it while one types.
+// The user's own RTTs: pasted anywhere, dropped, or opened. The engine reads them while they are typed.
 import { find, html, press, set, write } from "../../shared/dom";
 import { onPicked, textOf } from "../../shared/files";
 import { state } from "../core/state";
@@ -15,9 +15,9 @@ const gist = ({ table: { sites, rtt_ms, warnings } }: Advice) => {
     .map(([a, b]) => [rtt_ms[a][b] ?? 0, a, b])
     .sort((one, other) => other[0] - one[0]);
   const way = longest
-    ? `${sites.length} sites. The longest way is ${ms(longest[0])}, between ${sites[longest[1]]} and ${sites[longest[2]]}.`
-    : "One site.";
-  return [way, ...warnings.map((warning) => `Mind: ${warning}`)].join("\n");
+    ? `Found ${sites.length} sites. The highest RTT is ${ms(longest[0])}, between ${sites[longest[1]]} and ${sites[longest[2]]}.`
+    : "Found one site.";
+  return [way, ...warnings.map((warning) => `Warning: ${warning}.`)].join("\n");
 };
 
 export const showOwnTable = (adviser: Adviser, decisions: Decisions, examples: Example[]): void => {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// What is said of a placement, and of a power cut while it plays.
+// The headline of a placement, and the narration of a power cut.
 import type { Run } from "../../shared/run/run";
 import { capital, count, list, ms, seconds } from "../../shared/story/words";
 import type { Advice, Choice, Leader } from "../../shared/run/advice";
@@ -33,30 +33,34 @@ const costOf = (choice: Choice): string => {
   const [[, least], [worst, most]] = [leaders[0], leaders[leaders.length - 1]];
   if (leaders.length > 1 && most > 3 * leaders[leaders.length - 2][1]) {
     const { [worst]: _, ...others } = choice.leaders;
-    return `A write takes ${spread(others, " to ")}, but ${rough(most)}\u00a0ms if ${worst} leads, and nothing keeps it from leading.`;
+    return `Write latency is ${spread(others, " to ")}, but ${rough(most)}\u00a0ms with the leader in ${worst}, which etcd cannot prevent.`;
   }
-  return `A write takes ${spread(choice.leaders, " to ")}${rough(least) === rough(most) ? "" : ", depending on who leads"}.`;
+  return `Write latency is ${spread(choice.leaders, " to ")}${rough(least) === rough(most) ? "" : ", depending on the leader"}.`;
 };
 
 export const ofPlacement = (advice: Advice, choice: Choice): [headline: string, why: string] => {
   const [[best], fatal, names] = [advice.choices, fatalOf(choice), list(counted(choice))];
   if (advice.third_site && fatal.length === 1 && choice.sites.every(({ api_servers }) => api_servers.length > 0)) {
     return [
-      `Two sites do not survive the loss of ${fatal[0]}.`,
+      `Two sites cannot tolerate the loss of ${fatal[0]}.`,
       `${fatal[0]} has ${choice.losses[fatal[0]].takes}. ${advice.third_site.says}`,
     ];
   }
   const ties = advice.choices.filter(({ as_good }) => as_good).length - 1;
-  const external = choice.endpoints === "all" ? " etcd is external: API servers ask all members in turn." : "";
-  const why = `${costOf(choice)}${external} ${fatal.length > 0 ? `${list(fatal)} must not die.` : "Any one site may die."}`;
+  const external = choice.endpoints === "all" ? " etcd is external, and API servers use round robin." : "";
+  const why = `${costOf(choice)}${external} ${fatal.length > 0 ? `Writes stop if ${fatal.join(" or ")} is lost.` : "The loss of any one site is tolerated."}`;
   if (choice === best)
     return [
-      `Members go to ${names}.`,
-      ties > 0 ? `${why} ${capital(count(ties))} more ${ties === 1 ? "is" : "are"} as good.` : why,
+      `Place the members in ${names}.`,
+      ties > 0
+        ? `${why} ${capital(count(ties))} other ${ties === 1 ? "placement is" : "placements are"} equally good.`
+        : why,
     ];
   const worse =
-    fatal.length > fatalOf(best).length ? "it survives less" : `${rough(choice.mean_ms - best.mean_ms)}\u00a0ms more`;
-  return [`${names}: ${choice.as_good ? "as good" : worse}.`, why];
+    fatal.length > fatalOf(best).length
+      ? "less fault-tolerant"
+      : `${rough(choice.mean_ms - best.mean_ms)}\u00a0ms slower`;
+  return [`Placing them in ${names} is ${choice.as_good ? "equally good" : worse}.`, why];
 };
 
 const failures = ({ history }: Run, { site, start, end }: PowerCut): string => {
@@ -64,13 +68,13 @@ const failures = ({ history }: Run, { site, start, end }: PowerCut): string => {
     (request) => !site.api_servers.includes(request.client) && request.start >= start && request.start < end,
   );
   if (others.some(({ via }) => site.members.includes(via)))
-    return `API servers still send some to ${site.name}, until they give up on it.`;
+    return `API servers keep sending some writes to ${site.name} until their connections time out.`;
   const failed = others.find(({ outcome }) => outcome !== "ok" && outcome !== "waits");
-  return failed ? `Some writes fail after ${seconds(failed.end - failed.start, 0)}, and must be tried again.` : "";
+  return failed ? `Some writes fail after ${seconds(failed.end - failed.start, 0)} and must be retried.` : "";
 };
 
 const compared = (now: number, before = now) =>
-  `write takes ${ms(now)}, ${ms(now) === ms(before) ? "as before" : `not ${ms(before)}`}.`;
+  `Write latency is ${ms(now)}, ${ms(now) === ms(before) ? "as before" : `compared with ${ms(before)} before`}.`;
 
 const withoutPower = (run: Run, choice: Choice, cut: PowerCut, t: number): Said => {
   const {
@@ -79,65 +83,63 @@ const withoutPower = (run: Run, choice: Choice, cut: PowerCut, t: number): Said 
     answered,
   } = cut;
   const [loss, { leader, mean }, before] = [choice.losses[name], sitesAt(run, choice, t), sitesAt(run, choice, 0).mean];
-  const gone = `The power at ${name} is gone`;
+  const gone = `${name} has lost power`;
   if (!loss.writes_go_on)
-    return ["Writes stop.", `Until ${name} is back. ${loss.way_out ?? ""}`, `${gone}, and with it ${loss.takes}.`];
+    return [
+      "Writes are unavailable.",
+      `They resume when ${name} is restored. ${loss.way_out ?? ""}`,
+      `${gone}. It hosts ${loss.takes}.`,
+    ];
   if (!leader || mean === undefined || t < (answered ?? 0)) {
     const rest = list(
       choice.sites.filter((site) => site.name !== name && site.members.length > 0).map((site) => site.name),
     );
     return [
-      "Writes wait.",
-      `The members at ${rest} are a majority: as soon as one of them leads, writes go on.`,
-      `${gone}. ${leader ? `${leader.name} has just been elected.` : "Nobody leads, and nobody is answered."}`,
+      "Writes wait for the failover.",
+      `The members in ${rest} form a quorum, so writes resume when one of them is elected.`,
+      `${gone}. ${leader ? `A member in ${leader.name} has just been elected.` : "There is no leader, so no write succeeds."}`,
     ];
   }
   const cost = compared(mean, before);
   const [usual, most] = [loss.pause_s, loss.longest_pause_s].map((pause) => pause && seconds(1000 * pause));
   if (answered === undefined) {
-    const led =
-      usual && cut.site.members.length > 0
-        ? `Had it led: ${usual} on average, then ${spread(loss.leaders, " or ", " to ")}.`
-        : "";
+    const led = usual && cut.site.members.length > 0 ? `With the leader there, the mean outage would be ${usual}.` : "";
     return [
-      "Writes go on.",
-      `${name} did not lead, so nobody has to be elected. ${failures(run, cut) || led}`,
-      `${gone}. ${leader.name} still leads: a ${cost}`,
+      "Writes continue.",
+      `The leader was not in ${name}, so no election is needed. ${failures(run, cut) || led}`,
+      `${gone}. The leader is still in ${leader.name}. ${cost}`,
     ];
   }
   const [other] = byCost(loss.leaders)
     .filter(([site, time]) => site !== leader.name && Math.abs(time / mean - 1) > 0.2)
     .reverse();
   return [
-    `Writes go on, ${seconds(answered - start)} later.`,
-    `${usual ? `Ten such losses took ${usual} on average, ${most} at most. ` : ""}${failures(run, cut)}`,
-    `${leader.name} leads now. A ${cost}${other ? ` Had ${other[0]} won: ${ms(other[1])}.` : ""}`,
+    `Writes resume after ${seconds(answered - start)}.`,
+    `${usual ? `In ten simulated losses, the mean outage was ${usual} and the longest ${most}. ` : ""}${failures(run, cut)}`,
+    `The new leader is in ${leader.name}. ${cost}${other ? ` With the leader in ${other[0]}, it would be ${ms(other[1])}.` : ""}`,
   ];
 };
 
 export const ofMoment = (advice: Advice, choice: Choice, run: Run, t: number): Said => {
   const [cut, { leader, mean = 0, waited }] = [powerCutOf(run, choice), sitesAt(run, choice, t)];
-  const leads = `${leader?.name ?? "Nobody"} leads`;
+  const leads = leader ? `The leader is in ${leader.name}` : "There is no leader";
   if (!cut)
     return [
       ...ofPlacement(advice, choice),
-      leader ? `${leads}: a write takes ${ms(mean)}. What if a site dies?` : `${leads}.`,
+      leader ? `${leads}, and write latency is ${ms(mean)}. What happens if a site is lost?` : `${leads}.`,
     ];
   if (t < cut.start)
-    return [
-      ...ofPlacement(advice, choice),
-      `All sites are up, and ${leads}. The power at ${cut.site.name} is about to go.`,
-    ];
+    return [...ofPlacement(advice, choice), `${leads}. All sites are up, but ${cut.site.name} is about to lose power.`];
   if (t < cut.end) return withoutPower(run, choice, cut, t);
   const before = sitesAt(run, choice, 0);
   const rest =
     leader === before.leader
-      ? "All is as before."
-      : `${leader?.name} still leads: nobody gives the lead back. A ${compared(mean, before.mean)}`;
+      ? "The cluster is back in its original state."
+      : `The leader stays in ${leader?.name}, because etcd does not move it back. ${compared(mean, before.mean)}`;
   const answered = leader && choice.sites.every((site) => !waited(site)) && t > cut.end + 1000;
   return [
-    "The power is back.",
-    `What stands at ${cut.site.name} starts, and gets what it missed. ${leads}.`,
-    answered ? rest : `${cut.site.name} starts, and finds the others again.`,
+    "Power is restored.",
+    `The nodes in ${cut.site.name} restart and catch up. ${leads}.`,
+    answered ? rest : `The nodes in ${cut.site.name} restart and reconnect to the others.`,
   ];
 };

@@ -9,6 +9,7 @@ import type { Advice } from "../../shared/run/advice";
 import { northUp } from "./compass";
 import { type Decisions, type Placed, placed, watchSites } from "./decisions";
 import { along, type Box, nearestFree, pairsOf, spreadOut } from "./layout";
+import { abbreviated } from "./names";
 import { drawOutline, outlineOf } from "./outline";
 import { siteOf, sitesAt, tripOf } from "./placement";
 
@@ -65,7 +66,7 @@ export class SiteMap {
 
   private build({ advice, choice }: Placed) {
     const outlines = choice.sites.map((site): [string, HTMLElement] => {
-      const outline = outlineOf(site);
+      const outline = outlineOf(site, abbreviated(advice, site.name));
       set(outline, {
         click: () => this.menu.open(outline, site.name, this.decisions.itemsFor(placed() ?? { advice, choice }, site)),
       });
@@ -77,9 +78,9 @@ export class SiteMap {
         html(
           "button",
           { class: "site wanted", click: () => this.decisions.addThird() },
-          html("strong", {}, "a third site?"),
+          html("strong", {}, "Add a third site"),
           " ",
-          html("span", { class: "cost" }, `one member, up to ${advice.third_site.within_ms} ms away`),
+          html("span", { class: "cost" }, `one member, RTT up to ${advice.third_site.within_ms} ms`),
         ),
       ]);
     }
@@ -96,10 +97,10 @@ export class SiteMap {
           {
             class: "elsewhere",
             "data-key": name,
-            title: `Put a member in ${name}`,
+            title: `Place a member in ${name}`,
             click: () => this.decisions.include(name),
           },
-          name,
+          abbreviated(advice, name),
         ),
       ]),
     ]);
@@ -108,9 +109,12 @@ export class SiteMap {
       "data-many": choice.sites.flatMap(({ members }) => members).length > 3,
     });
     const guessed = advice.table.rtt_ms.flat().includes(null)
-      ? ["Some times are missing, so some places on this map are guessed."]
+      ? ["Some RTTs are missing, so some positions on this map are estimates."]
       : [];
-    write(find("limit"), [...new Set(choice.limits.map(({ says }) => says)), ...guessed].join(" "));
+    write(
+      find("limit"),
+      abbreviated(advice, [...new Set(choice.limits.map(({ says }) => says)), ...guessed].join(" ")),
+    );
     refill(find("sites"), [...this.elements.values()]);
     this.place({ advice, choice }, outlines.length);
   }
@@ -161,7 +165,10 @@ export class SiteMap {
       set(element, { pointerenter: on, focus: on, pointerleave: off, blur: off });
     }
     find("pointed").replaceChildren();
-    write(find("left-out"), left > 0 ? `No room for ${left} more.` : "");
+    write(
+      find("left-out"),
+      left > 0 ? `${left} more ${left === 1 ? "site does" : "sites do"} not fit on the map.` : "",
+    );
   }
 
   /** A round trip, beside the middle of its link. */

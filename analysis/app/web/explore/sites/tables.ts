@@ -9,7 +9,7 @@ export interface Example {
 }
 
 export const examplesOf = (shipped: Record<string, string>): Example[] => [
-  { name: "regions", title: "Five places in Europe", question: { table: shipped.regions } },
+  { name: "regions", title: "Five cities in Europe", question: { table: shipped.regions } },
   {
     name: "three-regions",
     title: "Three regions of a cloud provider",

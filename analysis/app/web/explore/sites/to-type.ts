@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The end of the meeting: lines to type, the losses as a table, the scenario and the link.
+// The deployment of a placement: commands, the effect of each site's loss, the scenario and the link.
 import { find, html, renew } from "../../shared/dom";
 import { fileLink, tabbed } from "../../shared/files";
 import { copyText } from "../../shared/copy-text";
@@ -27,11 +27,11 @@ const code = (text: string) =>
 const lossRows = ({ sites, losses }: Choice): string[][] =>
   sites.map(({ name }) => {
     const { writes_go_on, pause_s, longest_pause_s, leaders } = losses[name];
-    if (!writes_go_on) return [name, "until it is back", "–", "–"];
+    if (!writes_go_on) return [name, "until it is restored", "–", "–"];
     const costs = byCost(leaders).map(([site, cost]) => [site, ms(cost)]);
     const then = costs.every(([, cost]) => cost === costs[0][1])
       ? costs[0][1]
-      : costs.map(([site, cost]) => `${cost} if ${site} leads`).join(", ");
+      : costs.map(([site, cost]) => `${cost} with the leader in ${site}`).join(", ");
     return [
       name,
       ...[pause_s, longest_pause_s].map((pause) => (pause === undefined ? "…" : seconds(1000 * pause))),
@@ -43,12 +43,12 @@ const cellsOf = ({ rows }: HTMLTableElement) =>
   [...rows].map(({ cells }) => [...cells].map(({ textContent }) => textContent));
 
 const losses = (choice: Choice) => {
-  const [head, rows] = [["without", "writes wait", "at most", "a write then"], lossRows(choice)];
+  const [head, rows] = [["Lost site", "Mean outage", "Longest", "Write latency afterwards"], lossRows(choice)];
   return html(
     "div",
     {},
-    html("h3", {}, "When a site dies"),
-    html("p", {}, "With the leader in it, ten times each:"),
+    html("h3", {}, "Loss of a site"),
+    html("p", {}, "Each loss is simulated ten times. A site that has members starts with the leader."),
     html(
       "table",
       { id: "losses" },
@@ -60,12 +60,12 @@ const losses = (choice: Choice) => {
     html(
       "div",
       { class: "buttons" },
-      button("Copy the table", () => copy(tabbed(cellsOf(find("losses"))))),
-      button("Save the scenario", () => fileLink("sites.json", state.situation.scenario ?? "").click()),
-      button("Copy a link", () => find("share").click()),
+      button("Copy table", () => copy(tabbed(cellsOf(find("losses"))))),
+      button("Save scenario", () => fileLink("sites.json", state.situation.scenario ?? "").click()),
+      button("Copy link", () => find("share").click()),
       button("Print", () => print()),
     ),
-    html("p", {}, "The scenario is the run above, with its power cut if it has one:"),
+    html("p", {}, "The saved scenario reproduces the run above, including any power cut:"),
     code("etcdlab run sites.json"),
   );
 };
@@ -75,7 +75,7 @@ export const showToType = (): void =>
     () => [],
     ({ choice }) =>
       renew(find("take"), [
-        html("h2", {}, `What to type for ${list(counted(choice))}`),
+        html("h2", {}, `Deployment in ${list(counted(choice))}`),
         losses(choice),
         ...choice.to_type.map(({ title, says, lines }) =>
           html("div", {}, html("h3", {}, title), html("p", {}, says), ...lines.map(code)),

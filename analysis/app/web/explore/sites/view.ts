@@ -1,52 +1,65 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The view "Where do my members go?": its parts, its words for the moment, and the ways to it and from it.
-import { find, html, press, renew, write } from "../../shared/dom";
+// The Regions view: its parts, its headline and narration, and its buttons.
+import { find, html, isNarrow, press, renew, write } from "../../shared/dom";
 import type { Menu } from "../map/menu";
 import type { Player } from "../core/player";
 import type { Session } from "../core/session";
 import { state } from "../core/state";
+import { shortNames } from "../../shared/map/short-names";
+import type { Choice } from "../../shared/run/advice";
 import { seconds } from "../../shared/story/words";
 import type { Adviser } from "./adviser";
 import { showChoices } from "./choices";
 import { Decisions, placed, watchSites } from "./decisions";
+import { abbreviated } from "./names";
 import { showOwnTable } from "./own-table";
 import { ofMoment, ofPlacement, spread } from "./sentences";
 import { SiteMap } from "./site-map";
 import type { Example } from "./tables";
 import { showToType } from "./to-type";
 
-/** A button for each site, with what its loss does. */
+/** What pressing a site's button does: a few words, and details for wide screens. */
+const outcomeOf = (decisions: Decisions, choice: Choice, name: string): [string, string?] => {
+  const [{ writes_go_on, pause_s, leaders = {} }, cut] = [choice.losses[name], decisions.cutSite()];
+  const leader = decisions.nextLeader(choice);
+  if (cut) return [cut === name ? "restore power" : "cut instead"];
+  if (!writes_go_on) return ["writes stop"];
+  if (leader !== name) return ["no failover", leaders[leader] && `, then ${spread({ [leader]: leaders[leader] }, "")}`];
+  return ["failover", pause_s ? `, mean outage ${seconds(1000 * pause_s)}` : undefined];
+};
+
+/** A button for each site, which cuts or restores its power. */
 const showPower = (decisions: Decisions) =>
   watchSites(
-    () => placed()?.choice.sites.map(({ name }) => decisions.isCut(name)) ?? [],
-    ({ choice }) =>
+    (choice = placed()?.choice) => [decisions.cutSite(), choice && decisions.nextLeader(choice)],
+    ({ choice }) => {
+      const names = choice.sites.map(({ name }) => name);
+      const labels = shortNames(names, isNarrow() || names.length > 3 ? 9 : 16);
       renew(
         find("power"),
-        choice.sites.map(({ name, members }) => {
-          const [{ writes_go_on, pause_s, leaders }, isCut] = [choice.losses[name], decisions.isCut(name)];
-          const outcome = isCut
-            ? ["power back"]
-            : !writes_go_on
-              ? ["writes stop"]
-              : [
-                  pause_s && members.length > 0 ? seconds(1000 * pause_s) : "go on",
-                  html("span", {}, `, then ${spread(leaders, " or ", " to ")}`),
-                ];
+        names.map((name) => {
+          const [outcome, details] = outcomeOf(decisions, choice, name);
           return html(
             "button",
             {
               class: "cut",
               title: name,
               "data-key": name,
-              "aria-pressed": String(isCut),
+              "aria-pressed": String(decisions.isCut(name)),
               click: () => decisions.switchPower(name),
             },
-            name,
+            labels.get(name),
             " ",
-            html("small", { class: !isCut && !writes_go_on && "bad" }, ...outcome),
+            html(
+              "small",
+              { class: !decisions.cutSite() && !choice.losses[name].writes_go_on && "bad" },
+              outcome,
+              html("span", {}, details),
+            ),
           );
         }),
-      ),
+      );
+    },
   );
 
 export const showSites = (
@@ -61,7 +74,7 @@ export const showSites = (
     () => [state.run, state.now],
     ({ advice, choice, run }) => {
       const said = run ? ofMoment(advice, choice, run, state.now) : ofPlacement(advice, choice);
-      for (const [i, id] of ["headline", "why", "says"].entries()) write(find(id), said[i] ?? "");
+      for (const [i, id] of ["headline", "why", "says"].entries()) write(find(id), abbreviated(advice, said[i] ?? ""));
     },
   );
   watchSites(
@@ -69,7 +82,7 @@ export const showSites = (
     ({ advice: { table, third_site } }) => {
       write(
         find("description"),
-        examples.find(({ question }) => question.table === state.situation.sites?.table)?.title ?? "Your table",
+        examples.find(({ question }) => question.table === state.situation.sites?.table)?.title ?? "Your RTTs",
       );
       find("third").hidden = !third_site;
       find("doubts").hidden = table.warnings.length === 0;

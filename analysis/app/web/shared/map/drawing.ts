@@ -44,12 +44,13 @@ export class Drawing<Link extends DrawnLink> {
     for (const node of this.nodes.values()) node.draw(run, moment, now);
     for (const { ends, line, label } of this.links) {
       const members = ends.map((name) => moment.get(name));
-      const off = members.some((member, i) => member && (!member.up || member.apart.includes(ends[1 - i])));
+      const severed = members.some((member, i) => member?.apart.includes(ends[1 - i]));
+      const off = members.some((member) => member && !member.up);
       const used = members.every(Boolean)
         ? members.some((member) => member?.role === "leader")
         : members.some(Boolean) && ends.some((name) => name === asker);
-      set(line, { class: `link${off ? " off" : ""}${used ? "" : " idle"}` });
-      set(label, { "data-idle": !used });
+      set(line, { class: severed ? "link severed" : `link${off ? " off" : ""}${used ? "" : " idle"}` });
+      set(label, { "data-idle": !used && !severed, "data-severed": severed });
     }
     this.marks.draw(run, now, !playing, this.spots, this.sheet);
   }

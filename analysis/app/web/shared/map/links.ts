@@ -23,7 +23,7 @@ export const fixedLink = ({ ends, rtt_ms }: Link): DrawnLink => ({
   line: svg("line", { class: "link" }),
   label: html(
     "div",
-    { class: "trip", title: `Round trip between ${ends.join(" and ")}` },
+    { class: "trip", title: `RTT between ${ends.join(" and ")}` },
     tripText(rtt_ms),
     html("span", {}, "ms"),
   ),
@@ -34,7 +34,7 @@ export const linkView = ({ ends }: Link, typed: (text: string) => void): LinkVie
     inputmode: "decimal",
     autocomplete: "off",
     "data-key": ends.join(" "),
-    "aria-label": `Round trip between ${ends.join(" and ")}, in ms`,
+    "aria-label": `RTT between ${ends.join(" and ")}, in ms`,
   });
   let typing = false;
   const fit = () => input.style.setProperty("width", `${Math.max(2, input.value.length) + 0.2}ch`);

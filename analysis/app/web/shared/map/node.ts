@@ -6,22 +6,36 @@ import type { Member } from "../run/history";
 import { majorityOf, type Moment, votersOf } from "../run/members";
 import type { Run } from "../run/run";
 import { clientsOf, seconds } from "../story/words";
+import { shortNames } from "./short-names";
 
 export interface NodeView {
   element: HTMLElement;
   draw(run: Run, moment: Moment, now: number): void;
 }
 
-const ROLES = { leader: "leads", follower: "follows", "pre-candidate": "asks around", candidate: "asks for votes" };
+const DOWN_BY: Record<string, string | undefined> = {
+  crash: "crashed",
+  "full-disk": "crashed",
+  "site-loss": "no power",
+  "graceful-stop": "stopped",
+  upgrade: "stopped",
+};
 
-/** What is wrong with a member; empty: nothing. */
-export const ailmentsOf = (moment: Moment, member: Member): string[] => {
-  if (member.seat === "none") return ["no member"];
-  if (!member.up) return ["dead"];
+/** Why a member is not running. */
+export const whyDown = ({ history }: Run, name: string, now: number): string =>
+  DOWN_BY[
+    history.faults.findLast(({ type, members, start }) => DOWN_BY[type] && members.includes(name) && start <= now)
+      ?.type ?? ""
+  ] ?? "down";
+
+/** What is wrong with a member; empty: nothing. @param down the word to use if it is not running */
+export const ailmentsOf = (moment: Moment, member: Member, down = "down"): string[] => {
+  if (member.seat === "none") return ["not a member"];
+  if (!member.up) return [down];
   const near = votersOf(moment).filter((name) => !member.apart.includes(name));
   return [
     member.paused && "paused",
-    near.length < majorityOf(moment) && "cut off",
+    near.length < majorityOf(moment) && "isolated",
     member.stuck ? "stuck disk" : member.slow > 0 && "slow disk",
   ].filter((ailment) => typeof ailment === "string");
 };
@@ -33,20 +47,35 @@ const votesOf = ({ history }: Run, name: string, { term }: Member, now: number) 
       message.kind === "yes" && message.to === name && message.term === term && !message.lost && message.arrives <= now,
   ).length;
 
-/** Long names have smaller letters. Of a host's name the first part will do. */
-const nameplate = (name: string) => {
-  const text = name.length > 10 && /^[a-z]/i.test(name) ? name.split(".")[0] : name;
-  return html("b", { class: text.length > 6 ? "longer" : text.length > 3 && "long" }, text);
+/** A long name gets a smaller font. Its domain is dropped if that leaves all names different. */
+const nameplate = (name: string, { nodes }: Cluster) => {
+  const host = (each: string) => (each.length > 10 && /^[a-z]/i.test(each) ? each.split(".")[0] : each);
+  const names = nodes.map((node) => node.name);
+  const plain = new Set(names.map(host)).size === names.length ? host : String;
+  const text = shortNames(names.map(plain), 14).get(plain(name)) ?? name;
+  return html(
+    "b",
+    { class: text.length > 6 ? "longer" : text.length > 3 && "long", title: text !== name && name },
+    text,
+  );
 };
 
-const memberView = ({ name, api, proxy, site }: ClusterNode, element: HTMLElement): NodeView => {
+const siteLabel = ({ site }: ClusterNode, { nodes }: Cluster) =>
+  site &&
+  shortNames(
+    nodes.flatMap((node) => node.site ?? []),
+    14,
+  ).get(site);
+
+const memberView = (node: ClusterNode, cluster: Cluster, element: HTMLElement): NodeView => {
+  const [{ name, api, proxy }, site] = [node, siteLabel(node, cluster)];
   const circle = (kind: string, r: number) => svg("circle", { class: kind, cx: 40, cy: 40, r });
   const [timer, role, more] = [circle("timer", 37), html("em"), html("span")];
   set(timer, { pathLength: 100, transform: "rotate(-90 40 40)" });
   const guests = [api && "API", proxy && "proxy"].filter(Boolean).join(", ");
   element.append(
     svg("svg", { viewBox: "0 0 80 80", "aria-hidden": "true" }, circle("track", 37), timer, circle("body", 31)),
-    nameplate(name),
+    nameplate(name, cluster),
     " ",
     guests && html("i", {}, guests),
     " ",
@@ -60,15 +89,11 @@ const memberView = ({ name, api, proxy, site }: ClusterNode, element: HTMLElemen
     const waits =
       up && seat === "voter" && member.role !== "leader" && !paused && !stuck && now >= window[0] && now <= window[1];
     const left = clamp(due - now, 0, patience);
-    const silent = waits && patience - left > 3.5 * run.cluster.heartbeat_ms;
+    const silent = waits && left > 0 && patience - left > 3.5 * run.cluster.heartbeat_ms;
     const syncing = syncs.some(([who, begin, end]) => begin <= now && now < end && who === name);
-    const ailment = ailmentsOf(moment, member).join(", ");
+    const ailment = ailmentsOf(moment, member, whyDown(run, name, now)).join(", ");
     const is =
-      seat === "learner"
-        ? "learns"
-        : member.role === "follower" && !member.leader
-          ? "has no leader"
-          : ROLES[member.role];
+      seat === "learner" ? "learner" : member.role === "follower" && !member.leader ? "no leader" : member.role;
     set(element, { class: `node ${seat === "none" ? "absent" : up ? member.role : "dead"}${ailment && " ailing"}` });
     set(timer, {
       "stroke-dasharray": `${waits ? ((100 * left) / patience).toFixed(1) : 0} 100`,
@@ -80,18 +105,19 @@ const memberView = ({ name, api, proxy, site }: ClusterNode, element: HTMLElemen
       !up
         ? ""
         : syncing
-          ? "writes to its disk"
+          ? "fsync"
           : member.role === "candidate"
             ? `${isNarrow() ? "" : `term ${term}, `}${votesOf(run, name, member, now)} of ${votersOf(moment).length} votes`
             : silent
-              ? `${isNarrow() || member.role !== "follower" ? "" : "hears nobody, "}${seconds(left)} left`
+              ? `timeout in ${seconds(left)}`
               : `${site ? `${site}, ` : ""}term ${term}`,
     );
   };
   return { element, draw };
 };
 
-const boxView = ({ name, api, proxy, site }: ClusterNode, cluster: Cluster, element: HTMLElement): NodeView => {
+const boxView = (node: ClusterNode, cluster: Cluster, element: HTMLElement): NodeView => {
+  const [{ name, api, proxy }, site] = [node, siteLabel(node, cluster)];
   const only = api && clientsOf(cluster).length === 1;
   const kind = api ? "API server" : proxy && name !== "proxy" && "proxy";
   set(element, { class: "node box" });
@@ -101,7 +127,7 @@ const boxView = ({ name, api, proxy, site }: ClusterNode, cluster: Cluster, elem
       { viewBox: "0 0 80 80", "aria-hidden": "true" },
       svg("rect", { class: "body", x: 4, y: 12, width: 72, height: 56, rx: api ? 9 : 24 }),
     ),
-    only ? html("b", { class: "long" }, "API server") : nameplate(name),
+    only ? html("b", { class: "long" }, "API server") : nameplate(name, cluster),
     " ",
     api && proxy ? html("i", {}, "proxy") : "",
     " ",
@@ -112,4 +138,4 @@ const boxView = ({ name, api, proxy, site }: ClusterNode, cluster: Cluster, elem
 
 /** @param element is filled: a button, if people can act on the node */
 export const nodeView = (node: ClusterNode, cluster: Cluster, element: HTMLElement): NodeView =>
-  node.member ? memberView(node, element) : boxView(node, cluster, element);
+  node.member ? memberView(node, cluster, element) : boxView(node, cluster, element);

@@ -107,6 +107,7 @@ export interface Told {
   summary?: {
     latency_ms?: Record<string, Record<string, { mean: number } | undefined> | undefined>;
     warnings?: { code: string; message: string }[];
+    outcomes?: { leaders?: { start_ms: number; end_ms: number }[] }; // in simulated time
   };
   trouble?: string; // why there are no such results
 }

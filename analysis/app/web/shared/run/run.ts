@@ -166,3 +166,17 @@ export const outagesOf = ({ phases, history: { requests, until } }: Course): [fr
         ),
       ];
     });
+
+/**
+ * The periods in which no leader has a quorum. They add up to `leaderless_ms` of the results, apart from the warm-up.
+ * A run without results has only the members' roles to go by.
+ */
+export const leaderlessOf = ({ summary, phases, history: { begin, until } }: Course): [from: number, to: number][] => {
+  const led =
+    summary?.outcomes?.leaders?.map(({ start_ms, end_ms }) => [start_ms - begin, end_ms - begin]) ??
+    phases.filter(({ condition }) => condition !== undefined).map(({ t, to }) => [t, to]);
+  const ROUNDING = 0.01; // ms
+  return [...led, [until]]
+    .map(([start], i): [number, number] => [Math.max(0, led[i - 1]?.[1] ?? 0), Math.min(start, until)])
+    .filter(([from, to]) => to - from > ROUNDING);
+};

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The story of members that ask for votes: why they do, and why it comes to nothing.
+// The narration of elections: why a member campaigns, and why a campaign fails.
 import type { Member, Message } from "../run/history";
 import { INSTANT, latest, leaderOf, majorityOf, momentOf, reachOf, termAt, type Turn, turnsOf } from "../run/members";
 import type { Run } from "../run/run";
@@ -54,7 +54,10 @@ const refusal = (run: Run, { name, is, asks, answers, end }: Campaign): Step[] =
     const voter = momentOf(run.lives, sent).get(from);
     if (kind.endsWith("no") && voter && isNewer(voter, is))
       return [
-        { t: sent, says: `${from} says no: its log is newer than ${name}'s. Who may lack a safe entry must not lead.` },
+        {
+          t: sent,
+          says: `${from} rejects the request, because its log is more up to date than ${name}'s. A leader must have every committed entry.`,
+        },
       ];
   }
   // etcd raft/raft.go:Step, inLease
@@ -73,7 +76,7 @@ const refusal = (run: Run, { name, is, asks, answers, end }: Campaign): Step[] =
     return [
       {
         t: arrives,
-        says: `${to} does not answer: it heard ${voter.leader} less than ${long(run.cluster.election_ms)} ago, and still takes it for the leader.`,
+        says: `${to} ignores the request, because it heard from the leader ${voter.leader} less than ${long(run.cluster.election_ms)} ago.`,
       },
     ];
   }
@@ -81,21 +84,23 @@ const refusal = (run: Run, { name, is, asks, answers, end }: Campaign): Step[] =
 };
 
 const beginning = ({ name, pre, was, is }: Campaign, rivals: string[], again: boolean): string => {
-  if (pre && rivals.length > 0) return `${name}'s timer runs out, too. It asks the same as ${list(rivals)}.`;
+  if (pre && rivals.length > 0)
+    return `${name}'s election timeout also expires. Like ${list(rivals)}, it sends PreVote requests.`;
   if (pre)
-    return `${name}'s timer runs out. ${again ? "It asks again whether it would get the votes." : "It first asks whether it would get the votes. This PreVote changes no term."}`;
+    return `${name}'s election timeout expires. ${again ? "It sends PreVote requests again." : "It first checks with a PreVote whether it could win, which does not change the term."}`;
   if (rivals.length > 0)
-    return `${name} asks for votes, too, in the same term as ${list(rivals)}. Each has voted for itself.`;
+    return `${name} also becomes a candidate, in the same term as ${list(rivals)}. Each has voted for itself.`;
   if (was.role === "pre-candidate")
-    return `A majority would vote for ${name}. So it begins term ${is.term}, votes for itself, and asks in earnest.`;
-  return `${name}'s timer runs out. ${again ? `It asks again, in a new term: ${is.term}.` : `It votes for itself in term ${is.term}, and asks the others.`}`;
+    return `A quorum would vote for ${name}, so it starts term ${is.term}, votes for itself and requests votes.`;
+  return `${name}'s election timeout expires. ${again ? `It starts another election, in term ${is.term}.` : `It starts term ${is.term}, votes for itself and requests votes.`}`;
 };
 
 const together = ({ pre, was, is }: Campaign, names: string): string => {
-  if (pre) return `The timers of ${names} run out together. Each first asks whether it would get the votes: a PreVote.`;
+  if (pre)
+    return `The election timeouts of ${names} expire together. Each first checks with a PreVote whether it could win.`;
   return was.role === "pre-candidate"
-    ? `A majority would vote for each. So ${names} begin term ${is.term}, and each votes for itself.`
-    : `The timers of ${names} run out together. Each votes for itself in term ${is.term}, and asks the others.`;
+    ? `A quorum would vote for each of them, so ${names} start term ${is.term}, and each votes for itself.`
+    : `The election timeouts of ${names} expire together. Each starts term ${is.term}, votes for itself and requests votes.`;
 };
 
 const tell = (run: Run, campaign: Campaign, all: Campaign[]): Step[] => {
@@ -109,25 +114,28 @@ const tell = (run: Run, campaign: Campaign, all: Campaign[]): Step[] => {
   );
   if (over && was.role === "follower" && !pre) {
     return [
-      { t: over.sent, says: `${name} has the whole log. ${over.from} tells it to take over.` },
+      { t: over.sent, says: `${name}'s log is up to date, so ${over.from} tells it to start an election immediately.` },
       {
         t,
-        says: `${name} asks for votes at once, in term ${is.term}. In a hand-over the others may vote although they have a leader.`,
+        says: `${name} requests votes in term ${is.term}. During a leadership transfer, members vote even though they have a leader.`,
       },
       ...(succeeds ? [] : refusal(run, campaign)),
     ];
   }
-  const asks = pre ? "asks whether it would get the votes" : `asks for votes in term ${is.term}`;
+  const asks = pre ? "sends PreVote requests" : `requests votes in term ${is.term}`;
   if (!succeeds && reachOf(moment, name).length < majorityOf(moment)) {
-    const term = pre ? `so its term stays ${is.term}` : "and without PreVote each further try raises its term";
+    const term = pre ? `so its term stays ${is.term}` : "and without PreVote every attempt increases its term";
     return was.role === is.role
       ? []
-      : [{ t, says: `${name} hears no leader, and ${asks}. It reaches no majority, ${term}.` }];
+      : [{ t, says: `${name} receives no heartbeats and ${asks}. It cannot reach a quorum, ${term}.` }];
   }
   const leader = leaderOf(moment);
   if (leader && !answers.some(({ kind }) => kind.endsWith("yes"))) {
     return [
-      { t, says: `${name} has not heard ${leader} in time, and ${asks}. The others follow ${leader}: it gets none.` },
+      {
+        t,
+        says: `${name} has not heard from ${leader} in time and ${asks}. It gets no votes, because ${leader} still has a quorum.`,
+      },
     ];
   }
   const alike = all.filter(
@@ -152,7 +160,7 @@ const tell = (run: Run, campaign: Campaign, all: Campaign[]): Step[] => {
   return [...(close.indexOf(campaign) > 0 ? [] : [{ t, says }]), ...(succeeds ? [] : refusal(run, campaign))];
 };
 
-/** Terms that nobody wins, and in which one candidate says no to another. */
+/** Terms without a winner in which one candidate rejects another. */
 const splitVotes = (run: Run, all: Campaign[]): Step[] => {
   const settled = new Set(turnsOf(run.lives, ({ is }) => is.role === "leader").map(({ is }) => is.term));
   return all.flatMap(({ is: { term }, answers }) => {
@@ -164,7 +172,7 @@ const splitVotes = (run: Run, all: Campaign[]): Step[] => {
     settled.add(term);
     return {
       t: no.sent,
-      says: `Nobody has a second vote in the same term. A split vote: nobody wins term ${term}, and the timers decide again.`,
+      says: `Each member has only one vote per term. This is a split vote: term ${term} has no leader, and another election must follow.`,
     };
   });
 };

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The story of faults: what strikes, what follows at once, and what heals.
+// The narration of faults: their start, their immediate effect, and their end.
 import type { Fault } from "../run/history";
 import { INSTANT, largestGroup, leaderOf, majorityOf, momentOf, reachOf, turnsOf, votersOf } from "../run/members";
 import { type Run, waysAt } from "../run/run";
@@ -10,14 +10,14 @@ import { capital, clientsOf, count, list, ms } from "./words";
 const consequence = (run: Run, t: number): string => {
   const moment = momentOf(run.lives, t);
   const [group, leader] = [largestGroup(moment), leaderOf(moment)];
-  if (group.length === 0) return "No member is left to answer.";
+  if (group.length === 0) return "No member is available.";
   if (group.length < majorityOf(moment))
-    return `${capital(count(group.length))} of ${count(votersOf(moment).length)} is no majority: no new write can be safe.`;
+    return `${capital(count(group.length))} of ${count(votersOf(moment).length)} members is not a quorum, so no new write can be committed.`;
   if (leader)
-    return `${leader} still leads a majority, ${count(reachOf(moment, leader).length)} of ${count(votersOf(moment).length)}.`;
+    return `The leader ${leader} still has a quorum, with ${count(reachOf(moment, leader).length)} of ${count(votersOf(moment).length)} members.`;
   const led = leaderOf(momentOf(run.lives, t - INSTANT));
   return led
-    ? `The heartbeats stay away, and the timers of ${list(group)} run down.`
+    ? `Without heartbeats, the election timeouts of ${list(group)} count down.`
     : `${list(group)} can still elect a leader.`;
 };
 
@@ -27,10 +27,10 @@ const slowDisk = (run: Run, { start, members: [name] }: Fault): string => {
   const [before, now] = [start - INSTANT, start].map(
     (t) => waysAt(run, t, "write").find(({ member }) => member === leader)?.total_ms,
   );
-  const says = `${name}'s disk is slow now: each sync takes ${ms(moment.get(name)?.slow ?? 0)} more.`;
+  const says = `${name}'s disk becomes slow: each fsync takes ${ms(moment.get(name)?.slow ?? 0)} longer.`;
   if (before === undefined || now === undefined || start === 0) return says;
-  if (name === leader) return `${says} A leader sends its copies first, but nothing else until its own sync is done.`;
-  return `${says} ${now > before * 1.01 ? "It was part of the quickest majority, so every write waits longer." : "The quickest majority does not need it."}`;
+  if (name === leader) return `${says} A leader replicates entries first, but then sends nothing until its fsync ends.`;
+  return `${says} ${now > before * 1.01 ? "It was in the fastest quorum, so every write takes longer." : "The fastest quorum does not need it."}`;
 };
 
 /** The first write that a member with a slow disk is asked for. */
@@ -46,7 +46,7 @@ const slowWrite = (run: Run, { type, start, end = Infinity, members: [name] }: F
     {
       t: write.start,
       end: write.end,
-      says: `This write goes to ${name}, and takes ${ms(write.end - write.start)}. With the quick disk it was ${ms(before.ms)}.`,
+      says: `This write goes to ${name} and takes ${ms(write.end - write.start)}. Before the disk became slow, the latency was ${ms(before.ms)}.`,
     },
   ];
 };
@@ -55,12 +55,12 @@ const partition = (run: Run, { start, members, target }: Fault): string => {
   const moment = momentOf(run.lives, start);
   const apart = moment.get(members[0])?.apart ?? [];
   const others = apart.filter((name) => moment.has(name));
-  if (others.length === 0) return `The network parts: ${target}.`;
+  if (others.length === 0) return `The network is partitioned: ${target}.`;
   const asked = clientsOf(run.cluster).some((client) => !apart.includes(client)) ? ", but not from the API server" : "";
-  return `${list(members)} ${members.length === 1 ? "is" : "are"} cut off from ${list(others)}${asked}. ${consequence(run, start)}`;
+  return `${list(members)} ${members.length === 1 ? "is" : "are"} isolated from ${list(others)}${asked}. ${consequence(run, start)}`;
 };
 
-/** Who is asked to hand over, if that is somebody else. */
+/** The leader that is asked to transfer leadership, unless it is the target itself. */
 export const handsOver = (run: Run, { start, target }: Fault): string | undefined => {
   const leader = leaderOf(momentOf(run.lives, start - INSTANT));
   return leader === target ? undefined : leader;
@@ -72,89 +72,97 @@ const givesUp = (run: Run, fault: Fault): Step[] => {
   const stays =
     leader && run.lives.get(leader)?.every((turn) => turn.t < fault.start || turn.t > t || turn.is.role === "leader");
   return fault.type === "move-leader" && stays
-    ? [{ t, says: `${fault.target} has not taken over within an election timeout. ${leader} goes on leading.` }]
+    ? [
+        {
+          t,
+          says: `${fault.target} has not taken over within an election timeout, so ${leader} aborts the transfer and remains the leader.`,
+        },
+      ]
     : [];
 };
 
 const handOver = (run: Run, { start, target }: Fault): string => {
   const leader = leaderOf(momentOf(run.lives, start - INSTANT));
-  if (!leader) return `${target} is to lead, but nobody leads a majority and could hand over.`;
-  if (leader === target) return `${target} is to lead, and does so already.`;
-  return `${leader} is asked to hand over to ${target}. It accepts no writes meanwhile.`;
+  if (!leader) return `Leadership cannot be transferred to ${target}, because no leader has a quorum.`;
+  if (leader === target) return `${target} is already the leader, so no transfer is needed.`;
+  return `${leader} starts to transfer leadership to ${target}. It rejects writes during the transfer.`;
 };
 
 /** The sentences for a fault's start and end. Members that start again have theirs from `starts`. */
 const sentences = (run: Run, fault: Fault): [start: string, end?: string] => {
   const { type, target, start, members, result } = fault;
   const follows = members.length > 0 ? consequence(run, start) : "";
-  const answer = (done: string) => (result === "ok" ? done : result && `etcd refuses: "${result}".`);
+  const answer = (done: string) => (result === "ok" ? done : result && `etcd rejects the request: "${result}".`);
   const learns = run.lives.get(target)?.find(({ t, is }) => t >= start && is.seat !== "none")?.is.seat === "learner";
   switch (type) {
     case "crash":
       return members.length > 0
-        ? [`${target} is dead. ${follows}`]
-        : [`The ${target} is dead.`, `The ${target} starts again.`];
+        ? [`${target} crashes. ${follows}`]
+        : [`The ${target} crashes.`, `The ${target} restarts.`];
     case "site-loss":
-      return [`${target} has no power. ${follows}`, `${target} has power again.`];
+      return [`${target} loses power. ${follows}`, `Power is restored at ${target}.`];
     case "pause":
       return [
-        `${target} is paused: its process stands still. ${follows}`,
-        `${target} goes on, and finds old messages waiting.`,
+        `${target}'s process is paused. ${follows}`,
+        `${target} resumes and processes the messages that have queued up.`,
       ];
     case "partition":
-      return [partition(run, fault), `${list(members) || "Everybody"} can be reached again.`];
+      return [partition(run, fault), `The partition ends, and ${list(members) || "every node"} can be reached again.`];
     case "slow-disk":
-      return [slowDisk(run, fault), `${target}'s disk is as quick as before.`];
+      return [slowDisk(run, fault), `${target}'s disk returns to its normal speed.`];
     case "stuck-disk":
       return [
-        `${target}'s disk answers no more. With its next write, ${target} stands still.`,
-        `${target}'s disk answers again.`,
+        `${target}'s disk stops responding. ${target} will block on its next write.`,
+        `${target}'s disk responds again.`,
       ];
     case "full-disk":
-      return [`${target}'s disk is full. With its next write, ${target} dies.`, `${target}'s disk has room again.`];
+      return [
+        `${target}'s disk is full. ${target} will crash on its next write.`,
+        `${target}'s disk has free space again.`,
+      ];
     case "move-leader":
       return [handOver(run, fault)];
     case "upgrade":
     case "graceful-stop":
       return [
-        `${target} is told to stop.${leaderOf(momentOf(run.lives, start - INSTANT)) === target ? " A leader tries to hand over first." : ""}`,
+        `${target} begins a graceful shutdown.${leaderOf(momentOf(run.lives, start - INSTANT)) === target ? " As the leader, it first tries to transfer leadership." : ""}`,
       ];
     case "link-down":
-      return [`The link ${target} loses every packet.`, `The link ${target} works again.`];
+      return [`The link ${target} goes down.`, `The link ${target} is up again.`];
     case "link-change":
-      return [`The link ${target} changes.`, `The link ${target} is as before.`];
+      return [`The settings of the link ${target} change.`, `The link ${target} returns to its previous settings.`];
     case "defrag":
       return [
-        `${target} is defragmented. It answers no client meanwhile, but its log goes on.`,
-        `${target} answers again.`,
+        `${target} starts defragmentation. It serves no clients meanwhile, but still replicates the Raft log.`,
+        `${target} finishes defragmentation and serves clients again.`,
       ];
     case "add-member":
       return [
         `The leader is asked to add ${target}.`,
         answer(
-          `${target} belongs to the cluster now${learns ? ", as a learner: it gets the log, and has no vote" : ""}.`,
+          `${target} has been added to the cluster${learns ? " as a learner, which receives the Raft log but does not vote" : ""}.`,
         ),
       ];
     case "promote-member":
-      return [`The leader is asked to give the learner ${target} a vote.`, answer(`${target} has a vote now.`)];
+      return [`The leader is asked to promote the learner ${target}.`, answer(`${target} is now a voting member.`)];
     case "remove-member":
-      return [`The leader is asked to remove ${target}.`, answer(`${target} is no member any more.`)];
+      return [`The leader is asked to remove ${target}.`, answer(`${target} has been removed from the cluster.`)];
     case "force-new-cluster":
-      return [`${target} is started with --force-new-cluster: it keeps its data, and removes all others.`];
+      return [`${target} starts with --force-new-cluster. It keeps its data and removes all other members.`];
     default:
-      return [`The scenario's "${type}" happens now: ${target}.`];
+      return [`The fault "${type}" is injected: ${target}.`];
   }
 };
 
 const starts = (run: Run): Step[] =>
   turnsOf(run.lives, ({ was, is }) => is.up && !was.up).map(({ t, name, was }) => {
-    if (was.last === 0) return { t, says: `${name} starts, with an empty log.` };
+    if (was.last === 0) return { t, says: `${name} starts with an empty Raft log.` };
     const moment = momentOf(run.lives, t);
     const [own, leaders] = [name, leaderOf(moment) ?? name].map((each) => moment.get(each)?.last ?? 0);
     const known = leaders > own && t >= run.history.window[0] && t <= run.history.window[1];
     return {
       t,
-      says: `${name} starts again${known ? `. Its log ends at entry ${own}; the leader's is at ${leaders}.` : ", with what is on its disk."}`,
+      says: `${name} restarts${known ? `. Its Raft log ends at entry ${own}, and the leader's at entry ${leaders}.` : " from the data on its disk."}`,
     };
   });
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The story of a film in a report. Its run is cut to one request, or to one election.
+// The narration of a report's animation. Its run is cut to one request, or to one election.
 import type { Request } from "../run/history";
 import type { Run } from "../run/run";
 import { campaigns } from "./campaigns";
@@ -19,7 +19,7 @@ export const filmStoryOf = (run: Run, of: "request" | "election", request?: Requ
       : [
           {
             t: request.end,
-            says: `${capital(clientName(run.cluster, request.client))} has its answer from ${request.via}. Writes go on.`,
+            says: `${capital(clientName(run.cluster, request.client))} receives a response from ${request.via}. Writes succeed again.`,
           },
         ];
   const steps = [opening(run), ...faults(run), ...campaigns(run), ...leaders(run), ...own, ...failures(run)];

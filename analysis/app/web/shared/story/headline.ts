@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The answer for a moment, and its reason.
+// The headline for a moment of a run, and its explanation.
 import {
   largestGroup,
   latest,
@@ -20,29 +20,31 @@ export type Headline = [answer: string, why: string];
 const withoutLeader = (moment: Moment, what: string): Headline => {
   const [group, majority, voters] = [largestGroup(moment), majorityOf(moment), votersOf(moment).length];
   if (group.length < majority) {
-    const left = ["none works", "none reaches another"][group.length] ?? `only ${count(group.length)} reach each other`;
+    const left =
+      ["none is available", "no member can reach another"][group.length] ??
+      `only ${count(group.length)} can reach each other`;
     return [
-      `${what} stop.`,
+      `${what} are unavailable.`,
       voters === 1
-        ? "The only member does not work."
-        : `It takes ${count(majority)} of ${count(voters)} members, and ${left}.`,
+        ? "The only member is not available."
+        : `A quorum needs ${count(majority)} of ${count(voters)} members, but ${left}.`,
     ];
   }
   const [former] = namesOf(moment, ({ role }) => role === "leader");
-  const now = former ? `No majority follows ${former} any more.` : "Nobody leads.";
+  const now = former ? `The leader ${former} has lost its quorum.` : "There is no leader.";
   const then =
     group.length === 1
       ? `${group[0]} has yet to elect itself.`
-      : `But ${list(group)} are a majority: as soon as one of them leads, ${what.toLowerCase()} go on.`;
-  return [`${what} wait.`, `${now} ${then}`];
+      : `${list(group)} form a quorum, so ${what.toLowerCase()} resume when one of them is elected.`;
+  return [`${what} wait for a leader.`, `${now} ${then}`];
 };
 
 const duty = ({ cluster }: Run, operation: Operation, leader: string, others: number): string => {
-  if (others === 0) return `needs nobody but ${leader}.`;
-  if (operation === "read") return `waits until the leader, ${leader}, has made sure that a majority still follows it.`;
+  if (others === 0) return `is handled by ${leader} alone.`;
+  if (operation === "read") return `waits until a quorum confirms that ${leader} is still the leader.`;
   if (cluster.accounting === "thesis")
-    return `must reach the leader, ${leader}. As the thesis counts, who passes it on has a copy already.`;
-  return `must reach the leader, ${leader}, and wait until ${others === 1 ? "a second member has a copy" : `${count(others)} others have copies`}.`;
+    return `must reach the leader, ${leader}. In the thesis' model, a follower that forwards it counts toward the quorum.`;
+  return `must reach the leader, ${leader}, and be replicated to ${others === 1 ? "one follower" : `${count(others)} followers`} for a quorum.`;
 };
 
 /** Whether the run's reads are answered by the member that is asked, from what it has. */
@@ -54,12 +56,15 @@ const readsAreLocal = ({ history }: Run): boolean => {
 export const headlineAt = (run: Run, t: number, operation: Operation, ways: TakenWay[]): Headline => {
   const [moment, mean, what] = [momentOf(run.lives, t), meanOf(ways), `${capital(operation)}s`];
   const leader = leaderOf(moment);
-  const answer = `A ${operation} takes ${ms(mean ?? 0)}.`;
-  if (run.trouble && run.history.requests.length === 0) return ["No request is ever sent.", `${capital(run.trouble)}.`];
+  // In a run with several phases, each route contributes its median.
+  const latency = (value = 0) => `${run.phases.length > 1 ? "Typical" : "Mean"} ${operation} latency is ${ms(value)}.`;
+  const answer = latency(mean);
+  if (run.trouble && run.history.requests.length === 0)
+    return ["The cluster never becomes ready.", `${capital(run.trouble)}.`];
   if (operation === "read" && readsAreLocal(run)) {
     return [
       mean === undefined ? "Reads need no leader." : answer,
-      "They are serializable: a member answers from what it has, which may be old.",
+      "The reads are serializable: a member responds from its local data, which may be stale.",
     ];
   }
   if (leader === undefined) return withoutLeader(moment, what);
@@ -69,9 +74,12 @@ export const headlineAt = (run: Run, t: number, operation: Operation, ways: Take
       fault.type === "move-leader" && t < fault.start + run.cluster.election_ms && handsOver(run, fault) === leader,
   );
   if (heir && operation === "write")
-    return ["Writes are refused.", `${leader} accepts none while it tries to hand over to ${heir.target}.`];
+    return ["Writes are rejected.", `${leader} accepts no writes while it transfers leadership to ${heir.target}.`];
   if (mean === undefined)
-    return [`${what} get no answer.`, `${leader} leads a majority, but no ${operation} reaches one of its members.`];
+    return [
+      `${what} get no response.`,
+      `The leader ${leader} has a quorum, but no ${operation} reaches a member of it.`,
+    ];
   const [phase, reach] = [latest(run.phases, t), reachOf(moment, leader)];
   const inVain = namesOf(
     moment,
@@ -82,18 +90,17 @@ export const headlineAt = (run: Run, t: number, operation: Operation, ways: Take
       run.history.requests.some(({ via, start, end }) => via === name && end > phase.t && start < phase.to),
   );
   if (inVain.length > 0)
-    return [answer, `That is through ${list(reach)}. Those that are sent to ${list(inVain)} wait, and may fail.`];
+    return [
+      answer,
+      `This applies to ${what.toLowerCase()} through ${list(reach)}. Those sent to ${list(inVain)} are delayed and may fail.`,
+    ];
   const defrag = begun.find(({ type, end = Infinity }) => type === "defrag" && t < end);
   if (defrag) {
     const others = meanOf(ways.filter(({ member }) => member !== defrag.target));
     return [
-      others === undefined ? `${what} wait.` : `A ${operation} takes ${ms(others)}.`,
-      `Those that are sent to ${defrag.target} wait until it is defragmented.`,
+      others === undefined ? `${what} are blocked.` : latency(others),
+      `${what} sent to ${defrag.target} wait until its defragmentation ends.`,
     ];
   }
-  const several = ways.filter(({ share }) => share > 0).length > 1;
-  return [
-    answer,
-    `${several ? `That is ${run.phases.length > 1 ? "typical" : "the average"}. Each` : "It"} ${duty(run, operation, leader, majorityOf(moment) - 1)}`,
-  ];
+  return [answer, `Each ${operation} ${duty(run, operation, leader, majorityOf(moment) - 1)}`];
 };

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The story of leaders: who wins, what that changes, and who steps down.
+// The narration of leaders: their election, its effect on latency, and why they step down.
 import { INSTANT, latest, majorityOf, momentOf, namesOf, type Turn, turnsOf, votersOf } from "../run/members";
 import { meanOf, type Run, waysAt } from "../run/run";
 import type { Step } from "./step";
@@ -8,10 +8,9 @@ import { count, long, ms } from "./words";
 const wins = (run: Run, { t, name, is }: Turn): Step[] => {
   const [moment, { to }] = [momentOf(run.lives, t), latest(run.phases, t)];
   const voters = votersOf(moment).length;
-  const votes =
-    voters === 1 ? "needs no vote but its own" : `has ${count(majorityOf(moment))} of ${count(voters)} votes`;
+  const votes = voters === 1 ? "needs only its own vote" : `has ${count(majorityOf(moment))} of ${count(voters)} votes`;
   const steps: Step[] = [
-    { t, says: `${name} ${votes}. It leads now, in term ${is.term}, and begins with an empty entry.` },
+    { t, says: `${name} ${votes} and becomes the leader of term ${is.term}. It first appends an empty entry.` },
   ];
   const waited = run.history.requests.filter(
     ({ write, outcome, start, end }) => write && outcome === "ok" && start < t && end > t && end < to,
@@ -24,28 +23,28 @@ const wins = (run: Run, { t, name, is }: Turn): Step[] => {
     );
     const says =
       waited.length === 1
-        ? `A write that waited is answered, after ${slowest}.`
-        : `Writes that waited are answered. The slowest takes ${slowest}.`;
+        ? `A write that was waiting succeeds after ${slowest}.`
+        : `Writes that were waiting now succeed. The slowest takes ${slowest}.`;
     steps.push({ t: first?.sent ?? Math.min(...ends), says });
   }
   const mean = meanOf(waysAt(run, t, "write"));
   const calm = Math.max(t + (mean ?? 0), ...ends);
   if (mean !== undefined && calm < to)
-    steps.push({ t: calm, says: `With ${name} as the leader, a write takes ${ms(mean)}.` });
+    steps.push({ t: calm, says: `With ${name} as the leader, typical write latency is ${ms(mean)}.` });
   return steps;
 };
 
 const stepsDown = (run: Run, { t, name, was, is }: Turn): Step => {
   if (is.term === was.term)
-    return { t, says: `${name} has heard from no majority for an election timeout, and gives up leading.` };
+    return { t, says: `${name} has not heard from a quorum for an election timeout, so it steps down.` };
   const ahead = namesOf(momentOf(run.lives, t - INSTANT), ({ term }) => term === is.term);
   const alone =
     ahead.length === 1 && !run.history.messages.some(({ kind, term }) => kind === "over" && term === was.term);
   return {
     t,
     says: alone
-      ? `${name} hears of term ${is.term}, which ${ahead[0]} began alone. A later term deposes even a leader that a majority follows.`
-      : `${name} hears of term ${is.term}, which is later than its own. It leads no longer.`,
+      ? `${name} learns of term ${is.term}, which ${ahead[0]} started alone. A higher term forces even a leader with a quorum to step down.`
+      : `${name} learns of term ${is.term}, which is higher than its own, so it steps down.`,
   };
 };
 

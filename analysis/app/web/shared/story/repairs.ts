@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The story of logs that are repaired: entries that were missed or are overwritten, and snapshots.
+// The narration of log repair: missed entries, overwritten entries, and snapshots.
 import type { Kind } from "../run/history";
 import { leaderOf, momentOf, termAt, type Turn, turnsOf, works } from "../run/members";
 import type { Run } from "../run/run";
@@ -43,7 +43,7 @@ const catchesUp = (run: Run, back: Turn): Step[] => {
       t: sentFor(run, grows, "copy", back.t),
       says: `${grows.is.leader} sends ${name} the ${missed === 1 ? "entry" : `${count(missed)} entries`} that it missed.`,
     },
-    { t: whole.t, says: `${name} has caught up. Its log is repaired.` },
+    { t: whole.t, says: `${name} has caught up with the leader's log.` },
   ];
 };
 
@@ -51,21 +51,21 @@ const replaced = (run: Run, turn: Turn): Step[] => {
   const { t, name, was, is } = turn;
   const since = run.lives.get(name)?.findLast((each) => each.t <= t && comesBack(each))?.t ?? 0;
   if (isSnapshot(turn)) {
-    const why = was.last === 0 ? "is new" : "was away too long";
+    const why = was.last === 0 ? "is new" : "is too far behind";
     return [
       {
         t: sentFor(run, turn, "snapshot", since),
-        says: `${name} ${why}: ${is.leader} no longer has the entries that it lacks, and sends its whole store.`,
+        says: `${name} ${why}. ${is.leader} has compacted the entries that ${name} needs, so it sends a snapshot of its database.`,
       },
-      { t, says: `This snapshot takes the place of ${name}'s log, up to entry ${is.snapshot}.` },
+      { t, says: `The snapshot replaces ${name}'s log up to entry ${is.snapshot}.` },
     ];
   }
   return [
     {
       t: sentFor(run, turn, "copy", since),
-      says: `The end of ${name}'s log never became safe. ${is.leader} sends its own entries for that place.`,
+      says: `The last entries in ${name}'s log were never committed. ${is.leader} sends its own entries for those indexes.`,
     },
-    { t, says: `${name}'s log is overwritten, and so repaired. No client had been told that those entries were safe.` },
+    { t, says: `${name}'s uncommitted entries are overwritten. None of them had been acknowledged to a client.` },
   ];
 };
 

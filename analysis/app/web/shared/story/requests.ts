@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The story of requests: the first ones hop by hop, and those that fail.
+// The narration of requests: the first ones hop by hop, and those that fail.
 import type { Cluster } from "../run/cluster";
 import type { Kind, Message, Request } from "../run/history";
 import { leaderOf, majorityOf, momentOf, reachOf, votersOf } from "../run/members";
@@ -14,17 +14,19 @@ const wordFor = ({ write }: Request) => (write ? "write" : "read");
 
 const choice = ({ endpoints, proxy, settings, nodes }: Cluster, { via, write }: Request, leader: string): string => {
   if (endpoints === "proxy")
-    return `A proxy hands it to ${proxy === "leader" && via === leader ? "the leader, " : ""}${via}.`;
-  if (endpoints === "local") return "It asks the member on its own machine.";
-  if (nodes.filter(({ member }) => member).length === 1) return `There is only ${via} to ask.`;
+    return `A proxy relays it to ${proxy === "leader" && via === leader ? "the leader, " : ""}${via}.`;
+  if (endpoints === "local") return "It uses the member on its own node.";
+  if (nodes.filter(({ member }) => member).length === 1) return `${via} is its only endpoint.`;
   const balancer = settings["client.balancer"]?.value ?? "";
   const knows = balancer.startsWith("leader-aware");
   if (knows && write)
     return via === leader
-      ? `It goes straight to the leader, ${via}.`
-      : `It does not know the leader yet, and asks ${via}.`;
-  if (knows || balancer === "round-robin") return `It asks one member after the other; now it is ${via}'s turn.`;
-  return ["pinned", "pick-first"].includes(balancer) ? `It keeps to one member: ${via}.` : `It has chosen ${via}.`;
+      ? `The client sends it directly to the leader, ${via}.`
+      : `The client does not know the leader yet and uses ${via}.`;
+  if (knows || balancer === "round-robin") return `The client uses round robin, and it is ${via}'s turn.`;
+  return ["pinned", "pick-first"].includes(balancer)
+    ? `The client always uses ${via}.`
+    : `The client's balancer picks ${via}.`;
 };
 
 const at = (message: Message | undefined, says: string): Step[] => (message ? [{ t: message.sent, says }] : []);
@@ -41,21 +43,26 @@ const writeInside = (run: Run, request: Request, leader: string): Step[] => {
   const safe = run.lives.get(leader)?.find(({ is }) => is.commit >= entry);
   const enough =
     voters === 1
-      ? `${leader} has it on its disk, and is a majority by itself`
+      ? `${leader} has stored the entry and is a quorum by itself`
       : run.cluster.accounting === "thesis" && via !== leader
-        ? `The thesis counts ${via} as having it, which etcd does not. That makes a majority`
-        : `Now ${count(majority)} of ${count(voters)} are known to have it. That is a majority`;
+        ? `Unlike etcd, the thesis' model already counts ${via} toward the quorum`
+        : `A quorum (${count(majority)} of ${count(voters)} members) has stored the entry`;
   return [
     ...at(
       during(run, request, "pass", (pass) => pass.request === id),
-      `Only the leader may accept a write. ${via} passes it on to ${leader}.`,
+      `Only the leader can append to the Raft log, so ${via} forwards the write to ${leader}.`,
     ),
     ...at(
       during(run, request, "copy", ({ n = 0 }) => n >= entry),
-      `${leader} writes it into its log, and sends a copy to every other member.`,
+      `${leader} appends the write to its Raft log and replicates the entry to all followers.`,
     ),
     ...(safe
-      ? [{ t: safe.t, says: `${enough}: the write is safe.${via === leader ? "" : ` ${leader} tells ${via}.`}` }]
+      ? [
+          {
+            t: safe.t,
+            says: `${enough}, so the write is committed.${via === leader ? "" : ` ${leader} notifies ${via}.`}`,
+          },
+        ]
       : []),
   ];
 };
@@ -63,18 +70,20 @@ const writeInside = (run: Run, request: Request, leader: string): Step[] => {
 const readInside = (run: Run, request: Request, leader: string, arrives: number): Step[] => {
   const { via } = request;
   if (request.operation === "serializable_range")
-    return [{ t: arrives, says: `The read is serializable: ${via} asks nobody. What it has may be old.` }];
+    return [
+      { t: arrives, says: `The read is serializable, so ${via} serves it from its local data, which may be stale.` },
+    ];
   const asks = during(run, request, "read-index", ({ from, sent }) => from === via && sent >= arrives);
   const after = ({ sent }: Message) => sent >= (asks?.arrives ?? arrives);
   return [
-    ...at(asks, `${via} may be behind. It asks ${leader} up to which entry the log is safe.`),
+    ...at(asks, `${via} may be behind, so it asks ${leader} for the current commit index (ReadIndex).`),
     ...at(
       during(run, request, "confirm", after),
-      `${leader} makes sure that it still leads: a majority must say so. Nothing is written.`,
+      `${leader} sends heartbeats so that a quorum confirms its leadership. Nothing is written to the log.`,
     ),
     ...at(
       asks && during(run, request, "read-at", (told) => told.to === via && after(told)),
-      `A majority says so. ${leader} tells ${via} which entry it must have.`,
+      `A quorum has confirmed. ${leader} returns the index that ${via} must have applied before it responds.`,
     ),
   ];
 };
@@ -92,8 +101,8 @@ const hopByHop = (run: Run, request: Request, leader: string): Step[] => {
   const distance = sum(hops.filter(({ name }) => !isWork(name)).map((hop) => hop.ms));
   const why =
     distance > 0.99 * (end - start)
-      ? "It is all distance."
-      : `Of these, ${ms(distance)} are distance. The rest is work and waiting.`;
+      ? "All of it is network delay."
+      : `Network delay is ${ms(distance)}, and the rest is processing and queueing.`;
   const answer = during(run, request, "answer", (each) => each.request === id);
   return [
     // The story's opening has the first part of the way.
@@ -105,7 +114,7 @@ const hopByHop = (run: Run, request: Request, leader: string): Step[] => {
     {
       t: answer?.sent ?? end,
       end,
-      says: `${via} answers ${client}, which has waited ${ms(end - start)} in all.${hops.length > 0 ? ` ${why}` : ""}`,
+      says: `${via} responds to ${client}. The latency is ${ms(end - start)}.${hops.length > 0 ? ` ${why}` : ""}`,
     },
   ];
 };
@@ -118,7 +127,9 @@ export const oneRequest = (run: Run, request: Request): Step[] => {
   const who = capital(clientName(run.cluster, client));
   return [
     { t: start, says: `${who} sends a ${wordFor(request)}.` },
-    ...(outcome === "ok" ? [{ t: end, says: `${who} has its answer from ${via}, after ${long(end - start)}.` }] : []),
+    ...(outcome === "ok"
+      ? [{ t: end, says: `${who} receives the response from ${via} after ${long(end - start)}.` }]
+      : []),
   ];
 };
 
@@ -128,9 +139,9 @@ const inShort = (request: Request, leader: string): Step => {
     request.operation === "serializable_range"
       ? via
       : via === leader
-        ? `${via} itself. Nothing to pass on, nobody to tell`
-        : `${via}, which must ask ${leader}`;
-  return { t: start, end, says: `This ${wordFor(request)} goes to ${how}: ${ms(end - start)}.` };
+        ? `the leader, ${via}, so nothing is forwarded`
+        : `${via}, which ${request.write ? "forwards it to" : "gets the commit index from"} ${leader}`;
+  return { t: start, end, says: `This ${wordFor(request)} goes to ${how}. Its latency is ${ms(end - start)}.` };
 };
 
 /** The first request on each way, one after the other. @param until when the first thing goes wrong */
@@ -156,16 +167,17 @@ const causeOfFailure = (run: Run, { id, via, start, end }: Request): string => {
   if (!via) return "It reached no member.";
   const [moment, later] = [momentOf(run.lives, start), momentOf(run.lives, end).get(via)];
   const member = moment.get(via);
-  if (later?.seat === "none") return `${via}, which was asked, has been removed.`;
-  if (member?.paused || member?.stuck) return `${via}, which was asked, stood still.`;
+  if (later?.seat === "none") return `It was sent to ${via}, which has been removed.`;
+  if (member?.paused || member?.stuck)
+    return `It was sent to ${via}, ${member.paused ? "which was paused" : "whose disk was stuck"}.`;
   if (member?.up && reachOf(moment, via).length < majorityOf(moment))
-    return `${via}, which was asked, reached no majority.`;
+    return `It was sent to ${via}, which could not reach a quorum.`;
   if (!member?.up || run.lives.get(via)?.some(({ t, is }) => t >= start && t <= end && !is.up))
-    return `${via}, which was asked, had stopped.`;
+    return `It was sent to ${via}, which went down.`;
   const pass = run.history.messages.find(({ kind, request }) => kind === "pass" && request === id);
-  if (pass?.lost) return `${via} passed it on to ${pass.to}, where it never arrived.`;
+  if (pass?.lost) return `${via} forwarded it to ${pass.to}, but it never arrived.`;
   return pass && momentOf(run.lives, pass.arrives).get(pass.to)?.paused
-    ? `${via} passed it on to ${pass.to}, which stood still.`
+    ? `${via} forwarded it to ${pass.to}, which was paused.`
     : "";
 };
 
@@ -179,10 +191,10 @@ export const failures = (run: Run): Step[] => {
   );
   return [...new Set(firsts)].map((request) => {
     const cause = causeOfFailure(run, request) || `The error is "${request.outcome}".`;
-    const doubt = request.entry ? " Its sender can't tell whether it was written." : "";
+    const doubt = request.entry ? " The client cannot tell whether it was committed." : "";
     return {
       t: request.end,
-      says: `A ${wordFor(request)} fails, after ${long(request.end - request.start)}. ${cause}${doubt}`,
+      says: `A ${wordFor(request)} fails after ${long(request.end - request.start)}. ${cause}${doubt}`,
     };
   });
 };

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The story of a run: a plain sentence for each step. Each follows from what the history tells.
+// The narration of a run: a sentence for each step, derived from the run's history.
 import { INSTANT, leaderOf, momentOf, votersOf } from "../run/members";
 import type { Run } from "../run/run";
 import { campaigns } from "./campaigns";
@@ -14,11 +14,13 @@ export const opening = ({ lives, cluster }: Run): Step => {
   const moment = momentOf(lives, 0);
   const [voters, leader] = [votersOf(moment), leaderOf(moment)];
   if (voters.length === 1)
-    return { t: 0, says: `${voters[0]} keeps the log alone. It needs nobody, and nobody can take its place.` };
-  const often = cluster.heartbeat_ms === 100 ? "ten times a second" : `every ${long(cluster.heartbeat_ms)}`;
+    return {
+      t: 0,
+      says: `${voters[0]} is the only member. It commits writes by itself, but the cluster tolerates no failure.`,
+    };
   return {
     t: 0,
-    says: `${capital(count(voters.length))} members keep one log. ${leader ? `${leader} leads, and says so ${often}: the small dots.` : "Nobody leads."}`,
+    says: `${capital(count(voters.length))} members replicate one Raft log. ${leader ? `The leader, ${leader}, sends heartbeats (the small dots) every ${long(cluster.heartbeat_ms)}.` : "There is no leader."}`,
   };
 };
 
@@ -28,13 +30,16 @@ const afterwards = (run: Run, last: Step, calm: boolean): Step[] => {
   const pause = Math.min(t - last.t, (run.history.until - t) / 3);
   const member = leaderOf(momentOf(run.lives, t));
   const steps: Step[] = [
-    { t, says: "On the line below, each stroke is a request. It rises while it waits, and ends when it is answered." },
+    {
+      t,
+      says: "On the timeline below, each stroke is a request. It rises until the response arrives, so its height is the latency.",
+    },
   ];
   if (calm && member) {
     steps.push({
       t: t + pause,
       end: t + 2 * pause,
-      says: `And now kill the leader. Click ${member}, or let the next step do it.`,
+      says: `Now crash the leader: select ${member} and choose Crash, or press Next step.`,
       offers: (at) => ({ do: "crash", member, at: `${Math.ceil(at)}ms`, for: `${6 * run.cluster.election_ms}ms` }),
     });
   }
