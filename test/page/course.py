@@ -71,7 +71,7 @@ class CourseOnProgram(OnProgram, Student):
         self.assertEqual(self.text(".crumbs span"), "Lab 1 of 14 · 15 min")
         self.assertEqual((self.grades(), self.text("#total")), (["1 point"] * 2 + ["2 points", "1 point"], "5 points"))
         self.fill(left_out="commit-notice")
-        self.assertEqual(self.text("[name=left_out] :checked"), "commit notice")
+        self.assertEqual(self.text("[name=left_out] :checked"), "Commit notice")
         hint = self.check()[2]
         self.assertEqual(self.grades(), ["✓ 1 / 1", "✓ 1 / 1", "✕ 0 / 2", "✓ 1 / 1"])
         self.assertEqual(self.text("#total"), "3 of 5 points")
@@ -95,6 +95,10 @@ class CourseOnProgram(OnProgram, Student):
         self.assertIsNone(self.state("mayChange"))
         self.follow(".crumbs a")  # from the topic back to the lab
         self.assertEqual(self.find("#checks .grade").text, "✓ 2 / 2")
+        self.press("#pin")
+        self.wait(self.find("#compare").is_displayed)
+        self.check()  # next to Compare, it still grades the lab's cluster
+        self.assertEqual(self.find("#checks .grade").text, "✓ 2 / 2")
         self.change(self.press, "#again")
         self.assertEqual(self.grades()[-1], "2 points")
 
@@ -110,10 +114,11 @@ class CourseOnProgram(OnProgram, Student):
 
     def test_lab_2(self):
         self.open("lab=02-forwarding")
-        self.step_to("e1 passes it on to e2")
-        self.assertRegex(self.find(".mark.pass").get_attribute("aria-label"), r"MsgProp: e1 to e2.* 150\sms")
-        self.step_to("which has waited 710 ms")
         client, forward, quorum = map(self.trip, ("api e1", "e1 e2", "e2 e3"))
+        self.press("#next")
+        self.press("#next")
+        self.assertIn(f"{forward / 2:g}\u00a0ms", self.find(".mark[aria-label^=MsgProp]").get_attribute("aria-label"))
+        self.go(client + forward + quorum + 1)
         proposal = (client + forward) / 2
         self.fill(proposal_ms=proposal, majority="e3", committed_ms=proposal + quorum,
                   notice_ms=proposal + quorum + forward / 2, answer_ms=self.bars()["e1"], acknowledged_ms=client)
@@ -139,7 +144,9 @@ class CourseOnProgram(OnProgram, Student):
         self.go(2000)
         self.choose("e3", "Make leader")
         self.go(5000)
-        self.assertEqual(self.headline_ms(), 370)  # 50 to e2, 160 on to e3, 160 for a majority
+        # To e2, forwarded to e3, and replicated to the nearer follower of e3.
+        client, forward, other = map(self.trip, ("api e2", "e2 e3", "e1 e3"))
+        self.assertEqual(self.headline_ms(), client + forward + min(forward, other))
         self.fill(after_move="forwarded", reads="all-members")
         self.change(self.press, "#again")
         self.choose_setting("client.balancer", "leader-aware-responses")

@@ -2,6 +2,7 @@
 // A lab's numbered rows: its questions and its checks of the cluster, each with a grade and feedback.
 import { html, set, write } from "../../shared/dom";
 import { sum } from "../../shared/run/run";
+import { capital } from "../../shared/story/words";
 import { inline } from "./prose";
 
 export interface Question {
@@ -89,8 +90,11 @@ export class Row {
   }
 }
 
-/** "not-shown" is displayed as "not shown". A name such as "api-e1" stays as it is. */
-const readable = (choice: string) => (/\d/.test(choice) ? choice : choice.replace(/[-_]/g, " "));
+/** "not-shown" is displayed as "Not shown". A name such as "api-e1" stays as it is. */
+const readable = (choice: string) =>
+  /\d/.test(choice)
+    ? choice
+    : capital(choice.replace(/[-_]/g, " ").replace(/\b(cpu|rtt|tcp|wal)\b/g, (word) => word.toUpperCase()));
 
 export const questionRow = ({ key, ask, choices, points }: Question): Row =>
   new Row(
@@ -102,4 +106,4 @@ export const questionRow = ({ key, ask, choices, points }: Question): Row =>
       : html("input", { autocomplete: "off", autocapitalize: "off" }),
   );
 
-export const checkRow = ({ what, points }: Check, i: number): Row => new Row(`#${i}`, points, sentence(what));
+export const checkRow = ({ what, points }: Check, i: number): Row => new Row(`#${i}`, points, what);

@@ -98,7 +98,6 @@ class Lessons {
     this.followed = true;
     if (situation.lecture) update({ playing: false });
     await this.session.open(this.labs.get(situation.lab ?? "") ?? situation);
-    this.followed = false;
     if (!situation.lecture && state.situation.view !== "sites") this.player.goOn();
   }
 
@@ -109,7 +108,7 @@ class Lessons {
   private show() {
     const [before, entry, followed] = [this.entry, entryOf(state.situation), this.followed];
     const isReading = entry !== undefined && entry.kind !== "story" && entry.kind !== "lesson";
-    [this.entry, this.sheet] = [entry, undefined];
+    [this.entry, this.sheet, this.followed] = [entry, undefined, false];
     if (entry?.kind !== "topic") this.lab = entry?.kind === "lab" ? entry.name : undefined;
     update({ mayChange: undefined });
     document.documentElement.classList.toggle("reading", isReading);
@@ -121,7 +120,7 @@ class Lessons {
     else if (state.situation.view !== "learn") this.inCluster.append(invitation());
     else {
       this.catalogue.append(...catalogueView(this.course));
-      const left = before && this.catalogue.querySelector<HTMLElement>(`[href="${CSS.escape(linkTo(before))}"]`);
+      const left = before && this.catalogue.querySelector<HTMLElement>(`.shelf [href="${CSS.escape(linkTo(before))}"]`);
       if (followed) (left ?? this.catalogue.querySelector("a"))?.focus();
     }
   }
