@@ -35,5 +35,7 @@ export const differencesOf = (setups: Both<Pick<Setup, "settings">>): Difference
       B: alike ? `${text(B)} (other settings)` : text(B),
     });
   }
-  return found.sort((a, b) => Number(!all.get(a.path)?.common) - Number(!all.get(b.path)?.common));
+  // Common settings come first, and a link that one side lacks is usually the result of one of them.
+  const rank = ({ path, A, B }: Difference) => (!all.get(path)?.common ? 2 : [A, B].includes("–") ? 1 : 0);
+  return found.sort((a, b) => rank(a) - rank(b));
 };

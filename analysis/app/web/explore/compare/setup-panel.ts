@@ -21,8 +21,8 @@ export interface Sources {
   pickExample(take: (title: string, scenario: string) => void): void;
 }
 
-/** How long the slower side's requests take on screen before they repeat, in ms. */
-const ON_SCREEN = 7000;
+/** How long the slowest request takes on screen, in ms. */
+const ON_SCREEN = 3500;
 
 export const badge = (side: SideName): HTMLElement => html("span", { class: `badge side-${side}` }, side);
 
@@ -110,7 +110,7 @@ export class SetupPanel {
   /** Both maps have the same clock, so the faster side completes more requests. */
   private animate() {
     cancelAnimationFrame(this.frame);
-    const pace = Math.max(...SIDES.map((side) => this.maps[side].period)) / ON_SCREEN;
+    const pace = Math.max(...SIDES.map((side) => this.maps[side].slowest)) / ON_SCREEN;
     const next = (time: number) => {
       const goesOn = this.moving.checked && state.situation.view === "compare";
       for (const side of SIDES) this.maps[side].animate(goesOn ? time * pace : Number.NaN);

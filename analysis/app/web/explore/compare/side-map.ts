@@ -26,7 +26,7 @@ const FEW_LINKS = 6;
 
 const joins = (ends: string[], a: string, b: string) => ends.includes(a) && ends.includes(b);
 
-/** The messages of one request through each member that served some, one request after the other. */
+/** The messages of a request from each API server through each member that served some, one request after the other. */
 const legsOf = (cluster: Cluster, { paths, leader }: Result): Leg[] => {
   const { nodes, links, accounting } = cluster;
   const rtt = (a: string, b: string) => (a === b ? 0 : (links.find(({ ends }) => joins(ends, a, b))?.rtt_ms ?? 0));
@@ -40,8 +40,10 @@ const legsOf = (cluster: Cluster, { paths, leader }: Result): Leg[] => {
     legs.push(...sent.filter(({ from, to }) => from !== to));
     now = Math.max(now, ...sent.map(({ end }) => end));
   };
-  for (const { member, omitted_ms } of leader ? paths : []) {
-    const client = cluster.endpoints === "local" ? member : clientsOf(cluster)[0];
+  const requests = paths.flatMap((path) =>
+    (cluster.endpoints === "local" ? [path.member] : clientsOf(cluster)).map((client) => ({ ...path, client })),
+  );
+  for (const { client, member, omitted_ms } of leader ? requests : []) {
     const via = proxy ?? client;
     const peers = accounting === "thesis" && omitted_ms > 0 ? [] : quorum;
     travel("write", [client, via]);
@@ -97,16 +99,15 @@ export class SideMap {
     private readonly edits: MapEdits,
   ) {}
 
-  /** How long the requests take after which the messages repeat, in ms. */
-  get period(): number {
-    return Math.max(0, ...this.legs.map(({ end }) => end));
-  }
+  /** The latency of the slowest path, in ms. */
+  slowest = 0;
 
   /** @param order see orderOf @param varied the link whose RTT is being varied */
   show(cluster: Cluster, order: string[], result?: Result, varied?: string[]): void {
     this.build(cluster);
     const leader = result?.leader ?? cluster.settings.leader?.value;
     this.legs = result ? legsOf(cluster, result) : [];
+    this.slowest = Math.max(0, ...(result?.paths ?? []).map(({ ms }) => ms));
     const [width, height, by] = [this.element.clientWidth, this.element.clientHeight, zoom()];
     this.spots = Object.fromEntries(
       order.map((name, i) => {
@@ -147,7 +148,7 @@ export class SideMap {
 
   /** @param ms the time on a clock that both sides share */
   animate(ms: number): void {
-    const now = ms % this.period;
+    const now = ms % (this.legs.at(-1)?.end ?? 0);
     this.messages.replaceChildren(
       ...this.legs
         .filter(({ start, end }) => start <= now && now < end)
