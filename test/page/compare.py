@@ -83,7 +83,7 @@ class Compare:
         self.assertIn("from 440 ms to 180 ms", self.compared(self.move_leader_closer))
         self.assertNotIn("measured", self.text("#breakdown"))
         self.assertIn("440 ms in A and 270 ms in B", self.compared(self.press, "#side-B [data-key=e3]"))
-        self.assertEqual(self.texts("#differences tbody th"), ["Initial leader", "Proxy"])
+        self.assertEqual(self.texts("#differences tbody th"), ["Proxy", "Initial leader"])
         self.assertIn("from 440 ms to 180 ms", self.compared(self.browser.back))
         self.type("#side-A [data-key='api e2']", "far", Keys.ENTER)
         self.assertIn("far", self.wait(lambda: self.text("#error")))
