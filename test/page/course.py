@@ -127,14 +127,13 @@ class CourseOnProgram(OnProgram, Student):
     def test_lab_13(self):
         self.open("lab=13-overwritten-log")
         before = self.text("[data-key=e1] span").removeprefix("term ")
-        self.step_to("leads now")
-        after = re.search(r"term (\d+)", self.text("#says"))[1]
-        self.step_to("overwritten")
+        self.go(9000)  # during the partition
+        after = self.text("#map .node.leader span").removeprefix("term ")
         results = self.text("#figures")
         self.assertIn("No acknowledged write was lost", results)
         self.fill(term_before=before, term_after=after, votes=2, cut_off_wins="no", fate="overwritten", lost=0,
                   failed=re.search(r"Failed\s+(\d+) of", results)[1],
-                  leaderless_ms=round(1000 * float(re.search(r"([\d.]+) s without a leader", results)[1])))
+                  leaderless_ms=round(1000 * float(re.search(r"no leader\D*([\d.]+) s", self.text("#plot"))[1])))
         self.assert_all_points()
 
     def test_lab_14(self):
