@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-only
-"""Makes the README's moving picture of scenarios/etcdlab.html: a write, the leader's death, the election.
+"""Makes the README's animation of scenarios/etcdlab.html: a write, the leader's crash, the election.
 
 Needs what the page's tests need, and Debian's python3-pil, gifsicle, fonts-urw-base35 and fonts-liberation.
 """
@@ -17,7 +17,7 @@ import browsers  # noqa: E402
 from page import Page  # noqa: E402
 import places  # noqa: E402
 
-SCENES = [("sends a write", "This write"), ("is dead", "as the leader")]  # from a sentence to another
+SCENES = [("sends a write", "This write"), ("crashes", "as the leader")]  # from a sentence to another
 FRAMES = 12  # of a step
 FRAME_MS, REST_MS = 100, 1100
 

@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-only
-"""How quick the page is with seven members, and with tables; each time in a browser that has never seen it.
+"""How fast the web app is with seven members, and with tables; each time in a browser that has never seen it.
 
 usage: test/benchmark/page.py [REPETITIONS]     default 10
 
@@ -27,14 +27,14 @@ MEASURES = {
         const look = () => (etcdlab.state.now > 0 && document.querySelector(".mark.write")
           ? arguments[0](performance.now()) : requestAnimationFrame(look));
         look();""",
-    "frames a second, as in life": """
+    "frames a second, in real time": """
         etcdlab.player.speed = 1;
         const begin = performance.now();
         let frames = 0;
         const frame = () => (++frames <= 180 ? requestAnimationFrame(frame)
           : arguments[0](180000 / (performance.now() - begin)));
         frame();""",
-    "ms from Kill, 0.7 s after its menu opened, to the new run": """
+    "ms from Crash, 0.7 s after its menu opened, to the new run": """
         document.querySelector(".node.leader").click();
         setTimeout(() => {
           const begin = performance.now();
@@ -48,7 +48,7 @@ TABLE = """
     const spots = Array.from({ length: %d }, (_, i) => [Math.cos, Math.sin].map((part) => 3 * i * part(i)));
     const table = spots.flatMap(([x, y], i) => spots.slice(0, i)
       .map(([u, v], j) => `site-${i},site-${j},${Math.hypot(x - u, y - v).toFixed(1)}`)).join("\\n");
-    etcdlab.session.open({}).then(() => setTimeout(() => {
+    etcdlab.session.open({ view: "messages" }).then(() => setTimeout(() => {
       const begin = performance.now();
       new MutationObserver(() => arguments[0](performance.now() - begin))
         .observe(document.getElementById("sites"), { childList: true });

@@ -31,7 +31,8 @@ class Crowd:
             readers = [pool.submit(reader) for _ in range(READERS - WINDOWS)]
             together.wait()
             for _ in range(WINDOWS):
-                self.browser.execute_script("window.open(arguments[0], '_blank', 'noopener')", self.address)
+                self.browser.execute_script("window.open(arguments[0], '_blank', 'noopener')",
+                                            self.address + "#view=messages")
             self.assertEqual(len({each.result() for each in readers}), 1)
         _, *windows = self.browser.window_handles
         self.assertEqual(len(windows), WINDOWS)

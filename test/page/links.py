@@ -58,15 +58,23 @@ class Links:
     def test_a_link_that_was_cut_off_is_told(self):
         link = packed({"scenario": json.dumps(CHANGED)})
         self.open(link[:len(link) // 2])
-        self.assertIn("damaged", self.find("#error").text)
+        self.assertIn("incomplete", self.find("#error").text)
 
     def test_labs_and_stories_have_names(self):
         self.open("lab=02-forwarding")
-        self.assertIn("through a follower", self.find("#task h2").text)
+        self.assertRegex(self.find("#task h2").text, "(?i)forward|follower")
         self.open("story=no-leader&at=6")
-        self.assertEqual(self.text("h1"), "Writes stop.")
+        self.assertEqual(self.text("h1"), "Writes are unavailable.")
         self.open("story=partitoin")
         self.assertIn("partition", self.text("#error"))
+
+    def test_an_older_link_keeps_its_pinned_marks(self):
+        pinned = {"operation": "write", "mean": 500, "ways": [["api", "e1", 800]]}
+        self.open(packed({"scenario": json.dumps({"extends": "baseline"}), "pinned": pinned}))
+        self.assertEqual(self.text("#pinned"), "Pinned: 500 ms. Latency is now 50 ms lower.")
+        self.assertEqual(len(self.texts(".before")), 1)
+        self.press("#unpin")
+        self.assertEqual((self.text("#pinned"), self.texts(".before")), ("", []))
 
     def test_a_chat_breaks_a_link_into_lines(self):
         link = packed({"scenario": json.dumps(CHANGED)})

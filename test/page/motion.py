@@ -38,14 +38,14 @@ class MotionOnProgram(OnProgram, Page):
         self.press("#next")
         self.wait(lambda: self.state("now") > 100 and not self.state("playing"))
         self.assertAlmostEqual(self.state("now"), 125 + 150, delta=0.1)  # the write has reached the leader
-        self.assertIn("passes it on", self.text("#says"))
+        self.assertIn("forwards the write", self.text("#says"))
 
 
 class StillOnProgram(OnProgram, Page):
     def test_nothing_moves(self):
         self.open()
         self.assertEqual(self.browser.execute_async_script(FRAMES), 0)
-        self.step_to("passes it on")
+        self.step_to("forwards the write")
         self.assertAlmostEqual(self.browser.execute_async_script(FRAMES), 125 + 0.6 * 150, delta=0.1)
 
     def test_a_frame_changes_only_what_moves(self):

@@ -6,6 +6,7 @@ import re
 import subprocess
 import tempfile
 
+import browsers
 from page import FIRST_BARS, Page
 from places import OnFile, OnProgram, OnWebServer, PROGRAM
 from selenium.webdriver import ActionChains
@@ -31,32 +32,32 @@ class Play:
             subprocess.run([PROGRAM, "run", "saved.json", "--out", "out"], cwd=path, check=True, capture_output=True)
             put = json.loads((path / "out/summary.json").read_text(encoding="utf-8"))["latency_ms"]["put"]
         self.assertEqual(self.bars(), {member: f"{put[member]['mean']:.0f} ms" for member in FIRST_BARS})
-        self.assertEqual(self.text("h1"), f"A write takes {put['all']['mean']:.0f} ms.")
+        self.assertEqual(self.text("h1"), f"Mean write latency is {put['all']['mean']:.0f} ms.")
 
-    def test_a_kill_leaves_the_past_as_it_was(self):
+    def test_a_crash_leaves_the_past_as_it_was(self):
         past = "run.history.messages.filter(({ arrives }) => arrives < 5300)"
         before = self.state(past)
         self.go(5300)
-        self.choose("e2", "Kill")
+        self.choose("e2", "Crash")
         self.assertEqual((self.state(past), self.text("#clock")), (before, "5.30 s"))
-        self.assertIn("e2 is dead", self.text("#says"))
+        self.assertIn("e2 crashes", self.text("#says"))
         self.go(9000)
         self.change(self.press, "#undo")
         self.assertEqual((self.bars(), self.text("#clock")), (FIRST_BARS, "5.30 s"))
         self.assertEqual(self.find("#undo").get_attribute("aria-disabled"), "true")
 
     def test_nodes_come_and_go(self):
-        self.choose("api", "Proxy here")
-        self.assertEqual(self.text("h1"), "A write takes 210 ms.")
-        self.choose("api", "Ask all")
-        self.assertEqual(self.text("h1"), "A write takes 450 ms.")
-        self.choose("api", "Read and write")
+        self.choose("api", "Add local proxy")
+        self.assertEqual(self.text("h1"), "Mean write latency is 210 ms.")
+        self.choose("api", "Round robin")
+        self.assertEqual(self.text("h1"), "Mean write latency is 450 ms.")
+        self.choose("api", "Reads and writes")
         self.press("[data-key=reads]")
-        self.assertEqual(self.text("h1"), "A read takes 450 ms.")
-        self.choose("api", "Proxy apart")
-        self.choose("api", "One more")
+        self.assertEqual(self.text("h1"), "Mean read latency is 450 ms.")
+        self.choose("api", "Add remote proxy")
+        self.choose("api", "Add API server")
         self.change(self.press, "#add")
-        self.choose("e2", "Kill")
+        self.choose("e2", "Crash")
         self.choose("e2", "Remove")
         self.assertEqual((list(self.bars()), len(self.texts(".node.box"))), (["e1", "e3", "e4"], 3))
 
@@ -69,6 +70,7 @@ class Play:
         self.open("story=partition&at=8")
         marks = self.browser.execute_script("return [...document.querySelectorAll('.mark')].map((m) => m.ariaLabel)")
         self.assertTrue(marks)
+        self.assertEqual((len(self.texts(".link.severed")), len(self.texts("[data-severed]"))), (2, 2))
         self.assertEqual([mark for mark in marks if re.search(r"(e2 to e|e\d to e2).*ms$", mark)], [])
 
     def test_a_lesson_marks_itself(self):
@@ -81,15 +83,46 @@ class Play:
         self.assertIn("✓", self.text("[data-key=hops]"))
         self.press("[data-key=dead-member]")
         self.assertEqual(self.find("#verdict").text, "Not yet.")
-        self.choose("e1", "Kill")
+        self.choose("e1", "Crash")
         self.assertIn("Right.", self.text("#verdict"))
 
     def test_files_of_an_earlier_cluster_go(self):
         self.press("#more")
         self.press("#results")
         self.wait(lambda: "requests.csv" in self.texts("#files a"))
-        self.change(self.apply, {"extends": "lan", "description": "<b>a</b>"})
-        self.assertEqual((self.texts("#files a"), self.text("#description")), ([], "<b>a</b>"))
+        self.change(self.apply, {"extends": "lan"})
+        self.assertEqual(self.texts("#files a"), [])
+
+    def test_a_serious_warning_is_shown_below_the_headline(self):
+        self.assertFalse(self.find("#to-warnings").is_displayed())
+        self.change(self.type, "[data-key='e1 e2']", "3000", Keys.ENTER)
+        self.assertEqual(self.bars(), {"e1": "–", "e2": "210 ms", "e3": "430 ms"})
+        self.assertIn("e1 served no clients", self.find("#to-warnings").text)
+        self.assert_it_is_accessible()
+        self.press("#to-warnings")
+        self.assertIn("dial timeout", self.find("#warnings").text)
+
+    def test_the_timeline_shows_the_time_without_a_leader(self):
+        self.assertEqual(self.texts(".leaderless"), [])
+        self.open("lab=13-overwritten-log")
+        seconds = self.state("run.summary.outcomes.leaderless_ms") / 1000
+        self.assertEqual(self.texts(".leaderless"), [f"no leader {seconds:.1f} s"])
+        self.assertIn(f"subtract {self.state('run.history.begin') / 1000:.2f} s", self.text("#clocks"))
+
+    def test_present_enlarges_the_map(self):
+        self.addCleanup(browsers.resize, self.browser, 1440, 900)
+        for view, shown in (("view=messages", "#map"), ("table=regions", "#site-map")):
+            self.open(view)
+            for size in ((1440, 900), (1920, 1080), (1024, 768)):
+                browsers.resize(self.browser, *size)
+                self.wait_until_simulated()
+                before = self.find(shown).rect
+                self.press("#present")
+                self.wait_until_simulated()
+                for side in ("width", "height"):
+                    self.assertGreater(self.find(shown).rect[side], before[side], (view, size, side))
+                self.assertLessEqual(self.find("html").get_property("scrollHeight"), size[1], (view, size))
+                self.press("#present")
 
     def test_mistakes_are_explained(self):
         self.type("[data-key='api e1']", "far", Keys.ENTER)
@@ -102,11 +135,11 @@ class Play:
         self.assertEqual((self.text("h1"), self.find("#ways").is_displayed()), ("There is no run to show.", False))
         self.press("#dismiss")
         self.change(self.press, "#undo")
-        self.assertEqual((self.text("h1"), self.bars()), ("A write takes 450 ms.", FIRST_BARS))
+        self.assertEqual((self.text("h1"), self.bars()), ("Mean write latency is 450 ms.", FIRST_BARS))
 
-    def test_a_cluster_that_elects_nobody(self):
+    def test_a_cluster_that_elects_no_leader(self):
         self.open("lab=07-timers")
-        self.assertEqual(self.text("h1"), "No request is ever sent.")
+        self.assertEqual(self.text("h1"), "The cluster never becomes ready.")
 
 
 class PlayOnProgram(OnProgram, Play, Page):
@@ -125,5 +158,5 @@ class PlayOnWebServer(OnWebServer, Play, Page):
         self.browser.switch_to.frame(0)
         self.addCleanup(self.browser.switch_to.default_content)
         self.wait_until_simulated()
-        self.assertEqual((self.text("h1"), self.text("#clock")), ("Writes wait.", "3.00 s"))
+        self.assertEqual((self.text("h1"), self.text("#clock")), ("Writes wait for a leader.", "3.00 s"))
         self.assertFalse(self.find("#lessons").is_displayed())

@@ -12,14 +12,20 @@ class LongRuns:
         self.apply(LONG)
         self.wait(self.find("#stop").is_displayed)
 
+    def opacity(self):
+        return float(self.find("#headline").value_of_css_property("opacity"))
+
     def test_shows_what_it_has_and_answers_clicks(self):
         self.begin()
-        self.wait(lambda: self.text("#description") == "long")
-        self.press("#pin")
-        self.assertIn("Pinned", self.text("#pinned"))
+        self.wait(lambda: self.state("run.cluster.description") == "long")
+        self.press("#more")
+        self.assertTrue(self.find("#settings").is_displayed())
+        self.press("#close")
+        self.wait(lambda: self.opacity() < 0.5)
         self.assertTrue(self.state("busy"))
         self.press("#stop")
         self.wait_until_simulated()
+        self.assertEqual(self.opacity(), 1)
         self.assertIn("Partial results", self.text("#figures"))
         self.change(self.press, "#undo")
         self.assertEqual(self.bars(), FIRST_BARS)

@@ -4,9 +4,11 @@ import itertools
 import json
 import math
 import pathlib
+import re
 import subprocess
 import tempfile
 
+import browsers
 from page import Page
 from places import OnFile, OnProgram, PROGRAM, ROOT
 from selenium.webdriver.common.keys import Keys
@@ -31,9 +33,10 @@ class Sites(Page):
 class SitesOnFile(OnFile, Sites):
     def test_the_advice_is_that_of_the_command_line(self):
         self.open()
-        self.assertEqual(self.offer(ALPS, "utf-16"), "4 sites. The longest way is 16 ms, between Genève and <b>Wien.")
+        self.assertEqual(self.offer(ALPS, "utf-16"),
+                         "Found 4 sites. The highest RTT is 16 ms, between Genève and <b>Wien.")
         self.change(self.press, "#use")
-        self.assertEqual(self.text("h1"), "Members go to Zürich, Genève and Milano.")
+        self.assertEqual(self.text("h1"), "Place the members in Zürich, Genève and Milano.")
         self.assertEqual(self.texts(".elsewhere"), ["<b>Wien"])
         (self.directory / "table.csv").write_text(ALPS, encoding="utf-8")
         expected = json.loads(self.program("advise", "table.csv", "--json"))
@@ -52,7 +55,7 @@ class SitesOnFile(OnFile, Sites):
         self.assertIn('"far"', self.offer(",a,b,c\na,,1,2\nb,1,,far\nc,2,3,\n"))
         self.assertEqual(self.find("#use").get_attribute("aria-disabled"), "true")
 
-    def test_a_power_cut_at_a_master_with_a_witness(self):
+    def test_a_power_cut_in_a_cluster_with_a_witness(self):
         self.open("table=witness")
         self.change(self.press, ".cut[data-key=dc1]")
         (self.directory / "sites.json").write_text(json.dumps(self.scenario()), encoding="utf-8")
@@ -60,22 +63,22 @@ class SitesOnFile(OnFile, Sites):
         summary = json.loads((self.directory / "out/summary.json").read_text(encoding="utf-8"))
         self.assertEqual(self.state("run.summary.outcomes"), summary["outcomes"])
         # One round trip of 42 ms for a majority, and another if the write has to go to the witness first.
-        says = {"e2": r"dc2 leads now. A write takes 42 ms.* Had witness won: 84 ms",
-                "e3": r"witness leads now. A write takes 84 ms.* Had dc2 won: 42 ms"}
+        says = {"e2": r"leader is in dc2. Write latency is 42 ms.* in witness, it would be 84 ms",
+                "e3": r"leader is in witness. Write latency is 84 ms.* in dc2, it would be 42 ms"}
         self.assertRegex(self.text("#says"), says[summary["outcomes"]["elections"][-1]["leader"]])
         seen = self.text("h1, #says, .cost")
         self.open(self.browser.execute_async_script("etcdlab.session.link().then(arguments[0])").split("#")[1])
         self.wait(lambda: self.text("h1, #says, .cost") == seen)
-        leader = self.text("#says").split()[0]
+        leader = re.search(r"leader is in (\w+)", self.text("#says"))[1]
         self.change(self.press, f".cut[data-key={leader}]")  # a new run, which the leader on screen begins
-        self.assertIn("later", self.text("h1"))
-        self.choose("witness", "Give it an API server")
+        self.assertIn("Writes resume after", self.text("h1"))
+        self.choose("witness", "Add API server")
         self.assertEqual(len(self.texts(".api")), 3)
 
-    def test_the_bigger_of_two_sites_must_not_die(self):
+    def test_the_bigger_of_two_sites_must_not_be_lost(self):
         self.open("table=two-sites")
         self.change(self.press, ".cut .bad")
-        self.assertEqual(self.text("h1"), "Writes stop.")
+        self.assertEqual(self.text("h1"), "Writes are unavailable.")
         self.assertIn("--force-new-cluster", self.text("#take"))
 
     def test_fifty_sites_do_not_hide_each_other(self):
@@ -96,14 +99,49 @@ class SitesOnFile(OnFile, Sites):
 class SitesOnProgram(OnProgram, Sites):
     arguments = [ROOT / "scenarios/plans/three-regions.csv"]
 
+    def test_the_power_buttons_describe_the_run_that_they_start(self):
+        self.open("table=witness")
+        self.wait(lambda: "mean outage" in self.text("#power"))
+        self.assertRegex(self.text(".cut[data-key=dc1] small"), r"^failover, mean outage \d\.\d s$")
+        self.assertEqual(self.text(".cut[data-key=witness] small"), "no failover, then 3 ms")  # 2 ms, and 4 from dc2
+        self.change(self.press, ".cut[data-key=witness]")
+        self.assertEqual(self.text("h1"), "Writes continue.")
+        self.assertEqual(self.texts(".cut small"), ["cut instead", "cut instead", "restore power"])
+        self.change(self.press, ".cut[data-key=dc1]")
+        self.assertIn("a new run in which witness has power", self.text("#toast"))
+        self.assertIn("Writes resume after", self.text("h1"))
+        self.change(self.press, ".event.heals")  # the run stays that of the placement
+        self.assertEqual(self.texts(".dark-site strong"), ["dc1"])
+
+    def test_long_names_fit_and_stay_different(self):
+        a, b, c = (f"production-datacenter-europe-{i}-availability-zone.example.org" for i in "123")
+        self.addCleanup(browsers.resize, self.browser, 1440, 900)
+        self.open("table=regions")
+        self.offer(f"{a},{b},5\n{a},{c},7\n{b},{c},9\n")
+        self.change(self.press, "#use")
+        for width, height in ((1440, 900), (390, 844)):
+            browsers.resize(self.browser, width, height)
+            self.wait_until_simulated()
+            self.assertLessEqual(self.find("html").get_property("scrollWidth"), width)
+            for selector in (".site strong", ".cut", "#course text"):
+                names = {text.split()[0] for text in self.texts(selector) if "…" in text}
+                self.assertEqual(len(names), 3, selector)
+            for button in self.browser.find_elements("css selector", ".cut"):
+                self.assertLessEqual(button.get_property("scrollWidth"), button.get_property("clientWidth"))
+
+    def test_the_output_of_ping_is_read(self):
+        self.open("table=regions")
+        output = "me@fra:~$ ping -qc 9 ams\n--- ams ping statistics ---\nrtt min/avg/max/mdev = 6.9/7.1/7.4/0.1 ms\n"
+        self.assertEqual(self.offer(output), "Found 2 sites. The highest RTT is 7.1 ms, between fra and ams.")
+
     def test_from_a_table_to_a_write_and_back(self):
-        self.open()
-        headline = "Members go to us-east, us-west and europe."
+        self.open("")
+        headline = "Place the members in us-east, us-west and europe."
         self.assertEqual(self.text("h1"), headline)
         self.assertIn("Red Hat", self.text("#limit"))
         self.change(self.press, "#to-write")
         # 61.3 ms for a majority, after 0, 61.3 and 67.9 ms to us-east and back.
         self.assertEqual(self.bars(), {"e1": "61.3 ms", "e2": "123 ms", "e3": "129 ms"})
-        self.step_to("sends a copy")
-        self.change(self.press, "#to-sites")
+        self.step_to("replicates the entry")
+        self.change(self.press, "#tabs [data-key=sites]")
         self.assertEqual(self.text("h1"), headline)

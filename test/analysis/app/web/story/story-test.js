@@ -5,8 +5,9 @@ import { LESSONS } from "../../../../../analysis/app/web/explore/lessons/lessons
 import { STORIES } from "../../../../../analysis/app/web/explore/lessons/stories";
 import { actionsFor } from "../../../../../analysis/app/web/explore/map/actions";
 import { distance, placesOf } from "../../../../../analysis/app/web/shared/map/places";
+import { shortNames } from "../../../../../analysis/app/web/shared/map/short-names";
 import { momentOf } from "../../../../../analysis/app/web/shared/run/members";
-import { waysAt } from "../../../../../analysis/app/web/shared/run/run";
+import { leaderlessOf, waysAt } from "../../../../../analysis/app/web/shared/run/run";
 import { headlineAt } from "../../../../../analysis/app/web/shared/story/headline";
 import { storyOf } from "../../../../../analysis/app/web/shared/story/story";
 import { plain, runOf, set } from "./program";
@@ -26,62 +27,62 @@ test("the first write is told hop by hop, each at its time", async () => {
   assert.deepEqual(
     steps.map(({ t, says }) => [Math.round(t), plain(says)]),
     [
-      [125, "Only the leader may accept a write. e1 passes it on to e2."],
-      [275, "e2 writes it into its log, and sends a copy to every other member."],
-      [435, "Now two of three are known to have it. That is a majority: the write is safe. e2 tells e1."],
-      [585, "e1 answers the API server, which has waited 710 ms in all. It is all distance."],
+      [125, "Only the leader can append to the Raft log, so e1 forwards the write to e2."],
+      [275, "e2 appends the write to its Raft log and replicates the entry to all followers."],
+      [435, "A quorum (two of three members) has stored the entry, so the write is committed. e2 notifies e1."],
+      [585, "e1 responds to the API server. The latency is 710 ms. All of it is network delay."],
     ],
   );
 });
 
 // What each story must tell, in this order, and what it must not.
 const PLOTS = {
-  write: [["e1 passes it on to e2", "That is a majority", "waited 710 ms"], /dead/],
+  write: [["e1 forwards the write to e2", "is committed", "latency is 710 ms"], /crashes/],
   election: [
     [
-      "e2 is dead",
-      "PreVote changes no term",
-      "begins term 3",
+      "e2 crashes",
+      "does not change the term",
+      "starts term 3",
       "e3 has two of three",
-      "a write takes 420 ms",
-      "e2 starts again",
-      "repaired",
+      "write latency is 420 ms",
+      "e2 restarts",
+      "caught up",
     ],
     /split/,
   ],
-  "split-vote": [["run out together", "nobody wins term 3", "new term: 4", "leads now, in term 4"], /PreVote/],
+  "split-vote": [["expire together", "term 3 has no leader", "another election, in term 4", "leader of term 4"], /PreVote/],
   "hand-over": [
-    ["e2 is asked to hand over to e3", "at once, in term 3", "leads no longer", "a write takes 403 ms"],
-    /timer|gets none/,
+    ["e2 starts to transfer leadership to e3", "requests votes in term 3", "steps down", "write latency is 403 ms"],
+    /expire|no votes/,
   ],
   partition: [
     [
-      "e2 is cut off from e1 and e3, but not from the API server",
-      "gives up leading",
+      "e2 is isolated from e1 and e3, but not from the API server",
+      "not heard from a quorum",
       "its term stays 2",
       "reached again",
       "overwritten",
     ],
-    /e2 has not heard[\s\S]*reached again/,
+    /e2 has not heard from e\d[\s\S]*reached again/,
   ],
   "no-leader": [
-    ["e2 still leads a majority", "One of three is no majority", "gives up", "e3 starts again", "leads now"],
-    /timers of/,
+    ["e2 still has a quorum", "One of three members is not a quorum", "steps down", "e3 restarts", "becomes the leader"],
+    /timeouts of/,
   ],
   "slow-disk": [
     [
-      "e1's disk is slow.*does not need it",
-      "With the quick disk it was 710 ms",
-      "e3's disk is slow.*every write waits longer",
+      "e1's disk becomes slow.*does not need it",
+      "the latency was 710 ms",
+      "e3's disk becomes slow.*every write takes longer",
     ],
-    /timer/,
+    /timeout/,
   ],
-  "five-members": [["three of five are known", "four of five", "e2 is dead", "three of five votes"], /of three/],
-  snapshot: [["e1 was away too long", "This snapshot takes the place"], /missed/],
-  reads: [["sends a read", "Nothing is written", "waited 710 ms"], /copy/],
+  "five-members": [["three of five members. has stored", "four of five", "e2 crashes", "three of five votes"], /of three/],
+  snapshot: [["e1 is too far behind", "The snapshot replaces"], /missed/],
+  reads: [["sends a read", "Nothing is written", "latency is 710 ms"], /replicates/],
   proxy: [
-    ["A proxy hands it to the leader, e2", "waited 240 ms", "With e3 as the leader, a write takes 270 ms"],
-    /one member after the other/,
+    ["A proxy relays it to the leader, e2", "latency is 240 ms", "With e3 as the leader, typical write latency is 270 ms"],
+    /round robin/,
   ],
 };
 for (const { name, changes } of STORIES) {
@@ -93,22 +94,22 @@ for (const { name, changes } of STORIES) {
 }
 
 test("whom the API server asks follows from its balancer", async () => {
-  assertTells(await runOf([set("client.balancer", "pinned")]), "It keeps to one member: e1");
+  assertTells(await runOf([set("client.balancer", "pinned")]), "always uses e1");
   assertTells(
     await runOf([set("client.balancer", "leader-aware-responses"), set("workload.warmup", 3)]),
-    "straight to the leader, e2",
+    "directly to the leader, e2",
   );
-  assertTells(await runOf([], '{"extends": "stacked", "transport": "message"}'), "the member on its own machine");
+  assertTells(await runOf([], '{"extends": "stacked", "transport": "message"}'), "the member on its own node");
 });
 
 test("a member that was cut off deposes the leader only without PreVote", async () => {
   const cut = { do: "cut-off", member: "e1", at: "2.8s", for: "5s" };
   assertTells(
     await runOf([set("member.version", "3.4"), cut]),
-    "each further try raises its term",
-    "e2 hears of term .*, which e1 began alone",
+    "every attempt increases its term",
+    "e2 learns of term .*, which e1 started alone",
   );
-  assert.doesNotMatch(textOf(await runOf([cut])), /hears of term|leads now/);
+  assert.doesNotMatch(textOf(await runOf([cut])), /learns of term|becomes the leader/);
 });
 
 test("the headline is that of the moment", async () => {
@@ -116,18 +117,18 @@ test("the headline is that of the moment", async () => {
     { do: "pause", member: "e1", at: "2.8s", for: "5s" },
     { do: "crash", member: "e2", at: "6s" },
   ]);
-  assert.match(headline(run, 2799), /^A write takes 450 ms. That is typical/);
+  assert.match(headline(run, 2799), /^Typical write latency is 450 ms/);
   assert.equal(
     headline(run, 2800),
-    "A write takes 320 ms. That is through e2 and e3. Those that are sent to e1 wait, and may fail.",
+    "Typical write latency is 320 ms. This applies to writes through e2 and e3. Those sent to e1 are delayed and may fail.",
   );
-  assert.equal(headline(run, 6000), "Writes stop. It takes two of three members, and none reaches another.");
-  assert.match(headline(run, 7800), /^Writes wait. Nobody leads. But e1 and e3 are a majority/);
+  assert.equal(headline(run, 6000), "Writes are unavailable. A quorum needs two of three members, but no member can reach another.");
+  assert.match(headline(run, 7800), /^Writes wait for a leader. There is no leader. e1 and e3 form a quorum/);
 });
 
 test("a client that keeps to the old leader pays for it", async () => {
   const run = await runOf([set("client.balancer", "leader-aware"), { do: "move-leader", member: "e3", at: "5.6s" }]);
-  assert.match(headline(run, 9000), /^A write takes 370 ms/); // 50 to e2, 160 to e3, 160 for a majority
+  assert.match(headline(run, 9000), /^Typical write latency is 370 ms/); // 50 to e2, 160 to e3, 160 for a majority
 });
 
 test("a hand-over that can't succeed ends", async () => {
@@ -137,7 +138,7 @@ test("a hand-over that can't succeed ends", async () => {
   ]);
   assertTells(run, "e3 has not taken over");
   assert.deepEqual(
-    [4000, 5000].map((t) => headline(run, t).startsWith("Writes are refused")),
+    [4000, 5000].map((t) => headline(run, t).startsWith("Writes are rejected")),
     [true, false],
   );
 });
@@ -146,12 +147,56 @@ test("only who was away comes back", async () => {
   const away = (what, member) => ({ do: what, member, at: "2.8s", for: "5s" });
   assert.doesNotMatch(
     textOf(await runOf([away("pause", "e1"), { do: "crash", member: "e1", at: "4s" }])),
-    /e1 goes on/,
+    /e1 resumes/,
   );
   assert.doesNotMatch(
     textOf(await runOf([away("cut-off", "e2")], '{"extends": "stacked", "transport": "message"}')),
     /e[13] has caught up/,
   );
+});
+
+test("a member that cannot connect to the leader gets no requests", async () => {
+  const run = await runOf([{ do: "round-trip", ends: ["e1", "e2"], rtt: "3000" }]);
+  assert.match(headline(run, 0), /^Mean write latency is 3[12]\d ms/); // 21 writes that take 210 and 430 ms in turn
+  assert.deepEqual(momentOf(run.lives, 0).get("e1").apart, ["e2"]);
+});
+
+test("the periods without a leader are those of the results", async () => {
+  assert.deepEqual(leaderlessOf(await runOf([])), []);
+  const run = await runOf([
+    { do: "crash", member: "e2", at: "2.8s" },
+    { do: "crash", member: "e1", at: "12s" },
+  ]);
+  const [first, second, ...more] = leaderlessOf(run);
+  assert.deepEqual([Math.round(first[0]), second[1], more], [2800, run.history.until, []]);
+  assert.ok(Math.abs(first[1] - first[0] + second[1] - second[0] - run.summary.outcomes.leaderless_ms) < 0.01);
+});
+
+test("Make leader sets the initial leader in a lab that grades it", async () => {
+  const run = await runOf([]);
+  const change = (name, mayChange) =>
+    actionsFor(run, { name, member: true }, 500, {}, mayChange).find(([label]) => label === "Make leader")?.[2];
+  assert.deepEqual(change("e3", ["leader"]), set("leader", "e3"));
+  assert.equal(change("e2", ["leader"]), undefined);
+  assert.equal(change("e3", ["links"]).do, "move-leader");
+});
+
+test("a change drops the name and the description that it does not set", async () => {
+  const start = '{"extends": "baseline", "name": "three", "transport": "message"}';
+  const labels = async (...changes) => {
+    const { name, description } = JSON.parse((await runOf(changes, start)).scenario);
+    return [name, description];
+  };
+  assert.equal((await labels())[0], "three");
+  assert.deepEqual(await labels(set("leader", "e1")), [undefined, undefined]);
+  assert.deepEqual(await labels(set("description", "mine"), set("leader", "e1")), [undefined, "mine"]);
+});
+
+test("shortened names stay different", () => {
+  const short = (...names) => [...shortNames(names, 9).values()];
+  assert.deepEqual(short("fra", "building-north-1", "building-north-2"), ["fra", "buil…th-1", "buil…th-2"]);
+  assert.deepEqual(short("site-fra.example.org", "site-ams.example.org"), ["site-fra…", "site-ams…"]);
+  assert.deepEqual(short("datacenter-1-building", "datacenter-2-building"), ["…1-build…", "…2-build…"]);
 });
 
 test("lessons are solved by their solutions, and not by what comes close", async () => {
@@ -189,8 +234,8 @@ test("whatever menus offer can be done, and the story stays true", async () => {
         const [where, member] = [`${says} at ${t} in ${run.scenario}`, momentOf(run.lives, t).get(says.split(" ")[0])];
         assert.doesNotMatch(`${says} ${headline(run, t)}`, /undefined|NaN|Infinity| {2}| [.,]|^ /, where);
         assert.ok(i === 0 || t > steps[i - 1].t, where);
-        if (member && says.includes(" is dead")) assert.equal(member.up, false, where);
-        if (says.includes("It leads now")) assert.equal(member.role, "leader", where);
+        if (member && says.includes(" crashes.")) assert.equal(member.up, false, where);
+        if (says.includes("becomes the leader")) assert.equal(member.role, "leader", where);
       });
     }
   }
