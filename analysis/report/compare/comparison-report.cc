@@ -157,10 +157,15 @@ ComparisonDocument(const study::Comparison& comparison)
         warnings.push_back(
             WarningLinesOfSeeds(comparison.sides[i].seeds, SideName(comparison.sides, i)));
     }
+    auto parts = singles.empty() ? CompareReplications(SeedsOf(comparison), comparison.missing)
+                                 : CompareSummaries(singles);
+    if (!singles.empty() && !comparison.missing.empty())
+    {
+        parts.insert(parts.begin(), TextPart(PartialLines({singles.front()}, comparison.missing)));
+    }
     return {.headline = AnswerComparison(comparison.sides).headline,
             .warnings = warnings,
-            .parts = singles.empty() ? CompareReplications(SeedsOf(comparison), comparison.missing)
-                                     : CompareSummaries(singles)};
+            .parts = parts};
 }
 
 nlohmann::ordered_json
@@ -172,6 +177,11 @@ ComparisonJson(const study::Comparison& comparison)
     for (const auto& run : singles)
     {
         json["runs"].push_back(SummaryJson(run));
+    }
+    for (std::size_t i = 0; !singles.empty() && i < comparison.missing.size(); ++i)
+    {
+        const auto& [seed, why] = comparison.missing[i];
+        json["missing"].push_back({{"seed", seed}, {"why", why}});
     }
     json["answer"] = AnswerComparison(comparison.sides).headline.sentence;
     json["factors"] = FactorsJson(comparison.sides);

@@ -341,6 +341,12 @@ ReplicationsJson(const std::vector<Replications>& runs,
     return json;
 }
 
+std::string
+PartialLines(const Replications& runs, const std::vector<study::MissingSeed>& missing)
+{
+    return missing.empty() ? "" : SeedText(runs, missing) + ".\n" + MissingLines(missing);
+}
+
 std::vector<Part>
 CompareReplications(const std::vector<Replications>& runs,
                     const std::vector<study::MissingSeed>& missing)

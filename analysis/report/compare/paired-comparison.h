@@ -46,6 +46,10 @@ inline constexpr const char* EACH_RUN = "each run";
 std::vector<Part> CompareReplications(const std::vector<std::vector<Summary>>& runs,
                                       const std::vector<study::MissingSeed>& missing = {});
 
+/// The lines that mark a comparison as partial. Empty if no seed is missing.
+std::string PartialLines(const std::vector<Summary>& runs,
+                         const std::vector<study::MissingSeed>& missing);
+
 /// The same figures for programs:
 ///
 ///     {"scenarios": ["a", "b"], "seeds": [1, 2], "missing": [{"seed", "why"}, …],

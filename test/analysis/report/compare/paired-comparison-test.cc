@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/report/compare/comparison-report.h"
 #include "analysis/report/compare/paired-comparison.h"
 #include "test/analysis/printed.h"
 
@@ -153,6 +154,15 @@ TEST(PairedComparison, SaysWhenItIsPartOfWhatWasAskedFor)
                         "missing: seeds 4 to 5: interrupted\n"),
               std::string::npos)
         << text;
+}
+
+TEST(PairedComparison, IsPartialWithOneSeedToo)
+{
+    const Comparison comparison{{{{}, Runs("a", {10})}, {{}, Runs("b", {8})}},
+                                {{2, "interrupted"}}};
+    const auto text = Printed(report::ComparisonDocument(comparison).parts);
+    EXPECT_NE(text.find("PARTIAL: means over 1 of the 2 seeds 1 to 2."), std::string::npos) << text;
+    EXPECT_EQ(report::ComparisonJson(comparison).at("missing").at(0).at("seed"), 2);
 }
 
 TEST(PairedComparison, TakesPairs)
