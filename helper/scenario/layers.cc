@@ -45,6 +45,21 @@ Gives(const json& object, const char* key)
     return found != object.end() && !found->is_null();
 }
 
+/// The name under which `links` has a link: `name`, or its two nodes in the other order.
+std::string
+NameInLinks(const json& links, const std::string& name)
+{
+    for (auto at = name.find('-'); at != name.npos && !links.contains(name);
+         at = name.find('-', at + 1))
+    {
+        if (auto reversed = name.substr(at + 1) + "-" + name.substr(0, at); links.contains(reversed))
+        {
+            return reversed;
+        }
+    }
+    return name;
+}
+
 void
 ForgetBelow(Document& document, const std::string& pointer)
 {
@@ -71,9 +86,13 @@ class Merger
             Prepare(target, patch, pointer);
             for (const auto& [key, value] : patch.items())
             {
-                const auto below = Below(pointer, key);
-                CheckRemoval(target, key, value, below);
-                Merge(target[key], value, below);
+                // Only a link's delays depend on the order of its nodes.
+                const bool anyOrder = m_single && pointer == "/links" && value.is_object() &&
+                                      !Gives(value, "delay") && !Gives(value, "return_delay");
+                const auto name = anyOrder ? NameInLinks(target, key) : key;
+                const auto below = Below(pointer, name);
+                CheckRemoval(target, name, value, below);
+                Merge(target[name], value, below);
             }
         }
         else

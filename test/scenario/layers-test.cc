@@ -253,6 +253,17 @@ TEST_F(Layers, TheSameLinkUnderBothItsNamesIsAnError)
               "Known: api-e1, api-e2, e1-e2");
 }
 
+TEST_F(Layers, ASettingMayNameTheNodesOfALinkInEitherOrder)
+{
+    WriteBase();
+    const auto link = Read("base.json", {"links.e1-api.rtt=8ms"}).links.at({"api", "e1"});
+    EXPECT_EQ(link.delay, std::chrono::milliseconds(4));
+    EXPECT_EQ(link.loss, Read("base.json").links.at({"api", "e1"}).loss);
+    EXPECT_NE(ErrorOf("base.json", {"links.e1-api.delay=8ms"}).find("the same link as"),
+              std::string::npos);
+    EXPECT_TRUE(ErrorOf("base.json", {"links.e1-api.rtt=soon"}).starts_with("--set links.e1-api"));
+}
+
 TEST_F(Layers, SettingsComeLastAndInOrder)
 {
     WriteBase();

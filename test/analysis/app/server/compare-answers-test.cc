@@ -64,8 +64,8 @@ TEST(CompareAnswers, AMeasurementBelongsOnlyToTheSetupThatWasMeasured)
 TEST(CompareAnswers, SettingsHaveRttsInsteadOfOneWayDelays)
 {
     PageWatch watch({});
-    const nlohmann::json setup =
-        SetupAnswer(ShortSide("baseline", {"links.api-e2.return_delay=5ms"}), watch);
+    const nlohmann::json setup = SetupAnswer(
+        ShortSide("baseline", {"links.api-e2.delay=25ms", "links.api-e2.return_delay=5ms"}), watch);
     EXPECT_EQ(NamedSettingOf(setup, "links.api-e2.rtt").at("value"), "30ms");
     EXPECT_EQ(NamedSettingOf(setup, "links.api-e2.rtt").at("name"),
               "RTT from the API server to e2");
