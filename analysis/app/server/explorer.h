@@ -25,7 +25,7 @@ namespace etcdlab::app
  * | results | | `files`: those that `etcdlab run` writes, by name |
  * | film | `of`: "slowest", "first" or "leader-loss" | a film (film.h) |
  * | advise | no `scenario`, but `AdviceQuestion`, `simulate`, and `also`: choices' names | `Advice` (web/shared/run/advice.ts), also as each partial answer |
- * | setup | `settings`, as for `--set` | `Setup` (web/explore/compare/answers.ts) |
+ * | setup | `settings`, as for `--set` | `Setup` (web/explore/compare/pair/answers.ts) |
  * | side | `settings` | `Result` (likewise) |
  * | point | `settings` | `Point` (likewise) |
  * | verdict | no `scenario`, but two `sides`, each with `scenario`, `settings` and its Result's `summary` | `Verdict` (likewise) |

@@ -9,7 +9,7 @@
 namespace etcdlab::app
 {
 
-/// A list of `NamedSetting` (web/explore/compare/answers.ts). A block comes before its own settings.
+/// A list of `NamedSetting` (web/explore/compare/pair/answers.ts). A block comes before its own settings.
 nlohmann::ordered_json NamedSettings(const Scenario& scenario);
 
 } // namespace etcdlab::app

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { test } from "node:test";
-import { differencesOf } from "../../../../analysis/app/web/explore/compare/differences";
+import { differencesOf } from "../../../../analysis/app/web/explore/compare/pair/differences";
 import { crossoversOf, pointOf } from "../../../../analysis/app/web/explore/compare/vary/curves";
 import { curvesCsv, shellWord } from "../../../../analysis/app/web/explore/compare/vary/exports";
 import { quantityOf, stopsOf } from "../../../../analysis/app/web/explore/compare/vary/range";

@@ -5,8 +5,8 @@ import { sheetOf } from "../../shared/chart/sheet";
 import { digits } from "../../shared/chart/words";
 import { html, set } from "../../shared/dom";
 import { stretchesOf } from "../../shared/look/charts";
-import type { Path, Result, Setup } from "./answers";
-import { type Both, SIDES } from "./pairs";
+import type { Path, Result, Setup } from "./pair/answers";
+import { type Both, SIDES } from "./pair/pairs";
 
 const KEY = {
   write: "API server to member and back",

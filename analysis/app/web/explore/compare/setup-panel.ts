@@ -7,13 +7,13 @@ import type { Session } from "../core/session";
 import { complain, state } from "../core/state";
 import type { Pair, SideName } from "../link/situation";
 import type { Item, Menu } from "../map/menu";
-import type { Result, Setup } from "./answers";
-import { differencesOf } from "./differences";
-import type { Edits } from "./edits";
-import { type Both, both, otherOf, pairOf, SIDES } from "./pairs";
+import type { Result, Setup } from "./pair/answers";
+import { differencesOf } from "./pair/differences";
+import type { Edits } from "./pair/edits";
+import { type Both, both, otherOf, pairOf, SIDES } from "./pair/pairs";
 import { orderOf, SideMap } from "./side-map";
-import type { Simulations } from "./simulations";
-import { titleOf } from "./wording";
+import type { Simulations } from "./pair/simulations";
+import { titleOf } from "./pair/wording";
 
 /** Where else a side's scenario can come from. */
 export interface Sources {

@@ -5,7 +5,7 @@ import { type LinkView, linkView, placeLinks } from "../../shared/map/links";
 import { between, FRAME, placesOf, type Spot } from "../../shared/map/places";
 import type { Cluster, ClusterNode, Link } from "../../shared/run/cluster";
 import { clientsOf } from "../../shared/story/words";
-import type { Result } from "./answers";
+import type { Result } from "./pair/answers";
 
 /** A message of a request. Its kind is the class of a colour, and its times are ms since the request began. */
 interface Leg {

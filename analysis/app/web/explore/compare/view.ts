@@ -9,15 +9,15 @@ import { state, watch } from "../core/state";
 import type { Ask } from "../engine/engines";
 import type { Pair } from "../link/situation";
 import type { Menu } from "../map/menu";
-import type { Result, Setup } from "./answers";
-import { settingOf } from "./differences";
-import { Edits, type Model } from "./edits";
+import type { Result, Setup } from "./pair/answers";
+import { settingOf } from "./pair/differences";
+import { Edits, type Model } from "./pair/edits";
 import { latencyBarsOf } from "./latency-bars";
-import { type Both, both, bothAwaited, comparing, pairOf, SIDES } from "./pairs";
+import { type Both, both, bothAwaited, comparing, pairOf, SIDES } from "./pair/pairs";
 import { SetupPanel, type Sources } from "./setup-panel";
-import { Simulations } from "./simulations";
+import { Simulations } from "./pair/simulations";
 import { VaryPane } from "./vary/pane";
-import { type Headline, headlineOf, noteOf, speedOf, titleOf } from "./wording";
+import { type Headline, headlineOf, noteOf, speedOf, titleOf } from "./pair/wording";
 
 const button = (id: string, text: string, click: () => void) => html("button", { id, click }, text, html("b"));
 

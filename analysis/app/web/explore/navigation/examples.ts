@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The built-in examples: comparisons, and the scenarios of `etcdlab run NAME`.
-import { builtInPair, SHORT_RUN, THESIS_PAIR } from "../compare/pairs";
+import { builtInPair, SHORT_RUN, THESIS_PAIR } from "../compare/pair/pairs";
 import type { Pair, Situation } from "../link/situation";
 
 export const COMPARISONS: Record<string, [title: string, about: string, pair: Pair]> = {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The tabs of the header. Each opens what its view showed last.
 import { find, html, set } from "../../shared/dom";
-import { comparing } from "../compare/pairs";
+import { comparing } from "../compare/pair/pairs";
 import type { Player } from "../core/player";
 import type { Session } from "../core/session";
 import { state, watch } from "../core/state";

@@ -50,7 +50,10 @@ const PLOTS = {
     ],
     /split/,
   ],
-  "split-vote": [["expire together", "term 3 has no leader", "another election, in term 4", "leader of term 4"], /PreVote/],
+  "split-vote": [
+    ["expire together", "term 3 has no leader", "another election, in term 4", "leader of term 4"],
+    /PreVote/,
+  ],
   "hand-over": [
     ["e2 starts to transfer leadership to e3", "requests votes in term 3", "steps down", "write latency is 403 ms"],
     /expire|no votes/,
@@ -66,7 +69,13 @@ const PLOTS = {
     /e2 has not heard from e\d[\s\S]*reached again/,
   ],
   "no-leader": [
-    ["e2 still has a quorum", "One of three members is not a quorum", "steps down", "e3 restarts", "becomes the leader"],
+    [
+      "e2 still has a quorum",
+      "One of three members is not a quorum",
+      "steps down",
+      "e3 restarts",
+      "becomes the leader",
+    ],
     /timeouts of/,
   ],
   "slow-disk": [
@@ -77,11 +86,18 @@ const PLOTS = {
     ],
     /timeout/,
   ],
-  "five-members": [["three of five members. has stored", "four of five", "e2 crashes", "three of five votes"], /of three/],
+  "five-members": [
+    ["three of five members. has stored", "four of five", "e2 crashes", "three of five votes"],
+    /of three/,
+  ],
   snapshot: [["e1 is too far behind", "The snapshot replaces"], /missed/],
   reads: [["sends a read", "Nothing is written", "latency is 710 ms"], /replicates/],
   proxy: [
-    ["A proxy relays it to the leader, e2", "latency is 240 ms", "With e3 as the leader, typical write latency is 270 ms"],
+    [
+      "A proxy relays it to the leader, e2",
+      "latency is 240 ms",
+      "With e3 as the leader, typical write latency is 270 ms",
+    ],
     /round robin/,
   ],
 };
@@ -122,7 +138,10 @@ test("the headline is that of the moment", async () => {
     headline(run, 2800),
     "Typical write latency is 320 ms. This applies to writes through e2 and e3. Those sent to e1 are delayed and may fail.",
   );
-  assert.equal(headline(run, 6000), "Writes are unavailable. A quorum needs two of three members, but no member can reach another.");
+  assert.equal(
+    headline(run, 6000),
+    "Writes are unavailable. A quorum needs two of three members, but no member can reach another.",
+  );
   assert.match(headline(run, 7800), /^Writes wait for a leader. There is no leader. e1 and e3 form a quorum/);
 });
 

@@ -6,7 +6,7 @@ import { NARROW, type Picture } from "../../../shared/chart/sheet";
 import { label, Row, shortened, widthOf } from "../../../shared/chart/words";
 import { svg } from "../../../shared/dom";
 import type { SideName } from "../../link/situation";
-import { type Both, otherOf } from "../pairs";
+import { type Both, otherOf } from "../pair/pairs";
 import { type CurvePoint, crossoversOf } from "./curves";
 import type { Range } from "./range";
 import { amountOf, crossoverText, type Metric, withUnit } from "./wording";

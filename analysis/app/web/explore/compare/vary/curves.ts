@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The runs of a sweep as curves, and where two curves cross.
 import type { SideName } from "../../link/situation";
-import type { Warning } from "../answers";
-import type { Both } from "../pairs";
+import type { Warning } from "../pair/answers";
+import type { Both } from "../pair/pairs";
 
 /** A run has metrics, or the reason why it failed. */
 export interface Sample {

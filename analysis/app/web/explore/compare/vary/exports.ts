@@ -3,7 +3,7 @@
 import { html } from "../../../shared/dom";
 import { csvOf } from "../../../shared/files";
 import type { SideName } from "../../link/situation";
-import { readable } from "../differences";
+import { readable } from "../pair/differences";
 import type { Curves } from "./chart";
 import type { Range } from "./range";
 import { SEEDS } from "./sweep";

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Which setting is varied, and over which values.
 import type { Varied } from "../../link/situation";
-import type { NamedSetting, Setup } from "../answers";
-import type { Both } from "../pairs";
+import type { NamedSetting, Setup } from "../pair/answers";
+import type { Both } from "../pair/pairs";
 
 export interface Range {
   setting: NamedSetting;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Simulates each side at each value with several seeds, in the background.
 import type { Pair } from "../../link/situation";
-import type { Setup } from "../answers";
-import { settingOf } from "../differences";
-import { type Both, both, SIDES } from "../pairs";
-import type { Simulations } from "../simulations";
+import type { Setup } from "../pair/answers";
+import { settingOf } from "../pair/differences";
+import { type Both, both, SIDES } from "../pair/pairs";
+import type { Simulations } from "../pair/simulations";
 import type { Sample } from "./curves";
 import type { Range } from "./range";
 

@@ -2,7 +2,7 @@
 // The headline of a sweep, and the names of its metrics.
 import { capital, list } from "../../../shared/story/words";
 import type { SideName } from "../../link/situation";
-import { type Both, otherOf, SIDES } from "../pairs";
+import { type Both, otherOf, SIDES } from "../pair/pairs";
 import { type Crossover, type CurvePoint, crossoversOf, lowerOf } from "./curves";
 import type { Range } from "./range";
 

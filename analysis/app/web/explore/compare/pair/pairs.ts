@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Pairs of scenarios: the thesis' own, and how a pair changes.
-import type { Pair, SideName, Situation } from "../link/situation";
+import type { Pair, SideName, Situation } from "../../link/situation";
 
 export const SIDES: SideName[] = ["A", "B"];
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // What the engine returns for the requests of Compare (explorer.h).
-import type { Install } from "../../shared/chart/installs";
-import type { Cluster } from "../../shared/run/cluster";
+import type { Install } from "../../../shared/chart/installs";
+import type { Cluster } from "../../../shared/run/cluster";
 
 export interface NamedSetting {
   path: string; // as `--set` takes it

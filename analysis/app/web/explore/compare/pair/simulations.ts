@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The requests that Compare makes of the engine. Answers are kept, so that Undo and the switches need no simulation.
-import type { Change } from "../../shared/run/cluster";
-import type { Ask } from "../engine/engines";
-import type { Pair, SideName } from "../link/situation";
+import type { Change } from "../../../shared/run/cluster";
+import type { Ask } from "../../engine/engines";
+import type { Pair, SideName } from "../../link/situation";
 import type { Point, Result, Setup, Verdict } from "./answers";
 import { type Both, SIDES } from "./pairs";
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The names of the two sides, and the headline of their comparison.
-import { measuredText, timeText } from "../../shared/chart/breakdown";
-import { capital, count } from "../../shared/story/words";
-import type { Pair, SideName } from "../link/situation";
+import { measuredText, timeText } from "../../../shared/chart/breakdown";
+import { capital, count } from "../../../shared/story/words";
+import type { Pair, SideName } from "../../link/situation";
 import type { Result, Setup, Verdict } from "./answers";
 import { differencesOf, settingOf } from "./differences";
 import { type Both, both, SIDES } from "./pairs";

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // What people change in a comparison. Each change is a step for Undo.
-import type { Change, Link } from "../../shared/run/cluster";
-import type { Session } from "../core/session";
-import { complain, state } from "../core/state";
-import type { Pair, SideName } from "../link/situation";
+import type { Change, Link } from "../../../shared/run/cluster";
+import type { Session } from "../../core/session";
+import { complain, state } from "../../core/state";
+import type { Pair, SideName } from "../../link/situation";
 import type { Setup } from "./answers";
 import { bothAwaited, otherOf, pairOf, SIDES, withEdit } from "./pairs";
 import type { Simulations } from "./simulations";
