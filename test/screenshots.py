@@ -32,9 +32,19 @@ def report(page: Page) -> None:
         page.find(".film .says")
 
 
-def web_app(page: Page) -> None:
-    page.open()
-    save(page, "web-app.png")
+def compare(page: Page) -> None:
+    for name, link in {"compare.png": "example=proxy", "vary.png": "example=crossover"}.items():
+        page.browser.get("about:blank")
+        page.browser.get(f"{page.address}#{link}")
+        page.wait(lambda: page.find("#compare").get_attribute("data-stale") == "false")
+        page.wait(lambda: not page.find("#compare").get_attribute("aria-busy"))
+        save(page, name)
+
+
+def learn(page: Page) -> None:
+    page.browser.get(f"{page.address}#view=learn")
+    page.find("#shelves")
+    save(page, "learn.png")
 
 
 def sites(page: Page) -> None:
@@ -47,5 +57,5 @@ with browsers.started() as browser:
     browser.execute_cdp_cmd("Emulation.setScrollbarsHidden", {"hidden": True})
     reader = Page()
     reader.browser, reader.address = browser, places.FILE.as_uri()
-    for take in (report, web_app, sites):
+    for take in (report, compare, learn, sites):
         take(reader)

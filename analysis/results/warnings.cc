@@ -38,6 +38,8 @@ constexpr auto WARNING_KINDS = std::to_array<WarningKind>({
      "a capacity is imprecise, because p99 is close to its target over a wide range of rates"},
     {"lagging-member",
      "a member fell ever further behind, so the cluster tolerates one failure fewer"},
+    {"unreachable-member",
+     "a member serves no clients, because its RTT to the leader reaches etcd's peer dial timeout"},
     {"fault-not-reached", "the run ended before one of its faults began"},
     {"never-completed", "some requests would have waited for ever"},
     {"release-failed", "a Helm release failed, so the run has no install time"},
