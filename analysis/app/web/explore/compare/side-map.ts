@@ -136,14 +136,7 @@ export class SideMap {
     });
     this.lines.replaceChildren(...lines);
     const shown = this.links.filter(({ label }) => !label.hidden);
-    placeLinks(shown, this.spots, {
-      width,
-      height,
-      node: 50 * by,
-      zoom: by,
-      toPixels: (at) => at,
-      toPlace: (at) => at,
-    });
+    placeLinks(shown, this.spots, { width, height, node: 64 * by, zoom: by }, false);
   }
 
   /** @param ms the time on a clock that both sides share */

@@ -51,6 +51,11 @@ const rules = ({ may_change }: Task) =>
     ? "Only your answers are graded, so you can change the cluster freely."
     : `The cluster in the cluster view is graded too. It may differ from the given one only in ${list(may_change.map((path) => `\`${path}\``))}.`;
 
+/** Each hint reveals the next one. */
+const hintsOf = ([hint, ...later]: string[], label = "Show a hint"): HTMLElement | false =>
+  hint !== undefined &&
+  html("details", {}, html("summary", {}, label), paragraph(hint), hintsOf(later, "Another hint"));
+
 const saveSubmission = (sheet: Worksheet) => {
   const { name, hand_in } = sheet.task;
   const work = { lab: name, ...hand_in, answers: sheet.answers(), scenario: state.situation.scenario };
@@ -94,7 +99,7 @@ export const labView = (session: Session, course: Course, sheet: Worksheet): Nod
       ...heading(course, { kind: "lab", name }, title),
       outline(course, sheet.task),
       ...text.map(paragraph),
-      ...hints.map((hint, i) => html("details", {}, html("summary", {}, `Hint ${i + 1}`), paragraph(hint))),
+      hintsOf(hints),
     ),
     form,
   ];

@@ -120,7 +120,7 @@ export const breakdownOf = (sides: BreakdownSide[], most: number, thick: number,
     const room = narrow ? width - (side.measured === undefined ? 30 : 160) : x(0) - 36;
     const parts = [
       badgeOf(0, middle(), letterOf(i)),
-      label(30, middle(), shortened(side.name, room / 1.25), "strong large"),
+      label(30, middle(), side.name === letterOf(i) ? "" : shortened(side.name, room / 1.25), "strong large"),
     ];
     if (narrow && side.measured !== undefined)
       parts.push(label(width, middle(), `◆ measured ${measuredText(side.measured)}`, "inked", "end"));

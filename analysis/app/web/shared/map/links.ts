@@ -79,14 +79,15 @@ const fromLine = (spot: Spot, [a, b]: Spot[]) =>
 export const placeLinks = (
   views: DrawnLink[],
   spots: Record<string, Spot>,
-  { node, zoom, width, height }: Sheet,
+  { node, zoom, width, height }: Omit<Sheet, "toPixels" | "toPlace">,
+  hasCaptions = true,
 ): void => {
   const lines = views.map(({ ends }) => ends.map((name) => spots[name]));
   // half of its size, as are those of what is taken
   const label = { x: (views[0]?.label.offsetWidth ?? 0) / 2, y: 13 * zoom };
   const taken = Object.values(spots).flatMap(({ x, y }) => [
     { x, y, wide: node * 0.45, high: node * 0.45 },
-    { x, y: y + node / 2 + 19 * zoom, wide: 26 * zoom, high: 15 * zoom },
+    ...(hasCaptions ? [{ x, y: y + node / 2 + 19 * zoom, wide: 26 * zoom, high: 15 * zoom }] : []),
   ]);
   views.forEach((view, i) => {
     const [a, b] = lines[i];

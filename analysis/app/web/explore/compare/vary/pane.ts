@@ -40,7 +40,7 @@ export class VaryPane {
   private readonly chart = sheetOf((width) => (this.shown ? curvesOf(this.shown, width) : { parts: [], height: 344 }));
   private readonly progress = html("p", { id: "swept" });
   private readonly files = html("p");
-  private readonly commands = html("pre", { id: "command", tabindex: 0, role: "group", "aria-label": "Commands" });
+  private readonly commands = html("pre", { id: "command" });
   private readonly table = html("div", { tabindex: 0, role: "group", "aria-label": "Values" });
   readonly element = html(
     "div",
