@@ -30,6 +30,7 @@ struct PingRun
     std::string target = {};
     bool isNamed = false; //!< whether a heading names the target
     std::optional<Duration> rtt = {};
+    std::string loss = {}; //!< in percent; empty if no packet was lost
 };
 
 std::string
@@ -107,6 +108,20 @@ AverageIn(const std::string& line)
     return line.starts_with("Minim") || line.starts_with("M\u00ednim")
                ? Stripped(line.substr(line.rfind('=') + 1), " ")
                : "";
+}
+
+/// The percentage in "30% packet loss" or "(30% loss)"; empty if it is zero, or for any other line.
+std::string
+LossIn(const std::string& line)
+{
+    const auto end = std::min(line.find("% packet loss"), line.find("% loss"));
+    if (end == line.npos || end == 0)
+    {
+        return "";
+    }
+    const auto begin = line.find_last_not_of("0123456789.,", end - 1) + 1;
+    const auto number = line.substr(begin, end - begin);
+    return number.find_first_of("123456789") == number.npos ? "" : number;
 }
 
 /// The target in the first line of an output or of its statistics; empty for any other line.
@@ -195,6 +210,10 @@ class PingRunReader
         if (const auto average = AverageIn(line); IsTime(average))
         {
             TakeAverage(average);
+        }
+        else if (const auto loss = LossIn(line); !loss.empty() && m_isOpen)
+        {
+            m_runs.back().loss = loss;
         }
         else if (const auto target = TargetIn(words); !target.empty())
         {
@@ -410,6 +429,15 @@ ReadPingSamples(std::string_view text, const std::string& label)
                 fmt::format("the ping to {} in line {} is ignored, because it has no average RTT",
                             run.target,
                             run.line));
+        }
+        else if (!run.loss.empty())
+        {
+            samples.doubts.push_back(fmt::format(
+                "the ping to {} in line {} lost {} % of its packets, but only its RTT is used, so "
+                "real latency will be higher",
+                run.target,
+                run.line,
+                run.loss));
         }
     }
     std::erase_if(runs, [](const auto& run) { return !run.rtt; });

@@ -78,6 +78,16 @@ TEST(RttPingTest, TakesTheSourceFromAPromptOrAHeading)
     }
 }
 
+TEST(RttPingTest, WarnsOfPacketLoss)
+{
+    auto text = "from fra\n" + LinuxPing("ams", "7.000");
+    text.replace(text.find("4 received, 0%"), 14, "3 received, 25%");
+    const auto matrix = ReadRttMatrix(text, "p.txt");
+    EXPECT_EQ(matrix.rtt[0][1], 7ms);
+    ASSERT_EQ(matrix.doubts.size(), 1U);
+    EXPECT_TRUE(matrix.doubts[0].starts_with("the ping to ams in line 2 lost 25 %"));
+}
+
 TEST(RttPingTest, NamesWhatIsMissing)
 {
     const auto one = LinuxPing("ams", "7.000");
