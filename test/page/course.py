@@ -8,6 +8,7 @@ import tempfile
 import browsers
 from page import Page
 from places import OnFile, OnProgram, PROGRAM
+from selenium.webdriver.common.keys import Keys
 from selenium.webdriver.support.expected_conditions import staleness_of
 from selenium.webdriver.support.ui import Select
 
@@ -58,6 +59,11 @@ class Student(Page):
         self.change(self.find(f"[data-key='{path}'] [value='{value}']").click)
         self.press("#close")
 
+    def type_setting(self, path, value):
+        self.press("#more")
+        self.change(self.type, f"[data-key='{path}']", value, Keys.ENTER)
+        self.press("#close")
+
     def do_lab_1(self):
         e1, e2, e3, forward, quorum = map(self.trip, ("api e1", "api e2", "api e3", "e1 e2", "e2 e3"))
         self.fill(thesis_mean_ms=f"{(e1 + forward + e2 + quorum + e3 + quorum) / 3:.1f}".replace(".", ","),
@@ -98,6 +104,9 @@ class CourseOnProgram(OnProgram, Student):
         self.press("#pin")
         self.wait(self.find("#compare").is_displayed)
         self.check()  # next to Compare, it still grades the lab's cluster
+        self.assertEqual(self.find("#checks .grade").text, "✓ 2 / 2")
+        self.open("view=learn")  # a new visit
+        self.follow(".shelf [href='#lab=05-leader-placement']")
         self.assertEqual(self.find("#checks .grade").text, "✓ 2 / 2")
         self.change(self.press, "#again")
         self.assertEqual(self.grades()[-1], "2 points")
@@ -156,6 +165,7 @@ class CourseOnProgram(OnProgram, Student):
         controls = {
             "03-reads": lambda: self.choose("api", "Leader-aware client"),
             "05-leader-placement": lambda: self.choose_setting("leader", "e3"),
+            "06-disks": lambda: self.type_setting("workload.concurrency", "16"),
             "08-quorum": lambda: self.change(self.press, "#add"),
             "12-five-cities": lambda: self.choose("api", "Add local proxy"),
         }

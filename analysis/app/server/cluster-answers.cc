@@ -86,6 +86,11 @@ ClusterSettingsJson(const Scenario& scenario)
     {
         settings["workload.rate"]["value"] = FormatNumber(scenario.workload.rate, "/s");
         settings["workload.count"]["value"] = std::to_string(scenario.workload.count);
+        if (scenario.workload.rate == 0)
+        {
+            settings["workload.concurrency"]["value"] =
+                std::to_string(scenario.workload.concurrency);
+        }
     }
     auto leaders = scenario.topology.members;
     leaders.insert(leaders.begin(), "");

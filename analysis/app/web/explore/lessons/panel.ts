@@ -20,7 +20,7 @@ import { paragraph } from "./prose";
 import { save } from "./saved";
 import { STORIES } from "./stories";
 import { topicView } from "./topics";
-import { Worksheet } from "./worksheet";
+import { checkedScenario, Worksheet } from "./worksheet";
 
 export type { Course };
 
@@ -89,7 +89,7 @@ class Lessons {
     );
   }
 
-  /** Opens a link to a lesson and starts to play it. A lab continues with the cluster that it was left with. */
+  /** Opens a link to a lesson and starts to play it. A lab continues with the cluster that it was left or last checked with. */
   private async follow(event: MouseEvent) {
     const link = (event.target as Element).closest<HTMLAnchorElement>('a[href^="#"]:not([target])');
     if (!link || event.ctrlKey || event.metaKey || event.shiftKey) return;
@@ -97,7 +97,10 @@ class Lessons {
     const situation = await fromLink(link.hash.slice(1));
     this.followed = true;
     if (situation.lecture) update({ playing: false });
-    await this.session.open(this.labs.get(situation.lab ?? "") ?? situation);
+    const { lab } = situation;
+    await this.session.open(
+      lab ? (this.labs.get(lab) ?? { scenario: checkedScenario(this.course, lab), ...situation }) : situation,
+    );
     if (!situation.lecture && state.situation.view !== "sites") this.player.goOn();
   }
 

@@ -20,6 +20,12 @@ interface Work {
 const answerOf = (typed: string) =>
   typed.trim() === "" ? null : /^-?(0?\.\d+|\d+(\.\d+)?)$/.test(typed.trim()) ? Number(typed) : typed.trim();
 
+const storageKey = (course: Course, name: string) => `${keyOf(course, { kind: "lab", name })} work`;
+
+/** The cluster that a lab was last checked with. */
+export const checkedScenario = (course: Course, lab: string): string | undefined =>
+  load<Work>(storageKey(course, lab))?.scenario;
+
 export class Worksheet {
   readonly questions: Row[];
   readonly checks: Row[];
@@ -35,7 +41,7 @@ export class Worksheet {
   ) {
     this.entry = { kind: "lab", name: task.name };
     const edition = JSON.stringify([task.text, task.questions, task.checks, task.scenario]);
-    const saved = load<Work>(this.storageKey());
+    const saved = load<Work>(storageKey(course, task.name));
     this.work = saved?.edition === edition ? saved : { edition, answers: {}, results: {}, hinted: {} };
     if (this.work !== saved) saveProgress(course, this.entry, { done: false });
     this.questions = task.questions.map(questionRow);
@@ -86,10 +92,6 @@ export class Worksheet {
     }
   }
 
-  private storageKey() {
-    return `${keyOf(this.course, this.entry)} work`;
-  }
-
   private edit(key: string, typed: string) {
     if (typed === this.work.answers[key]) return;
     this.work.answers[key] = typed;
@@ -103,7 +105,7 @@ export class Worksheet {
   }
 
   private show() {
-    save(this.storageKey(), this.work);
+    save(storageKey(this.course, this.task.name), this.work);
     const rows = [...this.questions, ...this.checks];
     const results = rows.map(({ key }) => this.work.results[key]);
     for (const [i, row] of rows.entries()) row.show(results[i]);

@@ -19,6 +19,7 @@ const LABELS = {
   leader: "Initial leader",
   "client.balancer": "Balancer",
   "workload.rate": "Request rate",
+  "workload.concurrency": "Concurrent requests",
   "workload.count": "Request count",
   transport: "Transport",
   seed: "Seed",
