@@ -102,6 +102,8 @@ class Compare:
         self.open("")
         self.headline()
         # Round robin has (1300 + x) / 3 ms, and the proxy 160 + x.
+        self.compared(self.press, "#to-vary")
+        self.compared(self.press, "#to-breakdown")
         self.assertIn("reaches about 410 ms", self.compared(self.press, "#to-vary"))
         self.assert_it_is_accessible()
         drawing = xml.etree.ElementTree.fromstring(self.saved(self.press, "#takeaway .framed:last-child"))
@@ -117,6 +119,14 @@ class Compare:
                 swept = sqlite3.connect(f"{directory}/results/{side}.db").execute(
                     "SELECT min(mean_ms), max(mean_ms) FROM runs GROUP BY point ORDER BY point").fetchall()
                 self.assertEqual([(float(row["min"]), float(row["max"])) for row in rows if row["side"] == side], swept)
+
+    def test_a_side_that_lacks_the_varied_setting_is_named(self):
+        self.open("example=crossover")
+        self.headline()
+        self.compared(Select(self.find("#varied")).select_by_visible_text, "RTT between e1 and e2")
+        self.pick("#side-B h2 button", "Example…")
+        self.compared(self.press, "#gallery [data-key=lan]")
+        self.assertIn("B does not have this setting", self.text("#because"))
 
     def test_examples_cover_the_built_in_scenarios(self):
         self.open("")

@@ -131,9 +131,10 @@ SideAnswer(const nlohmann::json& question, PageWatch& watch)
     OrderedJson side = {{"summary", SummaryJson(summary).dump()},
                         {"leader", summary.facts.firstLeader.value_or(summary.facts.leader)},
                         {"noun", subject.Noun()},
+                        {"has_timeouts", subject.WholeMean(summary) > subject.Mean(summary)},
                         {"paths", PathsJson(run, subject)},
                         {"warnings", WarningsJson(summary)}};
-    if (const auto mean = subject.WholeMean(summary))
+    if (const auto mean = subject.WholeMean(summary); mean && summary.ok > 0)
     {
         side["mean_ms"] = *mean;
     }

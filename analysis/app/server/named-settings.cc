@@ -74,7 +74,7 @@ SettingPathOf(const SettingKeyList& keys)
     return pointer;
 }
 
-/// A list of faults shows their types.
+/// A list of faults shows their types, targets and times.
 std::string
 ValueText(const OrderedJson& value)
 {
@@ -83,7 +83,15 @@ ValueText(const OrderedJson& value)
         return value.is_string() ? value.get<std::string>() : value.is_null() ? "" : value.dump();
     }
     return output::Join(value, ", ", [](const OrderedJson& each) {
-        return each.is_object() ? each.value("type", "…") : ValueText(each);
+        if (!each.is_object())
+        {
+            return ValueText(each);
+        }
+        const auto part = [&](const char* key, const char* before) {
+            const auto text = ValueText(each.value(key, OrderedJson()));
+            return text.empty() ? text : before + text;
+        };
+        return each.value("type", "…") + part("target", " ") + part("at", " at ");
     });
 }
 
@@ -155,7 +163,8 @@ class SettingList
         }
         if (!value.is_object() || path == "kubernetes.profile")
         {
-            AddOne(path, value);
+            AddOne(path,
+                   path == "topology.api_servers" ? OrderedJson(m_scenario.ClientNodes()) : value);
             return;
         }
         if (Contains({"proxy", "kubernetes", "prometheus", "random_faults", "until"}, path))

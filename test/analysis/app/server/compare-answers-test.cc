@@ -36,6 +36,7 @@ TEST(CompareAnswers, OnlyForwardedWritesHaveAWaitThatTheThesisOmits)
     {
         const auto side = SideAnswer(ShortSide(name), watch);
         EXPECT_NEAR(side.at("mean_ms").get<double>(), mean, 0.1);
+        EXPECT_EQ(side.at("has_timeouts"), false);
         std::vector<double> omitted;
         for (const auto& path : side.at("paths"))
         {

@@ -6,11 +6,11 @@ import { differencesOf } from "../../../../analysis/app/web/explore/compare/pair
 import { crossoversOf, pointOf } from "../../../../analysis/app/web/explore/compare/vary/curves";
 import { curvesCsv, shellWord } from "../../../../analysis/app/web/explore/compare/vary/exports";
 import { quantityOf, stopsOf } from "../../../../analysis/app/web/explore/compare/vary/range";
-import { sweepHeadline } from "../../../../analysis/app/web/explore/compare/vary/wording";
+import { metricOf, sweepHeadline } from "../../../../analysis/app/web/explore/compare/vary/wording";
 
 const STOPS = [0, 100, 200, 300];
 const RANGE = { setting: { name: "RTT", path: "rtt" }, metric: "mean_ms", unit: "ms", stops: STOPS, values: STOPS };
-const METRIC = { name: "Mean latency", unit: "ms", lower: "is faster" };
+const METRIC = { name: "Mean latency", unit: "ms", wins: "is faster" };
 
 /** For each stop, the latencies of its seeds. An object is a run as it is. */
 const curve = (...stops) =>
@@ -60,11 +60,27 @@ test("a side does not win where its requests or runs fail, or where it is overlo
     { metrics: { mean_ms: 10, failed: 3 } },
     { error: "the release failed" },
     { metrics: { mean_ms: 10 }, warnings: [{ code: "overloaded" }] },
+    { metrics: { mean_ms: 10 }, warnings: [{ code: "unreachable-member", message: "e1 serves no clients" }] },
   ]) {
     const B = curve(60, 60, 60, [10, run]);
     assert.deepEqual(crossoversOf({ A, B }), []);
     assert.match(headline(A, B), /^A is faster at 3 of 4 values.* One value is marked with a cross/);
   }
+});
+
+test("values that cannot be used do not count as equal", () => {
+  const [A, failing] = [curve(50, 50, 50, 50), { metrics: { mean_ms: 90, failed: 3 } }];
+  assert.match(headline(A, curve(failing, failing, failing, failing)), /^Mean latency cannot be compared/);
+  assert.match(headline(A, curve(50, failing, failing, failing)), /difference .* at the 1 of 4 values/);
+});
+
+test("the side with the higher throughput is named", () => {
+  const [curves, names] = [
+    { A: curve(1, 1, 1, 1), B: curve(2, 2, 2, 2) },
+    { A: "A", B: "B" },
+  ];
+  const [sentence] = sweepHeadline(RANGE, metricOf("throughput_per_s", ""), curves, names);
+  assert.equal(sentence, "B has the higher throughput over the whole range.");
 });
 
 test("a block that one side lacks is one difference", () => {

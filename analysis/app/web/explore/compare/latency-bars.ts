@@ -15,7 +15,7 @@ const KEY = {
   work: "fsync, CPU and queueing",
   omitted: "the wait that the thesis omits",
   ghost: "the wait that the thesis omits",
-  whole: "with faults or Kubernetes, only the total is known",
+  whole: "mean of the successful requests; with faults or Kubernetes, it is not broken down",
 };
 
 /** By the hops' names in `etcdlab explain --json`. */
@@ -48,14 +48,14 @@ const rowOf = ({ member, ms, hops, omitted_ms }: Path, leader: string, isThesis:
 
 export const latencyBarsOf = (titles: Both<string>, setups: Both<Setup>, results: Both<Result>): HTMLElement[] => {
   const sides = SIDES.map((side) => {
-    const { mean_ms, paths, leader, install, noun } = results[side];
+    const { mean_ms, paths, leader, install, noun, has_timeouts } = results[side];
     const time = mean_ms === undefined ? "" : timeText(mean_ms);
+    const mean = `mean ${results.A.noun === results.B.noun ? "" : `${noun} `}${time}`;
+    const labels = has_timeouts ? [`${mean}, including timeouts`, `${time} with timeouts`] : [mean, time];
     return {
       name: titles[side],
       ms: mean_ms,
-      labels: time
-        ? [`mean ${results.A.noun === results.B.noun ? "" : `${noun} `}${time}`, time]
-        : ["No request succeeded."],
+      labels: time ? labels : ["No request succeeded."],
       measured: install ? undefined : setups[side].measured_ms,
       rows: paths.map((path) => rowOf(path, leader, setups[side].cluster.accounting === "thesis")),
     };

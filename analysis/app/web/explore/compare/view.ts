@@ -17,7 +17,7 @@ import { type Both, both, bothAwaited, comparing, pairOf, SIDES } from "./pair/p
 import { SetupPanel, type Sources } from "./setup-panel";
 import { Simulations } from "./pair/simulations";
 import { VaryPane } from "./vary/pane";
-import { type Headline, headlineOf, noteOf, speedOf, titleOf } from "./pair/wording";
+import { type Headline, headlineOf, mismatchOf, noteOf, speedOf, titleOf } from "./pair/wording";
 
 const button = (id: string, text: string, click: () => void) => html("button", { id, click }, text, html("b"));
 
@@ -65,7 +65,7 @@ export class CompareView {
       "div",
       { class: "tabs" },
       button("to-breakdown", "Breakdown", () => edits.replace((pair) => ({ ...pair, vary: undefined }))),
-      button("to-vary", "Vary a setting", () => edits.replace((pair) => ({ vary: {}, ...pair }))),
+      button("to-vary", "Vary a setting", () => edits.replace((pair) => ({ ...pair, vary: pair.vary ?? {} }))),
     );
     const back = () => session.open({ ...state.situation, view: "messages", compare: undefined });
     this.root.append(
@@ -144,7 +144,8 @@ export class CompareView {
     write(find("note"), noteOf(setups, Boolean(results.A.install), !pair.vary));
     this.showWarnings(pair.vary ? undefined : results);
     set(this.root, { "data-stale": false });
-    if (pair.vary) return this.vary.run(titles, setups, (headline) => this.say(headline), signal);
+    if (pair.vary)
+      return this.vary.run(titles, setups, (headline) => this.say(mismatchOf(results) ?? headline), signal);
     this.say(headlineOf(setups, results, verdict));
     this.showBreakdown(titles, setups, results);
     if (this.models.hidden || !verdict.only_speed || setups.A.cluster.accounting !== setups.B.cluster.accounting)

@@ -56,6 +56,7 @@ export const barFor = (
         : { hidden: false, style: `left:${share(Math.min(waited, way?.ms ?? 0))}` },
     );
     set(waits, { hidden: !late, style: late && `width:${share(waited)}` });
+    set(total, { title: late && "A request has been waiting for this long." });
     write(total, late ? `${seconds(waited)} …` : way ? ms(way.ms) : ailment || "–");
   };
   return { element, draw };

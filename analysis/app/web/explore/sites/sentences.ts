@@ -33,7 +33,7 @@ const costOf = (choice: Choice): string => {
   const [[, least], [worst, most]] = [leaders[0], leaders[leaders.length - 1]];
   if (leaders.length > 1 && most > 3 * leaders[leaders.length - 2][1]) {
     const { [worst]: _, ...others } = choice.leaders;
-    return `Write latency is ${spread(others, " to ")}, but ${rough(most)}\u00a0ms with the leader in ${worst}, which etcd cannot prevent.`;
+    return `Write latency is ${spread(others, " to ")}, but ${rough(most)}\u00a0ms if etcd elects a leader in ${worst}.`;
   }
   return `Write latency is ${spread(choice.leaders, " to ")}${rough(least) === rough(most) ? "" : ", depending on the leader"}.`;
 };

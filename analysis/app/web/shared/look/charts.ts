@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // What the charts of the page and of reports share. style/charts.css has their look.
-import { svg } from "../dom";
+import { clamp, svg } from "../dom";
 import { sum } from "../run/run";
 import { isWork } from "../story/requests";
 
@@ -33,10 +33,13 @@ export const stretchesOf = (
   took: number,
 ): { kind: string; time: number; name: string }[] => {
   const total = sum(hops.map(({ ms }) => ms));
+  // The formula only estimates fsync and CPU time, so these shrink first if the simulation was faster.
+  const work = sum(hops.filter(({ name }) => isWork(name)).map(({ ms }) => ms));
+  const shareOf = (name: string) => clamp(isWork(name) ? (took - total + work) / work : took / (total - work), 0, 1);
   return [
     ...hops.map(({ name, ms, node }) => ({
       kind: kindOf(name),
-      time: ms * Math.min(1, took / total),
+      time: ms * shareOf(name),
       name: (DISPLAY_NAMES[name] ?? name) + (node ? ` (${node})` : ""),
     })),
     { kind: "work", time: took - total, name: "waiting" },

@@ -52,7 +52,10 @@ const viewOf = (): HTMLElement[] => {
       twin.remove();
   }
   const body = html("body", { style: `width:${document.body.offsetWidth}px` }, copy);
-  return [...[...document.querySelectorAll("style")].map((style) => style.cloneNode(true) as HTMLElement), body];
+  // The copy's viewport has another height.
+  const frozen = ({ textContent }: HTMLElement) =>
+    (textContent ?? "").replace(/([\d.]+)[ds]?vh\b/g, (_, share) => `${(share * innerHeight) / 100}px`);
+  return [...[...document.querySelectorAll("style")].map((style) => html("style", {}, frozen(style))), body];
 };
 
 /** What the style sheets expect of the root element. */

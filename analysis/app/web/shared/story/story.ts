@@ -8,7 +8,7 @@ import { leaders } from "./leaders";
 import { repairs } from "./repairs";
 import { failures, firstRequests } from "./requests";
 import type { Step } from "./step";
-import { capital, count, long } from "./words";
+import { count, long } from "./words";
 
 export const opening = ({ lives, cluster }: Run): Step => {
   const moment = momentOf(lives, 0);
@@ -20,7 +20,7 @@ export const opening = ({ lives, cluster }: Run): Step => {
     };
   return {
     t: 0,
-    says: `${capital(count(voters.length))} members replicate one Raft log. ${leader ? `The leader, ${leader}, sends heartbeats (the small dots) every ${long(cluster.heartbeat_ms)}.` : "There is no leader."}`,
+    says: `The cluster has ${count(voters.length)} members. ${leader ? `The leader, ${leader}, sends heartbeats (the small dots) every ${long(cluster.heartbeat_ms)}.` : "There is no leader."}`,
   };
 };
 

@@ -31,7 +31,7 @@ export interface Warning {
 /** The requests through one member. */
 export interface Path {
   member: string;
-  ms: number; // their simulated mean
+  ms: number; // the simulated mean of those that succeeded
   hops: { name: string; ms: number }[]; // by formula; none with faults or Kubernetes
   omitted_ms: number; // the part of the wait for a quorum that the thesis' model leaves out
 }
@@ -42,6 +42,7 @@ export interface Result {
   leader: string; // when the load began
   noun: "write" | "read" | "request"; // what the latencies are of
   mean_ms?: number; // with the requests that timed out
+  has_timeouts: boolean;
   paths: Path[];
   install?: Install;
   warnings: Warning[];

@@ -58,18 +58,20 @@ const reasonOf = (setups: Both<Setup>, results: Both<Result>, speeds: Both<numbe
   if (!verdict.clear) return "The difference is less than 1 %.";
   const members = results.A.paths.length;
   if (proxy && speeds.B < speeds.A && results.A.noun === "write" && members > 1)
-    return `Round robin sends ${count(members - 1)} of ${count(members)} writes to a follower, which must forward them to the leader. The proxy sends every write straight to the leader.`;
+    return `Round robin sends ${count(members - 1)} of ${count(members)} writes to a follower, which must forward ${members > 2 ? "them" : "it"} to the leader. The proxy sends every write straight to the leader.`;
   const factor = Math.max(speeds.A, speeds.B) / Math.min(speeds.A, speeds.B);
   return `${speeds.A < speeds.B ? "A" : "B"} is ${factor.toFixed(2)} times as fast. The bars below show where the time goes.`;
 };
 
+/** The headline of two sides that cannot be compared. */
+export const mismatchOf = ({ A, B }: Both<Result>): Headline | undefined =>
+  Boolean(A.install) !== Boolean(B.install) || A.noun !== B.noun
+    ? ["A and B run different workloads.", "The chart shows both, but the two do not measure the same thing."]
+    : undefined;
+
 export const headlineOf = (setups: Both<Setup>, results: Both<Result>, verdict: Verdict): Headline => {
-  const { A, B } = results;
-  if (Boolean(A.install) !== Boolean(B.install) || A.noun !== B.noun)
-    return [
-      "A and B run different workloads.",
-      "The bars show the latency of each, but the two do not measure the same thing.",
-    ];
+  const [{ A }, mismatch] = [results, mismatchOf(results)];
+  if (mismatch) return mismatch;
   if (!verdict.only_speed) return [verdict.sentence, verdict.why];
   const speeds = both((side) => speedOf(results[side]) ?? 0);
   const metric = !A.install

@@ -9,7 +9,7 @@ import type { SideName } from "../../link/situation";
 import { type Both, otherOf } from "../pair/pairs";
 import { type CurvePoint, crossoversOf } from "./curves";
 import type { Range } from "./range";
-import { amountOf, crossoverText, type Metric, withUnit } from "./wording";
+import { amountOf, betterOf, crossoverText, type Metric, withUnit } from "./wording";
 
 export interface Curves {
   range: Range;
@@ -60,13 +60,13 @@ const crossoverMarks = ({ range, metric, curves }: Curves, x: Scale, y: Scale) =
       crossovers.length === 1 && widthOf(text) + 8 < room
         ? [label(at + offset, ground - 13, text, `strong halo sided side-${side}`, offset < 0 ? "end" : "start")]
         : [];
-    const [before, after] = [crossover.before, otherOf(crossover.before)];
+    const [before, after] = [crossover.before, otherOf(crossover.before)].map((side) => betterOf(metric, side));
     return [
       svg("path", { class: "crossover", d: `M${at} ${ground}V${top - 4}` }),
       svg("circle", { class: "meeting", cx: at, cy: y(crossover.y), r: 5.5 }),
       ...tops.centre(at, top - 12, `crossover at ${crossoverText(crossover, range.unit)}`, "strong halo"),
-      ...verdict(before, `← ${before} ${metric.lower}`, at - x.pixels[0], -8),
-      ...verdict(after, `${after} ${metric.lower} →`, x.pixels[1] + 30 - at, 8),
+      ...verdict(before, `← ${before} ${metric.wins}`, at - x.pixels[0], -8),
+      ...verdict(after, `${after} ${metric.wins} →`, x.pixels[1] + 30 - at, 8),
     ];
   });
 };

@@ -30,14 +30,20 @@ export interface Crossover {
 
 const mean = (values: number[]) => values.reduce((sum, value) => sum + value, 0) / values.length;
 
+/** Warnings that make a run unlike its neighbours on the curve, or its result unreliable. */
+const DISQUALIFYING = ["unreachable-member", "lagging-member", "fault-not-reached", "loss-limited"];
+
 const troubleOf = (samples: Sample[], metric: string) => {
   const error = samples.find((sample) => sample.error)?.error;
   if (error) return error;
-  if (samples.some(({ warnings }) => warnings?.some(({ code }) => code === "overloaded")) && metric.endsWith("_ms"))
+  const warnings = samples.flatMap((sample) => sample.warnings ?? []);
+  const serious = warnings.find(({ code }) => DISQUALIFYING.includes(code));
+  if (serious) return serious.message;
+  if (warnings.some(({ code }) => code === "overloaded") && metric.endsWith("_ms"))
     return "the cluster is overloaded, so latency grows with the length of the run";
   const isLatency = ["mean_ms", "p50_ms", "p99_ms"].includes(metric);
   return isLatency && samples.some(({ metrics }) => metrics?.failed)
-    ? "some requests failed, and the latency leaves them out"
+    ? "some requests failed, and the latency covers only the successful ones"
     : "";
 };
 

@@ -124,7 +124,8 @@ export class VaryPane {
       ]),
       ", and run:",
     );
-    const commands = sides.map((side) => commandOf(range, side, Boolean(settingOf(setups[side], range.setting.path))));
+    const constant = SIDES.find((side) => !settingOf(setups[side], range.setting.path));
+    const commands = sides.map((side) => commandOf(range, side, side !== constant));
     write(this.commands, commands.join("\n"));
     let drawn = 0;
     const draw = (samples: Samples, done: number) => {
@@ -136,6 +137,7 @@ export class VaryPane {
       const [sentence, why] =
         seeds > 0 ? sweepHeadline(range, metric, curves, isSame ? undefined : names) : ["Simulating the curves…", ""];
       const caveats = [
+        constant && `${constant} does not have this setting, so its value is the same at every point.`,
         why,
         usesThesis(setups) && "The curves use the thesis’ model.",
         seeds > 0 && done < 1 && "This result is preliminary.",

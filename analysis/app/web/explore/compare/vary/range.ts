@@ -2,6 +2,7 @@
 // Which setting is varied, and over which values.
 import type { Varied } from "../../link/situation";
 import type { NamedSetting, Setup } from "../pair/answers";
+import { settingOf } from "../pair/differences";
 import type { Both } from "../pair/pairs";
 
 export interface Range {
@@ -57,13 +58,16 @@ const endsAround = (value: number, { path, quantity }: NamedSetting, unit: strin
 
 export const rangeOf = (varied: Varied, setups: Both<Offer>): Range => {
   const variables = variablesOf(setups);
-  const leader = setups.A.settings.find(({ path }) => path === "leader")?.value ?? "";
+  const leader = settingOf(setups.A, "leader")?.value ?? "";
+  const inBoth = variables.filter(({ path }) => settingOf(setups.A, path) && settingOf(setups.B, path));
   const setting =
     variables.find(({ path }) => path === varied.setting) ??
-    variables.find(({ ends }) => ends?.includes("api") && ends.includes(leader)) ??
-    variables[0];
+    inBoth.find(({ ends }) => ends?.includes("api") && ends.includes(leader)) ??
+    inBoth[0];
   const metrics = metricsOf(setups);
-  const metric = metrics.find((name) => name === varied.metric) ?? metrics[0];
+  // If only one side has faults, the other has no outage to compare with, and latency would hide the failures.
+  const usual = "outage_ms" in setups.A.metrics === "outage_ms" in setups.B.metrics ? metrics[0] : "failed";
+  const metric = metrics.find((name) => name === varied.metric) ?? usual;
   if (setting.choices)
     return { setting, metric, unit: "", stops: setting.choices.map((_, i) => i), values: setting.choices };
   const [value, unit] = quantityOf(setting.value) ?? [0, ""];

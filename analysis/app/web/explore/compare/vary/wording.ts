@@ -9,7 +9,8 @@ import type { Range } from "./range";
 export interface Metric {
   name: string;
   unit: string;
-  lower: string; // what the side with the lower value is
+  wins: string; // what is said of the better side
+  moreIsBetter?: true;
 }
 
 /** @param path in summary.json */
@@ -24,17 +25,20 @@ export const metricOf = (column: string, path: string): Metric => {
           : operation.endsWith("izable_range")
             ? "read"
             : operation;
-    return { name: `${statistic === "mean" ? "Mean" : statistic} ${noun} latency`, unit: "ms", lower: "is faster" };
+    return { name: `${statistic === "mean" ? "Mean" : statistic} ${noun} latency`, unit: "ms", wins: "is faster" };
   }
   const known: Record<string, Metric> = {
-    install_s: { name: "Install time", unit: "s", lower: "is faster" },
-    outage_ms: { name: "Total outage", unit: "ms", lower: "has the shorter outage" },
-    failover_ms: { name: "Failover time", unit: "ms", lower: "fails over faster" },
-    failed: { name: "Failed requests", unit: "", lower: "has fewer failures" },
-    throughput_per_s: { name: "Throughput", unit: "/s", lower: "has the lower throughput" },
+    install_s: { name: "Install time", unit: "s", wins: "is faster" },
+    outage_ms: { name: "Total outage", unit: "ms", wins: "has the shorter outage" },
+    failover_ms: { name: "Failover time", unit: "ms", wins: "fails over faster" },
+    failed: { name: "Failed requests", unit: "", wins: "has fewer failures" },
+    throughput_per_s: { name: "Throughput", unit: "/s", wins: "has the higher throughput", moreIsBetter: true },
   };
-  return known[column] ?? { name: column, unit: "", lower: "is lower" };
+  return known[column] ?? { name: column, unit: "", wins: "is lower" };
 };
+
+export const betterOf = ({ moreIsBetter }: Metric, lower: SideName): SideName =>
+  moreIsBetter ? otherOf(lower) : lower;
 
 export const withUnit = (value: number | string, unit: string): string =>
   `${value}${unit && !unit.startsWith("/") ? "\u00a0" : ""}${unit}`;
@@ -88,12 +92,16 @@ const ofTwoCurves = (
   const lower = curves.A.map((point, i) => lowerOf(point, curves.B[i]));
   const at = (i: number) => (range.setting.choices ? range.values[i] : withUnit(range.stops[i], range.unit));
   const where = (side?: SideName) => lower.flatMap((each, i) => (each === side ? i : []));
-  const wins = (side: SideName) => `${capital(names[side])} ${metric.lower}`;
+  const wins = (side: SideName) => `${names[betterOf(metric, side)]} ${metric.wins}`;
+  const sound = lower.filter((_, i) =>
+    SIDES.every((side) => curves[side][i].y !== undefined && !curves[side][i].trouble),
+  );
+  if (sound.length === 0) return [`${metric.name} cannot be compared between A and B.`, ""];
   const winners = SIDES.filter((side) => where(side).length > 0);
   if (winners.length === 0)
     return [
-      "There is no clear difference between A and B.",
-      `Neither is lower with all seeds at any value of ${subjectOf(range)}.`,
+      `There is no clear difference between A and B${sound.length < lower.length ? ` at the ${sound.length} of ${lower.length} values that can be compared` : ""}.`,
+      "They are equal, or the seeds disagree about which is better.",
     ];
   if (winners.length === 1 && where().length === 0)
     return [
@@ -102,16 +110,16 @@ const ofTwoCurves = (
         ? ""
         : `The curves do not cross as ${subjectOf(range)} goes from ${at(0)} to ${at(lower.length - 1)}.`,
     ];
-  const unclear =
-    where().length > 1 ? `At ${where().length} of the ${lower.length} values, neither is clearly better.` : "";
+  const ties = sound.filter((side) => !side).length;
+  const unclear = ties > 1 ? `At ${ties} of the ${lower.length} values, neither is clearly better.` : "";
   if (range.setting.choices)
-    return [winners.map((side) => `${wins(side)} with ${list(where(side).map(at))}.`).join(" "), unclear];
+    return [winners.map((side) => `${capital(wins(side))} with ${list(where(side).map(at))}.`).join(" "), unclear];
   const crossovers = crossoversOf(curves);
   if (crossovers.length === 0) {
     const stops = where(winners[0]);
     return [
       `${wins(winners[0])} at ${stops.length} of ${lower.length} values, and the curves do not clearly cross.`,
-      `These values lie between ${at(stops[0])} and ${at(stops[stops.length - 1])}. At the others, neither is clearly better.`,
+      `These values lie between ${at(stops[0])} and ${at(stops[stops.length - 1])}.${ties > 0 ? ` At ${ties} more, neither is clearly better.` : ""}`,
     ];
   }
   const [first] = crossovers;
@@ -122,7 +130,7 @@ const ofTwoCurves = (
   const then =
     crossovers.length > 1
       ? `The curves cross ${crossovers.length} times.`
-      : `Above that, ${names[otherOf(first.before)]} ${metric.lower}.`;
+      : `Above that, ${wins(otherOf(first.before))}.`;
   return [
     `${wins(first.before)} until ${subjectOf(range)} reaches ${until}.`,
     `${then} ${unclear || "All other settings stay the same."}`,
@@ -140,5 +148,8 @@ export const sweepHeadline = (
   const troubled = range.stops.filter((_, i) => curves.A[i].trouble || curves.B[i].trouble);
   const trouble = [...curves.A, ...curves.B].find((point) => point.trouble)?.trouble.replace(/\.$/, "");
   const count = troubled.length === 1 ? "One value is" : `${troubled.length} values are`;
-  return [sentence, trouble ? `${why} ${count} marked with a cross and left out: ${trouble}.` : why];
+  return [
+    names ? capital(sentence) : sentence,
+    trouble ? `${why} ${count} marked with a cross and not used: ${trouble}.`.trim() : why,
+  ];
 };
