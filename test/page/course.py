@@ -52,7 +52,7 @@ class Student(Page):
         return float(self.find(f"#map [data-key='{ends}']").get_property("value"))
 
     def headline_ms(self):
-        return float(re.search(r"([\d.]+) ms", self.text("h1"))[1])
+        return float(re.search(r"([\d.]+) ms", self.text("#headline"))[1])
 
     def choose_setting(self, path, value):
         self.press("#more")
@@ -198,7 +198,7 @@ class CourseOnProgram(OnProgram, Student):
                 if "witness" in self.text(".part[aria-current] h3"):  # its notes also say what happens if it leads
                     self.choose("e3", "Make leader")
                     self.go(1990)
-                    shown += self.text("h1")
+                    shown += self.text("#headline")
                 for figure in re.findall(r"\d+ ms", self.text(".part[aria-current]")):
                     self.assertIn(figure, shown.replace("\u00a0", " "), (lecture, part))
         self.assert_it_is_accessible()

@@ -64,7 +64,7 @@ class Links:
         self.open("lab=02-forwarding")
         self.assertRegex(self.find("#task h2").text, "(?i)forward|follower")
         self.open("story=no-leader&at=6")
-        self.assertEqual(self.text("h1"), "Writes are unavailable.")
+        self.assertEqual(self.text("#headline"), "Writes are unavailable.")
         self.open("story=partitoin")
         self.assertIn("partition", self.text("#error"))
 

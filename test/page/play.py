@@ -32,7 +32,7 @@ class Play:
             subprocess.run([PROGRAM, "run", "saved.json", "--out", "out"], cwd=path, check=True, capture_output=True)
             put = json.loads((path / "out/summary.json").read_text(encoding="utf-8"))["latency_ms"]["put"]
         self.assertEqual(self.bars(), {member: f"{put[member]['mean']:.0f} ms" for member in FIRST_BARS})
-        self.assertEqual(self.text("h1"), f"Mean write latency is {put['all']['mean']:.0f} ms.")
+        self.assertEqual(self.text("#headline"), f"Mean write latency is {put['all']['mean']:.0f} ms.")
 
     def test_a_crash_leaves_the_past_as_it_was(self):
         past = "run.history.messages.filter(({ arrives }) => arrives < 5300)"
@@ -48,12 +48,12 @@ class Play:
 
     def test_nodes_come_and_go(self):
         self.choose("api", "Add local proxy")
-        self.assertEqual(self.text("h1"), "Mean write latency is 210 ms.")
+        self.assertEqual(self.text("#headline"), "Mean write latency is 210 ms.")
         self.choose("api", "Round robin")
-        self.assertEqual(self.text("h1"), "Mean write latency is 450 ms.")
+        self.assertEqual(self.text("#headline"), "Mean write latency is 450 ms.")
         self.choose("api", "Reads and writes")
         self.press("[data-key=reads]")
-        self.assertEqual(self.text("h1"), "Mean read latency is 450 ms.")
+        self.assertEqual(self.text("#headline"), "Mean read latency is 450 ms.")
         self.choose("api", "Add remote proxy")
         self.choose("api", "Add API server")
         self.change(self.press, "#add")
@@ -74,17 +74,19 @@ class Play:
         self.assertEqual([mark for mark in marks if re.search(r"(e2 to e|e\d to e2).*ms$", mark)], [])
 
     def test_a_lesson_marks_itself(self):
-        self.press("[data-key=hops]")
+        self.open("lesson=hops")
         self.press("#task label:nth-of-type(1)")
         self.assertIn("Look at the bar", self.text("#verdict"))
         self.press("#task label:nth-of-type(2)")
-        self.assertIn("Right.", self.text("#verdict"))
-        self.press("#task .plain")
-        self.assertIn("✓", self.text("[data-key=hops]"))
-        self.press("[data-key=dead-member]")
-        self.assertEqual(self.find("#verdict").text, "Not yet.")
+        self.assertIn("Correct.", self.text("#verdict"))
+        self.open("lesson=dead-member")
+        self.assertEqual(self.find("#verdict").text, "Not solved yet.")
         self.choose("e1", "Crash")
-        self.assertIn("Right.", self.text("#verdict"))
+        self.assertIn("Correct.", self.text("#verdict"))
+        self.open("lesson=better-leader")
+        self.choose("e3", "Make leader")
+        self.go(5000)
+        self.assertIn("Correct.", self.text("#verdict"))
 
     def test_files_of_an_earlier_cluster_go(self):
         self.press("#more")
@@ -132,14 +134,15 @@ class Play:
         self.apply({"leeder": 1})
         self.wait(lambda: 'did you mean "leader"' in self.text("#error"))
         self.wait_until_simulated()
-        self.assertEqual((self.text("h1"), self.find("#ways").is_displayed()), ("There is no run to show.", False))
+        self.assertEqual((self.text("#headline"), self.find("#ways").is_displayed()),
+                         ("There is no run to show.", False))
         self.press("#dismiss")
         self.change(self.press, "#undo")
-        self.assertEqual((self.text("h1"), self.bars()), ("Mean write latency is 450 ms.", FIRST_BARS))
+        self.assertEqual((self.text("#headline"), self.bars()), ("Mean write latency is 450 ms.", FIRST_BARS))
 
     def test_a_cluster_that_elects_no_leader(self):
         self.open("lab=07-timers")
-        self.assertEqual(self.text("h1"), "The cluster never becomes ready.")
+        self.assertEqual(self.text("#headline"), "The cluster never becomes ready.")
 
 
 class PlayOnProgram(OnProgram, Play, Page):
@@ -158,5 +161,5 @@ class PlayOnWebServer(OnWebServer, Play, Page):
         self.browser.switch_to.frame(0)
         self.addCleanup(self.browser.switch_to.default_content)
         self.wait_until_simulated()
-        self.assertEqual((self.text("h1"), self.text("#clock")), ("Writes wait for a leader.", "3.00 s"))
+        self.assertEqual((self.text("#headline"), self.text("#clock")), ("Writes wait for a leader.", "3.00 s"))
         self.assertFalse(self.find("#lessons").is_displayed())

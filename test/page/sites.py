@@ -36,7 +36,7 @@ class SitesOnFile(OnFile, Sites):
         self.assertEqual(self.offer(ALPS, "utf-16"),
                          "Found 4 sites. The highest RTT is 16 ms, between Genève and <b>Wien.")
         self.change(self.press, "#use")
-        self.assertEqual(self.text("h1"), "Place the members in Zürich, Genève and Milano.")
+        self.assertEqual(self.text("#headline"), "Place the members in Zürich, Genève and Milano.")
         self.assertEqual(self.texts(".elsewhere"), ["<b>Wien"])
         (self.directory / "table.csv").write_text(ALPS, encoding="utf-8")
         expected = json.loads(self.program("advise", "table.csv", "--json"))
@@ -66,19 +66,19 @@ class SitesOnFile(OnFile, Sites):
         says = {"e2": r"leader is in dc2. Write latency is 42 ms.* in witness, it would be 84 ms",
                 "e3": r"leader is in witness. Write latency is 84 ms.* in dc2, it would be 42 ms"}
         self.assertRegex(self.text("#says"), says[summary["outcomes"]["elections"][-1]["leader"]])
-        seen = self.text("h1, #says, .cost")
+        seen = self.text("#headline, #says, .cost")
         self.open(self.browser.execute_async_script("etcdlab.session.link().then(arguments[0])").split("#")[1])
-        self.wait(lambda: self.text("h1, #says, .cost") == seen)
+        self.wait(lambda: self.text("#headline, #says, .cost") == seen)
         leader = re.search(r"leader is in (\w+)", self.text("#says"))[1]
         self.change(self.press, f".cut[data-key={leader}]")  # a new run, which the leader on screen begins
-        self.assertIn("Writes resume after", self.text("h1"))
+        self.assertIn("Writes resume after", self.text("#headline"))
         self.choose("witness", "Add API server")
         self.assertEqual(len(self.texts(".api")), 3)
 
     def test_the_bigger_of_two_sites_must_not_be_lost(self):
         self.open("table=two-sites")
         self.change(self.press, ".cut .bad")
-        self.assertEqual(self.text("h1"), "Writes are unavailable.")
+        self.assertEqual(self.text("#headline"), "Writes are unavailable.")
         self.assertIn("--force-new-cluster", self.text("#take"))
 
     def test_fifty_sites_do_not_hide_each_other(self):
@@ -93,7 +93,7 @@ class SitesOnFile(OnFile, Sites):
             gap = max(a["left"] - b["right"], b["left"] - a["right"], a["top"] - b["bottom"], b["top"] - a["bottom"])
             self.assertGreater(gap, -2)  # places and sizes are whole pixels
         self.change(self.press, ".elsewhere[data-key=region-49]")
-        self.assertIn("region-49", self.text("h1"))
+        self.assertIn("region-49", self.text("#headline"))
 
 
 class SitesOnProgram(OnProgram, Sites):
@@ -105,11 +105,11 @@ class SitesOnProgram(OnProgram, Sites):
         self.assertRegex(self.text(".cut[data-key=dc1] small"), r"^failover, mean outage \d\.\d s$")
         self.assertEqual(self.text(".cut[data-key=witness] small"), "no failover, then 3 ms")  # 2 ms, and 4 from dc2
         self.change(self.press, ".cut[data-key=witness]")
-        self.assertEqual(self.text("h1"), "Writes continue.")
+        self.assertEqual(self.text("#headline"), "Writes continue.")
         self.assertEqual(self.texts(".cut small"), ["cut instead", "cut instead", "restore power"])
         self.change(self.press, ".cut[data-key=dc1]")
         self.assertIn("a new run in which witness has power", self.text("#toast"))
-        self.assertIn("Writes resume after", self.text("h1"))
+        self.assertIn("Writes resume after", self.text("#headline"))
         self.change(self.press, ".event.heals")  # the run stays that of the placement
         self.assertEqual(self.texts(".dark-site strong"), ["dc1"])
 
@@ -137,11 +137,11 @@ class SitesOnProgram(OnProgram, Sites):
     def test_from_a_table_to_a_write_and_back(self):
         self.open("")
         headline = "Place the members in us-east, us-west and europe."
-        self.assertEqual(self.text("h1"), headline)
+        self.assertEqual(self.text("#headline"), headline)
         self.assertIn("Red Hat", self.text("#limit"))
         self.change(self.press, "#to-write")
         # 61.3 ms for a majority, after 0, 61.3 and 67.9 ms to us-east and back.
         self.assertEqual(self.bars(), {"e1": "61.3 ms", "e2": "123 ms", "e3": "129 ms"})
         self.step_to("replicates the entry")
         self.change(self.press, "#tabs [data-key=sites]")
-        self.assertEqual(self.text("h1"), headline)
+        self.assertEqual(self.text("#headline"), headline)

@@ -44,11 +44,11 @@ class TourOnFile(OnFile, Page):
         return [self.find(f"[data-key='api {member}']").get_property("value") for member in FIRST_BARS]
 
     def story(self):
-        self.assertEqual((self.text("h1"), self.bars()), ("Mean write latency is 450 ms.", FIRST_BARS))
+        self.assertEqual((self.text("#headline"), self.bars()), ("Mean write latency is 450 ms.", FIRST_BARS))
         self.step_to("e1 forwards the write to e2")
         self.assertEqual(self.texts(".mark.pass text"), ["proposal"])
         self.step_to("e2 crashes")
-        self.assertEqual((self.text("h1"), self.role("e2"), self.bars()["e2"]),
+        self.assertEqual((self.text("#headline"), self.role("e2"), self.bars()["e2"]),
                          ("Writes wait for a leader.", "crashed", "crashed"))
         self.assert_it_is_accessible()
         self.step_to("becomes the leader")
@@ -63,12 +63,12 @@ class TourOnFile(OnFile, Page):
         self.choose("e3", "Make leader")
         self.go(4800)
         # Through e1 250 + 160 + 160, through e2 50 + 160 + 160, through e3 110 + 160.
-        self.assertEqual((self.text("h1"), self.role("e3")), ("Typical write latency is 403 ms.", "leader"))
+        self.assertEqual((self.text("#headline"), self.role("e3")), ("Typical write latency is 403 ms.", "leader"))
         self.choose("e1", "Crash")
-        self.assertEqual((self.text("h1"), self.role("e1")), ("Typical write latency is 320 ms.", "crashed"))
+        self.assertEqual((self.text("#headline"), self.role("e1")), ("Typical write latency is 320 ms.", "crashed"))
         self.go(6800)
         self.choose("e2", "Isolate")
-        self.assertEqual((self.text("h1"), self.role("e2")), ("Writes are unavailable.", "isolated"))
+        self.assertEqual((self.text("#headline"), self.role("e2")), ("Writes are unavailable.", "isolated"))
         self.go(9800)
         self.choose("e1", "Restart")
         self.step_to("becomes the leader")
@@ -111,13 +111,13 @@ class TourOnFile(OnFile, Page):
 
     def sites(self):
         self.change(self.press, "#tabs [data-key=sites]")
-        self.assertEqual(self.text("h1"), "Place the members in frankfurt, amsterdam and london.")
+        self.assertEqual(self.text("#headline"), "Place the members in frankfurt, amsterdam and london.")
         self.assert_it_fits(*self.browser.execute_script("return [innerWidth, innerHeight]"))
         self.choose("london", "Make leader")
         # 6.3 ms for a majority with amsterdam, after 12.4 and 6.3 ms to london and back.
         self.assertEqual(self.texts(".cost b"), ["18.7 ms", "12.6 ms", "6.31 ms"])
         self.change(self.press, ".cut[data-key=london]")
-        self.assertRegex(self.text("h1"), r"Writes resume after [12]\.\d s")
+        self.assertRegex(self.text("#headline"), r"Writes resume after [12]\.\d s")
         self.assertEqual(sorted(self.texts(".cost b")), ["14.2 ms", "7.11 ms", "no power"])
         self.assert_it_is_accessible()
         self.press(".cut[data-key=london]")
@@ -127,7 +127,7 @@ class TourOnFile(OnFile, Page):
         self.wait(lambda: "2 sites" in self.text("#read"))
         self.assert_it_is_accessible()
         self.change(self.press, "#use")
-        self.assertIn("Two sites cannot tolerate", self.text("h1"))
+        self.assertIn("Two sites cannot tolerate", self.text("#headline"))
         self.change(self.press, ".wanted")
         self.assertIn("any one site is tolerated", self.text("#why"))
         self.press("#to-type")

@@ -68,16 +68,16 @@ test("an engine that broke off says so, and begins again", async () => {
   const ask = startEngines(false);
   await assert.rejects(
     ask("simulate", { breaks: true }),
-    /broke off in this browser \(RuntimeError: unreachable\).*fewer requests/,
+    /failed in this browser \(RuntimeError: unreachable\).*Reduce the request count/,
   );
   assert.equal((await ask("explain", {})).what, "explain");
 });
 
-test("a browser that is too old is told which one is not", async () => {
+test("a browser that is too old is told which one is not", async (context) => {
   const { DecompressionStream } = globalThis;
   delete globalThis.DecompressionStream;
-  await assert.rejects(startEngines(false)("explain", {}), /Firefox from 113/);
-  globalThis.DecompressionStream = DecompressionStream;
+  context.after(() => Object.assign(globalThis, { DecompressionStream }));
+  await assert.rejects(startEngines(false)("explain", {}), /Firefox 113/);
 });
 
 // A server as `etcdlab explore` and as any that has static files, none of which it knows the type of.
@@ -96,7 +96,7 @@ test("the engine comes from any web server, later if it was away", async () => {
   openPage({});
   respond = (_, response) => response.writeHead(404, { connection: "close" }).end();
   const ask = startEngines(false);
-  await assert.rejects(ask("explain", {}), /there is no engine\.(js|wasm)/);
+  await assert.rejects(ask("explain", {}), /engine\.(js|wasm) is missing/);
   respond = staticFiles;
   assert.equal((await ask("explain", {})).what, "explain");
 });
@@ -153,7 +153,7 @@ test("a program that is gone has left its page an engine", async () => {
 
 test("without an engine of its own the page says what the program did", async () => {
   respond = ({ socket }) => socket.destroy();
-  await assert.rejects(startEngines(true)("explain", {}), /etcdlab has ended/);
+  await assert.rejects(startEngines(true)("explain", {}), /no longer responding/);
 });
 
 test("a question that was stopped is not an engine's fault", async () => {
@@ -163,7 +163,7 @@ test("a question that was stopped is not an engine's fault", async () => {
 });
 
 test("a file that is no scenario is refused before any engine reads it", async () => {
-  await assert.rejects(startEngines(false)("explain", { scenario: "ä".repeat(600_000) }), /more than 1 MB/);
+  await assert.rejects(startEngines(false)("explain", { scenario: "ä".repeat(600_000) }), /larger than 1 MB/);
 });
 
 test("a question that got lost while the tab was away is asked again when it is back", async () => {

@@ -136,5 +136,7 @@ export const fromLink = async (link: string): Promise<Situation> => {
   } catch {
     // Cut off, or changed.
   }
-  throw new Error("This link is damaged, or comes from a newer version of etcdlab. The opening view is shown instead.");
+  throw new Error(
+    "This link is incomplete or damaged, or comes from a newer version of etcdlab. The opening view is shown instead.",
+  );
 };
