@@ -36,7 +36,7 @@ def compare(page: Page) -> None:
     for name, link in {"compare.png": "example=proxy", "vary.png": "example=crossover"}.items():
         page.browser.get("about:blank")
         page.browser.get(f"{page.address}#{link}")
-        page.wait(lambda: page.find("#compare").get_attribute("data-stale") == "false")
+        page.wait(lambda: page.text("#because"))
         page.wait(lambda: not page.find("#compare").get_attribute("aria-busy"))
         save(page, name)
 
