@@ -176,7 +176,8 @@ DescribeChange(const std::string& path, const Json& given, const Json& handed)
         return name + " was changed";
     }
     const auto text = [](const Json& value) {
-        return value.is_string() && value != "" ? value.get<std::string>() : value.dump();
+        const auto text = value.is_string() ? value.get<std::string>() : std::string();
+        return text.empty() ? value.dump() : text;
     };
     return name + " is " + text(handed) + " instead of " + text(given);
 }
