@@ -176,8 +176,8 @@ DescribeChange(const std::string& path, const Json& given, const Json& handed)
         return name + " was changed";
     }
     const auto text = [](const Json& value) {
-        const auto text = value.is_string() ? value.get<std::string>() : std::string();
-        return text.empty() ? value.dump() : text;
+        const auto plain = value.is_string() ? value.get<std::string>() : std::string();
+        return plain.empty() ? value.dump() : plain;
     };
     return name + " is " + text(handed) + " instead of " + text(given);
 }

@@ -98,7 +98,7 @@ test("what chats and mail programs do to a link does no harm", async () => {
 test("a damaged link is noticed, wherever it is damaged", async () => {
   const link = await toLink({ scenario: '{"links": {"api-e1": {"rtt": "20ms"}}}' });
   for (let at = 1; at < link.length; ++at) {
-    await assert.rejects(fromLink(link.slice(0, at)), /^Error: This link is damaged/, `cut at ${at}`);
+    await assert.rejects(fromLink(link.slice(0, at)), /^Error: This link is incomplete or damaged/, `cut at ${at}`);
     const other = link[at] === "A" ? "q" : "A";
     // The last letter has bits that say nothing.
     if (at < link.length - 1)
