@@ -32,8 +32,21 @@ FaultHooks::FaultHooks(Wan& wan,
       m_apiServers(std::move(apiServers))
 {
     m_scope.joining = m_newcomers.names;
-    m_scope.nodes = wan.Nodes();
     m_scope.sites = std::move(sites);
+    for (const auto& name : wan.Nodes())
+    {
+        if (!m_scope.sites.contains(name))
+        {
+            (wan.IsRouter(name) ? m_scope.routers : m_scope.nodes).push_back(name);
+        }
+    }
+    for (const auto& [ends, line] : wan.Lines())
+    {
+        if (line->config.link.shared.value_or(false))
+        {
+            m_scope.lines.insert(ends);
+        }
+    }
     for (const auto& member : m_members)
     {
         m_scope.members.push_back(member->GetName());

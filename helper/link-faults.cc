@@ -33,10 +33,11 @@ LinkFaults::CutLink(const std::string& from, const std::string& to)
 {
     const auto holder = ++m_next;
     m_directions[{from, to}].down.insert(holder);
-    Apply(from, to);
+    m_wan.SetDown(from, to, true);
     return [this, from, to, holder] {
-        m_directions[{from, to}].down.erase(holder);
-        Apply(from, to);
+        auto& down = m_directions[{from, to}].down;
+        down.erase(holder);
+        m_wan.SetDown(from, to, !down.empty());
     };
 }
 
@@ -55,23 +56,12 @@ LinkFaults::ChangeLink(const std::string& from, const std::string& to, const Lin
 void
 LinkFaults::Apply(const std::string& from, const std::string& to)
 {
-    auto& link = m_wan.GetLink(from, to);
-    const std::size_t direction = link.ends.first == from ? 0 : 1;
-    const auto& holds = m_directions[{from, to}];
-    auto now = link.config;
-    now.delay = now.DelayFrom(direction == 0);
-    for (const auto& [holder, change] : holds.changes)
+    LinkChange now;
+    for (const auto& [holder, change] : m_directions[{from, to}].changes)
     {
-        now.delay = change.delay.value_or(now.delay);
-        now.jitter = change.jitter.value_or(now.jitter);
-        now.loss = change.loss.value_or(now.loss);
-        now.rate = change.rate.value_or(now.rate);
+        now.Add(change);
     }
-    link.SetDown(direction, !holds.down.empty());
-    link.SetDelay(direction, now.delay);
-    link.SetJitter(direction, now.jitter);
-    link.SetLoss(direction, now.loss.value);
-    link.SetRate(direction, now.rate);
+    m_wan.Change(from, to, Wan::Cause::FAULT, now);
 }
 
 } // namespace etcdlab

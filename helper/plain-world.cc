@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "helper/plain-world.h"
 
+#include "helper/build-network.h"
 #include "helper/kv-client-helper.h"
-#include "helper/random-streams.h"
 #include "helper/tcp-proxy-helper.h"
 #include "helper/unreachable-members.h"
 #include "model/base/contains.h"
@@ -54,7 +54,7 @@ MembersAreReady(const Wan& wan, const std::vector<ns3::Ptr<EtcdMember>>& members
         std::ranges::count_if(members, [](const auto& member) { return member->IsReady(); }));
     return ready == members.size() ||
            (ready > 0 &&
-            ready + FindUnreachable(wan.ComputeRoutes(), members).members.size() == members.size());
+            ready + FindUnreachable(wan.CurrentRoutes(), members).members.size() == members.size());
 }
 
 /// Watches, leases and Kubernetes' API servers start only when all their endpoints are connected.
@@ -69,7 +69,7 @@ Duration
 TimeToConnect(const Scenario& scenario, const Wan& wan)
 {
     constexpr int ONE_WAY_TRIPS = 10;
-    const auto routes = wan.ComputeRoutes();
+    const auto& routes = wan.CurrentRoutes();
     Duration longest{0};
     for (const auto& client : scenario.ClientNodes())
     {
@@ -94,7 +94,7 @@ PlainWorld::PlainWorld(const Scenario& scenario, MessageLog* log)
     EventLoop::Install();
     ns3::RngSeedManager::SetSeed(1);
     ns3::RngSeedManager::SetRun(scenario.seed);
-    BuildNetwork();
+    BuildNetwork(scenario, m_wan);
     for (const auto& name : scenario.topology.members)
     {
         m_cluster.SetConfig(name, scenario.Member(name));
@@ -114,21 +114,6 @@ PlainWorld::PlainWorld(const Scenario& scenario, MessageLog* log)
 PlainWorld::~PlainWorld()
 {
     ns3::Simulator::Destroy();
-}
-
-void
-PlainWorld::BuildNetwork()
-{
-    for (const auto& name : m_scenario.Nodes())
-    {
-        m_wan.AddNode(name);
-    }
-    for (const auto& [ends, link] : m_scenario.AllLinks())
-    {
-        m_wan.AddLink(ends.first, ends.second, link);
-    }
-    m_wan.Install();
-    m_wan.AssignStreams(LINK_STREAMS);
 }
 
 void

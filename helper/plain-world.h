@@ -22,8 +22,8 @@ namespace etcdlab
 
 /**
  * A simulated world: the nodes and applications of a scenario, on ns-3. It leaves out a Kubernetes
- * cluster, faults and Prometheus, which World adds. ns-3 has one simulator, so only one world can
- * exist at a time. A destroyed world leaves nothing behind in ns-3.
+ * cluster, faults, Prometheus, background traffic and link traces, which World adds. ns-3 has one
+ * simulator, so only one world can exist at a time. A destroyed world leaves nothing behind in ns-3.
  *
  * What happens, in order:
  * 1. The members start at time 0.
@@ -148,7 +148,6 @@ class PlainWorld
     std::vector<ns3::Ptr<KvClient>> m_clients;
 
   private:
-    void BuildNetwork();
     /// Start the next phase if everything in this one is ready; else check again soon.
     void Advance();
     void ReportProgress(const Progress& progress);

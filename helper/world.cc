@@ -11,7 +11,8 @@ namespace etcdlab
 {
 
 World::World(const Scenario& scenario, MessageLog* log)
-    : PlainWorld(scenario, log)
+    : PlainWorld(scenario, log),
+      m_conditions(m_wan, scenario.background, SimulatedBulk(*m_transport->network, m_wan))
 {
     if (scenario.prometheus)
     {
@@ -206,6 +207,7 @@ World::BeginLoad()
     {
         m_loadBegin = Now();
         m_loadBegins();
+        m_conditions.BeginLoad();
         if (m_faults)
         {
             m_faults->Start("load");
@@ -264,6 +266,7 @@ void
 World::Begin()
 {
     MakeFaults();
+    m_conditions.BeginWarmUp();
     if (m_kubernetes)
     {
         BeginLoad();

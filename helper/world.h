@@ -4,6 +4,7 @@
 
 #include "helper/fault-injector.h"
 #include "helper/kubernetes-helper.h"
+#include "helper/network-conditions.h"
 #include "helper/observers.h"
 #include "helper/plain-world.h"
 #include "helper/watch-recorder.h"
@@ -18,7 +19,8 @@
 namespace etcdlab
 {
 
-/// The world of any scenario: a PlainWorld with a Kubernetes cluster, faults, Prometheus, and observers.
+/// The world of any scenario: a PlainWorld with a Kubernetes cluster, faults, Prometheus, network
+/// conditions, and observers.
 class World : public PlainWorld
 {
   public:
@@ -100,6 +102,11 @@ class World : public PlainWorld
         return m_faults.get();
     }
 
+    NetworkConditions& GetConditions()
+    {
+        return m_conditions;
+    }
+
     /// What faults have struck so far.
     const FaultLog& GetFaultLog() const;
 
@@ -149,6 +156,7 @@ class World : public PlainWorld
     WatchRecorder m_watchRecorder;
     std::unique_ptr<FaultInjector> m_faults; //!< nullptr without faults, or before they start
     std::optional<Duration> m_loadBegin;
+    NetworkConditions m_conditions;
 };
 
 } // namespace etcdlab

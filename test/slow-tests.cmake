@@ -13,7 +13,7 @@ set(ETCDLAB_SLOW_TESTS
     *RandomWorlds.*/1 *RandomWorlds.*/2 *RandomWorlds.*/3 *RandomWorlds.*/4 *RandomWorlds.*/5 *RandomWorlds.*/6 *RandomWorlds.*/7
     *RoughWorlds.*/0 *RoughWorlds.*/1 *RoughWorlds.*/3
     # Exhaustive checks.
-    */Labs.FitEachStudent/* */Labs.*/06_disks */Labs.*/10_large_objects LabClass.ThirtyStudentsInAnExam
+    */Labs.FitEachStudent/* */Labs.*/06_disks */Labs.*/10_large_objects */Labs.Wrong*/15_backup LabClass.ThirtyStudentsInAnExam
     */Labs.WrongAnswers*/08_quorum */Labs.WrongAnswers*/12_five_cities */Labs.WrongAnswers*/14_clients_that_know
     Schema.AgreesWithTheReader*
     # Whole Helm installs beyond the first.

@@ -69,6 +69,21 @@ ExplainNotes(const Scenario& scenario)
         "direction, so a single request can be faster or slower.");
     add(AnyLink(scenario, [](const LinkConfig& link) { return link.loss.value > 0; }),
         "Links lose packets. Each retransmission adds an RTT or a retransmission timeout.");
+    for (const auto& line : scenario.AllLines())
+    {
+        const auto& [first, second] = line.ends;
+        add(line.link.shared.value_or(false) && line.carries.size() > 1,
+            "The line " + first + "-" + second + " (" + Format(line.link.rate) +
+                ") is shared. The totals give each message its full rate, but messages that cross "
+                "it together, such as the copies of an entry, wait for each other.");
+    }
+    add(!scenario.interfaces.empty(),
+        "The totals leave out the network interfaces, where a leader's copies of an entry wait for "
+        "each other.");
+    add(!scenario.background.empty(),
+        "The totals leave out background traffic, which can add any amount of queueing delay.");
+    add(AnyLink(scenario, [](const LinkConfig& link) { return !link.trace.empty(); }),
+        "Links follow a trace. The totals use their own settings, or the trace's first RTT.");
     add(SyncTimesVary(scenario),
         "The fsync latency varies. The totals use the mean of each disk, but the fastest fsyncs "
         "complete the quorum.");

@@ -57,12 +57,7 @@ DelayFunction
 Delays(const Scenario& scenario, bool transmission)
 {
     const auto links = std::make_shared<std::map<NodePair, LinkConfig>>(scenario.AllLinks());
-    std::map<NodePair, Duration> delays;
-    for (const auto& [pair, link] : *links)
-    {
-        delays[pair] = link.MeanDelay();
-    }
-    const auto routes = std::make_shared<Routes>(scenario.Nodes(), delays);
+    const auto routes = std::make_shared<Routes>(scenario.AllRoutes());
     const std::string name = scenario.name;
     return [links, routes, name, transmission](
                const std::string& from, const std::string& to, std::uint64_t bytes) {

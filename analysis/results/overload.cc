@@ -170,9 +170,11 @@ FindOverload(const Scenario& scenario, const RunResult& result)
     {
         return std::nullopt;
     }
-    // After a burst of packet losses, a backlog grows for seconds and then drains again.
+    // After a burst of packet losses, a backlog grows for seconds and then drains again. So does a
+    // queue that another flow fills.
     const double throughput = ThroughputUnderLoad(result, arrivals);
-    if (!saturated && HasPacketLoss(scenario) &&
+    if (!saturated &&
+        (HasPacketLoss(scenario) || !scenario.background.empty() || scenario.NetworkChanges()) &&
         throughput > LOSS_SHORTFALL * workload.rate * static_cast<double>(clients.size()))
     {
         return std::nullopt;
@@ -188,6 +190,11 @@ BottleneckOf(const RunResult& result)
     // A short run also has a time in which its load builds up, so its utilization is lower.
     if (busiest == result.utilization.end() || Demand(*busiest, result) < SATURATED)
     {
+        if (const auto line = result.facts.lines.find(result.facts.congestedLine);
+            line != result.facts.lines.end())
+        {
+            return {Utilization::LINE, line->first, line->second.all.utilization};
+        }
         return result.fsyncBound.value_or(Utilization{Utilization::WINDOW, ""});
     }
     // Round robin keeps all members about equally busy, but only the leader cannot be left behind.

@@ -18,6 +18,7 @@ NamesOfRunFiles()
     return {"summary.json",
             "requests.csv",
             "members.csv",
+            "lines.csv",
             "scenario.json",
             "targets.json",
             "metrics.om",
@@ -38,6 +39,10 @@ ResultFiles(const RunResult& result)
     if (!result.samples.empty())
     {
         files["members.csv"] = [&result] { return MembersCsv(result.samples); };
+    }
+    if (!result.lineSamples.empty())
+    {
+        files["lines.csv"] = [&result] { return LinesCsv(result.lineSamples); };
     }
     if (result.monitoring)
     {

@@ -54,6 +54,23 @@ constexpr auto MEMBERS_CSV = [](auto& v, auto& s) {
             s.dbInUseBytes);
 };
 
+constexpr auto LINES_CSV = [](auto& v, auto& s) {
+    v.Field({"time_s", "s", "simulated time at which the interval begins"}, s.time);
+    v.Field({"interval_s", "s", "its length: 0.1 s, or more in a run of over a minute"},
+            s.interval);
+    v.Field({"line", "", "one direction of a line, as in `lines` of summary.json"}, s.line);
+    v.Field({"traffic", "", "`raft`, `snapshots`, `clients` or `background`"}, s.traffic);
+    v.Field({"busy_ms", "ms", "time for which the line was sending this traffic"}, s.busy);
+    v.Derived({"utilization", "", "the same as a fraction of the interval"},
+              Share{s.Utilization()});
+    v.Field({"bytes", "bytes", "bytes that were sent, with IP headers"}, s.bytes);
+    v.Field({"packets", "", "packets that were sent"}, s.packets);
+    v.Field({"dropped", "", "packets that the queue dropped"}, s.dropped);
+    v.Field({"mean_queue_ms", "ms", "mean queueing delay of the packets that were sent"},
+            s.meanWait);
+    v.Field({"max_queue_ms", "ms", "their longest queueing delay"}, s.longestWait);
+};
+
 /// The measured log that the model is compared with lacks the last three columns.
 constexpr auto ETCD_REQUESTS_CSV = [](auto& v, auto& r) {
     v.Field({"t_s", "s", "time at which the API server sent the request"}, r.start);
@@ -153,6 +170,7 @@ ResultTables()
 {
     return {{"requests.csv", ListColumns<RequestRecord>(REQUESTS_CSV).columns},
             {"members.csv", ListColumns<MemberSample>(MEMBERS_CSV).columns},
+            {"lines.csv", ListColumns<LineSample>(LINES_CSV).columns},
             {"etcd-requests.csv", ListColumns<kube::EtcdRequest>(ETCD_REQUESTS_CSV).columns},
             {"api-requests.csv", ListColumns<kube::ApiRequest>(API_REQUESTS_CSV).columns},
             {"pods.csv", ListColumns<kube::PodCounts>(PODS_CSV).columns}};
@@ -168,6 +186,12 @@ std::string
 MembersCsv(const std::vector<MemberSample>& samples)
 {
     return WriteColumns(MEMBERS_CSV, samples);
+}
+
+std::string
+LinesCsv(const std::vector<LineSample>& samples)
+{
+    return WriteColumns(LINES_CSV, samples);
 }
 
 std::string
@@ -207,6 +231,12 @@ std::vector<MemberSample>
 ParseMembers(std::string_view text, const std::filesystem::path& origin)
 {
     return ReadResultTable<MemberSample>(MEMBERS_CSV, text, origin);
+}
+
+std::vector<LineSample>
+ParseLines(std::string_view text, const std::filesystem::path& origin)
+{
+    return ReadResultTable<LineSample>(LINES_CSV, text, origin);
 }
 
 std::vector<kube::PodCounts>

@@ -26,6 +26,12 @@ std::vector<kube::PodCounts> ParsePods(std::string_view text, const std::filesys
 /// Read the output of MembersCsv. @throws FileError with the line
 std::vector<MemberSample> ParseMembers(std::string_view text, const std::filesystem::path& origin);
 
+/// lines.csv
+std::string LinesCsv(const std::vector<LineSample>& samples);
+
+/// Read the output of LinesCsv. @throws FileError with the line
+std::vector<LineSample> ParseLines(std::string_view text, const std::filesystem::path& origin);
+
 namespace kube
 {
 

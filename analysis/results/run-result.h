@@ -2,6 +2,7 @@
 // The results of a run as plain data. The simulation fills them; summary.h writes them to files.
 #pragma once
 
+#include "analysis/results/line-use.h"
 #include "analysis/results/outcomes.h"
 #include "analysis/results/run-course.h"
 #include "analysis/results/traffic.h"
@@ -139,10 +140,11 @@ struct Utilization
     static constexpr const char* CPU = "cpu";
     static constexpr const char* DISK = "disk";
     static constexpr const char* LINK = "link";
+    static constexpr const char* LINE = "line";
     static constexpr const char* WINDOW = "window"; //!< Of flow control: without place and share.
 
     std::string resource;
-    std::string at;   //!< A node, or the direction of a link: "api to e1".
+    std::string at;   //!< A node, the direction of a link ("api to e1"), or LineUse::Name.
     double share = 0; //!< Of its capacity.
     bool operator==(const Utilization&) const = default;
 };
@@ -173,6 +175,8 @@ struct RunFacts
     std::optional<Intervals> intervals = {};    //!< Older results have none.
     std::optional<Utilization> bottleneck = {}; //!< Only if the cluster was overloaded.
     std::vector<Warning> warnings = {};
+    std::map<std::string, LineUse> lines = {}; //!< Those that carried traffic, by LineUse::Name.
+    std::string congestedLine = {};            //!< See CongestedLine.
     bool operator==(const RunFacts&) const = default;
 };
 
@@ -221,6 +225,7 @@ struct RunResult
     /// A disk that was in fsync nearly all the time, each for longer than an RTT. With group commit
     /// that happens long before it limits anything, so it is not in `utilization`.
     std::optional<Utilization> fsyncBound = {};
+    std::vector<LineSample> lineSamples = {}; //!< By line, class of traffic, and time.
 };
 
 } // namespace etcdlab

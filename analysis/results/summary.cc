@@ -85,10 +85,42 @@ Describe(SummaryVisitor& v, Intervals& i)
 void
 Describe(SummaryVisitor& v, Utilization& u)
 {
-    v.Field({"resource", "", "`cpu`, `disk`, `link`, or `window` if none of these is saturated"},
+    v.Field({"resource",
+             "",
+             "`cpu`, `disk`, `link`, `line`, or `window` if none of these is saturated"},
             u.resource);
-    v.Field({"at", "", "a node, or the direction of a link"}, u.at);
+    v.Field({"at", "", "a node, the direction of a link, or a key of `lines`"}, u.at);
     v.Field({"utilization", "", "the fraction of its capacity that was used"}, u.share);
+}
+
+void
+Describe(SummaryVisitor& v, LineLoad& l)
+{
+    v.Field({"utilization", "", "fraction of the time in which the line was sending this traffic"},
+            l.utilization);
+    v.Field({"bytes", "bytes", "bytes that were sent, with IP headers"}, l.bytes);
+    v.Field({"packets", "", "packets that were sent"}, l.packets);
+    v.Field({"dropped", "", "packets that the queue dropped"}, l.dropped);
+    v.Field({"mean_queue_ms", "ms", "mean queueing delay of the packets that were sent"},
+            l.meanWait);
+    v.Field({"max_queue_ms", "ms", "their longest queueing delay"}, l.longestWait);
+}
+
+void
+Describe(SummaryVisitor& v, LineUse& l)
+{
+    v.Field({"from", "", "the sending end; empty for what a network interface receives"}, l.from);
+    v.Field({"to", "", "the receiving end; empty for what a network interface sends"}, l.to);
+    v.Field({"rate_bps", "bit/s", "the line's `rate`, which a trace or a fault may have changed"},
+            l.bitsPerSecond);
+    v.Field({"queue", "packets", "the line's `queue`"}, l.queue);
+    v.Field({"queue_discipline", "", "the line's `queue_discipline`"}, l.queueDiscipline);
+    v.Field({"all", "", "all traffic together"}, l.all);
+    v.Map("traffic", {"<class>", "", "`raft`, `snapshots`, `clients` or `background`"}, l.traffic);
+    v.Field({"waited_behind",
+             "",
+             "the class that the line mostly carried when Raft or client packets waited longest"},
+            l.waitedBehind);
 }
 
 void
@@ -283,6 +315,18 @@ Describe(SummaryVisitor& v, Summary& s)
     DescribeDirections(
         v, "links", {"<node>", "", "traffic from the first node to the second"}, f.links);
     v.Field({"traffic", "", "network traffic during the measured load"}, s.traffic, InFile::NEWER);
+    v.Map("lines",
+          {"<line>",
+           "",
+           "one direction of a [line](../explanation/network-model.md#lines) during the measured "
+           "load, such as `fra->ams`, or of a network interface, such as `e1:out` and `e1:in`"},
+          f.lines,
+          OnlyIf(!f.lines.empty()));
+    v.Field({"congested_line",
+             "",
+             "the line that explains much of the mean or the peak latency, if there is one"},
+            f.congestedLine,
+            OnlyIf(!f.congestedLine.empty()));
     v.Field({"kubernetes", "", "present only with a Kubernetes cluster"}, s.kubernetes);
     v.Group({"metrics"}, OnlyIf(!s.metrics.empty()), [&] {
         const ResultKey each{"<key>", "", "a value of one of the scenario's `metrics`"};

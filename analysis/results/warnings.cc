@@ -28,11 +28,18 @@ constexpr auto WARNING_KINDS = std::to_array<WarningKind>({
      "the run is too short to meet slow fsyncs or packet losses that the scenario describes"},
     {"until-not-met", "the run ended before its `until` was met"},
     {"no-steady-state",
-     "the statistics of a run with faults, Kubernetes or logged requests vary over time"},
+     "the statistics of a run with faults, Kubernetes, logged requests or a changing network vary "
+     "over time"},
     {"assumed-disk-tail", "the result depends on fsync latencies above the last given percentile"},
     {"loss-limited",
      "the load is close to what TCP can carry over a lossy link, where the model is least "
      "accurate"},
+    {"needs-packets",
+     "a queue overflowed, which the transport `message` models less accurately than `tcp`"},
+    {"default-queue",
+     "the result depends on the length of a queue that the scenario does not specify"},
+    {"background-unused",
+     "a background flow started after the run ended, or met none of the cluster's traffic"},
     {"ideal-resources", "a capacity is only an upper bound, because disks or CPUs cost no time"},
     {"flat-curve",
      "a capacity is imprecise, because p99 is close to its target over a wide range of rates"},
@@ -216,6 +223,64 @@ LossWarning(const Scenario& scenario, const RunResult& result)
 }
 
 void
+AddLineWarnings(const Scenario& scenario, const RunResult& result, std::vector<Warning>& warnings)
+{
+    const auto& facts = result.facts;
+    const auto anyLine = [&facts](auto holds) {
+        const auto found =
+            std::ranges::find_if(facts.lines, [&](const auto& line) { return holds(line.second); });
+        return found == facts.lines.end() ? nullptr : &found->second;
+    };
+    const auto* overflowed = anyLine([](const LineUse& line) { return line.all.dropped > 0; });
+    if (overflowed != nullptr && scenario.transport == "message")
+    {
+        warnings.push_back({"needs-packets",
+                            "the queue of " + LineText(overflowed->Name()) +
+                                " overflowed, so the result depends on how TCP recovers from "
+                                "losses; confirm it with --set transport=tcp"});
+    }
+    // Equipment usually buffers less than this (RFC 3439 recommends 250 ms).
+    constexpr Duration DEEP_BUFFER = std::chrono::milliseconds(250);
+    if (const auto* deep = anyLine([DEEP_BUFFER](const LineUse& line) {
+            return line.queue == DEFAULT_QUEUE && line.OfRequests().longestWait > DEEP_BUFFER;
+        }))
+    {
+        warnings.push_back({"default-queue",
+                            "packets waited up to " + SpokenTime(deep->OfRequests().longestWait) +
+                                " for " + LineText(deep->Name()) +
+                                ", whose queue has the default length of " +
+                                std::to_string(DEFAULT_QUEUE) +
+                                " packets; a shorter one would drop them instead, so set its queue "
+                                "to that of your equipment"});
+    }
+    const auto load = facts.simulatedTime - ArrivalWindow(result.requests).start;
+    std::vector<std::string> late;
+    for (const auto& [name, flow] : scenario.background)
+    {
+        if (flow.at >= load)
+        {
+            late.push_back(name);
+        }
+    }
+    const auto meets = [](const LineUse& line) {
+        return line.traffic.contains(TRAFFIC_CLASS_NAMES.back()) && line.traffic.size() > 1;
+    };
+    if (!late.empty())
+    {
+        warnings.push_back({"background-unused",
+                            "the run ended before the background flow " + SpokenList(late) +
+                                " started; raise workload.duration or workload.count"});
+    }
+    else if (!scenario.background.empty() && anyLine(meets) == nullptr)
+    {
+        warnings.push_back({"background-unused",
+                            "no line carried both background traffic and the cluster's during the "
+                            "measured load, so the background had no effect; a link between sites "
+                            "is a shared line only if it has a rate"});
+    }
+}
+
+void
 AddOutcomeWarnings(const Scenario& scenario,
                    const RunResult& result,
                    std::vector<Warning>& warnings)
@@ -288,6 +353,10 @@ BottleneckText(const Utilization& bottleneck, const std::string& leader)
         return "probably a flow-control window (TCP, HTTP/2 or Raft's in-flight limit), because no "
                "CPU, disk or link is saturated";
     }
+    if (resource == Utilization::LINE)
+    {
+        return LineText(at) + " (" + busy;
+    }
     if (resource == Utilization::LINK)
     {
         return "the link from " + at + " (" + busy;
@@ -309,6 +378,7 @@ AddSteadyState(const Scenario& scenario, const SteadyState& state, RunResult& re
         facts.offeredPerSecond = SixDecimals(scenario.workload.rate *
                                              static_cast<double>(scenario.ClientNodes().size()));
     }
+    facts.congestedLine = CongestedLine(result);
     if (state.overload)
     {
         facts.bottleneck = BottleneckOf(result);
@@ -334,6 +404,10 @@ AddSteadyState(const Scenario& scenario, const SteadyState& state, RunResult& re
                                           SpokenCount(until->requests, "request") +
                                           " per API server; raise the limit with workload.count"});
         }
+    }
+    if (!facts.lines.empty() && !result.requests.empty())
+    {
+        AddLineWarnings(scenario, result, facts.warnings);
     }
     AddOutcomeWarnings(scenario, result, facts.warnings);
     std::ranges::copy(CodedScenarioWarnings(scenario), std::back_inserter(facts.warnings));

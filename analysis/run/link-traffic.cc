@@ -54,4 +54,16 @@ CollectLoad(const Scenario& scenario, const Wan& wan, const std::vector<LinkLoad
     return all;
 }
 
+void
+CollectLines(const Wan& wan, Duration end, RunResult& result)
+{
+    for (const auto& [ends, line] : wan.Lines())
+    {
+        for (const std::size_t direction : {0, 1})
+        {
+            AddLineUse(line->config, direction, line->meters[direction].HistoryUntil(end), result);
+        }
+    }
+}
+
 } // namespace etcdlab

@@ -21,4 +21,7 @@ std::vector<LinkLoad> CollectLoad(const Scenario& scenario,
                                   const Wan& wan,
                                   const std::vector<LinkLoad>& before);
 
+/// Add what the lines carried from the first measured request until `end`.
+void CollectLines(const Wan& wan, Duration end, RunResult& result);
+
 } // namespace etcdlab

@@ -60,13 +60,15 @@ MemberRecorder::MemberRecorder(World& world, RunLog& log)
         Follow(*member);
     }
     world.OnJoined([this](const auto& member) { Follow(*member); });
-    world.OnFault([this](const FaultRecord&) {
+    const auto lookAgain = [this] {
         for (auto& one : m_members)
         {
             LookAtFaults(one);
             Look(one);
         }
-    });
+    };
+    world.OnFault([lookAgain](const FaultRecord&) { lookAgain(); });
+    world.GetWan().OnReroute(lookAgain);
 }
 
 void
@@ -112,7 +114,8 @@ bool
 MemberRecorder::IsCut(const std::string& from, const std::string& to) const
 {
     const auto* faults = m_world.GetFaults();
-    return faults != nullptr && faults->GetHooks()->Links().Cuts(m_routes.Path(from, to));
+    return faults != nullptr &&
+           faults->GetHooks()->Links().Cuts(m_world.GetWan().CurrentRoutes().Path(from, to));
 }
 
 void
@@ -231,13 +234,15 @@ MemberRecorder::LookAtFaults(Followed& one)
     standing.apart.clear();
     const auto& scenario = m_world.GetScenario();
     const auto members = scenario.AllMembers();
-    const bool delaysChange = std::ranges::any_of(
-        scenario.faults, [](const auto& fault) { return fault.type.name == "link-change"; });
+    const bool delaysChange =
+        scenario.NetworkChanges() || std::ranges::any_of(scenario.faults, [](const auto& fault) {
+            return fault.type.name == "link-change";
+        });
     const auto isTooFar = [&](const std::string& node) {
         return !delaysChange && Contains(members, node) &&
                CannotConnect(m_routes, name, scenario.Member(name), node, scenario.Member(node));
     };
-    for (const auto& node : m_world.GetWan().Nodes())
+    for (const auto& node : scenario.Nodes())
     {
         if (IsCut(name, node) || IsCut(node, name) || isTooFar(node))
         {

@@ -145,6 +145,7 @@ RunJudge::FaultsOver() const
 bool
 RunJudge::Settle()
 {
+    m_world.GetConditions().End();
     const auto start = std::max(FaultsOver(), Now());
     while (Now() < start + AT_LEAST || (!IsSettled() && Now() < start + LIMIT))
     {

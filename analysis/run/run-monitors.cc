@@ -68,15 +68,22 @@ UtilizationMonitor::Finish(RunResult& result) const
             std::max(ToSeconds(spent) / static_cast<double>(cores), ToSeconds(m_applying.at(node))),
             time));
     }
-    const auto links = scenario.AllLinks();
+    for (const auto& [name, line] : result.facts.lines)
+    {
+        if (!Contains(lagging, line.from) && !Contains(lagging, line.to))
+        {
+            all.push_back({Utilization::LINE, name, line.ClusterUtilization()});
+        }
+    }
     for (const auto& link : result.load)
     {
         const auto& [first, second] = link.ends;
-        if (Contains(lagging, first) || Contains(lagging, second))
+        const auto rate =
+            static_cast<double>(m_world.GetWan().GetLink(first, second).config.rate.bitsPerSecond);
+        if (rate == 0 || Contains(lagging, first) || Contains(lagging, second))
         {
-            continue;
+            continue; // a link without a rate is part of a line
         }
-        const auto rate = static_cast<double>(links.at(link.ends).rate.bitsPerSecond);
         const auto measured = end - m_world.GetLoadBegin().value_or(end);
         all.push_back(Busy(Utilization::LINK,
                            first + " to " + second,

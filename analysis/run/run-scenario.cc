@@ -216,7 +216,7 @@ Accuse(const World& world, const std::vector<check::Finding>& findings)
 std::vector<Warning>
 UnreachableWarnings(World& world)
 {
-    const auto routes = world.GetWan().ComputeRoutes();
+    const auto& routes = world.GetWan().CurrentRoutes();
     const auto unreachable = FindUnreachable(routes, world.GetMembers());
     const auto& scenario = world.GetScenario();
     std::vector<Warning> warnings;
@@ -296,6 +296,7 @@ RunAndJudge(World& world, const RunWatch& watch, RunRecorder* recorder, RunResul
         result.facts.warnings = unreachable;
         result.facts.until = until ? std::optional(until->Facts()) : std::nullopt;
         result.load = CollectLoad(scenario, world.GetWan(), warmup);
+        CollectLines(world.GetWan(), Now(), result);
         if (sampler)
         {
             result.samples = sampler->Finish();

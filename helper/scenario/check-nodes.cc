@@ -4,6 +4,7 @@
 #include "model/base/nearest.h"
 
 #include <algorithm>
+#include <cctype>
 #include <set>
 #include <tuple>
 
@@ -24,6 +25,21 @@ IsNodeName(const std::string& name)
     };
     return !name.empty() && name.size() <= LONGEST && isAlnum(name.front()) &&
            isAlnum(name.back()) && std::all_of(name.begin(), name.end(), isInner);
+}
+
+bool
+IsSiteName(const std::string& name)
+{
+    constexpr std::size_t LONGEST = 63;
+    const auto isOuter = [](char c) {
+        return std::isalnum(static_cast<unsigned char>(c)) || static_cast<unsigned char>(c) >= 0x80;
+    };
+    const auto isInner = [](char c) {
+        return static_cast<unsigned char>(c) >= 0x20 && c != 0x7f && c != '"' && c != '>';
+    };
+    return !name.empty() && name.size() <= LONGEST && isOuter(name.front()) &&
+           (isOuter(name.back()) || name.back() == ')') &&
+           std::all_of(name.begin(), name.end(), isInner);
 }
 
 namespace

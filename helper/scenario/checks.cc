@@ -3,14 +3,12 @@
 
 #include "model/base/contains.h"
 #include "model/base/nearest.h"
-#include "model/base/routes.h"
 #include "model/etcd/store/retention.h"
 #include "model/fault/fault-checks.h"
 #include "model/storage/sync-times.h"
 #include "model/workload/workload.h"
 
 #include <algorithm>
-#include <cctype>
 #include <set>
 
 namespace etcdlab
@@ -21,22 +19,6 @@ namespace
 
 /// embed/config.go: maxElectionMs
 constexpr Duration MAX_ELECTION_TIMEOUT = std::chrono::seconds(50);
-
-/// Letters of other scripts, blanks and signs may stand inside: "Dallas 1", "São Paulo".
-bool
-IsSiteName(const std::string& name)
-{
-    constexpr std::size_t LONGEST = 63;
-    const auto isOuter = [](char c) {
-        return std::isalnum(static_cast<unsigned char>(c)) || static_cast<unsigned char>(c) >= 0x80;
-    };
-    const auto isInner = [](char c) {
-        return static_cast<unsigned char>(c) >= 0x20 && c != 0x7f && c != '"' && c != '>';
-    };
-    return !name.empty() && name.size() <= LONGEST && isOuter(name.front()) &&
-           (isOuter(name.back()) || name.back() == ')') &&
-           std::all_of(name.begin(), name.end(), isInner);
-}
 
 class Checker
 {
@@ -51,8 +33,7 @@ class Checker
     {
         CheckName();
         CheckSites();
-        CheckSymmetric();
-        CheckReachable();
+        CheckNetwork(m_scenario, m_document);
         CheckLeader();
         CheckMember(m_scenario.member, "/member");
         for (const auto& [name, member] : m_scenario.memberOverrides)
@@ -132,6 +113,12 @@ class Checker
             {
                 const auto& node = standing[i];
                 const auto below = Below(at, std::to_string(i));
+                if (Contains(m_scenario.topology.routers, node))
+                {
+                    Fail(below,
+                         "a router is in no site: connect it with the link " +
+                             Quoted(site + "-" + node));
+                }
                 if (!Contains(nodes, node))
                 {
                     Fail(below, Unknown("node", node, nodes));
@@ -144,43 +131,6 @@ class Checker
                                                     : " is already in site " + other->second));
                 }
             }
-        }
-    }
-
-    /// A link that joins any nodes of a kind has no direction that it could have another delay in.
-    void CheckSymmetric() const
-    {
-        if (m_scenario.defaultLink && m_scenario.defaultLink->returnDelay)
-        {
-            Fail("/default_link/return_delay",
-                 "the default link has the same delay in both directions: define an asymmetric "
-                 "link under links");
-        }
-        for (const auto& [ends, link] : m_scenario.links)
-        {
-            if (ends.first == ends.second && link.returnDelay)
-            {
-                Fail(Below("/links", ends.first + "-" + ends.second) + "/return_delay",
-                     "a link within a site has the same delay in both directions");
-            }
-        }
-    }
-
-    void CheckReachable() const
-    {
-        std::map<NodePair, Duration> delays;
-        for (const auto& [pair, link] : m_scenario.AllLinks())
-        {
-            delays[pair] = link.MeanDelay();
-        }
-        const auto unreachable = Routes(m_scenario.Nodes(), delays).Unreachable();
-        if (!unreachable.empty())
-        {
-            const auto& [a, b] = unreachable.front();
-            Fail("/links",
-                 "no route between " + a + " and " + b +
-                     ": connect them with a link, directly or through other nodes, or set "
-                     "default_link");
         }
     }
 
@@ -475,7 +425,9 @@ class Checker
         const std::string found = s.kubernetes                          ? "a Kubernetes cluster"
                                   : !s.faults.empty() || s.randomFaults ? "faults"
                                   : s.workload.type.name == "replay"    ? "a replayed request trace"
-                                                                        : "";
+                                  : s.NetworkChanges()
+                                      ? "a link trace, or a background flow that starts or ends"
+                                      : "";
         if (s.until && !found.empty())
         {
             Fail("/until",

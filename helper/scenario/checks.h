@@ -20,4 +20,10 @@ void CheckNodes(const TopologyConfig& topology, const Document& document);
 /// @throws InputError for the first problem, with the place of the setting in `document`
 void CheckScenario(const Scenario& scenario, const Document& document);
 
+/// For sites and routers. Letters of other scripts, blanks and signs may stand inside: "São Paulo".
+bool IsSiteName(const std::string& name);
+
+/// The part of CheckScenario that concerns routers, links, interfaces and background flows.
+void CheckNetwork(const Scenario& scenario, const Document& document);
+
 } // namespace etcdlab

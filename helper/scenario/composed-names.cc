@@ -22,7 +22,8 @@ ComposeBelow(const Document& document, nlohmann::json& value, const std::string&
     if (value.is_string())
     {
         const bool isPath = pointer == "/extends" || pointer == "/workload/log" ||
-                            pointer == "/kubernetes/profile" || pointer == "/name";
+                            pointer == "/kubernetes/profile" || pointer == "/name" ||
+                            pointer == "/topology/graph" || pointer.ends_with("/trace");
         value = isPath ? value : nlohmann::json(Composed(value.get<std::string>()));
     }
     else if (value.is_object())

@@ -78,6 +78,13 @@ Document::Fail(std::string_view pointer, const InputProblem& problem) const
     throw InputError(PlaceOf(pointer).where, std::string(pointer), problem);
 }
 
+bool
+Gives(const json& object, const char* key)
+{
+    const auto found = object.find(key);
+    return found != object.end() && !found->is_null();
+}
+
 std::string
 Below(std::string_view pointer, std::string_view key)
 {

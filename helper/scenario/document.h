@@ -53,6 +53,9 @@ std::string Below(std::string_view pointer, std::string_view key);
 /// The keys in a pointer.
 std::vector<std::string> Keys(std::string_view pointer);
 
+/// Whether an object has a key whose value is not null.
+bool Gives(const nlohmann::json& object, const char* key);
+
 /// Read a file that the user named.
 /// @throws InputError with the reason and the most similar name in its directory
 std::string ReadInputFile(const std::filesystem::path& path);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Writes scenarios with every default spelled out.
 #include "helper/scenario/read-scenario.h"
+#include "helper/scenario/read-trace.h"
 #include "model/kubernetes/profile/profile-knobs.h"
 
 #include <nlohmann/json.hpp>
@@ -32,14 +33,10 @@ class JsonWriter
     template <class T>
     void Field(const char* name, const T& value, const Knob& knob)
     {
-        if constexpr (std::is_same_v<T, Duration>)
+        if (!knob.unwrittenIfUnset || !IsUnset(value, knob))
         {
-            if (knob.unwrittenIfUnset && value == Duration{0})
-            {
-                return;
-            }
+            m_object[name] = Leaf(value, knob);
         }
-        m_object[name] = Leaf(value, knob);
     }
 
     template <class T>
@@ -94,8 +91,12 @@ class JsonWriter
     }
 
     template <class T>
-    void Map(const char* name, const std::map<std::string, T>& map, const Knob&)
+    void Map(const char* name, const std::map<std::string, T>& map, const Knob& knob)
     {
+        if (map.empty() && knob.unwrittenIfUnset)
+        {
+            return;
+        }
         auto& object = m_object[name] = OrderedJson::object();
         for (const auto& [key, value] : map)
         {
@@ -135,6 +136,17 @@ class JsonWriter
     }
 
   private:
+    template <class T>
+    static bool IsUnset(const T& value, const Knob&)
+    {
+        return value == T{};
+    }
+
+    static bool IsUnset(const std::string& value, const Knob& knob)
+    {
+        return value == (knob.choices.size() == 0 ? "" : *knob.choices.begin());
+    }
+
     /// An item of a list or map. Objects contain only the settings that are given, because most
     /// settings have no meaning for most types.
     template <class T>
@@ -232,6 +244,11 @@ class JsonWriter
         return value;
     }
 
+    static OrderedJson Leaf(const LinkTrace& value, const Knob&)
+    {
+        return TraceText(value);
+    }
+
     static bool IsEmpty(const OrderedJson& value)
     {
         return value.is_null() || value == "" || value == OrderedJson::array() ||
@@ -252,8 +269,15 @@ class JsonWriter
 std::string
 EffectiveScenario(const Scenario& scenario)
 {
-    return JsonWriter::Write(scenario).dump(2, ' ', false, OrderedJson::error_handler_t::replace) +
-           "\n";
+    auto all = JsonWriter::Write(scenario);
+    if (scenario.defaultLink && scenario.defaultLink->queueDiscipline != DROP_TAIL)
+    {
+        for (auto& link : all["links"])
+        {
+            link.emplace("queue_discipline", DROP_TAIL); // or the link would inherit the other one
+        }
+    }
+    return all.dump(2, ' ', false, OrderedJson::error_handler_t::replace) + "\n";
 }
 
 } // namespace etcdlab

@@ -95,12 +95,8 @@ JsonReader::Map(const char* name,
 bool
 JsonReader::JoinsNodes(const nlohmann::json& defaultLink) const
 {
-    const auto gives = [](const nlohmann::json& object, const char* key) {
-        const auto found = object.find(key);
-        return found != object.end() && !found->is_null();
-    };
-    return !defaultLink.is_object() || gives(defaultLink, "delay") || gives(defaultLink, "rtt") ||
-           !gives(m_object, "links") || m_object["links"].empty();
+    return !defaultLink.is_object() || Gives(defaultLink, "delay") || Gives(defaultLink, "rtt") ||
+           Gives(defaultLink, "trace") || !Gives(m_object, "links") || m_object["links"].empty();
 }
 
 void
@@ -122,6 +118,11 @@ JsonReader::Links(const char* name, std::map<NodePair, LinkConfig>& links, const
     {
         hasDelay = JoinsNodes(*all);
         ReadGroup(*all, Below(m_pointer, "default_link"), common, !hasDelay);
+        common.trace.clear();
+        if (!common.shared && Gives(*all, "rate"))
+        {
+            common.shared = true;
+        }
     }
     std::map<NodePair, std::string> first;
     for (const auto& [key, link] : j->items())
@@ -142,6 +143,17 @@ JsonReader::Links(const char* name, std::map<NodePair, LinkConfig>& links, const
         }
         auto& read = links[pair] = common;
         ReadGroup(link, below, read, hasDelay);
+        if (pair.first == pair.second && Gives(link, "shared") && read.shared == true)
+        {
+            m_leaf.document.Fail(Below(below, "shared"),
+                                 "the nodes within a site share no line: to limit each node, use "
+                                 "interfaces");
+        }
+        const auto setsRate = [](const TraceStep& step) { return step.change.rate.has_value(); };
+        if (!read.shared && (Gives(link, "rate") || std::ranges::any_of(read.trace, setsRate)))
+        {
+            read.shared = true;
+        }
         if (read.returnDelay && key != pair.first + "-" + pair.second)
         {
             std::swap(read.delay, *read.returnDelay); // the name has the nodes in reverse order

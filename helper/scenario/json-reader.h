@@ -111,6 +111,29 @@ class JsonReader
              std::map<std::string, std::vector<std::string>>& map,
              const Knob& knob);
 
+    /// Objects, by name. Likewise.
+    template <class T>
+    void Map(const char* name, std::map<std::string, T>& map, const Knob&)
+    {
+        const auto* j = Take(name);
+        if (!j)
+        {
+            return;
+        }
+        const auto at = Below(m_pointer, name);
+        if (!j->is_object())
+        {
+            m_leaf.document.Fail(at, Mismatch("an object {\"name\": {...}}", Found(*j)));
+        }
+        for (const auto& [key, object] : j->items())
+        {
+            if (!object.is_null())
+            {
+                ReadGroup(object, Below(at, key), map[key]);
+            }
+        }
+    }
+
     void Links(const char* name, std::map<NodePair, LinkConfig>& links, const Knob& knob);
 
     void Overrides(const char* name,

@@ -2,6 +2,7 @@
 #include "helper/scenario/layers.h"
 
 #include "helper/scenario/composed-names.h"
+#include "helper/scenario/older-defaults.h"
 #include "helper/scenario/shipped.h"
 #include "helper/scenario/string-settings.h"
 #include "model/base/nearest.h"
@@ -36,13 +37,6 @@ IsPart(const std::vector<std::string>& keys)
     return !keys.empty() && (keys.back() == "disk" || keys.back() == "cpu") &&
            ((keys.size() == 2 && keys[0] == "member") ||
             (keys.size() == 3 && keys[0] == "member_overrides"));
-}
-
-bool
-Gives(const json& object, const char* key)
-{
-    const auto found = object.find(key);
-    return found != object.end() && !found->is_null();
 }
 
 /// The name under which `links` has a link: `name`, or its two nodes in the other order.
@@ -340,6 +334,7 @@ class Loader
         }
         RestoreStrings(document, "", "");
         ComposeNames(document);
+        KeepPrivateLinks(document);
         Document merged;
         if (Gives(document.value, "extends"))
         {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "helper/scenario/leaf-reader.h"
 
+#include "helper/scenario/read-trace.h"
 #include "model/base/contains.h"
 #include "model/base/cpu-profile.h"
 #include "model/storage/disk-profile.h"
@@ -389,6 +390,23 @@ LeafReader::Read(const json& j, const std::string& at, NodeGroups& value, const 
     }
 }
 
+void
+LeafReader::Read(const json& j, const std::string& at, LinkTrace& value, const Knob&) const
+{
+    if (!j.is_string())
+    {
+        document.Fail(at, Mismatch("the name or the text of a CSV file", Found(j)));
+    }
+    try
+    {
+        value = j == "" ? LinkTrace() : ReadTrace(j.get<std::string>(), "the trace");
+    }
+    catch (const InputError& error)
+    {
+        document.Fail(at, error.what());
+    }
+}
+
 namespace
 {
 
@@ -449,6 +467,13 @@ void
 LeafReader::ReadRtt(const json& j, const std::string& at, LinkConfig& link, bool hasDelay) const
 {
     const auto given = [&j](const char* key) { return j.contains(key) && !j.at(key).is_null(); };
+    const auto traced = std::ranges::find_if(
+        link.trace, [](const TraceStep& step) { return step.change.delay.has_value(); });
+    if (!given("rtt") && !given("delay") && traced != link.trace.end())
+    {
+        link.delay = *traced->change.delay;
+        return;
+    }
     if (given("rtt") ? given("delay") : !given("delay") && !hasDelay)
     {
         document.Fail(at,
@@ -477,6 +502,8 @@ LeafReader::ReadPair(const std::string& name, const std::string& at, const Scena
     {
         nodes.push_back(site);
     }
+    const auto& routers = scenario.topology.routers;
+    nodes.insert(nodes.end(), routers.begin(), routers.end());
     const auto isNode = [&nodes](const std::string& n) { return Contains(nodes, n); };
     std::vector<NodePair> readings;
     std::string unknown; // the end that is no node; preferably the other end is one
@@ -501,7 +528,11 @@ LeafReader::ReadPair(const std::string& name, const std::string& at, const Scena
             at,
             name.find('-') == std::string::npos
                 ? "a link is named by its two nodes, as in \"a-b\", found " + Quoted(name)
-                : Unknown(sites.empty() ? "node" : "node or site", unknown, nodes) +
+                : Unknown(!routers.empty() ? "node, router or site"
+                          : sites.empty()  ? "node"
+                                           : "node or site",
+                          unknown,
+                          nodes) +
                       (document.FileOf("/topology").empty()
                            ? "; the links must match the new nodes. To connect all of them, add "
                              "--set links=null --set default_link.rtt=50ms"
@@ -517,7 +548,7 @@ LeafReader::ReadPair(const std::string& name, const std::string& at, const Scena
         document.Fail(at, message + ": rename a node");
     }
     auto& [a, b] = readings[0];
-    if (sites.contains(a) != sites.contains(b))
+    if (sites.contains(a) != sites.contains(b) && !Contains(routers, a) && !Contains(routers, b))
     {
         document.Fail(at,
                       "joins the site " + (sites.contains(a) ? a : b) + " and the node " +

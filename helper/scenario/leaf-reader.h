@@ -65,6 +65,12 @@ struct LeafReader
               NodeGroups& value,
               const Knob& knob) const;
 
+    /// The text of a CSV file.
+    void Read(const nlohmann::json& j,
+              const std::string& at,
+              LinkTrace& value,
+              const Knob& knob) const;
+
     /// Set a disk or a processor to the profile that `j` names. @return the object with its single
     /// figures
     const nlohmann::json& StartFromProfile(const nlohmann::json& j,
@@ -74,12 +80,12 @@ struct LeafReader
                                            const std::string& at,
                                            CpuConfig& cpu) const;
     /// Read a link's `rtt`, which is twice its `delay`. Exactly one of the two must be given, or at
-    /// most one if the link has a delay already.
+    /// most one if the link has a delay already or its trace has one.
     void ReadRtt(const nlohmann::json& j,
                  const std::string& at,
                  LinkConfig& link,
                  bool hasDelay) const;
-    /// The two nodes, or the two sites, in a link's name.
+    /// The two ends in a link's name: nodes, routers or sites.
     NodePair ReadPair(const std::string& name,
                       const std::string& at,
                       const Scenario& scenario) const;

@@ -3,6 +3,8 @@
 
 #include "model/base/versions.h"
 
+#include <algorithm>
+#include <array>
 #include <utility>
 
 namespace etcdlab
@@ -105,6 +107,26 @@ AddOlderDefaults(Document& document)
             {
                 GiveUnlessGiven(*block, older);
             }
+        }
+    }
+}
+
+void
+KeepPrivateLinks(Document& document)
+{
+    auto& scenario = document.value;
+    const auto has = [&scenario](const char* key) { return scenario.contains(key); };
+    if (!std::ranges::all_of(std::array{"accounting", "default_link", "member_overrides"}, has))
+    {
+        return;
+    }
+    for (auto* link : BlocksAt(scenario, "/links/*"))
+    {
+        const auto gives = [link](const char* key) { return Gives(*link, key); };
+        if (std::ranges::all_of(std::array{"delay", "rate", "queue", "loss", "jitter"}, gives) &&
+            !gives("shared"))
+        {
+            (*link)["shared"] = false;
         }
     }
 }

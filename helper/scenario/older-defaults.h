@@ -14,6 +14,10 @@ inline constexpr char CURRENT_DEFAULTS[] = "0.6.0";
 /// the document gives stays. Mistakes in it stay, too, for the reader to name.
 void AddOlderDefaults(Document& document);
 
+/// A scenario.json that 0.5.0 or an earlier release saved spells out every rate, but its sites shared no
+/// lines. Such a file is recognized by the defaults that it spells out, and gets `"shared": false`.
+void KeepPrivateLinks(Document& document);
+
 /// Whether a scenario's release chooses the lengths that its workload does not give.
 bool HasAutomaticLengths(const nlohmann::json& scenario);
 

@@ -5,6 +5,7 @@
 #include "helper/scenario/json-reader.h"
 #include "helper/scenario/layers.h"
 #include "helper/scenario/older-defaults.h"
+#include "helper/scenario/read-network-files.h"
 
 namespace etcdlab
 {
@@ -31,6 +32,7 @@ Read(Document document, const std::string& label, const std::vector<std::string>
     {
         ApplySetting(document, setting);
     }
+    InlineNetworkFiles(document);
     AddOlderDefaults(document);
     Scenario scenario;
     scenario.name = std::filesystem::path(label).stem().string();

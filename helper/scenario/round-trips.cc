@@ -6,25 +6,9 @@
 namespace etcdlab
 {
 
-namespace
-{
-
-std::map<NodePair, Duration>
-Delays(const Scenario& scenario)
-{
-    std::map<NodePair, Duration> delays;
-    for (const auto& [pair, link] : scenario.AllLinks())
-    {
-        delays[pair] = link.MeanDelay();
-    }
-    return delays;
-}
-
-} // namespace
-
 RoundTrips::RoundTrips(const Scenario& scenario)
     : m_members(scenario.topology.members),
-      m_routes(scenario.Nodes(), Delays(scenario))
+      m_routes(scenario.AllRoutes())
 {
 }
 

@@ -5,41 +5,9 @@
 #include "model/workload/workload.h"
 
 #include <algorithm>
-#include <cmath>
-#include <utility>
 
 namespace etcdlab
 {
-
-namespace
-{
-
-/// The link between two nodes before any `delay_factor`; none if nothing joins them.
-std::optional<LinkConfig>
-LinkOf(const Scenario& scenario, const NodePair& nodes)
-{
-    const auto& links = scenario.links;
-    if (const auto own = links.find(nodes); own != links.end())
-    {
-        return own->second;
-    }
-    const auto from = scenario.topology.SiteOf(nodes.first);
-    const auto to = scenario.topology.SiteOf(nodes.second);
-    const auto ofSites =
-        from.empty() || to.empty() ? links.end() : links.find(MakeNodePair(from, to));
-    if (ofSites == links.end())
-    {
-        return scenario.defaultLink;
-    }
-    auto link = ofSites->second;
-    if (link.returnDelay && to < from)
-    {
-        std::swap(link.delay, *link.returnDelay); // the sites' names are in the other order
-    }
-    return link;
-}
-
-} // namespace
 
 void
 Scenario::Complete()
@@ -50,12 +18,27 @@ Scenario::Complete()
         config.Complete();
     }
     client.tls = client.tls.value_or(kubernetes.has_value());
+    for (auto& [ends, link] : links)
+    {
+        const bool leavesSite = ends.first != ends.second && (topology.sites.contains(ends.first) ||
+                                                              topology.sites.contains(ends.second));
+        link.shared = leavesSite ? std::optional(link.shared.value_or(false)) : std::nullopt;
+    }
+    if (defaultLink)
+    {
+        defaultLink->shared.reset();
+    }
+    if (!topology.routers.empty())
+    {
+        topology.convergence = topology.convergence.value_or(DEFAULT_CONVERGENCE);
+    }
 }
 
 bool
 Scenario::HasSteadyState() const
 {
-    return !kubernetes && faults.empty() && !randomFaults && workload.type.name != "replay";
+    return !kubernetes && faults.empty() && !randomFaults && workload.type.name != "replay" &&
+           !NetworkChanges();
 }
 
 AutomaticConfig
@@ -79,8 +62,8 @@ Scenario::LeavesLatencyToChance() const
         return link.second.loss.value > 0 || link.second.jitter > Duration(0);
     };
     return FreeOfCharge().size() < 2 || std::any_of(all.begin(), all.end(), isRandom) ||
-           MixedOperations(workload).size() != 1 || workload.arrivals != "even" ||
-           workload.valueDistribution != "constant";
+           !background.empty() || MixedOperations(workload).size() != 1 ||
+           workload.arrivals != "even" || workload.valueDistribution != "constant";
 }
 
 std::vector<std::string>
@@ -152,37 +135,6 @@ Scenario::Member(const std::string& memberName) const
     return found == memberOverrides.end() ? member : found->second;
 }
 
-std::map<NodePair, LinkConfig>
-Scenario::AllLinks() const
-{
-    std::map<NodePair, LinkConfig> all;
-    const auto nodes = Nodes();
-    for (std::size_t i = 0; i < nodes.size(); ++i)
-    {
-        for (std::size_t j = i + 1; j < nodes.size(); ++j)
-        {
-            const auto ends = MakeNodePair(nodes[i], nodes[j]);
-            if (const auto link = LinkOf(*this, ends))
-            {
-                all.emplace(ends, *link);
-            }
-        }
-    }
-    for (auto& [ends, link] : all)
-    {
-        const auto longer = [factor = delayFactor * link.delayFactor](Duration delay) {
-            return Duration(std::llround(static_cast<double>(delay.count()) * factor));
-        };
-        link.delay = longer(link.delay);
-        if (link.returnDelay)
-        {
-            link.returnDelay = longer(*link.returnDelay);
-        }
-        link.delayFactor = 1;
-    }
-    return all;
-}
-
 std::vector<std::string>
 Scenario::ProxyNodes() const
 {
@@ -196,12 +148,22 @@ Scenario::ProxyNodes() const
 FaultScope
 Scenario::Faultable() const
 {
+    std::set<NodePair> lines;
+    for (const auto& [ends, link] : links)
+    {
+        if (link.shared.value_or(false))
+        {
+            lines.insert(ends);
+        }
+    }
     return {.nodes = Nodes(),
             .members = topology.members,
             .proxies = ProxyNodes(),
             .links = AllLinks(),
             .joining = topology.joining,
-            .sites = topology.sites};
+            .sites = topology.sites,
+            .routers = topology.routers,
+            .lines = lines};
 }
 
 std::string

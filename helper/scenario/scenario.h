@@ -12,7 +12,8 @@
 #include "model/monitoring/prometheus-config.h"
 #include "model/proxy/proxy-config.h"
 #include "model/raft/types.h"
-#include "model/transport/link-config.h"
+#include "model/transport/flow-config.h"
+#include "model/transport/line-config.h"
 #include "model/workload/workload-config.h"
 
 #include <map>
@@ -57,6 +58,8 @@ struct Scenario
     std::vector<PolicyConfig> metrics; //!< registered metrics that this run also computes
     std::optional<UntilConfig> until = {}; //!< RunScenario applies it, as it does `metrics`
     std::optional<AutomaticConfig> automatic = {}; //!< Likewise. The reader sets it.
+    std::map<std::string, InterfaceConfig> interfaces = {}; //!< By node, site or "all".
+    std::map<std::string, FlowConfig> background = {};      //!< By the flow's name.
 
     bool operator==(const Scenario&) const = default;
 
@@ -66,7 +69,8 @@ struct Scenario
     std::vector<std::string> FreeOfCharge() const;
     /// Whether latencies depend on random numbers, or on disks and processors, whose work comes in bursts.
     bool LeavesLatencyToChance() const;
-    /// Whether its load goes on as it begins: it has no faults, Kubernetes cluster or logged requests.
+    /// Whether its load goes on as it begins: it has no faults, Kubernetes cluster or logged
+    /// requests, and its network does not change.
     bool HasSteadyState() const;
 
     /// What of `automatic` applies. A length that a program has changed is fixed.
@@ -82,9 +86,25 @@ struct Scenario
     const MemberConfig& Member(const std::string& name) const;
     /// What `client.endpoints` means in this scenario: "all", "local" or "proxy".
     std::string Endpoints() const;
-    /// All links as they are built: between nodes, with both `delay_factor`s applied. Two nodes have the
-    /// link that names them, else that of their sites, else `default_link`.
+    /// Nodes, then a host for each site that a background flow names, and then the routers. Such a
+    /// host has the name of its site.
+    std::vector<std::string> NetworkNodes() const;
+    /// All links as they are built: between NetworkNodes, with both `delay_factor`s applied. Two nodes
+    /// have the link that names them, else that of their sites, else `default_link`.
     std::map<NodePair, LinkConfig> AllLinks() const;
+    /// The lines that those links pass, and the network interfaces. Empty if the scenario has neither
+    /// shared lines, routers, interfaces, background traffic, traces nor queue disciplines.
+    std::vector<LineConfig> AllLines() const;
+    /// The routes while no link is down.
+    Routes AllRoutes() const;
+    /// For maps: the links between Nodes. With routers, each route counts as a link.
+    std::map<NodePair, LinkConfig> LinksBetweenNodes() const;
+    /// Whether a link follows a trace, or a background flow starts or ends.
+    bool NetworkChanges() const;
+    /// What the transport "message" cannot model here, such as "bulk flows"; empty if there is nothing.
+    std::string WhatNeedsPackets() const;
+    /// Switch to the transport "message" if it can model the network, and otherwise to one with packets.
+    void UseFastestTransport();
     /// The nodes that have a proxy.
     std::vector<std::string> ProxyNodes() const;
     /// What faults can strike.
@@ -136,8 +156,8 @@ Describe(Visitor& v, Scenario& c)
                         "null, there is none"});
     v.Links("links",
             c.links,
-            {.help = "Network links, named after two nodes (\"api-e1\") or two sites. A link "
-                     "between sites connects all their nodes, and \"fra-fra\" connects the nodes "
+            {.help = "Network links, named after two nodes (\"api-e1\"), sites or routers. A link "
+                     "to a site connects all its nodes, and \"fra-fra\" connects the nodes "
                      "within one site. Omitted settings come from default_link. null removes a "
                      "link inherited through extends"});
     v.Optional("default_link",
@@ -145,6 +165,16 @@ Describe(Visitor& v, Scenario& c)
                {.help = "The link between any two nodes that have no entry in links. Without delay "
                         "or rtt it connects nothing and only provides defaults for the other "
                         "links. If null, there is none"});
+    v.Map("interfaces",
+          c.interfaces,
+          {.help = "Network interfaces, by the name of a node, of a site for each of its nodes, or "
+                   "all. All connections of a node share its interface's rate. A node without one "
+                   "is limited only by its links",
+           .unwrittenIfUnset = true});
+    v.Map("background",
+          c.background,
+          {.help = "Flows of other programs that compete with the cluster's traffic, by any name",
+           .unwrittenIfUnset = true});
     v.Field("delay_factor",
             c.delayFactor,
             {.help = "Factor that multiplies the delays of all links", .min = 0.001, .max = 1000});

@@ -29,7 +29,9 @@ class StepFinder
     {
         if (Leads(name) && m_depth + 1 == m_keys.size())
         {
-            const bool count = std::is_same_v<T, std::uint64_t> || knob.numbered != nullptr;
+            const bool count = std::is_same_v<T, std::uint64_t> ||
+                               std::is_same_v<T, std::optional<std::uint64_t>> ||
+                               knob.numbered != nullptr;
             m_step = count ? 1 : knob.step;
         }
     }
@@ -57,6 +59,12 @@ class StepFinder
                    const Knob&)
     {
         Enter<MemberConfig>(name, 2);
+    }
+
+    template <class T>
+    void Map(const char* name, const std::map<std::string, T>&, const Knob&)
+    {
+        Enter<T>(name, 2);
     }
 
     void Policy(const char*, const PolicyConfig&, const Knob& knob)

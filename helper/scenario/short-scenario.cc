@@ -81,6 +81,18 @@ ShortScenario(const Scenario& scenario)
             }
         }
     }
+    const auto hasRate = [](const OrderedJson& link) { return link.contains("rate"); };
+    const bool allHaveRate = hasRate(difference.value("default_link", OrderedJson()));
+    if (difference.contains("links"))
+    {
+        for (auto& link : difference["links"])
+        {
+            if (link.value("shared", OrderedJson()) == (allHaveRate || hasRate(link)))
+            {
+                link.erase("shared");
+            }
+        }
+    }
     auto text = difference.dump(2);
     try
     {

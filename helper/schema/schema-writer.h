@@ -88,7 +88,12 @@ class SchemaWriter
     template <class T>
     void Map(const char* name, const std::map<std::string, T>&, const Knob& knob)
     {
-        AddMap(name, knob, ElementOf<T>());
+        auto element = ElementOf<T>();
+        if constexpr (std::is_same_v<T, FlowConfig> || std::is_same_v<T, InterfaceConfig>)
+        {
+            element["type"] = {"object", "null"};
+        }
+        AddMap(name, knob, std::move(element));
     }
 
     void Links(const char* name, const std::map<NodePair, LinkConfig>&, const Knob& knob);

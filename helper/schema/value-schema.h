@@ -31,6 +31,12 @@ OrderedJson ValueSchema(Accounting fresh, const Knob& knob);
 OrderedJson ValueSchema(const std::vector<std::string>& fresh, const Knob& knob);
 OrderedJson ValueSchema(const NodeGroups& fresh, const Knob& knob);
 
+inline OrderedJson
+ValueSchema(const LinkTrace&, const Knob& knob)
+{
+    return ValueSchema(std::string(), knob);
+}
+
 /// Its default is to be unset.
 template <class T>
 OrderedJson

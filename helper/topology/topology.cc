@@ -19,26 +19,38 @@ TopologyConfig::SiteOf(const std::string& node) const
     return "";
 }
 
+namespace
+{
+
 std::vector<std::string>
-NumberedMembers(std::uint64_t count)
+NumberedNames(const std::string& prefix, std::uint64_t count)
 {
     std::vector<std::string> names;
     for (std::uint64_t i = 1; i <= count; ++i)
     {
-        names.push_back("e" + std::to_string(i));
+        names.push_back(prefix + std::to_string(i));
     }
     return names;
+}
+
+} // namespace
+
+std::vector<std::string>
+NumberedMembers(std::uint64_t count)
+{
+    return NumberedNames("e", count);
 }
 
 std::vector<std::string>
 NumberedApiServers(std::uint64_t count)
 {
-    std::vector<std::string> names;
-    for (std::uint64_t i = 1; i <= count; ++i)
-    {
-        names.push_back(count == 1 ? "api" : "api" + std::to_string(i));
-    }
-    return names;
+    return count == 1 ? std::vector<std::string>{"api"} : NumberedNames("api", count);
+}
+
+std::vector<std::string>
+NumberedRouters(std::uint64_t count)
+{
+    return NumberedNames("r", count);
 }
 
 } // namespace etcdlab

@@ -6,14 +6,19 @@
 
 #include "model/base/knob.h"
 #include "model/base/registry.h"
+#include "model/base/units.h"
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
 namespace etcdlab
 {
+
+/// François et al. 2005, "Achieving sub-second IGP convergence in large IP networks", rounded up.
+inline constexpr Duration DEFAULT_CONVERGENCE = std::chrono::seconds(1);
 
 /// The nodes of a scenario.
 struct TopologyConfig
@@ -26,6 +31,10 @@ struct TopologyConfig
     std::vector<std::string> apiServers = {"api"};
     /// The nodes that stand in each site. A node stands in one site or in none.
     std::map<std::string, std::vector<std::string>> sites = {};
+    std::vector<std::string> routers = {};
+    std::string graph = {}; //!< The reader turns it into routers and links, and clears it.
+    bool estimatedDelays = false;
+    std::optional<Duration> convergence = {}; //!< If unset, DEFAULT_CONVERGENCE.
 
     /// The site of a node; empty: none.
     std::string SiteOf(const std::string& node) const;
@@ -52,6 +61,8 @@ using TopologyRegistry = Registry<Topology>;
 /// The names for a plain number of members (e1, e2, ...) or API servers (api, or api1, api2, ...).
 std::vector<std::string> NumberedMembers(std::uint64_t count);
 std::vector<std::string> NumberedApiServers(std::uint64_t count);
+/// r1, r2, ...
+std::vector<std::string> NumberedRouters(std::uint64_t count);
 
 template <class Visitor>
 void
@@ -90,6 +101,31 @@ Describe(Visitor& v, TopologyConfig& c)
           {.help = "The nodes in each site (a region, zone or data center), by site name. Links "
                    "and faults can refer to sites",
            .kind = "node"});
+    v.Field("routers",
+            c.routers,
+            {.help = "Names of routers, or their number, which gives the names r1, r2, ... With "
+                     "routers, other nodes do not forward packets, and default_link connects only "
+                     "the nodes within each site",
+             .max = 780,
+             .kind = "router",
+             .numbered = NumberedRouters,
+             .unwrittenIfUnset = true});
+    v.Field("graph",
+            c.graph,
+            {.help = "A GraphML or GML file, whose nodes and edges are added to routers and links",
+             .unwrittenIfUnset = true});
+    v.Field("estimated_delays",
+            c.estimatedDelays,
+            {.help = "Records in a saved scenario that delays were estimated from the coordinates "
+                     "in graph",
+             .unwrittenIfUnset = true});
+    v.Field("convergence",
+            c.convergence,
+            {.help = "Time from the failure or repair of a link until traffic is rerouted, by "
+                     "default 1s. Traffic between two nodes with a direct link is never rerouted",
+             .source = "IS-IS or OSPF with fast failure detection (François et al. 2005)",
+             .max = 86400e9,
+             .unwrittenIfUnset = true});
 }
 
 } // namespace etcdlab

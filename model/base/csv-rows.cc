@@ -4,6 +4,7 @@
 #include "model/base/file.h"
 
 #include <algorithm>
+#include <cmath>
 #include <cstdio>
 #include <utility>
 
@@ -60,6 +61,12 @@ CsvRows::Add(Duration duration)
     Separate();
     AddMillionths(duration < Duration{0}, Magnitude(duration));
     return *this;
+}
+
+CsvRows&
+CsvRows::Add(Share share)
+{
+    return Add(Duration(std::llround(share.value * 1e6)));
 }
 
 CsvRows&

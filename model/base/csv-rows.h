@@ -32,6 +32,8 @@ class CsvRows
         return *this;
     }
 
+    /// As a fraction with six decimals.
+    CsvRows& Add(Share share);
     /// In milliseconds with six decimals.
     CsvRows& Add(Duration duration);
     /// In seconds with six decimals, as printf rounds them.

@@ -43,7 +43,7 @@ struct Knob
     std::string_view unit = {};
     /// For lists of names: returns the names that a plain number stands for.
     std::vector<std::string> (*numbered)(std::uint64_t count) = nullptr;
-    /// For optional groups and durations: the effective scenario has no `null` or `0s` for it. So a
+    /// The effective scenario leaves it out if it is empty, zero or the first of its `choices`. So a
     /// new one changes no file, and no hash, of those who do not use it.
     bool unwrittenIfUnset = false;
     /// For whole numbers: whether a scenario may have "auto" instead, which is like leaving it out.

@@ -17,7 +17,16 @@ MakeNodePair(const std::string& a, const std::string& b)
 }
 
 Routes::Routes(const std::vector<std::string>& nodes, const std::map<NodePair, Duration>& delays)
-    : m_nodes(nodes)
+    : Routes(nodes, delays, {})
+{
+}
+
+Routes::Routes(const std::vector<std::string>& nodes,
+               const std::map<NodePair, Duration>& delays,
+               const std::set<std::string>& routers)
+    : m_nodes(nodes),
+      m_neighbours(nodes.size()),
+      m_routes(nodes.size())
 {
     for (std::size_t i = 0; i < nodes.size(); ++i)
     {
@@ -26,7 +35,6 @@ Routes::Routes(const std::vector<std::string>& nodes, const std::map<NodePair, D
             throw std::invalid_argument("node \"" + nodes[i] + "\" is given twice");
         }
     }
-    std::vector<std::map<std::size_t, Duration>> neighbours(nodes.size());
     for (const auto& [ends, delay] : delays)
     {
         if (ends.first >= ends.second)
@@ -37,21 +45,54 @@ Routes::Routes(const std::vector<std::string>& nodes, const std::map<NodePair, D
         }
         const std::size_t a = Index(ends.first);
         const std::size_t b = Index(ends.second);
-        neighbours[a][b] = delay;
-        neighbours[b][a] = delay;
+        m_neighbours[a][b] = delay;
+        m_neighbours[b][a] = delay;
     }
-    m_routes.assign(nodes.size(), std::vector<Route>(nodes.size()));
-    for (std::size_t to = 0; to < nodes.size(); ++to)
+    for (const auto& router : routers)
     {
-        Compute(to, neighbours);
+        m_routers.insert(Index(router));
     }
 }
 
-void
-Routes::Compute(std::size_t to, const std::vector<std::map<std::size_t, Duration>>& neighbours)
+Routes
+Routes::Avoiding(const std::set<NodePair>& failed) const
 {
-    std::vector<Route>& routes = m_routes[to];
+    Routes routes = *this;
+    routes.m_routes.assign(m_nodes.size(), {});
+    routes.m_working = failed.empty() ? Neighbours() : m_neighbours;
+    for (const auto& [a, b] : failed)
+    {
+        routes.m_working[Index(a)].erase(Index(b));
+        routes.m_working[Index(b)].erase(Index(a));
+    }
+    return routes;
+}
+
+const std::vector<Routes::Route>&
+Routes::To(std::size_t to) const
+{
+    auto& routes = m_routes[to];
+    if (routes.empty())
+    {
+        routes = Compute(to, m_neighbours);
+        const auto detours = m_working.empty() ? std::vector<Route>() : Compute(to, m_working);
+        for (std::size_t from = 0; from < detours.size(); ++from)
+        {
+            routes[from] = detours[from].next == NOWHERE ? routes[from] : detours[from];
+        }
+    }
+    return routes;
+}
+
+std::vector<Routes::Route>
+Routes::Compute(std::size_t to, const Neighbours& neighbours) const
+{
+    std::vector<Route> routes(m_nodes.size());
     routes[to] = {to, Duration{0}};
+    const auto usesDirectLink = [&](std::size_t node) {
+        const bool betweenHosts = !m_routers.contains(node) && !m_routers.contains(to);
+        return (betweenHosts ? m_neighbours : neighbours)[to].contains(node);
+    };
 
     // Dijkstra's frontier. Neighbours always use their direct link, so their delays are final.
     std::set<std::tuple<Duration, std::size_t>> frontier;
@@ -64,9 +105,13 @@ Routes::Compute(std::size_t to, const std::vector<std::map<std::size_t, Duration
     {
         const auto [label, via] = *frontier.begin();
         frontier.erase(frontier.begin());
+        if (!m_routers.empty() && !m_routers.contains(via))
+        {
+            continue;
+        }
         for (const auto& [node, delay] : neighbours[via])
         {
-            if (node == to || neighbours[to].contains(node))
+            if (node == to || usesDirectLink(node))
             {
                 continue;
             }
@@ -79,6 +124,7 @@ Routes::Compute(std::size_t to, const std::vector<std::map<std::size_t, Duration
             }
         }
     }
+    return routes;
 }
 
 std::size_t
@@ -95,7 +141,7 @@ Routes::Index(const std::string& node) const
 std::optional<Duration>
 Routes::Delay(const std::string& from, const std::string& to) const
 {
-    const Route& route = m_routes[Index(to)][Index(from)];
+    const Route& route = To(Index(to))[Index(from)];
     if (route.next == NOWHERE)
     {
         return std::nullopt;
@@ -108,14 +154,14 @@ Routes::Path(const std::string& from, const std::string& to) const
 {
     const std::size_t last = Index(to);
     std::size_t node = Index(from);
-    if (m_routes[last][node].next == NOWHERE)
+    if (To(last)[node].next == NOWHERE)
     {
         return {};
     }
     std::vector<std::string> path{from};
     while (node != last)
     {
-        node = m_routes[last][node].next;
+        node = To(last)[node].next;
         path.push_back(m_nodes[node]);
     }
     return path;
@@ -124,7 +170,7 @@ Routes::Path(const std::string& from, const std::string& to) const
 std::optional<std::string>
 Routes::NextHop(const std::string& from, const std::string& to) const
 {
-    const Route& route = m_routes[Index(to)][Index(from)];
+    const Route& route = To(Index(to))[Index(from)];
     if (from == to || route.next == NOWHERE)
     {
         return std::nullopt;
@@ -140,7 +186,7 @@ Routes::Unreachable() const
     {
         for (std::size_t from = 0; from < m_nodes.size(); ++from)
         {
-            if (m_routes[to][from].next == NOWHERE)
+            if (To(to)[from].next == NOWHERE)
             {
                 pairs.insert(MakeNodePair(m_nodes[from], m_nodes[to]));
             }

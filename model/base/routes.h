@@ -6,6 +6,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -28,6 +29,7 @@ NodePair MakeNodePair(const std::string& a, const std::string& b);
  * Every node forwards by destination alone. For each destination, its neighbours use their direct
  * links, and Dijkstra's algorithm finds the routes of the others. This makes no loops. Because
  * direct links are always used, the way there and the way back may differ between other nodes.
+ * In a network with routers, only these forward.
  */
 class Routes
 {
@@ -39,6 +41,15 @@ class Routes
      *         first end is not the lesser name
      */
     Routes(const std::vector<std::string>& nodes, const std::map<NodePair, Duration>& delays);
+
+    /// @param routers those of `nodes` that are routers
+    Routes(const std::vector<std::string>& nodes,
+           const std::map<NodePair, Duration>& delays,
+           const std::set<std::string>& routers);
+
+    /// The routes once the network has converged after a failure of links. A route stays as it is
+    /// if there is no other one, or if it is the direct link between two nodes that are no routers.
+    Routes Avoiding(const std::set<NodePair>& failed) const;
 
     /// Sum of the one-way delays on the route; 0 to the same node; nothing if there is no route.
     std::optional<Duration> Delay(const std::string& from, const std::string& to) const;
@@ -62,15 +73,21 @@ class Routes
         Duration delay{0};          //!< total one-way delay; meaningless if `next` is NOWHERE
     };
 
-    /// Fill in the routes of all nodes to one destination.
-    void Compute(std::size_t to, const std::vector<std::map<std::size_t, Duration>>& neighbours);
+    using Neighbours = std::vector<std::map<std::size_t, Duration>>; //!< by node
+
+    /// The routes of all nodes to one destination. They are computed when they are first needed.
+    const std::vector<Route>& To(std::size_t to) const;
+    std::vector<Route> Compute(std::size_t to, const Neighbours& neighbours) const;
 
     /// @throws std::invalid_argument if there is no such node; the message has the nearest name
     std::size_t Index(const std::string& node) const;
 
     std::vector<std::string> m_nodes;
     std::map<std::string, std::size_t> m_index;
-    std::vector<std::vector<Route>> m_routes; //!< [destination][from]
+    std::set<std::size_t> m_routers;
+    Neighbours m_neighbours;
+    Neighbours m_working; //!< without the failed links; empty if none has failed
+    mutable std::vector<std::vector<Route>> m_routes; //!< [destination][from]
 };
 
 } // namespace etcdlab

@@ -4,6 +4,7 @@
 
 #include "model/base/units.h"
 #include "model/etcd/member-request.h"
+#include "model/transport/link-config.h"
 
 #include <functional>
 #include <optional>
@@ -14,15 +15,6 @@ namespace etcdlab
 
 /// Undoes a change. To be called at most once.
 using Undo = std::function<void()>;
-
-/// New properties for one direction of a link. Unset ones stay as they are.
-struct LinkChange
-{
-    std::optional<Duration> delay;
-    std::optional<Duration> jitter;
-    std::optional<Share> loss;
-    std::optional<DataRate> rate;
-};
 
 /**
  * The hooks through which faults reach members, proxies, disks and links.
@@ -75,6 +67,7 @@ class FaultSite
     virtual Undo Block(const std::string& from, const std::string& to) = 0;
     /// One direction of a link loses every packet, including packets that it only forwards.
     virtual Undo CutLink(const std::string& from, const std::string& to) = 0;
+    /// With the ends of a shared line, it changes that line's rate.
     virtual Undo ChangeLink(const std::string& from,
                             const std::string& to,
                             const LinkChange& change) = 0;

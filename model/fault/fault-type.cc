@@ -58,7 +58,7 @@ LinkSetting()
     return {"link",
             "",
             {.help = "The link to affect: \"a-b\" for both directions, or \"a->b\" for the "
-                     "direction from a to b",
+                     "direction from a to b. The ends are nodes, routers or sites",
              .kind = "link"},
             Setting::Presence::NEEDED};
 }
@@ -173,10 +173,44 @@ PickOne(const std::vector<std::string>& names, const UniformSource& random)
 }
 
 std::vector<std::pair<std::string, std::string>>
+LinksFromTo(const std::string& from, const std::string& to, const FaultScope& scope)
+{
+    // The host of a site's background traffic has the site's name.
+    const auto nodesOf = [&scope](const std::string& name) {
+        auto nodes = scope.sites.contains(name) ? scope.sites.at(name) : std::vector<std::string>();
+        nodes.push_back(name);
+        return nodes;
+    };
+    std::vector<std::pair<std::string, std::string>> links;
+    for (const auto& sender : nodesOf(from))
+    {
+        for (const auto& receiver : nodesOf(to))
+        {
+            if (scope.links.contains(MakeNodePair(sender, receiver)))
+            {
+                links.emplace_back(sender, receiver);
+            }
+        }
+    }
+    return links;
+}
+
+std::vector<std::pair<std::string, std::string>>
 Directions(const std::string& link, const FaultScope& scope)
 {
+    std::vector<std::pair<std::string, std::string>> all;
+    for (const auto& [from, to] : NamedDirections(link, scope))
+    {
+        std::ranges::copy(LinksFromTo(from, to, scope), std::back_inserter(all));
+    }
+    return all;
+}
+
+std::vector<std::pair<std::string, std::string>>
+NamedDirections(const std::string& link, const FaultScope& scope)
+{
     const auto joined = [&scope](const std::string& a, const std::string& b) {
-        return scope.links.contains(MakeNodePair(a, b));
+        return !LinksFromTo(a, b, scope).empty();
     };
     if (const auto arrow = link.find("->"); arrow != std::string::npos)
     {
@@ -194,7 +228,7 @@ Directions(const std::string& link, const FaultScope& scope)
         const auto b = link.substr(dash + 1);
         if (joined(a, b))
         {
-            return {{a, b}, {b, a}};
+            return a == b ? std::vector{std::pair{a, b}} : std::vector{std::pair{a, b}, {b, a}};
         }
     }
     return {};
@@ -208,10 +242,17 @@ CheckLink(const FaultConfig& config, const FaultScope& scope)
         return std::nullopt;
     }
     const bool oneWay = config.Link().find("->") != std::string::npos;
-    std::vector<std::string> known;
+    std::vector<NodePair> pairs(scope.lines.begin(), scope.lines.end());
     for (const auto& [ends, link] : scope.links)
     {
-        const auto& [a, b] = ends;
+        if (!scope.sites.contains(ends.first) && !scope.sites.contains(ends.second))
+        {
+            pairs.push_back(ends);
+        }
+    }
+    std::vector<std::string> known;
+    for (const auto& [a, b] : pairs)
+    {
         known.push_back(oneWay ? a + "->" + b : a + "-" + b);
         if (oneWay)
         {

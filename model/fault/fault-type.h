@@ -13,6 +13,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -32,6 +33,8 @@ struct FaultScope
     /// Random faults remove a member only if there are more voters than this. 0: they remove none.
     std::size_t fewest = 0;
     std::map<std::string, std::vector<std::string>> sites = {}; //!< the nodes in each
+    std::vector<std::string> routers = {};
+    std::set<NodePair> lines = {}; //!< the ends of the lines that sites share
 };
 
 /// Why a fault cannot apply.
@@ -159,7 +162,14 @@ std::string Joined(const std::vector<std::string>& names);
 /// One of several names.
 const std::string& PickOne(const std::vector<std::string>& names, const UniformSource& random);
 
-/// The directions that `link` names; none if it names no link of the scope.
+/// The directions that `link` names, between nodes, routers or sites. None if the scope lacks it.
+std::vector<std::pair<std::string, std::string>> NamedDirections(const std::string& link,
+                                                                 const FaultScope& scope);
+/// The links from a node, a router or a site's nodes to another, each with its sender first.
+std::vector<std::pair<std::string, std::string>> LinksFromTo(const std::string& from,
+                                                             const std::string& to,
+                                                             const FaultScope& scope);
+/// The directions of all links that `link` names.
 std::vector<std::pair<std::string, std::string>> Directions(const std::string& link,
                                                             const FaultScope& scope);
 /// Check that the fault's link exists.

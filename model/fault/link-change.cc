@@ -39,9 +39,18 @@ class LinkChangeFault : public FaultType
                                 config.Find<Share>("loss"),
                                 config.Find<DataRate>("rate")};
         std::vector<Undo> undos;
-        for (const auto& [from, to] : Directions(config.Link(), scope))
+        for (const auto& [from, to] : NamedDirections(config.Link(), scope))
         {
-            undos.push_back(site.ChangeLink(from, to, change));
+            auto ofEachLink = change;
+            if (change.rate && scope.lines.contains(MakeNodePair(from, to)))
+            {
+                undos.push_back(site.ChangeLink(from, to, {{}, {}, {}, change.rate}));
+                ofEachLink.rate.reset();
+            }
+            for (const auto& [sender, receiver] : LinksFromTo(from, to, scope))
+            {
+                undos.push_back(site.ChangeLink(sender, receiver, ofEachLink));
+            }
         }
         return {config.Link(), [undos] {
                     for (const auto& undo : undos)

@@ -11,11 +11,11 @@ namespace etcdlab
 namespace
 {
 
-/// A node that is in no site is a site of its own.
+/// A router, or a node that is in no site, is a site of its own.
 bool
 IsLoneNode(const std::string& name, const FaultScope& scope)
 {
-    return Contains(scope.nodes, name) &&
+    return (Contains(scope.nodes, name) || Contains(scope.routers, name)) &&
            std::ranges::none_of(scope.sites,
                                 [&name](const auto& site) { return Contains(site.second, name); });
 }
@@ -68,7 +68,7 @@ class SiteLossFault : public FaultType
         for (const auto& [ends, link] : scope.links)
         {
             const auto& [a, b] = ends;
-            if (Contains(nodes, a) || Contains(nodes, b))
+            if (Contains(nodes, a) || Contains(nodes, b) || Contains({a, b}, config.Target()))
             {
                 undos.push_back(site.CutLink(a, b));
                 undos.push_back(site.CutLink(b, a));
@@ -128,7 +128,7 @@ const bool siteLossRegistered = FaultRegistry::Add(
     {ForSetting(),
      {"target",
       "",
-      {.help = "The name of a site in topology.sites, or of a node that is in no site",
+      {.help = "The name of a site in topology.sites, of a router, or of a node that is in no site",
        .kind = "site"},
       Setting::Presence::NEEDED}},
     [](const Settings&) { return std::make_unique<SiteLossFault>(); });

@@ -194,6 +194,8 @@ struct StreamOptions
     /// Give the stream up when data stay unacknowledged for this long (RFC 5482). 0: as long as the
     /// transport tries.
     Duration userTimeout{0};
+    /// Whether lines count what this end sends as a snapshot. Otherwise the server's port decides.
+    bool isSnapshot = false;
 };
 
 /// Opens and accepts streams between the nodes of a simulation.

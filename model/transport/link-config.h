@@ -6,16 +6,56 @@
 #include "model/base/units.h"
 
 #include <optional>
+#include <string>
+#include <vector>
 
 namespace etcdlab
 {
+
+/// New properties for one direction of a link. Unset ones stay as they are.
+struct LinkChange
+{
+    std::optional<Duration> delay;
+    std::optional<Duration> jitter;
+    std::optional<Share> loss;
+    std::optional<DataRate> rate;
+    auto operator<=>(const LinkChange&) const = default;
+
+    /// Take over the properties that a later change sets.
+    void Add(const LinkChange& later)
+    {
+        delay = later.delay ? later.delay : delay;
+        jitter = later.jitter ? later.jitter : jitter;
+        loss = later.loss ? later.loss : loss;
+        rate = later.rate ? later.rate : rate;
+    }
+};
+
+/// From this time on, both directions of a link have these properties.
+struct TraceStep
+{
+    Duration at{0}; //!< since the first measured request
+    LinkChange change = {};
+    auto operator<=>(const TraceStep&) const = default;
+};
+
+/// In the order of their times.
+using LinkTrace = std::vector<TraceStep>;
+
+// Queue disciplines.
+inline constexpr const char* DROP_TAIL = "drop-tail";
+inline constexpr const char* FQ_CODEL = "fq-codel";
+inline constexpr const char* PEER_PRIORITY = "priority";
+
+/// Packets. The limit of tc-fq_codel(8), Debian's default queue discipline.
+inline constexpr std::uint64_t DEFAULT_QUEUE = 10240;
 
 /// A full-duplex point-to-point link. Only the delay may differ between its directions.
 struct LinkConfig
 {
     Duration delay{0};            //!< one way; scenarios may give `rtt`, twice this, instead
     DataRate rate{1'000'000'000}; //!< transmission rate of each direction
-    std::uint64_t queue = 10240;  //!< packets a device holds before it drops
+    std::uint64_t queue = DEFAULT_QUEUE; //!< packets a device holds before it drops
     Share loss{};                 //!< chance of each packet to be lost
     Duration jitter{0};           //!< extra delay, uniform in [0, jitter]; packets keep their order
     /// Delay from the end named second to the one named first; the same as `delay` if not given. In
@@ -25,6 +65,10 @@ struct LinkConfig
     double delayFactor = 1; //!< multiplies the delays, not the jitter
     double lossBurst = 1;   //!< packets that are lost in a row, on average; 1: each by itself
     std::string jitterDistribution = "uniform"; //!< its mean is half of `jitter`
+    std::string queueDiscipline = DROP_TAIL;
+    /// Whether the nodes of a site share one line. Set only for a link that leaves a site.
+    std::optional<bool> shared = std::nullopt;
+    LinkTrace trace = {};
     auto operator<=>(const LinkConfig&) const = default;
 
     /// One-way delay from the end named first, or from the second.
@@ -40,6 +84,51 @@ struct LinkConfig
     }
 };
 
+/// A node's network interface. All its connections share it, except those to the node itself.
+struct InterfaceConfig
+{
+    DataRate rate = LinkConfig().rate;
+    std::uint64_t queue = DEFAULT_QUEUE;
+    std::string queueDiscipline = DROP_TAIL;
+    bool operator==(const InterfaceConfig&) const = default;
+};
+
+/// The settings that links and interfaces have in common.
+template <class Visitor, class Config>
+void
+DescribeTransmitter(Visitor& v, Config& c)
+{
+    v.Field("rate",
+            c.rate,
+            {.help = "Bandwidth in each direction",
+             .source = "Gigabit Ethernet",
+             .min = 1e3,
+             .max = 1e13});
+    v.Field("queue",
+            c.queue,
+            {.help =
+                 "Length of the queue in each direction, in packets. Further packets are "
+                 "dropped. The default is a deep buffer, which takes 1.2 s to drain at 100 Mbit/s",
+             .min = 1,
+             .max = 1e6,
+             .unit = "p"});
+    v.Field("queue_discipline",
+            c.queueDiscipline,
+            {.help =
+                 "Order in which queued packets are sent. drop-tail is first in, first out. "
+                 "fq-codel gives each connection a fair share and keeps its delay low. priority "
+                 "sends peer traffic (port 2380) first, from a queue of its own",
+             .choices = {DROP_TAIL, FQ_CODEL, PEER_PRIORITY},
+             .unwrittenIfUnset = true});
+}
+
+template <class Visitor>
+void
+Describe(Visitor& v, InterfaceConfig& c)
+{
+    DescribeTransmitter(v, c);
+}
+
 template <class Visitor>
 void
 Describe(Visitor& v, LinkConfig& c)
@@ -52,20 +141,13 @@ Describe(Visitor& v, LinkConfig& c)
             {.help = "One-way delay from the second node in the link's name to the first, if it "
                      "differs from delay. It is not allowed in default_link",
              .max = 60e9});
-    v.Field("rate",
-            c.rate,
-            {.help = "Bandwidth in each direction",
-             .source = "Gigabit Ethernet",
-             .min = 1e3,
-             .max = 1e13});
-    v.Field(
-        "queue",
-        c.queue,
-        {.help = "Length of each device's transmit queue, in packets. Further packets are dropped",
-         .source = "tc-fq_codel(8), Debian's default queueing discipline: limit 10240",
-         .min = 1,
-         .max = 1e6,
-         .unit = "p"});
+    DescribeTransmitter(v, c);
+    v.Field("shared",
+            c.shared,
+            {.help = "For a link that leaves a site: whether it is one line, whose rate and queue "
+                     "all nodes of the site share. Otherwise each pair of nodes has its own. The "
+                     "default is true if the link or default_link specifies a rate",
+             .unwrittenIfUnset = true});
     v.Field("loss", c.loss, {.help = "Packet loss probability", .max = 0.5});
     v.Field("loss_burst",
             c.lossBurst,
@@ -93,6 +175,11 @@ Describe(Visitor& v, LinkConfig& c)
                      "delay_factor",
              .min = 0.001,
              .max = 1000});
+    v.Field("trace",
+            c.trace,
+            {.help = "A CSV file with the link's RTT, loss or rate over time, or the text of such "
+                     "a file. Other links do not inherit it from default_link",
+             .unwrittenIfUnset = true});
 }
 
 } // namespace etcdlab

@@ -2,6 +2,7 @@
 #include "model/transport/wan.h"
 
 #include "model/base/nearest.h"
+#include "model/simulator/clock.h"
 
 #include <algorithm>
 #include <stdexcept>
@@ -32,6 +33,13 @@ Wan::AddNode(const std::string& name)
 }
 
 void
+Wan::AddRouter(const std::string& name)
+{
+    AddNode(name);
+    m_routers.insert(name);
+}
+
+void
 Wan::AddLink(const std::string& a, const std::string& b, LinkConfig config)
 {
     if (a == b)
@@ -49,6 +57,112 @@ Wan::AddLink(const std::string& a, const std::string& b, LinkConfig config)
         std::swap(config.delay, *config.returnDelay);
     }
     m_links.emplace(ends, MakeLink(ends, config));
+}
+
+void
+Wan::AddLine(const LineConfig& config)
+{
+    auto* line = (m_lines[config.ends] = MakeLine(config)).get();
+    for (const auto& [first, second] : config.carries)
+    {
+        m_carriers[{first, second}] = {line, 0};
+        m_carriers[{second, first}] = {line, 1};
+    }
+}
+
+std::unique_ptr<Line>
+Wan::MakeLine(const LineConfig&)
+{
+    throw std::invalid_argument("this transport cannot model shared lines, routers or interfaces");
+}
+
+std::function<void()>
+Wan::UdpSender(const std::string&, const std::string&, std::uint16_t, std::uint32_t)
+{
+    throw std::invalid_argument("this transport has no UDP");
+}
+
+LinesOfLink
+Wan::LinesBetween(const std::string& from, const std::string& to) const
+{
+    const auto interface = [this](const std::string& node) {
+        const auto found = m_lines.find({node, ""});
+        return found == m_lines.end() ? nullptr : found->second.get();
+    };
+    const auto carrier = m_carriers.find({from, to});
+    return {.out = {interface(from), 0},
+            .shared = carrier == m_carriers.end() ? LinesOfLink::Way() : carrier->second,
+            .in = {interface(to), 1}};
+}
+
+void
+Wan::Change(const std::string& from, const std::string& to, Cause cause, const LinkChange& change)
+{
+    auto& changes = m_changes[{from, to}];
+    changes[cause] = change;
+    LinkChange now;
+    for (const auto& entry : changes)
+    {
+        now.Add(entry.second);
+    }
+    const auto ends = MakeNodePair(from, to);
+    const std::size_t direction = ends.first == from ? 0 : 1;
+    if (const auto line = m_lines.find(ends); line != m_lines.end())
+    {
+        line->second->SetRate(direction, now.rate.value_or(line->second->config.link.rate));
+        now.rate.reset();
+        if (!m_links.contains(ends))
+        {
+            return;
+        }
+    }
+    auto& link = GetLink(from, to);
+    link.SetDelay(direction, now.delay.value_or(link.config.DelayFrom(direction == 0)));
+    link.SetJitter(direction, now.jitter.value_or(link.config.jitter));
+    link.SetLoss(direction, now.loss.value_or(link.config.loss).value);
+    link.SetRate(direction, now.rate.value_or(link.config.rate));
+}
+
+void
+Wan::SetConvergence(Duration time)
+{
+    m_convergence = time;
+}
+
+void
+Wan::SetDown(const std::string& from, const std::string& to, bool down)
+{
+    auto& link = GetLink(from, to);
+    link.SetDown(link.ends.first == from ? 0 : 1, down);
+    const bool changed = down ? m_down.emplace(from, to).second : m_down.erase({from, to}) > 0;
+    if (!changed || !m_convergence)
+    {
+        return;
+    }
+    const auto [pending, isNew] = m_converging.try_emplace(Now() + *m_convergence);
+    pending->second.clear();
+    for (const auto& [one, other] : m_down)
+    {
+        pending->second.insert(MakeNodePair(one, other));
+    }
+    if (isNew)
+    {
+        ns3::Simulator::Schedule(ToTime(*m_convergence), [this] {
+            m_routes = CurrentRoutes().Avoiding(m_converging.begin()->second);
+            m_converging.erase(m_converging.begin());
+            FollowRoutes();
+            if (m_rerouted)
+            {
+                m_rerouted();
+            }
+        });
+    }
+}
+
+void
+Wan::OnReroute(std::function<void()> handler)
+{
+    m_rerouted = std::move(handler);
 }
 
 std::int64_t
@@ -102,6 +216,28 @@ Wan::Links() const
     return m_links;
 }
 
+const std::map<NodePair, std::unique_ptr<Line>>&
+Wan::Lines() const
+{
+    return m_lines;
+}
+
+bool
+Wan::IsRouter(const std::string& name) const
+{
+    return m_routers.contains(name);
+}
+
+const Routes&
+Wan::CurrentRoutes() const
+{
+    if (!m_routes)
+    {
+        m_routes = ComputeRoutes();
+    }
+    return *m_routes;
+}
+
 Routes
 Wan::ComputeRoutes() const
 {
@@ -110,7 +246,7 @@ Wan::ComputeRoutes() const
     {
         delays[ends] = link->config.MeanDelay();
     }
-    return Routes(m_names, delays);
+    return Routes(m_names, delays, m_routers);
 }
 
 } // namespace etcdlab

@@ -3,22 +3,27 @@
 #pragma once
 
 #include "model/base/routes.h"
-#include "model/transport/link-config.h"
+#include "model/transport/line-meter.h"
 
 #include <ns3/node.h>
 #include <ns3/ptr.h>
 
+#include <array>
 #include <cstdint>
 #include <filesystem>
+#include <functional>
 #include <map>
 #include <memory>
+#include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
 namespace etcdlab
 {
 
-/// What was sent over a link in one direction, at IP level, lost packets included.
+/// What was sent over a link in one direction, at IP level, lost packets included. Background
+/// traffic does not count.
 struct LinkCount
 {
     std::uint64_t packets = 0;
@@ -58,8 +63,41 @@ class Link
     }
 };
 
+/// See LineConfig. Direction 0 is from ends.first to ends.second, or out of an interface's node.
+class Line
+{
+  public:
+    virtual ~Line() = default;
+
+    virtual void SetRate(std::size_t direction, DataRate rate) = 0;
+
+    const LineConfig config;
+    std::array<LineMeter, 2> meters; //!< By direction.
+
+  protected:
+    explicit Line(LineConfig settings)
+        : config(std::move(settings))
+    {
+    }
+};
+
+/// The lines that the packets of one direction of a link pass, in this order. Any may be missing.
+struct LinesOfLink
+{
+    struct Way
+    {
+        Line* line = nullptr;
+        std::size_t direction = 0;
+    };
+
+    Way out;    //!< The sender's interface.
+    Way shared; //!< The line that carries the link. The link's delay follows it.
+    Way in;     //!< The receiver's interface.
+};
+
 /**
- * A network of named nodes. Call AddNode for each node, AddLink for each link, then Install once.
+ * A network of named nodes. Call AddNode or AddRouter for each node, AddLink for each link, AddLine
+ * for each line, and then Install once.
  *
  * WanBuilder (wan-link.h) has ns-3's devices and TCP/IP. MessageWan (message-wan.h) has no packets.
  */
@@ -74,10 +112,21 @@ class Wan
     /// Create a node. @throws std::invalid_argument if the name is taken
     ns3::Ptr<ns3::Node> AddNode(const std::string& name);
 
+    /// Create a node that only forwards. Once there is one, other nodes do not forward.
+    void AddRouter(const std::string& name);
+
     /// Join two nodes. config.delay is the delay from `a` to `b`.
     /// @throws std::invalid_argument if a name is unknown, both are the same, or they are joined
     /// already
     void AddLink(const std::string& a, const std::string& b, LinkConfig config);
+
+    /// The links that it carries should have an unlimited rate.
+    /// @throws std::invalid_argument if the transport cannot model it
+    void AddLine(const LineConfig& config);
+
+    /// Reroute traffic this long after a link has gone down or come back. Without a call, routes
+    /// never change. @see Routes::Avoiding
+    void SetConvergence(Duration time);
 
     /// Compute the routes and set up the nodes. Call once, after everything was added.
     virtual void Install() = 0;
@@ -93,6 +142,29 @@ class Wan
 
     /// The link between two nodes, in either order. @throws std::invalid_argument if there is none
     Link& GetLink(const std::string& a, const std::string& b) const;
+
+    /// What changes a link while the simulation runs. A later cause overrides an earlier one.
+    enum class Cause
+    {
+        TRACE,
+        FAULT
+    };
+
+    /// Change one direction of a link or a line. This replaces the last change of the same cause.
+    void Change(const std::string& from,
+                const std::string& to,
+                Cause cause,
+                const LinkChange& change);
+
+    /// Switch one direction of a link off or on.
+    void SetDown(const std::string& from, const std::string& to, bool down);
+
+    /// A function that sends one UDP packet. @param bytes of the IP packet
+    /// @throws std::invalid_argument if the transport has no UDP
+    virtual std::function<void()> UdpSender(const std::string& from,
+                                            const std::string& to,
+                                            std::uint16_t port,
+                                            std::uint32_t bytes);
 
     /// Lose what one node sends to another from now on, on any route. Call after Install.
     virtual void Block(const std::string& from, const std::string& to) = 0;
@@ -115,17 +187,43 @@ class Wan
 
     const std::vector<std::string>& Nodes() const; //!< in the order they were added
     const std::map<NodePair, std::unique_ptr<Link>>& Links() const;
+    const std::map<NodePair, std::unique_ptr<Line>>& Lines() const;
+    bool IsRouter(const std::string& name) const;
 
     /// The routes, from the mean delays that the links were declared with.
     Routes ComputeRoutes() const;
 
+    /// The routes that packets take now. Call after Install.
+    const Routes& CurrentRoutes() const;
+
+    /// Set what is called after traffic has been rerouted.
+    void OnReroute(std::function<void()> handler);
+
   protected:
     virtual std::unique_ptr<Link> MakeLink(const NodePair& ends, const LinkConfig& config) = 0;
+    /// @throws std::invalid_argument unless it is overridden
+    virtual std::unique_ptr<Line> MakeLine(const LineConfig& config);
+    /// Make packets take CurrentRoutes.
+    virtual void FollowRoutes() {}
+
+    LinesOfLink LinesBetween(const std::string& from, const std::string& to) const;
 
   private:
+    using Direction = std::pair<std::string, std::string>; //!< From, to.
+
     std::vector<std::string> m_names;
     std::map<std::string, ns3::Ptr<ns3::Node>> m_nodes;
+    std::set<std::string> m_routers;
     std::map<NodePair, std::unique_ptr<Link>> m_links;
+    std::map<NodePair, std::unique_ptr<Line>> m_lines;
+    std::map<Direction, LinesOfLink::Way> m_carriers;
+    std::map<Direction, std::map<Cause, LinkChange>> m_changes;
+    std::set<Direction> m_down;
+    std::optional<Duration> m_convergence;
+    mutable std::optional<Routes> m_routes;
+    /// The links that are down, by the time at which the routes will avoid them.
+    std::map<Duration, std::set<NodePair>> m_converging;
+    std::function<void()> m_rerouted;
 };
 
 } // namespace etcdlab

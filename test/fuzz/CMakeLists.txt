@@ -32,7 +32,7 @@ foreach(file
         analysis/closed-form/closed-form analysis/study/trust/fit analysis/closed-form/message-sizes analysis/results/summary-visitor
         analysis/results/make-summary analysis/results/steady-state analysis/results/series analysis/results/overload analysis/results/measured-requests
         analysis/results/mean-interval analysis/results/ending-early analysis/results/outcomes analysis/results/outcomes-json analysis/results/stale-reads
-        analysis/results/traffic analysis/results/reference analysis/results/run-figures analysis/results/result-tables analysis/results/result-files analysis/results/statistics analysis/results/summary
+        analysis/results/traffic analysis/results/line-use analysis/results/reference analysis/results/run-figures analysis/results/result-tables analysis/results/result-files analysis/results/statistics analysis/results/summary
         analysis/study/swarm/random-world analysis/results/targets analysis/results/text analysis/results/kubernetes-summary
         analysis/results/name-key analysis/results/interruptions analysis/study/advise/placements analysis/study/advise/choose-sites
         analysis/study/sweep/axes analysis/study/sweep/columns analysis/study/sweep/expression analysis/study/sweep/formula
@@ -47,7 +47,7 @@ target_compile_options(etcdlab-readers PUBLIC -O1 -g1 -fsanitize=fuzzer-no-link,
 target_link_libraries(etcdlab-readers PUBLIC Boost::headers nlohmann_json::nlohmann_json fmt::fmt ${UTF8PROC_LIBRARY} ${YAML_LIBRARY})
 target_precompile_headers(etcdlab-readers PRIVATE <algorithm> <functional> <map> <regex> <sstream> <string> <nlohmann/json.hpp>)
 
-foreach(name scenario yaml setting profile plan sweep-plan rtt-matrix reference replay-log scraped-page summary quantity)
+foreach(name scenario yaml setting profile plan sweep-plan rtt-matrix reference replay-log scraped-page summary quantity network-file)
     add_executable(fuzz-${name} fuzz-${name}.cc)
     target_link_libraries(fuzz-${name} PRIVATE etcdlab-readers)
     target_link_options(fuzz-${name} PRIVATE -fsanitize=fuzzer,address,undefined)

@@ -11,7 +11,9 @@ LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
 {
     using namespace etcdlab;
     const std::string_view text(reinterpret_cast<const char*>(data), size);
-    if (text.find("extends") != std::string_view::npos)
+    if (text.find("extends") != std::string_view::npos ||
+        text.find("trace") != std::string_view::npos ||
+        text.find("graph") != std::string_view::npos)
     {
         return 0; // would read files of the machine
     }

@@ -12,7 +12,7 @@ here=$(cd "$(dirname "$0")" && pwd)
 source=$(cd "$here/../.." && pwd)
 build=${ETCDLAB_FUZZ_BUILD:-$source/build/fuzz}
 seconds=${1:-60}
-targets=(scenario yaml setting profile plan sweep-plan rtt-matrix reference replay-log scraped-page summary quantity)
+targets=(scenario yaml setting profile plan sweep-plan rtt-matrix reference replay-log scraped-page summary quantity network-file)
 declare -A files=([profile]=$source/scenarios/profiles [plan]=$source/scenarios/plans [reference]=$source/scenarios/reference
     [scraped-page]=$source/test/system/real-pages)
 

@@ -11,7 +11,7 @@ class CatalogueOnProgram(OnProgram, Student):
 
     def test_it_lists_every_lesson_without_a_scroll_box(self):
         self.open("view=learn")
-        self.assertEqual(self.counts(), ["0 of 11 watched", "0 of 10 read", "0 of 14 done", "0 of 5 solved"])
+        self.assertEqual(self.counts(), ["0 of 11 watched", "0 of 10 read", "0 of 15 done", "0 of 5 solved"])
         self.assertEqual(len(self.texts(".shelf a")), 42)
         self.assertEqual(self.texts("[data-kind=lab] .tick"), [str(number) for number in range(1, 15)])
         self.assertLess(self.find("[href^='#lab=14']").rect["y"], 900)
@@ -27,7 +27,7 @@ class CatalogueOnProgram(OnProgram, Student):
         self.fill(left_out="quorum", slower_ms=12345)
         self.check()
         self.open("view=learn")
-        self.assertEqual(self.counts(), ["1 of 11 watched", "1 of 10 read", "0 of 14 done", "0 of 5 solved"])
+        self.assertEqual(self.counts(), ["1 of 11 watched", "1 of 10 read", "0 of 15 done", "0 of 5 solved"])
         self.assertEqual((self.text(".score"), self.text("#continue")), ("2 of 5 points", "Continue lab 1"))
         self.assert_it_is_accessible()
         self.follow("#continue")

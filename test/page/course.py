@@ -74,7 +74,7 @@ class CourseOnProgram(OnProgram, Student):
     def test_lab_1_shows_each_grade_next_to_its_answer(self):
         self.open("lab=01-arithmetic")
         self.do_lab_1()
-        self.assertEqual(self.text(".crumbs span"), "Lab 1 of 14 · 15 min")
+        self.assertEqual(self.text(".crumbs span"), "Lab 1 of 15 · 15 min")
         self.assertEqual((self.grades(), self.text("#total")), (["1 point"] * 2 + ["2 points", "1 point"], "5 points"))
         self.fill(left_out="commit-notice")
         self.assertEqual(self.text("[name=left_out] :checked"), "Commit notice")
@@ -88,7 +88,7 @@ class CourseOnProgram(OnProgram, Student):
         self.assertEqual((self.grades()[2], self.text("#worksheet .feedback").strip()), ("2 points", ""))
         self.assert_all_points()
         self.follow("[rel=next]")
-        self.assertEqual(self.find(".crumbs span").text, "Lab 2 of 14 · 15 min")
+        self.assertEqual(self.find(".crumbs span").text, "Lab 2 of 15 · 15 min")
 
     def test_the_grade_of_a_cluster_lasts_until_it_changes(self):
         self.open("lab=05-leader-placement")

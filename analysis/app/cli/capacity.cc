@@ -42,8 +42,12 @@ TargetOf(const CapacityOptions& options)
 void
 CapacityCommand(CapacityOptions options)
 {
-    options.settings.insert(options.settings.begin(), "transport=message");
-    const auto scenario = ReadScenarioFile(options.file, options.settings);
+    auto scenario = ReadScenarioFile(options.file, options.settings);
+    if (std::ranges::none_of(options.settings,
+                             [](const auto& each) { return each.starts_with("transport="); }))
+    {
+        scenario.UseFastestTransport();
+    }
     const auto target = TargetOf(options);
     TryPlace(options.report);
     PrintWarnings({scenario});

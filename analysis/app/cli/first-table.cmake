@@ -6,13 +6,13 @@ set(needed
     "model/(base|raft|storage|simulator|client|proxy|proxy/target-policy|distribution|monitoring/exposition)/[^/]+"
     "model/etcd/.+" "model/monitoring/http-server"
     "model/transport/(grpc/|tcp/)?[^/]+" "model/transport/balancer/(round-robin|pick-first)" "model/workload/(workload|mix)"
-    "helper/(plain-world|unreachable-members|etcd-cluster-helper|kv-client-helper|tcp-proxy-helper|topology/.+)"
+    "helper/(plain-world|build-network|unreachable-members|etcd-cluster-helper|kv-client-helper|tcp-proxy-helper|topology/.+)"
     "analysis/results/(text|reference)" "analysis/closed-form/(closed-form|scenario-form|message-sizes|thesis-table)"
     # The reader of scenarios. It also checks their faults and profiles.
     "helper/scenario/(read-.+|.*document|layers|json-reader|leaf-reader|.*check.*|composed-names)"
-    "helper/scenario/(scenario|document-format|string-settings|older-defaults|shipped|round-trips)"
+    "helper/scenario/(scenario|scenario-network|document-format|string-settings|older-defaults|shipped|round-trips)"
     "model/fault/(fault-type|fault-checks|random-faults)" "model/kubernetes/(api/resource-type|profile/profile)")
-string(JOIN "|" but csv-rows table table-numbers replay-log recorded-series exponential lognormal pareto
+string(JOIN "|" but csv-rows replay-log recorded-series exponential lognormal pareto
        target-policy/pinned target-policy/round-robin stacked)
 foreach(part PURE SIMULATED)
     foreach(pattern ${needed})

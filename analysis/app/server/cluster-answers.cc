@@ -44,7 +44,7 @@ nlohmann::ordered_json
 ClusterLinksJson(const Scenario& scenario)
 {
     auto links = nlohmann::ordered_json::array();
-    for (const auto& [ends, link] : scenario.AllLinks())
+    for (const auto& [ends, link] : scenario.LinksBetweenNodes())
     {
         // With a delay factor, a round trip may be some nanoseconds off what was typed.
         const double rtt = Milliseconds(link.DelayFrom(true) + link.DelayFrom(false));
@@ -52,6 +52,39 @@ ClusterLinksJson(const Scenario& scenario)
                          {"rtt_ms", std::round(rtt * 1e3) / 1e3}});
     }
     return links;
+}
+
+/// The lines that two sites share, each with the bulk flows between these sites.
+nlohmann::ordered_json
+ClusterLinesJson(const Scenario& scenario)
+{
+    const auto& sites = scenario.topology.sites;
+    auto lines = nlohmann::ordered_json::array();
+    for (const auto& [ends, link] : scenario.links)
+    {
+        if (link.shared != true || !sites.contains(ends.first) || !sites.contains(ends.second))
+        {
+            continue;
+        }
+        const auto siteOf = [&](const std::string& end) {
+            return sites.contains(end) ? end : scenario.topology.SiteOf(end);
+        };
+        auto transfers = nlohmann::ordered_json::array();
+        for (const auto& [name, flow] : scenario.background)
+        {
+            if (flow.type == FlowConfig::BULK &&
+                MakeNodePair(siteOf(flow.from), siteOf(flow.to)) == ends)
+            {
+                transfers.push_back(name);
+            }
+        }
+        lines.push_back({{"ends", nlohmann::ordered_json::array({ends.first, ends.second})},
+                         {"rate_bps", link.rate.bitsPerSecond},
+                         {"queue", link.queue},
+                         {"discipline", link.queueDiscipline},
+                         {"transfers", transfers}});
+    }
+    return lines;
 }
 
 nlohmann::ordered_json
@@ -136,6 +169,10 @@ ClusterForPage(const Scenario& scenario)
         {"endpoints", scenario.Endpoints()},
         {"warnings", ScenarioWarnings(scenario)},
         {"costs", nlohmann::ordered_json::array()}};
+    if (auto lines = ClusterLinesJson(scenario); !lines.empty())
+    {
+        answer["lines"] = std::move(lines);
+    }
     if (scenario.proxy)
     {
         answer["proxy"] = scenario.proxy->targetPolicy.name;

@@ -5,6 +5,7 @@
 #include "analysis/output/html-page.h"
 #include "helper/scenario/document.h"
 #include "helper/scenario/layers.h"
+#include "helper/scenario/read-network-files.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/scenario/short-scenario.h"
 
@@ -24,6 +25,17 @@ using OrderedJson = nlohmann::ordered_json;
 
 constexpr std::string_view START_OPENS = "<script type=\"application/json\" id=\"start\">";
 constexpr std::string_view START_CLOSES = "</script>";
+
+void
+RefuseNetworkFiles(const Document& document)
+{
+    for (const auto& pointer : NetworkFilesIn(document.value))
+    {
+        document.Fail(pointer,
+                      "names a file, and the web app cannot read files: open the scenario with "
+                      "etcdlab explore FILE instead");
+    }
+}
 
 } // namespace
 
@@ -68,9 +80,28 @@ WrittenScenarioOf(const nlohmann::json& question)
                               ": the web app cannot read files");
         }
     }
-    const auto settings = FieldOf(question, "settings", std::vector<std::string>{});
+    RefuseNetworkFiles(document);
+    auto settings = FieldOf(question, "settings", std::vector<std::string>{});
     RefuseFilesIn(settings);
-    return ReadScenarioText(text, "scenario", settings);
+    try
+    {
+        return ReadScenarioText(text, "scenario", settings);
+    }
+    catch (const InputError& error)
+    {
+        if (error.Pointer() != "/transport")
+        {
+            throw;
+        }
+        // The app's own scenarios use the fast transport, which cannot model every network.
+        settings.emplace_back("transport=tcp");
+        auto scenario = ReadScenarioText(text, "scenario", settings);
+        if (scenario.WhatNeedsPackets().empty())
+        {
+            throw;
+        }
+        return scenario;
+    }
 }
 
 Scenario
@@ -87,11 +118,18 @@ RefuseFilesIn(const std::vector<std::string>& settings)
     auto document = ParseDocument("{}", "settings");
     for (const auto& setting : settings)
     {
-        // Links name no files, and only those that are there can be removed.
-        if (!setting.starts_with("links") && !setting.starts_with("/links"))
+        try
         {
             ApplySetting(document, setting);
         }
+        catch (const InputError&)
+        {
+            if (!setting.ends_with("=null")) // it may remove a link that only the scenario has
+            {
+                throw;
+            }
+        }
+        RefuseNetworkFiles(document);
     }
     for (const char* pointer : {"/workload/log", "/kubernetes/profile"})
     {

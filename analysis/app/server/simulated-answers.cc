@@ -51,6 +51,28 @@ MetricsSoFar(const RunSoFar& run, const RunResult& result)
     return FiguresOf(result, fmt::format("Partial results: {}.", ProgressSummary(run)));
 }
 
+/// `Told::lines` of web/shared/run/history.ts.
+OrderedJson
+LinesOverTime(const Scenario& scenario, const RunResult& result)
+{
+    const auto& sites = scenario.topology.sites;
+    auto lines = OrderedJson::object();
+    for (const auto& sample : result.lineSamples)
+    {
+        const auto& line = result.facts.lines.at(sample.line);
+        if (sites.contains(line.from) && sites.contains(line.to))
+        {
+            lines[sample.line][sample.traffic].push_back(
+                {std::round(Milliseconds(sample.time - result.lineSamples.front().time)),
+                 std::round(1e3 * sample.Utilization()) / 1e3,
+                 sample.packets,
+                 std::round(10 * Milliseconds(sample.meanWait)) / 10,
+                 sample.dropped});
+        }
+    }
+    return lines;
+}
+
 /// A question's `from`. The window cannot begin before the load: nobody knows then when that is.
 Duration
 WindowFrom(const nlohmann::json& question)
@@ -171,6 +193,10 @@ HistoryAnswer(const nlohmann::json& question, PageWatch& watch)
     {
         result = RunScenario(scenario, {.log = &log, .look = watch.Look(soFar)});
         told = FiguresOf(result);
+        if (!result.lineSamples.empty())
+        {
+            told["lines"] = LinesOverTime(scenario, result);
+        }
     }
     catch (const std::runtime_error& error)
     {

@@ -39,7 +39,7 @@ string(JOIN "|" ns3_unused .*-probe .*-calculators point-to-point-remote-channel
        int64x64-cairo des-metrics length csv-reader .*ipv6-address-helper rip.* packet-socket-client packet-socket-server packetbb
        radiotap-header sll-header simple-.* error-channel delay-jitter-estimation bit-.*serializer
        "tcp-(bic|dctcp|highspeed|htcp|hybla|illinois|ledbat|lp|scalable|vegas|veno|westwood|yeah)"
-       "(cobalt|fq-.*|pie|mq|prio|red|tbf|codel)-queue-disc")
+       "(cobalt|fq-cobalt|fq-pie|pie|mq|red|tbf)-queue-disc")
 list(FILTER ns3_files EXCLUDE REGEX "/(${ns3_unused})\\.cc$")
 
 # -fmath-errno: without it Clang 19 crashes at std::pow of long doubles, which ns-3's headers call.

@@ -32,7 +32,7 @@ MapJson(const Scenario& scenario, const std::string& leader)
                          {"y", spots.at(node).y}});
     }
     auto links = nlohmann::ordered_json::array();
-    for (const auto& [ends, link] : scenario.AllLinks())
+    for (const auto& [ends, link] : scenario.LinksBetweenNodes())
     {
         links.push_back({{"ends", {ends.first, ends.second}},
                          {"rtt_ms", Milliseconds(link.DelayFrom(true) + link.DelayFrom(false))}});

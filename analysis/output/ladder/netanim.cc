@@ -57,7 +57,7 @@ class Film
                        {{"w", TrimmedNumber(NODE_SIZE, 0)}, {"h", TrimmedNumber(NODE_SIZE, 0)}});
             Color(node, false, Duration{0});
         }
-        for (const auto& [ends, link] : scenario.AllLinks())
+        for (const auto& [ends, link] : scenario.LinksBetweenNodes())
         {
             const auto rtt = link.DelayFrom(true) + link.DelayFrom(false);
             m_text += Element("link",

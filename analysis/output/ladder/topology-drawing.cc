@@ -52,7 +52,7 @@ TopologySvg(const Scenario& scenario,
             const std::string& first)
 {
     const auto nodes = scenario.Nodes();
-    const auto links = scenario.AllLinks();
+    const auto links = scenario.LinksBetweenNodes();
     const auto proxies = scenario.ProxyNodes();
     const auto places = NodeSpots(scenario);
     std::string lines;

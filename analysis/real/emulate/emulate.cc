@@ -5,6 +5,7 @@
 #include "analysis/real/emulate/emulated-result.h"
 #include "analysis/real/emulate/process-faults.h"
 #include "analysis/real/emulate/real-api-client.h"
+#include "analysis/real/emulate/real-bulk.h"
 #include "analysis/real/emulate/real-clients.h"
 #include "analysis/real/emulate/real-control-plane.h"
 #include "analysis/real/emulate/real-proxies.h"
@@ -12,10 +13,11 @@
 #include "analysis/real/import/http-get.h"
 #include "analysis/run/link-traffic.h"
 #include "analysis/run/logged-faults.h"
+#include "helper/build-network.h"
 #include "helper/fault-injector.h"
-#include "helper/random-streams.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/file.h"
+#include "model/simulator/clock.h"
 
 #include <ns3/global-value.h>
 #include <ns3/rng-seed-manager.h>
@@ -73,28 +75,24 @@ class Emulation
         WriteFileAtomically(options.directory / "scenario.json", EffectiveScenario(scenario));
         ns3::RngSeedManager::SetSeed(1);
         ns3::RngSeedManager::SetRun(scenario.seed);
-        for (const auto& name : scenario.Nodes())
-        {
-            m_wan.AddNode(name);
-        }
-        for (const auto& [ends, link] : scenario.AllLinks())
-        {
-            m_wan.AddLink(ends.first, ends.second, link);
-        }
-        m_wan.Install();
-        m_wan.AssignStreams(LINK_STREAMS);
+        BuildNetwork(scenario, m_wan);
         if (!options.capture.empty())
         {
             m_wan.Capture(options.capture);
         }
-        for (const auto& name : scenario.Nodes())
+        for (const auto& name : m_wan.Nodes())
         {
+            if (m_wan.IsRouter(name))
+            {
+                continue;
+            }
             std::ostringstream address;
             address << m_wan.GetAddress(name);
             m_hosts[name] = std::make_unique<Host>(name, address.str(), CongestionControl());
             m_wan.Attach(*m_hosts[name]);
             m_record.nodes[address.str()] = name;
         }
+        m_conditions.emplace(m_wan, scenario.background, RealBulk(m_hosts));
         if (!scenario.faults.empty() || scenario.randomFaults)
         {
             MakeFaults();
@@ -162,6 +160,10 @@ class Emulation
         m_cluster.Start();
         m_proxies.Start();
         m_scenario.kubernetes ? LoadThroughKubernetes() : LoadByClients();
+        OnTheLinks([this] {
+            CollectLines(m_wan, Now(), m_record.lines);
+            m_conditions->End();
+        });
         for (const auto& name : m_scenario.AllMembers())
         {
             if (m_cluster.Runs(name))
@@ -185,12 +187,21 @@ class Emulation
         }
     }
 
+    void BeginWarmUp()
+    {
+        OnTheLinks([this] {
+            m_conditions->BeginWarmUp();
+            Strike("warmup");
+        });
+    }
+
     /// The measured load begins. @return what watches the machine meanwhile
     StallWatch BeginLoad()
     {
         OnTheLinks([this] {
             m_record.warmup = CollectLoad(m_scenario, m_wan);
             m_wan.ForgetLateness(); // of the programs' starts
+            m_conditions->BeginLoad();
             Strike("load");
         });
         return StallWatch(FsyncProbe(m_options.directory / "probe"));
@@ -205,7 +216,7 @@ class Emulation
                             m_options.directory,
                             m_progress);
         clients.WaitForConnections();
-        OnTheLinks([this] { Strike("warmup"); });
+        BeginWarmUp();
         clients.Begin();
         auto stalls = BeginLoad();
         m_record.requests = clients.Requests();
@@ -220,7 +231,7 @@ class Emulation
         m_progress.Show("waiting for the cluster to settle for " + Format(config.settle));
         std::this_thread::sleep_for(config.settle);
         m_controlPlane.CheckThatAllRun();
-        OnTheLinks([this] { Strike("warmup"); });
+        BeginWarmUp();
         auto stalls = BeginLoad();
         const auto end = std::chrono::steady_clock::now() + config.duration;
         auto released = m_released.get_future();
@@ -282,6 +293,7 @@ class Emulation
     RealTime m_realTime;
     std::map<std::string, std::unique_ptr<Host>> m_hosts; //!< outlive what reads their packets
     EmulatedWan m_wan;
+    std::optional<NetworkConditions> m_conditions;
     RealCluster m_cluster{m_scenario, m_hosts, m_options.programs, m_options.directory};
     RealProxies m_proxies{m_scenario, m_hosts, m_options.directory};
     RealControlPlane m_controlPlane{m_scenario, m_hosts, m_options.programs, m_options.directory};

@@ -139,7 +139,7 @@ MakeResult(const Scenario& scenario,
            const RealCluster& cluster,
            const EmulatedWan& wan)
 {
-    RunResult result;
+    RunResult result = record.lines;
     StaleReads reads;
     CollectRequests(scenario, record, cluster, result, reads);
     const auto begin = std::chrono::system_clock::now() -

@@ -29,6 +29,7 @@ struct EmulationRecord
     EmulationFacts facts;                 //!< without the packets' lateness
     std::optional<KubernetesResult> kubernetes; //!< what its clients have seen
     std::map<std::string, std::string> nodes;   //!< by their addresses
+    RunResult lines = {};                       //!< Has only what the lines carried.
 };
 
 RunResult MakeResult(const Scenario& scenario,

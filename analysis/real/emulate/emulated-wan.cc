@@ -80,16 +80,12 @@ DestinationOf(const ns3::Packet& packet)
 
 } // namespace
 
-/// A node, its host, and where it passes packets on to.
+/// A node, its host if it has one, and where it passes packets on to.
 class EmulatedWan::Port
 {
   public:
-    Port(const Host& host,
-         ns3::Ptr<ns3::Node> node,
-         ns3::Ipv4Address own,
-         std::vector<Duration>& late)
-        : m_host(host.Packets()),
-          m_node(std::move(node)),
+    Port(ns3::Ptr<ns3::Node> node, ns3::Ipv4Address own, std::vector<Duration>& late)
+        : m_node(std::move(node)),
           m_own(own),
           m_late(late),
           m_reader(ns3::Create<PacketReader>())
@@ -111,8 +107,9 @@ class EmulatedWan::Port
         m_routes[to] = std::move(device);
     }
 
-    void Start()
+    void Start(const Host& host)
     {
+        m_host = host.Packets();
         m_reader->Start(m_host, ns3::MakeCallback(&Port::Read, this));
     }
 
@@ -164,7 +161,7 @@ class EmulatedWan::Port
         m_late.emplace_back((clock->RealtimeNow() - ns3::Simulator::Now()).GetNanoSeconds());
     }
 
-    int m_host;
+    int m_host = -1;
     ns3::Ptr<ns3::Node> m_node;
     ns3::Ipv4Address m_own;
     std::vector<Duration>& m_late;
@@ -179,24 +176,33 @@ void
 EmulatedWan::Install()
 {
     GiveAddresses();
+    ConnectLines();
+    for (const auto& name : Nodes())
+    {
+        m_ports[name] = std::make_unique<Port>(GetNode(name), GetAddress(name), m_late);
+    }
+    FollowRoutes();
+}
+
+void
+EmulatedWan::FollowRoutes()
+{
+    for (const auto& [name, port] : m_ports)
+    {
+        for (const auto& to : Nodes())
+        {
+            if (const auto device = IsRouter(to) ? nullptr : DeviceTowards(name, to))
+            {
+                port->AddRoute(GetAddress(to), device);
+            }
+        }
+    }
 }
 
 void
 EmulatedWan::Attach(const Host& host)
 {
-    const auto& name = host.Name();
-    auto port = std::make_unique<Port>(host, GetNode(name), GetAddress(name), m_late);
-    const auto routes = ComputeRoutes();
-    for (const auto& to : Nodes())
-    {
-        if (const auto next = routes.NextHop(name, to))
-        {
-            const auto& link = GetLink(name, *next);
-            port->AddRoute(GetAddress(to), link.devices[name == link.ends.first ? 0 : 1]);
-        }
-    }
-    port->Start();
-    m_ports.push_back(std::move(port));
+    m_ports.at(host.Name())->Start(host);
 }
 
 void

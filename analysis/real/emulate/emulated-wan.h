@@ -5,6 +5,7 @@
 #include "analysis/real/emulate/host.h"
 #include "model/transport/tcp/wan-link.h"
 
+#include <map>
 #include <memory>
 #include <string>
 #include <vector>
@@ -44,9 +45,12 @@ class EmulatedWan : public WanBuilder
     Lateness GetLateness() const;
     void ForgetLateness();
 
+  protected:
+    void FollowRoutes() override;
+
   private:
     class Port;
-    std::vector<std::unique_ptr<Port>> m_ports;
+    std::map<std::string, std::unique_ptr<Port>> m_ports; //!< by node
     std::vector<Duration> m_late; //!< of each packet that has arrived
 };
 

@@ -139,6 +139,10 @@ CountedText(const study::TimerQuestion& question)
     add(question.counted.links, "packet loss and jitter", "default_link.loss=0.1%");
     add(question.counted.disks, "slow fsyncs", "member.disk=ssd");
     add(question.counted.processors, "CPU contention", "member.cpu=server");
+    if (question.omitsCompetition)
+    {
+        missing.emplace_back("background traffic and link traces (etcdlab run simulates them)");
+    }
     return (counted.empty()
                 ? ""
                 : fmt::format("The forecast covers {}, at {} writes/s{}.\n",

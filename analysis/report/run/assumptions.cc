@@ -93,7 +93,7 @@ AssumedVersions(const Scenario& scenario)
 std::string
 AssumedRoutes(const Scenario& scenario)
 {
-    const auto links = scenario.AllLinks();
+    const auto links = scenario.LinksBetweenNodes();
     std::vector<std::string> pairs;
     for (const auto& a : scenario.topology.members)
     {
@@ -109,18 +109,74 @@ AssumedRoutes(const Scenario& scenario)
                          : ", routing through other nodes for " + SpokenList(pairs) + " (no link)";
 }
 
+/// What the result rests on, although the scenario may not spell it out.
+std::string
+AssumedNetwork(const Scenario& scenario)
+{
+    const auto& topology = scenario.topology;
+    std::vector<std::string> unshared;
+    for (const auto& [ends, link] : scenario.links)
+    {
+        if (link.shared == false && link.rate != LinkConfig().rate)
+        {
+            unshared.push_back(ends.first + "-" + ends.second);
+        }
+    }
+    std::vector<std::string> bypasses;
+    for (const auto& [ends, link] : scenario.links)
+    {
+        const auto line = scenario.links.find(
+            MakeNodePair(topology.SiteOf(ends.first), topology.SiteOf(ends.second)));
+        if (line != scenario.links.end() && line->second.shared == true)
+        {
+            bypasses.push_back(ends.first + "-" + ends.second);
+        }
+    }
+    std::optional<Duration> traceEnd;
+    for (const auto& line : scenario.AllLines())
+    {
+        if (const auto& trace = line.link.trace; !trace.empty())
+        {
+            traceEnd = std::min(traceEnd.value_or(Duration::max()), trace.back().at);
+        }
+    }
+    const auto cutsLinks = [](const FaultConfig& fault) {
+        return Contains({"link-down", "site-loss"}, fault.type.name);
+    };
+    const auto nodes = scenario.NetworkNodes().size();
+    const bool reroutes =
+        (scenario.randomFaults || std::ranges::any_of(scenario.faults, cutsLinks)) &&
+        2 * scenario.AllLinks().size() < nodes * (nodes - 1);
+    std::string text;
+    text += unshared.empty() ? ""
+                             : ", the full rate of " + SpokenList(unshared) +
+                                   " for each pair of nodes (not shared)";
+    text += bypasses.empty()
+                ? ""
+                : ", a private link next to the shared line for " + SpokenList(bypasses);
+    text += topology.estimatedDelays
+                ? ", delays from great-circle distances (real fibre routes are longer)"
+                : "";
+    text += reroutes ? ", rerouting after " +
+                           SpokenTime(topology.convergence.value_or(DEFAULT_CONVERGENCE))
+                     : "";
+    text += traceEnd ? ", the last row of a trace from " + SpokenTime(*traceEnd) + " on" : "";
+    return text;
+}
+
 } // namespace
 
 std::string
 AssumptionsLine(const Scenario& scenario)
 {
     return fmt::format(
-        "{}, {}, {} transport, {}{}{}.",
+        "{}, {}, {} transport, {}{}{}{}.",
         AssumedDisks(scenario),
         AssumedCpus(scenario),
         scenario.transport,
         AssumedVersions(scenario),
         AssumedRoutes(scenario),
+        AssumedNetwork(scenario),
         scenario.accounting == Accounting::ETCD ? "" : ", the thesis' model of a forwarded write");
 }
 

@@ -246,6 +246,11 @@ ReadReportedRun(const fs::path& result)
         const auto path = directory / "members.csv";
         run.samples = ParseMembers(ReadFile(path), path);
     }
+    if (there("lines.csv"))
+    {
+        const auto path = directory / "lines.csv";
+        run.lines = ParseLines(ReadFile(path), path);
+    }
     if (run.scenario && run.summary.facts.faults.empty())
     {
         run.summary.facts.faults = PlannedFaults(run);
@@ -266,6 +271,7 @@ ReportedRunOf(const Scenario& scenario, RunResult result, const std::string& sou
     }
     run.requests = std::move(result.requests);
     run.samples = std::move(result.samples);
+    run.lines = std::move(result.lineSamples);
     return run;
 }
 

@@ -18,13 +18,14 @@ namespace etcdlab::report
 struct ReportedRun
 {
     Summary summary;
-    std::vector<Summary> replications;      //!< the same scenario with other seeds
-    std::optional<Scenario> scenario;       //!< with all defaults spelled out
-    std::string source;                     //!< names the scenario in a shell's command
-    std::vector<RequestRecord> requests;    //!< by number
-    std::vector<kube::PodCounts> pods;      //!< times count from the first request
-    Part targets;                           //!< Prometheus' table
-    std::vector<MemberSample> samples;      //!< by time
+    std::vector<Summary> replications;   //!< the same scenario with other seeds
+    std::optional<Scenario> scenario;    //!< with all defaults spelled out
+    std::string source;                  //!< names the scenario in a shell's command
+    std::vector<RequestRecord> requests; //!< by number
+    std::vector<kube::PodCounts> pods;   //!< times count from the first request
+    Part targets;                        //!< Prometheus' table
+    std::vector<MemberSample> samples;   //!< by time
+    std::vector<LineSample> lines;
     std::vector<ReferenceGroup> references; //!< measurements of this scenario on real systems
     std::vector<Section> replays; //!< film and ladder, from whoever simulated it once more
 

@@ -4,6 +4,7 @@
 #include "analysis/output/ladder/topology-drawing.h"
 #include "analysis/output/text.h"
 #include "analysis/report/run/latency-parts.h"
+#include "analysis/report/run/line-parts.h"
 #include "analysis/report/run/outage-words.h"
 #include "model/storage/wal.h"
 
@@ -332,6 +333,7 @@ RunDetails(const ReportedRun& run)
             LatencyDetail(run),
             {"Outages by API server", "", {ApiServerTable(summary)}},
             LeadersDetail(summary.facts),
+            LinesDetail(run),
             MembersDetail(run),
             SitesDetail(summary.traffic),
             MetricsDetail(summary),

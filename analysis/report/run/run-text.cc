@@ -2,6 +2,7 @@
 #include "analysis/report/run/run-text.h"
 
 #include "analysis/output/text.h"
+#include "analysis/report/run/line-parts.h"
 #include "analysis/report/run/outage-words.h"
 #include "analysis/report/run/run-headline.h"
 #include "analysis/report/warning-words.h"
@@ -513,7 +514,8 @@ RunDocument(const Summary& run, const std::vector<RequestRecord>& requests)
             .warnings = {WarningLines(run.facts.warnings)},
             .parts = {ResultsBlock(run, requests),
                       Indented(LatencyByMember(run)),
-                      Indented(ApiServerTable(run))}};
+                      Indented(ApiServerTable(run)),
+                      Indented(BusiestLines(run))}};
 }
 
 } // namespace etcdlab::report

@@ -38,7 +38,7 @@ constexpr Duration LOCAL = 3ms;
 Scenario
 WithWrites(Scenario scenario)
 {
-    scenario.transport = "message";
+    scenario.UseFastestTransport();
     scenario.kubernetes.reset();
     scenario.prometheus.reset();
     scenario.faults.clear();
@@ -95,7 +95,7 @@ InOrder(Scenario scenario)
 }
 
 /**
- * Simulate what NextSteps asks for, with the transport "message": clusters with every possible leader,
+ * Simulate what NextSteps asks for, with the fastest transport: clusters with every possible leader,
  * and with the loss of each site that they can survive. When a site with members is lost, one of them
  * leads. A terminal shows the progress.
  *

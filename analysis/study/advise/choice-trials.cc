@@ -225,7 +225,7 @@ MetricsOfTrial(Scenario scenario,
                const std::string& operation,
                const Simulator& simulator)
 {
-    scenario.transport = "message";
+    scenario.UseFastestTransport();
     scenario.seed += trial.replication;
     scenario.leader = trial.leader;
     if (!trial.lostSite.empty())

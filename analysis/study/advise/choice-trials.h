@@ -52,7 +52,7 @@ std::vector<ChoiceTrial> BeginTrials(Choice& choice,
                                      const Scenario& scenario,
                                      const AdviceQuestion& question);
 
-/// Simulate, with the transport "message".
+/// Simulate, with the fastest transport.
 /// @return {"mean_ms"}, after a loss also {"pause_s"}, as in LossFigures
 nlohmann::ordered_json MetricsOfTrial(Scenario scenario,
                                       const ChoiceTrial& trial,

@@ -201,7 +201,7 @@ class TimerTasks
     double SecondsWithoutLeader(const TimerChoice& choice, std::size_t trial) const
     {
         auto scenario = m_scenario;
-        scenario.transport = "message";
+        scenario.UseFastestTransport();
         scenario.leader = m_leaders[trial % m_leaders.size()];
         SetTimers(scenario, choice.heartbeat, choice.election);
         try
@@ -374,20 +374,21 @@ AdviseTimers(const std::string& name,
     const auto guide = TimersOf(scenario);
     const auto writes = WritesOf(scenario);
     const auto free = scenario.FreeOfCharge();
-    const TimerQuestion question{.spuriousElections = options.spuriousElections,
-                                 .heartbeat = scenario.member.heartbeatInterval,
-                                 .election = scenario.member.electionTimeout,
-                                 .name = name,
-                                 .guideHeartbeat = guide.heartbeat,
-                                 .guideElection = guide.election,
-                                 .writes = writes,
-                                 .writeBytes = scenario.workload.keySize.bytes +
-                                               scenario.workload.valueSize.bytes,
-                                 .catchUpEntries = scenario.member.snapshotCatchUpEntries,
-                                 .counted = {.links = HasLossOrJitter(scenario),
-                                             .disks = !Contains(free, "disks"),
-                                             .processors = !Contains(free, "processors")},
-                                 .fsyncs = KnownFsyncsOf(scenario)};
+    const TimerQuestion question{
+        .spuriousElections = options.spuriousElections,
+        .heartbeat = scenario.member.heartbeatInterval,
+        .election = scenario.member.electionTimeout,
+        .name = name,
+        .guideHeartbeat = guide.heartbeat,
+        .guideElection = guide.election,
+        .writes = writes,
+        .writeBytes = scenario.workload.keySize.bytes + scenario.workload.valueSize.bytes,
+        .catchUpEntries = scenario.member.snapshotCatchUpEntries,
+        .counted = {.links = HasLossOrJitter(scenario),
+                    .disks = !Contains(free, "disks"),
+                    .processors = !Contains(free, "processors")},
+        .omitsCompetition = !scenario.background.empty() || scenario.NetworkChanges(),
+        .fsyncs = KnownFsyncsOf(scenario)};
     auto loaded = scenario;
     if (!writes)
     {

@@ -98,13 +98,22 @@ LinkNewNode(nlohmann::json& written,
             links[to] = links[from];
         }
     };
+    if (!topology.routers.empty()) // a link to a peer would bypass them
+    {
+        for (const auto& router : topology.routers)
+        {
+            copy(node.twin + "-" + router, node.name + "-" + router);
+            copy(router + "-" + node.twin, router + "-" + node.name);
+        }
+        return site;
+    }
     for (const auto& peer : node.peers)
     {
         copy(node.twin + "-" + peer, node.name + "-" + peer);
         copy(peer + "-" + node.twin, peer + "-" + node.name);
         const auto ends = MakeNodePair(node.name, peer);
         const auto asked = change.RttTo(peer);
-        if (asked || !AreLinked(written, topology, ends))
+        if ((asked && !ShareLine(written, topology, ends)) || !AreLinked(written, topology, ends))
         {
             const auto like = peer == node.twin
                                   ? node.toTwin

@@ -21,37 +21,14 @@ namespace
 std::ptrdiff_t
 RankOfScenarioKey(const std::string& key)
 {
-    static const std::vector<std::string> order = {"name",
-                                                   "description",
-                                                   "seed",
-                                                   "accounting",
-                                                   "transport",
-                                                   "topology",
-                                                   "prometheus",
-                                                   "proxy",
-                                                   "links",
-                                                   "default_link",
-                                                   "leader",
-                                                   "member",
-                                                   "member_overrides",
-                                                   "client",
-                                                   "workload",
-                                                   "kubernetes",
-                                                   "faults",
-                                                   "do",
-                                                   "at",
-                                                   "since",
-                                                   "type",
-                                                   "target",
-                                                   "groups",
-                                                   "link",
-                                                   "members",
-                                                   "joining",
-                                                   "version",
-                                                   "profile",
-                                                   "rtt",
-                                                   "delay",
-                                                   "return_delay"};
+    static const std::vector<std::string> order = {
+        "name",       "description", "seed",        "accounting", "transport",
+        "topology",   "prometheus",  "proxy",       "links",      "default_link",
+        "interfaces", "background",  "leader",      "member",     "member_overrides",
+        "client",     "workload",    "kubernetes",  "faults",     "do",
+        "at",         "since",       "type",        "target",     "groups",
+        "link",       "members",     "joining",     "version",    "profile",
+        "rtt",        "delay",       "return_delay"};
     return std::find(order.begin(), order.end(), key) - order.begin();
 }
 
@@ -112,8 +89,15 @@ ReadableScenario(nlohmann::json written)
             fault.erase("since");
         }
     }
-    for (const char* key :
-         {"topology", "links", "member", "member_overrides", "client", "workload", "faults"})
+    for (const char* key : {"topology",
+                            "links",
+                            "interfaces",
+                            "background",
+                            "member",
+                            "member_overrides",
+                            "client",
+                            "workload",
+                            "faults"})
     {
         if (written[key].empty())
         {

@@ -17,6 +17,7 @@ struct OwnLink
 {
     std::string name; //!< has the ends in the order that `return_delay` needs
     nlohmann::json settings = nlohmann::json::object();
+    bool isLine = false; //!< Whether it is a line that their sites share. It keeps its name.
     std::optional<Duration> rtt = {}; //!< before delay factors; nothing if no link joins them
 };
 
@@ -38,6 +39,17 @@ WrittenRtt(const nlohmann::json& link, std::optional<Duration> byDefault = {})
     return there + (link.contains("return_delay") ? time("return_delay") : there);
 }
 
+/// Of a link between two sites, as the reader decides it. A link with a trace counts as shared.
+bool
+IsShared(const nlohmann::json& written, const nlohmann::json& link)
+{
+    const auto& common = WrittenAt(written, "/default_link");
+    return Gives(link, "shared") ? link["shared"] == true
+           : Gives(common, "shared")
+               ? common["shared"] == true
+               : Gives(link, "rate") || Gives(common, "rate") || Gives(link, "trace");
+}
+
 OwnLink
 OwnLinkOf(const nlohmann::json& written, const TopologyConfig& topology, const NodePair& ends)
 {
@@ -50,7 +62,10 @@ OwnLinkOf(const nlohmann::json& written, const TopologyConfig& topology, const N
             const auto key = ofSites ? topology.SiteOf(a) + "-" + topology.SiteOf(b) : a + "-" + b;
             if (links.contains(key))
             {
-                return {a + "-" + b, links.at(key), WrittenRtt(links.at(key), byDefault)};
+                const auto& link = links.at(key);
+                const bool isLine =
+                    ofSites && topology.SiteOf(a) != topology.SiteOf(b) && IsShared(written, link);
+                return {isLine ? key : a + "-" + b, link, isLine, WrittenRtt(link, byDefault)};
             }
         }
     }
@@ -99,11 +114,17 @@ AreLinked(const nlohmann::json& written, const TopologyConfig& topology, const N
     return OwnLinkOf(written, topology, ends).rtt.has_value();
 }
 
+bool
+ShareLine(const nlohmann::json& written, const TopologyConfig& topology, const NodePair& ends)
+{
+    return OwnLinkOf(written, topology, ends).isLine;
+}
+
 Routes
 RoutesWithout(const Scenario& scenario, const std::string& without)
 {
     std::map<NodePair, Duration> delays;
-    for (const auto& [ends, link] : scenario.AllLinks())
+    for (const auto& [ends, link] : scenario.LinksBetweenNodes())
     {
         if (ends.first != without && ends.second != without)
         {
@@ -120,6 +141,14 @@ ChangeRtt(ScenarioDraft& draft, const ChangeRequest& change)
 {
     const auto scenario = draft.Read();
     const auto ends = change.Ends(scenario.Nodes());
+    const auto links = scenario.AllLinks();
+    const auto link = links.find(MakeNodePair(ends.first, ends.second));
+    if (link == links.end() ? !scenario.topology.routers.empty() : !link->second.trace.empty())
+    {
+        throw InputError("the RTT between " + ends.first + " and " + ends.second + " comes from " +
+                         (link == links.end() ? "the links of routers" : "a trace") +
+                         ": edit the scenario under Settings instead");
+    }
     WriteRtt(draft.Edit(), scenario.topology, ends, change.Time("rtt"));
 }
 

@@ -20,6 +20,9 @@ void WriteRtt(nlohmann::json& written,
 /// Whether a link joins two nodes: their own, that of their sites, or the default one.
 bool AreLinked(const nlohmann::json& written, const TopologyConfig& topology, const NodePair& ends);
 
+/// Whether a line that their sites share joins them. WriteRtt then changes that line.
+bool ShareLine(const nlohmann::json& written, const TopologyConfig& topology, const NodePair& ends);
+
 /// The routes of a scenario. @param without a node that is left out with its links
 Routes RoutesWithout(const Scenario& scenario, const std::string& without = "");
 

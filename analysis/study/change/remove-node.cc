@@ -109,6 +109,17 @@ class NodeRemover
             m_written.erase("leader");
         }
         EraseKey(m_written, "/member_overrides", m_node);
+        for (const auto& gone : m_gone)
+        {
+            EraseKey(m_written, "/interfaces", gone);
+        }
+        for (const auto& [name, flow] : m_before.background)
+        {
+            if (Contains(m_gone, flow.from) || Contains(m_gone, flow.to))
+            {
+                EraseKey(m_written, "/background", name);
+            }
+        }
         FromPolicy("/client", "balancer", m_before.client.balancer);
         if (m_before.prometheus && m_before.prometheus->node == m_node)
         {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/change/scenario-draft.h"
 
+#include "helper/scenario/read-network-files.h"
 #include "helper/scenario/shipped.h"
 
 #include <algorithm>
@@ -56,10 +57,12 @@ AtSetting(const InputError& error)
 } // namespace
 
 ScenarioDraft::ScenarioDraft(const Document& layers, Scenario scenario, NamingFiles files)
-    : m_given(layers.value),
-      m_scenario(std::move(scenario)),
+    : m_scenario(std::move(scenario)),
       m_files(files)
 {
+    auto whole = layers;
+    InlineNetworkFiles(whole);
+    m_given = std::move(whole.value);
     EraseNulls(m_given);
     if (WrittenAt(m_given, DRAFT_PROFILE).is_string())
     {
@@ -123,6 +126,10 @@ ScenarioDraft::RefuseNewFiles() const
     if (WrittenAt(m_written, "/workload/log").is_string() && HasChanged("/workload/log"))
     {
         throw InputError("a request trace is a file, and the web app cannot read files");
+    }
+    if (!NetworkFilesIn(m_written).empty())
+    {
+        throw InputError("a link trace or a graph is a file, and the web app cannot read files");
     }
     const auto& profile = WrittenAt(m_written, DRAFT_PROFILE);
     if (profile.is_string() && HasChanged(DRAFT_PROFILE) &&

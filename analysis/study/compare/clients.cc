@@ -69,7 +69,7 @@ FollowerOf(const Scenario& scenario)
 Scenario
 AtWork(Scenario scenario)
 {
-    scenario.transport = "message";
+    scenario.UseFastestTransport();
     scenario.automatic.reset(); // only means are compared
     auto& load = scenario.workload;
     load.rate = load.rate > 0 ? load.rate : RATE;

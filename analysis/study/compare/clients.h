@@ -70,7 +70,7 @@ inline constexpr Duration TROUBLE_LASTS = std::chrono::minutes(1);
 inline constexpr Duration PROXY_RESTART{100'000'000};
 
 /**
- * Simulate a scenario in each of ClientWays with the transport "message": once at work, once while
+ * Simulate a scenario in each of ClientWays with the fastest transport: once at work, once while
  * a follower is paused for a minute, once while the leader is, once in which the leader hands over and
  * lives, and once in which a leader proxy dies.
  *

@@ -105,6 +105,30 @@ class WatchedLink
     double m_before = 0; //!< LogWeight when the leader sent what was heard last
 };
 
+/// The transport "message", without background traffic and traces. Queue disciplines then matter little.
+void
+UseQuietNetwork(Scenario& scenario)
+{
+    const auto quiet = [](LinkConfig& link) {
+        link.queueDiscipline = DROP_TAIL;
+        link.trace.clear();
+    };
+    for (auto& [ends, link] : scenario.links)
+    {
+        quiet(link);
+    }
+    if (scenario.defaultLink)
+    {
+        quiet(*scenario.defaultLink);
+    }
+    for (auto& [node, interface] : scenario.interfaces)
+    {
+        interface.queueDiscipline = DROP_TAIL;
+    }
+    scenario.background.clear();
+    scenario.transport = "message";
+}
+
 /// A load that all members can carry out in their ordinary time, and links that keep nothing back.
 void
 MakeOrdinary(Scenario& scenario)
@@ -198,7 +222,7 @@ std::vector<SilenceWatch>
 WatchLinks(Scenario scenario, Duration time)
 {
     const auto heartbeat = scenario.member.heartbeatInterval;
-    scenario.transport = "message";
+    UseQuietNetwork(scenario);
     SetTimers(scenario, heartbeat, LONGEST_ELECTION);
     World world(scenario);
     const auto& wan = dynamic_cast<const MessageWan&>(world.GetWan());
@@ -228,7 +252,7 @@ WatchLeader(Scenario scenario)
 {
     const auto disk = scenario.Member(scenario.leader).disk;
     const auto shortest = ShortestThatMatters(scenario.member.heartbeatInterval);
-    scenario.transport = "message";
+    UseQuietNetwork(scenario);
     SetTimers(scenario, scenario.member.heartbeatInterval, LONGEST_ELECTION);
     MakeOrdinary(scenario);
     World world(scenario);

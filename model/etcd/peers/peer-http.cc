@@ -55,7 +55,7 @@ PeerHttpClient::Ask(ns3::Ptr<ns3::Node> to, std::uint64_t bytes, MessagePtr body
         number, Exchange{std::move(to), bytes, std::move(body), std::move(done), nullptr, {}});
     if (idle.empty())
     {
-        Connect(number);
+        Connect(number, {});
         return;
     }
     auto stream = std::move(idle.back()); // last used (net/http transport.go: queueForIdleConn)
@@ -64,7 +64,22 @@ PeerHttpClient::Ask(ns3::Ptr<ns3::Node> to, std::uint64_t bytes, MessagePtr body
 }
 
 void
-PeerHttpClient::Connect(std::uint64_t number)
+PeerHttpClient::PostSnapshot(ns3::Ptr<ns3::Node> to,
+                             std::uint64_t bytes,
+                             MessagePtr body,
+                             Done done)
+{
+    if (m_running)
+    {
+        m_exchanges.emplace(
+            m_nextNumber,
+            Exchange{std::move(to), bytes, std::move(body), std::move(done), nullptr, {}});
+        Connect(m_nextNumber++, {.isSnapshot = true});
+    }
+}
+
+void
+PeerHttpClient::Connect(std::uint64_t number, const StreamOptions& options)
 {
     auto& exchange = m_exchanges.at(number);
     exchange.timer = ns3::Simulator::Schedule(ToTime(m_options.dialTimeout),
@@ -80,7 +95,7 @@ PeerHttpClient::Connect(std::uint64_t number)
                 stream->Abort(); // too late
             }
         };
-    m_network.Connect(m_self, exchange.to, ETCD_PEER_PORT, {}, connected);
+    m_network.Connect(m_self, exchange.to, ETCD_PEER_PORT, options, connected);
 }
 
 void

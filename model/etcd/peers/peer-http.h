@@ -90,6 +90,9 @@ class PeerHttpClient
     /// @param bytes of the request's head and body, as TCP gets them
     void Ask(ns3::Ptr<ns3::Node> to, std::uint64_t bytes, MessagePtr body, Done done);
 
+    /// Ask with a snapshot, on a connection of its own.
+    void PostSnapshot(ns3::Ptr<ns3::Node> to, std::uint64_t bytes, MessagePtr body, Done done);
+
     /// Reset all connections. No handler is called any more, and Ask does nothing.
     void Stop();
 
@@ -104,7 +107,7 @@ class PeerHttpClient
         ns3::EventId timer;   //!< first of the connection, then of the answer
     };
 
-    void Connect(std::uint64_t number);
+    void Connect(std::uint64_t number, const StreamOptions& options);
     void Connected(std::uint64_t number, ByteStreamPtr stream);
     void Begin(std::uint64_t number, ByteStreamPtr stream);
     void End(std::uint64_t number, const PeerHttpAnswer* answer);

@@ -140,10 +140,10 @@ Snapshots::Send(raft::Message message)
     }
     m_counters.sentBytes += message.snapshot->bytes;
     const auto bytes = PostBytes(message, m_config.Version().raftCoding);
-    m_posts.Ask(node,
-                bytes,
-                std::make_shared<SnapshotPost>(std::move(message)),
-                [this, to](const PeerHttpAnswer* answer) { Sent(to, answer != nullptr); });
+    m_posts.PostSnapshot(node,
+                         bytes,
+                         std::make_shared<SnapshotPost>(std::move(message)),
+                         [this, to](const PeerHttpAnswer* answer) { Sent(to, answer != nullptr); });
 }
 
 void

@@ -17,14 +17,17 @@ struct LonePacket final : ns3::EventImpl
 {
     const MessageWan& wan;
     const MessagePath& path;
-    std::uint32_t bytes;
+    MessageLink::Packets packet;
     std::function<void()> arrived;
     std::size_t hop = 0;
 
-    LonePacket(const MessageWan& w, const MessagePath& p, std::uint32_t b, std::function<void()> a)
+    LonePacket(const MessageWan& w,
+               const MessagePath& p,
+               const MessageLink::Packets& what,
+               std::function<void()> a)
         : wan(w),
           path(p),
-          bytes(b),
+          packet(what),
           arrived(std::move(a))
     {
     }
@@ -38,7 +41,7 @@ struct LonePacket final : ns3::EventImpl
         }
         const auto& [link, direction] = path.hops[hop++];
         const auto now = Now();
-        const auto passage = link->Pass(direction, {1, bytes}, now, wan.IsBlocked(path));
+        const auto passage = link->Pass(direction, packet, now, wan.IsBlocked(path));
         if (passage.lost.empty())
         {
             ScheduleArrival(path, passage.arrival - now, this);
@@ -123,7 +126,16 @@ SendPacket(const MessageWan& wan,
            std::uint32_t bytes,
            std::function<void()> arrived)
 {
-    ns3::Create<LonePacket>(wan, path, bytes, std::move(arrived))->Forward();
+    SendPacket(wan, path, MessageLink::Packets{1, bytes}, std::move(arrived));
+}
+
+void
+SendPacket(const MessageWan& wan,
+           const MessagePath& path,
+           const MessageLink::Packets& packet,
+           std::function<void()> arrived)
+{
+    ns3::Create<LonePacket>(wan, path, packet, std::move(arrived))->Forward();
 }
 
 } // namespace etcdlab

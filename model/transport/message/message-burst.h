@@ -77,6 +77,10 @@ void SendPacket(const MessageWan& wan,
                 const MessagePath& path,
                 std::uint32_t bytes,
                 std::function<void()> arrived);
+void SendPacket(const MessageWan& wan,
+                const MessagePath& path,
+                const MessageLink::Packets& packet,
+                std::function<void()> arrived);
 
 inline constexpr std::uint32_t TCP_HEADERS = 52; //!< IP 20, TCP 20, timestamps 12
 inline constexpr std::uint32_t SYN_PACKET = 56;  //!< maximum segment size, window scale and so on

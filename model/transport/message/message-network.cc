@@ -68,6 +68,8 @@ class Attempt : public std::enable_shared_from_this<Attempt>
             return;
         }
         m_client = std::make_shared<MessageStream>(m_context, *m_path, m_options);
+        m_client->SetTraffic(m_options.isSnapshot ? TrafficClass::SNAPSHOTS
+                                                  : TrafficClassOf(m_port));
         SendSyn();
     }
 
@@ -104,6 +106,7 @@ class Attempt : public std::enable_shared_from_this<Attempt>
         }
         m_listener = listener;
         m_server = std::make_shared<MessageStream>(m_context, *m_path->back, listener->options);
+        m_server->SetTraffic(TrafficClassOf(m_port));
         MessageStream::Join(*m_client, *m_server);
         m_server->OnFirstData([weak = weak_from_this()] {
             if (const auto self = weak.lock())
@@ -200,16 +203,20 @@ class Attempt : public std::enable_shared_from_this<Attempt>
 
     void ToServer(std::uint32_t bytes, Arrived arrived)
     {
-        SendPacket(m_context->wan, *m_path, bytes, [self = shared_from_this(), arrived] {
-            (*self.*arrived)();
-        });
+        Send(*m_path, bytes, arrived);
     }
 
     void ToClient(std::uint32_t bytes, Arrived arrived)
     {
-        SendPacket(m_context->wan, *m_path->back, bytes, [self = shared_from_this(), arrived] {
-            (*self.*arrived)();
-        });
+        Send(*m_path->back, bytes, arrived);
+    }
+
+    void Send(const MessagePath& path, std::uint32_t bytes, Arrived arrived)
+    {
+        SendPacket(m_context->wan,
+                   path,
+                   {1, bytes, TrafficClassOf(m_port)},
+                   [self = shared_from_this(), arrived] { (*self.*arrived)(); });
     }
 
     std::shared_ptr<MessageContext> m_context;

@@ -213,6 +213,11 @@ MessageStream::PassAcknowledgements(std::uint32_t count, Duration at) const
     const bool blocked = m_context->wan.IsBlocked(m_path);
     for (const auto& [link, direction] : m_path.hops)
     {
+        if (link->IsLine())
+        {
+            at = link->QueueAcknowledgements(direction, count, at, now, m_traffic);
+            continue;
+        }
         const auto arrival = link->PassAcknowledgements(direction, count, at, now, blocked);
         if (!arrival)
         {

@@ -108,7 +108,7 @@ MessageStream::Abort()
     }
     Die();
     const auto other = m_peer ? m_peer->weak_from_this() : std::weak_ptr<MessageStream>();
-    SendPacket(m_context->wan, m_path, TCP_HEADERS, [other] {
+    SendPacket(m_context->wan, m_path, {1, TCP_HEADERS, m_traffic}, [other] {
         if (const auto to = other.lock())
         {
             to->WasReset();
@@ -278,7 +278,7 @@ MessageStream::Forward(MessageBurst& burst)
     const auto& [link, direction] = m_path.hops[burst.hop++];
     const auto passage =
         link->Pass(direction,
-                   {burst.packets, burst.chunk.bytes + burst.packets * TCP_HEADERS},
+                   {burst.packets, burst.chunk.bytes + burst.packets * TCP_HEADERS, m_traffic},
                    now,
                    m_context->wan.IsBlocked(m_path));
     if (!passage.lost.empty())
@@ -306,13 +306,15 @@ MessageStream::Travel(MessageBurst& burst)
     else if (!m_dead && burst.chunk.bytes > 0)
     {
         // The other end is gone. Its node answers with a reset.
-        SendPacket(m_context->wan, *m_path.back, REFUSAL_PACKET, [self = shared_from_this()] {
-            self->WasReset();
-        });
+        SendPacket(m_context->wan,
+                   *m_path.back,
+                   {1, REFUSAL_PACKET, m_traffic},
+                   [self = shared_from_this()] { self->WasReset(); });
     }
     else if (burst.fin)
     {
-        SendPacket(m_context->wan, *m_path.back, TCP_HEADERS, [] {}); // acknowledges the FIN
+        // acknowledges the FIN
+        SendPacket(m_context->wan, *m_path.back, {1, TCP_HEADERS, m_traffic}, [] {});
     }
 }
 

@@ -70,6 +70,12 @@ class MessageStream final : public ByteStream, public std::enable_shared_from_th
         return *m_context;
     }
 
+    /// How lines count what this end sends.
+    void SetTraffic(TrafficClass traffic)
+    {
+        m_traffic = traffic;
+    }
+
     /// A burst that this end sent has reached the next node.
     void Travel(MessageBurst& burst);
 
@@ -161,6 +167,7 @@ class MessageStream final : public ByteStream, public std::enable_shared_from_th
     std::function<void()> m_firstData;
     std::uint32_t m_segment;
     bool m_nagle;
+    TrafficClass m_traffic = TrafficClass::CLIENTS;
     bool m_closing = false; //!< by this end
     bool m_finSent = false;
     bool m_dead = false; //!< reset by either end, or given up

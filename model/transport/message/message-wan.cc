@@ -2,9 +2,11 @@
 #include "model/transport/message/message-wan.h"
 
 #include "model/simulator/clock.h"
+#include "model/transport/message/message-burst.h"
 
 #include <algorithm>
 #include <cmath>
+#include <stdexcept>
 #include <utility>
 
 namespace etcdlab
@@ -174,10 +176,30 @@ MessageLink::Pass(std::size_t index, const Packets& packets, Duration now, bool 
     {
         sent.bytes = packets.bytes / packets.count * sent.count;
     }
-    direction.count.packets += sent.count;
-    direction.count.bytes += sent.bytes;
-    direction.free = std::max(now, direction.free) +
-                     Transmission(direction, sent.bytes + PPP_HEADER * sent.count);
+    if (packets.traffic != TrafficClass::BACKGROUND)
+    {
+        direction.count.packets += sent.count;
+        direction.count.bytes += sent.bytes;
+    }
+    const auto start = std::max(now, direction.free);
+    direction.free = start + Transmission(direction, sent.bytes + PPP_HEADER * sent.count);
+    if (m_meters != nullptr)
+    {
+        auto& meter = (*m_meters)[index];
+        meter.Drop(packets.traffic, packets.count - sent.count, now);
+        if (sent.count > 0)
+        {
+            const auto behindOwn = (direction.free - start) * (sent.count - 1) / (2 * sent.count);
+            meter.Send({packets.traffic,
+                        sent.count,
+                        static_cast<double>(sent.bytes),
+                        start - now + behindOwn,
+                        start,
+                        direction.free},
+                       now);
+        }
+        blocked = false; // the link that follows loses them, and counts that
+    }
     if (direction.down || blocked)
     {
         m_lost += sent.count;
@@ -228,6 +250,50 @@ MessageLink::PassAcknowledgements(
     return arrival;
 }
 
+Duration
+MessageLink::QueueAcknowledgements(
+    std::size_t index, std::uint32_t count, Duration at, Duration now, TrafficClass traffic)
+{
+    Direction& direction = m_directions[index];
+    const auto takes = Transmission(direction, ACKNOWLEDGEMENT + PPP_HEADER);
+    const auto start = std::max(now, direction.free);
+    const auto sent = (at < now ? at : std::max(at, start)) + takes;
+    // They take their time of the line now, whenever they really pass it.
+    direction.free = start + count * takes;
+    (*m_meters)[index].Send(
+        {traffic, count, double{ACKNOWLEDGEMENT} * count, start - now, start, direction.free}, now);
+    return sent;
+}
+
+void
+MessageLink::SetMeters(std::array<LineMeter, 2>& meters)
+{
+    m_meters = &meters;
+}
+
+MessageLine::MessageLine(const LineConfig& settings)
+    : Line(settings),
+      link(settings.ends, {.rate = settings.link.rate, .queue = settings.link.queue})
+{
+    if (settings.link.queueDiscipline != DROP_TAIL)
+    {
+        throw std::invalid_argument("the transport \"message\" has only drop-tail queues");
+    }
+    link.SetMeters(meters);
+}
+
+void
+MessageLine::SetRate(std::size_t direction, DataRate rate)
+{
+    link.SetRate(direction, rate);
+}
+
+std::unique_ptr<Line>
+MessageWan::MakeLine(const LineConfig& config)
+{
+    return std::make_unique<MessageLine>(config);
+}
+
 std::unique_ptr<Link>
 MessageWan::MakeLink(const NodePair& ends, const LinkConfig& config)
 {
@@ -239,34 +305,69 @@ MessageWan::MakeLink(const NodePair& ends, const LinkConfig& config)
 void
 MessageWan::Install()
 {
-    const auto routes = ComputeRoutes();
     for (const auto& name : Nodes())
     {
         m_numbers.emplace(GetNode(name)->GetId(), m_numbers.size());
     }
-    for (const auto& from : Nodes())
-    {
-        for (const auto& to : Nodes())
-        {
-            const auto names = routes.Path(from, to);
-            if (names.empty())
-            {
-                continue;
-            }
-            MessagePath path{Numbers(from, to), GetNode(to)->GetId(), {}, nullptr};
-            for (std::size_t i = 0; i + 1 < names.size(); ++i)
-            {
-                auto& link = static_cast<MessageLink&>(GetLink(names[i], names[i + 1]));
-                path.hops.push_back({&link, link.ends.first == names[i] ? 0U : 1U});
-            }
-            m_paths.emplace(path.ends, std::move(path));
-        }
-    }
+    FollowRoutes();
     for (auto& [ends, path] : m_paths)
     {
         const auto back = m_paths.find({ends.second, ends.first});
         path.back = back == m_paths.end() ? nullptr : &back->second;
     }
+}
+
+/// What is on its way continues on the new path, after as many hops as it has passed.
+void
+MessageWan::FollowRoutes()
+{
+    auto hosts = Nodes();
+    std::erase_if(hosts, [this](const auto& name) { return IsRouter(name); });
+    for (const auto& from : hosts)
+    {
+        for (const auto& to : hosts)
+        {
+            if (const auto names = CurrentRoutes().Path(from, to); !names.empty())
+            {
+                const auto ends = Numbers(from, to);
+                auto& path = m_paths[ends];
+                path = {ends, GetNode(to)->GetId(), HopsThrough(names), path.back};
+            }
+        }
+    }
+}
+
+std::vector<MessagePath::Hop>
+MessageWan::HopsThrough(const std::vector<std::string>& nodes) const
+{
+    std::vector<MessagePath::Hop> hops;
+    const auto add = [&hops](const LinesOfLink::Way& way) {
+        if (way.line != nullptr)
+        {
+            hops.push_back({&static_cast<MessageLine*>(way.line)->link, way.direction});
+        }
+    };
+    for (std::size_t i = 0; i + 1 < nodes.size(); ++i)
+    {
+        auto& link = static_cast<MessageLink&>(GetLink(nodes[i], nodes[i + 1]));
+        const auto lines = LinesBetween(nodes[i], nodes[i + 1]);
+        add(lines.out);
+        add(lines.shared);
+        hops.push_back({&link, link.ends.first == nodes[i] ? 0U : 1U});
+        add(lines.in);
+    }
+    return hops;
+}
+
+std::function<void()>
+MessageWan::UdpSender(const std::string& from,
+                      const std::string& to,
+                      std::uint16_t port,
+                      std::uint32_t bytes)
+{
+    return [this, &path = m_paths.at(Numbers(from, to)), bytes, traffic = TrafficClassOf(port)] {
+        SendPacket(*this, path, {1, bytes, traffic}, [] {});
+    };
 }
 
 std::pair<std::size_t, std::size_t>

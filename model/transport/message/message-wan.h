@@ -46,6 +46,7 @@ class MessageLink : public Link
     {
         std::uint32_t count = 1;
         std::uint32_t bytes = 0; //!< at IP level, of all
+        TrafficClass traffic = TrafficClass::CLIENTS;
     };
 
     /// What becomes of them.
@@ -65,6 +66,21 @@ class MessageLink : public Link
      */
     std::optional<Duration> PassAcknowledgements(
         std::size_t direction, std::uint32_t count, Duration at, Duration now, bool blocked);
+
+    /// The same for a link that is a line. They wait for what it has queued by now.
+    Duration QueueAcknowledgements(std::size_t direction,
+                                   std::uint32_t count,
+                                   Duration at,
+                                   Duration now,
+                                   TrafficClass traffic);
+
+    /// Make it the link of a line, which has no delay. The meters must outlive it.
+    void SetMeters(std::array<LineMeter, 2>& meters);
+
+    bool IsLine() const
+    {
+        return m_meters != nullptr;
+    }
 
     /// Whether what is sent now may be lost.
     bool MayLose(std::size_t direction) const;
@@ -99,6 +115,19 @@ class MessageLink : public Link
     ns3::Ptr<RandomStream> m_random; //!< for jitter
     std::unique_ptr<Distribution> m_jitters;
     std::uint64_t m_lost = 0;
+    std::array<LineMeter, 2>* m_meters = nullptr;
+};
+
+/// A line with a drop-tail queue. It is a hop of its own in a path.
+class MessageLine : public Line
+{
+  public:
+    /// @throws std::invalid_argument for another queue discipline
+    explicit MessageLine(const LineConfig& settings);
+
+    void SetRate(std::size_t direction, DataRate rate) override;
+
+    MessageLink link;
 };
 
 /// The way from one node to another.
@@ -126,6 +155,10 @@ class MessageWan : public Wan
     void Unblock(const std::string& from, const std::string& to) override;
     /// @throws std::invalid_argument always: there are no packets
     void Capture(const std::filesystem::path& directory) override;
+    std::function<void()> UdpSender(const std::string& from,
+                                    const std::string& to,
+                                    std::uint16_t port,
+                                    std::uint32_t bytes) override;
 
     /// @return nullptr if there is no route, or a node is not in this network
     const MessagePath* FindPath(const ns3::Ptr<ns3::Node>& from,
@@ -139,8 +172,12 @@ class MessageWan : public Wan
 
   protected:
     std::unique_ptr<Link> MakeLink(const NodePair& ends, const LinkConfig& config) override;
+    std::unique_ptr<Line> MakeLine(const LineConfig& config) override;
+    void FollowRoutes() override;
 
   private:
+    /// @param nodes those of a route
+    std::vector<MessagePath::Hop> HopsThrough(const std::vector<std::string>& nodes) const;
     std::pair<std::size_t, std::size_t> Numbers(const std::string& from,
                                                 const std::string& to) const;
 

@@ -4,6 +4,7 @@
 #include "model/transport/tcp/linux-tcp-socket.h"
 
 #include <ns3/ipv4-route.h>
+#include <ns3/ipv4-routing-protocol.h>
 #include <ns3/loopback-net-device.h>
 #include <ns3/node.h>
 #include <ns3/tcp-l4-protocol.h>
@@ -58,6 +59,32 @@ DirectIp::Install(const ns3::Ptr<ns3::Node>& node, ns3::Ipv4Address address)
     }
     node->GetObject<ns3::TcpL4Protocol>()->SetDownTarget(
         ns3::MakeCallback(&DirectIp::Send, ns3::PeekPointer(direct)));
+}
+
+void
+DirectIp::ForwardDirectly()
+{
+    for (std::uint32_t i = 1; i < m_ipv4->GetNInterfaces(); ++i) // 0 is the loopback
+    {
+        m_ipv4->GetNetDevice(i)->SetReceiveCallback(ns3::MakeCallback(&DirectIp::Forward, this));
+    }
+}
+
+bool
+DirectIp::Forward(ns3::Ptr<ns3::NetDevice>,
+                  ns3::Ptr<const ns3::Packet> packet,
+                  std::uint16_t protocol,
+                  const ns3::Address&)
+{
+    ns3::Ipv4Header ip;
+    packet->PeekHeader(ip);
+    ns3::Socket::SocketErrno error{};
+    if (const auto route = m_ipv4->GetRoutingProtocol()->RouteOutput(nullptr, ip, nullptr, error))
+    {
+        const auto device = route->GetOutputDevice();
+        device->Send(packet->Copy(), device->GetBroadcast(), protocol);
+    }
+    return true;
 }
 
 void

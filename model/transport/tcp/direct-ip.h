@@ -26,7 +26,7 @@ class LinuxTcpSocket;
  * that has an effect, and it takes two fifths of a run's instructions. Here a packet goes from the link to
  * its socket, and from TCP to the link. The packets are the same, bit by bit.
  *
- * Everything else goes ns-3's way: connections that begin or end, loopback, what is forwarded.
+ * Everything else goes ns-3's way: connections that begin or end, loopback, what a host forwards.
  */
 class DirectIp : public ns3::Object
 {
@@ -37,6 +37,9 @@ class DirectIp : public ns3::Object
 
     /// Begin to handle a node's packets. Its links and its address must be installed.
     static void Install(const ns3::Ptr<ns3::Node>& node, ns3::Ipv4Address address);
+
+    /// For a router: hand packets straight to the next link, without decrementing their TTL.
+    void ForwardDirectly();
 
     /// A socket's entry in the node's table. It is removed with the socket. A copied socket has none.
     class Entry
@@ -73,6 +76,10 @@ class DirectIp : public ns3::Object
     static std::uint64_t Key(std::uint16_t port, ns3::Ipv4Address peer, std::uint16_t peerPort);
 
     bool Receive(ns3::Ptr<ns3::NetDevice> device,
+                 ns3::Ptr<const ns3::Packet> packet,
+                 std::uint16_t protocol,
+                 const ns3::Address& from);
+    bool Forward(ns3::Ptr<ns3::NetDevice> device,
                  ns3::Ptr<const ns3::Packet> packet,
                  std::uint16_t protocol,
                  const ns3::Address& from);

@@ -230,6 +230,18 @@ LinuxTcpSocket::Send(Ptr<Packet> packet, std::uint32_t flags)
     {
         RestartWindow();
     }
+    if (m_bbr)
+    {
+        // Linux checks whether the application limits the rate before it queues new data (tcp_sendmsg).
+        // ns-3 checks afterwards, so its BBR takes the rate of the application for that of the path.
+        m_rateOps->CalculateAppLimited(m_tcb->m_cWnd,
+                                       m_tcb->m_bytesInFlight,
+                                       m_tcb->m_segmentSize,
+                                       m_txBuffer->TailSequence(),
+                                       m_tcb->m_nextTxSequence,
+                                       m_txBuffer->GetLost(),
+                                       m_txBuffer->GetRetransmitsCount());
+    }
     return TcpSocketBase::Send(packet, flags);
 }
 

@@ -2,6 +2,7 @@
 #include "model/transport/tcp/tcp-network.h"
 
 #include "model/transport/tcp/linux-tcp-socket.h"
+#include "model/transport/tcp/wan-line.h"
 
 #include <ns3/inet-socket-address.h>
 #include <ns3/ipv4.h>
@@ -469,6 +470,10 @@ TcpNetwork::Connect(Ptr<Node> from,
     const InetSocketAddress server(loopback ? Ipv4Address::GetLoopback() : AddressOf(to), port);
     auto socket = m_state->MakeSocket(from, loopback, options.nagle);
     socket->SetUserTimeout(NanoSeconds(options.userTimeout.count()));
+    if (options.isSnapshot)
+    {
+        socket->SetPriority(SNAPSHOT_PRIORITY);
+    }
     auto attempt = std::make_shared<TcpAttempt>();
     attempt->state = m_state;
     attempt->connected = [client = from->GetId(),

@@ -21,6 +21,10 @@ class DirectWan : public WanBuilder
         for (const auto& name : Nodes())
         {
             DirectIp::Install(GetNode(name), GetAddress(name));
+            if (IsRouter(name))
+            {
+                GetNode(name)->GetObject<DirectIp>()->ForwardDirectly();
+            }
         }
     }
 };

@@ -1,31 +1,21 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "model/transport/tcp/wan-link.h"
 
-#include "model/base/nearest.h"
 #include "model/simulator/clock.h"
 #include "model/transport/packet-loss.h"
+#include "model/transport/tcp/wan-line.h"
 
 #include <ns3/data-rate.h>
 #include <ns3/drop-tail-queue.h>
 #include <ns3/error-model.h>
-#include <ns3/internet-stack-helper.h>
 #include <ns3/ipv4-header.h>
-#include <ns3/ipv4-static-routing-helper.h>
-#include <ns3/ipv4-static-routing.h>
-#include <ns3/ipv4.h>
 #include <ns3/mac48-address.h>
-#include <ns3/point-to-point-helper.h>
 #include <ns3/pointer.h>
 #include <ns3/ppp-header.h>
 #include <ns3/queue-size.h>
 #include <ns3/simulator.h>
-#include <ns3/trace-helper.h>
 
 #include <algorithm>
-#include <cerrno>
-#include <fstream>
-#include <stdexcept>
-#include <system_error>
 #include <utility>
 
 namespace etcdlab
@@ -119,18 +109,79 @@ IsBlocked(const Packet& packet, const BlockedPairs& blocked)
 
 } // namespace
 
-bool
-WanChannel::TransmitStart(Ptr<const Packet> packet, Ptr<PointToPointNetDevice> source, Time txTime)
+/// A packet that passes the stages of a direction.
+class WanChannel::Transit : public LinePacket
 {
-    constexpr std::uint32_t PPP_HEADER = 2;
-    Direction& direction = m_directions[source == GetSource(0) ? 0 : 1];
-    ++direction.traffic.packets;
-    direction.traffic.bytes += packet->GetSize() - PPP_HEADER;
-    if (direction.down || (m_blocked && !m_blocked->empty() && IsBlocked(*packet, *m_blocked)))
+  public:
+    Transit(const Packet& packet, WanChannel& channel, std::size_t direction)
+        : LinePacket(packet.Copy()),
+          m_channel(channel),
+          m_direction(direction)
     {
-        ++m_lost;
-        return true;
     }
+
+    void Sent(Duration end) override
+    {
+        auto& direction = m_channel.m_directions[m_direction];
+        const auto& stages = direction.stages;
+        if (m_stage < stages.size() && stages[m_stage] == nullptr)
+        {
+            if (m_channel.Loses(direction, *GetPacket()))
+            {
+                return;
+            }
+            end = ToDuration(m_channel.Arrival(direction, ToTime(end)));
+            ++m_stage;
+        }
+        if (m_stage < stages.size())
+        {
+            RunAt(end,
+                  [line = stages[m_stage++], self = Ptr<LinePacket>(this)] { line->Send(self); });
+            return;
+        }
+        const auto device = m_channel.GetDestination(static_cast<std::uint32_t>(m_direction));
+        Simulator::ScheduleWithContext(device->GetNode()->GetId(),
+                                       ToTime(end - etcdlab::Now()),
+                                       &PointToPointNetDevice::Receive,
+                                       device,
+                                       GetPacket());
+    }
+
+  private:
+    WanChannel& m_channel;
+    std::size_t m_direction;
+    std::size_t m_stage = 0; //!< The next one.
+};
+
+void
+WanChannel::SetLines(std::size_t direction, const LinesOfLink& lines)
+{
+    std::vector<Transmitter*> stages;
+    const auto add = [&stages](const LinesOfLink::Way& way) {
+        if (way.line != nullptr)
+        {
+            stages.push_back(&static_cast<WanLine*>(way.line)->transmitters.at(way.direction));
+        }
+    };
+    add(lines.out);
+    add(lines.shared);
+    stages.push_back(nullptr);
+    add(lines.in);
+    m_directions.at(direction).stages = stages.size() > 1 ? stages : std::vector<Transmitter*>();
+}
+
+inline bool
+WanChannel::Loses(const Direction& direction, const Packet& packet)
+{
+    const bool lost =
+        direction.down || (m_blocked && !m_blocked->empty() && IsBlocked(packet, *m_blocked));
+    m_lost += lost ? 1 : 0;
+    return lost;
+}
+
+inline Time
+WanChannel::Arrival(Direction& direction, const Time& sent)
+{
     Time delay = direction.delay;
     if (direction.jitter.IsStrictlyPositive())
     {
@@ -138,11 +189,35 @@ WanChannel::TransmitStart(Ptr<const Packet> packet, Ptr<PointToPointNetDevice> s
         delay += NanoSeconds(static_cast<std::int64_t>(
             part * static_cast<double>(direction.jitter.GetNanoSeconds())));
     }
-    const Time now = Simulator::Now();
-    const Time arrival = std::max(now + txTime + delay, direction.lastArrival);
-    direction.lastArrival = arrival;
+    return direction.lastArrival = std::max(sent + delay, direction.lastArrival);
+}
+
+bool
+WanChannel::TransmitStart(Ptr<const Packet> packet, Ptr<PointToPointNetDevice> source, Time txTime)
+{
+    constexpr std::uint32_t PPP_HEADER = 2;
+    const std::size_t index = source == GetSource(0) ? 0 : 1;
+    Direction& direction = m_directions[index];
+    const auto transit =
+        direction.stages.empty() ? nullptr : Create<Transit>(*packet, *this, index);
+    if (!transit || transit->traffic != TrafficClass::BACKGROUND)
+    {
+        ++direction.traffic.packets;
+        direction.traffic.bytes += packet->GetSize() - PPP_HEADER;
+    }
+    if (Loses(direction, *packet))
+    {
+        return true;
+    }
+    const Time now = ToTime(etcdlab::Now());
+    if (transit)
+    {
+        transit->Sent(ToDuration(now + txTime));
+        return true;
+    }
     // The parent adds m_base. The rest is passed as transmission time.
-    return PointToPointChannel::TransmitStart(packet, source, arrival - now - m_base);
+    return PointToPointChannel::TransmitStart(
+        packet, source, Arrival(direction, now + txTime) - now - m_base);
 }
 
 namespace
@@ -291,154 +366,6 @@ WanLink::AssignStreams(std::int64_t stream)
         PointerValue value;
         device->GetAttribute("ReceiveErrorModel", value);
         stream += value.Get<RateErrorModel>()->AssignStreams(stream);
-    }
-}
-
-std::unique_ptr<Link>
-WanBuilder::MakeLink(const NodePair& ends, const LinkConfig& config)
-{
-    return std::make_unique<WanLink>(
-        ends, config, std::array{GetNode(ends.first), GetNode(ends.second)}, m_blocked);
-}
-
-void
-WanBuilder::Install()
-{
-    InternetStackHelper stack;
-    stack.SetIpv6StackInstall(false);
-    stack.SetRoutingHelper(Ipv4StaticRoutingHelper());
-    GiveAddresses();
-    for (const auto& name : Nodes())
-    {
-        stack.Install(GetNode(name));
-        InstallAddress(name);
-    }
-    InstallRoutes(ComputeRoutes());
-}
-
-void
-WanBuilder::GiveAddresses()
-{
-    std::uint32_t number = 0x0a000000; // 10.0.x.y
-    for (const auto& name : Nodes())
-    {
-        m_addresses[name] = Ipv4Address(++number);
-    }
-}
-
-void
-WanBuilder::InstallAddress(const std::string& name)
-{
-    const auto node = GetNode(name);
-    const auto ipv4 = node->GetObject<Ipv4>();
-    const auto address = GetAddress(name);
-    for (const auto& [ends, link] : Links())
-    {
-        for (const auto& device : static_cast<const WanLink&>(*link).devices)
-        {
-            if (device->GetNode() == node)
-            {
-                const std::uint32_t interface = ipv4->AddInterface(device);
-                ipv4->AddAddress(interface, Ipv4InterfaceAddress(address, Ipv4Mask::GetOnes()));
-                ipv4->SetUp(interface);
-            }
-        }
-    }
-}
-
-void
-WanBuilder::InstallRoutes(const Routes& routes)
-{
-    for (const std::string& from : Nodes())
-    {
-        const auto ipv4 = GetNode(from)->GetObject<Ipv4>();
-        const auto table = DynamicCast<Ipv4StaticRouting>(ipv4->GetRoutingProtocol());
-        for (const std::string& to : Nodes())
-        {
-            if (const auto next = routes.NextHop(from, to))
-            {
-                table->AddHostRouteTo(m_addresses[to], InterfaceTo(from, *next));
-            }
-        }
-    }
-}
-
-std::uint32_t
-WanBuilder::InterfaceTo(const std::string& from, const std::string& neighbour) const
-{
-    const WanLink& link = GetLink(from, neighbour);
-    const auto& device = link.devices[from == link.ends.first ? 0 : 1];
-    return static_cast<std::uint32_t>(
-        device->GetNode()->GetObject<Ipv4>()->GetInterfaceForDevice(device));
-}
-
-Ipv4Address
-WanBuilder::GetAddress(const std::string& name) const
-{
-    const auto found = m_addresses.find(name);
-    if (found == m_addresses.end())
-    {
-        throw std::invalid_argument(UnknownName(name, Nodes()));
-    }
-    return found->second;
-}
-
-WanLink&
-WanBuilder::GetLink(const std::string& a, const std::string& b) const
-{
-    return static_cast<WanLink&>(Wan::GetLink(a, b)); // MakeLink makes only these
-}
-
-void
-WanBuilder::Block(const std::string& from, const std::string& to)
-{
-    ++(*m_blocked)[{GetAddress(from), GetAddress(to)}];
-}
-
-void
-WanBuilder::Unblock(const std::string& from, const std::string& to)
-{
-    const auto found = m_blocked->find({GetAddress(from), GetAddress(to)});
-    if (found != m_blocked->end() && --found->second == 0)
-    {
-        m_blocked->erase(found);
-    }
-}
-
-void
-WanBuilder::Capture(const std::filesystem::path& directory)
-{
-    std::filesystem::create_directories(directory);
-    for (const auto& [ends, link] : Links())
-    {
-        const bool dots = (ends.first + ends.second).find('.') != std::string::npos;
-        const auto path = directory / (ends.first + (dots ? "+" : ".") + ends.second + ".pcap");
-        if (!std::ofstream(path)) // ns-3 would abort
-        {
-            throw std::filesystem::filesystem_error(
-                "cannot write", path, std::error_code(errno, std::generic_category()));
-        }
-        // As PointToPointHelper::EnablePcap, which keeps the file to itself.
-        ns3::PcapHelper pcap;
-        const auto file = pcap.CreateFile(path.string(), std::ios::out, ns3::PcapHelper::DLT_PPP);
-        pcap.HookDefaultSink<ns3::NetDevice>(
-            GetLink(ends.first, ends.second).devices[0], "PromiscSniffer", file);
-        m_captures[path] = file;
-    }
-}
-
-void
-WanBuilder::EndCapture()
-{
-    for (const auto& [path, file] : std::exchange(m_captures, {}))
-    {
-        errno = EIO;
-        file->Close(); // tries the write that failed again
-        if (file->Fail())
-        {
-            throw std::filesystem::filesystem_error(
-                "cannot write", path, std::error_code(errno, std::generic_category()));
-        }
     }
 }
 

@@ -23,6 +23,8 @@
 namespace etcdlab
 {
 
+class Transmitter;
+
 /// Calls of Block in force, by source and destination address. Packets between these are lost.
 using BlockedPairs = std::map<std::pair<ns3::Ipv4Address, ns3::Ipv4Address>, int>;
 
@@ -59,6 +61,9 @@ class WanChannel : public ns3::PointToPointChannel
     /// Also lose packets between these pairs of addresses. All channels of a network share them.
     void SetBlocked(std::shared_ptr<const BlockedPairs> blocked);
 
+    /// Let the packets of a direction pass lines. They must be WanLines.
+    void SetLines(std::size_t direction, const LinesOfLink& lines);
+
     /// Packets lost because their direction was down, or their ends blocked.
     std::uint64_t Lost() const;
 
@@ -77,7 +82,16 @@ class WanChannel : public ns3::PointToPointChannel
         ns3::Time lastArrival; //!< of the last packet sent
         bool down = false;
         LinkCount traffic;
+        /// The lines in their order, with nullptr for the channel itself. Empty without lines.
+        std::vector<Transmitter*> stages;
     };
+
+    class Transit;
+
+    /// Whether a packet that is sent now is lost. It is then counted.
+    bool Loses(const Direction& direction, const ns3::Packet& packet);
+    /// When a packet arrives whose last bit leaves at this time.
+    ns3::Time Arrival(Direction& direction, const ns3::Time& sent);
 
     std::array<Direction, 2> m_directions;
     ns3::Time m_base; //!< what the parent class adds: the lesser of the two delays
@@ -119,9 +133,9 @@ class WanLink : public Link
  * Builds a network of ns-3's devices and TCP/IP.
  *
  * Every node has one IPv4 address, 10.0.x.y, on all its interfaces (the links are unnumbered). It
- * has a host route to every node that can be reached; Routes chooses the way. Packets queue only in
- * the devices, `queue` packets each: no queue disc is installed. A node also has its loopback
- * interface, which takes no time.
+ * has a host route to every node that can be reached, except routers; Routes chooses the way. Packets
+ * queue in the devices, `queue` packets each, and in the queue discs of lines. A node also has its
+ * loopback interface, which takes no time.
  */
 class WanBuilder : public Wan
 {
@@ -137,16 +151,22 @@ class WanBuilder : public Wan
     void Unblock(const std::string& from, const std::string& to) override;
     void Capture(const std::filesystem::path& directory) override;
     void EndCapture() override;
+    std::function<void()> UdpSender(const std::string& from,
+                                    const std::string& to,
+                                    std::uint16_t port,
+                                    std::uint32_t bytes) override;
 
   protected:
     std::unique_ptr<Link> MakeLink(const NodePair& ends, const LinkConfig& config) override;
+    std::unique_ptr<Line> MakeLine(const LineConfig& config) override;
+    void FollowRoutes() override;
     void GiveAddresses();
+    /// Lead the links through their lines.
+    void ConnectLines();
+    /// The device on which a node sends to another now; nullptr if there is no route.
+    ns3::Ptr<ns3::NetDevice> DeviceTowards(const std::string& from, const std::string& to) const;
 
   private:
-    void InstallAddress(const std::string& name);
-    void InstallRoutes(const Routes& routes);
-    std::uint32_t InterfaceTo(const std::string& from, const std::string& neighbour) const;
-
     std::map<std::string, ns3::Ipv4Address> m_addresses;
     std::map<std::filesystem::path, ns3::Ptr<ns3::PcapFileWrapper>> m_captures;
     std::shared_ptr<BlockedPairs> m_blocked = std::make_shared<BlockedPairs>();

@@ -15,6 +15,7 @@ import { Tabs } from "./navigation/tabs";
 import { showAnswer } from "./parts/answer";
 import { showControls } from "./parts/controls";
 import { showHeader } from "./parts/header";
+import { showLines } from "./parts/lines";
 import { showLogs } from "./parts/logs";
 import { showSettings } from "./parts/settings";
 import { showTimeLine } from "./parts/time-line";
@@ -49,6 +50,7 @@ new CompareView(session, ask, menu, {
 });
 showHeader(session);
 showAnswer(session);
+showLines(session);
 showLogs();
 showControls(player);
 showSites(session, player, adviser, menu, examples);

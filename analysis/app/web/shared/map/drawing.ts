@@ -2,6 +2,7 @@
 // A cluster on a map, at any moment of a run. The page and the films of reports draw with it.
 import { set } from "../dom";
 import type { Places, Spot } from "./places";
+import { carries, lineStateAt } from "../run/lines";
 import { momentOf } from "../run/members";
 import type { Run } from "../run/run";
 import { type DrawnLink, placeLinks } from "./links";
@@ -11,6 +12,16 @@ import { type Sheet, sheetOf } from "./sheet";
 
 /** A map with more nodes has the class "many": they are smaller, and idle links have no figure. */
 export const FEW_NODES = 5;
+
+/** A queue that delays packets by less than this, in ms, is not shown. */
+const NOTICEABLE_QUEUE = 5;
+
+/** The classes of a link that runs over a shared line. */
+const lookOfLine = (run: Run, ends: DrawnLink["ends"], now: number) => {
+  const line = run.cluster.lines?.find((each) => carries(run.cluster, each, ends));
+  const queues = line && [0, 1].map((i) => lineStateAt(run, line.ends[i], line.ends[1 - i], now).queue_ms);
+  return !queues ? "" : Math.max(...queues) < NOTICEABLE_QUEUE ? " shared" : " shared queued";
+};
 
 export class Drawing<Link extends DrawnLink> {
   nodes = new Map<string, NodeView>();
@@ -49,7 +60,8 @@ export class Drawing<Link extends DrawnLink> {
       const used = members.every(Boolean)
         ? members.some((member) => member?.role === "leader")
         : members.some(Boolean) && ends.some((name) => name === asker);
-      set(line, { class: severed ? "link severed" : `link${off ? " off" : ""}${used ? "" : " idle"}` });
+      const look = `${off ? " off" : ""}${used ? "" : " idle"}${lookOfLine(run, ends, now)}`;
+      set(line, { class: severed ? "link severed" : `link${look}` });
       set(label, { "data-idle": !used && !severed, "data-severed": severed });
     }
     this.marks.draw(run, now, !playing, this.spots, this.sheet);

@@ -15,6 +15,15 @@ export interface Link {
   rtt_ms: number;
 }
 
+/** A line that two sites share. */
+export interface Line {
+  ends: [string, string];
+  rate_bps: number;
+  queue: number; // packets
+  discipline: string;
+  transfers: string[]; // the names of the bulk flows between these sites
+}
+
 /** How a cluster is at a moment. */
 export interface Condition {
   leader: string;
@@ -46,6 +55,7 @@ export interface Cluster {
   description: string;
   nodes: ClusterNode[];
   links: Link[];
+  lines?: Line[];
   /**
    * By path: member.{version,disk,cpu,heartbeat_interval,election_timeout}, client.balancer, workload.{rate,count},
    * leader, transport, seed.

@@ -99,6 +99,9 @@ export interface History {
   faults: Fault[]; // by `start`
 }
 
+/** An interval of lines.csv. */
+export type LineSample = [t: number, utilization: number, packets: number, queue_ms: number, dropped: number];
+
 /** What is known of a run. */
 export interface Told {
   history: History;
@@ -108,6 +111,9 @@ export interface Told {
     latency_ms?: Record<string, Record<string, { mean: number } | undefined> | undefined>;
     warnings?: { code: string; message: string }[];
     outcomes?: { leaders?: { start_ms: number; end_ms: number }[] }; // in simulated time
+    congested_line?: string;
   };
+  /** Of the lines between sites, by direction ("fra->ams") and class of traffic. */
+  lines?: Record<string, Record<string, LineSample[]> | undefined>;
   trouble?: string; // why there are no such results
 }

@@ -11,6 +11,7 @@ import {
   reachOf,
   votersOf,
 } from "../run/members";
+import { lineStateAt } from "../run/lines";
 import { meanOf, type Operation, type Run, type TakenWay } from "../run/run";
 import { handsOver } from "./faults";
 import { capital, count, list, ms } from "./words";
@@ -102,5 +103,9 @@ export const headlineAt = (run: Run, t: number, operation: Operation, ways: Take
       `${what} sent to ${defrag.target} wait until its defragmentation ends.`,
     ];
   }
+  const [from, to] = run.summary?.congested_line?.split("->") ?? [];
+  const { queue_ms } = lineStateAt(run, from, to, t);
+  if (queue_ms > mean / 10)
+    return [answer, `The cluster's packets now wait ${ms(queue_ms)} in the queue of the line from ${from} to ${to}.`];
   return [answer, `Each ${operation} ${duty(run, operation, leader, majorityOf(moment) - 1)}`];
 };
