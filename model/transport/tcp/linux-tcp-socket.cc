@@ -2,6 +2,7 @@
 #include "model/transport/tcp/linux-tcp-socket.h"
 
 #include "model/simulator/clock.h"
+#include "model/transport/tcp/delivery-rate.h"
 
 #include <ns3/boolean.h>
 #include <ns3/double.h>
@@ -33,6 +34,9 @@ namespace
 
 /// Of BBR's random numbers, which only say where in its cycle a connection begins.
 constexpr std::uint32_t BBR_STREAM = 1'000'000'000;
+/// The segments in flight while BBR probes the RTT. Linux then ignores its rate samples
+/// (net/ipv4/tcp_bbr.c: bbr_update_min_rtt), and ns-3 does not.
+constexpr std::uint32_t BBR_PROBE_WINDOW = 4;
 
 /// Since 3.42, ns-3 has its own rule for when a window may grow. LinuxCubic's replaces it.
 void
@@ -183,6 +187,7 @@ LinuxTcpSocket::CopyTo(const Ptr<Node>& node) const
         auto bbr = CreateObject<TcpBbr>(); // copies would share their random numbers
         bbr->SetStream(BBR_STREAM);
         socket->SetCongestionControlAlgorithm(bbr);
+        socket->m_rateOps = CreateObject<DeliveryRate>();
     }
     tcp->AddSocket(socket);
     return socket;
@@ -273,6 +278,10 @@ LinuxTcpSocket::SendDataPacket(SequenceNumber32 sequence, std::uint32_t maxSize,
 {
     m_lastData = Simulator::Now();
     m_acknowledgements.Sent(Now());
+    if (m_bbr && m_tcb->m_cWnd <= BBR_PROBE_WINDOW * m_tcb->m_segmentSize)
+    {
+        static_cast<DeliveryRate&>(*m_rateOps).MarkLimited(m_tcb->m_bytesInFlight);
+    }
     const std::uint32_t sent = TcpSocketBase::SendDataPacket(sequence, maxSize, withAck);
     if (m_bbr)
     {
@@ -373,7 +382,12 @@ LinuxTcpSocket::PeerFinished() const
 Ptr<TcpSocketBase>
 LinuxTcpSocket::Fork()
 {
-    return CopyObject<LinuxTcpSocket>(this);
+    auto socket = CopyObject<LinuxTcpSocket>(this);
+    if (m_bbr)
+    {
+        socket->m_rateOps = CreateObject<DeliveryRate>();
+    }
+    return socket;
 }
 
 void

@@ -470,10 +470,6 @@ TcpNetwork::Connect(Ptr<Node> from,
     const InetSocketAddress server(loopback ? Ipv4Address::GetLoopback() : AddressOf(to), port);
     auto socket = m_state->MakeSocket(from, loopback, options.nagle);
     socket->SetUserTimeout(NanoSeconds(options.userTimeout.count()));
-    if (options.isSnapshot)
-    {
-        socket->SetPriority(SNAPSHOT_PRIORITY);
-    }
     auto attempt = std::make_shared<TcpAttempt>();
     attempt->state = m_state;
     attempt->connected = [client = from->GetId(),
@@ -484,8 +480,12 @@ TcpNetwork::Connect(Ptr<Node> from,
                             << port << " of node " << host);
         handler(std::move(stream));
     };
-    Simulator::ScheduleWithContext(from->GetId(), Time(), [attempt, socket, server] {
+    Simulator::ScheduleWithContext(from->GetId(), Time(), [attempt, socket, server, options] {
         StartAttempt(attempt, socket, server);
+        if (options.isSnapshot)
+        {
+            socket->SetPriority(SNAPSHOT_PRIORITY); // ns-3's Connect resets it
+        }
     });
 }
 
