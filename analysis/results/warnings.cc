@@ -35,7 +35,8 @@ constexpr auto WARNING_KINDS = std::to_array<WarningKind>({
      "the load is close to what TCP can carry over a lossy link, where the model is least "
      "accurate"},
     {"needs-packets",
-     "a queue overflowed, which the transport `message` models less accurately than `tcp`"},
+     "a line was saturated or dropped packets, which the transport `message` models less "
+     "accurately than `tcp`"},
     {"default-queue",
      "the result depends on the length of a queue that the scenario does not specify"},
     {"background-unused",
@@ -231,13 +232,17 @@ AddLineWarnings(const Scenario& scenario, const RunResult& result, std::vector<W
             std::ranges::find_if(facts.lines, [&](const auto& line) { return holds(line.second); });
         return found == facts.lines.end() ? nullptr : &found->second;
     };
-    const auto* overflowed = anyLine([](const LineUse& line) { return line.all.dropped > 0; });
-    if (overflowed != nullptr && scenario.transport == "message")
+    constexpr double NEARLY_FULL = 0.85;
+    const auto* full = anyLine([](const LineUse& line) {
+        return line.all.dropped > 0 || line.all.utilization > NEARLY_FULL;
+    });
+    if (full != nullptr && scenario.transport == "message")
     {
         warnings.push_back({"needs-packets",
-                            "the queue of " + LineText(overflowed->Name()) +
-                                " overflowed, so the result depends on how TCP recovers from "
-                                "losses; confirm it with --set transport=tcp"});
+                            LineText(full->Name()) +
+                                (full->all.dropped > 0 ? " dropped packets" : " was saturated") +
+                                ", so the result depends on how TCP connections compete, which the "
+                                "transport message only approximates; use --set transport=tcp"});
     }
     // Equipment usually buffers less than this (RFC 3439 recommends 250 ms).
     constexpr Duration DEEP_BUFFER = std::chrono::milliseconds(250);

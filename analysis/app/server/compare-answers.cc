@@ -16,6 +16,7 @@
 #include "analysis/report/run/run-report.h"
 #include "analysis/report/run/run-text.h"
 #include "analysis/results/run-length.h"
+#include "analysis/results/steady-state.h"
 #include "analysis/study/sweep/usual-metrics.h"
 
 #include <algorithm>
@@ -177,7 +178,8 @@ OrderedJson
 PointAnswer(const nlohmann::json& question, PageWatch& watch)
 {
     const auto scenario = WrittenScenarioOf(question);
-    const auto summary = MakeSummary(RunScenario(scenario, {.look = watch.Look()}));
+    const auto result = RunScenario(scenario, {.look = watch.Look()});
+    const auto summary = MakeSummary(result);
     CheckSucceeded(summary);
     const auto json = SummaryJson(summary);
     const auto paths = study::UsualMetrics(scenario);
@@ -190,7 +192,9 @@ PointAnswer(const nlohmann::json& question, PageWatch& watch)
             metrics[name] = json.at(pointer);
         }
     }
-    return {{"metrics", metrics}, {"warnings", WarningsJson(summary)}};
+    const bool isBurst =
+        scenario.HasSteadyState() && AnalyzeSteadyState(scenario, result).turnoverFactor > 1;
+    return {{"metrics", metrics}, {"warnings", WarningsJson(summary)}, {"is_burst", isBurst}};
 }
 
 OrderedJson

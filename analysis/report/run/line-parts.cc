@@ -87,17 +87,18 @@ CongestionSentence(const Summary& run)
     }
     const auto& [name, line] = *found;
     const auto load = line.OfRequests();
+    const auto drops = output::Grouped(std::to_string(load.dropped));
     return fmt::format(
-        "{} was {} % busy, and the cluster's packets waited in its queue for {} on average and up "
-        "to {}, behind {}{}.",
+        "{} was {} % busy over the run. The cluster's packets waited in its queue for "
+        "{} on average and up to {}, behind {}{}.",
         Capitalized(LineText(name)),
         BusyPercent(line.all.utilization),
         SpokenTime(load.meanWait),
         SpokenTime(load.longestWait),
         TrafficClassText(line.waitedBehind),
-        load.dropped == 0
-            ? ""
-            : ". It dropped " + output::Grouped(std::to_string(load.dropped)) + " of them");
+        load.dropped == 0   ? ""
+        : load.dropped == 1 ? ", and one was dropped"
+                            : ", and " + drops + " were dropped");
 }
 
 Part

@@ -85,6 +85,17 @@ CongestionWindow::Acknowledged(std::uint64_t bytes, Duration now)
 }
 
 void
+CongestionWindow::Measured(Duration roundTrip)
+{
+    constexpr std::uint64_t HYSTART_LOW_WINDOW = 16; // segments
+    m_shortestRoundTrip = std::min(m_shortestRoundTrip, roundTrip);
+    if (roundTrip > 2 * m_shortestRoundTrip && m_window >= HYSTART_LOW_WINDOW * m_segment)
+    {
+        m_threshold = std::min(m_threshold, m_window);
+    }
+}
+
+void
 CongestionWindow::Cubic(std::uint64_t segments, Duration now)
 {
     if (m_epoch < Duration(0))

@@ -58,6 +58,9 @@ class CongestionWindow
     /// Bytes were acknowledged, outside of recovery.
     void Acknowledged(std::uint64_t bytes, Duration now);
 
+    /// HyStart: slow start ends once a queue has doubled the RTT, as in ns-3's TcpCubic.
+    void Measured(Duration roundTrip);
+
     /// Nothing was sent for this long.
     void Idle(Duration time, Duration timeout);
 
@@ -89,6 +92,7 @@ class CongestionWindow
     Duration m_epoch{-1};       //!< when growth began after the last reduction; -1: not yet
     double m_plateauTime = 0;   //!< seconds from m_epoch until m_origin is reached
     RenoFriendlyWindow m_reno;
+    Duration m_shortestRoundTrip = Duration::max();
 };
 
 } // namespace etcdlab

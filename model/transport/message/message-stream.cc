@@ -27,6 +27,7 @@ MessageStream::MessageStream(std::shared_ptr<MessageContext> context,
       m_segment(path.hops.empty() ? m_context->config.loopbackSegmentSize
                                   : m_context->config.segmentSize),
       m_nagle(options.nagle),
+      m_hasLine(std::ranges::any_of(path.hops, [](const auto& hop) { return hop.link->IsLine(); })),
       m_userTimeout(options.userTimeout),
       m_window(m_context->config, m_segment),
       m_timeout(m_context->config)
@@ -58,6 +59,7 @@ void
 MessageStream::Established(Duration roundTrip)
 {
     m_timeout.Measured(roundTrip);
+    m_window.Measured(roundTrip);
     m_firstData = nullptr;
 }
 
@@ -173,8 +175,9 @@ MessageStream::Flight() const
 std::uint64_t
 MessageStream::MaySend() const
 {
-    const std::uint64_t window =
-        std::min<std::uint64_t>(m_window.Bytes(), m_context->config.receiveBuffer);
+    const auto& config = m_context->config;
+    const std::uint64_t window = std::min<std::uint64_t>(
+        m_window.Bytes(), m_hasLine ? config.sendBuffer : config.receiveBuffer);
     const auto flight = Flight();
     auto bytes = m_queued;
     if (const auto room = window > flight ? window - flight : 0; bytes > room)
@@ -387,6 +390,10 @@ MessageStream::TakeAcknowledgement(std::uint64_t upTo, Duration at)
     if (!m_sent.empty() && !m_sent.front().measured && !recovering)
     {
         m_timeout.Measured(at - m_sent.front().at);
+        if (m_hasLine && m_window.Bytes() < 2 * (m_next - upTo)) // or the ACK may have been delayed
+        {
+            m_window.Measured(at - m_sent.front().at);
+        }
     }
     while (!m_sent.empty() && m_sent.front().end <= upTo)
     {

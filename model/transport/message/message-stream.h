@@ -167,6 +167,9 @@ class MessageStream final : public ByteStream, public std::enable_shared_from_th
     std::function<void()> m_firstData;
     std::uint32_t m_segment;
     bool m_nagle;
+    /// Whether its path has a line. Others then wait for what it queues, so HyStart and the size of the
+    /// send buffer matter.
+    bool m_hasLine;
     TrafficClass m_traffic = TrafficClass::CLIENTS;
     bool m_closing = false; //!< by this end
     bool m_finSent = false;
