@@ -108,6 +108,8 @@ class CourseOnProgram(OnProgram, Student):
         self.open("view=learn")  # a new visit
         self.follow(".shelf [href='#lab=05-leader-placement']")
         self.assertEqual(self.find("#checks .grade").text, "✓ 2 / 2")
+        self.open("lab=05-leader-placement")  # the teacher's link
+        self.assertEqual(self.find("#checks .grade").text, "✓ 2 / 2")
         self.change(self.press, "#again")
         self.assertEqual(self.grades()[-1], "2 points")
 

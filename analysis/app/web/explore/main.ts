@@ -37,7 +37,7 @@ const adviser = new Adviser(ask);
 const examples = examplesOf(given.tables);
 const course = { ...given, task: start.task };
 const complete = completer(ask, adviser, start, given.first, examples, course);
-const session = new Session(ask, (situation) => complete(withExample(situation)));
+const session = new Session(ask, (situation, resumes) => complete(withExample(situation), resumes));
 const player = new Player(session);
 const menu = new Menu(find("menu"));
 

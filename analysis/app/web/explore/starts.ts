@@ -7,6 +7,7 @@ import { partOf } from "./lessons/lecture";
 import { LECTURES } from "./lessons/lectures";
 import { LESSONS } from "./lessons/lessons";
 import { STORIES } from "./lessons/stories";
+import { checkedScenario } from "./lessons/worksheet";
 import { playsRun, type Situation } from "./link/situation";
 import type { Change } from "../shared/run/cluster";
 import type { Complete } from "./core/session";
@@ -27,8 +28,9 @@ export const completer = (
   start: Situation,
   first: string,
   examples: Example[],
-  { topics, task }: Course,
+  course: Course,
 ): Complete => {
+  const { topics, task } = course;
   const answer = async (what: string, question: object) => (await ask<{ scenario: string }>(what, question)).scenario;
   const changed = (scenario: string, changes: Change[]) => answer("change", { scenario, changes });
   const scenarioOf = async ({ lab, lesson, story, sites, view, choice, leads, lost }: Situation) => {
@@ -55,7 +57,7 @@ export const completer = (
     if (lecture) return partOf(called("lecture", lecture, LECTURES), part).shows;
     return task && !(lesson || story || table || view === "sites") ? { lab: task.name } : {};
   };
-  return async (asked) => {
+  return async (asked, resumes) => {
     if (asked.scenario !== undefined) return { ...asked, table: undefined };
     if (Object.keys(asked).length === 0 && start.scenario === first && !start.sites && !task)
       return { view: "compare" };
@@ -70,6 +72,7 @@ export const completer = (
       : !(given.lab || given.lesson || given.story || given.sites) && start.sites;
     const situation: Situation = sites ? { view: "sites", ...given, sites } : given;
     const at = situation.at ?? STORIES.find(({ name }) => name === situation.story)?.at;
-    return { ...situation, at, scenario: await scenarioOf(situation) };
+    const checked = resumes && situation.lab ? checkedScenario(course, situation.lab) : undefined;
+    return { ...situation, at, scenario: checked ?? (await scenarioOf(situation)) };
   };
 };

@@ -6,6 +6,7 @@ import { differencesOf } from "../../../../analysis/app/web/explore/compare/pair
 import { crossoversOf, pointOf } from "../../../../analysis/app/web/explore/compare/vary/curves";
 import { curvesCsv, shellWord } from "../../../../analysis/app/web/explore/compare/vary/exports";
 import { quantityOf, stopsOf } from "../../../../analysis/app/web/explore/compare/vary/range";
+import { lengthsOf } from "../../../../analysis/app/web/explore/compare/vary/sweep";
 import { metricOf, sweepHeadline } from "../../../../analysis/app/web/explore/compare/vary/wording";
 
 const STOPS = [0, 100, 200, 300];
@@ -59,13 +60,28 @@ test("a side does not win where its requests or runs fail, or where it is overlo
   for (const run of [
     { metrics: { mean_ms: 10, failed: 3 } },
     { error: "the release failed" },
+    { metrics: { mean_ms: 10 }, is_burst: true },
     { metrics: { mean_ms: 10 }, warnings: [{ code: "overloaded" }] },
     { metrics: { mean_ms: 10 }, warnings: [{ code: "unreachable-member", message: "e1 serves no clients" }] },
   ]) {
     const B = curve(60, 60, 60, [10, run]);
     assert.deepEqual(crossoversOf({ A, B }), []);
-    assert.match(headline(A, B), /^A is faster at 3 of 4 values.* One value is marked with a cross/);
+    assert.match(headline(A, B), /^A is faster at all 3 values that can be compared. One value is marked with a cross/);
   }
+});
+
+test("a warning about a usable value is reported", () => {
+  const drifting = { metrics: { mean_ms: 60 }, warnings: [{ code: "drift", message: "latency rose" }] };
+  assert.match(headline(curve(50, 50, 50, 50), curve(60, 60, 60, drifting)), /Some runs have a warning: latency rose.$/);
+});
+
+test("the short run of the opening comparison is kept only while distances vary", () => {
+  const setup = (count) => ({
+    settings: Object.entries({ count, warmup: "6" }).map(([key, value]) => ({ path: `workload.${key}`, value })),
+  });
+  assert.deepEqual(lengthsOf(setup("60"), { path: "workload.rate" }), ["workload.count=auto", "workload.warmup=auto"]);
+  assert.deepEqual(lengthsOf(setup("60"), { path: "links.api-e2.rtt" }), []);
+  assert.deepEqual(lengthsOf(setup("500"), { path: "workload.rate" }), []);
 });
 
 test("values that cannot be used do not count as equal", () => {

@@ -11,8 +11,8 @@ import { courseOf } from "../../shared/run/run";
 import { complain, state, update, watch, watchRun } from "./state";
 import { storyOf } from "../../shared/story/story";
 
-/** Adds the scenario to a situation that names none. */
-export type Complete = (situation: Situation) => Promise<Situation>;
+/** Adds the scenario to a situation that names none. @param resumes whether a lab continues with its checked cluster */
+export type Complete = (situation: Situation, resumes?: boolean) => Promise<Situation>;
 
 type Progress = Partial<Told> & { ended: number; total: number };
 
@@ -43,7 +43,7 @@ export class Session {
         ...(situation.at || situation.lecture || situation.present ? { playing: false } : {}),
       });
       this.inTurn(async () => {
-        const whole = await complete(situation).catch((error) => {
+        const whole = await complete(situation, true).catch((error) => {
           complain(error);
           return complete({});
         });

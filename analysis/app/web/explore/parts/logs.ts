@@ -37,7 +37,10 @@ export const showLogs = (): void => {
       // what set the cluster up is left out
       const atBegin = [...momentOf(run.lives, 0).values()].map(({ commit }) => commit);
       const longest = Math.max(...[...moment.values()].map(({ last }) => last));
-      const first = Math.max(1, longest - room + 1, Math.min(longest, Math.max(...atBegin)));
+      // An entry that is about to be overwritten stays in view.
+      const stale = [...moment.values()].filter(({ up, last, commit }) => up && last > commit).map(({ last }) => last);
+      const first = Math.max(1, Math.min(longest - room + 1, ...stale), Math.min(longest, Math.max(...atBegin)));
+      const shown = ({ last }: Member) => ({ length: Math.min(room, last - first + 1) });
       const labels = shortNames([...moment.keys()], 7);
       find("entries").replaceChildren(
         ...[...moment].map(([name, member]) =>
@@ -48,7 +51,7 @@ export const showLogs = (): void => {
             html(
               "td",
               {},
-              html("ol", {}, ...Array.from({ length: member.last - first + 1 }, (_, i) => box(member, first + i))),
+              html("ol", {}, ...Array.from(shown(member), (_, i) => box(member, first + i))),
               member.last > 0 && html("small", {}, `entry ${member.last}`),
             ),
           ),

@@ -61,4 +61,5 @@ export interface Verdict {
 export interface Point {
   metrics: Record<string, number | undefined>;
   warnings: Warning[];
+  is_burst: boolean; // so many of its requests were in flight at once that it shows only the start-up
 }

@@ -8,6 +8,7 @@ import type { Both } from "../pair/pairs";
 export interface Sample {
   metrics?: Record<string, number | undefined>;
   warnings?: Warning[];
+  is_burst?: boolean;
   error?: string;
 }
 
@@ -19,6 +20,7 @@ export interface CurvePoint {
   high?: number;
   runs: number; // that have ended
   trouble: string; // why the value cannot be taken as it stands; empty: it can
+  doubt: string; // a warning about its precision; empty: there is none
 }
 
 export interface Crossover {
@@ -33,6 +35,9 @@ const mean = (values: number[]) => values.reduce((sum, value) => sum + value, 0)
 /** Warnings that make a run unlike its neighbours on the curve, or its result unreliable. */
 const DISQUALIFYING = ["unreachable-member", "lagging-member", "fault-not-reached", "loss-limited"];
 
+/** Warnings that leave a value usable, but that the band over the seeds does not show. */
+const DOUBTFUL = ["start-up", "drift", "rare-events", "needs-packets", "default-queue", "background-unused"];
+
 const troubleOf = (samples: Sample[], metric: string) => {
   const error = samples.find((sample) => sample.error)?.error;
   if (error) return error;
@@ -41,6 +46,8 @@ const troubleOf = (samples: Sample[], metric: string) => {
   if (serious) return serious.message;
   if (warnings.some(({ code }) => code === "overloaded") && metric.endsWith("_ms"))
     return "the cluster is overloaded, so latency grows with the length of the run";
+  if (samples.some((sample) => sample.is_burst))
+    return "the run is too short for this load, so it shows only the start-up; raise the request count";
   const isLatency = ["mean_ms", "p50_ms", "p99_ms"].includes(metric);
   return isLatency && samples.some(({ metrics }) => metrics?.failed)
     ? "some requests failed, and the latency covers only the successful ones"
@@ -53,7 +60,8 @@ export const pointOf = (x: number, samples: (Sample | undefined)[], metric: stri
   const seeds = Array.from(samples, (sample) => sample?.metrics?.[metric]);
   const values = seeds.filter((value) => value !== undefined);
   const spread = values.length > 0 ? { y: mean(values), low: Math.min(...values), high: Math.max(...values) } : {};
-  return { x, seeds, ...spread, runs: ended.length, trouble: troubleOf(ended, metric) };
+  const doubt = ended.flatMap(({ warnings = [] }) => warnings).find(({ code }) => DOUBTFUL.includes(code));
+  return { x, seeds, ...spread, runs: ended.length, trouble: troubleOf(ended, metric), doubt: doubt?.message ?? "" };
 };
 
 /** Smaller differences count as none. */

@@ -3,10 +3,11 @@
 import { html } from "../../../shared/dom";
 import { csvOf } from "../../../shared/files";
 import type { SideName } from "../../link/situation";
-import { readable } from "../pair/differences";
+import type { Setup } from "../pair/answers";
+import { readable, settingOf } from "../pair/differences";
 import type { Curves } from "./chart";
 import type { Range } from "./range";
-import { SEEDS } from "./sweep";
+import { lengthsOf, SEEDS } from "./sweep";
 
 const cell = (value?: number) => (value === undefined ? "–" : String(Number(value.toPrecision(5))));
 
@@ -35,7 +36,7 @@ export const curvesCsv = ({ range, curves, titles, sides }: Curves): string =>
   csvOf([
     ["side", "title", range.setting.path, "metric", "mean", "min", "max", "runs", "note"],
     ...sides.flatMap((side) =>
-      curves[side].map(({ y, low, high, runs, trouble }, i) => [
+      curves[side].map(({ y, low, high, runs, trouble, doubt }, i) => [
         side,
         titles[side],
         range.values[i],
@@ -44,7 +45,7 @@ export const curvesCsv = ({ range, curves, titles, sides }: Curves): string =>
         low ?? null,
         high ?? null,
         runs,
-        trouble,
+        trouble || doubt,
       ]),
     ),
   ]);
@@ -52,8 +53,10 @@ export const curvesCsv = ({ range, curves, titles, sides }: Curves): string =>
 export const shellWord = (text: string): string =>
   /^[\w%+,./:=@-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 
-/** @param varies whether the side has the setting */
-export const commandOf = ({ setting, values }: Range, side: SideName, varies: boolean): string =>
-  varies
-    ? `etcdlab sweep ${side}.json --replications ${SEEDS} --vary ${shellWord(`${setting.path}=${values}`)}`
-    : `etcdlab compare ${side}.json --replications ${SEEDS}`;
+export const commandOf = ({ setting, values }: Range, side: SideName, setup: Setup): string => {
+  const lengths = lengthsOf(setup, setting).map((length) => ` --set ${length}`);
+  const options = `${side}.json --replications ${SEEDS}${lengths.join("")}`;
+  return settingOf(setup, setting.path)
+    ? `etcdlab sweep ${options} --vary ${shellWord(`${setting.path}=${values}`)}`
+    : `etcdlab compare ${options}`;
+};

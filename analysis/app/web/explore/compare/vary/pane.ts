@@ -113,7 +113,8 @@ export class VaryPane {
     const isSame = differencesOf(setups).length === 0;
     const sides = isSame ? SIDES.slice(0, 1) : SIDES;
     const metric = metricOf(range.metric, setups.A.metrics[range.metric]);
-    const names = onlyAddsProxy(setups) ? { A: "round robin", B: "the leader proxy" } : both((side) => side);
+    const isUntitled = SIDES.every((side) => !pair[side].title);
+    const names = isUntitled && onlyAddsProxy(setups) ? { A: "round robin", B: "the leader proxy" } : both((side) => side);
     const save = (side: "A" | "B") => () =>
       this.simulations.saved(pair, side).then((text) => fileLink(`${side}.json`, text).click(), complain);
     this.files.replaceChildren(
@@ -125,7 +126,7 @@ export class VaryPane {
       ", and run:",
     );
     const constant = SIDES.find((side) => !settingOf(setups[side], range.setting.path));
-    const commands = sides.map((side) => commandOf(range, side, side !== constant));
+    const commands = sides.map((side) => commandOf(range, side, setups[side]));
     write(this.commands, commands.join("\n"));
     let drawn = 0;
     const draw = (samples: Samples, done: number) => {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Simulates each side at each value with several seeds, in the background.
 import type { Pair } from "../../link/situation";
-import type { Setup } from "../pair/answers";
+import type { NamedSetting, Setup } from "../pair/answers";
 import { settingOf } from "../pair/differences";
-import { type Both, both, SIDES } from "../pair/pairs";
+import { type Both, both, SHORT_RUN, SIDES } from "../pair/pairs";
 import type { Simulations } from "../pair/simulations";
 import type { Sample } from "./curves";
 import type { Range } from "./range";
@@ -12,6 +12,16 @@ export const SEEDS = 5;
 
 /** Each simulation has a worker with memory of its own. */
 const MOST_AT_ONCE = 4;
+
+/** The app's own short run is accurate only for sequential requests without anything random, so only distances may vary. */
+export const lengthsOf = (setup: Setup, { path }: NamedSetting): string[] => {
+  const lengths = Object.entries(SHORT_RUN.workload);
+  const isShort = lengths.every(([key, value]) => settingOf(setup, `workload.${key}`)?.value === String(value));
+  const isDistance = path.endsWith("rtt") || ["delay_factor", "leader"].includes(path);
+  return isShort && !isDistance && !lengths.some(([key]) => path === `workload.${key}`)
+    ? lengths.map(([key]) => `workload.${key}=auto`)
+    : [];
+};
 
 /** By stop, then by seed. */
 export type Samples = Both<(Sample | undefined)[][]>;
@@ -25,7 +35,7 @@ export const sweep = async (
   simulations: Simulations,
   pair: Pair,
   setups: Both<Setup>,
-  { setting: { path }, values }: Range,
+  { setting, values }: Range,
   arrived: (samples: Samples, done: number) => void,
   signal: AbortSignal,
 ): Promise<void> => {
@@ -35,8 +45,8 @@ export const sweep = async (
     for (const [stop, value] of values.entries()) {
       for (const side of SIDES) {
         const first = BigInt(settingOf(setups[side], "seed")?.value ?? 1);
-        const settings = [`seed=${first + BigInt(seed)}`];
-        if (settingOf(setups[side], path)) settings.push(`${path}=${value}`);
+        const settings = [`seed=${first + BigInt(seed)}`, ...lengthsOf(setups[side], setting)];
+        if (settingOf(setups[side], setting.path)) settings.push(`${setting.path}=${value}`);
         const { scenario } = pair[side];
         const job = jobs.get(scenario + settings) ?? { scenario, settings, takers: [] };
         jobs.set(scenario + settings, job);

@@ -111,6 +111,8 @@ const ofTwoCurves = (
         : `The curves do not cross as ${subjectOf(range)} goes from ${at(0)} to ${at(lower.length - 1)}.`,
     ];
   const ties = sound.filter((side) => !side).length;
+  if (winners.length === 1 && ties === 0)
+    return [`${wins(winners[0])} at ${sound.length === 1 ? "the only value" : `all ${sound.length} values`} that can be compared.`, ""];
   const unclear = ties > 1 ? `At ${ties} of the ${lower.length} values, neither is clearly better.` : "";
   if (range.setting.choices)
     return [winners.map((side) => `${capital(wins(side))} with ${list(where(side).map(at))}.`).join(" "), unclear];
@@ -148,8 +150,11 @@ export const sweepHeadline = (
   const troubled = range.stops.filter((_, i) => curves.A[i].trouble || curves.B[i].trouble);
   const trouble = [...curves.A, ...curves.B].find((point) => point.trouble)?.trouble.replace(/\.$/, "");
   const count = troubled.length === 1 ? "One value is" : `${troubled.length} values are`;
-  return [
-    names ? capital(sentence) : sentence,
-    trouble ? `${why} ${count} marked with a cross and not used: ${trouble}.`.trim() : why,
+  const doubt = [...curves.A, ...curves.B].find((point) => !point.trouble && point.doubt)?.doubt;
+  const remarks = [
+    why,
+    trouble && `${count} marked with a cross and not used: ${trouble}.`,
+    doubt && `Some runs have a warning: ${doubt}.`,
   ];
+  return [names ? capital(sentence) : sentence, remarks.filter(Boolean).join(" ")];
 };
