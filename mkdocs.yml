@@ -42,6 +42,7 @@ extra:
     guides/leader-failover.md: failover
     guides/quorum-loss.md: quorum disaster recovery
     guides/disks-and-cpu.md: fsync WAL CPU
+    guides/shared-lines.md: bufferbloat bandwidth
     guides/choose-regions.md: RTT multi-region
     guides/python.md: Python
     developers/ns3-module.md: ns-3
@@ -60,6 +61,7 @@ nav:
       - guides/replace-and-upgrade-members.md
       - guides/tune-timeouts.md
       - guides/disks-and-cpu.md
+      - guides/shared-lines.md
       - guides/load-balancing.md
       - guides/import-a-cluster.md
       - guides/kubernetes-and-helm.md

@@ -11,7 +11,7 @@ set(ETCDLAB_SLOW_TESTS
     SweepProgram.SensitivityFinds* SweepPlans.LeaderOrProxy*
     # Further seeds and inputs of tests that run with their first ones by default.
     *RandomWorlds.*/1 *RandomWorlds.*/2 *RandomWorlds.*/3 *RandomWorlds.*/4 *RandomWorlds.*/5 *RandomWorlds.*/6 *RandomWorlds.*/7
-    *RoughWorlds.*/0 *RoughWorlds.*/1 *RoughWorlds.*/3
+    *RoughWorlds.*/0 *RoughWorlds.*/1 *RoughWorlds.*/3 Further/RandomNetworks.*
     # Exhaustive checks.
     */Labs.FitEachStudent/* */Labs.*/06_disks */Labs.*/10_large_objects */Labs.Wrong*/15_backup LabClass.ThirtyStudentsInAnExam
     */Labs.WrongAnswers*/08_quorum */Labs.WrongAnswers*/12_five_cities */Labs.WrongAnswers*/14_clients_that_know
@@ -23,7 +23,7 @@ set(ETCDLAB_SLOW_TESTS
 set(ETCDLAB_TOO_SLOW_TO_SANITIZE
     *LeaderLossTrials.AreDistributed* *ElectionRtt.IsToldByThePage* *ElectionThreshold.* WatchLinks.ForetellsFalseElectionsWithPreVote
     *RandomWorlds.*/1 *RandomWorlds.*/2 *RandomWorlds.*/3 *RandomWorlds.*/4 *RandomWorlds.*/5 *RandomWorlds.*/6 *RandomWorlds.*/7
-    *RoughWorlds.*/1 *RoughWorlds.*/2 *RoughWorlds.*/3
+    *RoughWorlds.*/1 *RoughWorlds.*/2 *RoughWorlds.*/3 Further/RandomNetworks.*
     Schema.AgreesWithTheReader* ReportProgram.ShowsTheThesis* RealPrometheus.ServesTheThesis*
     *ReferenceFigures.* Figures.TheLinkBetweenTheFollowersChangesNothing Program.FitFindsDelaysAndProxyCost
     SweepProgram.SensitivityFinds* SweepPlans.LeaderOrProxy* */Labs.*

@@ -15,7 +15,9 @@ bool
 IsTiny(const real::FigurePair& figure)
 {
     constexpr double WAIT = 0.5;
-    return figure.unit == "ms" && std::abs(figure.simulated - figure.emulated) < WAIT;
+    constexpr double ROUNDS_TO_ZERO = 0.0005;
+    return (figure.unit == "ms" && std::abs(figure.simulated - figure.emulated) < WAIT) ||
+           std::abs(figure.Error()) < ROUNDS_TO_ZERO;
 }
 
 std::string

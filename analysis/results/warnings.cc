@@ -39,6 +39,8 @@ constexpr auto WARNING_KINDS = std::to_array<WarningKind>({
      "accurately than `tcp`"},
     {"default-queue",
      "the result depends on the length of a queue that the scenario does not specify"},
+    {"deep-queue-loss",
+     "a deep queue dropped packets of the cluster, after which the model overestimates latency"},
     {"background-unused",
      "a background flow started after the run ended, or met none of the cluster's traffic"},
     {"ideal-resources", "a capacity is only an upper bound, because disks or CPUs cost no time"},
@@ -257,6 +259,18 @@ AddLineWarnings(const Scenario& scenario, const RunResult& result, std::vector<W
                                 std::to_string(DEFAULT_QUEUE) +
                                 " packets; a shorter one would drop them instead, so set its queue "
                                 "to that of your equipment"});
+    }
+    // Measured in "A queue of 1.2 s" of scenarios/reference/etcd-3.4.23-shared-line.json.
+    if (const auto* lossy = anyLine([DEEP_BUFFER](const LineUse& line) {
+            const auto requests = line.OfRequests();
+            return requests.dropped > 0 && requests.meanWait > DEEP_BUFFER;
+        }))
+    {
+        warnings.push_back({"deep-queue-loss",
+                            LineText(lossy->Name()) +
+                                " dropped the cluster's packets from a deep queue; Linux recovers "
+                                "from that faster than the model, so real latency may be half as "
+                                "high"});
     }
     const auto load = facts.simulatedTime - ArrivalWindow(result.requests).start;
     std::vector<std::string> late;

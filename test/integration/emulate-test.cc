@@ -127,6 +127,20 @@ TEST_F(Emulation, RealEtcdTakesWhatTheThesisLinksDemand)
     EXPECT_EQ(optimised.facts.emulation->congestionControl, "cubic");
 }
 
+// The queue delays a write by 45 to 75 ms, as derived in test/system/lines-test.cc.
+TEST_F(Emulation, ARealBulkFlowFillsASharedLine)
+{
+    const auto run = Run("emulate shared-line --set links.ams-fra.rate=4Mbps --set "
+                         "links.ams-fra.queue=40p --set background.backup.from=fra --set "
+                         "background.backup.to=ams --set workload.warmup=20 --set "
+                         "workload.count=30 --tries 1 --out out --disk " +
+                         Disk());
+    ASSERT_EQ(run.code, 0) << run.err;
+    const auto summary = ReadSummary(m_directory / "out");
+    EXPECT_GT(summary.latency.at("put").at("all").p50, 20 + 45);
+    EXPECT_GT(summary.facts.lines.at("fra->ams").traffic.at("background").utilization, 0.7);
+}
+
 TEST_F(Emulation, ARealApiServerAsksEtcdWhatTheSimulatedOneDoes)
 {
     const auto installed =

@@ -94,7 +94,7 @@ class CatalogueOnProgram(OnProgram, Student):
         self.assert_it_is_accessible()
         self.follow(".crumbs a")
         self.follow(".shelf [href='#lesson=dead-member']")
-        self.assertEqual(self.text("#verdict"), "Not solved yet.")
+        self.assertEqual(self.text("#verdict"), "Not solved yet. The goal is checked as the run plays.")
         self.choose("e1", "Crash")
         self.assertIn("Correct.", self.text("#verdict"))
         self.follow(".crumbs a")

@@ -163,6 +163,16 @@ class CourseOnProgram(OnProgram, Student):
         self.fill(aware_ms=self.headline_ms(), saved_ms=round_robin - self.headline_ms())
         self.assert_all_points()
 
+    def test_lab_15(self):
+        self.open("lab=15-backup")
+        with_backup = self.headline_ms()
+        self.change(self.press, "[data-key='transfer ams-fra']")
+        self.fill(alone_ms=self.headline_ms(), backup_ms=with_backup, full_ms=120, waits_in="queue-towards-ams")
+        self.change(self.press, "#again")
+        self.change(self.find("[data-key='discipline ams-fra'] [value=priority]").click)
+        self.assert_all_points()
+        self.assert_it_is_accessible()
+
     def test_controls_change_only_what_labs_allow(self):
         controls = {
             "03-reads": lambda: self.choose("api", "Leader-aware client"),

@@ -80,7 +80,7 @@ class Play:
         self.press("#task label:nth-of-type(2)")
         self.assertIn("Correct.", self.text("#verdict"))
         self.open("lesson=dead-member")
-        self.assertEqual(self.find("#verdict").text, "Not solved yet.")
+        self.assertEqual(self.find("#verdict").text, "Not solved yet. The goal is checked as the run plays.")
         self.choose("e1", "Crash")
         self.assertIn("Correct.", self.text("#verdict"))
         self.open("lesson=better-leader")

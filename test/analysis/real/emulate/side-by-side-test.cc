@@ -33,7 +33,8 @@ TEST(SideBySide, AFigureHasTheMeanOfAllSeedsAndTheirRange)
 
 TEST(SideBySide, TheAnswerIsTheLargestErrorThatChanceDoesNotExplain)
 {
-    const auto within = WithMean(104);
+    auto within = WithMean(104);
+    within.throughputPerSecond = 10.001; // outside the range, but by 0.0 %
     const auto text = Printed(
         report::SideBySideDocument(within, PairFigures(within, {WithMean(90), WithMean(110)})));
     EXPECT_EQ(text.substr(0, text.find('\n')), "s: the simulation agrees with real etcd.");

@@ -1,0 +1,262 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// Whole runs over shared lines, routers, queue disciplines, traces and other programs' traffic.
+#include "test/system/runs.h"
+
+#include <gtest/gtest.h>
+#include <nlohmann/json.hpp>
+
+#include <algorithm>
+#include <random>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+using namespace std::chrono_literals;
+
+constexpr const char* BACKUP = R"(background.backup={"from": "fra", "to": "ams"})";
+
+/// A line of 4 Mbit/s and 20 ms, which takes 3 ms for a full packet and queues 40 of them.
+FinishedRun
+RunOnThinLine(std::vector<std::string> settings)
+{
+    settings.insert(settings.begin(),
+                    {"links.ams-fra.rate=4Mbps", "links.ams-fra.queue=40p", "workload.count=60"});
+    return RunShipped("shared-line", settings);
+}
+
+FinishedRun
+RunJson(const nlohmann::json& scenario, const std::vector<std::string>& settings = {})
+{
+    std::vector<std::string> all = {"links=null"};
+    for (const auto& [key, value] : scenario.items())
+    {
+        all.push_back(key + "=null");
+        all.push_back(key + "=" + value.dump());
+    }
+    all.insert(all.end(), settings.begin(), settings.end());
+    return RunShipped("shared-line", all);
+}
+
+bool
+Warns(const FinishedRun& run, const std::string& code)
+{
+    return std::ranges::count(run.result.facts.warnings, code, &Warning::code) > 0;
+}
+
+// Each value crosses the line twice, so 4 Mbit/s carry 10 values of 25 kB per second, less 4 % for
+// headers. With private links, it is twice as many.
+TEST(SharedLine, CarriesTheCopiesOfBothFollowers)
+{
+    const auto throughput = [](const std::string& transport, const std::string& shared) {
+        return RunOnThinLine({"transport=" + transport,
+                              "links.ams-fra.shared=" + shared,
+                              "links.ams-fra.queue=1000p",
+                              "workload.rate=null",
+                              "workload.concurrency=4",
+                              "workload.warmup=8",
+                              "workload.value_size=25kB"})
+            .summary.throughputPerSecond;
+    };
+    EXPECT_NEAR(throughput("tcp", "true"), 9.6, 1);
+    EXPECT_NEAR(throughput("message", "true"), 9.6, 1);
+    EXPECT_NEAR(throughput("message", "false"), 19.2, 2);
+}
+
+// etcd's small packets take about 15 places of the queue, and the path holds 7 packets. CUBIC keeps
+// between 70 % and all of the other 32 in flight, so the queue delays each write by 45 to 75 ms.
+TEST(SharedLine, ABackupDelaysWritesUnlessTheQueueDisciplinePreventsIt)
+{
+    const double alone = RunOnThinLine({}).Mean("put");
+    const auto disturbed = RunOnThinLine({BACKUP});
+    EXPECT_GT(disturbed.summary.latency.at("put").at("all").p50, alone + 45);
+    EXPECT_LT(disturbed.summary.latency.at("put").at("all").p50, alone + 75);
+    EXPECT_EQ(disturbed.result.facts.congestedLine, "fra->ams");
+    for (const std::string discipline : {"priority", "fq-codel"})
+    {
+        const auto run = RunOnThinLine({BACKUP, "links.ams-fra.queue_discipline=" + discipline});
+        EXPECT_LT(run.Mean("put"), alone + 6) << discipline; // two packets of the backup
+        EXPECT_GT(run.result.facts.lines.at("fra->ams").traffic.at("background").utilization, 0.8);
+        EXPECT_EQ(run.result.facts.congestedLine, "") << discipline;
+    }
+}
+
+// 1 Mbit/s for half of the time is an eighth of the line.
+TEST(SharedLine, CarriesBurstsOfUdp)
+{
+    for (const std::string transport : {"tcp", "message"})
+    {
+        const auto run = RunOnThinLine({"transport=" + transport,
+                                        R"(background.video={"type": "udp", "from": "ams",
+                                           "to": "fra", "rate": "1Mbps", "on": "300ms", "off": "300ms"})"});
+        EXPECT_NEAR(run.result.facts.lines.at("ams->fra").traffic.at("background").utilization,
+                    0.125,
+                    0.01);
+    }
+}
+
+TEST(SharedLine, WarnsWhereTheResultIsDoubtful)
+{
+    const std::string flood =
+        R"(background.flood={"type": "udp", "from": "fra", "to": "ams", "rate": "5Mbps"})";
+    EXPECT_TRUE(Warns(RunOnThinLine({flood, "transport=message"}), "needs-packets"));
+    EXPECT_TRUE(Warns(RunOnThinLine({flood, "links.ams-fra.queue=null"}), "default-queue"));
+    EXPECT_TRUE(Warns(RunOnThinLine({flood, "links.ams-fra.queue=150p"}), "deep-queue-loss"));
+    EXPECT_TRUE(Warns(RunOnThinLine({flood, "background.flood.at=1h"}), "background-unused"));
+    EXPECT_THROW(RunOnThinLine({BACKUP, "transport=message"}), InputError);
+}
+
+// A leader sends each value of 25 kB to two followers, which takes 104 ms at 4 Mbit/s.
+TEST(NetworkInterface, IsSharedByAllConnectionsOfItsNode)
+{
+    const auto run = RunShipped("lan",
+                                {"leader=e1",
+                                 "interfaces.e1.rate=4Mbps",
+                                 "client.balancer=pinned",
+                                 "client.pinned_endpoint=e1",
+                                 "workload.rate=5/s",
+                                 "workload.count=30",
+                                 "workload.value_size=25kB"});
+    EXPECT_NEAR(run.result.facts.lines.at("e1:out").all.utilization, 5 * 0.104, 0.03);
+    EXPECT_NEAR(run.result.facts.lines.at("e1:in").traffic.at("clients").utilization, 0.26, 0.02);
+}
+
+TEST(LinkTrace, ChangesTheRttAtItsTimes)
+{
+    for (const std::string transport : {"tcp", "message"})
+    {
+        const auto run =
+            RunOnThinLine({"transport=" + transport,
+                           R"(links.ams-fra={"trace": "time_s,rtt_ms\n0,30\n2.95,80\n"})"});
+        const auto& latency = run.summary.latency.at("put").at("all");
+        EXPECT_NEAR(latency.mean - latency.min, 25, 1.5); // half of the writes take 50 ms longer
+        EXPECT_NEAR(latency.min, 30 + 4, 2);              // a packet and two fsyncs
+    }
+}
+
+// The short path has an RTT of 10 ms, and the detour has 30 ms.
+TEST(Routers, RerouteAfterTheConvergenceTime)
+{
+    const auto ring = nlohmann::json::parse(R"({
+        "topology": {"sites": {"fra": ["api", "e1"], "ams": ["e2", "e3"]}, "routers": 3,
+                     "convergence": "500ms"},
+        "links": {"fra-r1": {"rtt": "1ms"}, "ams-r2": {"rtt": "1ms"}, "r1-r2": {"rtt": "8ms"},
+                  "r1-r3": {"rtt": "14ms"}, "r2-r3": {"rtt": "14ms"}},
+        "workload": {"rate": "10/s", "count": 60, "warmup": 5},
+        "faults": [{"type": "link-down", "link": "r1-r2", "at": "2s"}]})");
+    for (const std::string transport : {"tcp", "message", "tcp-bbr"})
+    {
+        SCOPED_TRACE(transport);
+        const auto run = RunJson(ring, {"transport=" + transport});
+        const auto& latency = run.summary.latency.at("put").at("all");
+        EXPECT_EQ(run.summary.failed, 0U);
+        EXPECT_NEAR(latency.min, 10 + 1.5, 1);
+        EXPECT_NEAR(latency.p50, 30 + 2, 2);
+        // TCP retransmits 0.2 s after the first loss, and again after 0.6 s.
+        EXPECT_GT(latency.max, 500);
+        EXPECT_LT(latency.max, 750);
+    }
+}
+
+// Ten writes of 10 kB per second use 1.6 % of the line.
+TEST(Bbr, KeepsItsRateOnAMostlyIdleConnection)
+{
+    const auto run = RunShipped("shared-line",
+                                {"transport=tcp-bbr",
+                                 "links.ams-fra.rate=100Mbps",
+                                 "workload.value_size=10kB",
+                                 "workload.count=150"});
+    EXPECT_EQ(run.summary.failed, 0U);
+    EXPECT_NEAR(run.Mean("put"), 20 + 5, 3);
+}
+
+/// Three sites, joined by lines or by a ring of routers, with a light load.
+nlohmann::json
+RandomNetwork(std::mt19937_64& random)
+{
+    const auto between = [&random](std::uint64_t least, std::uint64_t most) {
+        return std::to_string(least + random() % (most - least + 1));
+    };
+    const auto line = [&between] {
+        return nlohmann::json{{"rtt", between(2, 40) + "ms"},
+                              {"rate", between(4, 20) + "Mbps"},
+                              {"queue", between(50, 200) + "p"}};
+    };
+    nlohmann::json scenario = {{"leader", "e" + between(1, 5)},
+                               {"client", {{"balancer", "round-robin"}}},
+                               {"workload",
+                                {{"rate", between(5, 10) + "/s"},
+                                 {"count", 30},
+                                 {"warmup", 15},
+                                 {"value_size", between(100, 4000) + "B"}}}};
+    scenario["topology"] = nlohmann::json::parse(
+        R"({"members": 5, "sites": {"a": ["api", "e1", "e2"], "b": ["e3", "e4"], "c": ["e5"]}})");
+    const auto routers = random() % 2 == 0 ? 0 : 3 + random() % 4;
+    scenario["topology"]["routers"] = routers;
+    for (std::uint64_t i = 0; i < routers; ++i)
+    {
+        scenario["links"]["r" + std::to_string(i + 1) + "-r" +
+                          std::to_string((i + 1) % routers + 1)] = line();
+    }
+    for (const auto& [site, next] : {std::pair{"a-", "b"}, {"b-", "c"}, {"c-", "a"}})
+    {
+        scenario["links"][site + (routers == 0 ? next : "r" + between(1, routers))] = line();
+    }
+    if (random() % 2 == 0)
+    {
+        scenario["interfaces"]["all"]["rate"] = between(20, 100) + "Mbps";
+    }
+    scenario["background"]["noise"] = {
+        {"type", "udp"}, {"from", "a"}, {"to", "b"}, {"rate", between(100, 1000) + "kbps"}};
+    return scenario;
+}
+
+void
+ExpectNoLineAboveItsRate(const FinishedRun& run)
+{
+    std::map<std::pair<std::string, Duration>, double> bits;
+    ASSERT_FALSE(run.result.lineSamples.empty());
+    for (const auto& sample : run.result.lineSamples)
+    {
+        const auto rate = static_cast<double>(run.result.facts.lines.at(sample.line).bitsPerSecond);
+        auto& sum = bits[{sample.line, sample.time}];
+        sum += 8 * static_cast<double>(sample.bytes);
+        // Bytes are rounded where a packet spans two intervals.
+        ASSERT_LE(sum, rate * ToSeconds(sample.interval) + 8 * 10) << sample.line;
+    }
+}
+
+class RandomNetworks : public testing::TestWithParam<std::uint64_t>
+{
+};
+
+TEST_P(RandomNetworks, AgreeOverAllTransportsAndKeepTheirRates)
+{
+    std::mt19937_64 random(GetParam());
+    const auto scenario = RandomNetwork(random);
+    SCOPED_TRACE(scenario.dump());
+    const auto tcp = RunJson(scenario);
+    for (const std::string transport : {"message", "tcp-bbr"})
+    {
+        const auto run = RunJson(scenario, {"transport=" + transport});
+        EXPECT_EQ(run.summary.failed, 0U) << transport;
+        EXPECT_NEAR(run.Mean("put"), tcp.Mean("put"), 0.15 * tcp.Mean("put")) << transport;
+    }
+    const std::array disciplines = {"drop-tail", "fq-codel", "priority"};
+    const auto queue = std::string("default_link.queue_discipline=") + disciplines.at(random() % 3);
+    const std::string bulk = R"(background.bulk={"from": "a", "to": "c", "for": "1s", "at": "0s"})";
+    ExpectNoLineAboveItsRate(RunJson(scenario, {bulk, queue}));
+    ExpectNoLineAboveItsRate(RunJson(scenario, {bulk, queue, "transport=tcp-bbr"}));
+    ExpectNoLineAboveItsRate(
+        RunJson(scenario,
+                {"background.noise.rate=25Mbps", "background.noise.for=2s", "transport=message"}));
+}
+
+INSTANTIATE_TEST_SUITE_P(First, RandomNetworks, testing::Range<std::uint64_t>(1, 4));
+INSTANTIATE_TEST_SUITE_P(Further, RandomNetworks, testing::Range<std::uint64_t>(4, 21));
+
+} // namespace
+
+} // namespace etcdlab
