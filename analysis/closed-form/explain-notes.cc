@@ -83,7 +83,7 @@ ExplainNotes(const Scenario& scenario)
     add(!scenario.background.empty(),
         "The totals leave out background traffic, which can add any amount of queueing delay.");
     add(AnyLink(scenario, [](const LinkConfig& link) { return !link.trace.empty(); }),
-        "Links follow a trace. The totals use their own settings, or the trace's first RTT.");
+        "Links follow a trace. The totals use the median RTT of its rows.");
     add(SyncTimesVary(scenario),
         "The fsync latency varies. The totals use the mean of each disk, but the fastest fsyncs "
         "complete the quorum.");

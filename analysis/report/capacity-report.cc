@@ -115,7 +115,8 @@ CapacityWarnings(const study::Capacity& capacity)
                          std::back_inserter(warnings),
                          [](const Warning& each) {
                              return each.code == "assumed-disk-tail" ||
-                                    each.code == "lagging-member";
+                                    each.code == "lagging-member" || each.code == "needs-packets" ||
+                                    each.code == "default-queue" || each.code == "deep-queue-loss";
                          });
     if (!capacity.freeOfCharge.empty())
     {

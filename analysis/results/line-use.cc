@@ -181,7 +181,8 @@ CongestedLine(const RunResult& result)
         count += request.warmup ? 0 : 1;
         peak = std::max(peak, latency);
     }
-    const double mean = count > 0 ? sum / count : 0;
+    count = std::max(count, 1.0);
+    const double mean = sum / count;
     std::string congested;
     double most = EXPLAINED_SHARE;
     for (const auto& [name, line] : result.facts.lines)
@@ -192,12 +193,22 @@ CongestedLine(const RunResult& result)
                        ? 0
                        : Milliseconds(wait) / latency;
         };
-        const bool loses =
-            100 * load.dropped > load.packets && line.all.utilization > SATURATED_LINE;
-        const double share =
-            std::max({shareOf(load.meanWait, mean),
-                      peak > 2 * mean ? shareOf(load.longestWait, 2 * (peak - mean)) : 0,
-                      load.utilization > SATURATED_LINE || loses ? line.all.utilization : 0});
+        // A request that had waited there would have taken longer than it did.
+        if (Milliseconds(load.meanWait) > mean)
+        {
+            continue;
+        }
+        const bool hasPeak = peak > 2 * mean;
+        const bool loses = 100 * load.dropped > load.packets || (load.dropped > 0 && hasPeak);
+        const Duration sendingPerRequest(std::llround(8e9 * static_cast<double>(load.bytes) /
+                                                      static_cast<double>(line.bitsPerSecond) /
+                                                      count));
+        const double share = std::max({shareOf(load.meanWait, mean),
+                                       shareOf(sendingPerRequest, 2 * mean),
+                                       hasPeak ? shareOf(load.longestWait, 2 * (peak - mean)) : 0,
+                                       load.utilization > SATURATED_LINE || loses
+                                           ? std::max(line.all.utilization, 2 * EXPLAINED_SHARE)
+                                           : 0});
         if (share > most)
         {
             most = share;

@@ -35,7 +35,7 @@ constexpr auto WARNING_KINDS = std::to_array<WarningKind>({
      "the load is close to what TCP can carry over a lossy link, where the model is least "
      "accurate"},
     {"needs-packets",
-     "a line was saturated or dropped packets, which the transport `message` models less "
+     "a line was congested or dropped packets, which the transport `message` models less "
      "accurately than `tcp`"},
     {"default-queue",
      "the result depends on the length of a queue that the scenario does not specify"},
@@ -235,14 +235,15 @@ AddLineWarnings(const Scenario& scenario, const RunResult& result, std::vector<W
         return found == facts.lines.end() ? nullptr : &found->second;
     };
     constexpr double NEARLY_FULL = 0.85;
-    const auto* full = anyLine([](const LineUse& line) {
-        return line.all.dropped > 0 || line.all.utilization > NEARLY_FULL;
+    const auto* full = anyLine([&facts](const LineUse& line) {
+        return line.all.dropped > 0 || line.all.utilization > NEARLY_FULL ||
+               line.Name() == facts.congestedLine;
     });
     if (full != nullptr && scenario.transport == "message")
     {
         warnings.push_back({"needs-packets",
                             LineText(full->Name()) +
-                                (full->all.dropped > 0 ? " dropped packets" : " was saturated") +
+                                (full->all.dropped > 0 ? " dropped packets" : " was congested") +
                                 ", so the result depends on how TCP connections compete, which the "
                                 "transport message only approximates; use --set transport=tcp"});
     }
@@ -269,8 +270,8 @@ AddLineWarnings(const Scenario& scenario, const RunResult& result, std::vector<W
         warnings.push_back({"deep-queue-loss",
                             LineText(lossy->Name()) +
                                 " dropped the cluster's packets from a deep queue; Linux recovers "
-                                "from that faster than the model, so real latency may be half as "
-                                "high"});
+                                "from that faster than the model, so real latency may be much "
+                                "lower"});
     }
     const auto load = facts.simulatedTime - ArrivalWindow(result.requests).start;
     std::vector<std::string> late;

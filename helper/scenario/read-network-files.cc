@@ -104,8 +104,7 @@ class GraphNetwork
             }
             const auto& [from, to] = links.contains(back.first + "-" + back.second) ? back : ends;
             const auto name = std::string(from).append("-").append(to);
-            const bool isRemoved = links.contains(name) && links[name].is_null();
-            if (auto& link = links[name]; !isRemoved && (link.is_null() || link.is_object()))
+            if (auto& link = links[name]; link.is_null() || link.is_object())
             {
                 document.places.try_emplace(Below("/links", name), Place{edges.front()->where, {}});
                 Complete(link, from, to);
@@ -121,6 +120,14 @@ class GraphNetwork
   private:
     /// On the unit sphere.
     using Position = std::array<double, 3>;
+
+    /// Of one direction. 0 where the graph has no value.
+    struct Quality
+    {
+        double rate = 0;
+        double loss = 0;
+        double jitter = 0;
+    };
 
     void AddRouter(const Graph::Element& node)
     {
@@ -243,9 +250,32 @@ class GraphNetwork
                 link["return_delay"] = Format(DelayOf(to, from));
             }
         }
-        double rate = 0;
-        double loss = 0;
-        double jitter = 0;
+        const auto there = QualityOf(from, to);
+        const auto back = QualityOf(to, from);
+        const auto offer = [&](const char* key, double Quality::*field, const auto& value) {
+            if (there.*field != back.*field && !Gives(link, key))
+            {
+                throw InputError(EdgesOf(from, to).front()->where,
+                                 "the two directions between " + from + " and " + to +
+                                     " differ in " + key +
+                                     ", but a link has one value for both: specify links." + from +
+                                     "-" + to + "." + key + " in the scenario");
+            }
+            if (there.*field > 0 && !Gives(link, key))
+            {
+                link[key] = Format(value);
+            }
+        };
+        offer(
+            "rate", &Quality::rate, DataRate{static_cast<std::uint64_t>(std::llround(there.rate))});
+        offer("loss", &Quality::loss, Share{there.loss});
+        offer("jitter", &Quality::jitter, Duration(std::llround(there.jitter)));
+    }
+
+    Quality QualityOf(const std::string& from, const std::string& to) const
+    {
+        Quality quality;
+        auto& [rate, loss, jitter] = quality;
         for (const auto* edge : EdgesOf(from, to))
         {
             const std::map<std::string, double> rates = {{"bps", 1},
@@ -264,15 +294,7 @@ class GraphNetwork
                 loss, NumberInGraph(*edge, "packet_loss", {{"", 1}}, "a fraction").value_or(0));
             jitter = std::max(jitter, TimeInGraph(*edge, "jitter").value_or(0));
         }
-        const auto offer = [&link](const char* key, double number, const auto& value) {
-            if (number > 0 && !Gives(link, key))
-            {
-                link[key] = Format(value);
-            }
-        };
-        offer("rate", rate, DataRate{static_cast<std::uint64_t>(std::llround(rate))});
-        offer("loss", loss, Share{loss});
-        offer("jitter", jitter, Duration(std::llround(jitter)));
+        return quality;
     }
 
     std::vector<std::string> m_routers;         //!< In the order of the file.

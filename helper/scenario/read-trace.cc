@@ -80,6 +80,15 @@ BareWord(std::string text)
     return text;
 }
 
+/// A spreadsheet's error, such as #N/A or #DIV/0!, is no comment.
+bool
+IsComment(const std::string& firstCell)
+{
+    return firstCell.starts_with('#') && firstCell != "#N/A" &&
+           (firstCell.find(' ') != std::string::npos ||
+            !(firstCell.ends_with('!') || firstCell.ends_with('?')));
+}
+
 class TraceReader
 {
   public:
@@ -95,7 +104,7 @@ class TraceReader
             m_line = row.line;
             const bool isTitle =
                 m_header.empty() && std::ranges::count(row.cells, "") + 1 >= std::ssize(row.cells);
-            if (!isTitle && !row.At(0).starts_with('#') && row.cells != m_header)
+            if (!isTitle && !IsComment(row.At(0)) && row.cells != m_header)
             {
                 m_header.empty() ? ReadHeader(row) : ReadStep(row);
             }
@@ -135,7 +144,8 @@ class TraceReader
             }
             if (quantity == all.end())
             {
-                Fail(Mismatch("the columns time, rtt, loss and rate", Quoted(m_header[place])));
+                m_otherColumns.push_back(place);
+                continue;
             }
             auto& column = m_columns.at(static_cast<std::size_t>(quantity - all.begin()));
             if (column)
@@ -193,6 +203,15 @@ class TraceReader
         {
             Fail(Mismatch(std::to_string(m_header.size()) + " cells",
                           std::to_string(row.cells.size())));
+        }
+        // Remarks are harmless, but a column of numbers may be a misspelled quantity.
+        for (const auto place : m_otherColumns)
+        {
+            if (std::isdigit(static_cast<unsigned char>(row.At(place)[0])) != 0)
+            {
+                Fail(Mismatch("numbers only in the columns time, rtt, loss and rate",
+                              "one in " + Quoted(m_header[place])));
+            }
         }
         if (m_trace.size() == MOST_TRACE_ROWS)
         {
@@ -254,6 +273,7 @@ class TraceReader
     std::size_t m_line = 0;
     std::vector<std::string> m_header;
     std::array<std::optional<Column>, 4> m_columns; //!< By TraceQuantity.
+    std::vector<std::size_t> m_otherColumns;
     TableDecimals m_decimals;
     double m_origin = 0;
     LinkChange m_change; //!< The last value of each column.

@@ -84,6 +84,38 @@ BuiltLinks(const Scenario& scenario)
     return built;
 }
 
+/// Routes and formulas need one delay. The link's own then applies until the trace has one.
+void
+UseMedianOfTrace(LinkConfig& link)
+{
+    std::vector<Duration> delays;
+    for (const auto& step : link.trace)
+    {
+        if (step.change.delay)
+        {
+            delays.push_back(*step.change.delay);
+        }
+    }
+    const auto hasDelayAtOnce =
+        link.trace.front().at == Duration{0} && link.trace.front().change.delay;
+    if (delays.empty() || (link.returnDelay && !hasDelayAtOnce))
+    {
+        return;
+    }
+    if (link.trace.front().at > Duration{0})
+    {
+        link.trace.insert(link.trace.begin(), TraceStep());
+    }
+    for (auto& step : link.trace)
+    {
+        step.change.delay = step.change.delay.value_or(link.delay);
+    }
+    const auto median = delays.begin() + std::ssize(delays) / 2;
+    std::ranges::nth_element(delays, median);
+    link.delay = *median;
+    link.returnDelay.reset();
+}
+
 /// With both delay factors applied, and with `delay` from the lesser name to the greater.
 LinkConfig
 ConfigOf(const BuiltLink& built, double delayFactor)
@@ -107,6 +139,10 @@ ConfigOf(const BuiltLink& built, double delayFactor)
         {
             lengthen(*step.change.delay);
         }
+    }
+    if (!link.trace.empty())
+    {
+        UseMedianOfTrace(link);
     }
     link.delayFactor = 1;
     return link;

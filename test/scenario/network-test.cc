@@ -131,6 +131,7 @@ TEST(LinkTrace, IsTheSameHoweverItIsWritten)
                                 {3s, {40ms, {}, Share{1}, DataRate{10'000'000}}}};
     for (const char* text :
          {"time_s,rtt_ms,loss_percent,rate_mbps\n0,20,0,10\n1.5,80,0.5,\n3,,,0\n",
+          "time_s,rtt_ms,loss_%,rate_mbps,note\n0,20,0,10,\n# rain\n1.5,80,0.5,,wet\n3,,,0,\n",
           "Rate (Mbit/s);Time (s);RTT (ms);Loss (%)\r\n10;0;20;0\r\n10;1,5;80;0,5\r\n0;3;80;0\r\n",
           "time,rtt,loss,rate\n0s,20ms,0%,10Mbps\n1500ms,0.08s,0.5%,10Mbps\n3s,80ms,100%,10Mbps",
           ",timestamp_s,rtt_ms,loss_%,rate_kbps\n0,1700000000,20,0,10000\n"
@@ -144,7 +145,8 @@ TEST(LinkTrace, IsTheSameHoweverItIsWritten)
 TEST(LinkTrace, IsRefusedWithItsLine)
 {
     for (const auto& [text, message] : std::vector<std::pair<std::string, std::string>>{
-             {"time_s,rrt_ms\n0,20\n", "t.csv:1: expected the columns time, rtt, loss and rate"},
+             {"time_s,rrt_ms\n0,20\n", "t.csv:2: expected numbers only in the columns time, rtt"},
+             {"time_s,rtt_ms\n#DIV/0!,20\n1,30\n", "t.csv:2: time: expected a number"},
              {"time_s,loss\n0,0.01\n", "t.csv:2: expected a unit in the header or the cell"},
              {"time_s,rtt_ms\n1,20\n1,30\n", "t.csv:3: expected a later time"},
              {"time_s,rtt_ms\n0,-20\n", "t.csv:2: rtt: expected 0 to 120 s"},
@@ -197,7 +199,7 @@ TEST(GraphFile, OfShadowGivesEachDirectionItsLatency)
         node [ id 0 label "Quito" host_bandwidth_up "1 Gbit" ] node [ id 1 label "Pole" ]
         edge [ source 0 target 0 latency "1 ms" ]
         edge [ source 0 target 1 latency "10 ms" packet_loss 0.01 ]
-        edge [ source 1 target 0 latency "30 ms" packet_loss 0.0 ] ])";
+        edge [ source 1 target 0 latency "30 ms" packet_loss 0.01 ] ])";
     const auto scenario = OnGraph(graph);
     const auto& link = scenario.links.at({"Pole", "Quito"});
     EXPECT_EQ(link.delay, 30ms);
@@ -205,6 +207,10 @@ TEST(GraphFile, OfShadowGivesEachDirectionItsLatency)
     EXPECT_EQ(link.loss, Share{0.01});
     EXPECT_FALSE(scenario.topology.estimatedDelays);
     EXPECT_EQ(OnGraph(graph, {"links.Quito-Pole.rtt=8ms"}).links.at({"Pole", "Quito"}).delay, 4ms);
+    auto asymmetric = graph;
+    asymmetric.replace(asymmetric.rfind("0.01"), 4, "0");
+    EXPECT_THROW(OnGraph(asymmetric), InputError);
+    EXPECT_NO_THROW(OnGraph(asymmetric, {"links.Quito-Pole.loss=1%"}));
 }
 
 TEST(GraphFile, IsRefusedWithItsLine)

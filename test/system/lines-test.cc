@@ -121,6 +121,7 @@ TEST(NetworkInterface, IsSharedByAllConnectionsOfItsNode)
                                  "workload.value_size=25kB"});
     EXPECT_NEAR(run.result.facts.lines.at("e1:out").all.utilization, 5 * 0.104, 0.03);
     EXPECT_NEAR(run.result.facts.lines.at("e1:in").traffic.at("clients").utilization, 0.26, 0.02);
+    EXPECT_EQ(run.result.facts.congestedLine, "e1:out");
 }
 
 TEST(LinkTrace, ChangesTheRttAtItsTimes)
@@ -134,6 +135,17 @@ TEST(LinkTrace, ChangesTheRttAtItsTimes)
         EXPECT_NEAR(latency.mean - latency.min, 25, 1.5); // half of the writes take 50 ms longer
         EXPECT_NEAR(latency.min, 30 + 4, 2);              // a packet and two fsyncs
     }
+}
+
+// The new RTT exceeds the retransmission timeout of 240 ms, and TCP must learn it.
+TEST(LinkTrace, ThatJumpsIsFollowedByTcp)
+{
+    const std::string jump = R"(links.ams-fra={"trace": "time_s,rtt_ms\n0,40\n1,600\n"})";
+    const auto run = RunOnThinLine({jump, "workload.count=200"});
+    EXPECT_EQ(run.summary.failed, 0U);
+    const auto& last = run.result.requests.back();
+    EXPECT_NEAR(Milliseconds(last.end - last.start), 600 + 4, 4);
+    EXPECT_EQ(ReadScenarioFile("shared-line", {jump}).AllRoutes().Delay("e1", "e2"), 300ms);
 }
 
 // The short path has an RTT of 10 ms, and the detour has 30 ms.

@@ -78,7 +78,8 @@ AddCapacityCommand(CLI::App& app)
                      {"The highest rate with a p99 of at most 10 ms, and a report with the curve",
                       "etcdlab capacity lan --p99 10ms --out capacity.html"}},
                     "Rates are totals over all API servers. The runs use the transport message, "
-                    "unless --set names another.",
+                    "unless --set names another. Bulk flows and queue disciplines need tcp, which "
+                    "can take minutes.",
                     SCENARIO_FORMAT});
     AddScenarioArgument(*command, options->file);
     command->add_option("--p99", options->p99, "Latency target, such as 50ms")

@@ -111,7 +111,9 @@ BusiestLines(const Summary& run)
         return line->all.utilization < IDLE && line->Name() != run.facts.congestedLine;
     });
     lines.resize(std::min(lines.size(), MOST_LINES));
-    return lines.empty() ? Part() : ColumnsPart(LineRows(lines), 2);
+    auto rows = LineRows(lines);
+    rows[0][0] = lines.size() < run.facts.lines.size() ? "busiest lines" : rows[0][0];
+    return lines.empty() ? Part() : ColumnsPart(rows, 2);
 }
 
 Section

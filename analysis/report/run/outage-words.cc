@@ -99,7 +99,8 @@ ReasonSentence(const Outage& outage)
         {Outage::CLIENT_TIMEOUT, "a request that was in flight waited for the client's timeout"},
         {Outage::ETCD_TIMEOUT, "a request that was in flight waited for etcd's request timeout"},
         {Outage::DEAD_ENDPOINT, "the API server's etcd endpoint was down or stalled"},
-        {Outage::PARTITION, "the API server or its etcd member was cut off from the leader"}};
+        {Outage::PARTITION,
+         "the leader was cut off from a quorum, the API server or its etcd member"}};
     const auto reason = reasons.find(outage.reason);
     return reason == reasons.end() ? ""
            : outage.leaderless > Duration{0}

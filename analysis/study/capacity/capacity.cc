@@ -130,10 +130,15 @@ class Search
         }
         const auto& facts = result.facts;
         const bool settled = HasSettled(latencies);
+        const auto warns = [&facts](const char* code) {
+            return std::ranges::count(facts.warnings, code, &Warning::code) > 0;
+        };
+        // Over TCP, followers share a saturated line evenly, so the quorum lags too.
+        const bool starves = warns("needs-packets") && warns("lagging-member");
         LoadPoint point{.offered = rate,
                         .throughput = result.throughput.value_or(0),
                         .latency = MakeStatistics(std::move(latencies)),
-                        .sustained = !failed && !facts.bottleneck,
+                        .sustained = !failed && !facts.bottleneck && !starves,
                         .settled = settled,
                         .leader = facts.leader,
                         .warnings = facts.warnings};
@@ -210,6 +215,8 @@ FindCapacity(const Scenario& scenario,
         throw InputError(label,
                          Mismatch("a workload whose rate can be raised, without faults",
                                   scenario.kubernetes ? "a Kubernetes cluster"
+                                  : scenario.NetworkChanges()
+                                      ? "a link trace, or a background flow with at, for or size"
                                   : scenario.faults.empty() && !scenario.randomFaults
                                       ? "a request trace"
                                       : "faults (--set faults=null removes them)"));

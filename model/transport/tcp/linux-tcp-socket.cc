@@ -13,6 +13,7 @@
 #include <ns3/tcp-bbr.h>
 #include <ns3/tcp-header.h>
 #include <ns3/tcp-l4-protocol.h>
+#include <ns3/tcp-option-ts.h>
 #include <ns3/tcp-prr-recovery.h>
 #include <ns3/tcp-rx-buffer.h>
 #include <ns3/tcp-tx-buffer.h>
@@ -341,6 +342,28 @@ LinuxTcpSocket::ReTxTimeout()
                                           m_txBuffer->HeadSequence());
     }
     TcpSocketBase::ReTxTimeout();
+}
+
+/// ns-3 takes no RTT sample after a timeout, and yet resets its backoff. If the RTT has risen above
+/// the timeout, it would time out for ever. Linux then samples the timestamps (RFC 7323 section 4.1).
+void
+LinuxTcpSocket::EstimateRtt(const TcpHeader& header)
+{
+    TcpSocketBase::EstimateRtt(header);
+    const bool isLoss = m_tcb->m_congState == TcpSocketState::CA_LOSS;
+    if ((!isLoss && !m_lateEcho) || header.GetAckNumber() <= m_txBuffer->HeadSequence())
+    {
+        return;
+    }
+    const auto echo = m_tcb->m_rcvTimestampEchoReply;
+    const Time rtt = TcpOptionTS::ElapsedTimeFromTsValue(echo);
+    const bool isLate = isLoss && rtt > m_rtt->GetEstimate() + 4 * m_rtt->GetVariation();
+    // One late echo proves nothing, because ns-3 also echoes an old timestamp after a lost ACK.
+    if (isLate && m_lateEcho && *m_lateEcho != echo)
+    {
+        m_rtt->Measurement(rtt);
+    }
+    m_lateEcho = isLate ? std::optional(echo) : std::nullopt;
 }
 
 void

@@ -11,6 +11,8 @@
 #include <ns3/tcp-cubic.h>
 #include <ns3/tcp-socket-base.h>
 
+#include <optional>
+
 namespace etcdlab
 {
 
@@ -121,6 +123,7 @@ class LinuxTcpSocket : public ns3::TcpSocketBase
     void DelAckTimeout() override;
     std::uint32_t UnAckDataCount() const override;
     void ReTxTimeout() override;
+    void EstimateRtt(const ns3::TcpHeader& header) override;
 
   private:
     void RestartWindow();
@@ -136,6 +139,8 @@ class LinuxTcpSocket : public ns3::TcpSocketBase
     ns3::Time m_userTimeout; //!< 0: none
     ns3::EventId m_userTimer;
     ns3::Time m_lastData; //!< when a segment with data left
+    /// The timestamp that the last acknowledgement echoed, if it came later than a timeout.
+    std::optional<std::uint32_t> m_lateEcho;
     DirectIp::Entry m_entry;
     // The addresses that m_entry stands for.
     ns3::Address m_from;
