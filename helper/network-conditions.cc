@@ -140,14 +140,14 @@ SimulatedBulk(Network& network, const Wan& wan)
 }
 
 NetworkConditions::NetworkConditions(Wan& wan,
-                                     std::map<std::string, FlowConfig> flows,
+                                     const std::map<std::string, FlowConfig>& flows,
                                      BulkStarter startBulk)
     : m_wan(wan),
       m_startBulk(std::move(startBulk))
 {
-    for (auto& [name, flow] : flows)
+    for (const auto& [name, flow] : flows)
     {
-        m_flows.emplace(FIRST_BACKGROUND_PORT + m_flows.size(), std::move(flow));
+        m_flows.emplace(FIRST_BACKGROUND_PORT + m_flows.size(), flow);
     }
     for (const auto& [ends, line] : wan.Lines())
     {

@@ -25,7 +25,9 @@ class NetworkConditions
 {
   public:
     /// Links whose trace has a row for time 0 begin with that row.
-    NetworkConditions(Wan& wan, std::map<std::string, FlowConfig> flows, BulkStarter startBulk);
+    NetworkConditions(Wan& wan,
+                      const std::map<std::string, FlowConfig>& flows,
+                      BulkStarter startBulk);
 
     NetworkConditions(const NetworkConditions&) = delete;
     NetworkConditions& operator=(const NetworkConditions&) = delete;

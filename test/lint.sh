@@ -67,7 +67,7 @@ if ((${#cpp[@]} > 0)); then
     while read -r file; do
         group=$(dirname "$file")
         [[ $group == analysis/* ]] || group=$(cut -d / -f 1,2 <<<"$group")
-        ! grep -q '^main(' "$file" || group=${file%.cc} # a group cannot have two programs
+        ! grep -qE '^(main|LLVMFuzzerTestOneInput)\(' "$file" || group=${file%.cc} # a group cannot have two programs
         echo "#include \"$file\"" >>"$work/${group//\//-}.cc"
     done < <(grep -L '^// This header has moved' "${cpp[@]}")
     files=$(IFS='|'; echo "${cpp[*]//./\\.}")

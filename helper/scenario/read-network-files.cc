@@ -313,7 +313,8 @@ NetworkFilesIn(const json& scenario)
     std::vector<std::string> pointers;
     const auto add = [&](const json& object, const char* key, const std::string& at) {
         // The text of a trace has at least two lines.
-        if (Gives(object, key) && object[key].is_string() && object[key] != "" &&
+        if (Gives(object, key) && object[key].is_string() &&
+            !object[key].get<std::string>().empty() &&
             (at == GRAPH_POINTER || object[key].get<std::string>().find('\n') == std::string::npos))
         {
             pointers.push_back(at);

@@ -134,8 +134,8 @@ TEST(LinkTrace, IsTheSameHoweverItIsWritten)
           "time_s,rtt_ms,loss_%,rate_mbps,note\n0,20,0,10,\n# rain\n1.5,80,0.5,,wet\n3,,,0,\n",
           "Rate (Mbit/s);Time (s);RTT (ms);Loss (%)\r\n10;0;20;0\r\n10;1,5;80;0,5\r\n0;3;80;0\r\n",
           "time,rtt,loss,rate\n0s,20ms,0%,10Mbps\n1500ms,0.08s,0.5%,10Mbps\n3s,80ms,100%,10Mbps",
-          ",timestamp_s,rtt_ms,loss_%,rate_kbps\n0,1700000000,20,0,10000\n"
-          "1,1700000001.5,80,0.5,10000\n2,1700000003,80,0.5,0\n"})
+          (",timestamp_s,rtt_ms,loss_%,rate_kbps\n0,1700000000,20,0,10000\n"
+           "1,1700000001.5,80,0.5,10000\n2,1700000003,80,0.5,0\n")})
     {
         EXPECT_EQ(ReadTrace(text, "t.csv"), expected) << text;
     }

@@ -339,8 +339,12 @@ TEST(Schema, KeysAreThoseOfTheEffectiveScenario)
     std::vector<std::string> paths;
     Schema().Paths(Schema().Root(), "", paths);
     const std::set<std::string> ofSchema(paths.begin(), paths.end());
-    std::set<std::string> ofWriter = {
-        "/extends", "/links/*/rtt", "/default_link/rtt", "/kubernetes/parameters"};
+    std::set<std::string> ofWriter = {"/extends",
+                                      "/links/*/rtt",
+                                      "/default_link/rtt",
+                                      "/kubernetes/parameters",
+                                      "/topology/graph", // the reader turns both into links
+                                      "/default_link/shared"};
     const auto walk = [&](const auto& self, const json& value, const std::string& at) -> void {
         for (const auto& [key, child] : value.items())
         {
@@ -349,8 +353,9 @@ TEST(Schema, KeysAreThoseOfTheEffectiveScenario)
             {
                 continue;
             }
-            const bool named =
-                at == "/links" || at == "/member_overrides" || at == "/topology/sites" || inList;
+            const bool named = at == "/links" || at == "/member_overrides" ||
+                               at == "/topology/sites" || at == "/interfaces" ||
+                               at == "/background" || inList;
             const auto below = at + "/" + (named && !inList ? "*" : key);
             if (!named)
             {
@@ -367,6 +372,18 @@ TEST(Schema, KeysAreThoseOfTheEffectiveScenario)
         R"({"default_link": {"rtt": "1ms"}, "until": {}, "workload": {"duration": "1s"}})",
         "x.json");
     walk(walk, json::parse(EffectiveScenario(until)), ""); // it goes with no faults
+    const auto network = ReadScenarioText(
+        R"({"topology": {"sites": {"a": ["api", "e1"], "b": ["e2", "e3"]}, "routers": 1,
+                         "convergence": "2s", "estimated_delays": true},
+            "default_link": {"rtt": "1ms", "queue_discipline": "priority", "shared": true,
+                             "trace": "time_s,rtt_ms\n0,5\n"},
+            "links": {"a-r1": {"trace": "time_s,rtt_ms\n0,5\n"}, "b-r1": {"rtt": "1ms"}},
+            "interfaces": {"all": {"queue_discipline": "fq-codel"}},
+            "background": {
+                "bulk": {"from": "a", "to": "b", "at": "1s", "for": "1s", "size": "1MB", "connections": 2},
+                "udp": {"type": "udp", "from": "a", "to": "b", "rate": "1Mbps", "on": "1s", "off": "1s"}}})",
+        "x.json");
+    walk(walk, json::parse(EffectiveScenario(network)), "");
     for (const auto& [kind, key] : {std::pair{"balancer", "client.balancer="},
                                     {"target policy", "proxy.target_policy="},
                                     {"workload", "workload.type="}})

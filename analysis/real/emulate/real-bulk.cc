@@ -78,7 +78,7 @@ class RealTransfer
                 waits.push_back({receiver.Number(), POLLIN, 0});
             }
             // Each connection is the first to write in turn.
-            std::ranges::rotate(m_senders, m_senders.begin() + 1);
+            std::rotate(m_senders.begin(), m_senders.begin() + 1, m_senders.end());
             for (const auto& sender : m_senders)
             {
                 if (Write(sender))

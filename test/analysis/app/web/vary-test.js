@@ -72,7 +72,10 @@ test("a side does not win where its requests or runs fail, or where it is overlo
 
 test("a warning about a usable value is reported", () => {
   const drifting = { metrics: { mean_ms: 60 }, warnings: [{ code: "drift", message: "latency rose" }] };
-  assert.match(headline(curve(50, 50, 50, 50), curve(60, 60, 60, drifting)), /Some runs have a warning: latency rose.$/);
+  assert.match(
+    headline(curve(50, 50, 50, 50), curve(60, 60, 60, drifting)),
+    /Some runs have a warning: latency rose.$/,
+  );
 });
 
 test("the short run of the opening comparison is kept only while distances vary", () => {

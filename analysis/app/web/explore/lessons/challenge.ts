@@ -25,6 +25,10 @@ export const challengeView = (lesson: Lesson, solved: () => void): Node[] => {
         choice,
       ),
     ),
-    html("div", { id: "verdict", role: "status" }, lesson.goal && "Not solved yet. The goal is checked as the run plays."),
+    html(
+      "div",
+      { id: "verdict", role: "status" },
+      lesson.goal && "Not solved yet. The goal is checked as the run plays.",
+    ),
   ];
 };

@@ -114,7 +114,8 @@ export class VaryPane {
     const sides = isSame ? SIDES.slice(0, 1) : SIDES;
     const metric = metricOf(range.metric, setups.A.metrics[range.metric]);
     const isUntitled = SIDES.every((side) => !pair[side].title);
-    const names = isUntitled && onlyAddsProxy(setups) ? { A: "round robin", B: "the leader proxy" } : both((side) => side);
+    const names =
+      isUntitled && onlyAddsProxy(setups) ? { A: "round robin", B: "the leader proxy" } : both((side) => side);
     const save = (side: "A" | "B") => () =>
       this.simulations.saved(pair, side).then((text) => fileLink(`${side}.json`, text).click(), complain);
     this.files.replaceChildren(

@@ -112,7 +112,10 @@ const ofTwoCurves = (
     ];
   const ties = sound.filter((side) => !side).length;
   if (winners.length === 1 && ties === 0)
-    return [`${wins(winners[0])} at ${sound.length === 1 ? "the only value" : `all ${sound.length} values`} that can be compared.`, ""];
+    return [
+      `${wins(winners[0])} at ${sound.length === 1 ? "the only value" : `all ${sound.length} values`} that can be compared.`,
+      "",
+    ];
   const unclear = ties > 1 ? `At ${ties} of the ${lower.length} values, neither is clearly better.` : "";
   if (range.setting.choices)
     return [winners.map((side) => `${capital(wins(side))} with ${list(where(side).map(at))}.`).join(" "), unclear];
