@@ -12,8 +12,8 @@ class CatalogueOnProgram(OnProgram, Student):
     def test_it_lists_every_lesson_without_a_scroll_box(self):
         self.open("view=learn")
         self.assertEqual(self.counts(), ["0 of 11 watched", "0 of 10 read", "0 of 15 done", "0 of 5 solved"])
-        self.assertEqual(len(self.texts(".shelf a")), 42)
-        self.assertEqual(self.texts("[data-kind=lab] .tick"), [str(number) for number in range(1, 15)])
+        self.assertEqual(len(self.texts(".shelf a")), 43)
+        self.assertEqual(self.texts("[data-kind=lab] .tick"), [str(number) for number in range(1, 16)])
         self.assertLess(self.find("[href^='#lab=14']").rect["y"], 900)
         self.assertEqual(self.text("#continue"), "Start story 1")
         self.assert_it_is_accessible()
