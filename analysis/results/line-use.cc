@@ -21,6 +21,8 @@ constexpr double EXPLAINED_SHARE = 0.2;
 constexpr double NOTICEABLE_WAIT_MS = 1;
 /// A line that the cluster keeps busier holds requests back in the senders, whatever its queue does.
 constexpr double SATURATED_LINE = 0.85;
+/// In a short interval, a line is only saturated if it has hardly any gap.
+constexpr double SATURATED_INTERVAL = 0.95;
 
 bool
 RequestsWaitFor(std::size_t traffic)
@@ -73,7 +75,69 @@ WaitedBehind(const LineHistory& history)
         static_cast<std::size_t>(std::ranges::max_element(busy) - busy.begin()));
 }
 
+void
+AddTimes(const LineHistory& history, LineUse& use)
+{
+    const auto length = history.end - history.begin;
+    std::optional<Window> background;
+    Duration start{0};
+    for (const auto& counts : history.counts)
+    {
+        const Window interval{start, std::min(start + history.interval, length)};
+        LineCount all;
+        std::ranges::for_each(counts, [&all](const LineCount& count) { all.Add(count); });
+        if (all.busy > SATURATED_INTERVAL * interval.Length())
+        {
+            use.saturated += interval.Length();
+        }
+        if (counts.back().bytes > 0)
+        {
+            background = {background.value_or(interval).start, interval.end};
+        }
+        start = interval.end;
+    }
+    if (background && background->start > Duration{0})
+    {
+        use.backgroundStart = background->start;
+    }
+    if (background && background->end + history.interval < length)
+    {
+        use.backgroundEnd = background->end;
+    }
+}
+
+std::optional<TraceExtremes>
+ExtremesOf(const LinkTrace& trace, Duration length)
+{
+    if (trace.empty() || trace.front().at >= length)
+    {
+        return std::nullopt;
+    }
+    TraceExtremes worst;
+    for (const auto& [at, change] : trace)
+    {
+        if (at < length)
+        {
+            worst.Add({2 * change.delay.value_or(Duration{0}),
+                       change.loss ? SixDecimals(change.loss->value) : 0,
+                       change.rate ? change.rate->bitsPerSecond : 0});
+        }
+    }
+    return worst;
+}
+
 } // namespace
+
+void
+TraceExtremes::Add(const TraceExtremes& other)
+{
+    rtt = std::max(rtt, other.rtt);
+    loss = std::max(loss, other.loss);
+    if (other.bitsPerSecond > 0 && (bitsPerSecond == 0 || other.bitsPerSecond < bitsPerSecond))
+    {
+        bitsPerSecond = other.bitsPerSecond;
+    }
+}
 
 std::string
 LineUse::Name() const
@@ -104,12 +168,17 @@ LineUse::OfRequests() const
     return sum;
 }
 
+LineLoad
+LineUse::OfBackground() const
+{
+    const auto background = traffic.find(TRAFFIC_CLASS_NAMES.back());
+    return background == traffic.end() ? LineLoad{} : background->second;
+}
+
 double
 LineUse::ClusterUtilization() const
 {
-    const auto background = traffic.find(TRAFFIC_CLASS_NAMES.back());
-    return SixDecimals(all.utilization -
-                       (background == traffic.end() ? 0 : background->second.utilization));
+    return SixDecimals(all.utilization - OfBackground().utilization);
 }
 
 void
@@ -160,6 +229,8 @@ AddLineUse(const LineConfig& line,
     {
         use.all = LoadOf(all, history.end - history.begin);
         use.waitedBehind = WaitedBehind(history);
+        use.trace = ExtremesOf(line.link.trace, history.end - history.begin);
+        AddTimes(history, use);
         result.facts.lines[use.Name()] = use;
     }
 }

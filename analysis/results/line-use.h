@@ -25,6 +25,17 @@ struct LineLoad
     bool operator==(const LineLoad&) const = default;
 };
 
+/// The worst values of a link trace during the measured load. 0 where the trace has no such column.
+struct TraceExtremes
+{
+    Duration rtt{0};
+    double loss = 0;
+    std::uint64_t bitsPerSecond = 0;
+    bool operator==(const TraceExtremes&) const = default;
+
+    void Add(const TraceExtremes& other);
+};
+
 /// One direction of a line.
 struct LineUse
 {
@@ -37,12 +48,18 @@ struct LineUse
     std::map<std::string, LineLoad> traffic = {}; //!< By the names of the classes that occurred.
     /// The class that the line mostly carried when the cluster's packets waited longest.
     std::string waitedBehind = {};
+    Duration saturated{0};
+    /// Counted from the first measured request. Unset if it was there from the start, or to the end.
+    std::optional<Duration> backgroundStart = {};
+    std::optional<Duration> backgroundEnd = {};
+    std::optional<TraceExtremes> trace = {};
     bool operator==(const LineUse&) const = default;
 
     /// "fra->ams", "e1:out" or "e1:in"
     std::string Name() const;
     /// Of Raft and clients together, whose packets the requests wait for.
     LineLoad OfRequests() const;
+    LineLoad OfBackground() const;
     /// The utilization without background traffic.
     double ClusterUtilization() const;
 };

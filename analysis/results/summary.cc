@@ -107,6 +107,14 @@ Describe(SummaryVisitor& v, LineLoad& l)
 }
 
 void
+Describe(SummaryVisitor& v, TraceExtremes& t)
+{
+    v.Field({"max_rtt_ms", "ms", "highest RTT, or 0 if the trace has none"}, t.rtt);
+    v.Field({"max_loss", "", "highest loss, as a fraction"}, t.loss);
+    v.Field({"min_rate_bps", "bit/s", "lowest rate, or 0 if the trace has none"}, t.bitsPerSecond);
+}
+
+void
 Describe(SummaryVisitor& v, LineUse& l)
 {
     v.Field({"from", "", "the sending end; empty for what a network interface receives"}, l.from);
@@ -121,6 +129,17 @@ Describe(SummaryVisitor& v, LineUse& l)
              "",
              "the class that the line mostly carried when Raft or client packets waited longest"},
             l.waitedBehind);
+    v.Field({"saturated_s", "s", "total of the intervals in which it was over 95 % busy"},
+            l.saturated);
+    v.Field({"background_start_s",
+             "s",
+             "when background traffic began, if that was after the first measured request, from "
+             "which it counts"},
+            l.backgroundStart);
+    v.Field({"background_end_s", "s", "when it ended, if that was before the end of the run"},
+            l.backgroundEnd);
+    v.Field({"trace", "", "the worst values that the line's trace reached, if it has one"},
+            l.trace);
 }
 
 void

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Whole runs over shared lines, routers, queue disciplines, traces and other programs' traffic.
+#include "analysis/report/run/line-parts.h"
 #include "test/system/runs.h"
 
 #include <gtest/gtest.h>
@@ -97,6 +98,37 @@ TEST(SharedLine, CarriesBurstsOfUdp)
     }
 }
 
+// 1 MB and its 3.6 % of headers take 2.2 s at the 3.75 Mbit/s that etcd leaves. TCP's start adds a little.
+TEST(SharedLine, ReportsWhenATransferFilledIt)
+{
+    const auto run =
+        RunOnThinLine({BACKUP, "background.backup.at=1s", "background.backup.size=1MB"});
+    const auto& line = run.result.facts.lines.at("fra->ams");
+    EXPECT_EQ(line.backgroundStart, 1s);
+    EXPECT_NEAR(ToSeconds(line.backgroundEnd.value_or(0s)), 3.4, 0.25);
+    EXPECT_NEAR(ToSeconds(line.saturated), 2, 0.3);
+    EXPECT_PRED_FORMAT2(testing::IsSubstring, "saturated for", report::LineSentences(run.summary));
+    EXPECT_PRED_FORMAT2(testing::IsSubstring,
+                        "MB on fra->ams, from 1.0 s to 3.",
+                        report::BackgroundText(run.summary.facts));
+    EXPECT_EQ(report::BackgroundText(RunOnThinLine({BACKUP}).summary.facts), "");
+}
+
+// The near follower's packets wait about 80 ms, so the follower at 40 ms completes the quorum.
+TEST(SharedLine, IsNamedIfTheQuorumAvoidsIt)
+{
+    const auto run =
+        RunOnThinLine({BACKUP,
+                       R"(topology.sites={"fra": ["api", "e1"], "ams": ["e2"], "par": ["e3"]})",
+                       "links.fra-par.rtt=40ms",
+                       "links.ams-par.rtt=40ms"});
+    EXPECT_NEAR(run.Mean("put"), 40 + 2, 2);
+    EXPECT_EQ(run.result.facts.congestedLine, "");
+    const auto sentences = report::LineSentences(run.summary);
+    EXPECT_PRED_FORMAT2(testing::IsSubstring, "The line from fra to ams was 100 % busy", sentences);
+    EXPECT_PRED_FORMAT2(testing::IsSubstring, "Most requests did not wait", sentences);
+}
+
 TEST(SharedLine, WarnsWhereTheResultIsDoubtful)
 {
     const std::string flood =
@@ -130,10 +162,12 @@ TEST(LinkTrace, ChangesTheRttAtItsTimes)
     {
         const auto run =
             RunOnThinLine({"transport=" + transport,
-                           R"(links.ams-fra={"trace": "time_s,rtt_ms\n0,30\n2.95,80\n"})"});
+                           R"(links.ams-fra={"trace": "time_s,rtt_ms\n0,30\n2.95,80\n60,500\n"})"});
         const auto& latency = run.summary.latency.at("put").at("all");
         EXPECT_NEAR(latency.mean - latency.min, 25, 1.5); // half of the writes take 50 ms longer
         EXPECT_NEAR(latency.min, 30 + 4, 2);              // a packet and two fsyncs
+        EXPECT_EQ(report::LineSentences(run.summary),
+                  "The link ams-fra followed a trace, in which RTT reached 80 ms.");
     }
 }
 

@@ -14,12 +14,13 @@ namespace etcdlab::report
 namespace
 {
 
-/// The closed form knows neither faults nor Kubernetes.
+/// The closed form covers neither faults, Kubernetes, background traffic nor link traces.
 std::optional<ScenarioForm>
 FormOf(const ReportedRun& run)
 {
     const auto& scenario = run.scenario;
-    if (!scenario || scenario->kubernetes || !scenario->faults.empty() || scenario->randomFaults)
+    if (!scenario || scenario->kubernetes || !scenario->faults.empty() || scenario->randomFaults ||
+        !scenario->background.empty() || scenario->NetworkChanges())
     {
         return std::nullopt;
     }

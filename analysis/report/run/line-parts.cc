@@ -3,9 +3,11 @@
 
 #include "analysis/output/charts.h"
 #include "analysis/output/text.h"
+#include "analysis/study/compare/figures.h"
 
 #include <algorithm>
 #include <cmath>
+#include <set>
 
 namespace etcdlab::report
 {
@@ -75,30 +77,109 @@ LineChart(const ReportedRun& run, const std::string& line, Chart chart, Value va
     return ScreenOnly(ChartPart(chart));
 }
 
+std::string
+CongestionSentence(const LineUse& line)
+{
+    // The mean over the run hides a line that was full for only a part of it.
+    constexpr double MOSTLY_BUSY = 0.85;
+    const bool partly =
+        line.all.utilization < MOSTLY_BUSY && line.saturated >= std::chrono::seconds(1);
+    const auto load = line.OfRequests();
+    const auto drops = output::Grouped(std::to_string(load.dropped));
+    return fmt::format("{} was {} % busy over the run{}. The cluster's packets waited in its queue "
+                       "for {} on average and up to {}, behind {}{}.",
+                       Capitalized(LineText(line.Name())),
+                       BusyPercent(line.all.utilization),
+                       partly ? ", and saturated for " + SpokenTime(line.saturated) : "",
+                       SpokenTime(load.meanWait),
+                       SpokenTime(load.longestWait),
+                       TrafficClassText(line.waitedBehind),
+                       load.dropped == 0   ? ""
+                       : load.dropped == 1 ? ", and one was dropped"
+                                           : ", and " + drops + " were dropped");
+}
+
+/// About a line whose packets waited longer than requests took.
+std::string
+BypassSentence(const Summary& run)
+{
+    const auto mean = study::Subject{study::Subject::REQUESTS}.Mean(run);
+    const auto wait = [](const LineUse* line) { return line->OfRequests().meanWait; };
+    const auto* slowest = std::ranges::max(LinesByUse(run.facts), {}, wait);
+    return !mean || Milliseconds(wait(slowest)) <= *mean
+               ? ""
+               : CongestionSentence(*slowest) +
+                     " Most requests did not wait for these packets, but a quorum without the "
+                     "members behind this queue can be slower.";
+}
+
+std::string
+TraceSentence(const RunFacts& facts)
+{
+    std::set<std::string> links;
+    TraceExtremes worst;
+    for (const auto& [name, line] : facts.lines)
+    {
+        if (line.trace)
+        {
+            links.insert(std::min(line.from, line.to) + "-" + std::max(line.from, line.to));
+            worst.Add(*line.trace);
+        }
+    }
+    std::vector<std::string> values = {
+        worst.rtt > Duration{0} ? "RTT reached " + SpokenTime(worst.rtt) : "",
+        worst.loss > 0 ? "loss reached " + TrimmedNumber(100 * worst.loss, 2) + " %" : "",
+        worst.bitsPerSecond > 0 ? "the lowest rate was " + Format(DataRate{worst.bitsPerSecond})
+                                : ""};
+    std::erase(values, "");
+    return values.empty()
+               ? ""
+               : fmt::format("{}, in which {}.",
+                             links.size() == 1
+                                 ? "The link " + *links.begin() + " followed a trace"
+                                 : std::to_string(links.size()) + " links followed traces",
+                             SpokenList(values));
+}
+
 } // namespace
 
 std::string
-CongestionSentence(const Summary& run)
+LineSentences(const Summary& run)
 {
-    const auto found = run.facts.lines.find(run.facts.congestedLine);
-    if (found == run.facts.lines.end())
+    const auto& facts = run.facts;
+    if (facts.lines.empty())
     {
         return "";
     }
-    const auto& [name, line] = *found;
-    const auto load = line.OfRequests();
-    const auto drops = output::Grouped(std::to_string(load.dropped));
+    const auto congested = facts.lines.find(facts.congestedLine);
+    return output::Join(std::vector{TraceSentence(facts),
+                                    congested == facts.lines.end()
+                                        ? BypassSentence(run)
+                                        : CongestionSentence(congested->second)},
+                        " ");
+}
+
+std::string
+BackgroundText(const RunFacts& facts)
+{
+    if (facts.lines.empty())
+    {
+        return "";
+    }
+    const auto& line = *std::ranges::max(
+        LinesByUse(facts), {}, [](const LineUse* each) { return each->OfBackground().bytes; });
+    if (!line.backgroundStart && !line.backgroundEnd)
+    {
+        return "";
+    }
     return fmt::format(
-        "{} was {} % busy over the run. The cluster's packets waited in its queue for "
-        "{} on average and up to {}, behind {}{}.",
-        Capitalized(LineText(name)),
-        BusyPercent(line.all.utilization),
-        SpokenTime(load.meanWait),
-        SpokenTime(load.longestWait),
-        TrafficClassText(line.waitedBehind),
-        load.dropped == 0   ? ""
-        : load.dropped == 1 ? ", and one was dropped"
-                            : ", and " + drops + " were dropped");
+        "{} MB on {}, from {} {}",
+        ThreeDigits(static_cast<double>(line.OfBackground().bytes) / 1e6),
+        line.Name(),
+        line.backgroundStart ? output::SecondsText(*line.backgroundStart, 1) : "the start",
+        line.backgroundEnd
+            ? "to " + output::SecondsText(*line.backgroundEnd, 1) + " of the measured load"
+            : "of the measured load to its end");
 }
 
 Part

@@ -10,8 +10,11 @@
 namespace etcdlab::report
 {
 
-/// How the congested line delayed the cluster, and what filled it. Empty if there is none.
-std::string CongestionSentence(const Summary& run);
+/// For the headline: what link traces did, and how a congested line delayed the cluster.
+std::string LineSentences(const Summary& run);
+
+/// When background traffic crossed its busiest line. Empty if it did so throughout the run.
+std::string BackgroundText(const RunFacts& facts);
 
 /// The busiest lines, for a terminal. Empty if none is busy enough to matter.
 output::Part BusiestLines(const Summary& run);

@@ -6,6 +6,7 @@
 #include "analysis/report/run/course.h"
 #include "analysis/report/run/fault-words.h"
 #include "analysis/report/run/latency-parts.h"
+#include "analysis/report/run/outage-words.h"
 #include "analysis/report/run/run-headline.h"
 #include "analysis/results/load-begin.h"
 #include "analysis/study/sweep/run-row.h"
@@ -171,7 +172,9 @@ class QuestionBuilder
 
     Question OtherLeader() const
     {
-        if (!IsCalm() || m_scenario.topology.members.size() < 2 ||
+        const bool formulaApplies = m_scenario.background.empty() && !m_scenario.NetworkChanges() &&
+                                    m_run.summary.facts.congestedLine.empty();
+        if (!IsCalm() || !formulaApplies || m_scenario.topology.members.size() < 2 ||
             MainOperation(m_run.summary, m_subject) == "serializable_range")
         {
             return {};
@@ -248,9 +251,12 @@ class QuestionBuilder
                    ? Question{}
                    : NextQuestion{
                          "What happens if the leader crashes?",
-                         fmt::format("This was simulated: {} At the end, {} was the leader.",
-                                     tried->sentence,
-                                     next),
+                         fmt::format(
+                             "This was simulated: {} At the end, {} was the leader.",
+                             output::Join(std::vector{tried->sentence,
+                                                      OutageExplanation(tried->summary, true)},
+                                          " "),
+                             next),
                          tried->command};
     }
 

@@ -63,7 +63,7 @@ class HeadlineBuilder
                                             ", which is a manual step by an operator.");
         headline.Add(OutageExplanation(m_run, !brief));
         headline.Add(OtherFaults(causes));
-        headline.Add(CongestionSentence(m_run));
+        headline.Add(LineSentences(m_run));
         for (std::size_t i = 1; i < effects.size(); ++i)
         {
             headline.Add(brief && effects[i] == Failed() ? "" : SentenceCase(effects[i]) + ".");
@@ -123,7 +123,7 @@ class HeadlineBuilder
             BottleneckText(*facts.bottleneck, facts.leader))};
         headline.Add(m_outcomes.lost > 0 ? Capitalized(Lost()) + "." : "");
         headline.Add(Failed().empty() ? "" : Capitalized(Failed()) + ".");
-        headline.Add(CongestionSentence(m_run));
+        headline.Add(LineSentences(m_run));
         headline.Add(m_faults.empty()
                          ? ""
                          : "The overload began before the first fault, so this run does not "

@@ -15,6 +15,7 @@
 #include <algorithm>
 #include <cmath>
 #include <iterator>
+#include <set>
 #include <utility>
 
 namespace etcdlab::report
@@ -415,6 +416,29 @@ OutcomeFields(const Summary& run, const std::vector<RequestRecord>& requests)
     return fields;
 }
 
+/// Whether an API server sent nothing while a site or a router had no power.
+bool
+AnApiServerLostPower(const Summary& run, const std::vector<RequestRecord>& requests)
+{
+    return std::ranges::any_of(run.facts.faults, [&](const LoggedFault& fault) {
+        const auto& record = fault.record;
+        if (record.type != "site-loss" || !run.facts.outcomes)
+        {
+            return false;
+        }
+        std::set<std::string> sending;
+        for (const auto& request : requests)
+        {
+            if (request.start > record.start &&
+                request.start < record.end.value_or(Duration::max()))
+            {
+                sending.insert(request.client);
+            }
+        }
+        return sending.size() < run.facts.outcomes->apiServers.size();
+    });
+}
+
 Part
 ResultsBlock(const Summary& run, const std::vector<RequestRecord>& requests)
 {
@@ -422,10 +446,8 @@ ResultsBlock(const Summary& run, const std::vector<RequestRecord>& requests)
     std::ranges::move(LatencyFields(run, requests, {study::Subject::READS}),
                       std::back_inserter(fields));
     fields.push_back({"Throughput", ThroughputText(run)});
-    const bool losesPower = std::ranges::any_of(
-        run.facts.faults, [](const auto& fault) { return fault.record.type == "site-loss"; });
     fields.push_back({"",
-                      losesPower && run.facts.offeredPerSecond
+                      run.facts.offeredPerSecond && AnApiServerLostPower(run, requests)
                           ? "An API server without power sends no requests, so none of them fails."
                           : ""});
     fields.push_back({"95 % intervals", IntervalsText(run)});
@@ -440,6 +462,7 @@ ResultsBlock(const Summary& run, const std::vector<RequestRecord>& requests)
     }
     fields.push_back({"Endpoint", OnlyEndpointText(run)});
     fields.push_back({"Traffic", TrafficText(run.traffic)});
+    fields.push_back({"Background", BackgroundText(run.facts)});
     return FieldsPart(std::move(fields));
 }
 
