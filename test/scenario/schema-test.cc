@@ -275,6 +275,7 @@ Complete(const std::vector<std::string>& settings = {})
 {
     auto scenario = json::parse(EffectiveScenario(ReadScenarioText(
         R"({"default_link": {"rtt": "1ms"}, "links": {"api-e1": {"rtt": "2ms"}}, "proxy": {}, "prometheus": {}, "kubernetes": {},
+            "background": {"e1": {"from": "api", "to": "e1"}},
             "member_overrides": {"e1": {}}, "random_faults": {}, "topology": {"joining": ["e4"], "sites": {"fra": ["e1"]}}, "faults": [
             {"type": "add-member", "for": "1s", "target": "e4", "learner": true},
             {"type": "clock-drift", "for": "1s", "target": "e1", "clock_rate": 2},
@@ -464,7 +465,7 @@ IsBeyondSchemas(const std::string& message)
         "cannot be named|without slashes|expected a profile file|belong to a profile|is not "
         "after|expected the name of|stacked|the default link has|cannot read|no file or "
         "built-in|built-in files|cannot apply|steady state|nothing to remove|there are no sites|at "
-        "least one node|node [^ ]+ is given twice");
+        "least one node|node [^ ]+ is given twice|a router is in no site|a flow needs");
     return std::regex_search(message, beyond);
 }
 

@@ -109,7 +109,7 @@ TEST(SharedLine, ReportsWhenATransferFilledIt)
     EXPECT_NEAR(ToSeconds(line.saturated), 2, 0.3);
     EXPECT_PRED_FORMAT2(testing::IsSubstring, "saturated for", report::LineSentences(run.summary));
     EXPECT_PRED_FORMAT2(testing::IsSubstring,
-                        "MB on fra->ams, from 1.0 s to 3.",
+                        "MB on fra->ams, from 1 s to 3.",
                         report::BackgroundText(run.summary.facts));
     EXPECT_EQ(report::BackgroundText(RunOnThinLine({BACKUP}).summary.facts), "");
 }
