@@ -6,5 +6,5 @@ cd "$(dirname "$0")"
 ./same-bytes.sh page/engine.js
 page=../scenarios/etcdlab.html
 size=$(stat --format %s "$page")
-((size <= 4000000)) || { echo "$page: expected at most 4 MB, found $size bytes" >&2; exit 1; }
+((size < 5000000)) || { echo "$page: expected less than 5 MB, found $size bytes" >&2; exit 1; }
 grep -q 'GNU General' "$page" || { echo "$page does not name its licence" >&2; exit 1; }

@@ -381,7 +381,7 @@ PeerStreams::Heartbeat()
         {
             if (writer.IsUp())
             {
-                connection->sent.protobufBytes += LinkHeartbeatBytes(m_coding);
+                connection->sent.protobufBytes += m_linkHeartbeatBytes;
                 connection->sent.streamBytes += writer.Heartbeat();
             }
         }
@@ -437,7 +437,7 @@ PeerStreams::Receive(Connection& from, const Chunk& chunk)
             if (As<LinkHeartbeat>(mark.message) != nullptr)
             {
                 ++m_linkHeartbeats.messages;
-                m_linkHeartbeats.protobufBytes += LinkHeartbeatBytes(m_coding);
+                m_linkHeartbeats.protobufBytes += m_linkHeartbeatBytes;
             }
             else if (As<StreamGone>(mark.message) != nullptr)
             {

@@ -136,6 +136,7 @@ class PeerStreams
     Peer m_self;
     Duration m_dialTimeout;
     RaftCoding m_coding;
+    std::uint64_t m_linkHeartbeatBytes = LinkHeartbeatBytes(m_coding);
     std::uint64_t m_clusterId;
     Handlers m_handlers;
     std::vector<std::unique_ptr<Connection>> m_peers; //!< by ascending id

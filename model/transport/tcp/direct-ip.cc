@@ -6,6 +6,7 @@
 #include <ns3/ipv4-route.h>
 #include <ns3/ipv4-routing-protocol.h>
 #include <ns3/loopback-net-device.h>
+#include <ns3/mac48-address.h>
 #include <ns3/node.h>
 #include <ns3/tcp-l4-protocol.h>
 
@@ -16,6 +17,9 @@ namespace etcdlab
 
 namespace
 {
+
+/// A point-to-point device ignores the address. Its GetBroadcast parses a text at every call.
+const ns3::Address BROADCAST = ns3::Mac48Address::GetBroadcast();
 
 /// A big-endian number of the header (RFC 9293 section 3.1).
 template <class Number>
@@ -82,7 +86,7 @@ DirectIp::Forward(ns3::Ptr<ns3::NetDevice>,
     if (const auto route = m_ipv4->GetRoutingProtocol()->RouteOutput(nullptr, ip, nullptr, error))
     {
         const auto device = route->GetOutputDevice();
-        device->Send(packet->Copy(), device->GetBroadcast(), protocol);
+        device->Send(packet->Copy(), BROADCAST, protocol);
     }
     return true;
 }
@@ -190,7 +194,7 @@ DirectIp::Send(ns3::Ptr<ns3::Packet> packet,
         ip.EnableChecksum();
     }
     packet->AddHeader(ip);
-    device->Send(packet, device->GetBroadcast(), ns3::Ipv4L3Protocol::PROT_NUMBER);
+    device->Send(packet, BROADCAST, ns3::Ipv4L3Protocol::PROT_NUMBER);
 }
 
 } // namespace etcdlab
