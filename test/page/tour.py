@@ -3,11 +3,11 @@
 import itertools
 import json
 import os
-import re
 
 import browsers
 import hands
-from page import FIRST_BARS, Page
+from course import Student
+from page import FIRST_BARS
 from places import OnFile, ROOT
 from selenium.webdriver.common.keys import Keys
 
@@ -16,7 +16,7 @@ if os.environ.get("EVERY_WAY") == "yes":
     WAYS = list(itertools.product(*(sorted(set(column)) for column in zip(*WAYS))))
 
 
-class TourOnFile(OnFile, Page):
+class TourOnFile(OnFile, Student):
     def test_each_way(self):
         for size, theme, hand in WAYS:
             with self.subTest(size=size, theme=theme, hand=hand):
@@ -100,14 +100,12 @@ class TourOnFile(OnFile, Page):
         self.assertEqual((self.bars(), self.text("#clock")), (typed, "1.10 s"))
 
     def lab(self):
-        self.browser.execute_script("sessionStorage.clear()")  # it has the answers of the last way
-        self.change(self.press, "[data-key='01-arithmetic']")
+        self.browser.execute_script("localStorage.clear()")  # it has the answers of the last way
+        self.press("#tabs [data-key=learn]")
+        self.follow("[href='#lab=01-arithmetic']")
         answers = (ROOT / "test/system/lab-solutions/01-arithmetic/answers.json").read_text(encoding="utf-8")
-        for key, answer in json.loads(answers).items():
-            self.find(f"[name={key}]").send_keys(str(answer))
-        self.press("#check")
-        for mark in self.wait(lambda: self.texts("#points li")):
-            self.assertTrue(re.match(r"(\d+)/\1 ", mark), mark)
+        self.fill(**json.loads(answers))
+        self.assert_all_points()
 
     def sites(self):
         self.change(self.press, "#tabs [data-key=sites]")

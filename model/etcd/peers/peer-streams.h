@@ -6,6 +6,7 @@
 #include "model/etcd/peers/peer-port.h"
 #include "model/etcd/peers/peer-stream-writer.h"
 #include "model/etcd/wire/raft-wire.h"
+#include "model/etcd/wire/wire-size.h"
 #include "model/raft/types.h"
 #include "model/transport/byte-stream.h"
 
