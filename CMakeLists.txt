@@ -20,7 +20,7 @@ set(ETCDLAB_SIMULATED_FOLDERS
     model/etcd model/etcd/peers model/etcd/server model/etcd/service model/etcd/member
     model/transport model/transport/grpc model/transport/message model/transport/tcp
     model/kubernetes model/kubernetes/api-server model/kubernetes/cluster model/kubernetes/release
-    model/simulator model/client model/proxy model/monitoring helper analysis/run)
+    model/simulator model/client model/proxy model/monitoring helper helper/program analysis/run)
 set(ETCDLAB_STUDIES_FOLDERS
     helper/schema analysis/yaml analysis/output analysis/output/ladder analysis/real/import
     analysis/report analysis/report/advice analysis/report/compare analysis/report/run analysis/report/sweep
@@ -28,9 +28,16 @@ set(ETCDLAB_STUDIES_FOLDERS
     analysis/study/swarm analysis/study/sweep analysis/study/trust)
 set(ETCDLAB_ANALYSIS_FOLDERS analysis/study/simulator analysis/real/emulate analysis/app/server)
 
+# What ns3/etcdlab-module.h includes.
+set(ETCDLAB_MODULE_HEADERS
+    helper/api-server-helper.h helper/etcd-cluster-helper.h helper/program/fault-helper.h helper/kubernetes-helper.h
+    helper/kv-client-helper.h helper/tcp-proxy-helper.h analysis/run/result-helper.h
+    model/client/kv-client.h model/etcd/member/etcd-member.h model/proxy/tcp-proxy.h
+    model/transport/tcp/tcp-network.h model/transport/tcp/wan-link.h)
+
 include(${CMAKE_CURRENT_LIST_DIR}/helper/unity-build.cmake)
 
-# In contrib/ of an ns-3 tree this is one of its modules: the model and its helpers. ns-3 looks for the names of the
+# In contrib/ of an ns-3 tree this is one of its modules, with what one run needs. ns-3 looks for the names of the
 # modules it needs in this file's text: no other variable here may begin with "lib".
 if(COMMAND build_lib)
     set(ns3_modules ${libcore} ${libnetwork} ${libinternet} ${libpoint-to-point} ${libtraffic-control})
@@ -144,7 +151,8 @@ add_library(etcdlab-library STATIC ${objects})
 set_target_properties(etcdlab-library PROPERTIES OUTPUT_NAME etcdlab)
 include(helper/library-target.cmake)
 include(helper/released-headers.cmake)
-etcdlab_library_target(etcdlab-library "${PROJECT_SOURCE_DIR};${ETCDLAB_FORWARDING_HEADERS}" "${ETCDLAB_DEFINITIONS}")
+etcdlab_library_target(etcdlab-library "${PROJECT_SOURCE_DIR};${ETCDLAB_FORWARDING_HEADERS}" "${ETCDLAB_DEFINITIONS}"
+                       ${PROJECT_SOURCE_DIR}/scenarios)
 if(NOT PROJECT_IS_TOP_LEVEL)
     return()
 endif()

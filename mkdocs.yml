@@ -81,6 +81,7 @@ nav:
       - reference/results.md
       - reference/result-keys.md
       - reference/warnings.md
+      - reference/ns3-attributes.md
       - reference/limits.md
       - reference/glossary.md
       - reference/troubleshooting.md

@@ -14,18 +14,16 @@
 namespace etcdlab
 {
 
+EtcdClusterHelper::EtcdClusterHelper()
+{
+    BeginCluster(0);
+}
+
 EtcdClusterHelper::EtcdClusterHelper(Network& network, Accounting accounting)
-    : m_network(network),
+    : m_network(&network),
       m_accounting(accounting)
 {
     BeginCluster(0);
-    m_factory.SetTypeId(EtcdMember::GetTypeId());
-}
-
-void
-EtcdClusterHelper::SetAttribute(const std::string& name, const ns3::AttributeValue& value)
-{
-    m_factory.Set(name, value);
 }
 
 void
@@ -38,6 +36,13 @@ void
 EtcdClusterHelper::SetLeader(const std::string& member)
 {
     m_leader = member;
+    m_leaderNode = nullptr;
+}
+
+void
+EtcdClusterHelper::SetLeader(const ns3::Ptr<ns3::Node>& node)
+{
+    m_leaderNode = node;
 }
 
 void
@@ -79,7 +84,7 @@ EtcdClusterHelper::Install(const Wan& wan, const std::vector<std::string>& membe
                            (2 * reached > std::ssize(members) && name != m_leader);
         MemberSetup setup;
         setup.placedLeader = waits ? m_leader : "";
-        Create(wan, name, std::move(setup));
+        Add(wan, name, std::move(setup));
     }
     AssignStreams(MEMBER_STREAMS);
     return m_members;
@@ -109,13 +114,13 @@ EtcdClusterHelper::Join(const Wan& wan, const std::string& name)
         }
     }
     setup.record = m_clusters[(*running)->GetCluster()].get();
-    return CreateLater(wan, name, std::move(setup));
+    return AddLater(wan, name, std::move(setup));
 }
 
 ns3::Ptr<EtcdMember>
-EtcdClusterHelper::CreateLater(const Wan& wan, const std::string& name, MemberSetup setup)
+EtcdClusterHelper::AddLater(const Wan& wan, const std::string& name, MemberSetup setup)
 {
-    auto member = Create(wan, name, std::move(setup));
+    auto member = Add(wan, name, std::move(setup));
     member->AssignStreams(MEMBER_STREAMS +
                           STREAM_STRIDE * (static_cast<std::int64_t>(m_members.size()) - 1));
     return member;
@@ -151,24 +156,41 @@ EtcdClusterHelper::Restore(const Wan& wan,
         MemberSetup setup;
         setup.record = &record;
         setup.restored = data;
-        restored.push_back(CreateLater(wan, name, std::move(setup)));
+        restored.push_back(AddLater(wan, name, std::move(setup)));
     }
     return restored;
 }
 
 ns3::Ptr<EtcdMember>
-EtcdClusterHelper::Create(const Wan& wan, const std::string& name, MemberSetup setup)
+EtcdClusterHelper::CreateMember(const std::string& name) const
 {
-    const auto node = wan.GetNode(name);
-    auto member = m_factory.Create<EtcdMember>();
-    if (const auto config = m_configs.find(name); config != m_configs.end())
+    const auto given = m_configs.find(name);
+    if (given == m_configs.end())
     {
-        member->SetConfig(config->second);
+        auto member = Create();
+        member->SetConfig(WithProfiles(member->GetConfig(), {}));
+        return member;
     }
+    auto member = ns3::CreateObject<EtcdMember>();
+    member->SetConfig(given->second);
+    ApplyChangedDefaults(*member);
+    member->SetConfig(WithProfiles(member->GetConfig(), given->second));
+    return member;
+}
+
+ns3::Ptr<EtcdMember>
+EtcdClusterHelper::Add(const Wan& wan, const std::string& name, MemberSetup setup)
+{
+    if (m_network == nullptr)
+    {
+        throw std::logic_error("a helper without a Network installs only on a NodeContainer");
+    }
+    const auto node = wan.GetNode(name);
+    auto member = CreateMember(name);
     setup.name = name;
     setup.cluster = m_cluster;
     setup.findNode = [&wan](const std::string& other) { return wan.GetNode(other); };
-    setup.network = &m_network;
+    setup.network = m_network;
     setup.accounting = m_accounting;
     setup.namesLeader = m_namesLeader;
     setup.record = setup.record == nullptr ? m_clusters.front().get() : setup.record;

@@ -2,11 +2,10 @@
 // Puts etcd members on nodes.
 #pragma once
 
+#include "helper/install-helper.h"
 #include "model/etcd/member/etcd-member.h"
 #include "model/transport/grpc/grpc-channel.h"
 #include "model/transport/wan.h"
-
-#include <ns3/object-factory.h>
 
 #include <map>
 #include <memory>
@@ -17,18 +16,32 @@ namespace etcdlab
 {
 
 /**
- * Makes a cluster: one EtcdMember on each named node of a network.
+ * Makes a cluster: one EtcdMember on each of some nodes.
  *
- * It checks Raft's promises while the simulation runs. A broken promise ends the simulation with
- * raft::InvariantViolation. The helper must live as long as the simulation.
+ * It checks Raft's invariants while the simulation runs. A violation ends the simulation with
+ * raft::InvariantViolation.
  */
-class EtcdClusterHelper
+class EtcdClusterHelper : public InstallHelper<EtcdMember>
 {
   public:
+    /// For Install with a NodeContainer.
+    EtcdClusterHelper();
+
+    /// @param network must outlive the simulation
     explicit EtcdClusterHelper(Network& network, Accounting accounting = Accounting::ETCD);
 
-    /// Set an attribute of all members installed later, e.g. "ElectionTimeout".
-    void SetAttribute(const std::string& name, const ns3::AttributeValue& value);
+    /**
+     * Install a cluster on nodes with an Internet stack, before Simulator::Run. Each call makes a new
+     * cluster. A member has the name of its node in ns3::Names, or else the next of e1, e2, ...
+     *
+     * @throws InputError if a node has no TCP or has a member already, or the leader is not among them
+     */
+    ns3::ApplicationContainer Install(const ns3::NodeContainer& nodes) const;
+
+    /// Choose the node whose member leads from the start, in Install with a NodeContainer.
+    void SetLeader(const ns3::Ptr<ns3::Node>& node);
+
+    using InstallHelper::AssignStreams;
 
     /// Set all settings of one member. It then ignores the attributes set with SetAttribute.
     void SetConfig(const std::string& member, const MemberConfig& config);
@@ -40,6 +53,8 @@ class EtcdClusterHelper
     /// "leader-aware-responses" needs. No released etcd does.
     void NameLeaderInAnswers();
 
+    /// Install on named nodes. The helper must then live as long as the simulation. The functions
+    /// below concern this cluster.
     /// @throws std::invalid_argument if a name is no node of the network
     std::vector<ns3::Ptr<EtcdMember>> Install(const Wan& wan,
                                               const std::vector<std::string>& members);
@@ -96,16 +111,17 @@ class EtcdClusterHelper
     std::int64_t AssignStreams(std::int64_t stream);
 
   private:
-    ns3::Ptr<EtcdMember> Create(const Wan& wan, const std::string& name, MemberSetup setup);
-    ns3::Ptr<EtcdMember> CreateLater(const Wan& wan, const std::string& name, MemberSetup setup);
+    ns3::Ptr<EtcdMember> CreateMember(const std::string& name) const;
+    ns3::Ptr<EtcdMember> Add(const Wan& wan, const std::string& name, MemberSetup setup);
+    ns3::Ptr<EtcdMember> AddLater(const Wan& wan, const std::string& name, MemberSetup setup);
     ClusterRecord& BeginCluster(std::size_t parent);
 
-    Network& m_network;
-    Accounting m_accounting;
+    Network* m_network = nullptr;
+    Accounting m_accounting = Accounting::ETCD;
     Clusters m_clusters;
-    ns3::ObjectFactory m_factory;
     std::map<std::string, MemberConfig> m_configs;
     std::string m_leader;
+    ns3::Ptr<ns3::Node> m_leaderNode;
     bool m_namesLeader = false;
 
     /// What members on one machine share.

@@ -62,18 +62,25 @@ KubernetesHelper::Install(const Wan& wan,
                           const std::string& node,
                           const std::vector<Endpoint>& endpoints)
 {
+    Add(wan.GetNode(node), endpoints).Start();
+}
+
+kube::ApiServer&
+KubernetesHelper::Add(const ns3::Ptr<ns3::Node>& node,
+                      const std::vector<Endpoint>& endpoints,
+                      std::optional<std::int64_t> streams)
+{
     kube::ApiServerSetup setup;
     setup.config = *m_scenario.kubernetes;
     setup.client = m_scenario.client;
     setup.network = &m_network;
-    setup.node = wan.GetNode(node);
+    setup.node = node;
     setup.endpoints = endpoints;
     setup.number = m_servers.size();
     setup.count = m_scenario.ClientNodes().size();
-    setup.streams =
-        KUBERNETES_STREAMS + static_cast<std::int64_t>(setup.number) * KUBERNETES_STRIDE;
-    m_servers.push_back(std::make_unique<kube::ApiServer>(std::move(setup), m_data));
-    m_servers.back()->Start();
+    setup.streams = streams.value_or(KUBERNETES_STREAMS +
+                                     static_cast<std::int64_t>(setup.number) * KUBERNETES_STRIDE);
+    return *m_servers.emplace_back(std::make_unique<kube::ApiServer>(std::move(setup), m_data));
 }
 
 bool

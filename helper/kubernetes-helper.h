@@ -11,6 +11,7 @@
 
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -34,6 +35,11 @@ class KubernetesHelper
 
     /// Start an API server. @param endpoints its etcd endpoints
     void Install(const Wan& wan, const std::string& node, const std::vector<Endpoint>& endpoints);
+
+    /// Make an API server, and do not start it. @param streams its first random stream
+    kube::ApiServer& Add(const ns3::Ptr<ns3::Node>& node,
+                         const std::vector<Endpoint>& endpoints,
+                         std::optional<std::int64_t> streams = {});
 
     /// Whether all API servers are ready and the cluster, which this call starts, has settled.
     bool IsReady();

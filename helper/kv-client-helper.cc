@@ -9,7 +9,7 @@ namespace etcdlab
 KvClientHelper::KvClientHelper(Network& network,
                                const ClientConfig& client,
                                const WorkloadConfig& workload)
-    : m_network(network),
+    : m_network(&network),
       m_client(client),
       m_workload(workload)
 {
@@ -20,10 +20,13 @@ KvClientHelper::Install(const Wan& wan,
                         const std::string& node,
                         const std::vector<Endpoint>& endpoints)
 {
-    auto client = ns3::CreateObject<KvClient>();
+    if (m_network == nullptr)
+    {
+        throw std::logic_error("a helper without a Network installs only on a NodeContainer");
+    }
+    auto client = Create(m_client, m_workload);
     wan.GetNode(node)->AddApplication(client);
-    client->SetConfig(m_client, m_workload);
-    client->SetUp({node, m_installed, &m_network, endpoints});
+    client->SetUp({node, m_installed, m_network, endpoints});
     client->AssignStreams(CLIENT_STREAMS + static_cast<std::int64_t>(m_installed) * STREAM_STRIDE);
     ++m_installed;
     return client;

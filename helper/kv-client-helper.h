@@ -2,6 +2,7 @@
 // Puts clients on nodes.
 #pragma once
 
+#include "helper/install-helper.h"
 #include "model/client/kv-client.h"
 #include "model/transport/wan.h"
 
@@ -11,12 +12,21 @@
 namespace etcdlab
 {
 
-/// Makes KvClients, all with the same settings.
-class KvClientHelper
+/// Makes KvClients.
+class KvClientHelper : public InstallHelper<KvClient>
 {
   public:
+    /// @param servers the members of a cluster, some of them, or its proxies
+    explicit KvClientHelper(ns3::ApplicationContainer servers);
+
+    /// Install a client on each node, before Simulator::Run. Its load begins when it has started and
+    /// is connected. @throws InputError if a node has no TCP, or the servers are not of one cluster
+    ns3::ApplicationContainer Install(const ns3::NodeContainer& nodes) const;
+
+    /// For Install on a named node.
     KvClientHelper(Network& network, const ClientConfig& client, const WorkloadConfig& workload);
 
+    /// Install a client whose load begins with KvClient::Begin.
     /// @param node the client's node
     /// @param endpoints where it sends its requests
     /// @throws std::invalid_argument for an unknown node, balancer or workload
@@ -25,7 +35,8 @@ class KvClientHelper
                                const std::vector<Endpoint>& endpoints);
 
   private:
-    Network& m_network;
+    ns3::ApplicationContainer m_servers;
+    Network* m_network = nullptr;
     ClientConfig m_client;
     WorkloadConfig m_workload;
     std::uint64_t m_installed = 0;

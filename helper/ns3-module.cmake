@@ -14,17 +14,17 @@ endif()
 set(CMAKE_UNITY_BUILD ON)
 add_compile_options(-Wno-restrict -Wno-subobject-linkage # as in CMakeLists.txt
                     -Wno-unknown-warning-option)         # Clang knows neither
-add_compile_definitions(ETCDLAB_NS3_MODULE ETCDLAB_VERSION="${ETCDLAB_VERSION}" ETCDLAB_SOURCE_DIR="${CMAKE_CURRENT_SOURCE_DIR}")
+add_compile_definitions(ETCDLAB_NS3_MODULE ETCDLAB_VERSION="${ETCDLAB_VERSION}" ETCDLAB_SOURCE_DIR="${CMAKE_CURRENT_SOURCE_DIR}"
+                        BOOST_MATH_PROMOTE_DOUBLE_POLICY=false)
 
 set(folders ${ETCDLAB_PURE_FOLDERS} ${ETCDLAB_SIMULATED_FOLDERS} helper/schema)
-list(FILTER folders INCLUDE REGEX "^(model/|helper)")
 list(TRANSFORM folders APPEND /*.cc)
 file(GLOB sources CONFIGURE_DEPENDS ${folders})
 
-# What users include as ns3/…; ns-3 makes headers there that lead to these.
-set(headers helper/etcd-cluster-helper.h helper/kubernetes-helper.h helper/kv-client-helper.h helper/tcp-proxy-helper.h
-    model/etcd/member/etcd-member.h model/proxy/tcp-proxy.h model/transport/tcp/tcp-network.h model/transport/tcp/wan-link.h
-    model/client/kv-client.h)
+set(commit ${CMAKE_CURRENT_BINARY_DIR}/build-commit.cc)
+add_custom_target(etcdlab-commit BYPRODUCTS ${commit}
+                  COMMAND ${CMAKE_COMMAND} -Dout=${commit} -P ${CMAKE_CURRENT_SOURCE_DIR}/helper/build-commit.cmake)
+set_source_files_properties(${commit} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
 
 # The tests that need nothing but the module, and take a moment: an ns-3 suite for each of these folders.
 set(test_folders base raft storage etcd/store etcd/wire kubernetes/api kubernetes/profile monitoring/exposition monitoring
@@ -44,8 +44,8 @@ if(GTest_FOUND)
 endif()
 
 build_lib(LIBNAME etcdlab IGNORE_PCH
-          SOURCE_FILES ${sources}
-          HEADER_FILES ${headers}
+          SOURCE_FILES ${sources} ${commit}
+          HEADER_FILES ${ETCDLAB_MODULE_HEADERS}
           LIBRARIES_TO_LINK ${ns3_modules}
           TEST_SOURCES ${tests})
 target_include_directories(${libetcdlab} INTERFACE $<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}>)
@@ -54,6 +54,7 @@ set(compiled ${libetcdlab})
 if(TARGET ${libetcdlab}-obj) # in ns-3 3.37
     set(compiled ${libetcdlab}-obj)
 endif()
+add_dependencies(${compiled} etcdlab-commit)
 target_link_libraries(${compiled} PRIVATE Boost::headers nlohmann_json::nlohmann_json)
 target_include_directories(${compiled} PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})
 target_precompile_headers(${compiled} PRIVATE model/ns3-headers.h ${ETCDLAB_STANDARD_HEADERS})
@@ -64,14 +65,29 @@ if(TARGET ${libetcdlab}-test)
     target_precompile_headers(${libetcdlab}-test PRIVATE model/ns3-headers.h ${ETCDLAB_STANDARD_HEADERS} <gtest/gtest.h>)
 endif()
 
-# Programs on top of the module. test.py looks for them where a folder `examples` would have them.
+# Programs on top of the module. test.py looks for them where a folder `examples` would have them. A program needs the modules
+# whose headers it includes, and is left out if one of them is not enabled.
 if(ENABLE_EXAMPLES)
-    file(GLOB programs CONFIGURE_DEPENDS scenarios/*.cc)
+    include(helper/library-target.cmake)
+    file(GLOB programs CONFIGURE_DEPENDS scenarios/*.cc scenarios/examples/*.cc)
     foreach(program ${programs})
+        file(STRINGS ${program} needed REGEX "^#include [<\"]ns3/.*-module\\.h")
+        list(TRANSFORM needed REPLACE ".*ns3/(.*)-module.*" "\\1")
+        list(REMOVE_ITEM needed etcdlab)
+        set(targets ${libetcdlab} ${ns3_modules})
+        foreach(module ${needed})
+            if(TARGET "${lib${module}}")
+                list(APPEND targets ${lib${module}})
+                list(REMOVE_ITEM needed ${module})
+            endif()
+        endforeach()
         get_filename_component(name ${program} NAME_WE)
-        build_exec(EXECNAME ${name} IGNORE_PCH
-                   SOURCE_FILES ${program}
-                   LIBRARIES_TO_LINK ${libetcdlab} ${ns3_modules}
-                   EXECUTABLE_DIRECTORY_PATH ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/contrib/etcdlab/examples/)
+        if(NOT needed)
+            build_exec(EXECNAME ${name} IGNORE_PCH
+                       SOURCE_FILES ${program}
+                       LIBRARIES_TO_LINK ${targets}
+                       EXECUTABLE_DIRECTORY_PATH ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/contrib/etcdlab/examples/)
+            etcdlab_correct_ns3_headers(${name} PRIVATE ${PROJECT_SOURCE_DIR}/src/core/model)
+        endif()
     endforeach()
 endif()

@@ -111,9 +111,20 @@ PlainWorld::PlainWorld(const Scenario& scenario, MessageLog* log)
     m_members = m_cluster.Install(m_wan, scenario.topology.members);
 }
 
+PlainWorld::PlainWorld(const Scenario& scenario, Wan& wan, Network& network, Accounting accounting)
+    : m_scenario(scenario),
+      m_wan(wan),
+      m_network(network),
+      m_cluster(network, accounting)
+{
+}
+
 PlainWorld::~PlainWorld()
 {
-    ns3::Simulator::Destroy();
+    if (m_transport)
+    {
+        ns3::Simulator::Destroy();
+    }
 }
 
 void

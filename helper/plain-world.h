@@ -126,6 +126,9 @@ class PlainWorld
     }
 
   protected:
+    /// An empty world on a network that somebody else has built, and whose simulator they destroy.
+    PlainWorld(const Scenario& scenario, Wan& wan, Network& network, Accounting accounting);
+
     virtual void BuildProxies();
     virtual void BuildClients();
     virtual bool ClientsAreReady() const;
@@ -135,10 +138,10 @@ class PlainWorld
     virtual std::uint64_t RequestsEnded() const;
     /// The last request has ended.
     void End();
-    std::vector<Endpoint> EndpointsOf(const std::string& client) const;
+    virtual std::vector<Endpoint> EndpointsOf(const std::string& client) const;
 
     const Scenario& m_scenario;
-    std::unique_ptr<Transport> m_transport;
+    std::unique_ptr<Transport> m_transport; //!< nullptr on somebody else's network
     Wan& m_wan;
     std::unique_ptr<LoggingNetwork> m_logging; //!< nullptr without a log
     Network& m_network;
@@ -146,6 +149,8 @@ class PlainWorld
     std::vector<ns3::Ptr<EtcdMember>> m_members;
     std::vector<ns3::Ptr<TcpProxy>> m_proxies;
     std::vector<ns3::Ptr<KvClient>> m_clients;
+    std::optional<Duration> m_begin;
+    Duration m_end{0};
 
   private:
     /// Start the next phase if everything in this one is ready; else check again soon.
@@ -169,8 +174,6 @@ class PlainWorld
     bool m_stalled = false;
     Duration m_progressInterval{1'000'000};                  //!< simulated
     std::chrono::steady_clock::time_point m_progressed = {}; //!< when progress was last reported
-    std::optional<Duration> m_begin;
-    Duration m_end{0};
 };
 
 } // namespace etcdlab

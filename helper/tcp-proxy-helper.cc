@@ -12,34 +12,23 @@ TcpProxyHelper::TcpProxyHelper(Network& network,
                                const ProxyConfig& config,
                                std::vector<Endpoint> members,
                                bool tls)
-    : m_network(network),
+    : m_network(&network),
       m_config(config),
-      m_tls(tls)
+      m_tls(tls),
+      m_members(std::move(members))
 {
-    for (const auto& target : config.targets)
-    {
-        const auto found =
-            std::find_if(members.begin(), members.end(), [&](const Endpoint& member) {
-                return member.name == target;
-            });
-        if (found != members.end())
-        {
-            m_targets.push_back(*found);
-        }
-    }
-    if (config.targets.empty())
-    {
-        m_targets = std::move(members);
-    }
 }
 
 ns3::Ptr<TcpProxy>
 TcpProxyHelper::Install(const Wan& wan, const std::string& node)
 {
-    auto proxy = ns3::CreateObject<TcpProxy>();
+    if (m_network == nullptr)
+    {
+        throw std::logic_error("a helper without a Network installs only on a NodeContainer");
+    }
+    auto proxy = Create(m_config);
     wan.GetNode(node)->AddApplication(proxy);
-    proxy->SetConfig(m_config);
-    proxy->SetUp({&m_network, m_targets, m_tls});
+    proxy->SetUp({m_network, ProxyTargets(proxy->GetConfig(), m_members), m_tls});
     proxy->AssignStreams(PROXY_STREAMS + m_installed++ * STREAM_STRIDE);
     return proxy;
 }
@@ -47,9 +36,30 @@ TcpProxyHelper::Install(const Wan& wan, const std::string& node)
 Endpoint
 TcpProxyHelper::GetEndpoint(const Wan& wan, const std::string& node) const
 {
-    return {.name = "proxy@" + node,
-            .node = wan.GetNode(node),
-            .port = static_cast<std::uint16_t>(m_config.listenPort),
+    return ProxyEndpoint(Create(m_config)->GetConfig(), node, wan.GetNode(node));
+}
+
+std::vector<Endpoint>
+ProxyTargets(const ProxyConfig& config, const std::vector<Endpoint>& members)
+{
+    std::vector<Endpoint> targets;
+    for (const auto& target : config.targets)
+    {
+        const auto found = std::ranges::find(members, target, &Endpoint::name);
+        if (found != members.end())
+        {
+            targets.push_back(*found);
+        }
+    }
+    return config.targets.empty() ? members : targets;
+}
+
+Endpoint
+ProxyEndpoint(const ProxyConfig& config, const std::string& name, const ns3::Ptr<ns3::Node>& node)
+{
+    return {.name = "proxy@" + name,
+            .node = node,
+            .port = static_cast<std::uint16_t>(config.listenPort),
             .relays = true};
 }
 

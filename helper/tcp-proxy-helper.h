@@ -2,6 +2,7 @@
 // Puts TCP proxies on nodes.
 #pragma once
 
+#include "helper/install-helper.h"
 #include "model/proxy/tcp-proxy.h"
 #include "model/transport/wan.h"
 
@@ -11,10 +12,18 @@
 namespace etcdlab
 {
 
-/// Makes TcpProxies, all with the same settings.
-class TcpProxyHelper
+/// Makes TcpProxies.
+class TcpProxyHelper : public InstallHelper<TcpProxy>
 {
   public:
+    /// @param members of one cluster. The attribute Targets chooses among them
+    explicit TcpProxyHelper(ns3::ApplicationContainer members);
+
+    /// Install a proxy on each node, before Simulator::Run.
+    /// @throws InputError if a node has no TCP or has a proxy already, or the members are not of one cluster
+    ns3::ApplicationContainer Install(const ns3::NodeContainer& nodes) const;
+
+    /// For Install on a named node.
     /// @param members the members' endpoints. The setting `targets` chooses among them; empty: all
     /// @param tls whether the members speak it, which health checks then have to
     TcpProxyHelper(Network& network,
@@ -29,11 +38,20 @@ class TcpProxyHelper
     Endpoint GetEndpoint(const Wan& wan, const std::string& node) const;
 
   private:
-    Network& m_network;
+    ns3::ApplicationContainer m_servers;
+    Network* m_network = nullptr;
     ProxyConfig m_config;
-    bool m_tls;
-    std::vector<Endpoint> m_targets;
+    bool m_tls = false;
+    std::vector<Endpoint> m_members;
     std::int64_t m_installed = 0;
 };
+
+/// Those of the members that a proxy's `targets` name, in that order; all if it names none.
+std::vector<Endpoint> ProxyTargets(const ProxyConfig& config, const std::vector<Endpoint>& members);
+
+/// Where clients reach a proxy. @param name of its node
+Endpoint ProxyEndpoint(const ProxyConfig& config,
+                       const std::string& name,
+                       const ns3::Ptr<ns3::Node>& node);
 
 } // namespace etcdlab

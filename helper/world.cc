@@ -20,11 +20,20 @@ World::World(const Scenario& scenario, MessageLog* log)
     }
 }
 
+World::World(const Scenario& scenario, Wan& wan, Network& network, Accounting accounting)
+    : PlainWorld(scenario, wan, network, accounting),
+      m_conditions(wan, scenario.background, SimulatedBulk(network, wan))
+{
+}
+
 World::~World()
 {
     m_prometheus.reset();
     m_kubernetes.reset();
-    ns3::Simulator::Destroy(); // while the observers are there, which applications may still call
+    if (m_transport)
+    {
+        ns3::Simulator::Destroy(); // while the observers are there, which applications may still call
+    }
 }
 
 void
@@ -60,11 +69,17 @@ World::BuildClients()
         BuildKubernetes();
         return;
     }
+    PlainWorld::BuildClients();
+    FollowClients();
+}
+
+void
+World::FollowClients()
+{
     for (const auto& member : m_members)
     {
         FollowRevisions(member);
     }
-    PlainWorld::BuildClients();
     for (std::uint64_t number = 0; number < m_clients.size(); ++number)
     {
         auto& client = *m_clients[number];

@@ -116,6 +116,18 @@ class World : public PlainWorld
         return m_loadBegin;
     }
 
+  protected:
+    /// See PlainWorld.
+    World(const Scenario& scenario, Wan& wan, Network& network, Accounting accounting);
+
+    /// Connect the clients to the observers.
+    void FollowClients();
+    void FollowCpu(ns3::ObjectBase& process, const std::string& node);
+    void MakeFaults();
+    void BeginLoad();
+
+    std::unique_ptr<KubernetesHelper> m_kubernetes; //!< may be nullptr: see GetKubernetes
+
   private:
     void BuildPrometheus();
     void BuildProxies() override;
@@ -126,12 +138,9 @@ class World : public PlainWorld
     void Begin() override;
     std::uint64_t RequestsEnded() const override;
     void RecordWatches(KvClient& client, std::uint64_t number);
-    void MakeFaults();
-    void BeginLoad();
     void FollowPower(const FaultRecord& fault);
     /// For faults that restart API servers.
     RestartableApiServers ApiServersToRestart();
-    void FollowCpu(ns3::ObjectBase& process, const std::string& node);
     void FollowSyncs(EtcdMember& member);
     void FollowCommits(EtcdMember& member);
     void FollowTaken(EtcdMember& member);
@@ -142,7 +151,6 @@ class World : public PlainWorld
     void FollowRevisions(const ns3::Ptr<EtcdMember>& member);
 
     std::unique_ptr<Prometheus> m_prometheus;
-    std::unique_ptr<KubernetesHelper> m_kubernetes; //!< may be nullptr: see GetKubernetes
     BegunObservers m_requestBegun;
     RequestObservers m_requestEnded;
     WatchObservers m_watchNews;

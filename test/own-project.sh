@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-only
 # scenarios/seed-topology.cc builds in an empty project, by the lines of docs/developers/ns3-module.md.
 #
-#   test/own-project.sh installed BUILD   with find_package, after that build has been installed
+#   test/own-project.sh installed BUILD   with find_package, after that build has been installed; also scenarios/examples
 #   test/own-project.sh fetched           with FetchContent, from this clone's last commit
 set -euo pipefail
 root=$(cd "$(dirname "$0")/.." && pwd)
@@ -20,3 +20,8 @@ fi
 cmake -S "$work" -B "$work/build" -G Ninja "${options[@]}" >/dev/null
 cmake --build "$work/build"
 "$work/build/seed-topology" | grep 'mean of 90 puts: 450\.0'
+if [[ $1 == installed ]]; then
+    cmake -S "$root/scenarios/examples" -B "$work/examples" -G Ninja "-DCMAKE_PREFIX_PATH=$work/prefix" >/dev/null
+    cmake --build "$work/examples" --parallel "$(nproc)"
+    ETCDLAB=$work/prefix/bin/etcdlab "$root/test/examples.sh" "$work/examples"
+fi

@@ -32,6 +32,7 @@ renew scenarios/etcdlab.schema.json "$etcdlab" schema
 renew scenarios/profiles/profile.schema.json "$etcdlab" schema --profiles
 renew docs/reference/scenario-keys.md "$etcdlab" schema --reference
 renew docs/reference/result-keys.md "$etcdlab" schema --results
+renew docs/reference/ns3-attributes.md "$etcdlab" schema --attributes
 renew docs/reference/commands.md commands
 test/same-bytes.sh "$etcdlab" --renew
 [[ $* == quick ]] || "$etcdlab" trust --output docs/explanation/validation-data.md

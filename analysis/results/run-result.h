@@ -142,6 +142,7 @@ struct Utilization
     static constexpr const char* LINK = "link";
     static constexpr const char* LINE = "line";
     static constexpr const char* WINDOW = "window"; //!< Of flow control: without place and share.
+    static constexpr const char* NETWORK = "network"; //!< Likewise, of a user's ns-3 program.
 
     std::string resource;
     std::string at;   //!< A node, the direction of a link ("api to e1"), or LineUse::Name.

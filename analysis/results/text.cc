@@ -4,7 +4,10 @@
 #include <algorithm>
 #include <charconv>
 #include <cmath>
+
+#ifndef ETCDLAB_NS3_MODULE
 #include <utf8proc.h>
+#endif
 
 namespace etcdlab
 {
@@ -62,6 +65,9 @@ SpreadsheetText(const std::string& text)
 std::size_t
 ScreenWidth(const std::string& text)
 {
+#ifdef ETCDLAB_NS3_MODULE // it needs no utf8proc, and counts the bytes that begin a character
+    return static_cast<std::size_t>(std::ranges::count_if(text, [](char c) { return (c & 0xc0) != 0x80; }));
+#else
     const auto* bytes = reinterpret_cast<const utf8proc_uint8_t*>(text.data());
     std::size_t width = 0;
     for (utf8proc_ssize_t at = 0; at < std::ssize(text);)
@@ -72,6 +78,7 @@ ScreenWidth(const std::string& text)
         at += length > 1 ? length : 1;
     }
     return width;
+#endif
 }
 
 std::string

@@ -328,7 +328,7 @@ AddOutcomeWarnings(const Scenario& scenario,
     {
         warnings.push_back({"never-completed",
                             SpokenCount(static_cast<std::uint64_t>(stuck), "request") +
-                                " would have waited forever, which counts as a failure"});
+                                (scenario.HasOwnNetwork() ? " had long been waiting when the client stopped" : " would have waited forever") + ", which counts as a failure"});
     }
     for (const auto& release : result.kubernetes ? std::span(result.kubernetes->releases)
                                                  : std::span<const kube::ReleaseResult>())
@@ -373,6 +373,11 @@ BottleneckText(const Utilization& bottleneck, const std::string& leader)
         return "probably a flow-control window (TCP, HTTP/2 or Raft's in-flight limit), because no "
                "CPU, disk or link is saturated";
     }
+    if (resource == Utilization::NETWORK)
+    {
+        return "probably the network, which etcdlab does not measure in an ns-3 program, because no "
+               "member's CPU or disk bandwidth is saturated";
+    }
     if (resource == Utilization::LINE)
     {
         return LineText(at) + " (" + busy;
@@ -402,6 +407,10 @@ AddSteadyState(const Scenario& scenario, const SteadyState& state, RunResult& re
     if (state.overload)
     {
         facts.bottleneck = BottleneckOf(result);
+        if (scenario.HasOwnNetwork() && facts.bottleneck->resource == Utilization::WINDOW)
+        {
+            facts.bottleneck->resource = Utilization::NETWORK;
+        }
     }
     const auto obstacle = ObstacleWarning(state, result);
     for (const auto& warning : {obstacle ? obstacle : PrecisionWarning(scenario, state.widest),

@@ -35,6 +35,12 @@ Scenario::Complete()
 }
 
 bool
+Scenario::HasOwnNetwork() const
+{
+    return transport == OWN_NETWORK;
+}
+
+bool
 Scenario::HasSteadyState() const
 {
     return !kubernetes && faults.empty() && !randomFaults && workload.type.name != "replay" &&
@@ -61,7 +67,7 @@ Scenario::LeavesLatencyToChance() const
     const auto isRandom = [](const auto& link) {
         return link.second.loss.value > 0 || link.second.jitter > Duration(0);
     };
-    return FreeOfCharge().size() < 2 || std::any_of(all.begin(), all.end(), isRandom) ||
+    return HasOwnNetwork() || FreeOfCharge().size() < 2 || std::any_of(all.begin(), all.end(), isRandom) ||
            !background.empty() || MixedOperations(workload).size() != 1 ||
            workload.arrivals != "even" || workload.valueDistribution != "constant";
 }

@@ -34,6 +34,9 @@ NameOf(Accounting accounting)
 
 struct Scenario
 {
+    /// The `transport` of a scenario that describes the applications of a user's ns-3 program.
+    static constexpr const char* OWN_NETWORK = "ns-3";
+
     std::string name;        //!< by default the file's name without directory and ".json"
     std::string description; //!< what the scenario shows, one line
     std::string defaults;    //!< the release whose defaults it was written for; empty: this one
@@ -65,6 +68,8 @@ struct Scenario
 
     /// Set what is unset and depends on other settings, so that the effective scenario shows it.
     void Complete();
+    /// Whether a program has built the network, so that nothing is known about its links.
+    bool HasOwnNetwork() const;
     /// The parts of members that cost no time at any of them: "disks", "processors".
     std::vector<std::string> FreeOfCharge() const;
     /// Whether latencies depend on random numbers, or on disks and processors, whose work comes in bursts.

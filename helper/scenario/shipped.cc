@@ -9,13 +9,24 @@ namespace etcdlab
 
 namespace fs = std::filesystem;
 
+fs::path&
+ShippedDirectoryOfLibrary()
+{
+#ifdef ETCDLAB_NS3_MODULE
+    static fs::path directory = ETCDLAB_SOURCE_DIR "/scenarios";
+#else
+    static fs::path directory;
+#endif
+    return directory;
+}
+
 fs::path
 ShippedDirectory()
 {
     const auto program = fs::read_symlink("/proc/self/exe").parent_path();
     const auto beside = program / "share/etcdlab";
     const auto above = program.parent_path() / "share/etcdlab";
-    for (const auto& directory : {beside, above})
+    for (const auto& directory : {beside, above, ShippedDirectoryOfLibrary()})
     {
         if (fs::is_directory(directory))
         {

@@ -11,8 +11,12 @@ namespace etcdlab
 {
 
 /// The directory of shipped files: share/etcdlab beside the program, or one directory up (/usr).
-/// @throws InputError if it is in neither place
+/// A program that is linked with the library, or built in an ns-3 tree, has that of its etcdlab otherwise.
+/// @throws InputError if it is in none of these places
 std::filesystem::path ShippedDirectory();
+
+/// The directory that helper/library-target.cmake sets in a program that is linked with the library.
+std::filesystem::path& ShippedDirectoryOfLibrary();
 
 /// All shipped files of a kind, by name. @param kind "scenario", "plan" or "profile"
 std::map<std::string, std::filesystem::path> ShippedFiles(const std::string& kind);

@@ -166,6 +166,11 @@ CodedScenarioWarnings(const Scenario& scenario, bool ofTimeouts)
              std::to_string(members.size()) + " members tolerate no more failures than " +
                  std::to_string(members.size() - 1) + ": etcd recommends an odd number"});
     }
+    if (scenario.HasOwnNetwork()) // the others need links, or the same endpoints for all clients
+    {
+        WarnOfAssumedMedian(scenario, warnings);
+        return warnings;
+    }
     if (ofTimeouts)
     {
         WarnOfAllTimeouts(scenario, warnings);

@@ -18,6 +18,13 @@ namespace
 /// Between two requests of a closed loop while the client's machine has no power, or its process is
 /// down.
 constexpr Duration DOWN_PAUSE = std::chrono::seconds(1);
+constexpr Duration CONNECT_POLL = std::chrono::milliseconds(10);
+/// A client that begins itself waits this long for all its endpoints, and then uses those it has.
+constexpr Duration CONNECT_LIMIT = std::chrono::seconds(10);
+/// When a client stops, a request is overdue if it has waited twice as long as the slowest success took,
+/// within these bounds. The upper one exceeds etcd's own timeout (MemberConfig::RequestTimeout).
+constexpr Duration OVERDUE_AT_LEAST = std::chrono::seconds(1);
+constexpr Duration OVERDUE_AT_MOST = std::chrono::seconds(10);
 
 } // namespace
 
@@ -35,7 +42,11 @@ KvClient::GetTypeId()
                         .AddTraceSource("Request",
                                         "A request has ended. Argument: its record.",
                                         ns3::MakeTraceSourceAccessor(&KvClient::m_requestTrace),
-                                        "etcdlab::RequestRecord::TracedCallback");
+                                        "etcdlab::RequestRecord::TracedCallback")
+                        .AddTraceSource("Finished",
+                                        "The last request has ended, or the client was stopped before that.",
+                                        ns3::MakeTraceSourceAccessor(&KvClient::m_finishedTrace),
+                                        "etcdlab::KvClient::FinishedTracedCallback");
         AttributeDeclarer(type, &KvClient::m_clientConfig);
         AttributeDeclarer(type, &KvClient::m_workloadConfig);
         return type;
@@ -63,6 +74,7 @@ KvClient::SetUp(ClientSetup setup)
 {
     m_setup = std::move(setup);
     SetUpChannels();
+    AssignChannelStreams();
     const WorkloadContext context{
         m_workloadConfig, m_setup.number, [random = m_random] { return random->GetValue(0, 1); }};
     m_workload = WorkloadRegistry::Make(m_workloadConfig.type, context);
@@ -119,6 +131,7 @@ KvClient::SetUpLoads()
         const std::string prefix = "/"; // all workloads' keys have it
         m_watches = std::make_unique<WatchLoad>(
             FirstChannel(), workload.watchers, prefix, PrefixEnd(prefix));
+        OnWatch(m_watchNews);
     }
     SetUpLeases();
     if (m_watches || m_leases)
@@ -151,9 +164,10 @@ KvClient::IsConnected() const
 void
 KvClient::OnWatch(std::function<void(const WatchNews&)> handler)
 {
-    if (m_watches)
+    m_watchNews = std::move(handler);
+    if (m_watches && m_watchNews)
     {
-        m_watches->OnNews(std::move(handler));
+        m_watches->OnNews(m_watchNews);
     }
 }
 
@@ -236,16 +250,16 @@ KvClient::AssignStreams(std::int64_t stream)
     m_random->SetStream(stream);
     m_retryRandom->SetStream(stream + 2);
     AssignChannelStreams();
-    return 2 + static_cast<std::int64_t>(m_connections.size());
+    return 2 + static_cast<std::int64_t>(m_workloadConfig.connections);
 }
 
 /// The first channel's stream stands before that of the retries, the others' behind it.
 void
 KvClient::AssignChannelStreams()
 {
-    for (std::size_t i = 0; i < m_connections.size(); ++i)
+    for (std::size_t i = 0; m_streams && i < m_connections.size(); ++i)
     {
-        m_connections[i].channel->AssignStreams(m_streams +
+        m_connections[i].channel->AssignStreams(*m_streams +
                                                 (i == 0 ? 1 : 2 + static_cast<std::int64_t>(i)));
     }
 }
@@ -253,7 +267,7 @@ KvClient::AssignChannelStreams()
 void
 KvClient::DoDispose()
 {
-    StopApplication();
+    Disconnect();
     m_watches.reset();
     m_leases.reset();
     m_connections.clear();
@@ -269,10 +283,68 @@ KvClient::StartApplication()
     {
         connection.channel->Start();
     }
+    if (m_setup.beginsItself)
+    {
+        BeginWhenConnected(Now() + CONNECT_LIMIT);
+    }
+}
+
+void
+KvClient::BeginWhenConnected(Duration deadline)
+{
+    if (m_hasBegun || m_overdue)
+    {
+        return;
+    }
+    if (IsConnected() || Now() >= deadline)
+    {
+        Begin(nullptr);
+        return;
+    }
+    ns3::Simulator::Schedule(ToTime(CONNECT_POLL), &KvClient::BeginWhenConnected, this, deadline);
 }
 
 void
 KvClient::StopApplication()
+{
+    m_setup.beginsItself ? Halt() : Disconnect();
+}
+
+void
+KvClient::Halt()
+{
+    if (m_overdue)
+    {
+        return;
+    }
+    Duration slowest{0};
+    for (const auto& record : m_records)
+    {
+        slowest = record.outcome == "ok" ? std::max(slowest, record.end - record.start) : slowest;
+    }
+    m_overdue = Now() - std::clamp(2 * slowest, OVERDUE_AT_LEAST, OVERDUE_AT_MOST);
+    m_abandoned = Now();
+    m_next.Cancel();
+    m_last.Cancel();
+    EndProcess();
+    Finish();
+}
+
+void
+KvClient::Finish()
+{
+    if (m_done)
+    {
+        m_done();
+    }
+    if (!std::exchange(m_hasFinished, true))
+    {
+        m_finishedTrace();
+    }
+}
+
+void
+KvClient::Disconnect()
 {
     m_next.Cancel();
     m_last.Cancel();
@@ -317,9 +389,9 @@ KvClient::EndAfter(std::uint64_t count)
     {
         m_next.Cancel();
     }
-    if (m_completed == GetTotal() && m_done)
+    if (m_completed == GetTotal())
     {
-        m_done();
+        Finish();
     }
 }
 
@@ -335,6 +407,10 @@ void
 KvClient::Begin(std::function<void()> done)
 {
     m_done = std::move(done);
+    if (std::exchange(m_hasBegun, true) && m_setup.beginsItself)
+    {
+        return;
+    }
     m_begin = Now();
     if (m_workloadConfig.duration > Duration{0})
     {
@@ -342,7 +418,8 @@ KvClient::Begin(std::function<void()> done)
     }
     else
     {
-        m_records.reserve(GetTotal());
+        // A program may ask for many more than it makes before its stop time.
+        m_records.reserve(m_setup.beginsItself ? 0 : GetTotal());
     }
     if (m_workload->GetScript())
     {
@@ -390,6 +467,10 @@ KvClient::Issue(std::uint64_t number, std::uint64_t chain)
 void
 KvClient::Send(Operation operation, bool warmup, std::uint64_t chain)
 {
+    if (m_overdue)
+    {
+        return;
+    }
     if (!warmup && m_load)
     {
         std::exchange(m_load, nullptr)();
@@ -451,16 +532,23 @@ KvClient::Ended(RequestRecord record,
                               << Milliseconds(record.end - record.start) << " ms, "
                               << record.outcome << (record.member.empty() ? "" : " via ")
                               << record.member);
-    m_requestTrace(record);
+    const bool counts = !m_overdue || record.start < *m_overdue;
+    if (counts)
+    {
+        m_requestTrace(record);
+    }
     if (m_ended)
     {
         m_ended(record, call.request, reply);
     }
-    if (m_power && record.start >= m_powerSince)
+    if (counts && m_power && record.start >= m_powerSince)
     {
         m_records.push_back(std::move(record));
     }
-    GoOn(chain);
+    if (!m_overdue)
+    {
+        GoOn(chain);
+    }
 }
 
 void
@@ -473,9 +561,9 @@ KvClient::GoOn(std::uint64_t chain)
         {
             NextOfScript(chain);
         }
-        else if (m_done)
+        else
         {
-            m_done();
+            Finish();
         }
         return;
     }
@@ -485,9 +573,9 @@ KvClient::GoOn(std::uint64_t chain)
         const auto pause = m_power && m_runs ? m_workloadConfig.thinkTime : DOWN_PAUSE;
         ns3::Simulator::Schedule(ToTime(pause), &KvClient::Issue, this, m_issued++, chain);
     }
-    else if (m_completed == GetTotal() && m_done)
+    else if (m_completed == GetTotal())
     {
-        m_done();
+        Finish();
     }
 }
 

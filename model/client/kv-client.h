@@ -34,6 +34,7 @@ struct ClientSetup
     std::uint64_t number = 0; //!< among the clients, from 0
     Network* network = nullptr;
     std::vector<Endpoint> endpoints;
+    bool beginsItself = false; //!< when it has started and is connected, without a call of Begin
 };
 
 /**
@@ -42,18 +43,36 @@ struct ClientSetup
  * there are `rate` requests a second, however long the answers take.
  *
  * Attributes: the knobs of ClientConfig and WorkloadConfig (Balancer, Count, ValueSize …). Trace
- * source: Request, when one ends.
+ * sources: Request, Finished.
  */
 class KvClient : public Application
 {
   public:
     static ns3::TypeId GetTypeId();
 
+    /// Signature of Finished.
+    using FinishedTracedCallback = void (*)();
+
     KvClient();
     ~KvClient() override;
 
     /// Set all settings at once, instead of attributes. Call before SetUp.
     void SetConfig(const ClientConfig& client, const WorkloadConfig& workload);
+
+    const ClientConfig& GetClientConfig() const
+    {
+        return m_clientConfig;
+    }
+
+    const WorkloadConfig& GetWorkloadConfig() const
+    {
+        return m_workloadConfig;
+    }
+
+    const ClientSetup& GetSetup() const
+    {
+        return m_setup;
+    }
 
     /// Call once, before the application starts.
     /// @throws std::invalid_argument for an unknown balancer or workload
@@ -110,6 +129,12 @@ class KvClient : public Application
     /// Make no more requests, and record those that wait as NEVER_COMPLETED at `end`.
     void Abandon(Duration end);
 
+    /**
+     * End the load for good, as the stop time of a client that begins itself does. Of the requests
+     * in flight, only those that are overdue are recorded, as NEVER_COMPLETED.
+     */
+    void Halt();
+
     /// @return the number of streams used: the workload's, the retries', and a backoff for each connection
     std::int64_t AssignStreams(std::int64_t stream) override;
 
@@ -127,6 +152,9 @@ class KvClient : public Application
     void StartApplication() override;
     void StopApplication() override;
 
+    void BeginWhenConnected(Duration deadline);
+    void Finish();
+    void Disconnect();
     void SetUpChannels();
     void AssignChannelStreams();
     GrpcChannel& FirstChannel() const;
@@ -169,9 +197,14 @@ class KvClient : public Application
     ns3::EventId m_next;
     ns3::EventId m_last; //!< Ends the workload's `duration`.
     std::optional<Duration> m_abandoned;
-    std::int64_t m_streams = 0; //!< the first of its random streams
+    std::optional<Duration> m_overdue; //!< After Halt: requests made before this are recorded.
+    bool m_hasBegun = false;
+    bool m_hasFinished = false;
+    std::optional<std::int64_t> m_streams; //!< the first of its random streams
+    std::function<void(const WatchNews&)> m_watchNews;
 
     ns3::TracedCallback<const RequestRecord&> m_requestTrace;
+    ns3::TracedCallback<> m_finishedTrace;
     static ns3::LogComponent g_log; //!< NS_LOG=KvClient
 };
 

@@ -16,6 +16,9 @@ namespace etcdlab
 NS_OBJECT_ENSURE_REGISTERED(TcpProxy);
 ns3::LogComponent TcpProxy::g_log("TcpProxy", __FILE__);
 
+/// The streams that a proxy reserves while it does not know its targets.
+constexpr std::int64_t MOST_TARGETS = 100;
+
 /// One direction of a connection.
 struct TcpProxy::Direction
 {
@@ -89,6 +92,10 @@ TcpProxy::SetUp(ProxySetup setup)
         m_view.targets.push_back(target.name);
     }
     MakeWatch();
+    if (m_stream)
+    {
+        m_watch->AssignStreams(*m_stream);
+    }
 }
 
 void
@@ -138,7 +145,7 @@ std::int64_t
 TcpProxy::AssignStreams(std::int64_t stream)
 {
     m_stream = stream;
-    return m_watch->AssignStreams(stream);
+    return m_watch ? m_watch->AssignStreams(stream) : MOST_TARGETS;
 }
 
 void
@@ -154,7 +161,7 @@ TcpProxy::Restart()
     {
         m_view.leader.clear();
         MakeWatch();
-        m_watch->AssignStreams(m_stream);
+        m_watch->AssignStreams(m_stream.value_or(0));
         StartApplication();
     }
 }

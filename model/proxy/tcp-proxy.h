@@ -15,6 +15,7 @@
 
 #include <list>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -65,6 +66,11 @@ class TcpProxy : public Application
 
     /// Set all settings at once, instead of attributes. Call before SetUp.
     void SetConfig(const ProxyConfig& config);
+
+    const ProxyConfig& GetConfig() const
+    {
+        return m_config;
+    }
 
     /// Call once, before the application starts.
     /// @throws std::invalid_argument for an unknown policy
@@ -125,7 +131,7 @@ class TcpProxy : public Application
     std::unique_ptr<ProcessCpu> m_cpu; //!< a new one at each start
     std::uint64_t m_relayedBytes = 0;
     bool m_running = false;
-    std::int64_t m_stream = 0; //!< the first of its random streams
+    std::optional<std::int64_t> m_stream; //!< the first of its random streams
 
     ns3::TracedCallback<std::string> m_leaderTrace;
     ns3::TracedCallback<std::uint32_t> m_relayedTrace;

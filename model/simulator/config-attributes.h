@@ -16,7 +16,6 @@
 #include <ns3/type-id.h>
 #include <ns3/uinteger.h>
 
-#include <charconv>
 #include <cstddef>
 #include <functional>
 #include <limits>
@@ -122,19 +121,41 @@ class AttributeDeclarer
         Add<ns3::StringValue>(key, field, knob, ns3::MakeStringChecker(), write, read);
     }
 
-    void Field(const char* key, std::optional<std::uint64_t>& field, const Knob& knob)
+    template <class Number>
+    void Field(const char* key, std::optional<Number>& field, const Knob& knob)
     {
-        const auto write = [](const std::optional<std::uint64_t>& number) {
-            return number ? std::to_string(*number) : std::string();
+        const auto write = [](const std::optional<Number>& number) {
+            std::ostringstream text;
+            if (number)
+            {
+                text << *number;
+            }
+            return text.str();
         };
-        const auto read = [](const std::string& text, std::optional<std::uint64_t>& to) {
-            std::uint64_t number = 0;
-            const auto* end = text.data() + text.size();
-            const auto parsed = std::from_chars(text.data(), end, number);
+        const auto read = [](const std::string& text, std::optional<Number>& to) {
+            Number number = 0;
+            std::istringstream digits(text);
+            const bool valid = digits >> number && digits.eof() && !text.starts_with('-');
             to = text.empty() ? std::nullopt : std::optional(number);
-            return text.empty() || (parsed.ptr == end && parsed.ec == std::errc());
+            return text.empty() || valid;
         };
         Add<ns3::StringValue>(key, field, knob, ns3::MakeStringChecker(), write, read);
+    }
+
+    void Field(const char* key, std::optional<std::string>& field, const Knob& knob)
+    {
+        const auto write = [](const std::optional<std::string>& text) { return text.value_or(""); };
+        const auto read = [](const std::string& text, std::optional<std::string>& to) {
+            to = text.empty() ? std::nullopt : std::optional(text);
+            return true;
+        };
+        Add<ns3::StringValue>(key, field, knob, ns3::MakeStringChecker(), write, read);
+    }
+
+    /// A workload profile is read from a file, so its application declares the attributes itself.
+    template <class Read, class Parameters>
+    void Profile(const char*, const char*, const Read&, const Parameters&, const Knob&)
+    {
     }
 
     void Field(const char* key, DataRate& field, const Knob& knob)

@@ -30,6 +30,16 @@ struct TcpConfig
     Duration minRto{200'000'000};       //!< TCP_RTO_MIN
     Duration delayedAck{40'000'000};    //!< TCP_DELACK_MIN
     bool bbr = false;                   //!< instead of CUBIC (tcp_congestion_control)
+
+    /// The same with segments that still fit the MTU. A segment size that was changed stays.
+    TcpConfig OverIpv6() const
+    {
+        constexpr std::uint32_t LONGER_HEADER = 20; // RFC 8200 section 8.3
+        auto config = *this;
+        config.segmentSize -= segmentSize == TcpConfig().segmentSize ? LONGER_HEADER : 0;
+        config.loopbackSegmentSize -= LONGER_HEADER;
+        return config;
+    }
 };
 
 } // namespace etcdlab

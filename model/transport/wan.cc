@@ -22,14 +22,20 @@ constexpr std::int64_t STREAMS_PER_LINK = 3;
 ns3::Ptr<ns3::Node>
 Wan::AddNode(const std::string& name)
 {
+    auto node = ns3::CreateObject<ns3::Node>();
+    NameNode(name, node);
+    return node;
+}
+
+void
+Wan::NameNode(const std::string& name, const ns3::Ptr<ns3::Node>& node)
+{
     if (m_nodes.contains(name))
     {
         throw std::invalid_argument("node \"" + name + "\" already exists");
     }
-    auto node = ns3::CreateObject<ns3::Node>();
     m_names.push_back(name);
     m_nodes[name] = node;
-    return node;
 }
 
 void

@@ -200,6 +200,9 @@ class Wan
     void OnReroute(std::function<void()> handler);
 
   protected:
+    /// Give a name to a node that exists. @throws std::invalid_argument if the name is taken
+    void NameNode(const std::string& name, const ns3::Ptr<ns3::Node>& node);
+
     virtual std::unique_ptr<Link> MakeLink(const NodePair& ends, const LinkConfig& config) = 0;
     /// @throws std::invalid_argument unless it is overridden
     virtual std::unique_ptr<Line> MakeLine(const LineConfig& config);

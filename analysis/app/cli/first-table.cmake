@@ -7,6 +7,7 @@ set(needed
     "model/etcd/.+" "model/monitoring/http-server"
     "model/transport/(grpc/|tcp/)?[^/]+" "model/transport/balancer/(round-robin|pick-first)" "model/workload/(workload|mix)"
     "helper/(plain-world|build-network|unreachable-members|etcd-cluster-helper|kv-client-helper|tcp-proxy-helper|topology/.+)"
+    "helper/attribute-defaults"
     "analysis/results/(text|reference)" "analysis/closed-form/(closed-form|scenario-form|message-sizes|thesis-table)"
     # The reader of scenarios. It also checks their faults and profiles.
     "helper/scenario/(read-.+|.*document|layers|json-reader|leaf-reader|.*check.*|composed-names)"

@@ -2,6 +2,7 @@
 // etcdlab schema: prints the JSON Schema of scenarios.
 #include "analysis/app/cli/commands.h"
 #include "analysis/results/result-key.h"
+#include "helper/attribute-reference.h"
 #include "helper/scenario/read-profile.h"
 #include "helper/schema/scenario-reference.h"
 
@@ -28,7 +29,18 @@ AddSchemaCommand(CLI::App& app)
         ->excludes(ofProfiles);
     auto results = std::make_shared<bool>(false);
     command->add_flag("--results", *results, "Print the keys and columns of results as Markdown");
-    command->callback([profiles, reference, results] {
+    auto attributes = std::make_shared<bool>(false);
+    command->add_flag("--attributes", *attributes, "Print the ns-3 attributes and trace sources as Markdown");
+    command->callback([profiles, reference, results, attributes] {
+        if (*attributes)
+        {
+            if (*profiles || *reference || *results)
+            {
+                throw CLI::ExcludesError("--attributes", *profiles ? "--profiles" : *reference ? "--reference" : "--results");
+            }
+            std::cout << AttributeReference();
+            return;
+        }
         if (*results)
         {
             if (*profiles || *reference) // not excludes(): the help would list several in any order

@@ -116,6 +116,12 @@ EtcdMember::GetConfig() const
     return m_config;
 }
 
+void
+EtcdMember::NameLeaderInAnswers()
+{
+    m_setup.namesLeader = true;
+}
+
 const std::string&
 EtcdMember::GetName() const
 {

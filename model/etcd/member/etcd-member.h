@@ -110,6 +110,8 @@ class EtcdMember : public Application
     void SetUp(MemberSetup setup);
     void SetConfig(const MemberConfig& config);
     const MemberConfig& GetConfig() const;
+    /// Set MemberSetup::namesLeader, before the application starts.
+    void NameLeaderInAnswers();
 
     const std::string& GetName() const;
     raft::NodeId GetMemberId() const;

@@ -7,8 +7,10 @@
 #include <ns3/boolean.h>
 #include <ns3/double.h>
 #include <ns3/inet-socket-address.h>
+#include <ns3/inet6-socket-address.h>
 #include <ns3/ipv4-end-point.h>
 #include <ns3/node.h>
+#include <ns3/object-factory.h>
 #include <ns3/simulator.h>
 #include <ns3/tcp-bbr.h>
 #include <ns3/tcp-header.h>
@@ -20,6 +22,7 @@
 
 #include <algorithm>
 #include <stdexcept>
+#include <typeinfo>
 
 namespace etcdlab
 {
@@ -49,6 +52,23 @@ LetWindowGrow(auto& state)
     }
 }
 
+/// The value of an attribute such as SocketType.
+TypeId
+ChosenType(const TcpL4Protocol& tcp, const std::string& attribute)
+{
+    TypeIdValue type;
+    tcp.GetAttribute(attribute, type);
+    return type.Get();
+}
+
+bool
+IsLoopback(const Address& address)
+{
+    return InetSocketAddress::IsMatchingType(address)
+               ? InetSocketAddress::ConvertFrom(address).GetIpv4().IsLocalhost()
+               : Inet6SocketAddress::ConvertFrom(address).GetIpv6().IsLocalhost();
+}
+
 } // namespace
 
 TypeId
@@ -56,7 +76,7 @@ LinuxRttEstimator::GetTypeId()
 {
     static TypeId tid = TypeId("etcdlab::LinuxRttEstimator")
                             .SetParent<RttMeanDeviation>()
-                            .SetGroupName("Etcdlab")
+                            .SetGroupName("etcdlab")
                             .AddConstructor<LinuxRttEstimator>();
     return tid;
 }
@@ -94,7 +114,7 @@ LinuxCubic::GetTypeId()
 {
     static TypeId tid = TypeId("etcdlab::LinuxCubic")
                             .SetParent<TcpCubic>()
-                            .SetGroupName("Etcdlab")
+                            .SetGroupName("etcdlab")
                             .AddConstructor<LinuxCubic>();
     return tid;
 }
@@ -143,7 +163,7 @@ LinuxTcpSocket::GetTypeId()
 {
     static TypeId tid = TypeId("etcdlab::LinuxTcpSocket")
                             .SetParent<TcpSocketBase>()
-                            .SetGroupName("Etcdlab")
+                            .SetGroupName("etcdlab")
                             .AddConstructor<LinuxTcpSocket>();
     return tid;
 }
@@ -183,12 +203,24 @@ LinuxTcpSocket::CopyTo(const Ptr<Node>& node) const
     auto socket = CopyObject<LinuxTcpSocket>(this);
     socket->SetNode(node);
     socket->SetTcp(tcp);
-    if (m_bbr)
+    const auto variant = ChosenType(*tcp, "SocketType");
+    socket->m_bbr = m_bbr || variant == TcpBbr::GetTypeId();
+    if (socket->m_bbr)
     {
         auto bbr = CreateObject<TcpBbr>(); // copies would share their random numbers
         bbr->SetStream(BBR_STREAM);
         socket->SetCongestionControlAlgorithm(bbr);
         socket->m_rateOps = CreateObject<DeliveryRate>();
+    }
+    else if (variant != TcpCubic::GetTypeId() && variant != LinuxCubic::GetTypeId())
+    {
+        socket->SetCongestionControlAlgorithm(
+            ObjectFactory(variant.GetName()).Create<TcpCongestionOps>());
+    }
+    if (const auto recovery = ChosenType(*tcp, "RecoveryType");
+        recovery != TcpPrrRecovery::GetTypeId())
+    {
+        socket->SetRecoveryAlgorithm(ObjectFactory(recovery.GetName()).Create<TcpRecoveryOps>());
     }
     tcp->AddSocket(socket);
     return socket;
@@ -284,14 +316,14 @@ LinuxTcpSocket::SendDataPacket(SequenceNumber32 sequence, std::uint32_t maxSize,
         static_cast<DeliveryRate&>(*m_rateOps).MarkLimited(m_tcb->m_bytesInFlight);
     }
     const std::uint32_t sent = TcpSocketBase::SendDataPacket(sequence, maxSize, withAck);
-    if (m_bbr)
+    TcpCongestionOps& control = *PeekPointer(m_congestionControl);
+    if (m_bbr || typeid(control) != typeid(LinuxCubic))
     {
         return sent;
     }
     const SequenceNumber32 acked = m_txBuffer->HeadSequence();
     const SequenceNumber32 next = std::max(m_tcb->m_highTxMark.Get(), sequence + sent);
-    static_cast<LinuxCubic*>(PeekPointer(m_congestionControl))
-        ->Sent(static_cast<std::uint32_t>(next - acked), acked, next, *m_tcb);
+    static_cast<LinuxCubic&>(control).Sent(static_cast<std::uint32_t>(next - acked), acked, next, *m_tcb);
     return sent;
 }
 
@@ -370,7 +402,7 @@ void
 LinuxTcpSocket::CheckUserTimeout(SequenceNumber32 unacknowledged)
 {
     const Ptr<LinuxTcpSocket> keep(this); // its owners may drop it when it ends
-    if (!m_endPoint || m_state == CLOSED || m_txBuffer->HeadSequence() != unacknowledged ||
+    if (!HasEndPoint() || m_state == CLOSED || m_txBuffer->HeadSequence() != unacknowledged ||
         m_txBuffer->Size() == 0)
     {
         return;
@@ -384,7 +416,7 @@ LinuxTcpSocket::CheckUserTimeout(SequenceNumber32 unacknowledged)
 void
 LinuxTcpSocket::Reset()
 {
-    if (m_endPoint)
+    if (HasEndPoint())
     {
         // A node without devices is being disposed of. Nobody would hear the reset, and packet
         // traces would crash.
@@ -394,6 +426,12 @@ LinuxTcpSocket::Reset()
         }
         m_state = CLOSED;
     }
+}
+
+bool
+LinuxTcpSocket::HasEndPoint() const
+{
+    return m_endPoint != nullptr || m_endPoint6 != nullptr;
 }
 
 bool
@@ -419,7 +457,7 @@ LinuxTcpSocket::CompleteFork(Ptr<Packet> packet,
                              const Address& from,
                              const Address& to)
 {
-    if (InetSocketAddress::ConvertFrom(to).GetIpv4() == Ipv4Address::GetLoopback())
+    if (IsLoopback(to))
     {
         // Not SetSegSize, which refuses to act on a socket that listens.
         m_tcb->m_segmentSize = m_loopbackSegmentSize;
@@ -452,7 +490,7 @@ LinuxTcpSocket::DoForwardUp(Ptr<Packet> packet, const Address& from, const Addre
 {
     // ns-3 drops its own references when the connection ends, during this call.
     const Ptr<LinuxTcpSocket> keep(this);
-    if (m_state == ESTABLISHED && !m_entry.IsMade())
+    if (m_state == ESTABLISHED && !m_entry.IsMade() && m_endPoint != nullptr)
     {
         m_from = from;
         m_to = to;

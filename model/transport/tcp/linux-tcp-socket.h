@@ -84,6 +84,7 @@ class LinuxTcpSocket : public ns3::TcpSocketBase
     static ns3::Ptr<LinuxTcpSocket> Make(const TcpConfig& config, bool loopback, bool nagle);
 
     /// A new socket on a node, with the settings of this one. This takes a third of Make's time.
+    /// It uses the SocketType and RecoveryType of the node's TcpL4Protocol, unless TcpConfig asks for BBR.
     /// @throws std::invalid_argument if the node has no TCP
     ns3::Ptr<LinuxTcpSocket> CopyTo(const ns3::Ptr<ns3::Node>& node) const;
 
@@ -126,10 +127,11 @@ class LinuxTcpSocket : public ns3::TcpSocketBase
     void EstimateRtt(const ns3::TcpHeader& header) override;
 
   private:
+    bool HasEndPoint() const;
     void RestartWindow();
     void Tune(const TcpConfig& config, bool loopback, bool nagle);
 
-    bool m_bbr = false;           //!< else CUBIC
+    bool m_bbr = false;
     std::uint32_t m_ackEvery = 0; //!< segments, if nothing is acknowledged at once
     std::uint32_t m_linearSyns = 0; //!< that may yet be repeated before the timeout doubles
     AcknowledgementMode m_acknowledgements;

@@ -2,10 +2,11 @@
 #include "model/transport/tcp/tcp-network.h"
 
 #include "model/transport/tcp/linux-tcp-socket.h"
+#include "model/transport/tcp/node-address.h"
 #include "model/transport/tcp/wan-line.h"
 
 #include <ns3/inet-socket-address.h>
-#include <ns3/ipv4.h>
+#include <ns3/inet6-socket-address.h>
 #include <ns3/packet.h>
 #include <ns3/simulator.h>
 
@@ -42,26 +43,37 @@ struct Connection
 };
 
 /// The client's address and port, the server's, and the node if both are on its loopback.
-using ConnectionKey =
-    std::tuple<std::uint32_t, std::uint16_t, std::uint32_t, std::uint16_t, std::uint32_t>;
+using ConnectionKey = std::tuple<Ipv6Address, std::uint16_t, Ipv6Address, std::uint16_t, std::uint32_t>;
 
-ConnectionKey
-MakeKey(const InetSocketAddress& client, const InetSocketAddress& server, std::uint32_t node)
+/// The IP address and the port of a socket address. IPv4 addresses are mapped to IPv6.
+std::pair<Ipv6Address, std::uint16_t>
+SplitAddress(const Address& address)
 {
-    const bool loopback = server.GetIpv4() == Ipv4Address::GetLoopback();
-    return {client.GetIpv4().Get(),
-            client.GetPort(),
-            server.GetIpv4().Get(),
-            server.GetPort(),
-            loopback ? node : 0};
+    if (InetSocketAddress::IsMatchingType(address))
+    {
+        const auto v4 = InetSocketAddress::ConvertFrom(address);
+        return {v4.GetIpv4().IsLocalhost() ? Ipv6Address::GetLoopback()
+                                           : Ipv6Address::MakeIpv4MappedAddress(v4.GetIpv4()),
+                v4.GetPort()};
+    }
+    const auto v6 = Inet6SocketAddress::ConvertFrom(address);
+    return {v6.GetIpv6(), v6.GetPort()};
 }
 
-InetSocketAddress
+ConnectionKey
+MakeKey(const Address& client, const Address& server, std::uint32_t node)
+{
+    const auto [clientIp, clientPort] = SplitAddress(client);
+    const auto [serverIp, serverPort] = SplitAddress(server);
+    return {clientIp, clientPort, serverIp, serverPort, serverIp.IsLocalhost() ? node : 0};
+}
+
+Address
 LocalAddress(const Ptr<Socket>& socket)
 {
     Address address;
     socket->GetSockName(address);
-    return InetSocketAddress::ConvertFrom(address);
+    return address;
 }
 
 } // namespace
@@ -70,22 +82,26 @@ struct TcpNetwork::State
 {
     struct Listener
     {
-        Ptr<LinuxTcpSocket> socket;
+        std::vector<Ptr<LinuxTcpSocket>> sockets; //!< One for each version of IP.
         AcceptHandler accept;
     };
 
-    Ptr<LinuxTcpSocket> MakeSocket(const Ptr<Node>& node, bool loopback, bool nagle)
+    /// @param address to which it will bind or connect
+    Ptr<LinuxTcpSocket> MakeSocket(const Ptr<Node>& node, const Address& address, bool nagle)
     {
-        auto& pattern = patterns[{loopback, nagle}];
+        const bool loopback = SplitAddress(address).first.IsLocalhost();
+        const bool ipv6 = Inet6SocketAddress::IsMatchingType(address);
+        auto& pattern = patterns[{loopback, ipv6, nagle}];
         if (!pattern)
         {
-            pattern = LinuxTcpSocket::Make(config, loopback, nagle);
+            pattern = LinuxTcpSocket::Make(ipv6 ? config.OverIpv6() : config, loopback, nagle);
         }
         return pattern->CopyTo(node);
     }
 
     TcpConfig config;
-    std::map<std::pair<bool, bool>, Ptr<LinuxTcpSocket>> patterns; //!< by loopback and Nagle
+    /// By loopback, IPv6 and Nagle.
+    std::map<std::tuple<bool, bool, bool>, Ptr<LinuxTcpSocket>> patterns;
     std::map<std::pair<std::uint32_t, std::uint16_t>, std::shared_ptr<Listener>> listeners;
     std::map<ConnectionKey, std::shared_ptr<Connection>> unaccepted; //!< from SYN to accept
     std::set<std::shared_ptr<ByteStream>> flushing; //!< closed by their owners, with bytes queued
@@ -338,7 +354,7 @@ struct TcpAttempt
 void
 StartAttempt(const std::shared_ptr<TcpAttempt>& attempt,
              const Ptr<LinuxTcpSocket>& socket,
-             const InetSocketAddress& server)
+             const Address& server)
 {
     const auto finish = [attempt](Ptr<Socket> s, bool success) {
         const auto keep = attempt;
@@ -379,7 +395,7 @@ Accept(const std::shared_ptr<TcpNetwork::State>& state,
        const Address& from)
 {
     const auto key = MakeKey(
-        InetSocketAddress::ConvertFrom(from), LocalAddress(socket), socket->GetNode()->GetId());
+        from, LocalAddress(socket), socket->GetNode()->GetId());
     std::shared_ptr<Connection> connection;
     if (auto found = state->unaccepted.extract(key))
     {
@@ -392,18 +408,6 @@ Accept(const std::shared_ptr<TcpNetwork::State>& state,
     const auto accept = listener->accept;
     accept(
         std::make_shared<TcpStream>(DynamicCast<LinuxTcpSocket>(socket), connection, false, state));
-}
-
-Ipv4Address
-AddressOf(const Ptr<Node>& node)
-{
-    const auto ipv4 = node->GetObject<Ipv4>();
-    if (!ipv4 || ipv4->GetNInterfaces() < 2 || ipv4->GetNAddresses(1) == 0)
-    {
-        throw std::invalid_argument("node " + std::to_string(node->GetId()) +
-                                    " has no IPv4 address other than loopback");
-    }
-    return ipv4->GetAddress(1, 0).GetLocal();
 }
 
 } // namespace
@@ -421,16 +425,7 @@ TcpNetwork::~TcpNetwork() = default;
 void
 TcpNetwork::Listen(Ptr<Node> node, std::uint16_t port, StreamOptions options, AcceptHandler accept)
 {
-    auto socket = m_state->MakeSocket(node, false, options.nagle);
-    if (socket->Bind(InetSocketAddress(Ipv4Address::GetAny(), port)) != 0)
-    {
-        throw std::invalid_argument("port " + std::to_string(port) + " of node " +
-                                    std::to_string(node->GetId()) + " is already in use");
-    }
-    // Accepted sockets are copies of this one.
-    socket->SetUserTimeout(NanoSeconds(options.userTimeout.count()));
-    socket->Listen();
-    auto listener = std::make_shared<State::Listener>(State::Listener{socket, std::move(accept)});
+    auto listener = std::make_shared<State::Listener>(State::Listener{{}, std::move(accept)});
     // Connections that are being accepted keep the callback when the listener has gone.
     const std::weak_ptr<State> weakState = m_state;
     const std::weak_ptr<State::Listener> weakListener = listener;
@@ -445,8 +440,21 @@ TcpNetwork::Listen(Ptr<Node> node, std::uint16_t port, StreamOptions options, Ac
         // The port was closed while the handshake was under way.
         Simulator::ScheduleNow([s] { DynamicCast<LinuxTcpSocket>(s)->Reset(); });
     };
-    socket->SetAcceptCallback(MakeNullCallback<bool, Ptr<Socket>, const Address&>(),
-                              Callback<void, Ptr<Socket>, const Address&>(accepted));
+    for (const auto& address : ListenAddresses(*node, port))
+    {
+        const auto socket = m_state->MakeSocket(node, address, options.nagle);
+        if (socket->Bind(address) != 0)
+        {
+            throw std::invalid_argument("port " + std::to_string(port) + " of node " +
+                                        std::to_string(node->GetId()) + " is already in use");
+        }
+        // Accepted sockets are copies of this one.
+        socket->SetUserTimeout(NanoSeconds(options.userTimeout.count()));
+        socket->Listen();
+        socket->SetAcceptCallback(MakeNullCallback<bool, Ptr<Socket>, const Address&>(),
+                                  Callback<void, Ptr<Socket>, const Address&>(accepted));
+        listener->sockets.push_back(socket);
+    }
     m_state->listeners[{node->GetId(), port}] = std::move(listener);
 }
 
@@ -455,7 +463,10 @@ TcpNetwork::StopListening(Ptr<Node> node, std::uint16_t port)
 {
     if (const auto found = m_state->listeners.extract({node->GetId(), port}))
     {
-        found.mapped()->socket->Close();
+        for (const auto& socket : found.mapped()->sockets)
+        {
+            socket->Close();
+        }
     }
 }
 
@@ -466,9 +477,8 @@ TcpNetwork::Connect(Ptr<Node> from,
                     StreamOptions options,
                     ConnectHandler connected)
 {
-    const bool loopback = from == to;
-    const InetSocketAddress server(loopback ? Ipv4Address::GetLoopback() : AddressOf(to), port);
-    auto socket = m_state->MakeSocket(from, loopback, options.nagle);
+    const auto server = ServerAddress(*from, *to, port);
+    auto socket = m_state->MakeSocket(from, server, options.nagle);
     socket->SetUserTimeout(NanoSeconds(options.userTimeout.count()));
     auto attempt = std::make_shared<TcpAttempt>();
     attempt->state = m_state;

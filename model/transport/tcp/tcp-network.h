@@ -17,7 +17,7 @@ namespace etcdlab
 {
 
 /**
- * The TCP of a simulated network of IPv4 nodes.
+ * The TCP of a simulated network of IPv4 or IPv6 nodes.
  *
  * Packets carry zeros. The messages wait beside the connection until their bytes have arrived. A
  * node reaches itself over its loopback interface, which takes no time.
@@ -26,7 +26,7 @@ namespace etcdlab
  * dropped falls silent, and its socket stays open. Listen and Connect may be called before the
  * simulation starts; connections are then opened by an event at the current time.
  *
- * A node's address is the first one of its first interface after the loopback.
+ * node-address.h says which of a node's addresses is used.
  */
 class TcpNetwork : public Network
 {

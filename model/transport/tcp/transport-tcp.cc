@@ -17,7 +17,7 @@ class DirectWan : public WanBuilder
   public:
     void Install() override
     {
-        WanBuilder::Install();
+        InstallStacks();
         for (const auto& name : Nodes())
         {
             DirectIp::Install(GetNode(name), GetAddress(name));

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // WanBuilder, which is declared in wan-link.h.
-#include "model/base/nearest.h"
+#include "model/transport/tcp/firewall.h"
 #include "model/transport/tcp/wan-line.h"
 #include "model/transport/tcp/wan-link.h"
 
@@ -11,6 +11,10 @@
 #include <ns3/ipv4-routing-table-entry.h>
 #include <ns3/ipv4-static-routing-helper.h>
 #include <ns3/ipv4-static-routing.h>
+#include <ns3/loopback-net-device.h>
+#include <ns3/net-device-queue-interface.h>
+#include <ns3/queue.h>
+#include <ns3/tcp-l4-protocol.h>
 #include <ns3/trace-helper.h>
 #include <ns3/udp-header.h>
 #include <ns3/udp-l4-protocol.h>
@@ -41,6 +45,21 @@ WanBuilder::MakeLine(const LineConfig& config)
 
 void
 WanBuilder::Install()
+{
+    for (const auto& [ends, link] : Links())
+    {
+        for (const auto& device : static_cast<const WanLink&>(*link).devices)
+        {
+            const auto queues = CreateObject<NetDeviceQueueInterface>(); // as PointToPointHelper
+            queues->GetTxQueue(0)->ConnectQueueTraces(device->GetQueue());
+            device->AggregateObject(queues);
+        }
+    }
+    InstallStacks();
+}
+
+void
+WanBuilder::InstallStacks()
 {
     InternetStackHelper stack;
     stack.SetIpv6StackInstall(false);
@@ -162,7 +181,8 @@ WanBuilder::GetAddress(const std::string& name) const
     const auto found = m_addresses.find(name);
     if (found == m_addresses.end())
     {
-        throw std::invalid_argument(UnknownName(name, Nodes()));
+        GetNode(name); // throws for an unknown name
+        throw std::invalid_argument("node \"" + name + "\" has no address before Install");
     }
     return found->second;
 }
@@ -173,15 +193,41 @@ WanBuilder::GetLink(const std::string& a, const std::string& b) const
     return static_cast<WanLink&>(Wan::GetLink(a, b)); // MakeLink makes only these
 }
 
+bool
+WanBuilder::NeedsFirewall(const std::string& name) const
+{
+    const auto node = GetNode(name);
+    for (std::uint32_t i = 0; node->GetObject<TcpL4Protocol>() && i < node->GetNDevices(); ++i)
+    {
+        const auto device = node->GetDevice(i);
+        if (!DynamicCast<LoopbackNetDevice>(device) &&
+            (m_addresses.empty() || !DynamicCast<WanChannel>(device->GetChannel())))
+        {
+            return true;
+        }
+    }
+    return false;
+}
+
 void
 WanBuilder::Block(const std::string& from, const std::string& to)
 {
+    if (NeedsFirewall(from) || NeedsFirewall(to))
+    {
+        Firewall::Of(GetNode(from)).Block(*GetNode(to));
+        return;
+    }
     ++(*m_blocked)[{GetAddress(from), GetAddress(to)}];
 }
 
 void
 WanBuilder::Unblock(const std::string& from, const std::string& to)
 {
+    if (NeedsFirewall(from) || NeedsFirewall(to))
+    {
+        Firewall::Of(GetNode(from)).Unblock(*GetNode(to));
+        return;
+    }
     const auto found = m_blocked->find({GetAddress(from), GetAddress(to)});
     if (found != m_blocked->end() && --found->second == 0)
     {

@@ -140,7 +140,8 @@ class WanLink : public Link
 class WanBuilder : public Wan
 {
   public:
-    /// Install TCP/IP on all nodes, give addresses, compute the routes.
+    /// Install TCP/IP on all nodes, give addresses, compute the routes. After that, a program can
+    /// install queue discs on the links' devices.
     void Install() override;
 
     ns3::Ipv4Address GetAddress(const std::string& name) const;
@@ -160,6 +161,8 @@ class WanBuilder : public Wan
     std::unique_ptr<Link> MakeLink(const NodePair& ends, const LinkConfig& config) override;
     std::unique_ptr<Line> MakeLine(const LineConfig& config) override;
     void FollowRoutes() override;
+    /// Install without the flow control that queue discs on devices need.
+    void InstallStacks();
     void GiveAddresses();
     /// Lead the links through their lines.
     void ConnectLines();
@@ -167,6 +170,9 @@ class WanBuilder : public Wan
     ns3::Ptr<ns3::NetDevice> DeviceTowards(const std::string& from, const std::string& to) const;
 
   private:
+    /// Whether a program has given the node devices of its own, on which the links cannot block it.
+    bool NeedsFirewall(const std::string& name) const;
+
     std::map<std::string, ns3::Ipv4Address> m_addresses;
     std::map<std::filesystem::path, ns3::Ptr<ns3::PcapFileWrapper>> m_captures;
     std::shared_ptr<BlockedPairs> m_blocked = std::make_shared<BlockedPairs>();

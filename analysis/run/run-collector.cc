@@ -1,0 +1,300 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/run/run-collector.h"
+
+#include "analysis/results/build-commit.h"
+#include "analysis/results/fault-table.h"
+#include "analysis/results/kubernetes-summary.h"
+#include "analysis/results/outages.h"
+#include "analysis/run/link-traffic.h"
+#include "analysis/run/logged-faults.h"
+#include "helper/unreachable-members.h"
+#include "model/simulator/clock.h"
+
+#include <algorithm>
+#include <iterator>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+MemberResult
+CollectMember(const EtcdMember& member)
+{
+    MemberResult result;
+    result.name = member.GetName();
+    result.walBytes = member.GetWal().Bytes();
+    result.walFsyncs = member.GetWalSyncs();
+    result.appliedIndex = member.GetAppliedIndex();
+    result.revision = static_cast<std::uint64_t>(member.GetRevision());
+    const auto traffic = member.GetClientServer().Traffic();
+    result.clientReceivedBytes = traffic.received;
+    result.clientSentBytes = traffic.sent;
+    result.clientReceivedWireBytes = traffic.receivedWire;
+    result.clientSentWireBytes = traffic.sentWire;
+    return result;
+}
+
+std::vector<PeerTraffic>
+CollectPeers(const std::vector<ns3::Ptr<EtcdMember>>& members)
+{
+    std::vector<PeerTraffic> all;
+    for (const auto& from : members)
+    {
+        for (const auto& to : members)
+        {
+            if (from != to && from->HasStarted())
+            {
+                const auto& sent = from->GetSentTo(to->GetName());
+                all.push_back({from->GetName(),
+                               to->GetName(),
+                               sent.messages,
+                               sent.protobufBytes,
+                               sent.streamBytes});
+            }
+        }
+    }
+    return all;
+}
+
+/// Collect what the API servers recorded. Their requests to etcd count as the run's requests.
+void
+CollectKubernetes(const World& world, RunResult& result)
+{
+    const auto* kubernetes = world.GetKubernetes();
+    if (kubernetes == nullptr || !world.GetBegin())
+    {
+        return;
+    }
+    auto& all = result.kubernetes.emplace();
+    all.begin = kubernetes->GetBegin();
+    for (const auto& server : kubernetes->ApiServers())
+    {
+        const auto& log = server->Log();
+        const auto node = world.GetScenario().ClientNodes()[server->Setup().number];
+        for (const auto& each : log.EtcdRequests())
+        {
+            result.requests.push_back(RecordOf(each, node));
+        }
+        all.etcd.insert(all.etcd.end(), log.EtcdRequests().begin(), log.EtcdRequests().end());
+        all.api.insert(all.api.end(), log.ApiRequests().begin(), log.ApiRequests().end());
+        all.watches += server->EtcdWatches();
+    }
+    all.releases = kubernetes->Releases();
+    all.pods = kubernetes->GetCluster()->Phases().Rows();
+    all.lostLocks = kubernetes->GetCluster()->LostLocks();
+    for (const auto& member : world.GetMembers())
+    {
+        all.connections.emplace_back(member->GetName(), member->GetClientServer().Connections());
+    }
+    NumberRequests(result.requests);
+}
+
+/// All clients' requests in the order of their starts, then in the order of the clients.
+std::vector<RequestRecord>
+CollectRequests(const std::vector<ns3::Ptr<KvClient>>& clients)
+{
+    std::vector<RequestRecord> all;
+    for (const auto& client : clients)
+    {
+        auto records = client->TakeRecords();
+        if (all.empty())
+        {
+            all = std::move(records);
+        }
+        else
+        {
+            all.insert(all.end(),
+                       std::make_move_iterator(records.begin()),
+                       std::make_move_iterator(records.end()));
+        }
+    }
+    NumberRequests(all);
+    return all;
+}
+
+/// @param time that was simulated
+RunFacts
+CollectFacts(const Scenario& scenario, World& world, Duration time)
+{
+    RunFacts facts;
+    facts.scenario = scenario.name;
+    facts.version = ETCDLAB_VERSION;
+    facts.commit = BuildCommit();
+    facts.seed = scenario.seed;
+    facts.accounting = scenario.accounting;
+    facts.transport = scenario.transport;
+    facts.simulatedTime = time;
+    facts.defaults = scenario.defaults;
+    facts.freeOfCharge = scenario.FreeOfCharge();
+    for (const auto& member : world.GetMembers())
+    {
+        if (!member->HasStarted())
+        {
+            continue; // it joins at this very moment
+        }
+        facts.members.push_back(CollectMember(*member));
+        facts.members.back().site = scenario.topology.SiteOf(member->GetName());
+        if (member->GetLeader() == member->GetName())
+        {
+            facts.leader = member->GetName();
+        }
+    }
+    facts.peers = CollectPeers(world.GetMembers());
+    facts.links = CollectLinks(world.GetWan());
+    facts.faults = LoggedFaults(scenario, world.GetFaults());
+    return facts;
+}
+
+/// Call when the load begins.
+std::vector<Warning>
+UnreachableWarnings(World& world)
+{
+    const auto& routes = world.GetWan().CurrentRoutes();
+    const auto unreachable = FindUnreachable(routes, world.GetMembers());
+    const auto& scenario = world.GetScenario();
+    std::vector<Warning> warnings;
+    for (const auto& member : unreachable.members)
+    {
+        warnings.push_back(
+            {"unreachable-member",
+             member + " served no clients when the load began, because it cannot connect to the " +
+                 "leader " + unreachable.leader + ": their RTT (" +
+                 Format(2 * routes.Delay(member, unreachable.leader).value_or(Duration{0})) +
+                 ") is not below etcd's peer dial timeout (" +
+                 Format(scenario.Member(member).PeerDialTimeout()) +
+                 ", the election timeout plus 1s)" +
+                 (member == scenario.leader
+                      ? "; it cannot be the initial leader, because it reaches no quorum"
+                      : "")});
+    }
+    return warnings;
+}
+
+} // namespace
+
+RunCollector::RunCollector(World& world, Options options)
+    : m_world(world),
+      m_metrics(world),
+      m_outcomes(world)
+{
+    const auto& scenario = world.GetScenario();
+    if (options.samples)
+    {
+        m_sampler.emplace(world);
+    }
+    if (options.judges)
+    {
+        m_judge.emplace(world);
+    }
+    if (scenario.workload.rate > 0 && !scenario.kubernetes)
+    {
+        m_utilization.emplace(world);
+    }
+    world.OnLoad([this] {
+        m_warmup = CollectLoad(m_world.GetScenario(), m_world.GetWan());
+        m_unreachable = UnreachableWarnings(m_world);
+    });
+}
+
+void
+RunCollector::Collect(RunResult& result)
+{
+    const auto& scenario = m_world.GetScenario();
+    result.facts = CollectFacts(scenario, m_world, m_world.GetEnd());
+    result.facts.warnings = m_unreachable;
+    result.load = CollectLoad(scenario, m_world.GetWan(), m_warmup);
+    CollectLines(m_world.GetWan(), Now(), result);
+    if (m_sampler)
+    {
+        result.samples = m_sampler->Finish();
+    }
+    result.requests = CollectRequests(m_world.GetClients());
+    if (m_utilization)
+    {
+        m_utilization->Finish(result);
+    }
+    CollectKubernetes(m_world, result);
+    result.facts.outcomes = m_outcomes.Finish(result.requests);
+    if (const auto followed = LeaderAt(result.facts.outcomes->reigns, m_world.GetEnd()); !followed.empty())
+    {
+        result.facts.leader = followed; // a paused former leader also takes itself for one
+    }
+    AddOutages(result);
+    result.facts.firstLeader = FirstLeader(result);
+    result.metrics = m_metrics.Finish(result.requests);
+    const auto& delays = m_world.GetWatchDelays();
+    for (std::size_t i = 0; i < delays.size(); ++i)
+    {
+        if (!delays[i].empty())
+        {
+            result.watchDelays.push_back({scenario.ClientNodes()[i], delays[i]});
+        }
+    }
+    if (const auto* prometheus = m_world.GetPrometheus())
+    {
+        result.monitoring = {prometheus->GetTargets(), prometheus->GetSeries().OpenMetrics()};
+    }
+}
+
+void
+RunCollector::Settle()
+{
+    if (m_judge)
+    {
+        m_judge->Settle();
+    }
+}
+
+void
+RunCollector::Judge(RunResult& result) const
+{
+    if (!m_judge)
+    {
+        return;
+    }
+    const auto judgement = m_judge->Judge();
+    if (!judgement.violations.empty())
+    {
+        Accuse(m_world, judgement.violations);
+    }
+    m_judge->Complete(*result.facts.outcomes, judgement);
+}
+
+RunResult
+CollectSoFar(World& world)
+{
+    RunResult result;
+    result.facts = CollectFacts(world.GetScenario(), world, Now());
+    for (const auto& client : world.GetClients())
+    {
+        const auto& records = client->Records();
+        result.requests.insert(result.requests.end(), records.begin(), records.end());
+    }
+    NumberRequests(result.requests);
+    CollectKubernetes(world, result);
+    return result;
+}
+
+void
+Accuse(const World& world, const std::vector<check::Finding>& findings)
+{
+    const auto& scenario = world.GetScenario();
+    auto evidence = "scenario " + scenario.name + ", seed " + std::to_string(scenario.seed) +
+                    ", etcdlab " + ETCDLAB_VERSION + "\n";
+    for (const auto& finding : findings)
+    {
+        evidence += "\nViolation of " + finding.rule + ":\n" + finding.what + "\n";
+    }
+    if (!world.GetFaultLog().empty())
+    {
+        evidence += "\nFaults:\n" + FaultTable(world.GetFaultLog());
+    }
+    const auto& first = findings.front();
+    throw Violation(scenario.name + " (seed " + std::to_string(scenario.seed) + "): violation of " +
+                        first.rule + ": " + first.what.substr(0, first.what.find('\n')),
+                    evidence);
+}
+
+} // namespace etcdlab

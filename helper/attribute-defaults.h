@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// Makes ns-3's attribute defaults count where settings come as structs.
+#pragma once
+
+#include "model/etcd/member-config.h"
+#include "model/transport/tcp-config.h"
+
+#include <ns3/object-base.h>
+
+namespace etcdlab
+{
+
+/// Call after SetConfig. Fields that it left at their defaults take those that a program has chosen
+/// with Config::SetDefault or on its command line.
+void ApplyChangedDefaults(ns3::ObjectBase& object);
+
+/**
+ * If attributes have named another disk or CPU profile since `before`, take that profile's values,
+ * except for those that were changed as well.
+ *
+ * @throws InputError for an unknown profile
+ */
+MemberConfig WithProfiles(MemberConfig config, const MemberConfig& before);
+
+/// Linux's settings, except for the defaults of ns-3's TCP sockets that a program has changed.
+TcpConfig TcpConfigOfDefaults();
+
+} // namespace etcdlab

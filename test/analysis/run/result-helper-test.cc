@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "helper/program/fault-helper.h"
+#include "test/helper/own-network.h"
+#include "test/thrown.h"
+
+namespace etcdlab
+{
+
+namespace
+{
+
+using namespace std::chrono_literals;
+
+/// A client writes from 3 s to 15 s, and e1 leads at first.
+class OwnFaults : public OwnNetwork
+{
+  protected:
+    ns3::ApplicationContainer Install(bool ipv6 = false)
+    {
+        Default("etcdlab::KvClient::Duration", "12s");
+        Default("etcdlab::KvClient::Timeout", "1s");
+        Default("etcdlab::KvClient::Watchers", "1");
+        Build(3, ipv6);
+        auto members = InstallMembers();
+        InstallClient(members);
+        return members;
+    }
+};
+
+TEST_F(OwnFaults, ACrashOfTheLeaderCostsAnElection)
+{
+    const auto members = Install();
+    FaultHelper(members).CrashLeader(ns3::Seconds(5), ns3::Seconds(4));
+    const auto result = Simulate(members);
+    const auto& fault = result.facts.faults.at(0).record;
+    EXPECT_EQ(std::tuple(fault.target, fault.start, fault.end), std::tuple("e1", 5s, 9s));
+    // An election timeout of 1 to 2 s, less up to two ticks, and a few RTTs.
+    EXPECT_GT(result.facts.outcomes->leaderless, 800ms);
+    EXPECT_LT(result.facts.outcomes->leaderless, 2200ms);
+    EXPECT_EQ(result.facts.outcomes->verdict, "ok");
+    EXPECT_GT(result.facts.outcomes->acknowledged, 100U);
+}
+
+TEST_F(OwnFaults, AnIsolatedLeaderIsReplaced)
+{
+    for (const bool ipv6 : {false, true})
+    {
+        const auto members = Install(ipv6);
+        FaultHelper(members).Isolate(etcd.Get(0), ns3::Seconds(5));
+        const auto result = Simulate(members);
+        EXPECT_TRUE(result.facts.leader == "e2" || result.facts.leader == "e3");
+        EXPECT_EQ(result.facts.outcomes->verdict, "ok");
+        EXPECT_TRUE(std::ranges::none_of(result.requests, [](const auto& request) {
+            return request.member == "e1" && request.outcome == "ok" && request.start > 5s;
+        }));
+    }
+}
+
+TEST_F(OwnFaults, APartitionLeavesOtherNodesAlone)
+{
+    const auto members = Install();
+    FaultHelper(members).Partition(etcd.Get(1), etcd.Get(2), ns3::Seconds(5));
+    const auto result = Simulate(members);
+    EXPECT_EQ(result.facts.faults.at(0).record.target, "e2 | e3");
+    EXPECT_NEAR(MeanMs(result), ROUND_ROBIN_MS, WITHIN_MS) << "followers need only the leader";
+}
+
+TEST_F(OwnFaults, SlowDisksDelayTheQuorum)
+{
+    Default("etcdlab::KvClient::Balancer", "pinned[PinnedEndpoint=e1]");
+    const auto members = Install();
+    FaultHelper(members).SlowDisk(etcd.Get(1), ns3::MilliSeconds(7), ns3::Seconds(2));
+    FaultHelper(members).Add("slow-disk[Target=e3|Latency=7ms]", ns3::Seconds(2));
+    EXPECT_NEAR(MakeSummary(Simulate(members)).latency.at("put").at("e1").p50, AT_LEADER_MS + 7, WITHIN_MS);
+}
+
+TEST_F(OwnFaults, ThoseThatCannotApplyAreRefused)
+{
+    const auto members = Install();
+    const FaultHelper faults(members);
+    EXPECT_THROW(faults.Add("link-down[Link=e1-e2]", ns3::Seconds(5)), InputError);
+    EXPECT_THROW(faults.Add("crsh[Target=e1]", ns3::Seconds(5)), InputError);
+    faults.Crash(clients.Get(0), ns3::Seconds(5));
+    EXPECT_THROW(Simulate(members), InputError);
+}
+
+TEST_F(OwnFaults, ARequestThatHangsAtTheEndIsAFailure)
+{
+    Default("etcdlab::KvClient::Count", "10000");
+    Build();
+    const auto members = InstallMembers();
+    InstallClient(members);
+    FaultHelper(members).Isolate(clients.Get(0), ns3::Seconds(5));
+    const auto result = Simulate(members, 20);
+    EXPECT_TRUE(Warns(result, "never-completed"));
+    EXPECT_NEAR(ToSeconds(result.facts.outcomes->writes.Longest()), 15, 0.1);
+}
+
+TEST_F(OwnNetwork, AnOverloadedLinkIsNotBlamedOnAWindow)
+{
+    Default("etcdlab::KvClient::ValueSize", "10kB"); // 1 Mbit/s carries 12 each second
+    Default("etcdlab::KvClient::Rate", "15");
+    Default("etcdlab::KvClient::Count", "300");
+    Build(1, false, "1Mbps");
+    const auto members = InstallMembers();
+    InstallClient(members);
+    const auto result = Simulate(members);
+    EXPECT_EQ(result.facts.bottleneck.value().resource, Utilization::NETWORK);
+    EXPECT_NEAR(result.throughput.value(), 11.8, 0.5);
+}
+
+TEST_F(OwnNetwork, ClientsThatDifferHaveNoSteadyState)
+{
+    Build();
+    const auto members = InstallMembers();
+    InstallClient(members);
+    KvClientHelper(members).Install(clients.Get(1)).Start(ns3::Seconds(10));
+    const auto result = Simulate(members);
+    EXPECT_TRUE(Warns(result, "no-steady-state"));
+    EXPECT_FALSE(result.facts.intervals);
+    EXPECT_LT(result.throughput.value(), 60 / 7.0) << "they never ran at the same time";
+}
+
+TEST_F(OwnNetwork, ARunWithoutRequestsSaysWhy)
+{
+    Build();
+    const auto members = InstallMembers();
+    InstallClient(members);
+    FaultHelper(members).Partition(etcd.Get(0), {etcd.Get(1), etcd.Get(2)}, ns3::Seconds(0));
+    FaultHelper(members).Partition(etcd.Get(1), etcd.Get(2), ns3::Seconds(0));
+    const auto message = WhatIsThrown<RunError>([&] { Simulate(members, 30); });
+    EXPECT_NE(message.find("no member serves clients"), std::string::npos) << message;
+}
+
+} // namespace
+
+} // namespace etcdlab
