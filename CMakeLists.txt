@@ -28,13 +28,6 @@ set(ETCDLAB_STUDIES_FOLDERS
     analysis/study/swarm analysis/study/sweep analysis/study/trust)
 set(ETCDLAB_ANALYSIS_FOLDERS analysis/study/simulator analysis/real/emulate analysis/app/server)
 
-# What ns3/etcdlab-module.h includes.
-set(ETCDLAB_MODULE_HEADERS
-    helper/api-server-helper.h helper/etcd-cluster-helper.h helper/program/fault-helper.h helper/kubernetes-helper.h
-    helper/kv-client-helper.h helper/tcp-proxy-helper.h analysis/run/result-helper.h
-    model/client/kv-client.h model/etcd/member/etcd-member.h model/proxy/tcp-proxy.h
-    model/transport/tcp/tcp-network.h model/transport/tcp/wan-link.h)
-
 include(${CMAKE_CURRENT_LIST_DIR}/helper/unity-build.cmake)
 
 # In contrib/ of an ns-3 tree this is one of its modules, with what one run needs. ns-3 looks for the names of the

@@ -18,7 +18,8 @@ namespace
 std::string
 TypeCell(const ns3::AttributeChecker& checker)
 {
-    const auto name = checker.GetValueTypeName(); // some begin with "ns3::", depending on the version
+    const auto name =
+        checker.GetValueTypeName(); // some begin with "ns3::", depending on the version
     return name.substr(name.rfind(':') + 1);
 }
 
@@ -27,7 +28,8 @@ DefaultCell(const ns3::TypeId::AttributeInformation& attribute)
 {
     const auto& value = *attribute.originalInitialValue;
     const auto* time = dynamic_cast<const ns3::TimeValue*>(&value);
-    const auto text = time != nullptr ? Format(ToDuration(time->Get())) : value.SerializeToString(attribute.checker);
+    const auto text = time != nullptr ? Format(ToDuration(time->Get()))
+                                      : value.SerializeToString(attribute.checker);
     return text.empty() ? "empty" : "`" + text + "`";
 }
 
@@ -42,12 +44,13 @@ HelpCell(const std::string& help)
 std::string
 SectionOfType(const ns3::TypeId& type)
 {
-    auto text = "\n## " + type.GetName() + "\n\n| Attribute | Type | Default | Meaning |\n|---|---|---|---|\n";
+    auto text = "\n## " + type.GetName() +
+                "\n\n| Attribute | Type | Default | Meaning |\n|---|---|---|---|\n";
     for (std::size_t i = 0; i < type.GetAttributeN(); ++i)
     {
         const auto attribute = type.GetAttribute(i);
-        text += "| `" + attribute.name + "` | " + TypeCell(*attribute.checker) +
-                " | " + DefaultCell(attribute) + " | " + HelpCell(attribute.help) + " |\n";
+        text += "| `" + attribute.name + "` | " + TypeCell(*attribute.checker) + " | " +
+                DefaultCell(attribute) + " | " + HelpCell(attribute.help) + " |\n";
     }
     text += "\n| Trace source | Signature | Meaning |\n|---|---|---|\n";
     for (std::size_t i = 0; i < type.GetTraceSourceN(); ++i)
@@ -64,9 +67,11 @@ std::string
 AttributeReference()
 {
     return "# ns-3 attributes and trace sources\n\n"
-           "`etcdlab schema --attributes` generates this page. [The ns-3 module](../developers/ns3-module.md#attributes) "
+           "`etcdlab schema --attributes` generates this page. [The ns-3 "
+           "module](../developers/ns3-module.md#attributes) "
            "explains how to set attributes.\n"
-           "Each has the meaning of a [scenario key](scenario-keys.md): `ElectionTimeout` is `election_timeout`.\n" +
+           "Each has the meaning of a [scenario key](scenario-keys.md): `ElectionTimeout` is "
+           "`election_timeout`.\n" +
            SectionOfType(EtcdMember::GetTypeId()) + SectionOfType(KvClient::GetTypeId()) +
            SectionOfType(TcpProxy::GetTypeId()) + SectionOfType(ApiServerApplication::GetTypeId());
 }

@@ -26,6 +26,10 @@ add_custom_target(etcdlab-commit BYPRODUCTS ${commit}
                   COMMAND ${CMAKE_COMMAND} -Dout=${commit} -P ${CMAKE_CURRENT_SOURCE_DIR}/helper/build-commit.cmake)
 set_source_files_properties(${commit} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
 
+# What users include as ns3/…; ns-3 makes headers there that lead to these.
+file(STRINGS helper/ns3/etcdlab-module.h headers REGEX "^#include")
+list(TRANSFORM headers REPLACE "#include \"(.*)\"" "\\1")
+
 # The tests that need nothing but the module, and take a moment: an ns-3 suite for each of these folders.
 set(test_folders base raft storage etcd/store etcd/wire kubernetes/api kubernetes/profile monitoring/exposition monitoring
     transport transport/balancer transport/grpc transport/message transport/tcp)
@@ -45,7 +49,7 @@ endif()
 
 build_lib(LIBNAME etcdlab IGNORE_PCH
           SOURCE_FILES ${sources} ${commit}
-          HEADER_FILES ${ETCDLAB_MODULE_HEADERS}
+          HEADER_FILES ${headers}
           LIBRARIES_TO_LINK ${ns3_modules}
           TEST_SOURCES ${tests})
 target_include_directories(${libetcdlab} INTERFACE $<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}>)
@@ -76,7 +80,7 @@ if(ENABLE_EXAMPLES)
         list(REMOVE_ITEM needed etcdlab)
         set(targets ${libetcdlab} ${ns3_modules})
         foreach(module ${needed})
-            if(TARGET "${lib${module}}")
+            if(module IN_LIST libs_to_build OR module IN_LIST contrib_libs_to_build)
                 list(APPEND targets ${lib${module}})
                 list(REMOVE_ITEM needed ${module})
             endif()

@@ -37,10 +37,7 @@ while(moved)
     list(APPEND targets analysis/${new})
 endwhile()
 
-# ns-3 generates this header in its own tree, so a program can include the same one in both builds.
-list(TRANSFORM ETCDLAB_MODULE_HEADERS REPLACE ".+" "#include \"\\0\"\n" OUTPUT_VARIABLE text)
-string(JOIN "" text "#pragma once\n" ${text})
-file(CONFIGURE OUTPUT ${ETCDLAB_FORWARDING_HEADERS}/ns3/etcdlab-module.h CONTENT "${text}")
+configure_file(helper/ns3/etcdlab-module.h ${ETCDLAB_FORWARDING_HEADERS}/ns3/etcdlab-module.h COPYONLY)
 
 # output/document.h has other fields than this header, so it cannot forward. The library has never defined its functions.
 file(CONFIGURE OUTPUT ${ETCDLAB_FORWARDING_HEADERS}/analysis/report/report.h CONTENT [[

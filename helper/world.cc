@@ -32,7 +32,8 @@ World::~World()
     m_kubernetes.reset();
     if (m_transport)
     {
-        ns3::Simulator::Destroy(); // while the observers are there, which applications may still call
+        ns3::Simulator::
+            Destroy(); // while the observers are there, which applications may still call
     }
 }
 

@@ -73,7 +73,7 @@ if ((${#cpp[@]} > 0)); then
     files=$(IFS='|'; echo "${cpp[*]//./\\.}")
     echo "Running clang-tidy on ${#cpp[@]} files, which takes about half a minute for each folder"
     check xargs --no-run-if-empty -P "$(nproc)" -I {} clang-tidy --quiet "${analyzer[@]}" --header-filter="/($files)$" {} -- \
-        -std=c++20 -fno-caret-diagnostics -I. -DETCDLAB_{VERSION,SOURCE_DIR,PROGRAM}='"text"' -DNS3_{LOG,ASSERT}_ENABLE \
+        -std=c++20 -fno-caret-diagnostics -I. -Ihelper -DETCDLAB_{VERSION,SOURCE_DIR,PROGRAM}='"text"' -DNS3_{LOG,ASSERT}_ENABLE \
         < <(find "$work" -maxdepth 1 -name '*.cc')
 fi
 echo "Linted: ${#cpp[@]} C++, ${#shell[@]} shell, ${#python[@]} Python, ${#web[@]} for the web"

@@ -87,7 +87,8 @@ Describe(SummaryVisitor& v, Utilization& u)
 {
     v.Field({"resource",
              "",
-             "`cpu`, `disk`, `link`, `line`, or if none of these is saturated, `window`, and `network` in an ns-3 program"},
+             "`cpu`, `disk`, `link`, `line`, or if none of these is saturated, `window`, and "
+             "`network` in an ns-3 program"},
             u.resource);
     v.Field({"at", "", "a node, the direction of a link, or a key of `lines`"}, u.at);
     v.Field({"utilization", "", "the fraction of its capacity that was used"}, u.share);
@@ -302,7 +303,9 @@ Describe(SummaryVisitor& v, Summary& s)
             OnlyIf(!f.defaults.empty()));
     v.Field({"seed", "", "the random seed"}, f.seed);
     v.Field({"accounting", "", "the model of a forwarded write: `etcd` or `thesis`"}, f.accounting);
-    v.Field({"transport", "", "the scenario's transport; `ns-3` in an ns-3 program"}, f.transport, InFile::NEWER);
+    v.Field({"transport", "", "the scenario's transport; `ns-3` in an ns-3 program"},
+            f.transport,
+            InFile::NEWER);
     v.Field({"simulated_time_s", "s", "time at which the last request ended"}, f.simulatedTime);
     v.Field({"leader", "", "the leader at the end of the run; empty if there was none"}, f.leader);
     v.Field({"warnings", "", "[warnings](warnings.md) about the scenario or the result"},

@@ -66,7 +66,8 @@ std::size_t
 ScreenWidth(const std::string& text)
 {
 #ifdef ETCDLAB_NS3_MODULE // it needs no utf8proc, and counts the bytes that begin a character
-    return static_cast<std::size_t>(std::ranges::count_if(text, [](char c) { return (c & 0xc0) != 0x80; }));
+    return static_cast<std::size_t>(
+        std::ranges::count_if(text, [](char c) { return (c & 0xc0) != 0x80; }));
 #else
     const auto* bytes = reinterpret_cast<const utf8proc_uint8_t*>(text.data());
     std::size_t width = 0;

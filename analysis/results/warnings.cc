@@ -326,9 +326,12 @@ AddOutcomeWarnings(const Scenario& scenario,
             result.requests, std::string_view(NEVER_COMPLETED), &RequestRecord::outcome);
         stuck > 0)
     {
-        warnings.push_back({"never-completed",
-                            SpokenCount(static_cast<std::uint64_t>(stuck), "request") +
-                                (scenario.HasOwnNetwork() ? " had long been waiting when the client stopped" : " would have waited forever") + ", which counts as a failure"});
+        warnings.push_back(
+            {"never-completed",
+             SpokenCount(static_cast<std::uint64_t>(stuck), "request") +
+                 (scenario.HasOwnNetwork() ? " had long been waiting when the client stopped"
+                                           : " would have waited forever") +
+                 ", which counts as a failure"});
     }
     for (const auto& release : result.kubernetes ? std::span(result.kubernetes->releases)
                                                  : std::span<const kube::ReleaseResult>())
@@ -375,7 +378,8 @@ BottleneckText(const Utilization& bottleneck, const std::string& leader)
     }
     if (resource == Utilization::NETWORK)
     {
-        return "probably the network, which etcdlab does not measure in an ns-3 program, because no "
+        return "probably the network, which etcdlab does not measure in an ns-3 program, because "
+               "no "
                "member's CPU or disk bandwidth is saturated";
     }
     if (resource == Utilization::LINE)

@@ -19,21 +19,22 @@ namespace
 void
 RequireLoad(const ProgramWorld& world, const RunResult& result)
 {
-    if (!std::ranges::all_of(result.requests, &RequestRecord::warmup))
+    const bool hadLeader = !result.facts.outcomes->reigns.empty();
+    if (hadLeader && !std::ranges::all_of(result.requests, &RequestRecord::warmup))
     {
         return;
     }
-    const auto& members = world.GetMembers();
     const auto* kubernetes = world.GetKubernetes();
     const std::string reason =
         world.GetScenario().topology.apiServers.empty() ? "the cluster has no client"
-        : std::ranges::none_of(members, [](const auto& member) { return member->IsReady(); })
-            ? "no member serves clients. Check the routes between their nodes, their start and stop times, and that "
-              "ElectionTimeout is well above their RTTs"
-        : kubernetes != nullptr
-            ? "the Kubernetes cluster has not settled. Check the routes of the API servers, or simulate longer"
-        : result.requests.empty() ? "the clients got no response. Check their routes and start times"
-                                  : "the clients were still in their warm-up. Simulate longer, or lower Warmup";
+        : !hadLeader ? "the members elected no leader. Check the routes between their nodes, their "
+                       "start and stop times, and that "
+                       "ElectionTimeout is well above their RTTs"
+        : kubernetes != nullptr ? "the Kubernetes cluster has not settled. Check the routes of the "
+                                  "API servers, or simulate longer"
+        : result.requests.empty()
+            ? "the clients got no response. Check their routes and start times"
+            : "the clients were still in their warm-up. Simulate longer, or lower Warmup";
     throw RunError("there are no results after " + Format(result.facts.simulatedTime) +
                    " of simulated time: " + reason);
 }
@@ -95,7 +96,8 @@ ResultHelper::ResultHelper(const ns3::ApplicationContainer& members)
     }
     m_state->world = world;
     world->OnPrepared([state = m_state] {
-        state->collector.emplace(*state->world.lock(), RunCollector::Options{.samples = true, .judges = true});
+        state->collector.emplace(*state->world.lock(),
+                                 RunCollector::Options{.samples = true, .judges = true});
     });
     world->OnLoadEnded([state = m_state] {
         state->collector->Collect(state->result);
@@ -123,7 +125,8 @@ ResultHelper::GetResult()
     const auto world = m_state->world.lock();
     if (!world || !m_state->collector)
     {
-        throw InputError("ResultHelper", "ask for results after Simulator::Run and before Simulator::Destroy");
+        throw InputError("ResultHelper",
+                         "ask for results after Simulator::Run and before Simulator::Destroy");
     }
     world->EndLoad();
     RequireLoad(*world, result);
@@ -161,7 +164,11 @@ ResultHelper::Write(const std::filesystem::path& directory)
         throw;
     }
     auto& result = m_state->result;
-    result.facts.scenario = (std::filesystem::absolute(directory) / "").lexically_normal().parent_path().filename().string();
+    result.facts.scenario = (std::filesystem::absolute(directory) / "")
+                                .lexically_normal()
+                                .parent_path()
+                                .filename()
+                                .string();
     WriteResults(directory, result);
     for (const auto& warning : result.facts.warnings)
     {

@@ -30,7 +30,7 @@ class ResultHelper
     /**
      * The results, after a check of linearizability and durability.
      *
-     * @throws RunError if no measured request has ended
+     * @throws RunError if there never was a leader, or no measured request has ended
      * @throws Violation if the check fails
      */
     const RunResult& GetResult();

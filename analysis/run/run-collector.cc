@@ -217,7 +217,8 @@ RunCollector::Collect(RunResult& result)
     }
     CollectKubernetes(m_world, result);
     result.facts.outcomes = m_outcomes.Finish(result.requests);
-    if (const auto followed = LeaderAt(result.facts.outcomes->reigns, m_world.GetEnd()); !followed.empty())
+    if (const auto followed = LeaderAt(result.facts.outcomes->reigns, m_world.GetEnd());
+        !followed.empty())
     {
         result.facts.leader = followed; // a paused former leader also takes itself for one
     }

@@ -37,7 +37,9 @@ ScenarioWith(const std::vector<std::string>& members, const ClientConfig& client
 
 /// @param type whose attributes the scenario has
 Scenario
-ReadBack(const std::string& type, const Scenario& scenario, const std::vector<std::string>& settings = {})
+ReadBack(const std::string& type,
+         const Scenario& scenario,
+         const std::vector<std::string>& settings = {})
 {
     try
     {
@@ -51,13 +53,16 @@ ReadBack(const std::string& type, const Scenario& scenario, const std::vector<st
         {
             throw InputError("EtcdClusterHelper::Install", error.Problem());
         }
-        if (section == pointer || !(section == "/member" || section == "/proxy" || section == "/client" ||
-                                    section == "/workload" || section == "/kubernetes"))
+        if (section == pointer ||
+            !(section == "/member" || section == "/proxy" || section == "/client" ||
+              section == "/workload" || section == "/kubernetes"))
         {
             throw InputError(type, error.what()); // it names a place in another file
         }
         auto key = pointer.substr(section.size() + 1);
-        key.erase(std::min({key.size(), key.find("/0"), key.starts_with("parameters") ? key.find('/') : key.size()}));
+        key.erase(std::min({key.size(),
+                            key.find("/0"),
+                            key.starts_with("parameters") ? key.find('/') : key.size()}));
         std::ranges::replace(key, '/', '_');
         throw InputError(type + "::" + AttributeName(key), error.Problem());
     }
@@ -78,7 +83,9 @@ CheckMemberAttributes(const std::vector<std::string>& members, const MemberConfi
 }
 
 void
-CheckProxyAttributes(const std::vector<std::string>& members, std::uint16_t port, ProxyConfig config)
+CheckProxyAttributes(const std::vector<std::string>& members,
+                     std::uint16_t port,
+                     ProxyConfig config)
 {
     if (!config.OnApiServers())
     {

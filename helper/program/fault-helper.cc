@@ -41,9 +41,13 @@ FaultHelper::CrashLeader(ns3::Time at, ns3::Time duration) const
 }
 
 void
-FaultHelper::SlowDisk(const ns3::Ptr<ns3::Node>& node, ns3::Time latency, ns3::Time at, ns3::Time duration) const
+FaultHelper::SlowDisk(const ns3::Ptr<ns3::Node>& node,
+                      ns3::Time latency,
+                      ns3::Time at,
+                      ns3::Time duration) const
 {
-    Schedule({"slow-disk", {{"target", Installation::Get().NameOf(node)}, {"latency", ToDuration(latency)}}},
+    Schedule({"slow-disk",
+              {{"target", Installation::Get().NameOf(node)}, {"latency", ToDuration(latency)}}},
              at,
              duration);
 }
@@ -60,7 +64,9 @@ FaultHelper::Partition(const ns3::NodeContainer& one,
                        ns3::Time at,
                        ns3::Time duration) const
 {
-    Schedule({"partition", {{"groups", NodeGroups{NamesOfNodes(one), NamesOfNodes(other)}}}}, at, duration);
+    Schedule({"partition", {{"groups", NodeGroups{NamesOfNodes(one), NamesOfNodes(other)}}}},
+             at,
+             duration);
 }
 
 void
@@ -72,7 +78,9 @@ FaultHelper::Add(const std::string& fault, ns3::Time at) const
         const auto& entry = EntryOf("fault", type.name);
         if (entry.Find("link") != nullptr || type.name == "site-loss" || type.name == "add-member")
         {
-            throw std::invalid_argument(type.name + " needs the topology of a scenario. To fail a link, change your own devices");
+            throw std::invalid_argument(
+                type.name +
+                " needs the topology of a scenario. To fail a link, change your own devices");
         }
         Schedule(type, at, {});
     }

@@ -18,9 +18,7 @@ class Installation::NamedNodes : public Wan
   public:
     using Wan::NameNode;
 
-    void Install() override
-    {
-    }
+    void Install() override {}
 
     void Block(const std::string& from, const std::string& to) override
     {
@@ -159,8 +157,9 @@ Installation::WorldOf(const ns3::ApplicationContainer& servers) const
             return world;
         }
     }
-    throw InputError(Mismatch("members or proxies of one cluster, as Install(NodeContainer) returns them",
-                              servers.GetN() == 0 ? "none" : "other applications"));
+    throw InputError(
+        Mismatch("members or proxies of one cluster, as Install(NodeContainer) returns them",
+                 servers.GetN() == 0 ? "none" : "other applications"));
 }
 
 } // namespace etcdlab

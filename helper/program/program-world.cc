@@ -177,7 +177,8 @@ ProgramWorld::EndpointsOf(const std::string& client) const
     const auto attribute = application->GetInstanceTypeId().GetName() + "::Endpoints";
     if (choice == "local" && own == all.end())
     {
-        throw InputError(attribute, "\"local\" needs one of the helper's servers on the node of " + name);
+        throw InputError(attribute,
+                         "\"local\" needs one of the helper's servers on the node of " + name);
     }
     if (choice == "proxy" && !MembersAmong(all).empty())
     {
@@ -264,9 +265,11 @@ void
 ProgramWorld::DescribeApiServers()
 {
     const auto config = m_apiServers.front()->GetConfig();
-    if (!std::ranges::all_of(m_apiServers, [&](const auto& each) { return each->GetConfig() == config; }))
+    if (!std::ranges::all_of(m_apiServers,
+                             [&](const auto& each) { return each->GetConfig() == config; }))
     {
-        throw InputError("etcdlab::ApiServer", "the API servers of one cluster need the same attributes");
+        throw InputError("etcdlab::ApiServer",
+                         "the API servers of one cluster need the same attributes");
     }
     const auto members = MembersAmong(EndpointsOf(m_installedClients.front().name));
     described.kubernetes = CheckApiServerAttributes(members, config);
@@ -288,10 +291,12 @@ ProgramWorld::SetUpProxies()
             config.listenPort == described.Member(name).clientPort)
         {
             throw InputError("etcdlab::TcpProxy::ListenPort",
-                             "member " + name + " listens on port " + std::to_string(config.listenPort) +
+                             "member " + name + " listens on port " +
+                                 std::to_string(config.listenPort) +
                                  " of the same node: expected another port");
         }
-        proxy.SetUp({&m_network, ProxyTargets(config, members), described.client.tls.value_or(false)});
+        proxy.SetUp(
+            {&m_network, ProxyTargets(config, members), described.client.tls.value_or(false)});
         FollowCpu(proxy, name);
         described.proxy = described.proxy.value_or(config);
         described.proxy->listenAddress.resize(i);
@@ -326,7 +331,8 @@ ProgramWorld::SetUpApiServers()
     {
         auto& application = *m_apiServers[i];
         const auto endpoints = EndpointsOf(m_installedClients[i].name);
-        application.SetUp(m_kubernetes->Add(application.GetNode(), endpoints, application.GetStreams()));
+        application.SetUp(
+            m_kubernetes->Add(application.GetNode(), endpoints, application.GetStreams()));
     }
     BeginKubernetesWhenReady();
 }

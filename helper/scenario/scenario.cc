@@ -67,9 +67,10 @@ Scenario::LeavesLatencyToChance() const
     const auto isRandom = [](const auto& link) {
         return link.second.loss.value > 0 || link.second.jitter > Duration(0);
     };
-    return HasOwnNetwork() || FreeOfCharge().size() < 2 || std::any_of(all.begin(), all.end(), isRandom) ||
-           !background.empty() || MixedOperations(workload).size() != 1 ||
-           workload.arrivals != "even" || workload.valueDistribution != "constant";
+    return HasOwnNetwork() || FreeOfCharge().size() < 2 ||
+           std::any_of(all.begin(), all.end(), isRandom) || !background.empty() ||
+           MixedOperations(workload).size() != 1 || workload.arrivals != "even" ||
+           workload.valueDistribution != "constant";
 }
 
 std::vector<std::string>

@@ -43,10 +43,11 @@ KvClient::GetTypeId()
                                         "A request has ended. Argument: its record.",
                                         ns3::MakeTraceSourceAccessor(&KvClient::m_requestTrace),
                                         "etcdlab::RequestRecord::TracedCallback")
-                        .AddTraceSource("Finished",
-                                        "The last request has ended, or the client was stopped before that.",
-                                        ns3::MakeTraceSourceAccessor(&KvClient::m_finishedTrace),
-                                        "etcdlab::KvClient::FinishedTracedCallback");
+                        .AddTraceSource(
+                            "Finished",
+                            "The last request has ended, or the client was stopped before that.",
+                            ns3::MakeTraceSourceAccessor(&KvClient::m_finishedTrace),
+                            "etcdlab::KvClient::FinishedTracedCallback");
         AttributeDeclarer(type, &KvClient::m_clientConfig);
         AttributeDeclarer(type, &KvClient::m_workloadConfig);
         return type;

@@ -41,13 +41,16 @@ main(int argc, char* argv[])
     PointToPointHelper bottleneck;
     bottleneck.SetDeviceAttribute("DataRate", StringValue("10Mbps"));
     bottleneck.SetChannelAttribute("Delay", StringValue("10ms"));
-    bottleneck.SetQueue("ns3::DropTailQueue", "MaxSize", StringValue("1p")); // packets wait in the qdisc
+    bottleneck.SetQueue(
+        "ns3::DropTailQueue", "MaxSize", StringValue("1p")); // packets wait in the qdisc
     PointToPointDumbbellHelper dumbbell(3, access, 3, access, bottleneck);
     dumbbell.InstallStack(InternetStackHelper());
     TrafficControlHelper queues;
     queues.SetRootQueueDisc(qdisc);
     queues.Install({dumbbell.GetLeft()->GetDevice(0), dumbbell.GetRight()->GetDevice(0)});
-    dumbbell.AssignIpv4Addresses({"10.1.0.0", "255.255.255.0"}, {"10.2.0.0", "255.255.255.0"}, {"10.3.0.0", "255.255.255.0"});
+    dumbbell.AssignIpv4Addresses({"10.1.0.0", "255.255.255.0"},
+                                 {"10.2.0.0", "255.255.255.0"},
+                                 {"10.3.0.0", "255.255.255.0"});
     Ipv4GlobalRoutingHelper::PopulateRoutingTables();
 
     const std::uint16_t bulkPort = 5001;
@@ -55,12 +58,15 @@ main(int argc, char* argv[])
     {
         const InetSocketAddress sink(dumbbell.GetRightIpv4Address(2), bulkPort);
         PacketSinkHelper("ns3::TcpSocketFactory", sink).Install(dumbbell.GetRight(2));
-        BulkSendHelper("ns3::TcpSocketFactory", sink).Install(dumbbell.GetLeft(2)).Start(Seconds(1));
+        BulkSendHelper("ns3::TcpSocketFactory", sink)
+            .Install(dumbbell.GetLeft(2))
+            .Start(Seconds(1));
     }
 
     etcdlab::EtcdClusterHelper cluster;
     cluster.SetLeader(dumbbell.GetLeft(0));
-    const auto members = cluster.Install({dumbbell.GetLeft(0), dumbbell.GetRight(0), dumbbell.GetRight(1)});
+    const auto members =
+        cluster.Install({dumbbell.GetLeft(0), dumbbell.GetRight(0), dumbbell.GetRight(1)});
     etcdlab::KvClientHelper(members).Install(dumbbell.GetLeft(1)).Start(Seconds(3));
     etcdlab::ResultHelper recorder(members);
     recorder.StopSimulatorAfterLoad();
@@ -79,8 +85,9 @@ main(int argc, char* argv[])
         const auto flow = classifier->FindFlow(id);
         if (stats.rxBytes > 100'000)
         {
-            std::cout << flow.sourceAddress << ":" << flow.sourcePort << " -> " << flow.destinationAddress << ":"
-                      << flow.destinationPort << ": " << stats.rxBytes / 1000 << " kB, mean delay "
+            std::cout << flow.sourceAddress << ":" << flow.sourcePort << " -> "
+                      << flow.destinationAddress << ":" << flow.destinationPort << ": "
+                      << stats.rxBytes / 1000 << " kB, mean delay "
                       << 1000 * stats.delaySum.GetSeconds() / stats.rxPackets << " ms\n";
         }
     }

@@ -14,7 +14,8 @@ int
 main(int argc, char* argv[])
 {
     Config::SetDefault("etcdlab::ApiServer::Profile", StringValue("kube-prometheus-stack"));
-    Config::SetDefault("etcdlab::ApiServer::Duration", TimeValue(Seconds(0))); // end with the install
+    Config::SetDefault("etcdlab::ApiServer::Duration",
+                       TimeValue(Seconds(0))); // end with the install
 
     Time rtt = MilliSeconds(20);
     std::string results = "results/helm";
@@ -42,7 +43,8 @@ main(int argc, char* argv[])
     recorder.Write(results);
     for (const auto& release : recorder.GetResult().kubernetes.value().releases)
     {
-        std::cout << release.release << (release.error.empty() ? ": installed in " : ": failed after ")
+        std::cout << release.release
+                  << (release.error.empty() ? ": installed in " : ": failed after ")
                   << etcdlab::ToSeconds(release.end - release.start) << " s\n";
     }
     Simulator::Destroy();

@@ -46,7 +46,8 @@ main(int argc, char* argv[])
     etcdlab::EtcdClusterHelper cluster;
     cluster.SetLeader(etcd.Get(1));
     const ApplicationContainer members = cluster.Install(etcd);
-    const ApplicationContainer servers = proxy ? etcdlab::TcpProxyHelper(members).Install(api) : members;
+    const ApplicationContainer servers =
+        proxy ? etcdlab::TcpProxyHelper(members).Install(api) : members;
     etcdlab::KvClientHelper(servers).Install(api).Start(Seconds(10));
     etcdlab::ResultHelper recorder(members);
     recorder.StopSimulatorAfterLoad();

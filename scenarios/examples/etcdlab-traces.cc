@@ -61,7 +61,9 @@ main(int argc, char* argv[])
         star.GetHub()->GetObject<Ipv6>()->SetAttribute("IpForward", BooleanValue(true));
         for (std::uint32_t i = 0; i < star.SpokeCount(); ++i)
         {
-            Ipv6StaticRoutingHelper().GetStaticRouting(star.GetSpokeNode(i)->GetObject<Ipv6>())->SetDefaultRoute(star.GetHubIpv6Address(i), 1);
+            Ipv6StaticRoutingHelper()
+                .GetStaticRouting(star.GetSpokeNode(i)->GetObject<Ipv6>())
+                ->SetDefaultRoute(star.GetHubIpv6Address(i), 1);
         }
     }
     else
@@ -72,7 +74,8 @@ main(int argc, char* argv[])
 
     etcdlab::EtcdClusterHelper cluster;
     cluster.SetLeader(star.GetSpokeNode(0));
-    const auto members = cluster.Install({star.GetSpokeNode(0), star.GetSpokeNode(1), star.GetSpokeNode(2)});
+    const auto members =
+        cluster.Install({star.GetSpokeNode(0), star.GetSpokeNode(1), star.GetSpokeNode(2)});
     etcdlab::KvClientHelper(members).Install(star.GetSpokeNode(3)).Start(Seconds(5));
     etcdlab::FaultHelper(members).Isolate(star.GetSpokeNode(0), Seconds(10), Seconds(5));
     etcdlab::ResultHelper recorder(members);
@@ -80,7 +83,8 @@ main(int argc, char* argv[])
 
     const std::string leader = "/NodeList/*/ApplicationList/*/$etcdlab::EtcdMember/Leader";
     Config::Connect(leader, MakeCallback(&LeaderChanged));
-    Config::Connect("/NodeList/*/ApplicationList/*/$etcdlab::KvClient/Request", MakeCallback(&RequestEnded));
+    Config::Connect("/NodeList/*/ApplicationList/*/$etcdlab::KvClient/Request",
+                    MakeCallback(&RequestEnded));
 
     Simulator::Stop(Minutes(5));
     Simulator::Run();

@@ -24,12 +24,19 @@ main(int argc, char* argv[])
     const NodeContainer client(1);
     const NodeContainer all(etcd, client);
     MobilityHelper mobility;
-    mobility.SetPositionAllocator("ns3::GridPositionAllocator", "DeltaX", DoubleValue(distance), "DeltaY", DoubleValue(distance), "GridWidth", UintegerValue(2));
+    mobility.SetPositionAllocator("ns3::GridPositionAllocator",
+                                  "DeltaX",
+                                  DoubleValue(distance),
+                                  "DeltaY",
+                                  DoubleValue(distance),
+                                  "GridWidth",
+                                  UintegerValue(2));
     mobility.Install(all);
 
     WifiHelper wifi;
     wifi.SetStandard(WIFI_STANDARD_80211a);
-    wifi.SetRemoteStationManager("ns3::ConstantRateWifiManager", "DataMode", StringValue("OfdmRate24Mbps"));
+    wifi.SetRemoteStationManager(
+        "ns3::ConstantRateWifiManager", "DataMode", StringValue("OfdmRate24Mbps"));
     YansWifiPhyHelper phy;
     phy.SetChannel(YansWifiChannelHelper::Default().Create());
     WifiMacHelper mac;

@@ -62,10 +62,13 @@ TEST_F(OwnNetwork, AttributesComeFromDefaultsHelpersAndConfigPaths)
     KvClientHelper helper(members);
     helper.SetAttribute("Balancer", ns3::StringValue("pinned[PinnedEndpoint=e1]"));
     helper.Install(clients.Get(0));
-    ns3::Config::Set("/NodeList/*/ApplicationList/*/$etcdlab::EtcdMember/DiskSyncMax", ns3::StringValue("5ms"));
-    ns3::Config::Set("/NodeList/*/ApplicationList/*/$etcdlab::EtcdMember/DiskSyncMin", ns3::StringValue("5ms"));
+    ns3::Config::Set("/NodeList/*/ApplicationList/*/$etcdlab::EtcdMember/DiskSyncMax",
+                     ns3::StringValue("5ms"));
+    ns3::Config::Set("/NodeList/*/ApplicationList/*/$etcdlab::EtcdMember/DiskSyncMin",
+                     ns3::StringValue("5ms"));
     // The leader's fsync runs in parallel with replication, and a follower's does not.
-    EXPECT_NEAR(MakeSummary(Simulate(members)).latency.at("put").at("e1").min, AT_LEADER_MS + 5, WITHIN_MS);
+    EXPECT_NEAR(
+        MakeSummary(Simulate(members)).latency.at("put").at("e1").min, AT_LEADER_MS + 5, WITHIN_MS);
 }
 
 TEST_F(OwnNetwork, AProxyLeadsToTheLeader)
@@ -191,7 +194,8 @@ TEST_F(OwnNetwork, AnApiServerInstallsARelease)
     auto server = ApiServerHelper(members).Install(clients.Get(0));
     server.Start(ns3::Seconds(7));
     Duration began{0};
-    server.Get(0)->TraceConnectWithoutContext("Began", ns3::Callback<void>([&began] { began = Now(); }));
+    server.Get(0)->TraceConnectWithoutContext("Began",
+                                              ns3::Callback<void>([&began] { began = Now(); }));
     const auto result = Simulate(members);
     EXPECT_GT(began, 8s);
     ASSERT_EQ(result.kubernetes->releases.size(), 1U);
@@ -256,7 +260,8 @@ class OwnWan : public OwnNetwork
     }
 
     /// The latency of a put through a proxy, which starts at 5 s.
-    Duration PutLatency(const std::function<void(const std::vector<ns3::Ptr<EtcdMember>>&)>& before = {})
+    Duration PutLatency(
+        const std::function<void(const std::vector<ns3::Ptr<EtcdMember>>&)>& before = {})
     {
         cluster.SetConfig("e1", IdealMember());
         const auto members = cluster.Install(wan, {"e1"});
@@ -301,7 +306,8 @@ TEST_F(OwnWan, APartitionWorksOnDevicesOfTheProgram)
     std::optional<FaultInjector> faults;
     const auto latency = PutLatency([&](const auto& members) {
         faults.emplace(wan, members);
-        faults->Add({4900ms, {"partition", {{"groups", NodeGroups{{"e1"}}}, {"for", Duration(3s)}}}});
+        faults->Add(
+            {4900ms, {"partition", {{"groups", NodeGroups{{"e1"}}}, {"for", Duration(3s)}}}});
         faults->Start();
     });
     EXPECT_GT(latency, 2900ms);
@@ -324,7 +330,8 @@ TEST(Ns3Attributes, AllTypesAreInOneGroup)
 
 TEST(Ns3Attributes, TheManualListsThem)
 {
-    EXPECT_EQ(AttributeReference(), ReadFile(ETCDLAB_SOURCE_DIR "/docs/reference/ns3-attributes.md"))
+    EXPECT_EQ(AttributeReference(),
+              ReadFile(ETCDLAB_SOURCE_DIR "/docs/reference/ns3-attributes.md"))
         << "test/renew.sh regenerates it";
 }
 

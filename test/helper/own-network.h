@@ -6,7 +6,6 @@
 #include "helper/etcd-cluster-helper.h"
 #include "helper/kv-client-helper.h"
 
-#include <gtest/gtest.h>
 #include <ns3/config.h>
 #include <ns3/internet-stack-helper.h>
 #include <ns3/ipv4-address-helper.h>
@@ -17,6 +16,8 @@
 #include <ns3/rng-seed-manager.h>
 #include <ns3/simulator.h>
 #include <ns3/string.h>
+
+#include <gtest/gtest.h>
 
 namespace etcdlab
 {

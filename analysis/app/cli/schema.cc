@@ -30,13 +30,17 @@ AddSchemaCommand(CLI::App& app)
     auto results = std::make_shared<bool>(false);
     command->add_flag("--results", *results, "Print the keys and columns of results as Markdown");
     auto attributes = std::make_shared<bool>(false);
-    command->add_flag("--attributes", *attributes, "Print the ns-3 attributes and trace sources as Markdown");
+    command->add_flag(
+        "--attributes", *attributes, "Print the ns-3 attributes and trace sources as Markdown");
     command->callback([profiles, reference, results, attributes] {
         if (*attributes)
         {
             if (*profiles || *reference || *results)
             {
-                throw CLI::ExcludesError("--attributes", *profiles ? "--profiles" : *reference ? "--reference" : "--results");
+                throw CLI::ExcludesError("--attributes",
+                                         *profiles    ? "--profiles"
+                                         : *reference ? "--reference"
+                                                      : "--results");
             }
             std::cout << AttributeReference();
             return;

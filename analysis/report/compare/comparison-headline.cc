@@ -97,6 +97,12 @@ FirstLeaders(const std::vector<Summary>& runs)
     return leaders;
 }
 
+bool
+IsOfProgram(const study::Side& side)
+{
+    return side.seeds.front().facts.transport == Scenario::OWN_NETWORK;
+}
+
 /// With one seed, a difference may only show which member happened to win the first election.
 std::string
 ElectionCaveat(const std::vector<study::Side>& sides)
@@ -106,14 +112,17 @@ ElectionCaveat(const std::vector<study::Side>& sides)
     for (const auto& side : sides)
     {
         runs.push_back(side.seeds.front());
-        elected = elected || (side.scenario && side.scenario->leader.empty());
+        elected = elected || IsOfProgram(side) || (side.scenario && side.scenario->leader.empty());
     }
     const auto leaders = FirstLeaders(runs);
     return !elected || sides.front().seeds.size() > 1 || leaders.size() < 2
                ? ""
-               : fmt::format("The runs elected different leaders ({}), which alone can cause this "
-                             "difference: add --set leader=MEMBER or --replications 10.",
-                             output::Join(leaders, ", "));
+               : fmt::format(
+                     "The runs {} different leaders ({}), which alone can cause this difference{}.",
+                     IsOfProgram(sides.front()) ? "had" : "elected",
+                     output::Join(leaders, ", "),
+                     IsOfProgram(sides.front()) ? ""
+                                                : ": add --set leader=MEMBER or --replications 10");
 }
 
 /// With one seed each, a difference in mean latency is in doubt if the runs' own intervals overlap.
@@ -140,9 +149,11 @@ ChanceCaveat(const study::Subject& subject, const study::Side& one, const study:
             overlap = true;
         }
     }
-    return overlap ? "The confidence intervals overlap, so this difference may be chance: add "
-                     "--replications 10."
-                   : "";
+    return overlap
+               ? fmt::format(
+                     "The confidence intervals overlap, so this difference may be chance: {}.",
+                     IsOfProgram(one) ? "try other values of --RngRun" : "add --replications 10")
+               : "";
 }
 
 /// "a completed 219 of 300 requests per second"; empty if no seed was overloaded.

@@ -192,13 +192,16 @@ std::vector<Part>
 CompareSummaries(const std::vector<Summary>& summaries)
 {
     Precondition(!summaries.empty(), "a comparison has a run");
-    return {FieldsPart(SingleRunFields(summaries)),
-            ColumnsPart(LatencyRows(summaries), 2),
-            ColumnsPart(EventTable(summaries)),
-            ColumnsPart(MetricsTable(summaries), 2),
-            TextPart(summaries.size() < 2 ? ""
-                                          : "Differences between single runs can be noise. Add "
-                                            "--replications 10 to get confidence intervals.")};
+    return {
+        FieldsPart(SingleRunFields(summaries)),
+        ColumnsPart(LatencyRows(summaries), 2),
+        ColumnsPart(EventTable(summaries)),
+        ColumnsPart(MetricsTable(summaries), 2),
+        TextPart(summaries.size() < 2 ? ""
+                 : summaries.front().facts.transport == Scenario::OWN_NETWORK
+                     ? "Differences between single runs can be noise. Try other values of --RngRun."
+                     : "Differences between single runs can be noise. Add "
+                       "--replications 10 to get confidence intervals.")};
 }
 
 Rows

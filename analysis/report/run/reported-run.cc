@@ -192,7 +192,8 @@ std::string
 ReportedRun::WhyNotRepeatable() const
 {
     return summary.facts.emulation ? "these results come from real etcd members"
-           : summary.facts.transport == Scenario::OWN_NETWORK ? "these results come from an ns-3 program"
+           : summary.facts.transport == Scenario::OWN_NETWORK
+               ? "these results come from an ns-3 program"
            : summary.facts.version != ETCDLAB_VERSION
                ? "these results were written by etcdlab " + summary.facts.version +
                      ", and this is " ETCDLAB_VERSION

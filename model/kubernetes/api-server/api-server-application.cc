@@ -20,17 +20,19 @@ ApiServerApplication::GetTypeId()
                 .SetParent<ns3::Application>()
                 .SetGroupName("etcdlab")
                 .AddConstructor<Self>()
-                .AddAttribute("Profile",
-                              "The workload profile that each release runs: a JSON file, or the name of "
-                              "a built-in profile. If empty, there is only background traffic",
-                              ns3::StringValue(),
-                              ns3::MakeStringAccessor(&Self::m_profile),
-                              ns3::MakeStringChecker())
-                .AddAttribute("Parameters",
-                              "Values of the profile's parameters, each as name=value, separated by spaces",
-                              ns3::StringValue(),
-                              ns3::MakeStringAccessor(&Self::m_parameters),
-                              ns3::MakeStringChecker())
+                .AddAttribute(
+                    "Profile",
+                    "The workload profile that each release runs: a JSON file, or the name of "
+                    "a built-in profile. If empty, there is only background traffic",
+                    ns3::StringValue(),
+                    ns3::MakeStringAccessor(&Self::m_profile),
+                    ns3::MakeStringChecker())
+                .AddAttribute(
+                    "Parameters",
+                    "Values of the profile's parameters, each as name=value, separated by spaces",
+                    ns3::StringValue(),
+                    ns3::MakeStringAccessor(&Self::m_parameters),
+                    ns3::MakeStringChecker())
                 .AddTraceSource("Began",
                                 "The Kubernetes cluster has settled, and the releases start.",
                                 ns3::MakeTraceSourceAccessor(&Self::m_beganTrace),

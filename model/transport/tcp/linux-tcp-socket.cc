@@ -323,7 +323,8 @@ LinuxTcpSocket::SendDataPacket(SequenceNumber32 sequence, std::uint32_t maxSize,
     }
     const SequenceNumber32 acked = m_txBuffer->HeadSequence();
     const SequenceNumber32 next = std::max(m_tcb->m_highTxMark.Get(), sequence + sent);
-    static_cast<LinuxCubic&>(control).Sent(static_cast<std::uint32_t>(next - acked), acked, next, *m_tcb);
+    static_cast<LinuxCubic&>(control).Sent(
+        static_cast<std::uint32_t>(next - acked), acked, next, *m_tcb);
     return sent;
 }
 

@@ -43,7 +43,8 @@ struct Connection
 };
 
 /// The client's address and port, the server's, and the node if both are on its loopback.
-using ConnectionKey = std::tuple<Ipv6Address, std::uint16_t, Ipv6Address, std::uint16_t, std::uint32_t>;
+using ConnectionKey =
+    std::tuple<Ipv6Address, std::uint16_t, Ipv6Address, std::uint16_t, std::uint32_t>;
 
 /// The IP address and the port of a socket address. IPv4 addresses are mapped to IPv6.
 std::pair<Ipv6Address, std::uint16_t>
@@ -394,8 +395,7 @@ Accept(const std::shared_ptr<TcpNetwork::State>& state,
        const Ptr<Socket>& socket,
        const Address& from)
 {
-    const auto key = MakeKey(
-        from, LocalAddress(socket), socket->GetNode()->GetId());
+    const auto key = MakeKey(from, LocalAddress(socket), socket->GetNode()->GetId());
     std::shared_ptr<Connection> connection;
     if (auto found = state->unaccepted.extract(key))
     {

@@ -71,7 +71,8 @@ TEST_F(OwnFaults, SlowDisksDelayTheQuorum)
     const auto members = Install();
     FaultHelper(members).SlowDisk(etcd.Get(1), ns3::MilliSeconds(7), ns3::Seconds(2));
     FaultHelper(members).Add("slow-disk[Target=e3|Latency=7ms]", ns3::Seconds(2));
-    EXPECT_NEAR(MakeSummary(Simulate(members)).latency.at("put").at("e1").p50, AT_LEADER_MS + 7, WITHIN_MS);
+    EXPECT_NEAR(
+        MakeSummary(Simulate(members)).latency.at("put").at("e1").p50, AT_LEADER_MS + 7, WITHIN_MS);
 }
 
 TEST_F(OwnFaults, ThoseThatCannotApplyAreRefused)
@@ -129,7 +130,7 @@ TEST_F(OwnNetwork, ARunWithoutRequestsSaysWhy)
     FaultHelper(members).Partition(etcd.Get(0), {etcd.Get(1), etcd.Get(2)}, ns3::Seconds(0));
     FaultHelper(members).Partition(etcd.Get(1), etcd.Get(2), ns3::Seconds(0));
     const auto message = WhatIsThrown<RunError>([&] { Simulate(members, 30); });
-    EXPECT_NE(message.find("no member serves clients"), std::string::npos) << message;
+    EXPECT_NE(message.find("elected no leader"), std::string::npos) << message;
 }
 
 } // namespace
