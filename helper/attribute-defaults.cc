@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "helper/attribute-defaults.h"
 
+#include "helper/scenario/document.h"
 #include "model/base/cpu-profile.h"
 #include "model/base/errors.h"
 #include "model/base/nearest.h"
 #include "model/simulator/clock.h"
 #include "model/storage/disk-profile.h"
 
+#include <ns3/string.h>
 #include <ns3/tcp-socket-base.h>
 #include <ns3/uinteger.h>
 
@@ -73,6 +75,41 @@ TakeSocketDefault(const char* name, Duration& field)
 } // namespace
 
 void
+SetCheckedAttribute(ns3::ObjectBase& object,
+                    const std::string& name,
+                    const ns3::AttributeValue& value)
+{
+    const auto type = object.GetInstanceTypeId();
+    const auto* text = dynamic_cast<const ns3::StringValue*>(&value);
+    ns3::TypeId::AttributeInformation attribute;
+    if (text == nullptr || !type.LookupAttributeByName(name, &attribute))
+    {
+        object.SetAttribute(name, value);
+    }
+    else if (!object.SetAttributeFailSafe(name, value))
+    {
+        const auto example = attribute.originalInitialValue->SerializeToString(attribute.checker);
+        throw InputError(
+            type.GetName() + "::" + name,
+            Mismatch("a valid value" + (example.empty() ? "" : ", such as " + Quoted(example)),
+                     Quoted(text->Get())));
+    }
+}
+
+void
+CheckChangedDefaults(ns3::ObjectBase& object)
+{
+    const auto type = object.GetInstanceTypeId();
+    for (std::size_t i = 0; i < type.GetAttributeN(); ++i)
+    {
+        if (const auto attribute = type.GetAttribute(i); HasChangedDefault(attribute))
+        {
+            SetCheckedAttribute(object, attribute.name, *attribute.initialValue);
+        }
+    }
+}
+
+void
 ApplyChangedDefaults(ns3::ObjectBase& object)
 {
     const auto type = object.GetInstanceTypeId();
@@ -88,7 +125,7 @@ ApplyChangedDefaults(ns3::ObjectBase& object)
         if (value->SerializeToString(attribute.checker) ==
             attribute.originalInitialValue->SerializeToString(attribute.checker))
         {
-            object.SetAttribute(attribute.name, *attribute.initialValue);
+            SetCheckedAttribute(object, attribute.name, *attribute.initialValue);
         }
     }
 }

@@ -7,8 +7,18 @@
 
 #include <ns3/object-base.h>
 
+#include <string>
+
 namespace etcdlab
 {
+
+/// ObjectBase::SetAttribute. @throws InputError for a text that the attribute cannot read
+void SetCheckedAttribute(ns3::ObjectBase& object,
+                         const std::string& name,
+                         const ns3::AttributeValue& value);
+
+/// Call for a new object. ns-3 has skipped the defaults that it cannot read. @throws InputError then
+void CheckChangedDefaults(ns3::ObjectBase& object);
 
 /// Call after SetConfig. Fields that it left at their defaults take those that a program has chosen
 /// with Config::SetDefault or on its command line.

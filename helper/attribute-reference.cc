@@ -33,12 +33,13 @@ DefaultCell(const ns3::TypeId::AttributeInformation& attribute)
     return text.empty() ? "empty" : "`" + text + "`";
 }
 
-/// The help of an attribute is that of its scenario key, where an unset value is null.
+/// The help of an attribute is that of its scenario key, which can be null, `auto` or a rate.
 std::string
-HelpCell(const std::string& help)
+HelpCell(std::string help)
 {
-    static const std::regex null("If null,");
-    return std::regex_replace(help, null, "If empty,");
+    help = std::regex_replace(help, std::regex("If null,"), "If empty,");
+    help = std::regex_replace(help, std::regex(R"(\. If it is omitted or `auto`.*)"), "");
+    return std::regex_replace(help, std::regex("With 0/s,"), "It is a number per second. With 0,");
 }
 
 std::string
@@ -71,7 +72,9 @@ AttributeReference()
            "module](../developers/ns3-module.md#attributes) "
            "explains how to set attributes.\n"
            "Each has the meaning of a [scenario key](scenario-keys.md): `ElectionTimeout` is "
-           "`election_timeout`.\n" +
+           "`election_timeout`.\n"
+           "The helpers refuse `ListenAddress` of a proxy, and `Timeout` and `Retry` of an API "
+           "server.\n" +
            SectionOfType(EtcdMember::GetTypeId()) + SectionOfType(KvClient::GetTypeId()) +
            SectionOfType(TcpProxy::GetTypeId()) + SectionOfType(ApiServerApplication::GetTypeId());
 }

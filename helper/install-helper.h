@@ -22,7 +22,7 @@ class InstallHelper
     /// Set an attribute of the applications that are installed later.
     void SetAttribute(const std::string& name, const ns3::AttributeValue& value)
     {
-        ns3::CreateObject<App>()->SetAttribute(name, value); // ns-3 reports an error here
+        SetCheckedAttribute(*ns3::CreateObject<App>(), name, value); // to report an error here
         m_attributes.emplace_back(name, value.Copy());
     }
 
@@ -53,6 +53,10 @@ class InstallHelper
         {
             application->SetConfig(configs...);
             ApplyChangedDefaults(*application);
+        }
+        else
+        {
+            CheckChangedDefaults(*application);
         }
         for (const auto& [name, value] : m_attributes)
         {

@@ -51,6 +51,8 @@ constexpr auto WARNING_KINDS = std::to_array<WarningKind>({
     {"unreachable-member",
      "a member serves no clients, because its RTT to the leader reaches etcd's peer dial timeout"},
     {"fault-not-reached", "the run ended before one of its faults began"},
+    {"fault-without-effect",
+     "a fault of an ns-3 program was over before the load began, or found no target"},
     {"never-completed", "some requests would have waited for ever"},
     {"release-failed", "a Helm release failed, so the run has no install time"},
     {"undecided", "the linearizability check gave up on some keys"},
@@ -319,8 +321,11 @@ AddOutcomeWarnings(const Scenario& scenario,
     {
         warnings.push_back(
             {"lagging-member",
-             member + " cannot keep up with the writes and its lag keeps growing, so the cluster "
-                      "would slow down or stop if another member failed"});
+             member +
+                 (scenario.HasOwnNetwork()
+                      ? " is cut off or cannot keep up with the writes"
+                      : " cannot keep up with the writes and its lag keeps growing") +
+                 ", so the cluster would slow down or stop if another member failed"});
     }
     if (const auto stuck = std::ranges::count(
             result.requests, std::string_view(NEVER_COMPLETED), &RequestRecord::outcome);

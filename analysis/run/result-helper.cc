@@ -1,81 +1,15 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/run/result-helper.h"
 
-#include "analysis/results/warnings.h"
+#include "analysis/run/program-result.h"
 #include "analysis/run/run-collector.h"
 #include "helper/program/installation.h"
 #include "model/simulator/clock.h"
 
-#include <algorithm>
 #include <iostream>
 
 namespace etcdlab
 {
-
-namespace
-{
-
-/// @throws RunError
-void
-RequireLoad(const ProgramWorld& world, const RunResult& result)
-{
-    const bool hadLeader = !result.facts.outcomes->reigns.empty();
-    if (hadLeader && !std::ranges::all_of(result.requests, &RequestRecord::warmup))
-    {
-        return;
-    }
-    const auto* kubernetes = world.GetKubernetes();
-    const std::string reason =
-        world.GetScenario().topology.apiServers.empty() ? "the cluster has no client"
-        : !hadLeader ? "the members elected no leader. Check the routes between their nodes, their "
-                       "start and stop times, and that "
-                       "ElectionTimeout is well above their RTTs"
-        : kubernetes != nullptr ? "the Kubernetes cluster has not settled. Check the routes of the "
-                                  "API servers, or simulate longer"
-        : result.requests.empty()
-            ? "the clients got no response. Check their routes and start times"
-            : "the clients were still in their warm-up. Simulate longer, or lower Warmup";
-    throw RunError("there are no results after " + Format(result.facts.simulatedTime) +
-                   " of simulated time: " + reason);
-}
-
-void
-AddStatistics(const ProgramWorld& world, RunResult& result)
-{
-    const auto& scenario = world.GetScenario();
-    result.fsyncBound.reset(); // it compares fsyncs with the RTT, which is unknown
-    if (world.ClientsAreAlike())
-    {
-        AddSteadyState(scenario, AnalyzeSteadyState(scenario, result), result);
-        return;
-    }
-    AddSteadyState(scenario, {.throughput = CompletionRate(result.requests)}, result);
-    result.facts.intervals.reset();
-    result.facts.offeredPerSecond.reset();
-    result.facts.warnings.push_back(
-        {"no-steady-state",
-         "the clients differ in their settings, start times or stop times, so the statistics mix "
-         "different loads, have no confidence intervals, and are not checked for overload"});
-}
-
-void
-FailUnfinishedReleases(KubernetesResult& kubernetes, Duration end)
-{
-    for (auto& release : kubernetes.releases)
-    {
-        if (!release.ended)
-        {
-            release.error = "the simulation was stopped before it finished";
-            release.end = end;
-            if (!release.phases.empty())
-            {
-                release.phases.back().end = end;
-            }
-        }
-    }
-}
-
-} // namespace
 
 struct ResultHelper::State
 {
@@ -131,11 +65,7 @@ ResultHelper::GetResult()
     world->EndLoad();
     RequireLoad(*world, result);
     m_state->collector->Judge(result);
-    if (result.kubernetes)
-    {
-        FailUnfinishedReleases(*result.kubernetes, result.facts.simulatedTime);
-    }
-    AddStatistics(*world, result);
+    CompleteProgramResult(*world, result);
     m_state->isComplete = true;
     return result;
 }

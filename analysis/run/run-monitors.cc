@@ -97,6 +97,10 @@ UtilizationMonitor::Finish(RunResult& result) const
     const auto rtt = RoundTrips(scenario).Largest().rtt;
     for (const auto& member : m_world.GetMembers())
     {
+        if (!member->HasStarted())
+        {
+            continue;
+        }
         const auto& name = member->GetName();
         const auto bandwidth =
             static_cast<double>(scenario.Member(name).disk.bandwidth.bitsPerSecond);

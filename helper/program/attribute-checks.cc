@@ -94,7 +94,6 @@ CheckProxyAttributes(const std::vector<std::string>& members,
     }
     auto scenario = ScenarioWith(members);
     scenario.member.clientPort = port;
-    config.targetPort = config.targetPort == ProxyConfig().targetPort ? port : config.targetPort;
     scenario.proxy = std::move(config);
     ReadBack("etcdlab::TcpProxy", scenario);
 }
@@ -113,6 +112,13 @@ kube::KubernetesConfig
 CheckApiServerAttributes(const std::vector<std::string>& members,
                          const ApiServerApplication::Config& config)
 {
+    if (config.client.timeout != ClientConfig().timeout ||
+        config.client.retry != ClientConfig().retry)
+    {
+        throw InputError(
+            "etcdlab::ApiServer",
+            "Timeout and Retry have no effect: use ApiServerReadTimeout and ApiServerWriteTimeout");
+    }
     auto scenario = ScenarioWith(members, config.client);
     scenario.kubernetes = config.kubernetes;
     std::vector<std::string> settings;

@@ -42,12 +42,12 @@ ClientConfigOf(const ns3::Ptr<ns3::Application>& application)
                   : ns3::DynamicCast<ApiServerApplication>(application)->GetConfig().client;
 }
 
-ns3::Time
+Duration
 TimeAttribute(const ns3::Application& application, const char* name)
 {
     ns3::TimeValue time;
     application.GetAttribute(name, time);
-    return time.Get();
+    return ToDuration(time.Get());
 }
 
 } // namespace
@@ -200,6 +200,7 @@ ProgramWorld::Prepare()
     m_prepared();
     SetUpProxies();
     m_apiServers.empty() ? SetUpClients() : SetUpApiServers();
+    AddStopsAsFaults();
     try
     {
         MakeFaults();
@@ -207,6 +208,27 @@ ProgramWorld::Prepare()
     catch (const std::invalid_argument& error)
     {
         throw InputError("FaultHelper", error.what());
+    }
+}
+
+/// So results show them, and the end of another crash does not restart the application.
+void
+ProgramWorld::AddStopsAsFaults()
+{
+    m_ownFaults = described.faults.size();
+    std::multimap<Duration, std::string> stops;
+    for (const auto& member : m_members)
+    {
+        stops.emplace(TimeAttribute(*member, "StopTime"), member->GetName());
+    }
+    for (const auto& proxy : m_installedProxies)
+    {
+        stops.emplace(TimeAttribute(*proxy.application, "StopTime"), PROXY_PREFIX + proxy.name);
+    }
+    stops.erase(Duration{0}); // no stop time
+    for (const auto& [time, process] : stops)
+    {
+        AddFault({time, {"crash", {{"target", process}}}});
     }
 }
 
@@ -366,6 +388,11 @@ ProgramWorld::Finish()
     if (!std::exchange(m_hasEnded, true))
     {
         m_end = Now();
+        auto& faults = described.faults;
+        while (faults.size() > m_ownFaults && faults.back().at >= m_end)
+        {
+            faults.pop_back(); // a stop after the load is no fault
+        }
         m_loadEnded();
     }
 }
@@ -383,15 +410,30 @@ ProgramWorld::EndLoad()
 bool
 ProgramWorld::ClientsAreAlike() const
 {
-    const auto settingsOf = [](const KvClient& client) {
-        return std::tuple(client.GetClientConfig(),
-                          client.GetWorkloadConfig(),
-                          TimeAttribute(client, "StartTime"),
-                          TimeAttribute(client, "StopTime"));
+    constexpr int PARTS = 20; // start times are often staggered a little
+    const auto tolerance = (m_end - m_begin.value_or(m_end)) / PARTS;
+    const auto stopOf = [this](const KvClient& client) {
+        const auto stop = TimeAttribute(client, "StopTime");
+        return stop == Duration{0} ? m_end : std::min(stop, m_end);
     };
     return std::ranges::all_of(m_clients, [&](const auto& client) {
-        return settingsOf(*client) == settingsOf(*m_clients.front());
+        const auto& first = *m_clients.front();
+        return client->GetClientConfig() == first.GetClientConfig() &&
+               client->GetWorkloadConfig() == first.GetWorkloadConfig() &&
+               abs(TimeAttribute(*client, "StartTime") - TimeAttribute(first, "StartTime")) <=
+                   tolerance &&
+               abs(stopOf(*client) - stopOf(first)) <= tolerance;
     });
+}
+
+bool
+ProgramWorld::HasLateServer() const
+{
+    const auto isLate = [this](const auto& server) {
+        const auto start = TimeAttribute(*server, "StartTime");
+        return start > m_begin.value_or(m_end) && start < m_end;
+    };
+    return std::ranges::any_of(m_members, isLate) || std::ranges::any_of(m_proxies, isLate);
 }
 
 } // namespace etcdlab

@@ -67,8 +67,11 @@ class ProgramWorld : private ScenarioOfProgram, public World
     /// End the load now, unless it has ended.
     void EndLoad();
 
-    /// Whether all clients have the same settings, start time and stop time.
+    /// After the load: whether all clients have the same settings, and ran at about the same time.
     bool ClientsAreAlike() const;
+
+    /// After the load: whether a member or a proxy started during it.
+    bool HasLateServer() const;
 
   private:
     /// A proxy, a client or an API server.
@@ -84,6 +87,7 @@ class ProgramWorld : private ScenarioOfProgram, public World
     void DescribeMembers();
     void DescribeClients();
     void DescribeApiServers();
+    void AddStopsAsFaults();
     void SetUpProxies();
     void SetUpClients();
     void SetUpApiServers();
@@ -96,6 +100,7 @@ class ProgramWorld : private ScenarioOfProgram, public World
     std::vector<ns3::Ptr<ApiServerApplication>> m_apiServers;
     Observers<> m_prepared;
     Observers<> m_loadEnded;
+    std::size_t m_ownFaults = 0; //!< Those of AddFault. Stop times follow them.
     std::size_t m_clientsFinished = 0;
     bool m_hasEnded = false;
 };

@@ -2,6 +2,7 @@
 // Trace sources name the type of what listens to them, as ns-3's do: it exists, and is the right one.
 #include "model/client/kv-client.h"
 #include "model/etcd/member/etcd-member.h"
+#include "model/kubernetes/api-server/api-server-application.h"
 #include "model/proxy/tcp-proxy.h"
 
 #include <ns3/object-factory.h>
@@ -44,6 +45,9 @@ TEST(TraceSources, NameTheTypeOfTheirListeners)
         LISTENER(etcdlab::EtcdMember::RevisionTracedCallback),
         LISTENER(etcdlab::EtcdMember::SyncedTracedCallback),
         LISTENER(etcdlab::EtcdMember::TakenTracedCallback),
+        LISTENER(etcdlab::ApiServerApplication::BeganTracedCallback),
+        LISTENER(etcdlab::ApiServerApplication::FinishedTracedCallback),
+        LISTENER(etcdlab::KvClient::FinishedTracedCallback),
         LISTENER(etcdlab::TcpProxy::LeaderTracedCallback),
         LISTENER(etcdlab::TcpProxy::RelayedTracedCallback),
     };

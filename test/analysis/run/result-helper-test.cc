@@ -3,6 +3,8 @@
 #include "test/helper/own-network.h"
 #include "test/thrown.h"
 
+#include <ns3/ipv4.h>
+
 namespace etcdlab
 {
 
@@ -95,6 +97,64 @@ TEST_F(OwnFaults, ARequestThatHangsAtTheEndIsAFailure)
     const auto result = Simulate(members, 20);
     EXPECT_TRUE(Warns(result, "never-completed"));
     EXPECT_NEAR(ToSeconds(result.facts.outcomes->writes.Longest()), 15, 0.1);
+}
+
+TEST_F(OwnFaults, ALinkThatTheProgramFailsIsNoOverload)
+{
+    Default("etcdlab::KvClient::Rate", "50");
+    const auto members = Install();
+    const auto ip = clients.Get(0)->GetObject<ns3::Ipv4>();
+    ns3::Simulator::Schedule(ns3::Seconds(7), [ip] { ip->SetDown(1); });
+    const auto result = Simulate(members);
+    EXPECT_FALSE(result.facts.bottleneck);
+    EXPECT_TRUE(Warns(result, "no-steady-state"));
+    EXPECT_NEAR(result.throughput.value(), 50.0 * 4 / 12, 1) << "it worked from 3 s to 7 s";
+}
+
+TEST_F(OwnFaults, AStopTimeDuringTheLoadIsACrashThatLasts)
+{
+    auto members = Install();
+    members.Stop(ns3::Seconds(100));
+    members.Get(1)->SetStopTime(ns3::Seconds(7));
+    FaultHelper(members).Crash(etcd.Get(1), ns3::Seconds(6), ns3::Seconds(3));
+    const auto result = Simulate(members);
+    ASSERT_EQ(result.facts.faults.size(), 2U);
+    EXPECT_EQ(result.facts.faults[1].record.start, 7s);
+    EXPECT_FALSE(Warns(result, "fault-not-reached"));
+    EXPECT_TRUE(std::ranges::none_of(result.samples, [](const MemberSample& sample) {
+        return sample.member == "e2" && sample.time > 6s && sample.up;
+    }));
+}
+
+TEST_F(OwnFaults, StoppingEverythingTogetherIsNoFault)
+{
+    Default("ns3::Application::StopTime", "8s");
+    const auto result = Simulate(Install());
+    EXPECT_TRUE(result.facts.faults.empty());
+    EXPECT_EQ(result.facts.leader, "e1");
+    EXPECT_TRUE(result.facts.warnings.empty()) << result.facts.warnings.front().message;
+}
+
+TEST_F(OwnFaults, ThoseWithoutEffectAreOnlyWarnedOf)
+{
+    const auto members = Install();
+    FaultHelper(members).CrashLeader(ns3::MilliSeconds(1));
+    FaultHelper(members).Crash(etcd.Get(1), ns3::Seconds(1), ns3::Seconds(1));
+    const auto result = Simulate(members);
+    EXPECT_TRUE(result.facts.faults.empty());
+    EXPECT_EQ(std::ranges::count(result.facts.warnings, "fault-without-effect", &Warning::code), 2);
+}
+
+TEST_F(OwnNetwork, AMemberMayStartAfterTheLoad)
+{
+    Default("etcdlab::KvClient::Rate", "50");
+    Build();
+    const auto members = EtcdClusterHelper().Install(etcd);
+    members.Get(2)->SetStartTime(ns3::Seconds(100));
+    InstallClient(members);
+    const auto summary = MakeSummary(Simulate(members));
+    EXPECT_EQ(summary.ok, 30U);
+    EXPECT_EQ(summary.facts.members.size(), 2U);
 }
 
 TEST_F(OwnNetwork, AnOverloadedLinkIsNotBlamedOnAWindow)
