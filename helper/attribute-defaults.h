@@ -2,6 +2,7 @@
 // Makes ns-3's attribute defaults count where settings come as structs.
 #pragma once
 
+#include "model/base/errors.h"
 #include "model/etcd/member-config.h"
 #include "model/transport/tcp-config.h"
 

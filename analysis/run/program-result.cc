@@ -111,7 +111,8 @@ RemoveFaultsWithoutEffect(RunResult& result)
         {
             result.facts.warnings.push_back(
                 {"fault-without-effect",
-                 "the " + record.type + " at " + SpokenTime(record.start) +
+                 "the " + record.type + (record.target.empty() ? "" : " of " + record.target) +
+                     " at " + SpokenTime(record.start) +
                      (isOver ? " was over before the load began at " + SpokenTime(begin)
                              : " found no target")});
         }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "analysis/results/summary.h"
+#include "model/base/errors.h"
 
 #include <ns3/application-container.h>
 

@@ -29,22 +29,24 @@ FaultHelper::FaultHelper(ns3::ApplicationContainer members)
 }
 
 void
-FaultHelper::Crash(const ns3::Ptr<ns3::Node>& node, ns3::Time at, ns3::Time duration) const
+FaultHelper::Crash(const ns3::Ptr<ns3::Node>& node,
+                   const ns3::Time& at,
+                   const ns3::Time& duration) const
 {
     Schedule({"crash", {{"target", Installation::Get().NameOf(node)}}}, at, duration);
 }
 
 void
-FaultHelper::CrashLeader(ns3::Time at, ns3::Time duration) const
+FaultHelper::CrashLeader(const ns3::Time& at, const ns3::Time& duration) const
 {
     Schedule({"crash", {{"target", std::string(LEADER_TARGET)}}}, at, duration);
 }
 
 void
 FaultHelper::SlowDisk(const ns3::Ptr<ns3::Node>& node,
-                      ns3::Time latency,
-                      ns3::Time at,
-                      ns3::Time duration) const
+                      const ns3::Time& latency,
+                      const ns3::Time& at,
+                      const ns3::Time& duration) const
 {
     Schedule({"slow-disk",
               {{"target", Installation::Get().NameOf(node)}, {"latency", ToDuration(latency)}}},
@@ -53,7 +55,9 @@ FaultHelper::SlowDisk(const ns3::Ptr<ns3::Node>& node,
 }
 
 void
-FaultHelper::Isolate(const ns3::NodeContainer& nodes, ns3::Time at, ns3::Time duration) const
+FaultHelper::Isolate(const ns3::NodeContainer& nodes,
+                     const ns3::Time& at,
+                     const ns3::Time& duration) const
 {
     Schedule({"partition", {{"groups", NodeGroups{NamesOfNodes(nodes)}}}}, at, duration);
 }
@@ -61,8 +65,8 @@ FaultHelper::Isolate(const ns3::NodeContainer& nodes, ns3::Time at, ns3::Time du
 void
 FaultHelper::Partition(const ns3::NodeContainer& one,
                        const ns3::NodeContainer& other,
-                       ns3::Time at,
-                       ns3::Time duration) const
+                       const ns3::Time& at,
+                       const ns3::Time& duration) const
 {
     Schedule({"partition", {{"groups", NodeGroups{NamesOfNodes(one), NamesOfNodes(other)}}}},
              at,
@@ -70,7 +74,7 @@ FaultHelper::Partition(const ns3::NodeContainer& one,
 }
 
 void
-FaultHelper::Add(const std::string& fault, ns3::Time at) const
+FaultHelper::Add(const std::string& fault, const ns3::Time& at) const
 {
     try
     {

@@ -2,6 +2,7 @@
 // Schedules faults for a cluster on the nodes of a user's ns-3 program.
 #pragma once
 
+#include "model/base/errors.h"
 #include "model/fault/fault-config.h"
 
 #include <ns3/application-container.h>
@@ -25,28 +26,32 @@ class FaultHelper
     explicit FaultHelper(ns3::ApplicationContainer members);
 
     /// Kill the member on a node, and restart it from its disk after `duration`.
-    void Crash(const ns3::Ptr<ns3::Node>& node, ns3::Time at, ns3::Time duration = {}) const;
+    void Crash(const ns3::Ptr<ns3::Node>& node,
+               const ns3::Time& at,
+               const ns3::Time& duration = {}) const;
 
     /// The same for the member that leads at that time.
-    void CrashLeader(ns3::Time at, ns3::Time duration = {}) const;
+    void CrashLeader(const ns3::Time& at, const ns3::Time& duration = {}) const;
 
     /// Add `latency` to each fsync of the member on a node.
     void SlowDisk(const ns3::Ptr<ns3::Node>& node,
-                  ns3::Time latency,
-                  ns3::Time at,
-                  ns3::Time duration = {}) const;
+                  const ns3::Time& latency,
+                  const ns3::Time& at,
+                  const ns3::Time& duration = {}) const;
 
     /// Drop the TCP segments between these nodes and all others that have an etcdlab application.
-    void Isolate(const ns3::NodeContainer& nodes, ns3::Time at, ns3::Time duration = {}) const;
+    void Isolate(const ns3::NodeContainer& nodes,
+                 const ns3::Time& at,
+                 const ns3::Time& duration = {}) const;
 
     /// Drop the TCP segments between two groups of nodes.
     void Partition(const ns3::NodeContainer& one,
                    const ns3::NodeContainer& other,
-                   ns3::Time at,
-                   ns3::Time duration = {}) const;
+                   const ns3::Time& at,
+                   const ns3::Time& duration = {}) const;
 
     /// Any fault of scenarios that needs no link, site or new member: "pause[Target=leader|For=2s]".
-    void Add(const std::string& fault, ns3::Time at) const;
+    void Add(const std::string& fault, const ns3::Time& at) const;
 
   private:
     void Schedule(PolicyConfig type, const ns3::Time& at, const ns3::Time& duration) const;

@@ -42,8 +42,8 @@ ApiServerApplication::GetTypeId()
                                 "results of the releases.",
                                 ns3::MakeTraceSourceAccessor(&Self::m_finishedTrace),
                                 "etcdlab::ApiServerApplication::FinishedTracedCallback");
-        AttributeDeclarer(type, &Self::m_kubernetes);
-        AttributeDeclarer(type, &Self::m_client);
+        const AttributeDeclarer kubernetes(type, &Self::m_kubernetes);
+        const AttributeDeclarer client(type, &Self::m_client);
         return type;
     }();
     return tid;
