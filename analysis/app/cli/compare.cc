@@ -7,6 +7,7 @@
 #include "analysis/report/compare/comparison-report.h"
 #include "analysis/report/compare/measured-report.h"
 #include "analysis/results/save-run.h"
+#include "analysis/run/run-scenario.h"
 #include "analysis/study/simulator/ns3-simulator.h"
 #include "analysis/study/trust/observe.h"
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/real/emulate/machine-costs.h"
 
+#include "analysis/process/subprocess.h"
 #include "analysis/results/summary.h"
 #include "analysis/results/text.h"
 #include "analysis/run/run-scenario.h"
