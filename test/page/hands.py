@@ -34,7 +34,8 @@ class Keyboard:
     # How many stops of the Tab key an element is ahead; less than 0: behind.
     AHEAD = """
         const [goal, at] = [arguments[0], document.activeElement];
-        const stops = [...document.querySelectorAll("button, input, select, textarea, summary, [tabindex='0']")]
+        const stops = [...document.querySelectorAll(
+          "a[href], button, input, select, textarea, summary, [tabindex='0']")]
           .filter((each) => each.tabIndex >= 0 && each.getClientRects().length > 0);
         return stops.indexOf(goal) - stops.indexOf(at);"""
 
@@ -57,7 +58,7 @@ class Keyboard:
 
     def press(self, element):
         self.enter(element)
-        ActionChains(self.browser).send_keys(Keys.SPACE).perform()
+        ActionChains(self.browser).send_keys(Keys.ENTER if element.tag_name == "a" else Keys.SPACE).perform()
 
     def drag(self, element, steps):
         self.enter(element)
