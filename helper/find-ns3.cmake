@@ -2,8 +2,8 @@
 # Finds an installed ns-3, 3.37 or newer, and gives `etcdlab-ns3`, what the model links, and `ns3::…` for any other of its
 # modules. What differs between ns-3's versions stands here.
 
-# ns-3's package takes a version asked for as that one version.
-find_package(ns3 REQUIRED)
+# ns-3's package takes a version asked for as that one version. GLOBAL lets a project that fetches etcdlab link other modules.
+find_package(ns3 REQUIRED GLOBAL)
 if(ns3_VERSION VERSION_LESS 3.37)
     message(FATAL_ERROR "etcdlab needs ns-3 3.37 or newer, and this is ${ns3_VERSION} (${ns3_DIR})")
 endif()
