@@ -223,6 +223,7 @@ TEST_F(OwnNetwork, AnInvalidAttributeIsNamed)
         {"KvClient::Endpoints", "local", "on the node of n3"},
         {"TcpProxy::Targets", "e7", "e7"},
         {"TcpProxy::ListenAddress", "lb", "no effect"}};
+    runThrows = true;
     for (const auto& [attribute, value, reason] : cases)
     {
         ns3::Config::Reset();

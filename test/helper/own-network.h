@@ -5,6 +5,7 @@
 #include "analysis/run/result-helper.h"
 #include "helper/etcd-cluster-helper.h"
 #include "helper/kv-client-helper.h"
+#include "model/simulator/event-loop.h"
 
 #include <ns3/config.h>
 #include <ns3/internet-stack-helper.h>
@@ -57,6 +58,10 @@ class OwnNetwork : public testing::Test
     void Build(std::uint32_t members = 3, bool ipv6 = false, const std::string& rate = "1Gbps")
     {
         ns3::Simulator::Destroy();
+        if (runThrows)
+        {
+            EventLoop::Install(); // ns-3's own loop leaks an event that throws
+        }
         etcd = ns3::NodeContainer(members);
         clients = ns3::NodeContainer(2);
         const ns3::NodeContainer spokes(etcd, clients);
@@ -120,6 +125,7 @@ class OwnNetwork : public testing::Test
         return std::ranges::count(result.facts.warnings, code, &Warning::code) > 0;
     }
 
+    bool runThrows = false;
     ns3::NodeContainer etcd;
     ns3::NodeContainer clients;
 };

@@ -79,6 +79,7 @@ TEST_F(OwnFaults, SlowDisksDelayTheQuorum)
 
 TEST_F(OwnFaults, ThoseThatCannotApplyAreRefused)
 {
+    runThrows = true;
     const auto members = Install();
     const FaultHelper faults(members);
     EXPECT_THROW(faults.Add("link-down[Link=e1-e2]", ns3::Seconds(5)), InputError);
