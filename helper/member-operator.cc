@@ -131,7 +131,8 @@ MemberOperator::OnAnswer(const TaskPtr& task, int attempt, const ServerResult& r
     const bool ok = result.code == GrpcCode::OK;
     if (Adds(task->request.operation) && (ok || IsAmbiguous(result)))
     {
-        StartProcess(task->request.name);
+        RunAt(Now() + task->request.startAfter,
+              [this, name = task->request.name] { StartProcess(name); });
     }
     if (ok)
     {

@@ -14,7 +14,7 @@ namespace etcdlab
 
 /**
  * Asks the leader to change members, from a shell on the leader's node: this takes no time on the
- * network. A member that has been added is started at once. It is also started if no answer came,
+ * network. A member that has been added is started after its delay, and also if no answer came,
  * because it may have been added.
  *
  * A change that fails is retried as in kubeadm (cmd/kubeadm/app/util/etcd/etcd.go): every 500 ms,

@@ -65,6 +65,7 @@ MakeKubernetesSummary(const KubernetesResult& result)
         lost.end -= result.begin;
         summary.lostLocks.push_back(std::move(lost));
     }
+    summary.availability = MakeAvailability(result);
     summary.connections = result.connections;
     summary.watches = result.watches;
     for (std::size_t phase = 0; !result.pods.empty() && phase < kube::DISPLAY_PHASES.size();
@@ -107,14 +108,18 @@ void
 Describe(SummaryVisitor& v, kube::LostLock& l)
 {
     auto duration = l.end - l.start;
-    v.Field({"component",
-             "",
-             "the component that could not renew its leader-election lease and exited"},
-            l.component);
+    v.Field({"component", "", "the component whose active instance stopped working"}, l.component);
     v.Field({"start_s", "s", "start time, measured from the start of the releases"}, l.start);
-    v.Field({"duration_s", "s", "how long no instance of the component was active"}, duration);
+    v.Field({"duration_s", "s", "how long no instance of the component could work"}, duration);
     v.Field({"regained", "", "whether a new process acquired the lease before the run ended"},
             l.regained);
+    v.Field({"node", "", "the node of the instance that held the lease"}, l.node, InFile::NEWER);
+    v.Field({"successor", "", "the node of the next instance, if there was one"},
+            l.successor,
+            OnlyIf(!l.successor.empty()));
+    v.Field({"renewal_failed", "", "true if it could not renew the lease, false if its node stopped"},
+            l.renewalFailed,
+            InFile::NEWER);
     l.end = l.start + duration;
 }
 
@@ -152,6 +157,10 @@ Describe(SummaryVisitor& v, KubernetesSummary& k)
         {"lost_locks", "", "leader-election leases that were lost; present only if there were any"},
         k.lostLocks,
         OnlyIf(!k.lostLocks.empty()));
+    v.Field({"availability",
+             "",
+             "outages of the control plane, nodes and pods, with times from the start of the releases"},
+            k.availability);
 }
 
 std::string

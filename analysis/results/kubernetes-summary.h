@@ -2,6 +2,7 @@
 // The part of summary.json about a Kubernetes cluster.
 #pragma once
 
+#include "analysis/results/availability.h"
 #include "analysis/results/json-node.h"
 #include "analysis/results/run-result.h"
 
@@ -36,6 +37,7 @@ struct KubernetesSummary
     std::uint64_t watches = 0;
     std::map<std::string, std::uint64_t> pods; //!< at the end, by phase; only phases with any
     std::vector<kube::LostLock> lostLocks = {};
+    std::optional<Availability> availability = {}; //!< Older results have none.
     bool operator==(const KubernetesSummary&) const = default;
 };
 

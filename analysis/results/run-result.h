@@ -9,7 +9,8 @@
 #include "helper/scenario/scenario.h"
 #include "model/base/units.h"
 #include "model/base/warning.h"
-#include "model/kubernetes/api/lost-lock.h"
+#include "model/etcd/expired-lease.h"
+#include "model/kubernetes/api/cluster-history.h"
 #include "model/kubernetes/api/request-log.h"
 #include "model/kubernetes/profile/pod-counts.h"
 #include "model/kubernetes/profile/release-result.h"
@@ -178,6 +179,7 @@ struct RunFacts
     std::vector<Warning> warnings = {};
     std::map<std::string, LineUse> lines = {}; //!< Those that carried traffic, by LineUse::Name.
     std::string congestedLine = {};            //!< See CongestedLine.
+    std::vector<ExpiredLease> expiredLeases = {};
     bool operator==(const RunFacts&) const = default;
 };
 
@@ -206,6 +208,9 @@ struct KubernetesResult
     std::vector<std::pair<std::string, std::uint64_t>> connections; //!< to each member at the end
     std::uint64_t watches = 0; //!< of etcd, by all API servers at the end
     std::vector<kube::LostLock> lostLocks = {};
+    kube::ClusterHistory history = {};
+    Duration end{0};
+    bool probed = false; //!< Whether the probe ran from `begin` to `end`. Its requests are in `api`.
 };
 
 /// The values of a metric, e.g. by node or by member.

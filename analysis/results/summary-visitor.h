@@ -189,6 +189,8 @@ class SummaryVisitor
 void Describe(SummaryVisitor& v, Summary& s);
 void Describe(SummaryVisitor& v, Traffic& t);
 void Describe(SummaryVisitor& v, KubernetesSummary& k);
+void Describe(SummaryVisitor& v, Availability& a);
 void Describe(SummaryVisitor& v, Outcomes& o);
+void Describe(SummaryVisitor& v, Window& w);
 
 } // namespace etcdlab

@@ -144,6 +144,14 @@ Describe(SummaryVisitor& v, LineUse& l)
 }
 
 void
+Describe(SummaryVisitor& v, ExpiredLease& l)
+{
+    v.Field({"time_ms", "ms", "time at which etcd revoked the lease"}, l.time);
+    v.Field({"keys", "", "number of keys that were deleted with it"}, l.keys);
+    v.Field({"first_key", "", "the first of these keys"}, l.firstKey);
+}
+
+void
 Describe(SummaryVisitor& v, Warning& w)
 {
     v.Field({"code", "", "a stable identifier for programs"}, w.code);
@@ -363,6 +371,11 @@ Describe(SummaryVisitor& v, Summary& s)
              "there were none"},
             f.faults,
             OnlyIf(!f.faults.empty()));
+    v.Field({"expired_leases",
+             "",
+             "etcd leases that expired because they were not renewed; absent if there were none"},
+            f.expiredLeases,
+            OnlyIf(!f.expiredLeases.empty()));
     v.Field({"outcomes", "", "outages, leader changes and the results of the consistency checks"},
             f.outcomes);
 }

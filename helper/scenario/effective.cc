@@ -164,6 +164,11 @@ class JsonWriter
         return object;
     }
 
+    static OrderedJson Element(std::uint64_t count)
+    {
+        return count;
+    }
+
     static OrderedJson Element(const std::string& text)
     {
         return text;

@@ -92,6 +92,28 @@ JsonReader::Map(const char* name,
     }
 }
 
+void
+JsonReader::Map(const char* name, std::map<std::string, std::uint64_t>& map, const Knob& knob)
+{
+    const auto* j = Take(name);
+    if (!j)
+    {
+        return;
+    }
+    const auto at = Below(m_pointer, name);
+    if (!j->is_object())
+    {
+        m_leaf.document.Fail(at, Mismatch("an object {\"name\": number}", Found(*j)));
+    }
+    for (const auto& [key, count] : j->items())
+    {
+        if (!count.is_null())
+        {
+            m_leaf.Read(count, Below(at, key), map[key], knob);
+        }
+    }
+}
+
 bool
 JsonReader::JoinsNodes(const nlohmann::json& defaultLink) const
 {

@@ -111,6 +111,9 @@ class JsonReader
              std::map<std::string, std::vector<std::string>>& map,
              const Knob& knob);
 
+    /// Counts, by name. Likewise.
+    void Map(const char* name, std::map<std::string, std::uint64_t>& map, const Knob& knob);
+
     /// Objects, by name. Likewise.
     template <class T>
     void Map(const char* name, std::map<std::string, T>& map, const Knob&)

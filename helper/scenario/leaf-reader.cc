@@ -496,7 +496,11 @@ LeafReader::ReadRtt(const json& j, const std::string& at, LinkConfig& link, bool
 NodePair
 LeafReader::ReadPair(const std::string& name, const std::string& at, const Scenario& scenario) const
 {
-    const auto& sites = scenario.topology.sites;
+    auto sites = scenario.topology.sites;
+    for (const auto& [site, count] : scenario.topology.workers)
+    {
+        sites.try_emplace(site);
+    }
     auto nodes = scenario.Nodes();
     for (const auto& [site, standing] : sites)
     {

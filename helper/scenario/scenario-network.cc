@@ -219,9 +219,12 @@ Scenario::AllLines() const
     }
     for (const auto& node : interfaces.empty() ? std::vector<std::string>() : Nodes())
     {
+        // The workers of a site are one node here, but do not share one interface.
+        const bool isGroup = node == WorkersNode(topology.SiteOf(node));
         for (const auto& owner : {node, topology.SiteOf(node), std::string("all")})
         {
-            if (const auto found = interfaces.find(owner); found != interfaces.end())
+            if (const auto found = interfaces.find(owner);
+                found != interfaces.end() && (!isGroup || owner == node))
             {
                 const auto& [rate, queue, discipline] = found->second;
                 const LinkConfig link{.rate = rate, .queue = queue, .queueDiscipline = discipline};

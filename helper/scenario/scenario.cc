@@ -18,6 +18,21 @@ Scenario::Complete()
         config.Complete();
     }
     client.tls = client.tls.value_or(kubernetes.has_value());
+    const auto nodes = Nodes();
+    for (auto& [site, inSite] : topology.sites)
+    {
+        if (!Contains(nodes, WorkersNode(site))) // a saved scenario still lists it
+        {
+            std::erase(inSite, WorkersNode(site));
+        }
+    }
+    for (const auto& [site, count] : topology.workers)
+    {
+        if (!Contains(topology.sites[site], WorkersNode(site)))
+        {
+            topology.sites[site].push_back(WorkersNode(site));
+        }
+    }
     for (auto& [ends, link] : links)
     {
         const bool leavesSite = ends.first != ends.second && (topology.sites.contains(ends.first) ||
@@ -111,6 +126,10 @@ Scenario::Nodes() const
     {
         own.push_back(prometheus->node);
     }
+    for (const auto& [site, count] : topology.workers)
+    {
+        own.push_back(WorkersNode(site));
+    }
     for (const auto& node : own)
     {
         if (!Contains(nodes, node))
@@ -150,6 +169,17 @@ Scenario::ProxyNodes() const
         return {};
     }
     return proxy->OnApiServers() ? ClientNodes() : proxy->listenAddress;
+}
+
+std::uint64_t
+Scenario::Workers() const
+{
+    std::uint64_t sum = topology.workers.empty() && kubernetes ? kubernetes->nodes : 0;
+    for (const auto& [site, count] : topology.workers)
+    {
+        sum += count;
+    }
+    return sum;
 }
 
 FaultScope

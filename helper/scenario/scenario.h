@@ -81,7 +81,7 @@ struct Scenario
     /// What of `automatic` applies. A length that a program has changed is fixed.
     AutomaticConfig AutomaticLengths() const;
 
-    /// The names of all nodes: API servers, members, then the proxies' and Prometheus' own nodes.
+    /// The names of all nodes: API servers, members, then those of proxies, Prometheus and workers.
     std::vector<std::string> Nodes() const;
     /// The names of the initial members and of those that may join.
     std::vector<std::string> AllMembers() const;
@@ -112,6 +112,9 @@ struct Scenario
     void UseFastestTransport();
     /// The nodes that have a proxy.
     std::vector<std::string> ProxyNodes() const;
+    /// The number of Kubernetes worker nodes.
+    std::uint64_t Workers() const;
+
     /// What faults can strike.
     FaultScope Faultable() const;
 };

@@ -47,6 +47,12 @@ NumberedApiServers(std::uint64_t count)
     return count == 1 ? std::vector<std::string>{"api"} : NumberedNames("api", count);
 }
 
+std::string
+WorkersNode(const std::string& site)
+{
+    return site + "-workers";
+}
+
 std::vector<std::string>
 NumberedRouters(std::uint64_t count)
 {

@@ -35,6 +35,7 @@ struct TopologyConfig
     std::string graph = {}; //!< The reader turns it into routers and links, and clears it.
     bool estimatedDelays = false;
     std::optional<Duration> convergence = {}; //!< If unset, DEFAULT_CONVERGENCE.
+    std::map<std::string, std::uint64_t> workers = {}; //!< How many are in each site.
 
     /// The site of a node; empty: none.
     std::string SiteOf(const std::string& node) const;
@@ -61,6 +62,9 @@ using TopologyRegistry = Registry<Topology>;
 /// The names for a plain number of members (e1, e2, ...) or API servers (api, or api1, api2, ...).
 std::vector<std::string> NumberedMembers(std::uint64_t count);
 std::vector<std::string> NumberedApiServers(std::uint64_t count);
+/// The one network node that stands for all workers of a site: "fra-workers".
+std::string WorkersNode(const std::string& site);
+
 /// r1, r2, ...
 std::vector<std::string> NumberedRouters(std::uint64_t count);
 
@@ -101,6 +105,12 @@ Describe(Visitor& v, TopologyConfig& c)
           {.help = "The nodes in each site (a region, zone or data center), by site name. Links "
                    "and faults can refer to sites",
            .kind = "node"});
+    v.Map("workers",
+          c.workers,
+          {.help = "Number of Kubernetes worker nodes in each site, by site name. Their traffic "
+                   "crosses the site's links. A site that has only workers need not be in sites",
+           .max = 1e4,
+           .unwrittenIfUnset = true});
     v.Field("routers",
             c.routers,
             {.help = "Names of routers, or their number, which gives the names r1, r2, ... With "

@@ -2,6 +2,8 @@
 // Changes of a cluster's members, as an operator asks for them. No ns-3.
 #pragma once
 
+#include "model/base/units.h"
+
 #include <string>
 
 namespace etcdlab
@@ -21,6 +23,7 @@ struct MemberRequest
 {
     MemberOperation operation = MemberOperation::ADD;
     std::string name;
+    Duration startAfter{0}; //!< From the addition of a member to the start of its process.
 };
 
 } // namespace etcdlab

@@ -82,6 +82,13 @@ const bool addMemberRegistered = FaultRegistry::Add(
       false,
       {.help = "Whether to add the member as a learner (--learner), which receives the Raft log "
                "but does not count toward the quorum until it is promoted"},
+      Setting::Presence::OPTIONAL},
+     {"start_after",
+      Duration{0},
+      {.help = "Time from the addition until the member's process starts. If unset, it starts at "
+               "once, but a voter that joins a cluster which began with one member is assumed to "
+               "take 10 s, because writes stop until a second voter runs",
+       .max = LONGEST_FAULT},
       Setting::Presence::OPTIONAL}},
     [](const Settings&) { return std::make_unique<AddMemberFault>(); });
 

@@ -9,9 +9,9 @@ namespace etcdlab
 {
 
 Struck
-MemberChangeFault::Strike(const FaultConfig& config, const FaultScope&, FaultSite& site) const
+MemberChangeFault::Strike(const FaultConfig& config, const FaultScope& scope, FaultSite& site) const
 {
-    const MemberRequest request{Operation(config), config.Target()};
+    const MemberRequest request{Operation(config), config.Target(), StartDelay(config, scope)};
     const auto patience = config.Lasts().value_or(Duration::zero());
     return {config.Target(), {}, [&site, request, patience](FaultSite::Answer answer) {
                 site.ChangeMembers(request, patience, std::move(answer));
@@ -36,6 +36,15 @@ MemberChangeFault::CanDraw(const FaultScope& scope) const
 {
     return !scope.joining.empty() ||
            !scope.learners.empty(); // promotions and removals need such members too
+}
+
+Duration
+StartDelay(const FaultConfig& config, const FaultScope& scope)
+{
+    const bool joinsSingleMember = config.type.name == "add-member" && scope.members.size() == 1 &&
+                                   !config.Find<bool>("learner").value_or(false);
+    return config.Find<Duration>("start_after")
+        .value_or(joinsSingleMember ? std::chrono::seconds(10) : Duration{0});
 }
 
 std::optional<FaultProblem>

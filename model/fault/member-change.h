@@ -30,6 +30,9 @@ class MemberChangeFault : public FaultType
     virtual std::vector<std::string> Candidates(const FaultScope& scope) const = 0;
 };
 
+/// How long after its addition a member starts. @param scope at the start of the run
+Duration StartDelay(const FaultConfig& config, const FaultScope& scope);
+
 /// Check that a target is one of these names. @param none the message if there are no names
 std::optional<FaultProblem> CheckAmong(const std::string& target,
                                        const std::vector<std::string>& names,

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // A site without power: its processes die, and nothing there answers until the power is back.
 #include "model/base/contains.h"
-#include "model/fault/fault-type.h"
+#include "model/fault/node-site.h"
 
 #include <algorithm>
 
@@ -58,38 +58,12 @@ class SiteLossFault : public FaultType
         return std::nullopt;
     }
 
-    /// First the links are cut: nobody hears of the processes' end. Power comes back the same way.
     Struck Strike(const FaultConfig& config,
                   const FaultScope& scope,
                   FaultSite& site) const override
     {
-        const auto nodes = NodesOfSite(config.Target(), scope);
-        std::vector<Undo> undos;
-        for (const auto& [ends, link] : scope.links)
-        {
-            const auto& [a, b] = ends;
-            if (Contains(nodes, a) || Contains(nodes, b) || Contains({a, b}, config.Target()))
-            {
-                undos.push_back(site.CutLink(a, b));
-                undos.push_back(site.CutLink(b, a));
-            }
-        }
-        for (const auto& node : nodes)
-        {
-            for (const auto& process : {node, PROXY_PREFIX + node})
-            {
-                if (site.Exists(process))
-                {
-                    undos.push_back(site.Crash(process));
-                }
-            }
-        }
-        return {config.Target(), [undos] {
-                    for (const auto& undo : undos)
-                    {
-                        undo();
-                    }
-                }};
+        const auto target = config.Target();
+        return {target, PowerOff(NodesOfSite(target, scope), target, scope, site)};
     }
 
     std::optional<FaultConfig> Draw(const FaultScope& scope,
@@ -124,7 +98,7 @@ class SiteLossFault : public FaultType
 
 const bool siteLossRegistered = FaultRegistry::Add(
     "site-loss",
-    "cuts the power to a site: its members and proxies crash, and its nodes become unreachable",
+    "cuts the power to a site: all its processes die, and its nodes become unreachable",
     {ForSetting(),
      {"target",
       "",

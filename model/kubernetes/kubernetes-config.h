@@ -4,6 +4,7 @@
 
 #include "model/base/knob.h"
 #include "model/base/units.h"
+#include "model/kubernetes/control-plane-config.h"
 #include "model/kubernetes/kubelet-config.h"
 #include "model/kubernetes/profile/profile.h"
 #include "model/kubernetes/versions.h"
@@ -33,6 +34,8 @@ struct ApiServerConfig
     Duration compactionInterval{300'000'000'000};
     Duration eventTtl{3600'000'000'000};
     std::uint64_t serviceRangeBits = 20;
+    std::uint64_t seats = 600;
+    bool separateEvents = false;
     auto operator<=>(const ApiServerConfig&) const = default;
 };
 
@@ -51,12 +54,23 @@ struct KubernetesConfig
     std::map<std::string, std::string> parameters;
     std::optional<Profile> profile; //!< what releases ask for, with parameters filled in
     std::vector<std::string> releases = {"release"};
+    LeaderElectionConfig leaderElection = {};
+    LoadBalancerConfig loadBalancer = {};
+    NodeControllerConfig nodeController = {};
+    std::uint64_t pods = 0;
+    std::optional<bool> exemptUser = {};
     bool operator==(const KubernetesConfig&) const = default;
 
     /// @throws std::out_of_range if there is no such version
     const KubernetesVersion& Version() const
     {
         return FindVersion(KUBERNETES_VERSIONS, version);
+    }
+
+    /// Whether the releases' requests bypass API Priority and Fairness.
+    bool UserIsExempt() const
+    {
+        return exemptUser.value_or(Version().adminIsExempt);
     }
 };
 
@@ -94,8 +108,8 @@ Describe(Visitor& v, ApiServerConfig& c)
              .max = 1e9});
     v.Field("component_latency",
             c.componentLatency,
-            {.help = "One-way latency between a Kubernetes component and the API server. No "
-                     "packets are simulated on this path",
+            {.help = "One-way latency between an API server and its clients, except for the "
+                     "workers in topology.workers. No packets are simulated on this path",
              .max = 60e9});
     v.Field("write_timeout",
             c.writeTimeout,
@@ -139,6 +153,18 @@ Describe(Visitor& v, ApiServerConfig& c)
              .source = "kubeadm: 10.96.0.0/12",
              .min = 4,
              .max = 20});
+    v.Field("seats",
+            c.seats,
+            {.help = "Number of concurrent requests that API Priority and Fairness divides among "
+                     "its priority levels",
+             .source = "--max-requests-inflight plus --max-mutating-requests-inflight",
+             .min = 1,
+             .max = 1e6});
+    v.Field("separate_events",
+            c.separateEvents,
+            {.help = "Whether events go to a second etcd cluster. That cluster is not simulated, "
+                     "and is assumed to respond at once",
+             .source = "--etcd-servers-overrides"});
 }
 
 template <class Visitor>
@@ -150,7 +176,15 @@ Describe(Visitor& v, KubernetesConfig& c)
             {.help = "The Kubernetes version. The scenario key reference lists the versions and "
                      "their differences",
              .kind = "version of Kubernetes"});
-    v.Field("nodes", c.nodes, {.help = "Number of worker nodes, each with a kubelet", .max = 1e5});
+    v.Field("nodes",
+            c.nodes,
+            {.help = "Number of worker nodes, each with a kubelet, that are in no site and always "
+                     "reach the API servers. It has no effect if topology.workers is set",
+             .max = 1e5});
+    v.Field("pods",
+            c.pods,
+            {.help = "Number of pods of a Deployment that already runs when the run begins",
+             .max = 3000});
     v.Field("components",
             c.components,
             {.help = "Whether kube-scheduler and kube-controller-manager run. Without them, only "
@@ -161,6 +195,21 @@ Describe(Visitor& v, KubernetesConfig& c)
                      "election. If null, the default of the Kubernetes version applies",
              .source = "--leader-elect-resource-lock",
              .choices = {"endpointsleases", "leases", "none"}});
+    v.Group("leader_election",
+            c.leaderElection,
+            {.help = "How the instances of kube-scheduler and kube-controller-manager, one of each "
+                     "on every control-plane node, compete for their leases"});
+    v.Group("load_balancer",
+            c.loadBalancer,
+            {.help = "How kubelets and other clients reach one of several API servers"});
+    v.Group("node_controller",
+            c.nodeController,
+            {.help = "When nodes become NotReady, and when their pods are evicted"});
+    v.Field("exempt_user",
+            c.exemptUser,
+            {.help = "Whether the releases' user is in system:masters, and so exempt from API "
+                     "Priority and Fairness. If null, it is like kubeadm's admin.conf of that "
+                     "Kubernetes version"});
     v.Field("service_account_credentials",
             c.serviceAccountCredentials,
             {.help = "Whether each controller uses its own service account. Depending on the "

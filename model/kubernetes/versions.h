@@ -48,6 +48,12 @@ struct KubernetesVersion
     std::uint64_t jobBatchSeconds;
     std::uint64_t unschedulableSeconds;
     std::uint64_t eventsPerLease; //!< 0: any number
+    bool limitsConcurrency = false;
+    bool borrowsSeats = false;
+    bool adminIsExempt = true;
+    bool kubeletCachesNode = false;
+    bool kubeletReconnects = true;
+    bool pollsDatabaseSize = true;
 };
 
 /// No priority and fairness, no node.k8s.io/v1.
@@ -105,7 +111,13 @@ KubernetesVersionOf(int minor,
             .collectorRate = minor >= 32 ? 40U : 20U,
             .jobBatchSeconds = minor >= 32 ? 1U : 0U,
             .unschedulableSeconds = minor >= 32 ? 300U : 60U,
-            .eventsPerLease = minor >= 21 ? 1000U : 0U};
+            .eventsPerLease = minor >= 21 ? 1000U : 0U,
+            .limitsConcurrency = minor >= 20,
+            .borrowsSeats = minor >= 26,
+            .adminIsExempt = minor < 29,
+            .kubeletCachesNode = minor >= 32,
+            .kubeletReconnects = minor < 32,
+            .pollsDatabaseSize = minor < 37};
 }
 
 inline constexpr std::array KUBERNETES_VERSIONS = {
@@ -114,6 +126,7 @@ inline constexpr std::array KUBERNETES_VERSIONS = {
     KubernetesVersionOf(32, "1.32.13", STORAGES_OF_1_32),
     KubernetesVersionOf(34, "1.34.3", STORAGES_OF_1_34),
     KubernetesVersionOf(36, "1.36.2"),
+    KubernetesVersionOf(37, "1.37.0"),
 };
 
 /// Names the facts for the reference page.
@@ -244,6 +257,34 @@ Describe(Visitor& v, const KubernetesVersion& c)
         c.eventsPerLease,
         {.help = "Maximum number of events that share an etcd lease (0: all events of one minute)",
          .source = "storage/etcd3/lease_manager.go, since 1.21"});
+    v.Field("limits_concurrency",
+            c.limitsConcurrency,
+            {.help = "API Priority and Fairness is on. The plain limits of older versions are not "
+                     "modeled",
+             .source = "the feature gate APIPriorityAndFairness, since 1.20"});
+    v.Field("borrows_seats",
+            c.borrowsSeats,
+            {.help = "Priority levels borrow seats from each other, and kubelets' heartbeats have "
+                     "a level of their own",
+             .source = "util/flowcontrol/apf_controller.go:updateBorrowingLocked, since 1.26"});
+    v.Field("admin_is_exempt",
+            c.adminIsExempt,
+            {.help = "The user in kubeadm's admin.conf is in the group system:masters",
+             .source = "kubeadm's super-admin.conf, since 1.29"});
+    v.Field("kubelet_caches_node",
+            c.kubeletCachesNode,
+            {.help = "A kubelet reads its node from an informer instead of the API server",
+             .source = "kubelet_node_status.go:tryUpdateNodeStatus"});
+    v.Field("kubelet_reconnects",
+            c.kubeletReconnects,
+            {.help = "A kubelet closes its connection after two failed heartbeats. Newer ones "
+                     "rely on HTTP/2 pings",
+             .source = "cmd/kubelet/app/server.go:buildKubeletClientConfig"});
+    v.Field("polls_database_size",
+            c.pollsDatabaseSize,
+            {.help = "The API server asks each etcd endpoint for its database size every 30 to "
+                     "45 s",
+             .source = "storagebackend/factory/etcd3.go, until 1.36"});
 }
 
 } // namespace etcdlab::kube

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// For how long a Kubernetes cluster did not work, and what became of its nodes and pods.
+#pragma once
+
+#include "analysis/results/run-result.h"
+
+namespace etcdlab
+{
+
+/// What the probe saw of the API. A probe is bad if it failed or took longer than the threshold.
+struct ApiOutages
+{
+    /// One second, which is Kubernetes' latency objective for single objects, or three times the
+    /// median latency of the probes if that is longer.
+    Duration threshold{0};
+    std::vector<Window> unavailable; //!< No probe succeeded.
+    std::vector<Window> degraded;    //!< Some or all probes were bad. It includes `unavailable`.
+
+    bool operator==(const ApiOutages&) const = default;
+};
+
+/// Times count from the begin of the run.
+struct Availability
+{
+    Duration end{0};               //!< Of the run.
+    std::optional<ApiOutages> api; //!< Only if the probe ran.
+    /// The API was degraded, or no controller or scheduler ran.
+    std::vector<Window> disruptions;
+    Duration controllersIdle{0};
+    Duration schedulerIdle{0};
+    kube::ClusterHistory history;
+
+    bool operator==(const Availability&) const = default;
+
+    std::uint64_t NodesNotReady() const;
+};
+
+/// @param requests those of other components than the probe are ignored
+ApiOutages FindApiOutages(const std::vector<kube::ApiRequest>& requests, Window probed);
+
+Availability MakeAvailability(const KubernetesResult& result);
+
+Duration TotalLength(const std::vector<Window>& windows);
+Duration LongestLength(const std::vector<Window>& windows);
+
+} // namespace etcdlab

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "helper/scenario/control-plane.h"
+
+#include "model/base/contains.h"
+
+#include <algorithm>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+/// The first of `nodes` that a fault targets or cuts off, by its name or its site. Empty: none.
+std::string
+AffectedNode(const FaultConfig& fault,
+             const std::vector<std::string>& nodes,
+             const TopologyConfig& topology,
+             const std::string& leader)
+{
+    if (Contains({"move-leader", "save-snapshot"}, fault.type.name))
+    {
+        return ""; // these leave their target intact
+    }
+    const auto groups = fault.Find<NodeGroups>("groups").value_or(
+        NodeGroups{{fault.Target() == LEADER_TARGET ? leader : fault.Target()}});
+    std::vector<std::string> smallest;
+    for (const auto& names : groups)
+    {
+        auto affected = nodes;
+        std::erase_if(affected, [&](const auto& node) {
+            const auto site = topology.SiteOf(node);
+            return !Contains(names, node) && (site.empty() || !Contains(names, site));
+        });
+        if (!affected.empty() && (smallest.empty() || affected.size() < smallest.size()))
+        {
+            smallest = affected;
+        }
+    }
+    return smallest.empty() ? "" : smallest.front();
+}
+
+} // namespace
+
+std::vector<std::string>
+ControlPlaneNodes(const Scenario& scenario, const std::string& leader)
+{
+    auto nodes = scenario.ClientNodes();
+    auto holder = scenario.kubernetes ? scenario.kubernetes->leaderElection.holder : "";
+    auto faults = scenario.faults;
+    std::stable_sort(
+        faults.begin(), faults.end(), [](const auto& a, const auto& b) { return a.at < b.at; });
+    for (const auto& fault : faults)
+    {
+        holder = holder.empty() ? AffectedNode(fault, nodes, scenario.topology, leader) : holder;
+    }
+    std::stable_partition(
+        nodes.begin(), nodes.end(), [&holder](const auto& node) { return node == holder; });
+    return nodes;
+}
+
+bool
+ProbesApi(const Scenario& scenario)
+{
+    return scenario.kubernetes &&
+           (!scenario.faults.empty() || scenario.randomFaults || scenario.NetworkChanges());
+}
+
+} // namespace etcdlab

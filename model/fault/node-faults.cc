@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// A whole node loses power or reboots, with everything that runs on it.
+#include "model/base/contains.h"
+#include "model/base/nearest.h"
+#include "model/fault/node-site.h"
+
+namespace etcdlab
+{
+
+namespace
+{
+
+/// An assumption: from the shutdown until the machine starts its pods again.
+constexpr Duration REBOOT_TIME = std::chrono::seconds(60);
+
+Undo
+AllOf(std::vector<Undo> undos)
+{
+    return [undos = std::move(undos)] {
+        for (const auto& undo : undos)
+        {
+            undo();
+        }
+    };
+}
+
+void
+StopProcesses(const std::string& node, bool withoutPower, FaultSite& site, std::vector<Undo>& undos)
+{
+    if (auto* nodes = dynamic_cast<NodeSite*>(&site))
+    {
+        undos.push_back(nodes->StopNode(node, withoutPower));
+    }
+    if (site.Exists(node))
+    {
+        undos.push_back(withoutPower ? site.Crash(node) : site.StopGracefully(node));
+    }
+    if (site.Exists(PROXY_PREFIX + node))
+    {
+        undos.push_back(site.Crash(PROXY_PREFIX + node));
+    }
+}
+
+class NodeFault : public FaultType
+{
+  public:
+    explicit NodeFault(bool withoutPower)
+        : m_withoutPower(withoutPower)
+    {
+    }
+
+    std::optional<FaultProblem> Check(const FaultConfig& config,
+                                      const FaultScope& scope) const override
+    {
+        const auto target = config.Target();
+        if (target == LEADER_TARGET || Contains(scope.nodes, target))
+        {
+            return std::nullopt;
+        }
+        auto known = scope.nodes;
+        known.emplace_back(LEADER_TARGET);
+        return FaultProblem{"target",
+                            scope.sites.contains(target)
+                                ? target + " is a site: expected a node, or the fault site-loss"
+                                : UnknownName(target, known, "node")};
+    }
+
+    Struck Strike(const FaultConfig& config,
+                  const FaultScope& scope,
+                  FaultSite& site) const override
+    {
+        const auto node = config.Target() == LEADER_TARGET ? site.Leader() : config.Target();
+        if (node.empty())
+        {
+            return {};
+        }
+        if (m_withoutPower)
+        {
+            return {node, PowerOff({node}, node, scope, site)};
+        }
+        std::vector<Undo> undos;
+        StopProcesses(node, false, site, undos);
+        return {node, AllOf(std::move(undos))};
+    }
+
+    /// Never at random: site-loss and graceful-stop already do the same to the members.
+    std::optional<FaultConfig> Draw(const FaultScope& /*scope*/,
+                                    const UniformSource& /*random*/) const override
+    {
+        return std::nullopt;
+    }
+
+    std::vector<std::string> Touches(const FaultConfig& config,
+                                     const FaultScope& scope) const override
+    {
+        return Contains(scope.members, config.Target()) ? std::vector{config.Target()}
+                                                        : std::vector<std::string>();
+    }
+
+  private:
+    bool m_withoutPower;
+};
+
+Setting
+NodeSetting()
+{
+    return {"target",
+            "",
+            {.help = "The name of a node, or leader for the node of etcd's leader", .kind = "node"},
+            Setting::Presence::NEEDED};
+}
+
+const bool powerOffRegistered = FaultRegistry::Add(
+    "power-off",
+    "cuts the power to a node: all its processes die, and it stops responding without closing its "
+    "connections",
+    {ForSetting(), NodeSetting()},
+    [](const Settings&) { return std::make_unique<NodeFault>(true); });
+
+const bool rebootRegistered = FaultRegistry::Add(
+    "reboot",
+    "shuts a node down gracefully and starts it again: its member transfers leadership, and its "
+    "API server closes its connections",
+    {{"for",
+      REBOOT_TIME,
+      {.help = "Time until the node's processes start again. The default is an assumption",
+       .min = 1,
+       .max = LONGEST_FAULT}},
+     NodeSetting()},
+    [](const Settings&) { return std::make_unique<NodeFault>(false); });
+
+} // namespace
+
+Undo
+PowerOff(const std::vector<std::string>& nodes,
+         const std::string& network,
+         const FaultScope& scope,
+         FaultSite& site)
+{
+    std::vector<Undo> undos;
+    for (const auto& [ends, link] : scope.links)
+    {
+        const auto& [a, b] = ends;
+        if (Contains(nodes, a) || Contains(nodes, b) || a == network || b == network)
+        {
+            undos.push_back(site.CutLink(a, b));
+            undos.push_back(site.CutLink(b, a));
+        }
+    }
+    for (const auto& node : nodes)
+    {
+        StopProcesses(node, true, site, undos);
+    }
+    return AllOf(std::move(undos));
+}
+
+} // namespace etcdlab
