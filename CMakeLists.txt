@@ -19,7 +19,7 @@ set(ETCDLAB_PURE_FOLDERS
 set(ETCDLAB_SIMULATED_FOLDERS
     model/etcd model/etcd/peers model/etcd/server model/etcd/service model/etcd/member
     model/transport model/transport/grpc model/transport/message model/transport/tcp
-    model/kubernetes model/kubernetes/api-server model/kubernetes/cluster model/kubernetes/release
+    model/kubernetes model/kubernetes/api-server model/kubernetes/cluster model/kubernetes/connection model/kubernetes/release
     model/simulator model/client model/proxy model/monitoring helper helper/program analysis/run)
 set(ETCDLAB_STUDIES_FOLDERS
     helper/schema analysis/yaml analysis/output analysis/output/ladder analysis/real/import

@@ -329,6 +329,12 @@ FaultHooks::RestartApiServer(const std::string& node,
     });
 }
 
+Undo
+FaultHooks::StopNode(const std::string& node, bool withoutPower)
+{
+    return m_apiServers.stopNode ? m_apiServers.stopNode(node, withoutPower) : [] {};
+}
+
 bool
 FaultHooks::SaveSnapshot(const std::string& member)
 {

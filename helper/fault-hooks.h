@@ -8,6 +8,7 @@
 #include "model/etcd/member/etcd-member.h"
 #include "model/fault/api-server-site.h"
 #include "model/fault/fault-type.h"
+#include "model/fault/node-site.h"
 #include "model/fault/recovery-site.h"
 #include "model/fault/upgrade-site.h"
 #include "model/proxy/tcp-proxy.h"
@@ -43,10 +44,11 @@ struct RestartableApiServers
     /// @param endpoints names of members; empty: as before
     std::function<void(const std::string& node, const std::vector<std::string>& endpoints)> start =
         {};
+    std::function<Undo(const std::string& node, bool withoutPower)> stopNode = {}; //!< see NodeSite
 };
 
 /// Remembers which fault holds what. So faults may overlap and heal in any order.
-class FaultHooks : public FaultSite, public ApiServerSite, public RecoverySite, public UpgradeSite
+class FaultHooks : public FaultSite, public ApiServerSite, public NodeSite, public RecoverySite, public UpgradeSite
 {
   public:
     FaultHooks(Wan& wan,
@@ -90,6 +92,7 @@ class FaultHooks : public FaultSite, public ApiServerSite, public RecoverySite, 
                           const std::vector<std::string>& endpoints,
                           Duration takes,
                           Answer done) override;
+    Undo StopNode(const std::string& node, bool withoutPower) override;
     bool SaveSnapshot(const std::string& member) override;
     void RestoreSnapshot(const std::vector<std::string>& members,
                          std::uint64_t raise,

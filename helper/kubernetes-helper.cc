@@ -2,10 +2,12 @@
 #include "helper/kubernetes-helper.h"
 
 #include "helper/random-streams.h"
+#include "helper/scenario/control-plane.h"
 #include "model/kubernetes/release/profile-programs.h"
 #include "model/simulator/clock.h"
 
 #include <algorithm>
+#include <cmath>
 
 namespace etcdlab
 {
@@ -13,11 +15,20 @@ namespace etcdlab
 namespace
 {
 
-/// Whether a component belongs to the control plane. Others are "kubelets" or "kind/name".
-bool
-IsControlPlane(const std::string& component)
+/// Of a component that is not on a control-plane node.
+kube::UserKind
+UserOf(const std::string& component, const kube::KubernetesConfig& config)
 {
-    return component != "kubelets" && component.find('/') == std::string::npos;
+    if (component.starts_with("kubelet/"))
+    {
+        return kube::UserKind::KUBELET;
+    }
+    if (component.starts_with("client/"))
+    {
+        return config.UserIsExempt() ? kube::UserKind::EXEMPT : kube::UserKind::ORDINARY;
+    }
+    return component == kube::PROBE_COMPONENT ? kube::UserKind::EXEMPT
+                                              : kube::UserKind::SERVICE_ACCOUNT;
 }
 
 /// The component's name in the log of requests to etcd: without the name of a node or release.
@@ -62,6 +73,7 @@ KubernetesHelper::Install(const Wan& wan,
                           const std::string& node,
                           const std::vector<Endpoint>& endpoints)
 {
+    m_wan = &wan;
     Add(wan.GetNode(node), endpoints).Start();
 }
 
@@ -77,7 +89,9 @@ KubernetesHelper::Add(const ns3::Ptr<ns3::Node>& node,
     setup.node = node;
     setup.endpoints = endpoints;
     setup.number = m_servers.size();
-    setup.count = m_scenario.ClientNodes().size();
+    m_nodes = m_scenario.ClientNodes();
+    setup.count = m_nodes.size();
+    setup.listens = !m_scenario.topology.workers.empty();
     setup.streams = streams.value_or(KUBERNETES_STREAMS +
                                      static_cast<std::int64_t>(setup.number) * KUBERNETES_STRIDE);
     return *m_servers.emplace_back(std::make_unique<kube::ApiServer>(std::move(setup), m_data));
@@ -99,11 +113,23 @@ KubernetesHelper::IsReady()
     {
         StartCluster();
     }
-    return Now() >= m_settled;
+    const auto& rows = m_cluster->Phases().Rows();
+    const auto running = static_cast<std::size_t>(kube::DisplayPhase::RUNNING);
+    return Now() >= m_settled && static_cast<std::uint64_t>(rows.empty() ? 0 : rows.back().pods[running]) >=
+                                     m_scenario.kubernetes->pods;
 }
 
-void
-KubernetesHelper::StartCluster()
+kube::ApiServer*
+KubernetesHelper::ServerOn(const std::string& node) const
+{
+    const auto found = std::ranges::find(m_nodes, node);
+    return found == m_nodes.end()
+               ? nullptr
+               : m_servers.at(static_cast<std::size_t>(found - m_nodes.begin())).get();
+}
+
+kube::ClusterConfig
+KubernetesHelper::ConfigOfCluster(const std::vector<std::string>& controlPlane) const
 {
     const auto& config = *m_scenario.kubernetes;
     kube::ClusterConfig cluster;
@@ -114,10 +140,41 @@ KubernetesHelper::StartCluster()
     cluster.controllerManager = config.components;
     cluster.serviceAccountCredentials = config.serviceAccountCredentials;
     cluster.leaderElection = LockOf(config);
+    cluster.timers = config.leaderElection.Timers();
+    cluster.controlPlane.clear();
+    for (const auto& node : controlPlane)
+    {
+        cluster.controlPlane.push_back({node,
+                                        m_scenario.topology.SiteOf(node),
+                                        [server = ServerOn(node)] { return server->PassesReadyz(); }});
+    }
+    cluster.sites = m_scenario.topology.workers;
+    cluster.nodeController = config.nodeController;
+    return cluster;
+}
+
+void
+KubernetesHelper::StartCluster()
+{
+    const auto& config = *m_scenario.kubernetes;
+    const auto random = [this] { return m_random->GetValue(0, 1); };
+    const auto controlPlane = ControlPlaneNodes(m_scenario, m_leader());
+    if (controlPlane.size() > 1)
+    {
+        std::vector<kube::LoadBalancer::Backend> backends;
+        for (const auto& node : controlPlane)
+        {
+            backends.push_back({node, ServerOn(node)});
+        }
+        m_balancer = std::make_unique<kube::LoadBalancer>(config.loadBalancer, backends, random);
+    }
     m_cluster = std::make_unique<kube::Cluster>(
-        cluster,
-        [this](const std::string& component) { return Connect(component); },
-        [this] { return m_random->GetValue(0, 1); });
+        ConfigOfCluster(controlPlane),
+        [this](const std::string& component, const std::string& place) {
+            return Connect(component, place);
+        },
+        random);
+
     if (config.profile)
     {
         const auto profile = std::make_shared<const kube::Profile>(*config.profile);
@@ -132,16 +189,117 @@ KubernetesHelper::StartCluster()
     }
     m_cluster->Start();
     m_settled = Now() + config.settle;
+    if (config.pods > 0)
+    {
+        m_tasks.Start(CreatePods());
+    }
+}
+
+/// After all kubelets have registered, so that the pods are spread over all of them.
+kube::Task<>
+KubernetesHelper::CreatePods()
+{
+    using namespace std::chrono_literals;
+    constexpr std::uint32_t DEPLOYMENT_BYTES = 2000;
+    const auto& config = *m_scenario.kubernetes;
+    kube::WorkloadBody body;
+    body.replicas = static_cast<int>(config.pods);
+    body.selector = body.podTemplate.labels = {{"app", "app"}};
+    auto& container = body.podTemplate.spec.containers.emplace_back();
+    container.name = "app";
+    container.start = 1s; // An assumption. Nodes already have the image.
+    const auto deployment = kube::NewObject(
+        m_data.types.Get("deployments"), {"default", "app"}, DEPLOYMENT_BYTES, body);
+    const auto client = Connect("client/pods");
+    co_await kube::Sleep(config.kubelet.startSpread + 5s);
+    co_await kube::Create(*client, deployment);
+    co_await kube::Yield(); // The client is still delivering the response.
+}
+
+kube::Task<>
+KubernetesHelper::Probe()
+{
+    kube::ApiCall get{"GET", &m_data.types.Get("configmaps"), {"default", "probe"}};
+    get.timeout = kube::PROBE_DEADLINE;
+    const auto client = Connect(kube::PROBE_COMPONENT);
+    co_await kube::Reply(*client, get);
+    co_await kube::Yield();
 }
 
 std::unique_ptr<kube::ApiClient>
-KubernetesHelper::Connect(const std::string& component)
+KubernetesHelper::Connect(const std::string& component, const std::string& place)
 {
+    if (component == "observer")
+    {
+        return m_data.feed.MakeClient(m_data.types);
+    }
     kube::ComponentOptions options;
     options.component = component;
     options.origin = OriginOf(component);
-    const auto server = IsControlPlane(component) ? 0 : m_connections++ % m_servers.size();
-    return m_servers[server]->Connect(std::move(options));
+    if (auto* local = ServerOn(place))
+    {
+        options.user = kube::UserKind::CONTROL_PLANE;
+        return local->Connect(std::move(options));
+    }
+    options.user = UserOf(component, *m_scenario.kubernetes);
+    options.balancer = m_balancer.get();
+    if (!place.empty())
+    {
+        options.from = m_wan->GetNode(WorkersNode(place));
+    }
+    return m_servers[m_connections++ % m_servers.size()]->Connect(std::move(options));
+}
+
+void
+KubernetesHelper::StopApiServer(const std::string& node)
+{
+    auto* server = ServerOn(node);
+    if (server != nullptr && m_stoppedServers[node]++ == 0 && server->IsRunning())
+    {
+        server->Stop();
+    }
+}
+
+void
+KubernetesHelper::StartApiServer(const std::string& node)
+{
+    auto* server = ServerOn(node);
+    if (server != nullptr && --m_stoppedServers[node] == 0)
+    {
+        server->Start();
+    }
+}
+
+Undo
+KubernetesHelper::StopNode(const std::string& node, bool withoutPower)
+{
+    const auto count = [this, node, withoutPower](int change) {
+        m_unpowered[node] += withoutPower ? change : 0;
+        if (auto* server = ServerOn(node))
+        {
+            server->SetPower(m_unpowered[node] == 0);
+        }
+        const bool ran = m_stoppedNodes[node] == 0;
+        m_stoppedNodes[node] += change;
+        if (ran != (m_stoppedNodes[node] == 0))
+        {
+            SetRunning(node, !ran);
+        }
+    };
+    count(1);
+    return [count] { count(-1); };
+}
+
+void
+KubernetesHelper::SetRunning(const std::string& node, bool running)
+{
+    running ? StartApiServer(node) : StopApiServer(node);
+    const auto site = m_scenario.topology.SiteOf(node);
+    if (m_scenario.topology.workers.contains(site) && node == WorkersNode(site))
+    {
+        m_cluster->SetSiteRunning(site, running);
+    }
+    m_cluster->SetNodeRunning(node, running);
 }
 
 void
@@ -164,7 +322,10 @@ KubernetesHelper::WhyNotReady() const
                    std::to_string(server->Log().Ended()) + " requests";
         }
     }
-    return "";
+    return m_scenario.kubernetes->pods == 0
+               ? ""
+               : "not all of kubernetes.pods are running: the controllers or the workers are too "
+                 "slow for that many";
 }
 
 void
@@ -174,6 +335,12 @@ KubernetesHelper::Begin(std::function<void()> done)
     for (const auto& server : m_servers)
     {
         server->Log().Clear();
+        m_cpuBefore.push_back(server->CpuTime());
+    }
+    m_data.priorityLevels.clear();
+    if (ProbesApi(m_scenario))
+    {
+        m_tasks.Start(kube::Every(kube::PROBE_INTERVAL, [this] { m_tasks.Start(Probe()); }));
     }
     m_done = std::move(done);
     m_partsOpen = 1;
@@ -199,6 +366,31 @@ std::vector<kube::ReleaseResult>
 KubernetesHelper::Releases() const
 {
     return m_workload ? m_workload->Results() : std::vector<kube::ReleaseResult>{};
+}
+
+kube::ClusterHistory
+KubernetesHelper::History() const
+{
+    auto history = m_cluster->History();
+    history.priorityLevels = m_data.priorityLevels;
+    if (m_balancer)
+    {
+        history.markedDown = m_balancer->MarkedDown();
+    }
+    const auto capacity = ToSeconds(Now() - m_begin) *
+                          static_cast<double>(m_scenario.kubernetes->apiServer.cores);
+    for (std::size_t i = 0; i < m_servers.size(); ++i)
+    {
+        for (const auto time : m_servers[i]->LivenessRestarts())
+        {
+            history.livenessRestarts.push_back({m_nodes[i], "", time});
+        }
+        const double used = ToSeconds(m_servers[i]->CpuTime() - m_cpuBefore[i]);
+        constexpr double DIGITS = 1e3;
+        history.cpuUtilization[m_nodes[i]] =
+            capacity > 0 ? std::round(std::min(1.0, used / capacity) * DIGITS) / DIGITS : 0;
+    }
+    return history;
 }
 
 std::uint64_t

@@ -5,6 +5,7 @@
 #include "helper/scenario/scenario.h"
 #include "model/kubernetes/api-server/api-server.h"
 #include "model/kubernetes/cluster/cluster.h"
+#include "model/kubernetes/connection/load-balancer.h"
 #include "model/kubernetes/release/release-run.h"
 #include "model/simulator/random-stream.h"
 #include "model/transport/wan.h"
@@ -20,11 +21,11 @@ namespace etcdlab
 
 /**
  * The Kubernetes part of a world. Each client node has one API server; all have the same settings.
- * When all API servers are ready, kubelets, scheduler and controller manager start. After another
- * `settle` the run may begin.
+ * When all API servers are ready, kubelets, schedulers and controller managers start. After another
+ * `settle`, and when the scenario's pods run, the run may begin.
  *
- * Scheduler and controller manager use the first API server. All other connections are spread over
- * the API servers in turn, as by a load balancer.
+ * Schedulers and controller managers use the API server on their node. All other clients go through
+ * a LoadBalancer if there are several.
  */
 class KubernetesHelper
 {
@@ -40,6 +41,19 @@ class KubernetesHelper
     kube::ApiServer& Add(const ns3::Ptr<ns3::Node>& node,
                          const std::vector<Endpoint>& endpoints,
                          std::optional<std::int64_t> streams = {});
+
+    /// Tell it how to find etcd's leader, for faults that target it.
+    void SetLeaderSource(std::function<std::string()> leader)
+    {
+        m_leader = std::move(leader);
+    }
+
+    /// Stop the API server on a node, or start it. It runs while nothing keeps it stopped.
+    void StopApiServer(const std::string& node);
+    void StartApiServer(const std::string& node);
+
+    /// See NodeSite.
+    Undo StopNode(const std::string& node, bool withoutPower);
 
     /// Whether all API servers are ready and the cluster, which this call starts, has settled.
     bool IsReady();
@@ -78,9 +92,18 @@ class KubernetesHelper
     /// The results of the releases so far.
     std::vector<kube::ReleaseResult> Releases() const;
 
+    /// What has happened to the control plane, nodes and pods. The run must have begun.
+    kube::ClusterHistory History() const;
+
   private:
+    kube::ApiServer* ServerOn(const std::string& node) const;
+    kube::ClusterConfig ConfigOfCluster(const std::vector<std::string>& controlPlane) const;
     void StartCluster();
-    std::unique_ptr<kube::ApiClient> Connect(const std::string& component);
+    std::unique_ptr<kube::ApiClient> Connect(const std::string& component,
+                                             const std::string& place = "");
+    void SetRunning(const std::string& node, bool running);
+    kube::Task<> CreatePods();
+    kube::Task<> Probe();
     void Power(const std::string& node, bool on);
     void EndPart();
 
@@ -88,7 +111,15 @@ class KubernetesHelper
     const Scenario& m_scenario;
     kube::ClusterData m_data;
     std::vector<std::unique_ptr<kube::ApiServer>> m_servers;
-    std::size_t m_connections = 0; //!< made to API servers in turn
+    std::vector<std::string> m_nodes; //!< of the API servers
+    const Wan* m_wan = nullptr;       //!< null in an ns-3 program
+    std::function<std::string()> m_leader = [] { return ""; };
+    std::unique_ptr<kube::LoadBalancer> m_balancer; //!< null with one API server
+    std::size_t m_connections = 1;                  //!< made to API servers in turn
+    std::map<std::string, int> m_stoppedServers;    //!< by how many faults
+    std::map<std::string, int> m_stoppedNodes;      //!< likewise
+    std::map<std::string, int> m_unpowered;         //!< likewise
+    std::vector<Duration> m_cpuBefore;              //!< each API server's, at the begin
     ns3::Ptr<RandomStream> m_random;
     std::unique_ptr<kube::Cluster> m_cluster;
     std::vector<std::unique_ptr<kube::ApiClient>> m_users; //!< one for each release
@@ -97,6 +128,7 @@ class KubernetesHelper
     Duration m_begin{0};
     int m_partsOpen = 0; //!< of two: the run's duration, and its releases
     std::function<void()> m_done;
+    kube::Tasks m_tasks;
 };
 
 } // namespace etcdlab

@@ -5,6 +5,7 @@
 #include "model/etcd/peers/peer-http.h"
 #include "model/etcd/peers/peer-stream-writer.h"
 #include "model/etcd/server/snapshots.h"
+#include "model/kubernetes/connection/api-frames.h"
 #include "model/monitoring/http-server.h"
 #include "model/transport/grpc/grpc-connection.h"
 
@@ -137,6 +138,10 @@ NameMessage(const Message* message)
         dynamic_cast<const MetricsResponse*>(message) != nullptr)
     {
         return {"GET /metrics", true};
+    }
+    if (dynamic_cast<const kube::ApiFrame*>(message) != nullptr)
+    {
+        return {"Kubernetes API", true};
     }
     const auto frame = message == nullptr ? FrameFacts() : GrpcConnection::Describe(*message);
     if (!frame.name.empty())

@@ -104,6 +104,7 @@ void
 World::BuildKubernetes()
 {
     m_kubernetes = std::make_unique<KubernetesHelper>(m_network, m_scenario);
+    m_kubernetes->SetLeaderSource([this] { return m_members.front()->GetLeader(); });
     for (const auto& node : m_scenario.ClientNodes())
     {
         m_kubernetes->Install(m_wan, node, EndpointsOf(node));
@@ -145,10 +146,7 @@ World::MakeFaults()
                                                   }},
                                         m_scenario.topology.sites,
                                         ApiServersToRestart());
-    m_faults->OnFault([this](const FaultRecord& record) {
-        FollowPower(record);
-        m_faultNews(record);
-    });
+    m_faults->OnFault([this](const FaultRecord& record) { m_faultNews(record); });
     for (const auto& fault : m_scenario.faults)
     {
         m_faults->Add(fault);
@@ -160,26 +158,27 @@ World::MakeFaults()
     m_faults->Start("warmup");
 }
 
-/// Faults strike members and proxies. The clients of a site without power are told here.
-void
-World::FollowPower(const FaultRecord& fault)
+/// A plain client only pauses its load. It keeps its connections.
+Undo
+World::StopNode(const std::string& node, bool withoutPower)
 {
-    if (fault.type != "site-loss")
+    if (m_kubernetes)
     {
-        return;
+        return m_kubernetes->StopNode(node, withoutPower);
     }
-    const auto lasts = [&fault](const FaultRecord& other) {
-        return other.type == fault.type && other.target == fault.target && !other.end;
-    };
-    const bool power = fault.end && std::none_of(GetFaultLog().begin(), GetFaultLog().end(), lasts);
-    const auto nodes = m_scenario.ClientNodes();
-    for (std::size_t i = 0; i < m_clients.size(); ++i)
-    {
-        if (m_scenario.topology.SiteOf(nodes[i]) == fault.target || nodes[i] == fault.target)
+    const auto count = [this, node](int change) {
+        m_stoppedNodes[node] += change;
+        const auto nodes = m_scenario.ClientNodes();
+        for (std::size_t i = 0; i < m_clients.size(); ++i)
         {
-            m_clients[i]->SetPower(power);
+            if (nodes[i] == node)
+            {
+                m_clients[i]->SetPower(m_stoppedNodes[node] == 0);
+            }
         }
-    }
+    };
+    count(1);
+    return [count] { count(-1); };
 }
 
 RestartableApiServers
@@ -191,8 +190,7 @@ World::ApiServersToRestart()
                                         nodes.begin());
     };
     const auto stop = [this, numberOf](const std::string& node) {
-        const auto number = numberOf(node);
-        m_kubernetes ? m_kubernetes->ApiServers()[number]->Stop() : m_clients[number]->EndProcess();
+        m_kubernetes ? m_kubernetes->StopApiServer(node) : m_clients[numberOf(node)]->EndProcess();
     };
     const auto start = [this, numberOf](const std::string& node,
                                         const std::vector<std::string>& members) {
@@ -210,9 +208,9 @@ World::ApiServersToRestart()
             return;
         }
         m_kubernetes->ApiServers()[number]->SetEndpoints(endpoints);
-        m_kubernetes->ApiServers()[number]->Start();
+        m_kubernetes->StartApiServer(node);
     };
-    return {nodes, stop, start};
+    return {nodes, stop, start, std::bind_front(&World::StopNode, this)};
 }
 
 /// Called by every client that begins with its load. The first one counts.
@@ -248,6 +246,10 @@ std::vector<ns3::Ptr<EtcdMember>>
 World::Restore(const std::vector<std::string>& members, const EtcdClusterHelper::Saved& saved)
 {
     const auto restored = m_cluster.Restore(m_wan, members, saved);
+    if (m_kubernetes)
+    {
+        m_kubernetes->Data().feed.ForgetRevisions();
+    }
     for (const auto& member : restored)
     {
         if (std::find(m_members.begin(), m_members.end(), member) == m_members.end())

@@ -138,7 +138,7 @@ class World : public PlainWorld
     void Begin() override;
     std::uint64_t RequestsEnded() const override;
     void RecordWatches(KvClient& client, std::uint64_t number);
-    void FollowPower(const FaultRecord& fault);
+    Undo StopNode(const std::string& node, bool withoutPower);
     /// For faults that restart API servers.
     RestartableApiServers ApiServersToRestart();
     void FollowSyncs(EtcdMember& member);
@@ -163,6 +163,7 @@ class World : public PlainWorld
     JoinObservers m_joined;
     WatchRecorder m_watchRecorder;
     std::unique_ptr<FaultInjector> m_faults; //!< nullptr without faults, or before they start
+    std::map<std::string, int> m_stoppedNodes; //!< by how many faults
     std::optional<Duration> m_loadBegin;
     NetworkConditions m_conditions;
 };

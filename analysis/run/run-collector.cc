@@ -7,6 +7,7 @@
 #include "analysis/results/outages.h"
 #include "analysis/run/link-traffic.h"
 #include "analysis/run/logged-faults.h"
+#include "helper/scenario/control-plane.h"
 #include "helper/unreachable-members.h"
 #include "model/simulator/clock.h"
 
@@ -84,6 +85,9 @@ CollectKubernetes(const World& world, RunResult& result)
     all.releases = kubernetes->Releases();
     all.pods = kubernetes->GetCluster()->Phases().Rows();
     all.lostLocks = kubernetes->GetCluster()->LostLocks();
+    all.history = kubernetes->History();
+    all.end = Now();
+    all.probed = ProbesApi(world.GetScenario());
     for (const auto& member : world.GetMembers())
     {
         all.connections.emplace_back(member->GetName(), member->GetClientServer().Connections());
@@ -111,6 +115,25 @@ CollectRequests(const std::vector<ns3::Ptr<KvClient>>& clients)
         }
     }
     NumberRequests(all);
+    return all;
+}
+
+/// An API server lets most of its leases expire on purpose. Only those that still hold its address
+/// are news: it is then removed from the service `kubernetes`.
+std::vector<ExpiredLease>
+CollectExpiredLeases(const World& world)
+{
+    std::vector<ExpiredLease> all;
+    for (const auto& member : world.GetMembers())
+    {
+        std::ranges::copy_if(
+            member->GetExpiredLeases(), std::back_inserter(all), [&world](const auto& lease) {
+                return !world.GetScenario().kubernetes ||
+                       lease.firstKey.starts_with("/registry/masterleases/");
+            });
+    }
+    std::stable_sort(
+        all.begin(), all.end(), [](const auto& a, const auto& b) { return a.time < b.time; });
     return all;
 }
 
@@ -144,6 +167,7 @@ CollectFacts(const Scenario& scenario, World& world, Duration time)
     facts.peers = CollectPeers(world.GetMembers());
     facts.links = CollectLinks(world.GetWan());
     facts.faults = LoggedFaults(scenario, world.GetFaults());
+    facts.expiredLeases = CollectExpiredLeases(world);
     return facts;
 }
 

@@ -2,6 +2,7 @@
 #include "helper/program/fault-helper.h"
 
 #include "helper/program/installation.h"
+#include "model/base/contains.h"
 #include "model/simulator/clock.h"
 
 namespace etcdlab
@@ -80,7 +81,8 @@ FaultHelper::Add(const std::string& fault, const ns3::Time& at) const
     {
         const auto type = ParsePolicy("fault", fault);
         const auto& entry = EntryOf("fault", type.name);
-        if (entry.Find("link") != nullptr || type.name == "site-loss" || type.name == "add-member")
+        if (entry.Find("link") != nullptr || 
+            Contains({"site-loss", "power-off", "add-member"}, type.name))
         {
             throw std::invalid_argument(
                 type.name +

@@ -42,12 +42,12 @@ class EndpointHistory
     {
         const auto& type = fault.type.name;
         const auto made = FaultRegistry::Make(type);
-        if (Contains({"crash", "graceful-stop", "site-loss"}, type) && !fault.Lasts())
+        if (Contains({"crash", "graceful-stop", "site-loss", "power-off"}, type) && !fault.Lasts())
         {
             const auto down = made->Touches(fault, m_scope);
             m_down.insert(m_down.end(), down.begin(), down.end());
         }
-        if (type == "site-loss" && !fault.Lasts())
+        if (Contains({"site-loss", "power-off"}, type) && !fault.Lasts())
         {
             const auto site = m_scope.sites.find(fault.Target());
             for (const auto& node :

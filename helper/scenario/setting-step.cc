@@ -86,6 +86,8 @@ class StepFinder
 
     void Map(const char*, const std::map<std::string, std::vector<std::string>>&, const Knob&) {}
 
+    void Map(const char*, const std::map<std::string, std::uint64_t>&, const Knob&) {}
+
     void Profile(const char*,
                  const char*,
                  const std::optional<kube::Profile>&,

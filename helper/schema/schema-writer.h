@@ -131,6 +131,10 @@ class SchemaWriter
         {
             return {{"type", "string"}};
         }
+        else if constexpr (std::is_same_v<T, std::uint64_t>)
+        {
+            return {{"type", {"integer", "string", "null"}}, {"minimum", 0}};
+        }
         else if constexpr (std::is_same_v<T, std::vector<std::string>>)
         {
             return {{"type", {"array", "string", "null"}},

@@ -142,6 +142,25 @@ class AttributeDeclarer
         Add<ns3::StringValue>(key, field, knob, ns3::MakeStringChecker(), write, read);
     }
 
+    void Field(const char* key, std::optional<Duration>& field, const Knob& knob)
+    {
+        const auto write = [](const std::optional<Duration>& time) {
+            return time ? Format(*time) : "";
+        };
+        const auto read = [](const std::string& text, std::optional<Duration>& to) {
+            try
+            {
+                to = text.empty() ? std::nullopt : std::optional(ParseDuration(text));
+                return true;
+            }
+            catch (const std::invalid_argument&)
+            {
+                return false;
+            }
+        };
+        Add<ns3::StringValue>(key, field, knob, ns3::MakeStringChecker(), write, read);
+    }
+
     void Field(const char* key, std::optional<std::string>& field, const Knob& knob)
     {
         const auto write = [](const std::optional<std::string>& text) { return text.value_or(""); };

@@ -115,8 +115,12 @@ ApiServerLoops::Start()
     {
         ready.push_back(&*m_readiness);
     }
-    m_tasks.Start(Probe(config.apiServer.readyzInterval, ready));
-    m_tasks.Start(Probe(config.apiServer.livezInterval, {&m_health}));
+    const bool onlyBalancerProbes =
+        config.apiServer.readyzInterval == Duration(0) && m_server.Setup().count > 1;
+    m_tasks.Start(ProbeReadiness(onlyBalancerProbes ? config.loadBalancer.checkInterval
+                                                    : config.apiServer.readyzInterval,
+                                 ready));
+    m_tasks.Start(ProbeLiveness(config.apiServer.livezInterval));
     if (config.Version().informed)
     {
         m_tasks.Start(RenewIdentity());
@@ -126,7 +130,8 @@ ApiServerLoops::Start()
         m_tasks.Start(
             Every(LEASE_INTERVAL, [this] { m_tasks.Start(m_peerAddress->Renew(PEERS)); }));
     }
-    for (std::size_t i = 0; i < m_server.Setup().endpoints.size(); ++i)
+    const auto polled = config.Version().pollsDatabaseSize ? m_server.Setup().endpoints.size() : 0;
+    for (std::size_t i = 0; i < polled; ++i)
     {
         m_tasks.Start(AskSizes(i));
     }
@@ -137,28 +142,54 @@ ApiServerLoops::Start()
     m_tasks.Start(RepairNumbers());
 }
 
-/// The next probe comes `interval` after the answer, as measured. A kubelet does not wait for it.
 Task<>
-ApiServerLoops::Probe(Duration interval, std::vector<EtcdClient*> checks)
+ApiServerLoops::Probe(std::vector<EtcdClient*> checks)
 {
     RangeRequest range;
     range.key = "/registry/health";
     const Request read = range;
+    for (auto* check : checks)
+    {
+        // Newer versions repeat the last answer for a second.
+        const auto last = m_probed.find(check);
+        if (m_readiness && last != m_probed.end() && Now() - last->second < PROBE_TIMEOUT / 2)
+        {
+            continue;
+        }
+        m_probed[check] = Now();
+        const Context context{ORIGIN_PROBE, Now() + PROBE_TIMEOUT};
+        const EtcdClient::Result result = co_await check->Ask(read, "Range-get", context);
+        m_etcdResponds = result.Ok();
+    }
+}
+
+/// The next probe comes `interval` after the answer, as measured. A kubelet does not wait for it.
+Task<>
+ApiServerLoops::ProbeReadiness(Duration interval, std::vector<EtcdClient*> checks)
+{
     while (interval > Duration(0))
     {
-        for (auto* check : checks)
-        {
-            // Newer versions repeat the last answer for a second.
-            const auto last = m_probed.find(check);
-            if (m_readiness && last != m_probed.end() && Now() - last->second < PROBE_TIMEOUT / 2)
-            {
-                continue;
-            }
-            m_probed[check] = Now();
-            const Context context{ORIGIN_PROBE, Now() + PROBE_TIMEOUT};
-            co_await check->Ask(read, "Range-get", context);
-        }
+        co_await Probe(checks);
         co_await Sleep(interval);
+    }
+}
+
+Task<>
+ApiServerLoops::ProbeLiveness(Duration interval)
+{
+    constexpr int FAILURE_THRESHOLD = 8; // kubeadm app/util/staticpod/utils.go:LivenessProbe
+    const std::vector<EtcdClient*> checks = {&m_health};
+    int failures = 0;
+    while (interval > Duration(0))
+    {
+        const auto start = Now();
+        co_await Probe(checks);
+        failures = m_etcdResponds ? 0 : failures + 1;
+        if (failures == FAILURE_THRESHOLD)
+        {
+            m_server.RestartUnhealthy();
+        }
+        co_await Sleep(m_etcdResponds ? interval : start + interval - Now());
     }
 }
 

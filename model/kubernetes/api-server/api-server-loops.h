@@ -42,8 +42,16 @@ class ApiServerLoops
     /// Whether each endpoint has answered, and its etcd has EtcdVersion::progressWhenSynced.
     bool ProgressWhenSynced() const;
 
+    /// Whether the last health check of etcd succeeded.
+    bool EtcdResponds() const
+    {
+        return m_etcdResponds;
+    }
+
   private:
-    Task<> Probe(Duration interval, std::vector<EtcdClient*> checks);
+    Task<> Probe(std::vector<EtcdClient*> checks);
+    Task<> ProbeReadiness(Duration interval, std::vector<EtcdClient*> checks);
+    Task<> ProbeLiveness(Duration interval);
     Task<> AskSizes(std::size_t endpoint);
     void AskStatus(std::size_t endpoint);
     Task<> RenewIdentity();
@@ -57,6 +65,7 @@ class ApiServerLoops
     Compactor m_compactor;
     std::optional<EtcdClient> m_readiness;
     std::map<const EtcdClient*, Duration> m_probed; //!< when each one last asked
+    bool m_etcdResponds = true;
     std::optional<AddressLease> m_peerAddress;
     std::map<std::size_t, std::unique_ptr<GrpcChannel>> m_statusChannels; //!< by endpoint
     std::map<std::size_t, bool> m_progressWhenSynced;                     //!< by endpoint

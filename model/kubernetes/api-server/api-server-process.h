@@ -6,6 +6,7 @@
 #include "model/kubernetes/api-server/api-server.h"
 #include "model/kubernetes/api-server/bootstrap.h"
 #include "model/kubernetes/api-server/definition-controllers.h"
+#include "model/kubernetes/connection/api-listener.h"
 
 #include <map>
 #include <memory>
@@ -33,7 +34,10 @@ struct ApiServer::Process
     std::unique_ptr<ApiServerLoops> loops;
     std::unique_ptr<DefinitionControllers> definitions;
     std::unique_ptr<Bootstrap> bootstrap;
+    std::unique_ptr<PriorityLevels> levels; //!< null if the version has none
+    std::unique_ptr<ApiListener> listener;  //!< null until it is connected to etcd
     bool started = false;
+    Lifetime life;
     Tasks tasks;
 };
 

@@ -53,6 +53,7 @@ ApiServer::RegistryOf(const ResourceType& type)
 Duration
 ApiServer::Spend(Duration work, const char* what)
 {
+    m_cpuTime += work;
     return m_cpu.Run(Now(), work, what);
 }
 
@@ -65,16 +66,20 @@ IsWrite(const ApiCall& call)
     return call.verb != "GET" && call.verb != "LIST";
 }
 
-/// Bytes of the objects in an answer.
-std::uint64_t
-BytesOf(const ApiResult& result)
+/// The response of a second etcd cluster that accepts everything, and that is never read.
+ApiResult
+SeparateResult(const ApiCall& call)
 {
-    std::uint64_t bytes = result.object ? result.object->bytes : 0;
-    for (const auto& item : result.items)
+    if (call.verb == "GET")
     {
-        bytes += item->bytes;
+        return ResultOf(ApiError{404, "NotFound"});
     }
-    return bytes;
+    ApiResult result;
+    if (IsWrite(call))
+    {
+        result.object = std::make_shared<const Object>(call.object);
+    }
+    return result;
 }
 
 } // namespace
@@ -82,10 +87,13 @@ BytesOf(const ApiResult& result)
 void
 ApiServer::Handle(ApiCall call, std::string_view origin, ApiClient::Done done)
 {
-    const bool write = IsWrite(call);
-    NS_LOG_INFO(origin << (write ? " writes " : " reads ") << call.type->resource);
-    const auto& config = m_setup.config.apiServer;
-    const auto limit = write ? config.writeTimeout : config.readTimeout;
+    Serve(std::make_shared<const ApiCall>(std::move(call)), {origin, origin}, std::move(done));
+}
+
+void
+ApiServer::Serve(std::shared_ptr<const ApiCall> call, const Caller& caller, ApiClient::Done done)
+{
+    NS_LOG_INFO(caller.origin << (IsWrite(*call) ? " writes " : " reads ") << call->type->resource);
     const auto number = ++m_lastCall;
     m_calls[number].done = std::move(done);
     if (!m_process)
@@ -95,11 +103,42 @@ ApiServer::Handle(ApiCall call, std::string_view origin, ApiClient::Done done)
         Answer(number, refused);
         return;
     }
-    // The handler answers in time, whatever hangs (endpoints/handlers/rest.go:finishRequest).
-    m_calls[number].timeout = ns3::Simulator::Schedule(ToTime(limit), [this, number] {
-        Answer(number, ResultOf(ApiError{504, "Timeout"}));
+    const auto& config = m_setup.config.apiServer;
+    const auto longest = std::max(config.readTimeout, config.writeTimeout);
+    const auto limit = call->timeout > Duration{0} ? call->timeout : longest;
+    const Context context{caller.origin, Now() + limit};
+    auto* levels = m_process->levels.get();
+    if (levels == nullptr || caller.user == UserKind::EXEMPT)
+    {
+        Execute(std::move(call), context, number);
+        return;
+    }
+    const auto level = levels->LevelOf(caller.user, *call);
+    // server/filters/priority-and-fairness.go:getRequestWaitContext
+    const auto patience = std::min<Duration>(limit / 4, std::chrono::minutes(1));
+    levels->Admit(level, caller.name, patience, [this, call, context, number, level](bool admitted) {
+        if (!admitted)
+        {
+            Answer(number, ResultOf(ApiError{TOO_MANY_REQUESTS, "TooManyRequests"}));
+            return;
+        }
+        m_calls.at(number).seat = level;
+        Execute(call, context, number);
     });
-    m_process->tasks.Start(Work(std::move(call), {origin, Now() + limit}, number));
+}
+
+void
+ApiServer::Execute(std::shared_ptr<const ApiCall> call, Context context, std::uint64_t number)
+{
+    const auto& config = m_setup.config.apiServer;
+    const auto limit = IsWrite(*call) ? config.writeTimeout : config.readTimeout;
+    context.deadline = std::clamp(context.deadline, Now(), Now() + limit);
+    // The handler answers in time, whatever hangs (endpoints/handlers/rest.go:finishRequest).
+    m_calls.at(number).timeout =
+        ns3::Simulator::Schedule(ToTime(context.deadline - Now()), [this, number] {
+            Answer(number, ResultOf(ApiError{504, "Timeout"}));
+        });
+    m_process->tasks.Start(Work(std::move(call), context, number));
 }
 
 /// Does nothing if the call has been answered.
@@ -109,23 +148,32 @@ ApiServer::Answer(std::uint64_t number, const ApiResult& result)
     if (auto call = m_calls.extract(number))
     {
         call.mapped().done(result);
+        if (const auto seat = call.mapped().seat)
+        {
+            m_process->levels->Release(*seat);
+        }
     }
 }
 
 Task<>
-ApiServer::Work(ApiCall call, Context context, std::uint64_t number)
+ApiServer::Work(std::shared_ptr<const ApiCall> call, Context context, std::uint64_t number)
 {
     const auto& config = m_setup.config.apiServer;
     const auto perByte = [&config](std::uint64_t count) {
         return config.cpuPerKibibyte * static_cast<std::int64_t>(count) / 1024;
     };
-    const bool write = IsWrite(call);
-    const auto cpu = (write ? config.writeCpu : config.readCpu) + perByte(call.object.bytes);
+    const bool write = IsWrite(*call);
+    const auto cpu = (write ? config.writeCpu : config.readCpu) + perByte(call->object.bytes);
     co_await Sleep(Spend(cpu, write ? "write" : "read") - Now());
+
     ApiResult result = ResultOf(ApiError{404, "NotFound"});
-    if (auto* registry = RegistryOf(*call.type))
+    if (config.separateEvents && call->type->resource == "events")
     {
-        result = co_await registry->Handle(call, context);
+        result = SeparateResult(*call);
+    }
+    else if (auto* registry = RegistryOf(*call->type))
+    {
+        result = co_await registry->Handle(*call, context);
     }
     const auto open = m_calls.find(number);
     if (open == m_calls.end())

@@ -117,12 +117,23 @@ ApiServer::Start()
         Assemble();
     }
     m_process->started = true;
+    if (const auto& version = *m_access.version; version.limitsConcurrency)
+    {
+        m_process->levels = std::make_unique<PriorityLevels>(
+            m_setup.config.apiServer.seats, version.borrowsSeats, m_data.priorityLevels);
+    }
+    for (const auto* resource : {"nodes", "pods"})
+    {
+        const auto& type = m_data.types.Get(resource);
+        m_data.feed.Follow(*Storages(type).front()->GetCacher(), type);
+    }
     m_process->tasks.Start(Run());
 }
 
 void
 ApiServer::Stop()
 {
+    m_process->listener.reset();
     for (const auto& [number, call] : std::exchange(m_calls, {}))
     {
         auto timeout = call.timeout;
@@ -173,6 +184,7 @@ ApiServer::Run()
             }
         }
     }
+    process.listener = std::make_unique<ApiListener>(*this);
     process.loops->Connect();
     process.bootstrap->Start([&process] {
         process.definitions->Start();
@@ -195,6 +207,33 @@ ApiServer::IsReady() const
             return storage->IsReady();
         });
     });
+}
+
+bool
+ApiServer::PassesReadyz() const
+{
+    return m_process && m_process->bootstrap->IsDone() && m_process->loops->EtcdResponds();
+}
+
+bool
+ApiServer::Accept(ByteStreamPtr stream)
+{
+    if (!m_process || !m_process->listener)
+    {
+        return false;
+    }
+    m_process->listener->Accept(std::move(stream));
+    return true;
+}
+
+void
+ApiServer::RestartUnhealthy()
+{
+    ns3::Simulator::ScheduleNow(m_process->life.Guard([this] {
+        m_livenessRestarts.push_back(Now());
+        Stop();
+        Start();
+    }));
 }
 
 RangeAllocator&

@@ -4,6 +4,7 @@
 
 #include "model/base/cpu.h"
 #include "model/kubernetes/api-server/registry-store.h"
+#include "model/kubernetes/connection/api-frames.h"
 #include "model/simulator/random-stream.h"
 
 #include <ns3/log.h>
@@ -22,6 +23,7 @@ namespace etcdlab::kube
 class ApiServerLoops;
 class Bootstrap;
 class DefinitionControllers;
+class LoadBalancer;
 
 /// What an API server needs to start.
 struct ApiServerSetup
@@ -34,6 +36,7 @@ struct ApiServerSetup
     std::uint64_t number = 0; //!< of this API server, from 0
     std::uint64_t count = 1;  //!< number of API servers
     std::int64_t streams = 0; //!< first random stream it may use
+    bool listens = false;     //!< for clients on the network, at API_PORT
 };
 
 /// A component's connection to an API server.
@@ -42,18 +45,21 @@ struct ComponentOptions
     std::string component;           //!< its name in api-requests.csv
     std::string origin;              //!< its name in etcd-requests.csv; empty: as component
     std::optional<Duration> latency; //!< one way; unset: as in the scenario
+    UserKind user = UserKind::EXEMPT;
+    LoadBalancer* balancer = nullptr; //!< if set, the server is only the first choice
+    ns3::Ptr<ns3::Node> from = {};    //!< if set, it connects over the network from there
 };
 
 /**
  * kube-apiserver with its default flags. Each version of each resource has a storage with its own
  * etcd client. The server keeps watch caches, answers components, does background work
  * (ApiServerLoops) and serves custom resources (DefinitionControllers). Its requests to etcd are
- * real network traffic; to components there is only a delay. Requests share its processor cores.
+ * real network traffic, and so are those of clients that have a node. Requests wait for a seat
+ * (PriorityLevels), and share its CPU cores.
  *
  * It can be stopped and started again, as when its flags change. Its machine, log and clients stay.
  *
- * Not modelled: limits of requests in flight, priority and fairness beyond its own requests,
- * authentication, webhooks.
+ * Not modelled: authentication, webhooks.
  */
 class ApiServer
 {
@@ -80,6 +86,32 @@ class ApiServer
 
     /// True if it is connected, all its watches run and its own objects exist.
     bool IsReady() const;
+
+    /// Without power, its node neither accepts nor refuses connections. Call this before Stop.
+    void SetPower(bool on)
+    {
+        m_hasPower = on;
+    }
+
+    bool HasPower() const
+    {
+        return m_hasPower;
+    }
+
+    /// Whether it has started, and its last check of etcd succeeded.
+    bool PassesReadyz() const;
+
+    /// When its kubelet restarted it because /livez kept failing.
+    const std::vector<Duration>& LivenessRestarts() const
+    {
+        return m_livenessRestarts;
+    }
+
+    /// The sum of all CPU time that it has used.
+    Duration CpuTime() const
+    {
+        return m_cpuTime;
+    }
 
     /// Make a client for a component. The server must outlive it.
     std::unique_ptr<ApiClient> Connect(ComponentOptions options);
@@ -125,6 +157,15 @@ class ApiServer
     /// if the type is not served, 504 after the time limit, and no answer if the process ends.
     void Handle(ApiCall call, std::string_view origin, ApiClient::Done done);
 
+    /// Likewise, after it has got a seat. `done` gets 429 if it does not.
+    void Serve(std::shared_ptr<const ApiCall> call, const Caller& caller, ApiClient::Done done);
+
+    /// Take the server's end of a connection. @return false if it is refused
+    bool Accept(ByteStreamPtr stream);
+
+    /// The liveness probe has failed too often.
+    void RestartUnhealthy();
+
     /// The type's registry; nullptr if it is not served. The first call for a custom type makes it.
     RegistryStore* RegistryOf(const ResourceType& type);
 
@@ -152,13 +193,15 @@ class ApiServer
     {
         ApiClient::Done done;
         ns3::EventId timeout;
+        std::optional<std::size_t> seat; //!< the priority level in which it holds one
     };
 
     void Assemble();
     Task<> Run();
     Resource& Build(const ResourceType& type);
     void MakeRegistry(Resource& resource);
-    Task<> Work(ApiCall call, Context context, std::uint64_t number);
+    void Execute(std::shared_ptr<const ApiCall> call, Context context, std::uint64_t number);
+    Task<> Work(std::shared_ptr<const ApiCall> call, Context context, std::uint64_t number);
     void Answer(std::uint64_t number, const ApiResult& result);
     bool IsServed(const ResourceType& type);
     int StoragesOf(const ResourceType& type) const;
@@ -172,6 +215,9 @@ class ApiServer
     EtcdAccess m_access;
     std::map<std::uint64_t, OpenCall> m_calls; //!< by number
     std::uint64_t m_lastCall = 0;
+    bool m_hasPower = true;
+    std::vector<Duration> m_livenessRestarts;
+    Duration m_cpuTime{0};
     std::unique_ptr<Process> m_process; //!< null while it is stopped
     static ns3::LogComponent g_log; //!< NS_LOG=ApiServer
 };

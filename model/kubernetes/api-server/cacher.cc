@@ -143,16 +143,38 @@ Cacher::Receive(const WatchResponse& response)
             Remember(event.previous->value);
         }
         m_cache.Apply(event.kv.modRevision, *told, Now());
-        // `deliver` only schedules work, so that no subscriber comes or goes in this loop.
-        for (const auto& [number, subscriber] : m_subscribers)
+        Deliver(*told, "");
+        if (const auto& node = NodeOf(*told->object); !node.empty())
         {
-            if (subscriber.nameSpace.empty() || subscriber.nameSpace == told->object->key.nameSpace)
-            {
-                subscriber.deliver(*told);
-            }
+            Deliver(*told, node);
         }
     }
     Advance(response.IsProgress() ? response.revision : m_cache.GetRevision());
+}
+
+/// `deliver` only schedules work, so that no subscriber comes or goes in this loop.
+void
+Cacher::Deliver(const WatchEvent& event, const std::string& node)
+{
+    for (const auto number : m_ofNode[node])
+    {
+        const auto& subscriber = m_subscribers.at(number);
+        if (event.object->resourceVersion > subscriber.after &&
+            (subscriber.nameSpace.empty() || subscriber.nameSpace == event.object->key.nameSpace))
+        {
+            subscriber.deliver(event);
+        }
+    }
+}
+
+void
+Cacher::EndSubscriptions()
+{
+    m_ofNode.clear();
+    for (const auto& [number, subscriber] : std::exchange(m_subscribers, {}))
+    {
+        subscriber.end("");
+    }
 }
 
 /// The cache has all changes up to a revision.
@@ -238,10 +260,7 @@ Cacher::Lose()
 {
     m_following = false;
     m_watcher->Stop();
-    for (const auto& [number, subscriber] : std::exchange(m_subscribers, {}))
-    {
-        subscriber.end("");
-    }
+    EndSubscriptions();
     m_again = ns3::Simulator::Schedule(ToTime(AGAIN), &Cacher::Start, this);
 }
 
@@ -250,10 +269,7 @@ Cacher::Close()
 {
     m_closed = true;
     m_following = false;
-    for (const auto& [number, subscriber] : std::exchange(m_subscribers, {}))
-    {
-        subscriber.end("");
-    }
+    EndSubscriptions();
     for (const auto& then : std::exchange(m_waiting, {}))
     {
         then();
@@ -268,13 +284,17 @@ Cacher::Subscribe(Revision after, Subscriber subscriber)
         return 0;
     }
     const auto wanted = [&](const Object& object) {
-        return subscriber.nameSpace.empty() || subscriber.nameSpace == object.key.nameSpace;
+        return (subscriber.nameSpace.empty() || subscriber.nameSpace == object.key.nameSpace) &&
+               (subscriber.node.empty() || subscriber.node == NodeOf(object));
     };
     if (after == 0)
     {
         for (const auto& object : m_cache.List(subscriber.nameSpace))
         {
-            subscriber.deliver({WatchEventType::ADDED, object});
+            if (wanted(*object))
+            {
+                subscriber.deliver({WatchEventType::ADDED, object});
+            }
         }
     }
     else if (!m_cache.Knows(after))
@@ -291,14 +311,18 @@ Cacher::Subscribe(Revision after, Subscriber subscriber)
             }
         }
     }
-    m_subscribers.emplace(m_next, std::move(subscriber));
+    m_ofNode[subscriber.node].insert(m_next);
+    m_subscribers.emplace(m_next, Subscription{std::move(subscriber), after});
     return m_next++;
 }
 
 void
 Cacher::Unsubscribe(std::uint64_t number)
 {
-    m_subscribers.erase(number);
+    if (const auto ended = m_subscribers.extract(number))
+    {
+        m_ofNode[ended.mapped().node].erase(number);
+    }
 }
 
 } // namespace etcdlab::kube

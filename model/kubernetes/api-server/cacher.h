@@ -14,6 +14,7 @@
 #include <list>
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -86,6 +87,7 @@ class Cacher
         std::string nameSpace; //!< empty: all
         std::function<void(const WatchEvent&)> deliver;
         std::function<void(const std::string& reason)> end;
+        std::string node = {}; //!< as in WatchHandlers
     };
 
     /// Deliver the changes after a revision; 0: all current objects first.
@@ -104,6 +106,8 @@ class Cacher
     void Follow(Revision revision);
     void Receive(const WatchResponse& response);
     std::optional<WatchEvent> EventOf(const Event& event);
+    void Deliver(const WatchEvent& event, const std::string& node);
+    void EndSubscriptions();
     void Remember(const Value& replaced);
     void Lose();
     void Advance(Revision revision);
@@ -122,7 +126,14 @@ class Cacher
     std::unique_ptr<Watcher> m_watcher;
     std::deque<std::pair<Duration, Value>> m_replaced; //!< with the time of their replacement
     ns3::EventId m_again;
-    std::map<std::uint64_t, Subscriber> m_subscribers; //!< by number
+
+    struct Subscription : Subscriber
+    {
+        Revision after; //!< It may come from an API server that is further ahead.
+    };
+
+    std::map<std::uint64_t, Subscription> m_subscribers;     //!< by number
+    std::map<std::string, std::set<std::uint64_t>> m_ofNode; //!< their numbers, by Subscriber::node
     std::uint64_t m_next = 1;
     std::vector<std::function<void()>> m_waiting;
 

@@ -2,6 +2,8 @@
 // What the API servers of one cluster share, apart from etcd.
 #pragma once
 
+#include "model/kubernetes/api-server/change-feed.h"
+#include "model/kubernetes/api/cluster-history.h"
 #include "model/kubernetes/api/object.h"
 #include "model/kubernetes/api/service-ip-range.h"
 #include "model/kubernetes/kubernetes-config.h"
@@ -36,6 +38,8 @@ struct ClusterData
     ObjectTable objects;
     ServiceIpRange serviceIps;
     std::uint64_t nextUid = 1;
+    ChangeFeed feed;
+    std::map<std::string, QueuedRequests> priorityLevels;
 };
 
 } // namespace etcdlab::kube

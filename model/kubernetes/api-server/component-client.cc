@@ -1,19 +1,54 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "model/kubernetes/api-server/component-client.h"
 
-#include "model/kubernetes/api-server/component-watch.h"
 #include "model/simulator/clock.h"
-
-#include <utility>
 
 namespace etcdlab::kube
 {
 
+namespace
+{
+
+// client-go rest/request.go: maxRetries. The server's Retry-After begins at 1 s.
+constexpr int MOST_RETRIES = 10;
+constexpr Duration RETRY_AFTER = std::chrono::seconds(1);
+
+ApiResult
+NoResponse()
+{
+    ApiResult none;
+    none.status = 0;
+    return none;
+}
+
+} // namespace
+
+class ComponentClient::OpenWatch : public ApiWatch
+{
+  public:
+    explicit OpenWatch(std::function<void()> cancel)
+        : m_cancel(std::move(cancel))
+    {
+    }
+
+    ~OpenWatch() override
+    {
+        m_cancel();
+    }
+
+  private:
+    std::function<void()> m_cancel;
+};
+
 ComponentClient::ComponentClient(ApiServer& server, ComponentOptions options)
     : m_server(server),
-      m_component(RequestLog::Name(options.component)),
-      m_origin(RequestLog::Name(options.origin.empty() ? options.component : options.origin)),
-      m_latency(options.latency.value_or(server.Setup().config.apiServer.componentLatency))
+      m_caller{RequestLog::Name(options.component),
+               RequestLog::Name(options.origin.empty() ? options.component : options.origin),
+               options.user},
+      m_route{&server,
+              options.balancer,
+              options.from,
+              options.latency.value_or(server.Setup().config.apiServer.componentLatency)}
 {
 }
 
@@ -31,30 +66,16 @@ ComponentClient::Types() const
 void
 ComponentClient::Send(ApiCall call, Done done)
 {
-    ApiRequest record;
-    record.start = Now();
-    record.component = m_component;
-    record.verb = call.verb;
-    record.resource = RequestLog::Name(
-        call.subresource.empty() ? call.type->resource
-                                 : call.type->resource + "/" + std::string(call.subresource));
-    record.nameSpace = call.key.nameSpace;
-    record.name = call.key.name;
-    record.requestBytes = call.object.bytes;
-    const auto answered =
-        m_life.Guard([this, record, done = std::move(done)](const ApiResult& result) {
-            ns3::Simulator::Schedule(ToTime(m_latency),
-                                     m_life.Guard([this, record, done, result]() mutable {
-                                         record.end = Now();
-                                         record.status = result.status;
-                                         m_server.Log().Add(std::move(record));
-                                         done(result);
-                                     }));
-        });
-    ns3::Simulator::Schedule(ToTime(m_latency),
-                             m_life.Guard([this, call = std::move(call), answered] {
-                                 m_server.Handle(call, m_origin, answered);
-                             }));
+    const auto stream = ++m_streams;
+    auto& request = m_requests[stream] = {
+        std::make_shared<const ApiCall>(std::move(call)), std::move(done), Now()};
+    if (request.call->timeout > Duration{0})
+    {
+        request.timeout = ns3::Simulator::Schedule(
+            ToTime(request.call->timeout),
+            m_life.Guard([this, stream] { Finish(stream, NoResponse()); }));
+    }
+    Transmit(stream, ApiFrame::Request{request.call, m_caller});
 }
 
 ApiWatchPtr
@@ -63,10 +84,129 @@ ComponentClient::Watch(const ResourceType& type,
                        Revision after,
                        WatchHandlers handlers)
 {
-    auto watch =
-        std::make_unique<ComponentWatch>(m_server, type, nameSpace, m_latency, std::move(handlers));
-    watch->Start(after);
-    return watch;
+    const auto stream = ++m_streams;
+    Transmit(stream, ApiFrame::Watch{&type, nameSpace, handlers.node, after});
+    m_watches[stream] = std::make_shared<WatchHandlers>(std::move(handlers));
+    return std::make_unique<OpenWatch>(m_life.Guard([this, stream] {
+        m_watches.erase(stream);
+        if (m_connection)
+        {
+            Transmit(stream, ApiFrame::WatchEnd{});
+        }
+    }));
+}
+
+void
+ComponentClient::Reconnect()
+{
+    if (m_connection)
+    {
+        m_connection->End();
+    }
+}
+
+void
+ComponentClient::Transmit(std::uint64_t stream, ApiFrame::Content content)
+{
+    if (!m_connection)
+    {
+        m_connection = std::make_unique<ApiConnection>(
+            m_route,
+            ApiConnection::Handlers{[this](const ApiFrame& frame) { Receive(frame); },
+                                    [this] { ConnectionEnded(); }});
+        if (m_route.balancer != nullptr)
+        {
+            m_route.server = nullptr; // The balancer chooses freely from now on.
+        }
+    }
+    m_connection->Send(std::make_shared<ApiFrame>(stream, std::move(content)));
+}
+
+void
+ComponentClient::Receive(const ApiFrame& frame)
+{
+    const auto stream = frame.stream;
+    if (const auto* result = std::get_if<ApiResult>(&frame.content))
+    {
+        const auto request = m_requests.find(stream);
+        if (request == m_requests.end() || result->status != TOO_MANY_REQUESTS ||
+            ++request->second.retries > MOST_RETRIES)
+        {
+            Finish(stream, *result);
+            return;
+        }
+        ns3::Simulator::Schedule(ToTime(RETRY_AFTER), m_life.Guard([this, stream] {
+            if (const auto open = m_requests.find(stream); open != m_requests.end())
+            {
+                Transmit(stream, ApiFrame::Request{open->second.call, m_caller});
+            }
+        }));
+    }
+    else if (const auto* end = std::get_if<ApiFrame::WatchEnd>(&frame.content))
+    {
+        EndWatch(stream, end->reason);
+    }
+    else if (const auto watch = m_watches.find(stream); watch != m_watches.end())
+    {
+        const auto handlers = watch->second; // The handler may end the watch.
+        handlers->event(std::get<WatchEvent>(frame.content));
+    }
+}
+
+void
+ComponentClient::Finish(std::uint64_t stream, const ApiResult& result)
+{
+    const auto finished = m_requests.extract(stream);
+    if (!finished)
+    {
+        return;
+    }
+    auto& request = finished.mapped();
+    request.timeout.Cancel();
+    if (m_connection)
+    {
+        m_connection->Withdraw(stream);
+    }
+    const auto& call = *request.call;
+    const auto& resource = call.type->resource;
+    m_server.Log().Add(ApiRequest{
+        .start = request.start,
+        .end = Now(),
+        .component = m_caller.name,
+        .verb = call.verb,
+        .resource = RequestLog::Name(
+            call.subresource.empty() ? resource : resource + "/" + std::string(call.subresource)),
+        .nameSpace = call.key.nameSpace,
+        .name = call.key.name,
+        .status = result.status,
+        .requestBytes = call.object.bytes});
+    request.done(result);
+}
+
+void
+ComponentClient::EndWatch(std::uint64_t stream, const std::string& reason)
+{
+    if (const auto watch = m_watches.extract(stream); watch && watch.mapped()->ended)
+    {
+        watch.mapped()->ended(reason);
+    }
+}
+
+/// The handlers may make new requests, which open a new connection, or destroy the client.
+void
+ComponentClient::ConnectionEnded()
+{
+    m_connection.reset();
+    const auto alive = m_life.Watch();
+    const auto last = m_streams;
+    while (alive && !m_requests.empty() && m_requests.begin()->first <= last)
+    {
+        Finish(m_requests.begin()->first, NoResponse());
+    }
+    while (alive && !m_watches.empty() && m_watches.begin()->first <= last)
+    {
+        EndWatch(m_watches.begin()->first, "");
+    }
 }
 
 } // namespace etcdlab::kube

@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// client-go: a component's side of its connection to an API server.
+// client-go: a component's requests and watches.
 #pragma once
 
 #include "model/base/lifetime.h"
 #include "model/kubernetes/api-server/api-server.h"
-
-#include <memory>
+#include "model/kubernetes/connection/api-connection.h"
 
 namespace etcdlab::kube
 {
 
 /**
- * Each request takes the latency there and back, and is recorded. After the client is destroyed, no
- * callback is called.
+ * All requests and watches share one connection, which is opened when one of them needs it. When it
+ * ends, they all fail. A request that gets status 429 is repeated. Each request is recorded. After
+ * the client is destroyed, no callback is called.
  */
 class ComponentClient : public ApiClient
 {
@@ -21,6 +21,7 @@ class ComponentClient : public ApiClient
     ~ComponentClient() override;
 
     const ResourceTypes& Types() const override;
+
     void Send(ApiCall call, Done done) override;
 
     /// Types without a watch cache cannot be watched: "MethodNotAllowed".
@@ -29,11 +30,33 @@ class ComponentClient : public ApiClient
                       Revision after,
                       WatchHandlers handlers) override;
 
+    void Reconnect() override;
+
   private:
-    ApiServer& m_server;
-    std::string_view m_component;
-    std::string_view m_origin;
-    Duration m_latency;
+    class OpenWatch;
+
+    struct OpenRequest
+    {
+        std::shared_ptr<const ApiCall> call;
+        Done done;
+        Duration start{0};
+        ns3::EventId timeout = {};
+        int retries = 0;
+    };
+
+    void Transmit(std::uint64_t stream, ApiFrame::Content content);
+    void Receive(const ApiFrame& frame);
+    void Finish(std::uint64_t stream, const ApiResult& result);
+    void EndWatch(std::uint64_t stream, const std::string& reason);
+    void ConnectionEnded();
+
+    ApiServer& m_server; //!< Its log takes the records.
+    Caller m_caller;
+    ApiRoute m_route;
+    std::unique_ptr<ApiConnection> m_connection; //!< May be null.
+    std::uint64_t m_streams = 0;
+    std::map<std::uint64_t, OpenRequest> m_requests;
+    std::map<std::uint64_t, std::shared_ptr<WatchHandlers>> m_watches;
     Lifetime m_life;
 };
 

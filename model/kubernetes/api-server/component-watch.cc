@@ -51,6 +51,7 @@ struct ComponentWatch::State : std::enable_shared_from_this<ComponentWatch::Stat
     {
         Cacher::Subscriber subscriber;
         subscriber.nameSpace = nameSpace;
+        subscriber.node = handlers.node;
         subscriber.deliver = [this](const WatchEvent& event) { Deliver(event); };
         subscriber.end = [this](const std::string& reason) {
             cacher = nullptr;

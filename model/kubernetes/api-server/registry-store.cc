@@ -60,7 +60,7 @@ RegistryStore::Handle(const ApiCall& call, const Context& context)
 {
     return !call.subresource.empty() ? IssueToken(call, context)
            : call.verb == "GET"      ? Get(call.key, call.from, context)
-           : call.verb == "LIST"     ? List(call.key, call.from, context)
+           : call.verb == "LIST"     ? List(call.key, call.node, call.from, context)
            : call.verb == "POST"     ? Create(call.object, context)
            : call.verb == "PUT"      ? Update(call.object, context)
            : call.verb == "PATCH"    ? Patch(call.key, call.mutation, context)
@@ -109,12 +109,12 @@ RegistryStore::Get(ObjectKey key, ReadFrom from, Context context)
 }
 
 Task<ApiResult>
-RegistryStore::List(ObjectKey key, ReadFrom from, Context context)
+RegistryStore::List(ObjectKey key, std::string node, ReadFrom from, Context context)
 {
     ApiResult answer;
     if (const auto* cache = CacheFor(from))
     {
-        answer.items = cache->List(key.nameSpace);
+        answer.items = node.empty() ? cache->List(key.nameSpace) : cache->ListOfNode(node);
         answer.revision = cache->GetRevision();
     }
     else
@@ -125,6 +125,8 @@ RegistryStore::List(ObjectKey key, ReadFrom from, Context context)
             co_return ResultOf(list.error);
         }
         answer.items = list.items;
+        std::erase_if(answer.items,
+                      [&node](const auto& item) { return !node.empty() && NodeOf(*item) != node; });
         answer.revision = list.revision;
     }
     if (!key.name.empty()) // a field selector

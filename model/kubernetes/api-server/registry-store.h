@@ -52,7 +52,7 @@ class RegistryStore
 
   private:
     Task<ApiResult> IssueToken(ApiCall call, Context context);
-    Task<ApiResult> List(ObjectKey key, ReadFrom from, Context context);
+    Task<ApiResult> List(ObjectKey key, std::string node, ReadFrom from, Context context);
     Task<ApiResult> Insert(Object object, Context context);
     Task<ApiResult> InsertService(Object service, Context context);
     Task<ApiResult> Update(Object object, const Context& context);

@@ -15,6 +15,8 @@
 namespace etcdlab::kube
 {
 
+inline constexpr int TOO_MANY_REQUESTS = 429;
+
 /// How a request ended.
 struct ApiResult
 {
@@ -29,6 +31,18 @@ struct ApiResult
         return status >= 200 && status < 300;
     }
 };
+
+/// The size of the objects in a response.
+inline std::uint64_t
+BytesOf(const ApiResult& result)
+{
+    std::uint64_t bytes = result.object ? result.object->bytes : 0;
+    for (const auto& item : result.items)
+    {
+        bytes += item->bytes;
+    }
+    return bytes;
+}
 
 /// Where a read gets its data.
 enum class ReadFrom
@@ -55,6 +69,7 @@ struct WatchHandlers
     std::function<void(const WatchEvent&)> event;
     /// The watch is over: the API server is gone, or the revision too old ("Expired"). List again.
     std::function<void(const std::string& reason)> ended;
+    std::string node = {}; //!< only this node, or its pods; empty: all objects
 };
 
 /// A watch. Destroying it ends it, and no handler is called any more.
@@ -96,6 +111,9 @@ class ApiClient
                               const std::string& nameSpace,
                               Revision after,
                               WatchHandlers handlers) = 0;
+
+    /// Close the connection, so that the next request opens a new one.
+    virtual void Reconnect() {}
 };
 
 /// One request.
@@ -109,6 +127,8 @@ struct ApiCall
     ApiClient::Mutation mutation{};     //!< for PATCH
     ApiClient::DeleteOptions options{}; //!< for DELETE
     std::string_view subresource{};     //!< "token": POST of a service account's, for a pod
+    std::string node{};                 //!< for LIST: as in WatchHandlers
+    Duration timeout{0};                //!< after which the client gives up; 0: never
 };
 
 } // namespace etcdlab::kube

@@ -155,6 +155,7 @@ struct NodeBody
     bool unreachable = false;    //!< taint node.kubernetes.io/unreachable
     std::int64_t heartbeats = 0; //!< status reports
     int pods = 110;              //!< capacity
+    bool noSchedule = false;     //!< the same taint with the effect NoSchedule, not NoExecute
     bool operator==(const NodeBody&) const = default;
 };
 

@@ -34,6 +34,25 @@ Selects(const Labels& selector, const Labels& labels)
            });
 }
 
+const std::string&
+ZoneOf(const Object& node)
+{
+    static const std::string none;
+    const auto label = node.labels.find(ZONE_LABEL);
+    return label == node.labels.end() ? none : label->second;
+}
+
+const std::string&
+NodeOf(const Object& object)
+{
+    static const std::string none;
+    if (const auto* pod = std::get_if<PodBody>(&object.body))
+    {
+        return pod->spec.nodeName;
+    }
+    return std::holds_alternative<NodeBody>(object.body) ? object.key.name : none;
+}
+
 const OwnerReference*
 ControllerOf(const Object& object)
 {

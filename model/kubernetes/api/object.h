@@ -65,6 +65,15 @@ std::string EtcdKey(const ResourceType& type, const ObjectKey& key);
 /// True if each of the selector's labels is there; an empty selector selects nothing.
 bool Selects(const Labels& selector, const Labels& labels);
 
+/// The label that names a node's site.
+inline constexpr const char* ZONE_LABEL = "topology.kubernetes.io/zone";
+
+/// A node's ZONE_LABEL; empty if it has none.
+const std::string& ZoneOf(const Object& node);
+
+/// The name of a node, or of the node that a pod is bound to. Otherwise it is empty.
+const std::string& NodeOf(const Object& object);
+
 /// The owner that manages it, or nullptr (metav1.GetControllerOf).
 const OwnerReference* ControllerOf(const Object& object);
 

@@ -72,6 +72,25 @@ WatchCache::List(const std::string& nameSpace) const
     return all;
 }
 
+std::vector<ObjectPtr>
+WatchCache::ListOfNode(const std::string& node) const
+{
+    if (const auto itself = Find({"", node}))
+    {
+        return {itself};
+    }
+    std::vector<ObjectPtr> pods;
+    // Nodes have no namespace, so this skips them all.
+    for (auto each = m_objects.lower_bound({" ", ""}); each != m_objects.end(); ++each)
+    {
+        if (NodeOf(*each->second) == node)
+        {
+            pods.push_back(each->second);
+        }
+    }
+    return pods;
+}
+
 std::vector<WatchCache::Change>
 WatchCache::Since(Revision after) const
 {

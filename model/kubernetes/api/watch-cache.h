@@ -51,6 +51,9 @@ class WatchCache
     /// Sorted by key. @param nameSpace empty: all
     std::vector<ObjectPtr> List(const std::string& nameSpace) const;
 
+    /// The node of this name, or its pods. The type must be one of the two.
+    std::vector<ObjectPtr> ListOfNode(const std::string& node) const;
+
     /// The revision up to which it has all changes.
     Revision GetRevision() const
     {

@@ -13,9 +13,6 @@ namespace etcdlab::kube
 namespace
 {
 
-const std::string SCHEDULER = "kube-scheduler";
-const std::string CONTROLLER_MANAGER = "kube-controller-manager";
-
 // --kube-api-qps and --kube-api-burst, of each controller and of the scheduler
 constexpr double CONTROLLER_RATE = 20;
 constexpr int CONTROLLER_BURST = 30;
@@ -33,36 +30,30 @@ ListsFrom(const KubernetesVersion& version, bool controllers = false)
 
 } // namespace
 
-struct Cluster::Component
-{
-    std::unique_ptr<ApiClient> client; //!< of the election
-    std::unique_ptr<LeaderElector> elector;
-    std::shared_ptr<void> process;
-    ns3::EventId restart;
-};
-
 struct Cluster::ControllerManager
 {
-    ControllerManager(Cluster& cluster)
+    ControllerManager(Cluster& cluster, const std::string& node, std::function<void()> working)
         : version(cluster.m_version),
           informers(
-              cluster.m_makeClient(CONTROLLER_MANAGER), cluster.m_random, ListsFrom(version, true)),
+              cluster.m_makeClient(KUBE_CONTROLLER_MANAGER, node), cluster.m_random, ListsFrom(version, true)),
           context{informers,
-                  [this, &cluster](const std::string& name) {
+                  [this, &cluster, node](const std::string& name) {
                       const bool own = cluster.m_config.serviceAccountCredentials &&
                                        version.controllerTokens && name != "tokens-controller";
                       const auto rate = name == "generic-garbage-collector"
                                             ? static_cast<double>(version.collectorRate)
                                             : CONTROLLER_RATE;
-                      return LimitClient(cluster.m_makeClient(name),
+                      return LimitClient(cluster.m_makeClient(name, node),
                                          {rate, CONTROLLER_BURST, own ? name : ""});
                   },
                   cluster.m_names,
                   cluster.m_random,
-                  version},
+                  version,
+                  cluster.m_nodeControl},
           controllers(MakeControllers(context))
     {
-        informers.Start([this] {
+        informers.Start([this, working] {
+            working();
             for (const auto& controller : controllers)
             {
                 controller->Start();
@@ -78,15 +69,18 @@ struct Cluster::ControllerManager
 
 struct Cluster::SchedulerProcess
 {
-    SchedulerProcess(Cluster& cluster)
+    SchedulerProcess(Cluster& cluster, const std::string& node, std::function<void()> working)
         : informers(
-              cluster.m_makeClient(SCHEDULER), cluster.m_random, ListsFrom(cluster.m_version)),
+              cluster.m_makeClient(KUBE_SCHEDULER, node), cluster.m_random, ListsFrom(cluster.m_version)),
           scheduler(
-              LimitClient(cluster.m_makeClient(SCHEDULER), {SCHEDULER_RATE, SCHEDULER_BURST, ""}),
+              LimitClient(cluster.m_makeClient(KUBE_SCHEDULER, node), {SCHEDULER_RATE, SCHEDULER_BURST, ""}),
               informers,
               std::chrono::seconds(cluster.m_version.unschedulableSeconds))
     {
-        informers.Start([this] { scheduler.Start(); });
+        informers.Start([this, working] {
+            working();
+            scheduler.Start();
+        });
     }
 
     InformerFactory informers;
@@ -94,39 +88,48 @@ struct Cluster::SchedulerProcess
 };
 
 Cluster::Cluster(ClusterConfig config, MakeClient makeClient, Random random)
+    : Cluster(
+          std::move(config),
+          [makeClient](const std::string& component, const std::string&) {
+              return makeClient(component);
+          },
+          std::move(random))
+{
+}
+
+Cluster::Cluster(ClusterConfig config, MakeClientAt makeClient, Random random)
     : m_config(std::move(config)),
       m_makeClient(std::move(makeClient)),
       m_random(std::move(random)),
       m_version(FindVersion(KUBERNETES_VERSIONS, m_config.version)),
-      m_kubelets(m_makeClient("kubelets"), m_random, ListsFrom(m_version)),
-      m_phases(m_kubelets.For("pods")),
-      m_common{
-          m_config.kubelet, m_makeClient, &m_programs, m_random, &m_kubelets.For("pods"), m_version}
+      m_observer(m_makeClient("observer", ""), m_random, ReadFrom::WATCH_CACHE),
+      m_phases(m_observer.For("pods")),
+      m_record(m_observer.For("nodes"), m_observer.For("pods")),
+      m_nodeControl(
+          std::make_shared<NodeControl>(NodeControl{m_config.nodeController, m_config.controlPlane}))
 {
-    for (int number = 1; number <= m_config.nodes; ++number)
+    if (m_config.sites.empty())
     {
-        const auto name = m_config.nodePrefix + std::to_string(number);
-        m_nodes.emplace(name, std::make_unique<Kubelet>(m_common, name, number));
+        m_config.sites[""] = static_cast<std::uint64_t>(m_config.nodes);
     }
-    const auto tell = [this](const ObjectPtr& pod, void (Kubelet::*what)(const ObjectPtr&)) {
-        if (const auto node = m_nodes.find(PodOf(*pod).spec.nodeName); node != m_nodes.end())
+    for (const auto& [site, workers] : m_config.sites)
+    {
+        const auto connect = [this, place = site](const std::string& component) {
+            return m_makeClient(component, place);
+        };
+        m_sites.push_back(
+            {m_config.kubelet, connect, &m_programs, m_random, nullptr, m_version, site});
+        for (std::uint64_t i = 0; i < workers; ++i)
         {
-            ((*node->second).*what)(pod);
+            const int number = static_cast<int>(m_nodes.size()) + 1;
+            const auto name = m_config.nodePrefix + std::to_string(number);
+            m_nodes[name] = std::make_unique<Kubelet>(m_sites.back(), name, number);
+            m_nodesOfSite[site].push_back(m_nodes[name].get());
         }
-    };
-    m_kubelets.For("pods").AddHandlers(
-        {[tell](const ObjectPtr& pod) { tell(pod, &Kubelet::PodChanged); },
-         [tell](const ObjectPtr&, const ObjectPtr& pod) { tell(pod, &Kubelet::PodChanged); },
-         [tell](const ObjectPtr& pod) { tell(pod, &Kubelet::PodGone); }});
+    }
 }
 
-Cluster::~Cluster()
-{
-    for (const auto& [name, component] : m_components)
-    {
-        component->restart.Cancel();
-    }
-}
+Cluster::~Cluster() = default;
 
 ProgramTable&
 Cluster::Programs()
@@ -134,80 +137,67 @@ Cluster::Programs()
     return m_programs;
 }
 
+template <class Process>
+void
+Cluster::StartComponent(const std::string& name)
+{
+    ElectedComponent::Setup setup{
+        name,
+        {},
+        std::nullopt,
+        m_config.restartDelay,
+        m_random,
+        [this, name](const std::string& node) { return m_makeClient(name, node); },
+        [this](const std::string& node, std::function<void()> working) {
+            return std::make_shared<Process>(*this, node, std::move(working));
+        }};
+    for (const auto& node : m_config.controlPlane)
+    {
+        setup.nodes.push_back(node.name);
+    }
+    if (m_config.leaderElection)
+    {
+        const auto& [duration, deadline, period] = m_config.timers;
+        setup.election = {
+            *m_config.leaderElection, "", "", m_version.readsLocks, duration, deadline, period};
+    }
+    m_components.emplace_back(std::move(setup), m_terms);
+}
+
 void
 Cluster::Start()
 {
-    m_kubelets.Start([] {});
+    m_observer.Start([] {});
     for (const auto& [name, node] : m_nodes)
     {
         node->Start();
     }
     if (m_config.scheduler)
     {
-        StartComponent(SCHEDULER);
+        StartComponent<SchedulerProcess>(KUBE_SCHEDULER);
     }
     if (m_config.controllerManager)
     {
-        StartComponent(CONTROLLER_MANAGER);
+        StartComponent<ControllerManager>(KUBE_CONTROLLER_MANAGER);
     }
-}
-
-std::shared_ptr<void>
-Cluster::MakeProcess(const std::string& name)
-{
-    if (name == SCHEDULER)
-    {
-        return std::make_shared<SchedulerProcess>(*this);
-    }
-    return std::make_shared<ControllerManager>(*this);
 }
 
 void
-Cluster::StartComponent(const std::string& name)
+Cluster::SetNodeRunning(const std::string& node, bool running)
 {
-    auto& component = m_components[name];
-    component = std::make_unique<Component>();
-    if (!m_config.leaderElection)
+    for (auto& component : m_components)
     {
-        component->process = MakeProcess(name);
-        return;
-    }
-    component->client = m_makeClient(name);
-    // Each process has an identity of its own, so it waits for the lock of the one before it.
-    ElectionConfig election{
-        *m_config.leaderElection, name, "master_" + std::to_string(m_lost.size())};
-    election.readsLock = m_version.readsLocks;
-    component->elector = std::make_unique<LeaderElector>(
-        *component->client,
-        election,
-        m_random,
-        LeaderElector::Callbacks{[this, name] { Leads(name); }, [this, name] { Lost(name); }});
-    component->elector->Start();
-}
-
-void
-Cluster::Leads(const std::string& name)
-{
-    m_components[name]->process = MakeProcess(name);
-    for (auto& lost : m_lost)
-    {
-        if (lost.component == name && !std::exchange(lost.regained, true))
-        {
-            lost.end = Now();
-        }
+        component.SetRunning(node, running);
     }
 }
 
-/// A component that loses the lead exits. Its kubelet starts it again.
 void
-Cluster::Lost(const std::string& name)
+Cluster::SetSiteRunning(const std::string& site, bool running)
 {
-    m_lost.push_back({name, Now()});
-    m_components[name]->restart = ns3::Simulator::ScheduleNow([this, name] {
-        m_components[name]->process.reset();
-        m_components[name]->restart = ns3::Simulator::Schedule(
-            ToTime(m_config.restartDelay), [this, name] { StartComponent(name); });
-    });
+    for (auto* kubelet : m_nodesOfSite[site])
+    {
+        running ? kubelet->Restart() : kubelet->Crash();
+    }
 }
 
 Kubelet&
@@ -241,12 +231,23 @@ Cluster::Phases() const
 std::vector<LostLock>
 Cluster::LostLocks() const
 {
-    auto all = m_lost;
-    for (auto& lost : all)
+    return GapsBetween(m_terms, Now());
+}
+
+ClusterHistory
+Cluster::History() const
+{
+    ClusterHistory history;
+    history.leaseTerms = m_terms;
+    m_record.AddTo(history);
+    const auto& zones = m_nodeControl->throttledZones;
+    history.throttledZones.assign(zones.begin(), zones.end());
+    history.workers = m_nodes.size();
+    for (const auto& [name, kubelet] : m_nodes)
     {
-        lost.end = lost.regained ? lost.end : Now();
+        history.silentWorkers += kubelet->IsSilent() && !m_record.IsNotReady(name) ? 1 : 0;
     }
-    return all;
+    return history;
 }
 
 } // namespace etcdlab::kube

@@ -2,14 +2,15 @@
 // The clients of an API server in a Kubernetes cluster: kubelets, scheduler, controller manager.
 #pragma once
 
-#include "model/kubernetes/api/lost-lock.h"
 #include "model/kubernetes/cluster/controller.h"
+#include "model/kubernetes/cluster/elected-component.h"
 #include "model/kubernetes/cluster/kubelet.h"
-#include "model/kubernetes/cluster/leader-election.h"
+#include "model/kubernetes/cluster/node-record.h"
 #include "model/kubernetes/cluster/pod-phases.h"
 #include "model/kubernetes/cluster/scheduler.h"
 
 #include <functional>
+#include <list>
 #include <map>
 #include <memory>
 #include <optional>
@@ -32,11 +33,16 @@ struct ClusterConfig
     bool serviceAccountCredentials = true;
     Duration restartDelay =
         std::chrono::seconds(10); //!< after a component has lost its lead; assumed
+    LeaseTimers timers = LeaderElectionConfig().Timers();
+    /// The first one initially holds the leases.
+    std::vector<ControlPlaneNode> controlPlane = {{"control-plane"}};
+    std::map<std::string, std::uint64_t> sites = {}; //!< workers in each; if any, `nodes` is ignored
+    NodeControllerConfig nodeController = {};
 };
 
 /**
  * Everything that acts on API objects. `makeClient` makes a client for each name: "kubelet/<node>",
- * "kubelets" (watches the pods for all of them), "kube-scheduler", "kube-controller-manager"
+ * "observer" (watches nodes and pods for the records), "kube-scheduler", "kube-controller-manager"
  * (elections and informers), each controller ("deployment-controller" …) and each program.
  */
 class Cluster
@@ -44,7 +50,12 @@ class Cluster
   public:
     using MakeClient = std::function<std::unique_ptr<ApiClient>(const std::string& component)>;
 
+    /// @param place the control-plane node or the workers' site where it runs; may be empty
+    using MakeClientAt = std::function<std::unique_ptr<ApiClient>(const std::string& component,
+                                                                  const std::string& place)>;
+
     Cluster(ClusterConfig config, MakeClient makeClient, Random random);
+    Cluster(ClusterConfig config, MakeClientAt makeClient, Random random);
     ~Cluster();
     Cluster(const Cluster&) = delete;
     Cluster& operator=(const Cluster&) = delete;
@@ -63,29 +74,36 @@ class Cluster
     /// Until now, by their starts.
     std::vector<LostLock> LostLocks() const;
 
+    /// Until now, without what only the API servers and the load balancer know.
+    ClusterHistory History() const;
+
+    /// Stop or start the scheduler and the controller manager of a control-plane node.
+    void SetNodeRunning(const std::string& node, bool running);
+    /// Power the workers of a site off or on.
+    void SetSiteRunning(const std::string& site, bool running);
+
   private:
-    /// A component that leads or waits to lead.
-    struct Component;
     struct ControllerManager;
     struct SchedulerProcess;
 
+    template <class Process>
     void StartComponent(const std::string& name);
-    void Leads(const std::string& name);
-    void Lost(const std::string& name);
-    std::shared_ptr<void> MakeProcess(const std::string& name);
 
     ClusterConfig m_config;
-    MakeClient m_makeClient;
+    MakeClientAt m_makeClient;
     Random m_random;
     ProgramTable m_programs;
     NameSource m_names;
     const KubernetesVersion& m_version;
-    InformerFactory m_kubelets;
+    InformerFactory m_observer;
     PodPhaseRecord m_phases;
-    Kubelet::Common m_common;
+    NodeRecord m_record;
+    std::shared_ptr<NodeControl> m_nodeControl;
+    std::list<Kubelet::Common> m_sites;
     std::map<std::string, std::unique_ptr<Kubelet>> m_nodes;
-    std::map<std::string, std::unique_ptr<Component>> m_components;
-    std::vector<LostLock> m_lost;
+    std::map<std::string, std::vector<Kubelet*>> m_nodesOfSite;
+    std::vector<LeaseTerm> m_terms;
+    std::list<ElectedComponent> m_components;
 };
 
 } // namespace etcdlab::kube

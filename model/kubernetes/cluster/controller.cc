@@ -101,6 +101,12 @@ IsActive(const Object& pod)
     return phase != PodPhase::SUCCEEDED && phase != PodPhase::FAILED && !pod.deletionTimestamp;
 }
 
+bool
+IsEvictable(const Object& pod)
+{
+    return IsActive(pod) && PodOf(pod).spec.nodeAffinity.empty();
+}
+
 std::vector<ObjectPtr>
 ActivePods(const std::vector<ObjectPtr>& pods)
 {

@@ -5,11 +5,13 @@
 #include "model/kubernetes/cluster/event-recorder.h"
 #include "model/kubernetes/cluster/informer.h"
 #include "model/kubernetes/cluster/work-queue.h"
+#include "model/kubernetes/control-plane-config.h"
 #include "model/kubernetes/versions.h"
 
 #include <functional>
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -26,6 +28,22 @@ class NameSource
     std::uint64_t m_count = 0;
 };
 
+/// A control-plane node. It has no kubelet here, but counts in its zone as a real one does.
+struct ControlPlaneNode
+{
+    std::string name;
+    std::string site = {};
+    std::function<bool()> isReady = [] { return true; };
+};
+
+/// What the node controller needs. It outlives the controller manager's processes.
+struct NodeControl
+{
+    NodeControllerConfig config;
+    std::vector<ControlPlaneNode> controlPlane;
+    std::set<std::string> throttledZones = {}; //!< see ClusterHistory
+};
+
 /// What a controller is given.
 struct ControllerContext
 {
@@ -35,6 +53,7 @@ struct ControllerContext
     NameSource& names;
     Random random;
     const KubernetesVersion& version;
+    std::shared_ptr<NodeControl> nodes = std::make_shared<NodeControl>();
 };
 
 /// Reacts to changes that its informers report. Destroying it ends all its work.
@@ -135,6 +154,9 @@ const WorkloadBody& WorkloadOf(const Object& workload);
 
 /// Neither finished nor being deleted (controller_utils.go: IsPodActive).
 bool IsActive(const Object& pod);
+
+/// Active, and not of a daemon set: those tolerate an unreachable node for ever.
+bool IsEvictable(const Object& pod);
 
 std::vector<ObjectPtr> ActivePods(const std::vector<ObjectPtr>& pods);
 

@@ -14,6 +14,7 @@ using namespace std::chrono_literals;
 // tools/cache/reflector.go: NewReflector's backoff manager
 constexpr Duration FIRST_LIST_BACKOFF = 800ms;
 constexpr Duration LONGEST_LIST_BACKOFF = 30s;
+constexpr Duration SHORT_WATCH = 1s; // reflector.go:handleWatch
 
 } // namespace
 
@@ -79,29 +80,57 @@ Informer::ControlledBy(std::uint64_t uid) const
 Task<>
 Informer::Reflect()
 {
-    const std::string everywhere;
-    Duration backoff = FIRST_LIST_BACKOFF;
+    ApiCall list{"LIST", &m_type, {}, m_from};
+    list.node = m_node;
     while (true)
     {
-        const ApiResult listed = co_await List(m_client, m_type, everywhere, m_from);
+        const ApiResult listed = co_await Reply(m_client, list);
         if (listed.Ok())
         {
-            backoff = FIRST_LIST_BACKOFF;
+            m_backoff = Duration(0);
+            m_revision = listed.revision;
             Replace(listed.items);
-            const std::string ended =
-                co_await Later<std::string>([this, &listed](Later<std::string>::Callback end) {
-                    m_watch = m_client.Watch(m_type,
-                                             "",
-                                             listed.revision,
-                                             {[this](const WatchEvent& event) { Receive(event); },
-                                              [end](const std::string& reason) { end(reason); }});
-                });
-            m_watch.reset();
+            co_await Follow();
         }
-        const auto jittered = static_cast<Duration::rep>(backoff.count() * (1 + m_random()));
-        co_await Sleep(Duration(jittered));
-        backoff = std::min(2 * backoff, LONGEST_LIST_BACKOFF);
+        co_await BackOff();
     }
+}
+
+/// Watches until the server reports an error.
+Task<>
+Informer::Follow()
+{
+    const auto watch = [this](const Later<std::string>::Callback& end) {
+        m_watch = m_client.Watch(m_type,
+                                 "",
+                                 m_revision,
+                                 {[this](const WatchEvent& event) { Receive(event); }, end, m_node});
+    };
+    while (true)
+    {
+        const auto start = Now();
+        const std::string error = co_await Later<std::string>(watch);
+        m_watch.reset();
+        if (!error.empty())
+        {
+            co_return;
+        }
+        if (Now() - start < SHORT_WATCH) // the connection was refused
+        {
+            co_await BackOff();
+        }
+        else if (Now() - start > 2 * LONGEST_LIST_BACKOFF)
+        {
+            m_backoff = Duration(0);
+        }
+    }
+}
+
+Task<>
+Informer::BackOff()
+{
+    m_backoff = std::clamp(2 * m_backoff, FIRST_LIST_BACKOFF, LONGEST_LIST_BACKOFF);
+    co_await Sleep(Duration(static_cast<Duration::rep>(m_backoff.count() * (1 + m_random()))));
 }
 
 void
@@ -140,6 +169,7 @@ Informer::Replace(const std::vector<ObjectPtr>& items)
 void
 Informer::Receive(const WatchEvent& event)
 {
+    m_revision = std::max(m_revision, event.object->resourceVersion);
     if (event.type == WatchEventType::DELETED)
     {
         Remove(event.object->key);

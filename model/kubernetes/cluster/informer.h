@@ -19,9 +19,10 @@ using Random = std::function<double()>;
 
 /**
  * Lists with resourceVersion=0 and watches from there. Newer versions begin with a watch that sends
- * all objects there are now, which costs what such a list does. When the list fails or the watch
- * ends, it pauses and lists again (tools/cache/reflector.go). The pause doubles from 800 ms to 30 s;
- * by chance it is up to twice as long.
+ * all objects there are now, which costs what such a list does. If the connection ends, it watches
+ * again from the last revision. If the list fails or the server ends the watch with an error, it
+ * pauses and lists again (tools/cache/reflector.go). The pause doubles from 800 ms to 30 s, and is
+ * up to twice as long at random.
  */
 class Informer
 {
@@ -40,6 +41,12 @@ class Informer
              const ResourceType& type,
              Random random,
              ReadFrom from = ReadFrom::WATCH_CACHE);
+
+    /// Follow only this node, or its pods. Call this before Start.
+    void SelectNode(std::string node)
+    {
+        m_node = std::move(node);
+    }
 
     /// Call this before Start.
     void AddHandlers(Handlers handlers);
@@ -70,6 +77,8 @@ class Informer
 
   private:
     Task<> Reflect();
+    Task<> Follow();
+    Task<> BackOff();
     void Replace(const std::vector<ObjectPtr>& items);
     void Receive(const WatchEvent& event);
     void Put(const ObjectPtr& object);
@@ -79,6 +88,9 @@ class Informer
     const ResourceType& m_type;
     Random m_random;
     ReadFrom m_from; //!< lists
+    std::string m_node;
+    Revision m_revision = 0; //!< of the last list or event
+    Duration m_backoff{0};
     std::vector<Handlers> m_handlers;
     Store m_store;
     std::map<std::uint64_t, std::set<ObjectKey>> m_controlled; //!< by the owner's uid

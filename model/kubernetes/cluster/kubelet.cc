@@ -16,14 +16,23 @@ constexpr std::uint32_t NODE_BYTES = 3400;
 constexpr std::uint32_t NODE_LEASE_BYTES = 540;
 // An image in the node's list.
 constexpr std::uint32_t IMAGE_BYTES = 150;
+// component-helpers apimachinery/lease/controller.go
+constexpr int LEASE_UPDATE_TRIES = 5;
+constexpr Duration FIRST_LEASE_BACKOFF = 200ms;
+constexpr Duration LONGEST_LEASE_BACKOFF = 7s;
 
 } // namespace
 
 /// What a crash ends.
 struct Kubelet::Process
 {
-    Process(std::unique_ptr<ApiClient> own, const KubeletConfig& config, std::uint64_t rate)
+    Process(std::unique_ptr<ApiClient> own,
+            const KubeletConfig& config,
+            std::uint64_t rate,
+            const Random& random)
         : client(std::move(own)),
+          pods(*client, client->Types().Get("pods"), random),
+          node(*client, client->Types().Get("nodes"), random),
           bucket(config.apiRate.value_or(rate), config.apiBurst.value_or(2 * rate)),
           events(*client, config.eventRate.value_or(rate), config.eventBurst.value_or(2 * rate)),
           status(*client, bucket)
@@ -37,6 +46,8 @@ struct Kubelet::Process
     };
 
     std::unique_ptr<ApiClient> client;
+    Informer pods;
+    Informer node; //!< only started if the version has it
     TokenBucket bucket;
     EventRecorder events;
     StatusManager status;
@@ -62,8 +73,15 @@ Kubelet::~Kubelet() = default;
 void
 Kubelet::Start()
 {
-    m_process = std::make_unique<Process>(
-        m_common.makeClient("kubelet/" + m_name), m_common.config, m_common.version.kubeletRate);
+    m_process = std::make_unique<Process>(m_common.makeClient("kubelet/" + m_name),
+                                          m_common.config,
+                                          m_common.version.kubeletRate,
+                                          m_common.random);
+    m_process->node.SelectNode(m_name);
+    m_process->pods.SelectNode(m_name);
+    m_process->pods.AddHandlers({[this](const ObjectPtr& pod) { PodChanged(pod); },
+                                 [this](const ObjectPtr&, const ObjectPtr& pod) { PodChanged(pod); },
+                                 [this](const ObjectPtr& pod) { PodGone(pod); }});
     m_process->tasks.Start(Boot());
 }
 
@@ -87,7 +105,12 @@ Kubelet::Boot()
     const auto wait = config.startSpread.count() * m_common.random();
     co_await Sleep(Duration(static_cast<Duration::rep>(wait)));
     auto& client = *m_process->client;
-    const auto node = NewObject(client.Types().Get("nodes"), {"", m_name}, NODE_BYTES, NodeBody{});
+    m_process->pods.Start();
+    auto node = NewObject(client.Types().Get("nodes"), {"", m_name}, NODE_BYTES, NodeBody{});
+    if (!m_common.site.empty())
+    {
+        node.labels[ZONE_LABEL] = m_common.site;
+    }
     while (true)
     {
         const ApiResult registered = co_await Create(client, node);
@@ -104,13 +127,24 @@ Kubelet::Boot()
     {
         m_process->tasks.Start(WatchNode());
     }
-    for (const auto& [key, pod] : m_common.pods->Items())
+    for (const auto& [key, pod] : m_process->pods.Items())
     {
-        if (PodOf(*pod).spec.nodeName == m_name)
-        {
-            PodChanged(pod);
-        }
+        PodChanged(pod);
     }
+}
+
+bool
+Kubelet::IsSilent() const
+{
+    return m_renewed && Now() - *m_renewed > 2 * m_common.config.leaseRenewal;
+}
+
+/// cmd/kubelet/app/server.go: the heartbeat client's timeout is nodeStatusUpdateFrequency.
+ApiReply
+Kubelet::Heartbeat(ApiCall call)
+{
+    call.timeout = m_common.config.statusUpdate;
+    return Reply(*m_process->client, std::move(call));
 }
 
 /// component-helpers lease controller. The next renewal begins a period after the end of the last
@@ -118,22 +152,61 @@ Kubelet::Boot()
 Task<>
 Kubelet::RenewLease()
 {
-    auto& client = *m_process->client;
-    const auto& type = client.Types().Get("leases");
-    const ObjectKey key{"kube-node-lease", m_name};
     ObjectPtr lease;
     while (true)
     {
-        if (!lease)
+        bool written = false;
+        for (int tries = 0; !written; ++tries)
         {
-            const ApiResult read = co_await Get(client, type, key, ReadFrom::ETCD);
-            lease = read.object;
+            if (!lease || tries == LEASE_UPDATE_TRIES)
+            {
+                tries %= LEASE_UPDATE_TRIES;
+                lease = co_await EnsureLease(&written);
+            }
+            if (!written)
+            {
+                ApiCall put{"PUT", lease->type, lease->key, ReadFrom::ETCD, *lease};
+                ++std::get<LeaseBody>(put.object.body).renewals;
+                const ApiResult result = co_await Heartbeat(put);
+                written = result.Ok();
+                lease = written || result.status == 409 ? result.object : lease;
+            }
+            if (!written && lease && tries > 0 && m_common.version.kubeletReconnects)
+            {
+                m_process->client->Reconnect();
+            }
         }
-        auto next = lease ? *lease : NewObject(type, key, NODE_LEASE_BYTES, LeaseBody{m_name, 0});
-        std::get<LeaseBody>(next.body).renewals += lease ? 1 : 0;
-        const ApiResult written = co_await Write(client, next, lease != nullptr);
-        lease = written.Ok() ? written.object : nullptr;
+        m_renewed = Now();
         co_await Sleep(m_common.config.leaseRenewal);
+    }
+}
+
+/// Reads or creates the lease, however long that takes.
+Task<ObjectPtr>
+Kubelet::EnsureLease(bool* created)
+{
+    const auto& type = m_process->client->Types().Get("leases");
+    const ObjectKey key{"kube-node-lease", m_name};
+    const ApiCall get{"GET", &type, key};
+    const ApiCall post{"POST",
+                       &type,
+                       key,
+                       ReadFrom::ETCD,
+                       NewObject(type, key, NODE_LEASE_BYTES, LeaseBody{m_name, 0})};
+    for (auto backoff = FIRST_LEASE_BACKOFF;;
+         backoff = std::min(2 * backoff, LONGEST_LEASE_BACKOFF))
+    {
+        ApiResult result = co_await Heartbeat(get);
+        if (result.status == 404)
+        {
+            result = co_await Heartbeat(post);
+            *created = result.Ok();
+        }
+        if (result.Ok())
+        {
+            co_return result.object;
+        }
+        co_await Sleep(backoff);
     }
 }
 
@@ -141,17 +214,26 @@ Task<>
 Kubelet::WatchNode()
 {
     const auto& config = m_common.config;
-    auto& client = *m_process->client;
-    const auto& type = client.Types().Get("nodes");
+    const auto& type = m_process->node.Type();
     const ObjectKey key{"", m_name};
+    const ApiCall get{"GET", &type, key, ReadFrom::WATCH_CACHE};
+    if (m_common.version.kubeletCachesNode)
+    {
+        m_process->node.Start();
+    }
     auto reported = Now();
     while (true)
     {
-        co_await Sleep(m_process->bucket.Take());
-        const ApiResult read = co_await Get(client, type, key, ReadFrom::WATCH_CACHE);
-        const bool lost = read.Ok() && !std::get<NodeBody>(read.object->body).ready;
+        ApiResult read;
+        read.object = m_process->node.Get(key);
+        if (!m_common.version.kubeletCachesNode)
+        {
+            co_await Sleep(m_process->bucket.Take());
+            read = co_await Heartbeat(get);
+        }
+        const bool lost = read.object && !std::get<NodeBody>(read.object->body).ready;
         const bool changed = lost || m_process->imagesChanged;
-        if (read.Ok() && (changed || Now() - reported >= config.statusReport))
+        if (read.object && (changed || Now() - reported >= config.statusReport))
         {
             const std::uint32_t more = m_process->imagesChanged ? IMAGE_BYTES : 0;
             const ApiClient::Mutation report = [more](const Object& current) {
@@ -162,7 +244,8 @@ Kubelet::WatchNode()
                 next.bytes += more;
                 return std::optional(next);
             };
-            const ApiResult patched = co_await Patch(client, type, key, report);
+            const ApiCall patch{"PATCH", &type, key, ReadFrom::ETCD, {}, report};
+            const ApiResult patched = co_await Heartbeat(patch);
             if (patched.Ok())
             {
                 reported = Now();
@@ -176,7 +259,7 @@ Kubelet::WatchNode()
 void
 Kubelet::PodChanged(const ObjectPtr& pod)
 {
-    if (!m_process || !m_process->booted)
+    if (!m_process || !m_process->booted || NodeOf(*pod) != m_name)
     {
         return;
     }
@@ -184,6 +267,7 @@ Kubelet::PodChanged(const ObjectPtr& pod)
     if (worker && worker->Uid() == pod->uid)
     {
         worker->Update(pod);
+        m_process->status.Reconcile(*pod);
         return;
     }
     const auto phase = PodOf(*pod).status.phase;

@@ -19,21 +19,22 @@ namespace etcdlab::kube
 {
 
 /**
- * pkg/kubelet/kubelet.go. It runs the pods of its node. Every 10 s it renews its lease (one write)
- * and reads its node's status from the watch cache. It writes that after changes and every 5 min.
+ * pkg/kubelet/kubelet.go. It watches and runs the pods of its node. Every 10 s it renews its lease
+ * (one write) and checks its node's status. It writes that after changes and every 5 min.
  */
 class Kubelet : private PodHost
 {
   public:
-    /// What all kubelets of a cluster share.
+    /// What all kubelets of a site share.
     struct Common
     {
         KubeletConfig config;
         std::function<std::unique_ptr<ApiClient>(const std::string& component)> makeClient;
         const ProgramTable* programs = nullptr;
         Random random;
-        Informer* pods = nullptr; //!< one watch instead of one per kubelet
+        Informer* pods = nullptr; //!< not used: each kubelet watches its own
         const KubernetesVersion& version;
+        std::string site = {};
     };
 
     /// @param common must outlive it
@@ -58,6 +59,9 @@ class Kubelet : private PodHost
         return m_name;
     }
 
+    /// Whether it has missed a renewal of its lease.
+    bool IsSilent() const;
+
     /// A pod of this node is new or has changed, or is gone.
     void PodChanged(const ObjectPtr& pod);
     void PodGone(const ObjectPtr& pod);
@@ -80,6 +84,8 @@ class Kubelet : private PodHost
 
     Task<> Boot();
     Task<> RenewLease();
+    Task<ObjectPtr> EnsureLease(bool* created);
+    ApiReply Heartbeat(ApiCall call);
     Task<> WatchNode();
     Task<> PullNext();
 
@@ -87,6 +93,7 @@ class Kubelet : private PodHost
     std::string m_name;
     int m_number;
     int m_addresses = 0;
+    std::optional<Duration> m_renewed; //!< when it last wrote its lease
     std::set<std::string> m_images; //!< on the node; containers of one name have one image
     std::unique_ptr<Process> m_process;
 };

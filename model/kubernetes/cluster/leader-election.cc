@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "model/kubernetes/cluster/leader-election.h"
 
+#include "model/kubernetes/control-plane-config.h"
+
 #include <algorithm>
 
 namespace etcdlab::kube
@@ -9,8 +11,6 @@ namespace etcdlab::kube
 namespace
 {
 
-// tools/leaderelection: JitterFactor
-constexpr double JITTER = 1.2;
 // Measured sizes in etcd.
 constexpr std::uint32_t LEASE_BYTES = 450;
 constexpr std::uint32_t ENDPOINTS_BYTES = 530;
@@ -81,7 +81,7 @@ LeaderElector::Acquire()
         {
             co_return;
         }
-        const auto wait = m_config.retryPeriod.count() * (1 + JITTER * m_random());
+        const auto wait = m_config.retryPeriod.count() * (1 + ELECTION_JITTER * m_random());
         co_await Sleep(Duration(static_cast<Duration::rep>(wait)));
     }
 }
@@ -91,7 +91,7 @@ LeaderElector::Renew()
 {
     while (true)
     {
-        co_await Sleep(m_config.retryPeriod);
+        co_await Sleep(m_config.retryPeriod - std::exchange(m_config.headStart, Duration(0)));
         m_deadline = Now() + m_config.renewDeadline;
         while (true)
         {
@@ -116,6 +116,7 @@ LeaderElector::Ask(ApiCall call)
 {
     // resourcelock/interface.go: NewFromKubeconfig
     const auto limit = std::min(m_config.renewDeadline / 2, m_deadline - Now());
+    call.timeout = limit;
     return ApiReply([this, limit, call = std::move(call)](const ApiReply::Callback& done) {
         ApiResult none;
         none.status = 0;
@@ -144,6 +145,7 @@ LeaderElector::Read(const ResourceType& type, const ObjectKey& key)
 Task<bool>
 LeaderElector::TryAcquireOrRenew()
 {
+    const auto start = Now();
     const bool renewed = co_await RenewUnread();
     if (renewed)
     {
@@ -169,7 +171,7 @@ LeaderElector::TryAcquireOrRenew()
     auto lock = primary.Ok() ? *primary.object
                 : both       ? NewObject(endpoints, key, ENDPOINTS_BYTES, EndpointsBody{})
                              : NewObject(leases, key, LEASE_BYTES, LeaseBody{});
-    if (primary.Ok() && !MayTake(HolderOf(lock), lock.resourceVersion))
+    if (primary.Ok() && !MayTake(HolderOf(lock), lock.resourceVersion, start))
     {
         co_return false;
     }
@@ -211,7 +213,7 @@ LeaderElector::Write(Object lock, bool exists)
 
 /// Another copy's lock is free if it has not changed for a `leaseDuration`, by this copy's clock.
 bool
-LeaderElector::MayTake(const std::string& holder, Revision version)
+LeaderElector::MayTake(const std::string& holder, Revision version, Duration asked)
 {
     if (version != m_observed)
     {
@@ -219,7 +221,7 @@ LeaderElector::MayTake(const std::string& holder, Revision version)
         m_observedTime = Now();
     }
     return holder.empty() || holder == m_config.identity ||
-           m_observedTime + m_config.leaseDuration <= Now();
+           m_observedTime + m_config.leaseDuration <= asked;
 }
 
 } // namespace etcdlab::kube

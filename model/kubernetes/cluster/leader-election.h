@@ -26,6 +26,7 @@ struct ElectionConfig
     Duration leaseDuration = std::chrono::seconds(15);
     Duration renewDeadline = std::chrono::seconds(10);
     Duration retryPeriod = std::chrono::seconds(2);
+    Duration headStart{0}; //!< the first renewal comes this much earlier
 };
 
 /**
@@ -53,6 +54,12 @@ class LeaderElector
         return m_leads;
     }
 
+    /// When the last renewal began.
+    Duration RenewalStart() const
+    {
+        return m_deadline - m_config.renewDeadline;
+    }
+
   private:
     Task<> Run();
     Task<> Acquire();
@@ -62,7 +69,7 @@ class LeaderElector
     Task<bool> TryAcquireOrRenew();
     Task<bool> RenewUnread();
     Task<bool> Write(Object lock, bool exists);
-    bool MayTake(const std::string& holder, Revision version);
+    bool MayTake(const std::string& holder, Revision version, Duration asked);
 
     ApiClient& m_client;
     ElectionConfig m_config;

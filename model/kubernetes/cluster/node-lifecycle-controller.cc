@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// pkg/controller/nodelifecycle of Kubernetes 1.20, with scheduler/taint_manager.go
+// pkg/controller/nodelifecycle and pkg/controller/tainteviction
 #include "model/kubernetes/cluster/controller.h"
 
 #include <algorithm>
 #include <deque>
+#include <set>
 
 namespace etcdlab::kube
 {
@@ -13,20 +14,29 @@ namespace
 
 using namespace std::chrono_literals;
 
-// --node-monitor-period, --node-eviction-rate 0.1/s
-constexpr Duration MONITOR_PERIOD = 5s;
-constexpr Duration TAINT_PERIOD = 10s;
-// admission defaulttolerationseconds
-constexpr Duration TOLERATION = 300s;
+constexpr Duration MONITOR_PERIOD = 5s;  // --node-monitor-period
+constexpr Duration TAINT_PERIOD = 100ms; // scheduler.NodeEvictionPeriod
+constexpr double UNHEALTHY_ZONE = 0.55;  // --unhealthy-zone-threshold
+constexpr int LARGE_ZONE = 50;           // --large-cluster-size-threshold
+constexpr double SECONDARY_RATE = 0.01;  // --secondary-node-eviction-rate
 constexpr std::uint32_t TAINT_BYTES = 70;
 
+const NodeBody&
+BodyOfNode(const Object& node)
+{
+    return std::get<NodeBody>(node.body);
+}
+
+/// A new process knows only the objects, so the grace periods and tolerations start again.
 class NodeLifecycleController : public Controller
 {
   public:
     explicit NodeLifecycleController(ControllerContext& context)
         : m_client(context.makeClient("node-controller")),
           m_events(*m_client),
-          m_grace(std::chrono::seconds(context.version.nodeGraceSeconds)),
+          m_control(context.nodes),
+          m_grace(m_control->config.gracePeriod.value_or(
+              std::chrono::seconds(context.version.nodeGraceSeconds))),
           m_nodes(context.informers.For("nodes")),
           m_leases(context.informers.For("leases")),
           m_pods(context.informers.For("pods")),
@@ -44,9 +54,10 @@ class NodeLifecycleController : public Controller
 
     void Start() override
     {
-        for (auto& [name, seen] : m_seen)
+        RestartGracePeriods();
+        for (const auto& [key, node] : m_nodes.Items())
         {
-            seen = Now();
+            FollowTaint(*node);
         }
         m_evictions.Start();
         m_tasks.Start(Monitor());
@@ -54,6 +65,23 @@ class NodeLifecycleController : public Controller
     }
 
   private:
+    struct Zone
+    {
+        int ready = 0;
+        int notReady = 0;
+        double rate = 0; //!< At which its nodes are tainted.
+        std::optional<Duration> lastTaint;
+        std::deque<std::string> toTaint;
+    };
+
+    void RestartGracePeriods()
+    {
+        for (auto& [name, seen] : m_seen)
+        {
+            seen = Now();
+        }
+    }
+
     void Beat(const ObjectKey& lease)
     {
         if (lease.nameSpace == "kube-node-lease")
@@ -65,12 +93,16 @@ class NodeLifecycleController : public Controller
     /// A kubelet's own report is a sign of life, too.
     void NodeUpdated(const Object& old, const Object& node)
     {
-        const auto& before = std::get<NodeBody>(old.body);
-        const auto& after = std::get<NodeBody>(node.body);
-        if (before.heartbeats != after.heartbeats)
+        if (BodyOfNode(old).heartbeats != BodyOfNode(node).heartbeats)
         {
             m_seen[node.key.name] = Now();
         }
+        FollowTaint(node);
+    }
+
+    Zone& ZoneAt(const std::string& site)
+    {
+        return m_zones[m_control->config.zones ? site : ""];
     }
 
     /// monitorNodeHealth, every 5 s after the last round
@@ -78,30 +110,52 @@ class NodeLifecycleController : public Controller
     {
         while (true)
         {
-            std::vector<ObjectPtr> lost;
-            std::vector<ObjectPtr> back;
+            std::vector<ObjectKey> troubled;
             for (const auto& [key, node] : m_nodes.Items())
             {
-                const auto& body = std::get<NodeBody>(node->body);
-                const bool silent = Now() - m_seen[key.name] > m_grace;
-                if (body.ready && silent)
+                const auto& body = BodyOfNode(*node);
+                if (!body.ready || body.unreachable || body.noSchedule || IsSilent(key.name))
                 {
-                    lost.push_back(node);
-                }
-                else if (body.ready && (body.unreachable || m_lost.contains(key.name)))
-                {
-                    back.push_back(node);
+                    troubled.push_back(key);
                 }
             }
-            for (const auto& node : lost)
+            for (const auto& key : troubled)
             {
-                co_await Lose(node);
+                if (const auto node = m_nodes.Get(key))
+                {
+                    co_await Check(node);
+                }
             }
-            for (const auto& node : back)
-            {
-                co_await Regain(node);
-            }
+            SetZoneRates();
             co_await Sleep(MONITOR_PERIOD);
+        }
+    }
+
+    bool IsSilent(const std::string& node)
+    {
+        return Now() - m_seen[node] > m_grace;
+    }
+
+    Task<> Check(ObjectPtr node)
+    {
+        const auto body = BodyOfNode(*node);
+        const auto& name = node->key.name;
+        if (body.ready && IsSilent(name))
+        {
+            co_await Lose(node);
+            co_return;
+        }
+        if (body.noSchedule == body.ready)
+        {
+            co_await SetTaint(name, &NodeBody::noSchedule, !body.ready);
+        }
+        if (body.unreachable && (body.ready || m_allZonesDown))
+        {
+            co_await SetTaint(name, &NodeBody::unreachable, false);
+        }
+        else if (!body.unreachable && !body.ready && m_queued.insert(name).second)
+        {
+            ZoneAt(ZoneOf(*node)).toTaint.push_back(name);
         }
     }
 
@@ -115,15 +169,8 @@ class NodeLifecycleController : public Controller
         {
             co_return; // next time
         }
-        m_lost.insert(node->key.name);
-        m_toTaint.push_back(node->key.name);
         m_events.Record(*node, "NodeNotReady");
-        const ApiClient::Mutation taint = [](const Object& current) {
-            auto next = current;
-            next.bytes += TAINT_BYTES;
-            return std::optional(next);
-        };
-        co_await Patch(*m_client, *node->type, node->key, taint);
+        co_await SetTaint(node->key.name, &NodeBody::noSchedule, true);
         for (const auto& pod : PodsOn(node->key.name))
         {
             auto notReady = *pod;
@@ -137,6 +184,18 @@ class NodeLifecycleController : public Controller
             m_events.Record(*pod, "NodeNotReady");
             co_await Update(*m_client, notReady);
         }
+    }
+
+    ApiReply SetTaint(const std::string& node, bool NodeBody::*taint, bool set)
+    {
+        return Patch(*m_client, m_nodes.Type(), {"", node}, [taint, set](const Object& current) {
+            auto next = current;
+            if (std::exchange(std::get<NodeBody>(next.body).*taint, set) != set)
+            {
+                next.bytes = set ? next.bytes + TAINT_BYTES : next.bytes - TAINT_BYTES;
+            }
+            return std::optional(next);
+        });
     }
 
     std::vector<ObjectPtr> PodsOn(const std::string& node) const
@@ -154,85 +213,125 @@ class NodeLifecycleController : public Controller
         return pods;
     }
 
-    /// The kubelet has reported again: both taints go.
-    Task<> Regain(ObjectPtr node)
+    void CountNodes()
     {
-        const auto name = node->key.name;
-        for (int taints = 0; taints < 2; ++taints)
+        for (auto& [name, zone] : m_zones)
         {
-            const ApiClient::Mutation untaint = [](const Object& current) {
-                auto next = current;
-                next.bytes -= TAINT_BYTES;
-                std::get<NodeBody>(next.body).unreachable = false;
-                return std::optional(next);
-            };
-            if (taints == 1 && !m_tainted.contains(name))
-            {
-                break;
-            }
-            co_await Patch(*m_client, *node->type, node->key, untaint);
+            zone.ready = zone.notReady = 0;
         }
-        m_lost.erase(name);
-        m_tainted.erase(name);
-        m_toTaint.erase(std::remove(m_toTaint.begin(), m_toTaint.end(), name), m_toTaint.end());
+        for (const auto& [key, node] : m_nodes.Items())
+        {
+            auto& zone = ZoneAt(ZoneOf(*node));
+            ++(BodyOfNode(*node).ready ? zone.ready : zone.notReady);
+        }
+        for (const auto& node : m_control->controlPlane)
+        {
+            auto& zone = ZoneAt(node.site);
+            ++(node.isReady() ? zone.ready : zone.notReady);
+        }
     }
 
-    /// doNoExecuteTaintingPass: taint a node every 10 s. Its pods are deleted 300 s later.
+    /// handleDisruption and ComputeZoneState. A zone that is down as a whole has the normal rate,
+    /// unless all zones are.
+    void SetZoneRates()
+    {
+        CountNodes();
+        const bool allDown = !m_zones.empty() && std::ranges::all_of(m_zones, [](const auto& zone) {
+            return zone.second.ready == 0;
+        });
+        if (std::exchange(m_allZonesDown, allDown) && !allDown)
+        {
+            RestartGracePeriods();
+        }
+        for (auto& [name, zone] : m_zones)
+        {
+            const int size = zone.ready + zone.notReady;
+            const bool partlyDown =
+                zone.ready > 0 && zone.notReady > 2 && zone.notReady >= UNHEALTHY_ZONE * size;
+            const double reduced = !allDown && size > LARGE_ZONE ? SECONDARY_RATE : 0;
+            zone.rate = allDown || partlyDown ? reduced : m_control->config.evictionRate;
+            if ((allDown || partlyDown) && !zone.toTaint.empty())
+            {
+                m_control->throttledZones.insert(name);
+            }
+        }
+    }
+
+    /// doNoExecuteTaintingPass
     Task<> TaintNodes()
     {
         while (true)
         {
-            if (m_toTaint.empty())
+            for (auto& [name, zone] : m_zones)
             {
-                co_await Sleep(100ms * 10);
-                continue;
-            }
-            const ObjectKey key{"", m_toTaint.front()};
-            const auto& name = key.name;
-            m_toTaint.pop_front();
-            const ApiClient::Mutation taint = [](const Object& current) {
-                auto next = current;
-                next.bytes += TAINT_BYTES;
-                std::get<NodeBody>(next.body).unreachable = true;
-                return std::optional(next);
-            };
-            co_await Patch(*m_client, m_nodes.Type(), key, taint);
-            m_tainted.insert(name);
-            for (const auto& pod : PodsOn(name))
-            {
-                // Daemon sets tolerate the taint for ever.
-                if (PodOf(*pod).spec.nodeAffinity.empty())
+                while (!zone.toTaint.empty() && MayTaint(zone))
                 {
-                    m_evictions.AddAfter(pod->key, TOLERATION);
+                    const auto node = m_nodes.Get({"", zone.toTaint.front()});
+                    m_queued.erase(zone.toTaint.front());
+                    zone.toTaint.pop_front();
+                    if (node && !BodyOfNode(*node).ready && !BodyOfNode(*node).unreachable)
+                    {
+                        zone.lastTaint = Now();
+                        co_await SetTaint(node->key.name, &NodeBody::unreachable, true);
+                    }
                 }
             }
             co_await Sleep(TAINT_PERIOD);
         }
     }
 
+    static bool MayTaint(const Zone& zone)
+    {
+        return zone.rate > 0 &&
+               (!zone.lastTaint || ToSeconds(Now() - *zone.lastTaint) * zone.rate >= 1);
+    }
+
+    void FollowTaint(const Object& node)
+    {
+        const auto& name = node.key.name;
+        if (!BodyOfNode(node).unreachable)
+        {
+            m_evictAt.erase(name);
+            return;
+        }
+        const auto due = m_evictAt.emplace(name, Now() + m_control->config.toleration).first->second;
+        for (const auto& pod : PodsOn(name))
+        {
+            m_evictions.AddAfter(pod->key, due - Now());
+        }
+    }
+
     Task<SyncResult> Evict(ObjectKey key)
     {
         const auto pod = m_pods.Get(key);
-        if (!pod || pod->deletionTimestamp || !m_tainted.contains(PodOf(*pod).spec.nodeName))
+        const auto due = pod ? m_evictAt.find(NodeOf(*pod)) : m_evictAt.end();
+        if (due == m_evictAt.end() || !IsEvictable(*pod))
         {
-            co_return SyncResult::DONE; // the node is back
+            co_return SyncResult::DONE;
+        }
+        if (due->second > Now()) // the node was back in between
+        {
+            m_evictions.AddAfter(key, due->second - Now());
+            co_return SyncResult::DONE;
         }
         m_events.Record(*pod, "TaintManagerEviction");
         const ApiClient::DeleteOptions options{pod->uid, std::nullopt};
         const ApiResult deleted = co_await Delete(*m_client, *pod->type, key, options);
-        co_return deleted.status == 0 ? SyncResult::AGAIN : SyncResult::DONE;
+        co_return deleted.Ok() || deleted.status == 404 ? SyncResult::DONE : SyncResult::AGAIN;
     }
 
     std::unique_ptr<ApiClient> m_client;
     EventRecorder m_events;
+    std::shared_ptr<NodeControl> m_control;
     Duration m_grace; //!< a node that is silent for longer counts as lost
     Informer& m_nodes;
     Informer& m_leases;
     Informer& m_pods;
     std::map<std::string, Duration> m_seen; //!< the last sign of life, by this process' clock
-    std::set<std::string> m_lost;
-    std::set<std::string> m_tainted; //!< NoExecute
-    std::deque<std::string> m_toTaint;
+    std::map<std::string, Zone> m_zones;
+    bool m_allZonesDown = false;
+    std::set<std::string> m_queued;            //!< in a zone's `toTaint`
+    std::map<std::string, Duration> m_evictAt; //!< by node with the taint NoExecute
     WorkQueue<ObjectKey> m_evictions;
     Tasks m_tasks;
 };

@@ -127,6 +127,7 @@ Scheduler::Assume(const Object& pod, const std::string& node)
     ++usage.pods;
     usage.ports.insert(ports.begin(), ports.end());
     ++usage.owners[OwnerOf(pod)];
+    CountInZone(pod, node, 1);
 }
 
 void
@@ -150,8 +151,18 @@ Scheduler::Release(const Object& pod)
     {
         usage.owners.erase(OwnerOf(pod));
     }
+    CountInZone(pod, placed->second, -1);
     m_placed.erase(placed);
     WakeUnschedulable();
+}
+
+void
+Scheduler::CountInZone(const Object& pod, const std::string& node, int change)
+{
+    if (const auto known = m_nodes.Get({"", node}); known && !ZoneOf(*known).empty())
+    {
+        m_inZone[{OwnerOf(pod), ZoneOf(*known)}] += change;
+    }
 }
 
 void
@@ -314,8 +325,9 @@ Scheduler::Pick(const Object& pod)
         const auto node = m_nodes.Get({"", body.spec.nodeAffinity});
         return node && Fits(body, *node) ? node->key.name : "";
     }
-    // Sort by pods of the same owner, then all pods, then the turn after the last node picked.
-    std::tuple<int, int, bool> best;
+    // Sort by pods of the same owner on the node and in its zone, then all pods, then the turn after
+    // the last node picked.
+    std::tuple<int, int, int, bool> best;
     std::string picked;
     const auto owner = OwnerOf(pod);
     for (const auto& [key, node] : m_nodes.Items())
@@ -327,6 +339,7 @@ Scheduler::Pick(const Object& pod)
         const auto& usage = m_usage[key.name];
         const auto siblings = usage.owners.find(owner);
         const std::tuple rank(siblings == usage.owners.end() ? 0 : siblings->second,
+                              m_inZone[{owner, ZoneOf(*node)}],
                               usage.pods,
                               key.name <= m_lastPick);
         if (picked.empty() || rank < best)

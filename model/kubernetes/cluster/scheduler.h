@@ -17,8 +17,9 @@ namespace etcdlab::kube
 /**
  * pkg/scheduler/scheduler.go of Kubernetes 1.20. scheduleOne takes one pod and picks a node that is
  * ready and fits its affinity, host ports and number of pods. Of these it takes the one with the
- * fewest pods of the same owner, then the fewest pods, then the next in turn. The pod counts there
- * at once. Its binding (one write, and an event) is written while the next pod is scheduled.
+ * fewest pods of the same owner, then the same of its zone, then the fewest pods, then the next in
+ * turn. The pod counts there at once.
+ * Its binding (one write, and an event) is written while the next pod is scheduled.
  *
  * If a pod fits nowhere, the scheduler records an event and writes the condition PodScheduled=False
  * before it goes on. The pod comes again after its back-off (1 s, doubling to 10 s) and a change of
@@ -53,6 +54,7 @@ class Scheduler
     void PodGone(const ObjectPtr& pod);
     void Assume(const Object& pod, const std::string& node);
     void Release(const Object& pod);
+    void CountInZone(const Object& pod, const std::string& node, int change);
     void Enqueue(const ObjectKey& pod);
     void WakeUnschedulable();
     Task<> Run();
@@ -73,6 +75,7 @@ class Scheduler
     std::map<ObjectKey, Unschedulable> m_unschedulable;
     std::map<ObjectKey, std::string> m_placed; //!< the node of each assumed or bound pod
     std::map<std::string, Usage> m_usage;
+    std::map<std::pair<std::uint64_t, std::string>, int> m_inZone; //!< pods by owner and zone
     std::string m_lastPick;
     bool m_started = false;
     bool m_running = false;

@@ -62,6 +62,17 @@ StatusManager::Set(const Object& pod, const PodStatus& status, bool stopped)
 }
 
 void
+StatusManager::Reconcile(const Object& pod)
+{
+    const auto known = m_known.find(pod.key);
+    if (known != m_known.end() && PodOf(pod).status.reason == "NodeLost")
+    {
+        ++known->second.version;
+        Push(pod.key);
+    }
+}
+
+void
 StatusManager::Push(const ObjectKey& pod)
 {
     m_queue.push_back(pod);
@@ -143,7 +154,7 @@ StatusManager::Sync(ObjectKey key)
         co_await Sleep(m_bucket.Take());
         const ApiClient::DeleteOptions options{wanted.uid, Duration(0)};
         const ApiResult deleted = co_await Delete(m_client, type, key, options);
-        co_return deleted.status != 0;
+        co_return deleted.status != 0 && deleted.status < 500;
     }
     co_return true;
 }

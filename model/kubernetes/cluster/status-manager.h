@@ -27,6 +27,9 @@ class StatusManager
     /// @param stopped its containers have stopped because it is being deleted: the last status
     void Set(const Object& pod, const PodStatus& status, bool stopped);
 
+    /// Write the pod's status again if the node controller has overwritten it.
+    void Reconcile(const Object& pod);
+
     /// The pod no longer exists.
     void Forget(const ObjectKey& pod);
 

@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "model/kubernetes/connection/load-balancer.h"
+
+#include "model/kubernetes/api-server/api-server.h"
+
+#include <algorithm>
+
+namespace etcdlab::kube
+{
+
+LoadBalancer::LoadBalancer(LoadBalancerConfig config,
+                           std::vector<Backend> backends,
+                           const std::function<double()>& random)
+    : m_config(std::move(config)),
+      m_backends(std::move(backends)),
+      m_up(m_backends.size(), true)
+{
+    if (m_config.IsVirtualIp())
+    {
+        m_tasks.Start(HoldAddress());
+        return;
+    }
+    for (std::size_t backend = 0; backend < m_backends.size(); ++backend)
+    {
+        const auto first = std::chrono::round<Duration>(m_config.checkInterval * random());
+        m_tasks.Start(CheckHealth(backend, first));
+    }
+}
+
+ApiServer*
+LoadBalancer::Pick(ApiServer* preferred, const ApiServer* failed)
+{
+    if (m_config.IsVirtualIp())
+    {
+        return m_backends[m_next].server;
+    }
+    for (std::size_t backend = 0; backend < m_backends.size(); ++backend)
+    {
+        if (m_backends[backend].server == preferred && m_up[backend])
+        {
+            return preferred;
+        }
+    }
+    for (std::size_t tries = 0; tries < m_backends.size(); ++tries)
+    {
+        const auto backend = std::exchange(m_next, (m_next + 1) % m_backends.size());
+        if (m_up[backend] && m_backends[backend].server != failed)
+        {
+            return m_backends[backend].server;
+        }
+    }
+    return nullptr;
+}
+
+std::uint64_t
+LoadBalancer::Track(const ApiServer* server, std::function<void()> drop)
+{
+    m_connections[++m_tracked] = {server, std::move(drop)};
+    return m_tracked;
+}
+
+void
+LoadBalancer::Forget(std::uint64_t connection)
+{
+    m_connections.erase(connection);
+}
+
+Task<>
+LoadBalancer::CheckHealth(std::size_t backend, Duration first)
+{
+    const auto* server = m_backends[backend].server;
+    std::uint64_t contrary = 0; // Consecutive checks that contradict the state.
+    std::size_t outage = 0;
+    co_await Sleep(first);
+    while (true)
+    {
+        const bool passes = server->PassesReadyz();
+        if (!server->HasPower())
+        {
+            co_await Sleep(std::min(m_config.checkInterval, LoadBalancerConfig::CONNECT_TIMEOUT));
+        }
+        contrary = passes == m_up[backend] ? 0 : contrary + 1;
+        if (contrary == (passes ? m_config.rise : m_config.fall))
+        {
+            contrary = 0;
+            m_up[backend] = passes;
+            if (passes)
+            {
+                m_markedDown[outage].end = Now();
+            }
+            else
+            {
+                outage = m_markedDown.size();
+                m_markedDown.push_back({m_backends[backend].node, "", Now()});
+                DropConnections(m_config.closeConnections ? server : nullptr);
+            }
+        }
+        co_await Sleep(m_config.checkInterval);
+    }
+}
+
+/// The address does not move back to a node that has recovered.
+Task<>
+LoadBalancer::HoldAddress()
+{
+    constexpr Duration POLL = std::chrono::milliseconds(100);
+    const auto passes = [](const Backend& backend) { return backend.server->PassesReadyz(); };
+    auto healthy = Now();
+    while (true)
+    {
+        co_await Sleep(POLL);
+        const auto holder = m_next;
+        healthy = passes(m_backends[holder]) ? Now() : healthy;
+        const auto next = std::ranges::find_if(m_backends, passes);
+        if (Now() - healthy >= m_config.takeover && next != m_backends.end())
+        {
+            m_next = static_cast<std::size_t>(next - m_backends.begin());
+            healthy = Now();
+            m_markedDown.push_back({m_backends[holder].node, "", Now(), Now()});
+            DropConnections(m_backends[holder].server);
+        }
+    }
+}
+
+void
+LoadBalancer::DropConnections(const ApiServer* server)
+{
+    std::vector<std::function<void()>> drops;
+    for (const auto& [number, connection] : m_connections)
+    {
+        if (connection.first == server)
+        {
+            drops.push_back(connection.second);
+        }
+    }
+    for (const auto& drop : drops)
+    {
+        drop();
+    }
+}
+
+} // namespace etcdlab::kube
