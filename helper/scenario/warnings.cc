@@ -6,6 +6,8 @@
 #include "model/storage/sync-times.h"
 
 #include <algorithm>
+#include <array>
+#include <map>
 #include <set>
 
 namespace etcdlab
@@ -152,6 +154,70 @@ WarnOfProxy(const Scenario& scenario, const ProxyConfig& proxy, std::vector<Warn
     }
 }
 
+/// For each minor version of etcd, the oldest release that can be upgraded to the next one (etcd's
+/// guides upgrade_3_5.md, upgrade_3_6.md and upgrade_3_7.md).
+constexpr auto UPGRADABLE_SINCE = std::to_array<Release>({{3, 4, 0}, {3, 5, 32}, {3, 6, 11}});
+
+/// Why etcd does not support an upgrade to `to` while a member runs `from`. Empty if it does.
+std::string
+UpgradeObstacle(const std::string& member, Release from, Release to)
+{
+    for (const auto& needed : UPGRADABLE_SINCE)
+    {
+        if (needed.minor + 1 == to.minor && from < needed)
+        {
+            return "etcd supports an upgrade to " + FormatMinor(to) +
+                   " only when all members run " + Format(needed) + " or later, but " + member +
+                   " runs " + Format(from) +
+                   ": the simulated upgrade succeeds, but a real one may fail";
+        }
+    }
+    return "";
+}
+
+/// Warns of the first upgrade that etcd does not support.
+void
+WarnOfUpgrades(const Scenario& scenario, std::vector<Warning>& warnings)
+{
+    const auto releaseOf = [](const std::string& version) {
+        return ReleaseIn(FindEtcdVersion(version).release).value_or(Release{});
+    };
+    std::map<std::string, Release> running;
+    for (const auto& name : scenario.topology.members)
+    {
+        running[name] = releaseOf(scenario.Member(name).version);
+    }
+    auto faults = scenario.faults;
+    std::ranges::stable_sort(faults, {}, &FaultConfig::at);
+    for (const auto& fault : faults)
+    {
+        if (fault.type.name == "remove-member")
+        {
+            running.erase(fault.Target());
+        }
+        if (fault.type.name != "upgrade")
+        {
+            continue;
+        }
+        const auto to = releaseOf(fault.Find<std::string>("version").value_or(""));
+        const auto target = running.find(fault.Target());
+        const bool isPatch = target != running.end() && target->second.minor >= to.minor;
+        for (const auto& [name, from] : running)
+        {
+            if (auto obstacle = UpgradeObstacle(name, from, to); !isPatch && !obstacle.empty())
+            {
+                warnings.push_back({"unsupported-upgrade", std::move(obstacle)});
+                return;
+            }
+        }
+        if (target == running.end()) // as with "leader", the versions are unknown from here on
+        {
+            return;
+        }
+        target->second = to;
+    }
+}
+
 } // namespace
 
 std::vector<Warning>
@@ -166,6 +232,7 @@ CodedScenarioWarnings(const Scenario& scenario, bool ofTimeouts)
              std::to_string(members.size()) + " members tolerate no more failures than " +
                  std::to_string(members.size() - 1) + ": etcd recommends an odd number"});
     }
+    WarnOfUpgrades(scenario, warnings);
     if (scenario.HasOwnNetwork()) // the others need links, or the same endpoints for all clients
     {
         WarnOfAssumedMedian(scenario, warnings);

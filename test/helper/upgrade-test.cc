@@ -4,6 +4,7 @@
 #include "test/system/runs.h"
 
 #include <gtest/gtest.h>
+#include <nlohmann/json.hpp>
 
 namespace etcdlab
 {
@@ -28,6 +29,41 @@ TEST(Upgrade, AMemberComesBackWithTheNewVersionAndItsDefaults)
     EXPECT_TRUE(upgraded.GetConfig().PreVote());
     EXPECT_EQ(upgraded.GetConfig().SnapshotCount(), 777U);
     EXPECT_FALSE(world.GetMembers().at(0)->GetConfig().PreVote());
+}
+
+/// The warnings if three members run `from`, and get these versions one after the other.
+std::vector<std::string>
+UpgradeWarnings(const std::string& from,
+                const std::vector<std::pair<std::string, std::string>>& upgrades)
+{
+    auto faults = nlohmann::json::array();
+    for (const auto& [target, version] : upgrades)
+    {
+        faults.push_back({{"type", "upgrade"},
+                          {"target", target},
+                          {"version", version},
+                          {"at", std::to_string(2 * faults.size()) + "s"},
+                          {"for", "1s"}});
+    }
+    return ScenarioWarnings(
+        ReadScenarioFile("lan", {"member.version=" + from, "faults=" + faults.dump()}));
+}
+
+TEST(Upgrade, WarnsUnlessEtcdSupportsIt)
+{
+    EXPECT_EQ(UpgradeWarnings("3.6.10", {{"e3", "3.7"}, {"e2", "3.7"}}),
+              std::vector<std::string>{
+                  "etcd supports an upgrade to 3.7 only when all members run 3.6.11 or later, but "
+                  "e1 runs 3.6.10: the simulated upgrade succeeds, but a real one may fail"});
+    EXPECT_TRUE(UpgradeWarnings("3.6.11", {{"e3", "3.7"}, {"e2", "3.7"}}).empty());
+    EXPECT_EQ(UpgradeWarnings("3.5.33", {{"leader", "3.7"}}).size(), 1U);
+    EXPECT_EQ(UpgradeWarnings("3.5.31", {{"e1", "3.6"}}).size(), 1U);
+    EXPECT_TRUE(UpgradeWarnings("3.5.32", {{"e1", "3.6"}}).empty());
+    // All members need the patch release first.
+    EXPECT_EQ(UpgradeWarnings("3.6.5", {{"e1", "3.6.11"}, {"e1", "3.7"}}).size(), 1U);
+    EXPECT_TRUE(
+        UpgradeWarnings("3.6.5", {{"e1", "3.6"}, {"e2", "3.6"}, {"e3", "3.6"}, {"e1", "3.7"}})
+            .empty());
 }
 
 /// The mean latency in ms of the writes of ten seconds, counted from the first request.
