@@ -196,10 +196,16 @@ class Importer
         }
         m_scenario["member"]["version"] = version;
         m_result.taken.push_back("the members, the leader and the etcd version " + release);
-        if (!release.starts_with(version))
+        if (!(release + ".").starts_with(version + ".") && !release.starts_with(version + "-"))
         {
             m_result.assumed.push_back(
-                fmt::format("the model of etcd {} for etcd {}", version, release));
+                fmt::format("the model of etcd {} for etcd {}{}",
+                            version,
+                            release,
+                            FindEtcdVersion(version).reversesMessages
+                                ? "; it reverses Raft messages, which is unconfirmed for your "
+                                  "release, so also simulate member.version 3.6"
+                                : ""));
         }
         m_result.answer =
             output::CountText(static_cast<double>(names.size()), "member") + " running etcd " +

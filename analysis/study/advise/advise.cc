@@ -307,8 +307,8 @@ MessageOrderWarning(const Scenario& scenario, const Simulator& simulator)
         if (without > 0 && with - without > std::max(LEAST_MS, LEAST_SHARE * without))
         {
             return fmt::format("etcd {} sends Raft messages in reverse order, so write latency is "
-                               "{} ms instead of {} ms with {}; etcd {} keeps the order, and for "
-                               "3.7.2 and later you should check the release notes",
+                               "{} ms instead of {} ms with {}; etcd {} keeps the order, and "
+                               "it is unconfirmed whether 3.7.2 and later reverse it",
                                scenario.Member(*reverses).Version().release,
                                FixedNumber(with, 0),
                                FixedNumber(without, 0),

@@ -7,7 +7,9 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <fstream>
+#include <regex>
 
 namespace etcdlab::real
 {
@@ -154,6 +156,29 @@ TEST_F(MemberPages, OfARestartedMemberCountAnew)
     const auto second =
         Write("after/e1.txt", "a", "process_start_time_seconds 2000\netcd_mvcc_put_total 600\n");
     EXPECT_EQ(ReadMetricsDumps({first, second}, 60)[0].during.Sum("etcd_mvcc_put_total"), 600);
+}
+
+TEST_F(MemberPages, OfALaterReleaseAreNotClaimedToReverseMessages)
+{
+    const auto assumedOf = [this](const std::string& release) {
+        const auto path = (m_directory.Path() / "e1.txt").string();
+        std::ofstream(path) << std::regex_replace(Contents(ONE_OF_THREE),
+                                                  std::regex(R"(server_version="[^"]*)"),
+                                                  "server_version=\"" + release);
+        const auto assumed = ImportCluster({ReadMetricsDumps({path}, 0), {}, {}}, "c.json").assumed;
+        const auto found = std::ranges::find_if(
+            assumed, [](const auto& line) { return line.starts_with("the model of etcd"); });
+        return found == assumed.end() ? "" : *found;
+    };
+    EXPECT_EQ(assumedOf("3.7.1"), "");
+    EXPECT_EQ(assumedOf("3.6.17"), "the model of etcd 3.6.14 for etcd 3.6.17");
+    for (const std::string release : {"3.7.4", "3.7.10"})
+    {
+        EXPECT_EQ(assumedOf(release),
+                  "the model of etcd 3.7.1 for etcd " + release +
+                      "; it reverses Raft messages, which is unconfirmed for your release, so "
+                      "also simulate member.version 3.6");
+    }
 }
 
 TEST_F(MemberPages, OfOneMemberNameTheOthers)
