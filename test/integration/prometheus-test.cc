@@ -18,6 +18,24 @@ namespace
 
 using Json = nlohmann::json;
 
+/// Every expression of the dashboard, Grafana's own interval filled in as it would: four scrapes.
+std::vector<std::string>
+Expressions()
+{
+    const auto dashboard =
+        Json::parse(Contents(ETCDLAB_SOURCE_DIR "/scenarios/grafana/etcdlab.json"));
+    std::vector<std::string> expressions;
+    for (const auto& panel : dashboard.at("panels"))
+    {
+        for (const auto& target : panel.value("targets", Json::array()))
+        {
+            expressions.push_back(std::regex_replace(
+                target.at("expr").get<std::string>(), std::regex(R"(\$__rate_interval)"), "60s"));
+        }
+    }
+    return expressions;
+}
+
 class RealPrometheus : public ProgramFixture
 {
   protected:
@@ -94,42 +112,30 @@ class RealPrometheus : public ProgramFixture
         return bytes;
     }
 
+    void ExpectDataInEveryPanel() const
+    {
+        const auto expressions = Expressions();
+        EXPECT_GT(expressions.size(), 25U);
+        for (const auto& expression : expressions)
+        {
+            const auto answer =
+                Query("range",
+                      expression,
+                      "--start=2026-01-01T00:00:00Z --end=2026-01-01T00:05:00Z --step=15s");
+            ASSERT_FALSE(answer.is_discarded()) << expression << Contents(m_directory / "error");
+            EXPECT_FALSE(answer.empty()) << expression << " has no data";
+        }
+    }
+
     std::string m_url;
     pid_t m_server = -1;
 };
-
-/// Every expression of the dashboard, Grafana's own interval filled in as it would: four scrapes.
-std::vector<std::string>
-Expressions(const Json& dashboard)
-{
-    std::vector<std::string> expressions;
-    for (const auto& panel : dashboard.at("panels"))
-    {
-        for (const auto& target : panel.value("targets", Json::array()))
-        {
-            expressions.push_back(std::regex_replace(
-                target.at("expr").get<std::string>(), std::regex(R"(\$__rate_interval)"), "60s"));
-        }
-    }
-    return expressions;
-}
 
 TEST_F(RealPrometheus, ServesTheThesisExperimentToEveryPanelOfTheDashboard)
 {
     ASSERT_EQ(Run("run SCENARIOS/helm-baseline.json --set prometheus.node=api --out helm").code, 0);
     Serve("helm");
-    const auto expressions =
-        Expressions(Json::parse(Contents(ETCDLAB_SOURCE_DIR "/scenarios/grafana/etcdlab.json")));
-    EXPECT_GT(expressions.size(), 25U);
-    for (const auto& expression : expressions)
-    {
-        const auto answer =
-            Query("range",
-                  expression,
-                  "--start=2026-01-01T00:00:00Z --end=2026-01-01T00:05:00Z --step=15s");
-        ASSERT_FALSE(answer.is_discarded()) << expression << Contents(m_directory / "error");
-        EXPECT_FALSE(answer.empty()) << expression << " has no data";
-    }
+    ExpectDataInEveryPanel();
 
     const auto summary = Json::parse(Contents(m_directory / "helm/summary.json"));
     // The panel "WAL used" is exact nevertheless.
@@ -160,6 +166,31 @@ TEST_F(RealPrometheus, ServesTheThesisExperimentToEveryPanelOfTheDashboard)
         EXPECT_GT(bytes / counted, 1) << member;
         EXPECT_LT(bytes / counted, 2) << member;
     }
+}
+
+TEST_F(RealPrometheus, ServesTheScenarioOfTheManualToEveryPanel)
+{
+    ASSERT_EQ(Run("run monitoring --set transport=message --out monitoring").code, 0);
+    Serve("monitoring");
+    ExpectDataInEveryPanel();
+}
+
+// Two real members have written 1000 bytes each, which etcd 3.5 counts twice.
+TEST_F(RealPrometheus, TheDashboardHalvesWalBytesOnlyUpToEtcd35)
+{
+    auto test = Json::parse(R"({"tests": [{"interval": "1m", "input_series": [
+        {"series": "etcd_disk_wal_write_bytes_total{instance='a'}", "values": "2000"},
+        {"series": "etcd_server_version{instance='a',server_version='3.5.30'}", "values": "1"},
+        {"series": "etcd_disk_wal_write_bytes_total{instance='b'}", "values": "1000"},
+        {"series": "etcd_server_version{instance='b',server_version='3.6.5'}", "values": "1"}],
+        "promql_expr_test": [{"exp_samples": [
+            {"labels": "{instance='a'}", "value": 1000},
+            {"labels": "{instance='b'}", "value": 1000}]}]}]})");
+    test["tests"][0]["promql_expr_test"][0]["expr"] =
+        "sum by (instance) (" + Expressions().at(0) + ")";
+    Write("test.yaml", test.dump());
+    EXPECT_EQ(Shell("promtool test rules test.yaml >answer 2>&1"), 0)
+        << Contents(m_directory / "answer");
 }
 
 TEST_F(RealPrometheus, RatesAddUpToTheLog)
