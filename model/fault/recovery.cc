@@ -158,8 +158,8 @@ const bool saveSnapshotRegistered =
 
 const bool restoreSnapshotRegistered = FaultRegistry::Add(
     "restore-snapshot",
-    "starts a new cluster from the latest snapshot (etcdutl snapshot restore); later writes are "
-    "lost",
+    "starts a new cluster from the latest snapshot (etcdutl snapshot restore with a new "
+    "--initial-cluster-token); later writes are lost",
     {{"members",
       std::vector<std::string>{},
       {.help = "The members of the new cluster, from topology.members and topology.joining. Those "

@@ -2,7 +2,7 @@
 """Types what `etcdlab advise --json` says to type, with real kubeadm and etcd. typed-lines.sh starts it.
 
 Each machine is a folder. There is no kubelet: of `kubeadm init` only the phases for etcd run, and of `kubeadm join`
-only the flags are checked.
+only the flags are checked. etcd 3.4 has no etcdutl, so there etcdctl restores the snapshot, without the revision bump.
 """
 import json
 import os
@@ -26,6 +26,7 @@ kubeadm() {
 }
 scp() { host=${3%%:*}; mkdir -p "../e${host##*.}/etc"; cp -r "$2" "../e${host##*.}/etc/"; }
 etcd() { exec etcd "$@"; }
+command -v etcdutl >/dev/null || etcdutl() { etcdctl $(printf '%s\n' "$@" | grep -vE 'bump-revision|mark-compacted'); }
 """
 MASTER = """kubernetesVersion: v1.34.0
 ---
@@ -39,8 +40,8 @@ TABLE = ",near,far $(kill $$); exit 1\nnear,,120\n"
 
 
 class TypedLines(unittest.TestCase):
-    def advise(self, *options):
-        """The blocks of the choice with one member at the first site, by topic."""
+    def advise(self, *options, first="near, "):
+        """The blocks of the choice whose name starts with `first`, by topic."""
         self.root = Path(tempfile.mkdtemp())
         self.addCleanup(shutil.rmtree, self.root)
         self.addresses = ""
@@ -49,7 +50,8 @@ class TypedLines(unittest.TestCase):
         (self.root / "table.csv").write_text(TABLE)
         advice = json.loads(subprocess.check_output(
             [os.environ["ETCDLAB"], "advise", self.root / "table.csv", "--json", "-n1", *options]))
-        choice = next(each for each in advice["choices"] if each["name"].startswith("near, "))
+        choice = next(each for each in advice["choices"] if each["name"].startswith(first))
+        self.says = {each["topic"]: each["says"] for each in choice["to_type"]}
         return {each["topic"]: each["lines"] for each in choice["to_type"]}
 
     def shell(self, machine, block, **streams):
@@ -100,10 +102,42 @@ class TypedLines(unittest.TestCase):
         moved = self.type("e1", "\n".join([f"ENDPOINT={leader[1]} ID={other[2]}", *blocks["leader"]]))
         self.assertIn(f"to {other[2]}", moved)
 
-    def check_one_member(self, blocks):
-        self.etcdctl(blocks, "put other new")
+    def cluster_id(self, blocks):
+        return json.loads(self.etcdctl(blocks, "member list -w json"))["header"]["cluster_id"]
+
+    def check_recovery(self, blocks, start):
+        """The other site is lost, and e1 becomes a new cluster with the same data."""
+        restore, swap = blocks["way-out"]
+        old = self.cluster_id(blocks)
+        for process in self.running[1:]:
+            process.kill()
+        self.type("e1", f"set +e\n{swap}\ntest -d /var/lib/etcd/member")  # too early, so it must do nothing
+        self.type("e1", restore)
+        self.stop_all()
+        self.type("e1", swap)
+        start()
+        revision = json.loads(self.etcdctl(blocks, "put other new -w json"))["header"]["revision"]
+        self.assertEqual(revision > 1_000_000_000, shutil.which("etcdutl") is not None)
         self.assertEqual(self.etcdctl(blocks, "get key"), "key\nkept\n")
         self.assertEqual(len(self.etcdctl(blocks, "member list").splitlines()), 1)
+        self.assertNotEqual(self.cluster_id(blocks), old)
+
+    def check_requirements(self, init):
+        """The advice names the etcd version that kubeadm's preflight check requires, and the certificates' lifetime."""
+        self.type("e1", init)
+        said = re.search(r"requires etcd ([\d.]+)", self.says["build"])[1]
+        installed = re.search(r"[\d.]+", subprocess.check_output(["etcd", "--version"], text=True))[0]
+        with open(self.root / "e1/cluster.yaml", "a") as file:
+            file.write(MASTER.replace("name: e1", "name: localhost"))  # a name that needs no DNS
+        # Other checks fail too, for example because there is no kubelet.
+        preflight = self.type("e1", '"$KUBEADM" init phase preflight --config cluster.yaml 2>&1 || true')
+        too_old = [int(n) for n in installed.split(".")] < [int(n) for n in said.split(".")]
+        required = set(re.findall(r"external etcd version >= ([\d.]+)", preflight))
+        self.assertEqual(required, {said} if too_old else set(), preflight)
+        days = int(re.search(r"after (\d+) days", self.says["build"])[1])
+        for certificate in "/etc/etcd/peer.crt", "/etc/kubernetes/pki/apiserver-etcd-client.crt":
+            valid = f"openssl x509 -in {certificate} -checkend"
+            self.type("e1", f"{valid} {(days - 1) * 86400} && ! {valid} {(days + 1) * 86400}")
 
     def test_witnesses_join_a_master_that_then_goes_on_alone(self):
         blocks = self.advise("--api-server", "near", "--topology", "stacked")
@@ -115,16 +149,18 @@ class TypedLines(unittest.TestCase):
         self.assertIn("--election-timeout=1200", self.start_master())
         self.addresses, certificates, *steps = blocks["witness"]
         self.type("e1", certificates)
-        for machine, add, start in zip(["e2", "e3"], steps[::2], steps[1::2]):
+        for machine, add, start, promote in zip(["e2", "e3"], steps[::3], steps[1::3], steps[2::3]):
             self.type("e1", add, tries=40)  # etcd wants five seconds of health
             self.assertFalse((self.root / machine / "etc/etcd/ca.key").exists())
+            # A second attempt fails, and must not harm the first, even in a shell that continues after errors.
+            self.type("e1", f"set +e +o pipefail\n{add}\ntest $? != 0")
+            self.assertIn(f"{machine}=https", (self.root / machine / "etc/etcd/members").read_text())
+            self.etcdctl(blocks, "put learner absent")  # a second voter that has not started would block this
             self.start(machine, start)
+            self.type("e1", promote, tries=40)
+        self.assertNotIn("true", self.etcdctl(blocks, "member list"))  # no learner is left
         self.check_three_members(blocks)
-        for block, forced in zip(blocks["way-out"], [True, False]):
-            self.stop_all()
-            self.type("e1", block)
-            self.assertEqual("--force-new-cluster" in self.start_master(), forced)
-            self.check_one_member(blocks)
+        self.check_recovery(blocks, self.start_master)
 
     def test_external_members_start_and_one_goes_on_alone(self):
         blocks = self.advise("--topology", "external")
@@ -132,12 +168,23 @@ class TypedLines(unittest.TestCase):
         self.type("e1", certificates)
         for machine, start in zip(["e1", "e2", "e3"], starts):
             self.start(machine, start)
-        self.type("e1", init)
         self.type("e2", join)
         self.check_three_members(blocks)
-        self.stop_all()
-        self.start("e1", blocks["way-out"][0])
-        self.check_one_member(blocks)
+        self.check_requirements(init)
+        self.check_recovery(blocks, lambda: self.start("e1", starts[0]))
+
+    def test_each_of_two_survivors_shows_its_raft_index_and_can_be_restored(self):
+        blocks = self.advise("--topology", "external", "--members", "5", first="near x2, ")
+        first, second, *restores = blocks["way-out"]
+        self.addresses, certificates, *starts, _, _ = blocks["build"]
+        self.type("e1", certificates)
+        for number, start in enumerate(starts, 1):
+            self.start(f"e{number}", start)
+        self.etcdctl(blocks, "put key kept")
+        for machine, block in ("e1", first), ("e2", second):
+            self.assertRegex(self.type(machine, block, tries=20), rf"(?s)RAFT INDEX.*192\.0\.2\.{machine[1]}:")
+        self.assertIn("NAME=e2 ", restores[2])
+        self.check_recovery({**blocks, "way-out": restores[:2]}, lambda: self.start("e1", starts[0]))
 
 
 if __name__ == "__main__":

@@ -126,6 +126,8 @@ TEST_F(Program, AdviseAnswersByFormulaAndSimulatesTheBestThree)
     EXPECT_TRUE(Has(run.out, " 9.47\n")) << run.out;
     EXPECT_TRUE(Has(run.out, "Simulated: 3 of 10 choices")) << run.out;
     EXPECT_FALSE(Has(run.out, "leader paused")) << run.out;
+    EXPECT_TRUE(Has(run.out, "These results are for etcd 3.6. kubeadm 1.37 installs etcd 3.7.0"))
+        << run.out;
     const auto all = Run("advise regions --all").out;
     EXPECT_TRUE(Has(all, "Simulated: 10 of 10 choices") && Has(all, "leader paused")) << all;
 }

@@ -4,6 +4,7 @@
 #include "analysis/output/text.h"
 #include "analysis/report/advice/remarks.h"
 #include "analysis/report/advice/shell-commands.h"
+#include "analysis/report/advice/verdicts.h"
 #include "analysis/report/compare/clients-report.h"
 #include "analysis/results/mean-interval.h"
 
@@ -123,6 +124,19 @@ AdviceCommands(const study::Choice& best)
                                                                   : best.FastestLeader().leader);
 }
 
+/// Nothing for a plan, whose scenario has its version, or if the advice is for an affected version.
+std::string
+VersionText(const study::Advice& advice, const study::AdviceQuestion& question)
+{
+    const auto& best = advice.choices.front();
+    const auto& version = advice.scenario.member.Version();
+    return question.sites == 0 || !best.failure.empty() || best.timers.between.empty() ||
+                   version.reversesMessages
+               ? ""
+               : fmt::format(
+                     "These results are for etcd {}. {}\n", version.name, KUBEADM_ETCD_REMARK);
+}
+
 } // namespace
 
 Document
@@ -150,7 +164,7 @@ AdviceDocument(const study::Advice& advice, const study::AdviceQuestion& questio
     {
         document.Add(ClientWaysParts(best.name, advice.clients));
     }
-    document.Add({TextPart(AdviceCommands(best))});
+    document.Add({TextPart(VersionText(advice, question)), TextPart(AdviceCommands(best))});
     document.warnings = {advice.warning.empty() ? "" : "Warning: " + advice.warning};
     return document;
 }

@@ -50,9 +50,15 @@ kubeadm init phase certs etcd-peer --config $1.yaml
 rm $1/etcd/ca.key
 })";
 
-// In the next three, % stands for a machine's number.
-constexpr const char* ETCD_MEMBER_ADD = R"(etcdctl member add e% --peer-urls=https://$E%:2380 |
-  grep ^ETCD_INITIAL_CLUSTER= | cut -d'"' -f2 > e%/etcd/members)";
+// ForMachine replaces % with a machine's number. Steps that depend on each other are joined with &&,
+// because `set -e` would end the shell that they are pasted into.
+constexpr const char* ETCD_ADD_LEARNER = R"(ADDED=$(etcdctl member add e% --learner \
+  --peer-urls=https://$E%:2380) &&
+echo "$ADDED" | grep ^ETCD_INITIAL_CLUSTER= |
+  cut -d'"' -f2 > e%/etcd/members &&)";
+
+constexpr const char* ETCD_PROMOTE = R"(etcdctl member promote $(etcdctl member list |
+  grep -F https://$E%:2380 | cut -d, -f1))";
 
 constexpr const char* ETCD_COPY_FILES = "\nscp -r e%/etcd root@$E%:/etc/";
 
@@ -75,6 +81,35 @@ constexpr const char* ETCDCTL_AT_MASTER = R"(export ETCDCTL_CACERT=/etc/kubernet
 export ETCDCTL_CERT=/etc/kubernetes/pki/apiserver-etcd-client.crt
 export ETCDCTL_KEY=/etc/kubernetes/pki/apiserver-etcd-client.key
 )";
+
+constexpr const char* ETCDCTL_AT_MEMBER = R"(export ETCDCTL_CACERT=/etc/etcd/ca.crt
+export ETCDCTL_CERT=/etc/etcd/server.crt
+export ETCDCTL_KEY=/etc/etcd/server.key
+export ETCDCTL_ENDPOINTS=https://$E%:2379
+)";
+
+constexpr const char* NAME_FROM_MANIFEST = R"(flag() {
+  sed -n "s/^ *- --$1=//p" /etc/kubernetes/manifests/etcd.yaml
+}
+NAME=$(flag name) PEER=$(flag initial-advertise-peer-urls)
+)";
+
+// etcd's op-guide/recovery.md. The cluster ID follows from the peer URLs and the token.
+constexpr const char* ETCD_RESTORE = R"(etcdctl snapshot save survivor.db &&
+etcdutl snapshot restore survivor.db \
+  --data-dir=/var/lib/etcd-restored --name=$NAME \
+  --initial-cluster=$NAME=$PEER \
+  --initial-advertise-peer-urls=$PEER \
+  --initial-cluster-token=restored-$(date +%s) \
+  --bump-revision=1000000000 --mark-compacted)";
+
+// /var/lib/etcd itself is often a mount point.
+constexpr const char* ETCD_SWAP_DATA = R"(ls -d /var/lib/etcd-restored/member &&
+mv -T /var/lib/etcd/member /var/lib/etcd-before &&
+mv /var/lib/etcd-restored/member /var/lib/etcd/)";
+
+/// k3s, pkg/etcd/etcd.go. Its heartbeat interval is a tenth of this.
+constexpr Duration K3S_ELECTION_TIMEOUT = std::chrono::seconds(5);
 
 /// One line. It has nothing that a shell would run: zsh takes pasted comments for commands.
 std::string
@@ -103,13 +138,55 @@ OnMachine(const ShellBlocks::Machine& machine, const std::string& more)
     return ShellComment(fmt::format("on e{} at {}{}", machine.number, machine.site, more));
 }
 
+std::string
+EtcdctlOn(const ShellBlocks::Machine& machine)
+{
+    return machine.master ? ETCDCTL_AT_MASTER : ForMachine(machine, ETCDCTL_AT_MEMBER);
+}
+
+/// Replaces the data of a running member with its own snapshot, as a cluster of one member.
+ShellBlocks::Blocks
+RestoreOn(const ShellBlocks::Machine& machine, const std::string& condition)
+{
+    const auto begin = OnMachine(machine, condition) + EtcdctlOn(machine);
+    if (!machine.master)
+    {
+        return {begin + ForMachine(machine, "NAME=e% PEER=https://$E%:2380\n") + ETCD_RESTORE,
+                OnMachine(machine, ", after that restore: stop etcd, run this, start etcd") +
+                    ETCD_SWAP_DATA};
+    }
+    return {begin + NAME_FROM_MANIFEST + ETCD_RESTORE +
+                " &&\nmv /etc/kubernetes/manifests/etcd.yaml /etc/kubernetes/",
+            OnMachine(machine, ", after that restore, once the kubelet has stopped etcd") +
+                ETCD_SWAP_DATA + " &&\nmv /etc/kubernetes/etcd.yaml /etc/kubernetes/manifests/"};
+}
+
+/// What to know before setting these timers with kubeadm or k3s.
+std::string
+TimerCaveats(Duration election)
+{
+    std::string text = "On a running kubeadm cluster, change both etcd.yaml on each node and the "
+                       "ConfigMap kubeadm-config, from which kubeadm upgrade rewrites that file.";
+    if (election < K3S_ELECTION_TIMEOUT)
+    {
+        text += " k3s defaults to 500 and 5000 ms, so its line shortens the election timeout: "
+                "failover is faster, but a slow disk causes spurious elections sooner.";
+    }
+    return text;
+}
+
 CommandRecipe
 BuildTopic(const ShellBlocks& blocks)
 {
     const std::string how =
         blocks.IsStacked()
-            ? "Each control-plane node runs an etcd member, which its API server uses."
-            : "etcd runs on separate machines, and each API server uses all members.";
+            ? "Each control-plane node runs an etcd member, which its API server uses. " +
+                  std::string(KUBEADM_ETCD_REMARK)
+            : "etcd runs on separate machines, and each API server uses all members. kubeadm "
+              "1.34.3 requires etcd 3.5.24 or later, which Debian 12 and 13 do not package. The "
+              "certificates of the members and the API servers' etcd client certificate expire "
+              "after 365 days. Replace them yourself before then: with external etcd, kubeadm "
+              "certs check-expiration does not list them, and kubeadm certs renew all skips them.";
     return {"build",
             "Build the cluster",
             how +
@@ -124,10 +201,10 @@ WitnessTopic(const ShellBlocks& blocks)
     return {"witness",
             "Add a member without an API server",
             "It runs only etcd, in the same version as the control-plane nodes. kubeadm does not "
-            "upgrade it or renew its "
-            "certificates. Add it after all control-plane nodes have joined. Leave it out of the "
-            "API servers' "
-            "--etcd-servers, or writes will go through it.",
+            "upgrade it or renew its certificates, which expire after 365 days. Add it after all "
+            "control-plane nodes have joined. It joins as a learner, so a mistake cannot cost the "
+            "cluster its quorum. Leave it out of the API servers' --etcd-servers, or writes will "
+            "go through it.",
             blocks.AddWitnesses()};
 }
 
@@ -136,14 +213,14 @@ TimersTopic(const study::TimerFacts& timers)
 {
     const auto typed = TimerFlagsOf(timers.heartbeat, timers.election);
     const auto way = LongestPathText(timers);
+    const auto why = AreDefaults(timers)
+                         ? "etcd's defaults, which kubeadm keeps, suit " + way + ". "
+                         : "The values follow from the longest path, which has " + way +
+                               ": one RTT for the heartbeat interval, ten for the election "
+                               "timeout. All members need the same values. ";
     return {"timers",
             "Set the heartbeat interval and election timeout",
-            AreDefaults(timers)
-                ? "etcd's defaults suit " + way +
-                      ". With kubeadm there is nothing to set; k3s has longer defaults."
-                : "The values follow from the longest path, which has " + way +
-                      ": one RTT for the heartbeat interval, ten for the election timeout. All "
-                      "members need the same values.",
+            why + TimerCaveats(timers.election),
             {"# flags of etcd\n" + typed.etcd, "# config.yaml of k3s or rke2\n" + typed.k3s}};
 }
 
@@ -172,9 +249,12 @@ RecoveryTopic(const study::Choice& choice,
     return {"way-out",
             "Recover from the loss of " + loss.site,
             RecoveryAdvice(choice, loss) +
-                " First stop all other members: none may restart with its old data. Afterwards, "
-                "restart the API servers, and add new members.",
-            blocks.ForceNewCluster(loss.site)};
+                " These commands restore a snapshot of the running survivor with a revision bump, "
+                "as etcd recommends for Kubernetes. etcd strongly discourages --force-new-cluster. "
+                "You need etcdutl 3.5.10 or later. Stop all other members before you restore: none "
+                "may restart with its old data. Afterwards, restart the API servers, and add new "
+                "members.",
+            blocks.RestoreSurvivor(loss.site)};
 }
 
 } // namespace
@@ -198,6 +278,7 @@ ShellCommandsText(Duration heartbeat, Duration election, const std::string& lead
     const auto timers = TimerFlagsOf(heartbeat, election);
     return "To set these values on every member:\n    etcd       " + timers.etcd +
            "\n    kubeadm    " + timers.kubeadm + "\n    k3s, rke2  " + timers.k3s + "\n" +
+           TimerCaveats(election) + "\n" +
            (leader.empty() ? "To transfer leadership before you restart the leader"
                            : "To transfer leadership to " + leader) +
            ", take the leader's ENDPOINT and the other member's ID from the first command:\n"
@@ -287,8 +368,10 @@ ShellBlocks::AddWitnesses() const
     for (const auto& machine : m_others)
     {
         blocks.push_back(m_atFirstMaster + ETCDCTL_AT_MASTER +
-                         ForMachine(machine, std::string(ETCD_MEMBER_ADD) + ETCD_COPY_FILES));
+                         ForMachine(machine, std::string(ETCD_ADD_LEARNER) + ETCD_COPY_FILES));
         blocks.push_back(OnMachine(machine, ", as a service") + Start(machine));
+        blocks.push_back(m_atFirstMaster + "# repeat this until the learner has caught up\n" +
+                         ETCDCTL_AT_MASTER + ForMachine(machine, ETCD_PROMOTE));
     }
     return blocks;
 }
@@ -305,27 +388,28 @@ ShellBlocks::MoveLeader(const std::string& site) const
 }
 
 ShellBlocks::Blocks
-ShellBlocks::ForceNewCluster(const std::string& lost) const
+ShellBlocks::RestoreSurvivor(const std::string& lost) const
 {
     auto left = m_masters;
     left.insert(left.end(), m_others.begin(), m_others.end());
     std::erase_if(left, [&](const auto& machine) { return machine.site == lost; });
-    if (left.empty())
+    if (left.size() == 1)
     {
-        return {};
+        return RestoreOn(left.front(), "");
     }
-    const auto& machine = left.front();
-    const std::string backup = "cp -a /var/lib/etcd /var/lib/etcd-before\n";
-    if (!machine.master)
+    Blocks blocks;
+    for (const auto& machine : left)
     {
-        return {OnMachine(machine, ": stop etcd, then start it once like this") + backup +
-                Start(machine) + " \\\n  --force-new-cluster"};
+        blocks.push_back(OnMachine(machine, ": note its RAFT INDEX") + EtcdctlOn(machine) +
+                         "etcdctl endpoint status --write-out=table");
     }
-    const std::string manifest = " \\\n  /etc/kubernetes/manifests/etcd.yaml";
-    return {OnMachine(machine, ": the kubelet then restarts etcd") + backup +
-                R"(sed -i '/^    - etcd$/a\    - --force-new-cluster')" + manifest,
-            OnMachine(machine, ", as soon as etcd responds") + "sed -i /--force-new-cluster/d" +
-                manifest};
+    for (const auto& machine : left)
+    {
+        const auto steps =
+            RestoreOn(machine, ", only if it is the first with the highest RAFT INDEX");
+        blocks.insert(blocks.end(), steps.begin(), steps.end());
+    }
+    return blocks;
 }
 
 std::string

@@ -51,12 +51,13 @@ class ShellBlocks
     bool IsStacked() const;
     /// The masters; before them etcd, if it is external.
     Blocks Build() const;
-    /// Add the members without an API server to a stacked cluster. Nothing if there are none.
+    /// Add the members without an API server to a stacked cluster, as learners first. Nothing if
+    /// there are none.
     Blocks AddWitnesses() const;
     /// @param site empty: any
     Blocks MoveLeader(const std::string& site) const;
-    /// Go on with one member outside a lost site. Nothing if there is none.
-    Blocks ForceNewCluster(const std::string& lost) const;
+    /// Start a new cluster from the most recent member outside a lost site. Nothing if there is none.
+    Blocks RestoreSurvivor(const std::string& lost) const;
 
   private:
     std::string Addresses() const;

@@ -9,9 +9,9 @@ namespace etcdlab::report
 namespace
 {
 
-/// Red Hat asks for this between etcd members of OpenShift, network and disk together (its customer
-/// portal, article 3220991; issues.redhat.com, OCPSTRAT-1706).
-constexpr Duration OPENSHIFT_LIMIT = std::chrono::milliseconds(100);
+/// The network RTT that Red Hat allows with a heartbeat interval of 100 ms (OpenShift 4.20 manual,
+/// "Measuring network jitter between control plane nodes").
+constexpr Duration OPENSHIFT_LIMIT = std::chrono::milliseconds(66);
 
 std::string
 TripInWords(Duration rtt)
@@ -82,10 +82,11 @@ LimitsPassedBy(const study::Choice& choice)
             });
             limits.insert(shorter,
                           {trip,
-                           "Red Hat requires less than " + TripInWords(OPENSHIFT_LIMIT) +
-                               " between etcd members of OpenShift, for network and disk latency "
-                               "combined (article "
-                               "3220991)."});
+                           "Between OpenShift's control-plane nodes, Red Hat recommends an RTT "
+                           "below 33 ms and allows less than " +
+                               TripInWords(OPENSHIFT_LIMIT) +
+                               " with the default heartbeat interval. Its limit of 100 ms applies "
+                               "to etcd's peer RTT metric."});
         }
     }
     return limits;
@@ -117,8 +118,8 @@ RecoveryAdvice(const study::Choice& choice, const study::LossFigures& loss)
     const bool left = std::any_of(choice.sites.begin(), choice.sites.end(), [&](const auto& site) {
         return site.name != loss.site && !site.members.empty();
     });
-    return left ? fmt::format("{}starts a new cluster from a surviving member. Writes that only {} "
-                              "had are lost.",
+    return left ? fmt::format("{}starts a new cluster from the surviving member with the highest "
+                              "Raft index. Writes that only {} had are lost.",
                               begin,
                               loss.site)
                 : begin + "restores a backup. All writes since the backup are lost.";

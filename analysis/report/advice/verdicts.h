@@ -7,6 +7,11 @@
 namespace etcdlab::report
 {
 
+/// Advice is for etcd 3.6 unless the scenario has another version. Source: Kubernetes pull request 141032.
+inline constexpr const char* KUBEADM_ETCD_REMARK =
+    "kubeadm 1.37 installs etcd 3.7.0, whose writes under load are slower over long links than "
+    "those of 3.6. To see by how much, simulate with member.version 3.7.0.";
+
 /// A few words on its rank: "best", "cannot lose dc2", "milan is 9.8 ms from the nearest other member".
 std::string ReasonOfRank(const study::Choice& choice, const study::Choice& best);
 

@@ -74,11 +74,11 @@ TEST(AdviceAnswers, SayWhatAWriteCostsFromEachSiteBeforeAndAfterALoss)
 // acknowledgements and headers add some 1.3 kB.
 TEST(AdviceAnswers, HaveReasonsLimitsAndPrices)
 {
-    auto choices = AdviceOnTable(",a,b,c,d\na,,2,2,90\nb,,,2,100\nc,,,,110\n",
+    auto choices = AdviceOnTable(",a,b,c,d\na,,2,2,65\nb,,,2,66\nc,,,,110\n",
                                  R"({"price_per_gb": 1})")["choices"];
     EXPECT_EQ(choices[0]["reason"], "best");
-    EXPECT_EQ(choices[1]["reason"], "d is 90 ms from the nearest other member");
-    ASSERT_EQ(choices[1]["limits"].size(), 1U);
+    EXPECT_EQ(choices[1]["reason"], "d is 65 ms from the nearest other member");
+    ASSERT_EQ(choices[1]["limits"].size(), 1U); // Red Hat allows less than 66 ms
     EXPECT_EQ(choices[1]["limits"][0]["between"].dump(), R"(["b","d"])");
     EXPECT_NEAR(choices[1]["dollars_per_million"], 4.5, 0.3);
 }
