@@ -49,7 +49,7 @@ struct MemberSetup
     std::function<ns3::Ptr<ns3::Node>(const std::string&)> findNode;
     Network* network = nullptr;
     Accounting accounting = Accounting::ETCD;
-    /// The header of every answer to clients names the leader, as proposed in etcd issue 22268.
+    /// Every response header has `leader_id` (etcd pull request 22327, merged after 3.7).
     bool namesLeader = false;
     /// The member that is to be the first leader; empty: any. No other member stands for election
     /// until it has been elected. Later elections are free.

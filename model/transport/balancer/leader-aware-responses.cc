@@ -6,8 +6,9 @@ namespace etcdlab
 namespace
 {
 
-/// The second design of etcd's issue 22268: the header of every answer names the leader, and the
-/// client learns from the answers to its writes. It asks nobody.
+/// The second design of etcd's issue 22268: every response header names the leader (`leader_id`,
+/// merged in pull request 22327), and the client learns from the responses to its writes. It does
+/// not poll.
 class LeaderAwareResponses : public LeaderHint
 {
   public:
