@@ -48,7 +48,11 @@ struct RestartableApiServers
 };
 
 /// Remembers which fault holds what. So faults may overlap and heal in any order.
-class FaultHooks : public FaultSite, public ApiServerSite, public NodeSite, public RecoverySite, public UpgradeSite
+class FaultHooks : public FaultSite,
+                   public ApiServerSite,
+                   public NodeSite,
+                   public RecoverySite,
+                   public UpgradeSite
 {
   public:
     FaultHooks(Wan& wan,

@@ -115,8 +115,9 @@ KubernetesHelper::IsReady()
     }
     const auto& rows = m_cluster->Phases().Rows();
     const auto running = static_cast<std::size_t>(kube::DisplayPhase::RUNNING);
-    return Now() >= m_settled && static_cast<std::uint64_t>(rows.empty() ? 0 : rows.back().pods[running]) >=
-                                     m_scenario.kubernetes->pods;
+    return Now() >= m_settled &&
+           static_cast<std::uint64_t>(rows.empty() ? 0 : rows.back().pods[running]) >=
+               m_scenario.kubernetes->pods;
 }
 
 kube::ApiServer*
@@ -144,9 +145,10 @@ KubernetesHelper::ConfigOfCluster(const std::vector<std::string>& controlPlane) 
     cluster.controlPlane.clear();
     for (const auto& node : controlPlane)
     {
-        cluster.controlPlane.push_back({node,
-                                        m_scenario.topology.SiteOf(node),
-                                        [server = ServerOn(node)] { return server->PassesReadyz(); }});
+        cluster.controlPlane.push_back(
+            {node, m_scenario.topology.SiteOf(node), [server = ServerOn(node)] {
+                 return server->PassesReadyz();
+             }});
     }
     cluster.sites = m_scenario.topology.workers;
     cluster.nodeController = config.nodeController;
@@ -377,8 +379,8 @@ KubernetesHelper::History() const
     {
         history.markedDown = m_balancer->MarkedDown();
     }
-    const auto capacity = ToSeconds(Now() - m_begin) *
-                          static_cast<double>(m_scenario.kubernetes->apiServer.cores);
+    const auto capacity =
+        ToSeconds(Now() - m_begin) * static_cast<double>(m_scenario.kubernetes->apiServer.cores);
     for (std::size_t i = 0; i < m_servers.size(); ++i)
     {
         for (const auto time : m_servers[i]->LivenessRestarts())

@@ -243,10 +243,11 @@ Describe(SummaryVisitor& v, Availability& a)
 {
     auto& h = a.history;
     v.Field({"end_s", "s", "the end of the run"}, a.end);
-    DescribeWindows(
-        v,
-        {"disrupted", "", "periods in which the API was degraded, or no controller or scheduler ran"},
-        a.disruptions);
+    DescribeWindows(v,
+                    {"disrupted",
+                     "",
+                     "periods in which the API was degraded, or no controller or scheduler ran"},
+                    a.disruptions);
     v.Field({"api", "", "what the probe saw; present only with faults or a changing network"},
             a.api);
     v.Field({"controllers_idle_s", "s", "total time in which no controller ran"},
@@ -261,14 +262,18 @@ Describe(SummaryVisitor& v, Availability& a)
     v.Field({"workers", "", "number of worker nodes"}, h.workers);
     v.Derived({"nodes_not_ready", "", "number of workers that became NotReady"}, a.NodesNotReady());
     v.Field({"not_ready", "", "periods in which a worker was NotReady"}, h.notReady);
-    v.Field({"silent_workers", "", "workers that were still Ready at the end, but whose heartbeats failed"},
+    v.Field({"silent_workers",
+             "",
+             "workers that were still Ready at the end, but whose heartbeats failed"},
             h.silentWorkers);
     v.Derived({"pods_evicted", "", "number of evicted pods"}, std::uint64_t{h.evictions.size()});
     v.Field({"evictions", "", "pods that were evicted from unreachable nodes"}, h.evictions);
-    v.Field({"stranded_pods", "", "pods that were on NotReady nodes at the end, and not yet evicted"},
-            h.strandedPods);
-    v.Field({"throttled_zones", "", "zones in which the node controller slowed or stopped evictions"},
-            h.throttledZones);
+    v.Field(
+        {"stranded_pods", "", "pods that were on NotReady nodes at the end, and not yet evicted"},
+        h.strandedPods);
+    v.Field(
+        {"throttled_zones", "", "zones in which the node controller slowed or stopped evictions"},
+        h.throttledZones);
     v.Map("priority_levels",
           {"<level>", "", "queueing at this priority level in all API servers, if there was any"},
           h.priorityLevels);

@@ -117,9 +117,10 @@ Describe(SummaryVisitor& v, kube::LostLock& l)
     v.Field({"successor", "", "the node of the next instance, if there was one"},
             l.successor,
             OnlyIf(!l.successor.empty()));
-    v.Field({"renewal_failed", "", "true if it could not renew the lease, false if its node stopped"},
-            l.renewalFailed,
-            InFile::NEWER);
+    v.Field(
+        {"renewal_failed", "", "true if it could not renew the lease, false if its node stopped"},
+        l.renewalFailed,
+        InFile::NEWER);
     l.end = l.start + duration;
 }
 
@@ -157,10 +158,11 @@ Describe(SummaryVisitor& v, KubernetesSummary& k)
         {"lost_locks", "", "leader-election leases that were lost; present only if there were any"},
         k.lostLocks,
         OnlyIf(!k.lostLocks.empty()));
-    v.Field({"availability",
-             "",
-             "outages of the control plane, nodes and pods, with times from the start of the releases"},
-            k.availability);
+    v.Field(
+        {"availability",
+         "",
+         "outages of the control plane, nodes and pods, with times from the start of the releases"},
+        k.availability);
 }
 
 std::string

@@ -73,6 +73,7 @@ constexpr auto WARNING_KINDS = std::to_array<WarningKind>({
     {"unsafe-accounting",
      "the thesis' model of a forwarded write is unsafe with packet loss",
      true},
+    {"unsupported-upgrade", "etcd does not support an upgrade from the members' version", true},
     {"unused-proxy", "no client uses the proxy", true},
     {"leader-not-a-target", "the leader is not among the proxy's targets", true},
     {"lost-endpoints",

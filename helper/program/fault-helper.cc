@@ -81,7 +81,7 @@ FaultHelper::Add(const std::string& fault, const ns3::Time& at) const
     {
         const auto type = ParsePolicy("fault", fault);
         const auto& entry = EntryOf("fault", type.name);
-        if (entry.Find("link") != nullptr || 
+        if (entry.Find("link") != nullptr ||
             Contains({"site-loss", "power-off", "add-member"}, type.name))
         {
             throw std::invalid_argument(

@@ -32,6 +32,7 @@ class Checker
     void Check() const
     {
         CheckName();
+        CheckKubernetes(m_scenario, m_document);
         CheckSites();
         CheckNetwork(m_scenario, m_document);
         CheckLeader();

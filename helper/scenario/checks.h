@@ -26,4 +26,7 @@ bool IsSiteName(const std::string& name);
 /// The part of CheckScenario that concerns routers, links, interfaces and background flows.
 void CheckNetwork(const Scenario& scenario, const Document& document);
 
+/// The part of CheckScenario that concerns workers, leader election and pods.
+void CheckKubernetes(const Scenario& scenario, const Document& document);
+
 } // namespace etcdlab

@@ -87,7 +87,10 @@ HaproxyConfig(const Scenario& scenario,
              << "    # A check must connect within `inter`, and then has this long to get a "
                 "response.\n"
              << "    timeout check " << longest(proxy.discoveryTimeout) << "\n"
-             << (tls ? "    # If etcd requires a client certificate, add: crt FILE\n" : "")
+             << (tls ? "    # If etcd requires a client certificate, add: crt FILE\n"
+                       "    # FILE must contain both the certificate and its key:\n"
+                       "    # cat client.crt client.key > FILE\n"
+                     : "")
              << "    default-server check" << (tls ? " check-ssl verify none" : "") << " inter "
              << TimeOf(proxy.discoveryInterval) << " rise 1 fall 1"
              << (proxy.onLeaderChange == "close" ? " on-marked-down shutdown-sessions" : "")

@@ -6,6 +6,7 @@
 #include "model/base/cpu.h"
 #include "model/base/lifetime.h"
 #include "model/etcd/cluster-record.h"
+#include "model/etcd/expired-lease.h"
 #include "model/etcd/member-config.h"
 #include "model/etcd/peers/peer-probers.h"
 #include "model/etcd/peers/peer-streams.h"
@@ -150,6 +151,13 @@ class EtcdMember : public Application
     /// Raft messages from others that were dropped because too many waited for the processor.
     std::uint64_t GetReceiveFailures() const;
     const SnapshotCounters& GetSnapshotCounters() const;
+
+    /// The leases that it has revoked as the leader, because they had expired.
+    const std::vector<ExpiredLease>& GetExpiredLeases() const
+    {
+        return m_expiredLeases;
+    }
+
     /// The consensus state.
     const raft::Raft& GetRaft() const;
     /// The cluster's members, after the changes that this member has applied.
@@ -333,6 +341,7 @@ class EtcdMember : public Application
     Lifetime m_life = Lifetime::Ended(); //!< of its process
     Lifetime m_start;                    //!< of a restart that is under way
 
+    std::vector<ExpiredLease> m_expiredLeases;
     ns3::TracedCallback<std::string> m_leaderTrace;
     ns3::TracedCallback<std::uint64_t> m_appliedTrace;
     ns3::TracedCallback<Revision> m_revisionTrace;

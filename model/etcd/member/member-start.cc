@@ -206,6 +206,7 @@ EtcdMember::StartService()
     self.nodeOf = [this](raft::NodeId id) { return NodeOf(id); };
     self.random = [random = m_watchRandom] { return random->GetValue(0, 1); };
     self.changed = [this](Revision revision) { m_revisionTrace(revision); };
+    self.expired = [this](const ExpiredLease& lease) { m_expiredLeases.push_back(lease); };
     self.taken = [this](const MessagePtr& call, auto id) {
         NS_LOG_LOGIC(m_setup.name << ": accepted request " << id);
         m_takenTrace(call, id);

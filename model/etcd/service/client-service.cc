@@ -35,15 +35,15 @@ ClientService::ClientService(const MemberConfig& config,
                  [this] { return Header(); },
                  [this](auto what) { Work(std::move(what)); },
                  m_self.random}),
-      m_leases(config,
-               server,
-               raft,
-               {m_self.name,
-                [this] { return Header(); },
-                [this](auto what) { Work(std::move(what)); },
-                [this](auto leader, auto lease, auto done) {
-                    Forward(leader, lease, std::move(done));
-                }}),
+      m_leases(
+          config,
+          server,
+          raft,
+          {m_self.name,
+           [this] { return Header(); },
+           [this](auto what) { Work(std::move(what)); },
+           [this](auto leader, auto lease, auto done) { Forward(leader, lease, std::move(done)); },
+           m_self.expired}),
       m_revision(server.Store().CurrentRevision())
 {
     m_server.OnStateChanged([this] { OnStateChanged(); });

@@ -37,6 +37,7 @@ struct ServingMember
     std::function<void(Revision)> changed; //!< called with each new revision of the store
     /// Called for each request with its KvCall and the id that EtcdServer::Handle returned.
     std::function<void(const MessagePtr&, std::uint64_t)> taken;
+    std::function<void(const ExpiredLease&)> expired = {}; //!< called after it has revoked one
 };
 
 /// Serves the KV, Maintenance, Watch and Lease calls of one life of a member's process.

@@ -347,14 +347,24 @@ LeaseService::Revoke()
         const auto lease = m_toRevoke.front();
         m_toRevoke.pop_front();
         ++m_revoking;
-        m_server.Handle(LeaseRevokeRequest{lease}, m_life.Guard([this](const ServerResult& result) {
+        ExpiredLease record;
+        if (const auto* held = m_server.Leases().Find(lease); held && !held->keys.empty())
+        {
+            record = {{}, held->keys.size(), *held->keys.begin()};
+        }
+        const auto revoked = [this, record](const ServerResult& result) {
             m_server.Counters().leasesExpired += result.code == GrpcCode::OK ? 1 : 0;
+            if (result.code == GrpcCode::OK && m_context.expired)
+            {
+                m_context.expired({Now(), record.keys, record.firstKey});
+            }
             if (m_revoking-- == MAX_PENDING_REVOKES)
             {
                 // Later: an entry is still being applied.
                 ns3::Simulator::ScheduleNow(m_life.Guard([this] { Revoke(); }));
             }
-        }));
+        };
+        m_server.Handle(LeaseRevokeRequest{lease}, m_life.Guard(revoked));
     }
 }
 

@@ -5,6 +5,7 @@
 
 #include "model/base/lifetime.h"
 #include "model/base/units.h"
+#include "model/etcd/expired-lease.h"
 #include "model/etcd/kv-messages.h"
 #include "model/etcd/member-config.h"
 #include "model/etcd/peers/lease-forwarder.h"
@@ -40,6 +41,8 @@ class LeaseService
         std::function<void(std::function<void()>)> work;
         /// Asks another member (LeaseForwarder::Renew).
         std::function<void(raft::NodeId, LeaseId, LeaseForwarder::Done)> forward;
+        /// Called when this member has revoked an expired lease. May be empty.
+        std::function<void(const ExpiredLease&)> expired = {};
     };
 
     /// All references must stay valid until Stop or the destructor is called.

@@ -116,15 +116,16 @@ ApiServer::Serve(std::shared_ptr<const ApiCall> call, const Caller& caller, ApiC
     const auto level = levels->LevelOf(caller.user, *call);
     // server/filters/priority-and-fairness.go:getRequestWaitContext
     const auto patience = std::min<Duration>(limit / 4, std::chrono::minutes(1));
-    levels->Admit(level, caller.name, patience, [this, call, context, number, level](bool admitted) {
-        if (!admitted)
-        {
-            Answer(number, ResultOf(ApiError{TOO_MANY_REQUESTS, "TooManyRequests"}));
-            return;
-        }
-        m_calls.at(number).seat = level;
-        Execute(call, context, number);
-    });
+    levels->Admit(
+        level, caller.name, patience, [this, call, context, number, level](bool admitted) {
+            if (!admitted)
+            {
+                Answer(number, ResultOf(ApiError{TOO_MANY_REQUESTS, "TooManyRequests"}));
+                return;
+            }
+            m_calls.at(number).seat = level;
+            Execute(call, context, number);
+        });
 }
 
 void

@@ -34,8 +34,9 @@ struct Cluster::ControllerManager
 {
     ControllerManager(Cluster& cluster, const std::string& node, std::function<void()> working)
         : version(cluster.m_version),
-          informers(
-              cluster.m_makeClient(KUBE_CONTROLLER_MANAGER, node), cluster.m_random, ListsFrom(version, true)),
+          informers(cluster.m_makeClient(KUBE_CONTROLLER_MANAGER, node),
+                    cluster.m_random,
+                    ListsFrom(version, true)),
           context{informers,
                   [this, &cluster, node](const std::string& name) {
                       const bool own = cluster.m_config.serviceAccountCredentials &&
@@ -70,12 +71,13 @@ struct Cluster::ControllerManager
 struct Cluster::SchedulerProcess
 {
     SchedulerProcess(Cluster& cluster, const std::string& node, std::function<void()> working)
-        : informers(
-              cluster.m_makeClient(KUBE_SCHEDULER, node), cluster.m_random, ListsFrom(cluster.m_version)),
-          scheduler(
-              LimitClient(cluster.m_makeClient(KUBE_SCHEDULER, node), {SCHEDULER_RATE, SCHEDULER_BURST, ""}),
-              informers,
-              std::chrono::seconds(cluster.m_version.unschedulableSeconds))
+        : informers(cluster.m_makeClient(KUBE_SCHEDULER, node),
+                    cluster.m_random,
+                    ListsFrom(cluster.m_version)),
+          scheduler(LimitClient(cluster.m_makeClient(KUBE_SCHEDULER, node),
+                                {SCHEDULER_RATE, SCHEDULER_BURST, ""}),
+                    informers,
+                    std::chrono::seconds(cluster.m_version.unschedulableSeconds))
     {
         informers.Start([this, working] {
             working();
@@ -105,8 +107,8 @@ Cluster::Cluster(ClusterConfig config, MakeClientAt makeClient, Random random)
       m_observer(m_makeClient("observer", ""), m_random, ReadFrom::WATCH_CACHE),
       m_phases(m_observer.For("pods")),
       m_record(m_observer.For("nodes"), m_observer.For("pods")),
-      m_nodeControl(
-          std::make_shared<NodeControl>(NodeControl{m_config.nodeController, m_config.controlPlane}))
+      m_nodeControl(std::make_shared<NodeControl>(
+          NodeControl{m_config.nodeController, m_config.controlPlane}))
 {
     if (m_config.sites.empty())
     {

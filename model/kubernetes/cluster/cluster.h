@@ -36,7 +36,8 @@ struct ClusterConfig
     LeaseTimers timers = LeaderElectionConfig().Timers();
     /// The first one initially holds the leases.
     std::vector<ControlPlaneNode> controlPlane = {{"control-plane"}};
-    std::map<std::string, std::uint64_t> sites = {}; //!< workers in each; if any, `nodes` is ignored
+    std::map<std::string, std::uint64_t> sites =
+        {}; //!< workers in each; if any, `nodes` is ignored
     NodeControllerConfig nodeController = {};
 };
 

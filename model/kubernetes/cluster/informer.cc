@@ -101,10 +101,11 @@ Task<>
 Informer::Follow()
 {
     const auto watch = [this](const Later<std::string>::Callback& end) {
-        m_watch = m_client.Watch(m_type,
-                                 "",
-                                 m_revision,
-                                 {[this](const WatchEvent& event) { Receive(event); }, end, m_node});
+        m_watch =
+            m_client.Watch(m_type,
+                           "",
+                           m_revision,
+                           {[this](const WatchEvent& event) { Receive(event); }, end, m_node});
     };
     while (true)
     {

@@ -79,9 +79,10 @@ Kubelet::Start()
                                           m_common.random);
     m_process->node.SelectNode(m_name);
     m_process->pods.SelectNode(m_name);
-    m_process->pods.AddHandlers({[this](const ObjectPtr& pod) { PodChanged(pod); },
-                                 [this](const ObjectPtr&, const ObjectPtr& pod) { PodChanged(pod); },
-                                 [this](const ObjectPtr& pod) { PodGone(pod); }});
+    m_process->pods.AddHandlers(
+        {[this](const ObjectPtr& pod) { PodChanged(pod); },
+         [this](const ObjectPtr&, const ObjectPtr& pod) { PodChanged(pod); },
+         [this](const ObjectPtr& pod) { PodGone(pod); }});
     m_process->tasks.Start(Boot());
 }
 

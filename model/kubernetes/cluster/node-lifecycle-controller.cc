@@ -294,7 +294,8 @@ class NodeLifecycleController : public Controller
             m_evictAt.erase(name);
             return;
         }
-        const auto due = m_evictAt.emplace(name, Now() + m_control->config.toleration).first->second;
+        const auto due =
+            m_evictAt.emplace(name, Now() + m_control->config.toleration).first->second;
         for (const auto& pod : PodsOn(name))
         {
             m_evictions.AddAfter(pod->key, due - Now());

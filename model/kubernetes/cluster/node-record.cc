@@ -18,9 +18,10 @@ NodeRecord::NodeRecord(Informer& nodes, Informer& pods)
             m_replacements.insert(pod->uid);
         }
     };
-    pods.AddHandlers({added,
-                      [this](const ObjectPtr& old, const ObjectPtr& pod) { PodChanged(*old, *pod); },
-                      nullptr});
+    pods.AddHandlers(
+        {added,
+         [this](const ObjectPtr& old, const ObjectPtr& pod) { PodChanged(*old, *pod); },
+         nullptr});
 }
 
 void

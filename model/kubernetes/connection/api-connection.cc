@@ -89,15 +89,8 @@ ApiConnection::Open()
             balancer->Forget(m_tracked);
             m_tracked = balancer->Track(m_server, [this] { Dropped(); });
         }
-        ByteStreamPtr stream;
-        if (m_route.from)
-        {
-            stream = co_await DialOverNetwork(limit);
-        }
-        else
-        {
-            stream = co_await DialDirectly(limit);
-        }
+        auto dial = m_route.from ? DialOverNetwork(limit) : DialDirectly(limit);
+        ByteStreamPtr stream = co_await dial;
         if (stream)
         {
             Use(std::move(stream));
@@ -119,8 +112,8 @@ ApiConnection::DialDirectly(Duration limit)
             co_return nullptr;
         }
     }
-    const auto ends = FixedDelayStream::Pair(m_route.latency,
-                                             [server = m_server] { return server->HasPower(); });
+    const auto ends =
+        FixedDelayStream::Pair(m_route.latency, [server = m_server] { return server->HasPower(); });
     if (m_server->Accept(ends.second))
     {
         co_return ends.first;
@@ -129,10 +122,10 @@ ApiConnection::DialDirectly(Duration limit)
     co_return nullptr;
 }
 
-Later<ByteStreamPtr>
+Task<ByteStreamPtr>
 ApiConnection::DialOverNetwork(Duration limit)
 {
-    return Later<ByteStreamPtr>([this, limit](const Later<ByteStreamPtr>::Callback& done) {
+    Later<ByteStreamPtr> dialed([this, limit](const Later<ByteStreamPtr>::Callback& done) {
         const auto late = ns3::Simulator::Schedule(ToTime(limit), [done] { done(nullptr); });
         const auto connected = [this, alive = m_life.Watch(), server = m_server, late, done](
                                    const ByteStreamPtr& stream) {
@@ -149,6 +142,8 @@ ApiConnection::DialOverNetwork(Duration limit)
         const auto& setup = m_server->Setup();
         setup.network->Connect(m_route.from, setup.node, API_PORT, {}, connected);
     });
+    ByteStreamPtr stream = co_await dialed;
+    co_return stream;
 }
 
 void

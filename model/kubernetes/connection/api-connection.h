@@ -52,7 +52,7 @@ class ApiConnection
   private:
     Task<> Open();
     Task<ByteStreamPtr> DialDirectly(Duration limit);
-    Later<ByteStreamPtr> DialOverNetwork(Duration limit);
+    Task<ByteStreamPtr> DialOverNetwork(Duration limit);
     void Use(ByteStreamPtr stream);
     void Receive(const ApiFrame& frame);
     void Flush();
