@@ -65,6 +65,8 @@ nav:
       - guides/load-balancing.md
       - guides/import-a-cluster.md
       - guides/kubernetes-and-helm.md
+      - guides/kubernetes-site-failure.md
+      - guides/workers-at-the-edge.md
       - guides/sweeps.md
       - guides/python.md
       - guides/real-etcd.md

@@ -158,6 +158,7 @@ Availability
 MakeAvailability(const KubernetesResult& result)
 {
     Availability availability;
+    availability.begin = result.begin;
     availability.end = result.end - result.begin;
     availability.history = result.history;
     CountFrom(result.begin, availability.history);
@@ -242,6 +243,7 @@ void
 Describe(SummaryVisitor& v, Availability& a)
 {
     auto& h = a.history;
+    v.Field({"begin_s", "s", "the simulated time from which all other times here count"}, a.begin);
     v.Field({"end_s", "s", "the end of the run"}, a.end);
     DescribeWindows(v,
                     {"disrupted",

@@ -22,6 +22,7 @@ struct ApiOutages
 /// Times count from the begin of the run.
 struct Availability
 {
+    Duration begin{0};             //!< Of the run, in simulated time.
     Duration end{0};               //!< Of the run.
     std::optional<ApiOutages> api; //!< Only if the probe ran.
     /// The API was degraded, or no controller or scheduler ran.
@@ -39,6 +40,10 @@ struct Availability
 ApiOutages FindApiOutages(const std::vector<kube::ApiRequest>& requests, Window probed);
 
 Availability MakeAvailability(const KubernetesResult& result);
+
+/// Where these results could mislead.
+std::vector<Warning> KubernetesWarnings(const kube::KubernetesConfig& config,
+                                        const KubernetesResult& result);
 
 Duration TotalLength(const std::vector<Window>& windows);
 Duration LongestLength(const std::vector<Window>& windows);

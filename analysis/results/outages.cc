@@ -22,6 +22,8 @@ TakesAway(const LoggedFault& fault)
                      "upgrade",
                      "restart",
                      "site-loss",
+                     "power-off",
+                     "reboot",
                      "full-disk",
                      "stuck-disk",
                      "defrag",
@@ -103,13 +105,14 @@ OutageIn(Window window, const RequestList& requests, const RunFacts& facts)
     return outage;
 }
 
-/// Whether a site lost power in this time.
+/// Whether a site or a node lost power or shut down in this time.
 bool
 LosesPower(const RunFacts& facts, Window time)
 {
     return std::ranges::any_of(facts.faults, [&time](const LoggedFault& fault) {
         const auto& record = fault.record;
-        return record.type == "site-loss" && time.start <= record.start && record.start <= time.end;
+        return Contains({"site-loss", "power-off", "reboot"}, record.type) &&
+               time.start <= record.start && record.start <= time.end;
     });
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/results/warnings.h"
 
+#include "analysis/results/availability.h"
 #include "analysis/results/headline.h"
 #include "analysis/results/measured-requests.h"
 #include "analysis/results/statistics.h"
@@ -55,6 +56,11 @@ constexpr auto WARNING_KINDS = std::to_array<WarningKind>({
      "a fault of an ns-3 program was over before the load began, or found no target"},
     {"never-completed", "some requests would have waited for ever"},
     {"release-failed", "a Helm release failed, so the run has no install time"},
+    {"ended-too-early",
+     "the run ended while workers were about to become NotReady, or pods were still to be evicted"},
+    {"no-pods", "workers became NotReady, but had no pods that could be evicted"},
+    {"api-server-saturated", "an API server's CPU was nearly always busy"},
+    {"k3s-exits", "k3s exits as a whole when it loses a lease, which is not simulated"},
     {"undecided", "the linearizability check gave up on some keys"},
     {"even-members",
      "an even number of members tolerates no more failures than one member fewer",
@@ -74,6 +80,7 @@ constexpr auto WARNING_KINDS = std::to_array<WarningKind>({
      "the thesis' model of a forwarded write is unsafe with packet loss",
      true},
     {"unsupported-upgrade", "etcd does not support an upgrade from the members' version", true},
+    {"unused-nodes", "`kubernetes.nodes` is set, but `topology.workers` replaces it", true},
     {"unused-proxy", "no client uses the proxy", true},
     {"leader-not-a-target", "the leader is not among the proxy's targets", true},
     {"lost-endpoints",
@@ -449,6 +456,11 @@ AddSteadyState(const Scenario& scenario, const SteadyState& state, RunResult& re
         AddLineWarnings(scenario, result, facts.warnings);
     }
     AddOutcomeWarnings(scenario, result, facts.warnings);
+    if (scenario.kubernetes && result.kubernetes)
+    {
+        std::ranges::copy(KubernetesWarnings(*scenario.kubernetes, *result.kubernetes),
+                          std::back_inserter(facts.warnings));
+    }
     std::ranges::copy(CodedScenarioWarnings(scenario), std::back_inserter(facts.warnings));
 }
 

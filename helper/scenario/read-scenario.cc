@@ -25,6 +25,22 @@ TakeAutomatic(nlohmann::json& document, const char* key)
     return (*workload)[key] == "auto" && workload->erase(key) > 0;
 }
 
+/// kubeadm 1.37 installs etcd 3.7.0 (Kubernetes pull request 141032), not the default version.
+void
+AddEtcdOfKubernetes(nlohmann::json& scenario)
+{
+    const nlohmann::json::json_pointer kubernetes("/kubernetes/version");
+    if (!scenario.contains(kubernetes) ||
+        scenario[kubernetes].dump().find("1.37") == std::string::npos)
+    {
+        return;
+    }
+    if (auto& member = scenario["member"]; member.is_null() || member.is_object())
+    {
+        member["version"] = member["version"].is_null() ? nlohmann::json("3.7") : member["version"];
+    }
+}
+
 Scenario
 Read(Document document, const std::string& label, const std::vector<std::string>& settings)
 {
@@ -34,6 +50,7 @@ Read(Document document, const std::string& label, const std::vector<std::string>
     }
     InlineNetworkFiles(document);
     AddOlderDefaults(document);
+    AddEtcdOfKubernetes(document.value);
     Scenario scenario;
     scenario.name = std::filesystem::path(label).stem().string();
     if (document.value.contains("until") && !document.value["until"].is_null())

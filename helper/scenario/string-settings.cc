@@ -87,6 +87,8 @@ class StringFinder
         Group(name, list, knob);
     }
 
+    void Map(const char*, const std::map<std::string, std::uint64_t>&, const Knob&) {}
+
     template <class T>
     void Map(const char* name, const T& map, const Knob& knob)
     {

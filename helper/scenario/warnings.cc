@@ -245,6 +245,14 @@ CodedScenarioWarnings(const Scenario& scenario, bool ofTimeouts)
     WarnOfNodesWithoutSite(scenario, warnings);
     WarnOfAssumedMedian(scenario, warnings);
     WarnOfAccounting(scenario, warnings);
+    if (const auto& cluster = scenario.kubernetes; cluster &&
+                                                   cluster->nodes != scenario.Workers() &&
+                                                   cluster->nodes != kube::KubernetesConfig().nodes)
+    {
+        warnings.push_back({"unused-nodes",
+                            "kubernetes.nodes has no effect, because topology.workers specifies " +
+                                std::to_string(scenario.Workers()) + " workers"});
+    }
     if (scenario.proxy)
     {
         WarnOfProxy(scenario, *scenario.proxy, warnings);

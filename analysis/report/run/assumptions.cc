@@ -2,7 +2,9 @@
 // The hardware and software that a run assumes, in words.
 #include "analysis/output/text.h"
 #include "analysis/report/run/run-text.h"
+#include "helper/scenario/control-plane.h"
 #include "model/base/contains.h"
+#include "model/fault/member-change.h"
 #include "model/storage/disk-profile.h"
 #include "model/storage/sync-times.h"
 
@@ -141,7 +143,7 @@ AssumedNetwork(const Scenario& scenario)
         }
     }
     const auto cutsLinks = [](const FaultConfig& fault) {
-        return Contains({"link-down", "site-loss"}, fault.type.name);
+        return Contains({"link-down", "site-loss", "power-off"}, fault.type.name);
     };
     const auto nodes = scenario.NetworkNodes().size();
     const bool reroutes =
@@ -164,17 +166,60 @@ AssumedNetwork(const Scenario& scenario)
     return text;
 }
 
+std::string
+AssumedKubernetes(const Scenario& scenario)
+{
+    if (!scenario.kubernetes)
+    {
+        return "";
+    }
+    const auto& config = *scenario.kubernetes;
+    std::string text = ", Kubernetes " + config.version;
+    if (ProbesApi(scenario) && scenario.ClientNodes().size() > 1)
+    {
+        const auto holder = ControlPlaneNodes(scenario, "").front();
+        const bool dependsOnLeader =
+            std::ranges::any_of(scenario.ClientNodes(), [&](const auto& leader) {
+                return ControlPlaneNodes(scenario, leader).front() != holder;
+            });
+        text += ", the leader-election leases initially on " +
+                (dependsOnLeader ? "the node of etcd's leader" : holder) +
+                (config.loadBalancer.IsVirtualIp() ? " with the virtual IP"
+                                                   : ", a load balancer that never fails");
+    }
+    return text + (config.apiServer.separateEvents
+                       ? ", events in a second etcd cluster that responds at once"
+                       : "");
+}
+
+std::string
+AssumedStartDelay(const Scenario& scenario)
+{
+    for (const auto& fault : scenario.faults)
+    {
+        const FaultScope scope{{}, scenario.topology.members, {}, {}};
+        if (const auto delay = StartDelay(fault, scope);
+            delay > Duration{0} && !fault.Find<Duration>("start_after"))
+        {
+            return ", " + SpokenTime(delay) + " until an added member starts (start_after)";
+        }
+    }
+    return "";
+}
+
 } // namespace
 
 std::string
 AssumptionsLine(const Scenario& scenario)
 {
     return fmt::format(
-        "{}, {}, {} transport, {}{}{}{}.",
+        "{}, {}, {} transport, {}{}{}{}{}{}.",
         AssumedDisks(scenario),
         AssumedCpus(scenario),
         scenario.transport,
         AssumedVersions(scenario),
+        AssumedKubernetes(scenario),
+        AssumedStartDelay(scenario),
         AssumedRoutes(scenario),
         AssumedNetwork(scenario),
         scenario.accounting == Accounting::ETCD ? "" : ", the thesis' model of a forwarded write");

@@ -2,6 +2,8 @@
 #include "analysis/report/run/course.h"
 
 #include "analysis/report/run/fault-words.h"
+#include "analysis/report/run/kubernetes-timeline.h"
+#include "analysis/report/run/kubernetes-words.h"
 #include "analysis/report/run/run-headline.h"
 #include "analysis/study/compare/figures.h"
 #include "model/base/contains.h"
@@ -140,6 +142,26 @@ DrawFault(CourseLanes& lanes,
     }
 }
 
+void
+DrawKubernetes(CourseLanes& lanes, const Summary& run)
+{
+    const auto begin = KubernetesBegin(run);
+    for (const auto& [lane, start, end, text] : KubernetesTimeline(run))
+    {
+        if (end == start)
+        {
+            lanes.Mark(lane, begin + start, "note", text);
+            continue;
+        }
+        lanes.Span(
+            lane, {begin + start, end ? begin + *end : run.facts.simulatedTime}, "ails", text);
+    }
+    for (const auto& lease : run.kubernetes ? std::vector<ExpiredLease>() : run.facts.expiredLeases)
+    {
+        lanes.Mark("leases", lease.time, "note", "expired");
+    }
+}
+
 nlohmann::ordered_json
 CourseLanesOf(const ReportedRun& run, const std::string& noun)
 {
@@ -177,6 +199,7 @@ CourseLanesOf(const ReportedRun& run, const std::string& noun)
     {
         lanes.Mark(member, time.end, "note", "receives " + noun + "s again");
     }
+    DrawKubernetes(lanes, run.summary);
     return lanes.Json();
 }
 

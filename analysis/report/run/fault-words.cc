@@ -28,7 +28,9 @@ constexpr auto FAULT_WORDS = std::to_array<FaultWords>({
     {"move-leader", "a leadership transfer to % was requested", "leadership transfer"},
     {"partition", "% was cut off by a partition", "partitioned", "ails", "reconnected"},
     {"pause", "% was paused", "paused", "away", "resumed"},
+    {"power-off", "% lost power", "power lost", "away", "power restored"},
     {"promote-member", "% was promoted", "promoted"},
+    {"reboot", "% was rebooted", "shut down", "away", "started"},
     {"remove-member", "% was removed", "removed"},
     {"restart", "% was restarted", "restarted"},
     {"restart-api-server", "% was restarted", "restarted"},
@@ -64,16 +66,22 @@ AffectedTheLeader(const Summary& run, const LoggedFault& fault)
         }
     }
     return fault.record.target == "leader" ||
-           (fault.members == std::vector{leader} && fault.record.type != "site-loss");
+           (fault.members == std::vector{leader} &&
+            !Contains({"site-loss", "power-off", "reboot"}, fault.record.type));
 }
 
 std::vector<std::string>
-AffectedNames(const LoggedFault& fault)
+AffectedNames(const Summary& run, const LoggedFault& fault)
 {
     const auto& target = fault.record.target;
     if (fault.record.type == "partition" && fault.members.empty())
     {
-        return {"a part of the cluster"};
+        // The target lists the groups. The first one is named if it has no members.
+        auto first = target.substr(0, std::min(target.find(" | "), target.find(" -> ")));
+        const bool hasMember = std::ranges::any_of(run.facts.members, [&first](const auto& member) {
+            return (", " + first + ",").find(" " + member.name + ",") != std::string::npos;
+        });
+        return {hasMember ? "a part of the cluster" : first};
     }
     return fault.members.empty() || fault.record.type == "site-loss"
                ? std::vector{target.starts_with("proxy") ? "the " + target : target}
@@ -89,7 +97,7 @@ ClauseOfType(const Summary& run, const std::vector<LoggedFault>& faults)
     bool inTurn = true;
     for (std::size_t i = 0; i < faults.size(); ++i)
     {
-        const auto own = AffectedNames(faults[i]);
+        const auto own = AffectedNames(run, faults[i]);
         std::copy_if(own.begin(), own.end(), std::back_inserter(names), [&names](const auto& name) {
             return !Contains(names, name);
         });

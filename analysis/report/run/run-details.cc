@@ -3,6 +3,7 @@
 
 #include "analysis/output/ladder/topology-drawing.h"
 #include "analysis/output/text.h"
+#include "analysis/report/run/kubernetes-timeline.h"
 #include "analysis/report/run/latency-parts.h"
 #include "analysis/report/run/line-parts.h"
 #include "analysis/report/run/outage-words.h"
@@ -329,7 +330,8 @@ std::vector<Section>
 RunDetails(const ReportedRun& run)
 {
     const auto& summary = run.summary;
-    return {ReleasesDetail(run),
+    return {AvailabilityDetail(summary),
+            ReleasesDetail(run),
             LatencyDetail(run),
             {"Outages by API server", "", {ApiServerTable(summary)}},
             LeadersDetail(summary.facts),

@@ -3,6 +3,7 @@
 
 #include "analysis/output/text.h"
 #include "analysis/report/run/fault-words.h"
+#include "analysis/report/run/kubernetes-words.h"
 #include "analysis/report/run/line-parts.h"
 #include "analysis/report/run/outage-words.h"
 #include "analysis/results/warnings.h"
@@ -42,10 +43,16 @@ class HeadlineBuilder
         }
         std::vector<std::string> effects = {Lost(),
                                             Unanswered(),
-                                            Locks("kube-controller-manager", "no controller ran"),
-                                            Locks("kube-scheduler", "no pod was scheduled"),
+                                            DisruptionClause(m_run),
+                                            LostLeaseClause(m_run, kube::KUBE_CONTROLLER_MANAGER),
+                                            LostLeaseClause(m_run, kube::KUBE_SCHEDULER),
                                             Releases(),
-                                            Stopped(),
+                                            ApiOutageClause(m_run),
+                                            NotReadyClause(m_run),
+                                            EvictionsClause(m_run),
+                                            ApiOutageClause(m_run).empty() ? Stopped() : "",
+                                            ExpiredLeases(),
+                                            ApiAvailableClause(m_run),
                                             Failed(),
                                             Slowed(),
                                             Elections()};
@@ -61,13 +68,14 @@ class HeadlineBuilder
         headline.Add(Rescue().empty() ? ""
                                       : FaultsClause(m_run, Rescue()) +
                                             ", which is a manual step by an operator.");
-        headline.Add(OutageExplanation(m_run, !brief));
+        headline.Add(ApiOutageClause(m_run).empty() ? OutageExplanation(m_run, !brief) : "");
         headline.Add(OtherFaults(causes));
         headline.Add(LineSentences(m_run));
         for (std::size_t i = 1; i < effects.size(); ++i)
         {
             headline.Add(brief && effects[i] == Failed() ? "" : SentenceCase(effects[i]) + ".");
         }
+        headline.Add(QueueingSentence(m_run));
         if (!brief)
         {
             AddResults(headline, calm);
@@ -222,27 +230,20 @@ class HeadlineBuilder
                                    : "all " + CountOfAll(m_run.failed) + " failed";
     }
 
-    std::string Locks(const std::string& component, const std::string& effect) const
+    /// In a Kubernetes cluster these are the addresses of API servers, which its timeline shows.
+    std::string ExpiredLeases() const
     {
-        std::size_t times = 0;
-        Duration idle{0};
-        bool regained = true;
-        for (const auto& lost :
-             m_run.kubernetes ? m_run.kubernetes->lostLocks : std::vector<kube::LostLock>{})
+        const auto& leases = m_run.facts.expiredLeases;
+        std::uint64_t keys = 0;
+        for (const auto& lease : leases)
         {
-            if (lost.component == component)
-            {
-                ++times;
-                idle += lost.end - lost.start;
-                regained = lost.regained;
-            }
+            keys += lease.keys;
         }
-        return times == 0 ? ""
-                          : fmt::format("{} lost its leader-election lease{}, so {} for {}",
-                                        component,
-                                        times == 1 ? "" : " " + SpokenCount(times, "time"),
-                                        effect,
-                                        regained ? SpokenTime(idle) : "the rest of the run");
+        return leases.empty() || m_run.kubernetes
+                   ? ""
+                   : fmt::format("{} expired, which deleted {}",
+                                 SpokenCount(leases.size(), "etcd lease"),
+                                 SpokenCount(keys, "key"));
     }
 
     std::string Releases() const

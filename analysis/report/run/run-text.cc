@@ -2,6 +2,7 @@
 #include "analysis/report/run/run-text.h"
 
 #include "analysis/output/text.h"
+#include "analysis/report/run/kubernetes-timeline.h"
 #include "analysis/report/run/line-parts.h"
 #include "analysis/report/run/outage-words.h"
 #include "analysis/report/run/run-headline.h"
@@ -11,6 +12,7 @@
 #include "analysis/results/text.h"
 #include "analysis/study/compare/figures.h"
 #include "helper/scenario/older-defaults.h"
+#include "model/base/contains.h"
 
 #include <algorithm>
 #include <cmath>
@@ -422,7 +424,7 @@ AnApiServerLostPower(const Summary& run, const std::vector<RequestRecord>& reque
 {
     return std::ranges::any_of(run.facts.faults, [&](const LoggedFault& fault) {
         const auto& record = fault.record;
-        if (record.type != "site-loss" || !run.facts.outcomes)
+        if (!Contains({"site-loss", "power-off", "reboot"}, record.type) || !run.facts.outcomes)
         {
             return false;
         }
@@ -535,7 +537,8 @@ RunDocument(const Summary& run, const std::vector<RequestRecord>& requests)
                         UntilLine(run.facts),
                         FullLoadLine(run, requests)},
             .warnings = {WarningLines(run.facts.warnings)},
-            .parts = {ResultsBlock(run, requests),
+            .parts = {Indented(KubernetesTimelineTable(run)),
+                      ResultsBlock(run, requests),
                       Indented(LatencyByMember(run)),
                       Indented(ApiServerTable(run)),
                       Indented(BusiestLines(run))}};

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/results/availability.h"
+#include "analysis/results/headline.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace etcdlab
+{
+
+std::vector<Warning>
+KubernetesWarnings(const kube::KubernetesConfig& config, const KubernetesResult& result)
+{
+    const auto& history = result.history;
+    std::vector<Warning> warnings;
+    const std::string longer = "; raise kubernetes.duration to see what follows";
+    if (history.silentWorkers > 0)
+    {
+        warnings.push_back({"ended-too-early",
+                            "at the end of the run, the heartbeats of " +
+                                SpokenCount(history.silentWorkers, "worker") +
+                                " were failing, but the node controller had not reacted" + longer});
+    }
+    else if (history.strandedPods > 0 && history.throttledZones.empty())
+    {
+        warnings.push_back({"ended-too-early",
+                            "the run ended before the eviction of " +
+                                SpokenCount(history.strandedPods, "pod") + " on NotReady nodes" +
+                                longer});
+    }
+    if (!history.notReady.empty() && result.pods.empty())
+    {
+        warnings.push_back({"no-pods",
+                            "the cluster has no pods, so none could be evicted; set "
+                            "kubernetes.pods to add some"});
+    }
+    constexpr double SATURATED = 0.9;
+    const auto busiest = std::ranges::max_element(
+        history.cpuUtilization, {}, [](const auto& server) { return server.second; });
+    if (busiest != history.cpuUtilization.end() && busiest->second > SATURATED)
+    {
+        warnings.push_back({"api-server-saturated",
+                            "the CPU of the API server on " + busiest->first + " was " +
+                                std::to_string(std::lround(100 * busiest->second)) +
+                                " % busy, so requests waited for it rather than for etcd; set "
+                                "kubernetes.api_server.cores to that of your machines"});
+    }
+    if (config.leaderElection.preset == "k3s" &&
+        std::ranges::any_of(result.lostLocks, &kube::LostLock::renewalFailed))
+    {
+        warnings.push_back({"k3s-exits",
+                            "k3s runs its API server and etcd in the process that exits after a "
+                            "lost lease; only the one component exited here, so a real outage "
+                            "would be worse"});
+    }
+    return warnings;
+}
+
+} // namespace etcdlab
