@@ -235,6 +235,19 @@ LossWarning(const Scenario& scenario, const RunResult& result)
     return std::nullopt;
 }
 
+/// Requests to etcd do not cross a line to a site that has only workers, so it matters only if it is busy.
+bool
+OnlyDelaysWorkers(const LineUse& line, const TopologyConfig& topology)
+{
+    constexpr double BUSY = 0.5;
+    const auto hasOnlyWorkers = [&topology](const std::string& end) {
+        const auto site = topology.sites.contains(end) ? end : topology.SiteOf(end);
+        return topology.workers.contains(site) &&
+               (topology.sites.at(site).size() == 1 || end == WorkersNode(site));
+    };
+    return line.all.utilization < BUSY && (hasOnlyWorkers(line.from) || hasOnlyWorkers(line.to));
+}
+
 void
 AddLineWarnings(const Scenario& scenario, const RunResult& result, std::vector<Warning>& warnings)
 {
@@ -421,6 +434,11 @@ AddSteadyState(const Scenario& scenario, const SteadyState& state, RunResult& re
                                              static_cast<double>(scenario.ClientNodes().size()));
     }
     facts.congestedLine = CongestedLine(result);
+    if (const auto line = facts.lines.find(facts.congestedLine);
+        line != facts.lines.end() && OnlyDelaysWorkers(line->second, scenario.topology))
+    {
+        facts.congestedLine.clear();
+    }
     if (state.overload)
     {
         facts.bottleneck = BottleneckOf(result);

@@ -10,9 +10,6 @@ namespace etcdlab
 namespace
 {
 
-/// An assumption: from the shutdown until the machine starts its pods again.
-constexpr Duration REBOOT_TIME = std::chrono::seconds(60);
-
 Undo
 AllOf(std::vector<Undo> undos)
 {
@@ -122,10 +119,11 @@ const bool rebootRegistered = FaultRegistry::Add(
     "shuts a node down gracefully and starts it again: its member transfers leadership, and its "
     "API server closes its connections",
     {{"for",
-      REBOOT_TIME,
-      {.help = "Time until the node's processes start again. The default is an assumption",
+      Duration{0},
+      {.help = "Time from the shutdown until the node's processes start again",
        .min = 1,
-       .max = LONGEST_FAULT}},
+       .max = LONGEST_FAULT},
+      Setting::Presence::NEEDED},
      NodeSetting()},
     [](const Settings&) { return std::make_unique<NodeFault>(false); });
 

@@ -131,13 +131,13 @@ ApiOutageClause(const Summary& run)
     const auto api = seen.api.value_or(ApiOutages());
     const bool partly = std::ranges::any_of(
         api.degraded, [&api](const Window& window) { return IsPartlyAvailable(window, api); });
-    return output::Join(
-        std::vector{
-            api.unavailable.empty()
-                ? ""
-                : "the API was unavailable " + HowLong(api.unavailable, seen.end),
-            partly ? "some API requests failed or stalled " + HowLong(api.degraded, seen.end) : ""},
-        ", and ");
+    const auto degraded = partly ? "failed or stalled " + HowLong(api.degraded, seen.end) : "";
+    if (api.unavailable.empty())
+    {
+        return partly ? "some API requests " + degraded : "";
+    }
+    return "the API was unavailable " + HowLong(api.unavailable, seen.end) +
+           (partly ? " (some requests " + degraded + ")" : "");
 }
 
 std::string

@@ -50,7 +50,7 @@ class HeadlineBuilder
                                             ApiOutageClause(m_run),
                                             NotReadyClause(m_run),
                                             EvictionsClause(m_run),
-                                            ApiOutageClause(m_run).empty() ? Stopped() : "",
+                                            ShowsEtcdOutages() ? Stopped() : "",
                                             ExpiredLeases(),
                                             ApiAvailableClause(m_run),
                                             Failed(),
@@ -68,7 +68,7 @@ class HeadlineBuilder
         headline.Add(Rescue().empty() ? ""
                                       : FaultsClause(m_run, Rescue()) +
                                             ", which is a manual step by an operator.");
-        headline.Add(ApiOutageClause(m_run).empty() ? OutageExplanation(m_run, !brief) : "");
+        headline.Add(ShowsEtcdOutages() ? OutageExplanation(m_run, !brief) : "");
         headline.Add(OtherFaults(causes));
         headline.Add(LineSentences(m_run));
         for (std::size_t i = 1; i < effects.size(); ++i)
@@ -84,6 +84,13 @@ class HeadlineBuilder
     }
 
   private:
+    /// What the probe of a Kubernetes API saw says more, unless it missed an outage of writes.
+    bool ShowsEtcdOutages() const
+    {
+        return ApiOutageClause(m_run).empty() &&
+               (ApiAvailableClause(m_run).empty() || m_outages.Longest() > m_outages.threshold);
+    }
+
     /// The names of Kubernetes' components keep their spelling.
     std::string SentenceCase(const std::string& effect) const
     {
