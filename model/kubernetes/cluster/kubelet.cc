@@ -157,29 +157,48 @@ Kubelet::RenewLease()
     while (true)
     {
         bool written = false;
-        for (int tries = 0; !written; ++tries)
+        if (lease)
         {
-            if (!lease || tries == LEASE_UPDATE_TRIES)
-            {
-                tries %= LEASE_UPDATE_TRIES;
-                lease = co_await EnsureLease(&written);
-            }
-            if (!written)
-            {
-                ApiCall put{"PUT", lease->type, lease->key, ReadFrom::ETCD, *lease};
-                ++std::get<LeaseBody>(put.object.body).renewals;
-                const ApiResult result = co_await Heartbeat(put);
-                written = result.Ok();
-                lease = written || result.status == 409 ? result.object : lease;
-            }
-            if (!written && lease && tries > 0 && m_common.version.kubeletReconnects)
-            {
-                m_process->client->Reconnect();
-            }
+            written = co_await UpdateLease(&lease);
         }
-        m_renewed = Now();
+        if (!written)
+        {
+            lease = co_await EnsureLease(&written);
+        }
+        if (!written)
+        {
+            written = co_await UpdateLease(&lease);
+        }
+        m_renewed = written ? Now() : m_renewed;
         co_await Sleep(m_common.config.leaseRenewal);
     }
+}
+
+/// Tries several times without a pause.
+Task<bool>
+Kubelet::UpdateLease(ObjectPtr* lease)
+{
+    for (int tries = 0; tries < LEASE_UPDATE_TRIES; ++tries)
+    {
+        ApiCall put{"PUT", (*lease)->type, (*lease)->key, ReadFrom::ETCD, **lease};
+        ++std::get<LeaseBody>(put.object.body).renewals;
+        const ApiResult result = co_await Heartbeat(put);
+        if (result.Ok())
+        {
+            *lease = result.object;
+            co_return true;
+        }
+        if (result.status == 409)
+        {
+            bool created = false;
+            *lease = co_await EnsureLease(&created);
+        }
+        else if (tries > 0 && m_common.version.kubeletReconnects)
+        {
+            m_process->client->Reconnect();
+        }
+    }
+    co_return false;
 }
 
 /// Reads or creates the lease, however long that takes.
@@ -222,7 +241,8 @@ Kubelet::WatchNode()
     {
         m_process->node.Start();
     }
-    auto reported = Now();
+    // In a cluster that has run for a while, the kubelets' reports are spread over their period.
+    auto reported = Now() - std::chrono::round<Duration>(config.statusReport * m_common.random());
     while (true)
     {
         ApiResult read;

@@ -84,6 +84,7 @@ class Kubelet : private PodHost
 
     Task<> Boot();
     Task<> RenewLease();
+    Task<bool> UpdateLease(ObjectPtr* lease);
     Task<ObjectPtr> EnsureLease(bool* created);
     ApiReply Heartbeat(ApiCall call);
     Task<> WatchNode();

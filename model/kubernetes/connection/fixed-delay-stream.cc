@@ -48,7 +48,7 @@ FixedDelayStream::Close()
 void
 FixedDelayStream::Abort()
 {
-    if (!std::exchange(m_ended, true) && m_hasPower())
+    if (!std::exchange(m_ended, true) && !m_peer.expired() && m_hasPower())
     {
         ns3::Simulator::Schedule(ToTime(m_delay), [to = m_peer] {
             if (const auto receiver = to.lock())
