@@ -159,7 +159,7 @@ MakeAvailability(const KubernetesResult& result)
 {
     Availability availability;
     availability.begin = result.begin;
-    availability.end = result.end - result.begin;
+    availability.end = std::max(result.end - result.begin, Duration{0});
     availability.history = result.history;
     CountFrom(result.begin, availability.history);
     const auto inRun = [&result](Window window) {

@@ -44,7 +44,7 @@ Between(const FinishedRun& run, Duration from, Duration to)
 TEST(RestartApiServer, FollowsAClusterWhoseMembersAreAllReplaced)
 {
     const auto run = RunWith(R"([
-        {"at": "5s", "type": "add-member", "target": "b1"},
+        {"at": "5s", "type": "add-member", "target": "b1", "start_after": "0s"},
         {"at": "12s", "type": "restart-api-server", "target": "api", "endpoints": ["b1"], "for": "5s"},
         {"at": "18s", "type": "move-leader", "target": "b1"},
         {"at": "20s", "type": "remove-member", "target": "a1", "for": "10s"}])");

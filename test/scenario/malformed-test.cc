@@ -161,7 +161,7 @@ std::vector<Malformed> MalformedTexts() { return {
     {"UnknownRelease", In(R"("member": {"version": "3.7.4"})"), R"(bad.json:3: /member/version: unknown version of etcd "3.7.4": the nearest known one is "3.7.1")"},
     {"ReadyzBeforeItsPatch", In(R"("member": {"version": "3.5.10", "readyz_interval": "1s"})"), R"(bad.json:3: /member/readyz_interval: /readyz needs an etcd version newer than 3.5.10)"},
     {"ReadyzOfAnOldVersion", In(R"("member": {"version": "3.4", "readyz_interval": "1s"})"), R"(bad.json:3: /member/readyz_interval: /readyz needs an etcd version newer than 3.4)"},
-    {"UnknownKubernetes", In(R"("kubernetes": {"version": "1.30"})"), R"(bad.json:3: /kubernetes/version: unknown version of Kubernetes "1.30". Known: 1.19, 1.20, 1.32, 1.34, 1.36)"},
+    {"UnknownKubernetes", In(R"("kubernetes": {"version": "1.30"})"), R"(bad.json:3: /kubernetes/version: unknown version of Kubernetes "1.30". Known: 1.19, 1.20, 1.32, 1.34, 1.36, 1.37)"},
     {"VersionAsNumber", In(R"("member": {"version": 3.4})"), R"(bad.json:3: /member/version: expected a string, found the number 3.4)"},
     {"UnknownChoice", In(R"("proxy": {"on_leader_change": "clse"})"), R"(bad.json:3: /proxy/on_leader_change: unknown value "clse": did you mean "close"? Known: close, keep)"},
     // nodes

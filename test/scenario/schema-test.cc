@@ -277,7 +277,7 @@ Complete(const std::vector<std::string>& settings = {})
         R"({"default_link": {"rtt": "1ms"}, "links": {"api-e1": {"rtt": "2ms"}}, "proxy": {}, "prometheus": {}, "kubernetes": {},
             "background": {"e1": {"from": "api", "to": "e1"}},
             "member_overrides": {"e1": {}}, "random_faults": {}, "topology": {"joining": ["e4"], "sites": {"fra": ["e1"]}}, "faults": [
-            {"type": "add-member", "for": "1s", "target": "e4", "learner": true},
+            {"type": "add-member", "for": "1s", "target": "e4", "learner": true, "start_after": "1s"},
             {"type": "clock-drift", "for": "1s", "target": "e1", "clock_rate": 2},
             {"type": "compact"},
             {"type": "crash", "for": "1s", "target": "e1"},
@@ -292,7 +292,9 @@ Complete(const std::vector<std::string>& settings = {})
             {"type": "move-leader", "target": "e1"},
             {"type": "partition", "for": "1s", "groups": [["e1"]], "one_way": true},
             {"type": "pause", "for": "1s", "target": "e1"},
+            {"type": "power-off", "for": "1s", "target": "e1"},
             {"type": "promote-member", "for": "1s", "target": "e4"},
+            {"type": "reboot", "for": "1s", "target": "e1"},
             {"type": "remove-member", "for": "1s", "target": "e3"},
             {"type": "restart", "target": "e1"},
             {"type": "restart-api-server", "for": "1s", "target": "api", "endpoints": ["e1"]},

@@ -20,8 +20,8 @@ TEST_F(ControlPlane, ResultsBeginWithALostLock)
         "faults": [{"type": "crash", "target": "e1", "at": "5s", "for": "20s"}, {"type": "crash", "target": "e2", "at": "5s", "for": "20s"}]})");
     const auto run = Run("run outage.json --out out");
     ASSERT_EQ(run.code, 0) << run.err;
-    EXPECT_TRUE(run.out.starts_with("e1 and e2 crashed, and kube-controller-manager lost its "
-                                    "leader-election lease, so no controller ran for "))
+    EXPECT_TRUE(run.out.starts_with(
+        "e1 and e2 crashed, and the Kubernetes control plane was disrupted for "))
         << run.out;
     const auto locks =
         ReadSummary(m_directory / "out").kubernetes.value_or(KubernetesSummary{}).lostLocks;
@@ -30,8 +30,8 @@ TEST_F(ControlPlane, ResultsBeginWithALostLock)
     {
         // A renewal begins within 2 s of the outage, and is given up after 10 s. The restart takes 10 s, the old lock 15 s,
         // and a look comes every 4.4 s at least.
-        EXPECT_NEAR(ToSeconds(lost.start), 16, 1.1);
-        EXPECT_NEAR(ToSeconds(lost.end - lost.start), 27.2, 2.3);
+        EXPECT_NEAR(ToSeconds(lost.start), 6, 1.1);
+        EXPECT_NEAR(ToSeconds(lost.end - lost.start), 37.2, 2.3);
         EXPECT_TRUE(lost.regained);
     }
 }

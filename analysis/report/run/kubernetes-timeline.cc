@@ -39,15 +39,16 @@ AddControlPlane(const KubernetesSummary& cluster, const Availability& seen, Time
     for (const auto& lost : cluster.lostLocks)
     {
         const bool scheduler = lost.component == kube::KUBE_SCHEDULER;
-        timeline.push_back(
-            {scheduler ? "scheduler" : "controllers",
-             std::max(lost.start, Duration{0}),
-             endOf(lost.end),
-             fmt::format("no {} ran ({} {}{})",
-                         scheduler ? "scheduler" : "controller",
-                         lost.node,
-                         lost.renewalFailed ? "could not renew" : "stopped",
-                         lost.regained ? ", " + lost.successor + " took over" : "")});
+        timeline.push_back({scheduler ? "scheduler" : "controllers",
+                            std::max(lost.start, Duration{0}),
+                            endOf(lost.end),
+                            fmt::format("no {} ran ({} {}{})",
+                                        scheduler ? "scheduler" : "controller",
+                                        lost.node,
+                                        lost.renewalFailed ? "could not renew" : "stopped",
+                                        lost.regained && lost.successor != lost.node
+                                            ? ", " + lost.successor + " took over"
+                                            : "")});
     }
     for (const auto& down : seen.history.markedDown)
     {

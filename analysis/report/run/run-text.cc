@@ -531,17 +531,21 @@ LatencyByMember(const Summary& run)
 Document
 RunDocument(const Summary& run, const std::vector<RequestRecord>& requests)
 {
-    return {.headline = BriefRunHeadline(run, requests),
-            .remarks = {DefaultsLine(run.facts),
-                        IdealPartsSentence(run.facts.freeOfCharge),
-                        UntilLine(run.facts),
-                        FullLoadLine(run, requests)},
-            .warnings = {WarningLines(run.facts.warnings)},
-            .parts = {Indented(KubernetesTimelineTable(run)),
-                      ResultsBlock(run, requests),
-                      Indented(LatencyByMember(run)),
-                      Indented(ApiServerTable(run)),
-                      Indented(BusiestLines(run))}};
+    Document document{.headline = BriefRunHeadline(run, requests),
+                      .remarks = {DefaultsLine(run.facts),
+                                  IdealPartsSentence(run.facts.freeOfCharge),
+                                  UntilLine(run.facts),
+                                  FullLoadLine(run, requests)},
+                      .warnings = {WarningLines(run.facts.warnings)},
+                      .parts = {ResultsBlock(run, requests),
+                                Indented(LatencyByMember(run)),
+                                Indented(ApiServerTable(run)),
+                                Indented(BusiestLines(run))}};
+    if (auto timeline = KubernetesTimelineTable(run); !timeline.IsEmpty())
+    {
+        document.parts.insert(document.parts.begin(), Indented(std::move(timeline)));
+    }
+    return document;
 }
 
 } // namespace etcdlab::report

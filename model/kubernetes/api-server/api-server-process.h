@@ -2,11 +2,12 @@
 // The parts of ApiServer that end with its process. Its source files share them.
 #pragma once
 
+#include "model/kubernetes/api-server/api-listener.h"
 #include "model/kubernetes/api-server/api-server-loops.h"
 #include "model/kubernetes/api-server/api-server.h"
 #include "model/kubernetes/api-server/bootstrap.h"
 #include "model/kubernetes/api-server/definition-controllers.h"
-#include "model/kubernetes/connection/api-listener.h"
+#include "model/kubernetes/api-server/priority-levels.h"
 
 #include <map>
 #include <memory>

@@ -227,6 +227,12 @@ ApiServer::Accept(ByteStreamPtr stream)
 }
 
 void
+ApiServer::Dial(const ns3::Ptr<ns3::Node>& from, Network::ConnectHandler connected)
+{
+    m_setup.network->Connect(from, m_setup.node, API_PORT, {}, std::move(connected));
+}
+
+void
 ApiServer::RestartUnhealthy()
 {
     ns3::Simulator::ScheduleNow(m_process->life.Guard([this] {

@@ -4,6 +4,7 @@
 
 #include "model/base/cpu.h"
 #include "model/kubernetes/api-server/registry-store.h"
+#include "model/kubernetes/connection/api-backend.h"
 #include "model/kubernetes/connection/api-frames.h"
 #include "model/simulator/random-stream.h"
 
@@ -61,12 +62,12 @@ struct ComponentOptions
  *
  * Not modelled: authentication, webhooks.
  */
-class ApiServer
+class ApiServer : public ApiBackend
 {
   public:
     /// @param data must outlive it
     ApiServer(ApiServerSetup setup, ClusterData& data);
-    ~ApiServer();
+    ~ApiServer() override;
     ApiServer(const ApiServer&) = delete;
     ApiServer& operator=(const ApiServer&) = delete;
 
@@ -87,19 +88,20 @@ class ApiServer
     /// True if it is connected, all its watches run and its own objects exist.
     bool IsReady() const;
 
-    /// Without power, its node neither accepts nor refuses connections. Call this before Stop.
+    /// To cut the power, call this before Stop.
     void SetPower(bool on)
     {
         m_hasPower = on;
     }
 
-    bool HasPower() const
+    bool HasPower() const override
     {
         return m_hasPower;
     }
 
-    /// Whether it has started, and its last check of etcd succeeded.
-    bool PassesReadyz() const;
+    bool PassesReadyz() const override;
+    bool Accept(ByteStreamPtr stream) override;
+    void Dial(const ns3::Ptr<ns3::Node>& from, Network::ConnectHandler connected) override;
 
     /// When its kubelet restarted it because /livez kept failing.
     const std::vector<Duration>& LivenessRestarts() const
@@ -159,9 +161,6 @@ class ApiServer
 
     /// Likewise, after it has got a seat. `done` gets 429 if it does not.
     void Serve(std::shared_ptr<const ApiCall> call, const Caller& caller, ApiClient::Done done);
-
-    /// Take the server's end of a connection. @return false if it is refused
-    bool Accept(ByteStreamPtr stream);
 
     /// The liveness probe has failed too often.
     void RestartUnhealthy();

@@ -4,6 +4,7 @@
 
 #include "model/kubernetes/api/api-client.h"
 #include "model/kubernetes/api/cluster-history.h"
+#include "model/kubernetes/connection/api-frames.h"
 #include "model/kubernetes/task.h"
 
 #include <deque>
@@ -14,16 +15,6 @@
 
 namespace etcdlab::kube
 {
-
-/// The kinds of users that the default flow schemas tell apart.
-enum class UserKind
-{
-    EXEMPT,        //!< system:masters
-    CONTROL_PLANE, //!< The scheduler, the controller manager and its controllers.
-    KUBELET,
-    SERVICE_ACCOUNT, //!< Outside kube-system.
-    ORDINARY
-};
 
 /**
  * The default priority levels (apiserver pkg/apis/flowcontrol/bootstrap/default.go). Every request

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "model/kubernetes/connection/api-connection.h"
 
-#include "model/kubernetes/api-server/api-server.h"
 #include "model/kubernetes/connection/fixed-delay-stream.h"
 #include "model/kubernetes/connection/load-balancer.h"
 #include "model/transport/grpc/grpc-sizes.h"
@@ -139,8 +138,7 @@ ApiConnection::DialOverNetwork(Duration limit)
                 stream->Abort();
             }
         };
-        const auto& setup = m_server->Setup();
-        setup.network->Connect(m_route.from, setup.node, API_PORT, {}, connected);
+        m_server->Dial(m_route.from, connected);
     });
     ByteStreamPtr stream = co_await dialed;
     co_return stream;

@@ -3,19 +3,20 @@
 #pragma once
 
 #include "model/base/lifetime.h"
+#include "model/kubernetes/connection/api-backend.h"
 #include "model/kubernetes/connection/api-frames.h"
+#include "model/kubernetes/task.h"
 
 #include <vector>
 
 namespace etcdlab::kube
 {
 
-class ApiServer;
 class LoadBalancer;
 
 struct ApiRoute
 {
-    ApiServer* server = nullptr;      //!< With a balancer, the preferred one, if any.
+    ApiBackend* server = nullptr;     //!< With a balancer, the preferred one, if any.
     LoadBalancer* balancer = nullptr; //!< May be nullptr.
     ns3::Ptr<ns3::Node> from;         //!< If null, everything takes `latency`, without packets.
     Duration latency{0};
@@ -61,7 +62,7 @@ class ApiConnection
 
     ApiRoute m_route;
     Handlers m_handlers;
-    ApiServer* m_server = nullptr;
+    ApiBackend* m_server = nullptr;
     std::uint64_t m_tracked = 0; //!< By the balancer.
     ByteStreamPtr m_stream;
     bool m_established = false;

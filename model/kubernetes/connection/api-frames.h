@@ -2,7 +2,7 @@
 // What a client and an API server send each other over HTTP/2.
 #pragma once
 
-#include "model/kubernetes/api-server/priority-levels.h"
+#include "model/kubernetes/api/api-client.h"
 #include "model/transport/byte-stream.h"
 
 #include <variant>
@@ -11,6 +11,16 @@ namespace etcdlab::kube
 {
 
 inline constexpr std::uint16_t API_PORT = 6443;
+
+/// The kinds of users that the default flow schemas tell apart.
+enum class UserKind
+{
+    EXEMPT,        //!< system:masters
+    CONTROL_PLANE, //!< The scheduler, the controller manager and its controllers.
+    KUBELET,
+    SERVICE_ACCOUNT, //!< Outside kube-system.
+    ORDINARY
+};
 
 /// Who makes a request. The names are literals or from RequestLog::Name.
 struct Caller

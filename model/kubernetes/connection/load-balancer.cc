@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "model/kubernetes/connection/load-balancer.h"
 
-#include "model/kubernetes/api-server/api-server.h"
-
 #include <algorithm>
 
 namespace etcdlab::kube
@@ -27,8 +25,8 @@ LoadBalancer::LoadBalancer(LoadBalancerConfig config,
     }
 }
 
-ApiServer*
-LoadBalancer::Pick(ApiServer* preferred, const ApiServer* failed)
+ApiBackend*
+LoadBalancer::Pick(ApiBackend* preferred, const ApiBackend* failed)
 {
     if (m_config.IsVirtualIp())
     {
@@ -53,7 +51,7 @@ LoadBalancer::Pick(ApiServer* preferred, const ApiServer* failed)
 }
 
 std::uint64_t
-LoadBalancer::Track(const ApiServer* server, std::function<void()> drop)
+LoadBalancer::Track(const ApiBackend* server, std::function<void()> drop)
 {
     m_connections[++m_tracked] = {server, std::move(drop)};
     return m_tracked;
@@ -123,7 +121,7 @@ LoadBalancer::HoldAddress()
 }
 
 void
-LoadBalancer::DropConnections(const ApiServer* server)
+LoadBalancer::DropConnections(const ApiBackend* server)
 {
     std::vector<std::function<void()>> drops;
     for (const auto& [number, connection] : m_connections)

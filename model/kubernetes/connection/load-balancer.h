@@ -3,6 +3,7 @@
 #pragma once
 
 #include "model/kubernetes/api/cluster-history.h"
+#include "model/kubernetes/connection/api-backend.h"
 #include "model/kubernetes/control-plane-config.h"
 #include "model/kubernetes/task.h"
 
@@ -12,8 +13,6 @@
 
 namespace etcdlab::kube
 {
-
-class ApiServer;
 
 /**
  * HAProxy in TCP mode with health checks, or a virtual IP that one node holds at a time. It has no
@@ -25,7 +24,7 @@ class LoadBalancer
     struct Backend
     {
         std::string node;
-        ApiServer* server;
+        ApiBackend* server;
     };
 
     /// @param backends the first one holds the virtual IP. The servers must outlive this object
@@ -41,10 +40,10 @@ class LoadBalancer
 
     /// The server for a new connection; nullptr if all are down.
     /// @param preferred is taken if it is up. It and `failed` may be nullptr
-    ApiServer* Pick(ApiServer* preferred, const ApiServer* failed);
+    ApiBackend* Pick(ApiBackend* preferred, const ApiBackend* failed);
 
     /// `drop` is called if the connection must end, unless Forget is called with the result first.
-    std::uint64_t Track(const ApiServer* server, std::function<void()> drop);
+    std::uint64_t Track(const ApiBackend* server, std::function<void()> drop);
     void Forget(std::uint64_t connection);
 
     /// With a virtual IP, the times at which a node lost it.
@@ -56,13 +55,13 @@ class LoadBalancer
   private:
     Task<> CheckHealth(std::size_t backend, Duration first);
     Task<> HoldAddress();
-    void DropConnections(const ApiServer* server);
+    void DropConnections(const ApiBackend* server);
 
     LoadBalancerConfig m_config;
     std::vector<Backend> m_backends;
     std::vector<bool> m_up;
     std::size_t m_next = 0; //!< Of the round robin, or the holder of the virtual IP.
-    std::map<std::uint64_t, std::pair<const ApiServer*, std::function<void()>>> m_connections;
+    std::map<std::uint64_t, std::pair<const ApiBackend*, std::function<void()>>> m_connections;
     std::uint64_t m_tracked = 0;
     std::vector<NodeOutage> m_markedDown;
     Tasks m_tasks;

@@ -59,6 +59,9 @@ TEST(RandomScenario, HasEverythingThereIsSomewhere)
                type == "disarm-alarm" || type == "force-new-cluster" ||
                type == "restart-api-server" || type == "upgrade";
     });
+    // To members, these two are the same as site-loss and graceful-stop.
+    types.erase("power-off");
+    types.erase("reboot");
     EXPECT_EQ(faults, types);
     EXPECT_EQ(sites, (std::set<std::size_t>{0, 3}));
 }

@@ -237,7 +237,9 @@ TEST(ApiServer, ANodeOfAnIdleClusterAddsALeaseRenewalEveryTenSeconds)
                    {"transport=message", "kubernetes.duration=60s", "kubernetes.nodes=" + nodes})
             .summary.ok;
     };
-    EXPECT_NEAR(static_cast<double>(requests("1000") - requests("100")), 900 * 60 / 10.0, 54);
+    EXPECT_NEAR(static_cast<double>(requests("1000") - requests("100")),
+                900 * (60 / 10.0 + 60 / 300.0),
+                54); // and a status report every 5 minutes
 }
 
 TEST(ApiServer, AHundredNodesRunThreeThousandPods)

@@ -83,8 +83,8 @@ TEST_F(ClusterTodayTest, AServiceAccountHasNoSecret)
 TEST_F(ClusterTodayTest, InformersWantWhatIsThereNow)
 {
     StartCluster();
-    // Scheduler, controller manager and kubelets each ask for the pods; as a list, which this API server takes from etcd.
-    EXPECT_EQ(m_api.Reads("", "pods"), 3);
+    // Scheduler and controller manager each ask for the pods; as a list, which this API server takes from etcd.
+    EXPECT_EQ(m_api.Reads("", "pods"), 2);
 }
 
 TEST_F(ClusterTodayTest, ALeaderRenewsItsLockWithoutReadingIt)
@@ -101,17 +101,20 @@ TEST_F(ClusterTodayTest, ALeaderRenewsItsLockWithoutReadingIt)
 TEST_F(ClusterTodayTest, ARestartedComponentWaitsForTheLockOfItsLastProcess)
 {
     // Renewals begin at 2.2, 4.3 and 6.4 s; the third fails for 10 s. The next process starts 10 s later, and sees the lock
-    // at 26.5 s. It looks every 2.1 s, and takes it at the first look that is 15 s later: 43.3 s, and a write.
+    // at 26.5 s. It looks every 2.1 s, and takes it at the first look that is 15 s later: 43.3 s, a write and the lists.
     m_config.leaderElection = LockType::LEASES;
     StartCluster();
+    const auto node = m_config.controlPlane.front().name;
     m_api.SetDown(true);
     RunFor(20s);
-    EXPECT_EQ(m_cluster->LostLocks().at(0), (LostLock{"kube-scheduler", 16'400ms, 25s, false}));
+    EXPECT_EQ(m_cluster->LostLocks().at(0),
+              (LostLock{"kube-scheduler", 6'400ms, 25s, false, node}));
     m_api.SetDown(false);
     RunFor(30s);
-    EXPECT_EQ(m_cluster->LostLocks(),
-              (std::vector<LostLock>{{"kube-scheduler", 16'400ms, 43'400ms, true},
-                                     {"kube-controller-manager", 16'400ms, 43'400ms, true}}));
+    EXPECT_EQ(
+        m_cluster->LostLocks(),
+        (std::vector<LostLock>{{"kube-scheduler", 6'400ms, 43'500ms, true, node, node},
+                               {"kube-controller-manager", 6'400ms, 43'500ms, true, node, node}}));
 }
 
 TEST_F(ClusterTodayTest, AJobIsLookedAtASecondAfterItsPodHasEnded)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "model/kubernetes/connection/api-listener.h"
+#include "model/kubernetes/api-server/api-listener.h"
 
 #include "model/kubernetes/api-server/component-watch.h"
 
