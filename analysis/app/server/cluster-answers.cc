@@ -35,6 +35,10 @@ ClusterNodesJson(const Scenario& scenario)
         if (const auto site = scenario.topology.SiteOf(name); !site.empty())
         {
             nodes.back()["site"] = site;
+            if (name == WorkersNode(site) && scenario.topology.workers.contains(site))
+            {
+                nodes.back()["workers"] = scenario.topology.workers.at(site);
+            }
         }
     }
     return nodes;

@@ -51,7 +51,8 @@ const ofMember = (run: Run, name: string, now: number, setsLeader: boolean): (Ac
     choices.includes(name) && ["Make leader", "Sets the initial leader.", { do: "set", path: "leader", value: name }];
   if (!member.up)
     return [
-      heal("Restart", "It starts from the data on its disk.", "crash", "graceful-stop"),
+      heal("Restart", "It starts from the data on its disk.", "crash", "graceful-stop", "reboot"),
+      heal("Restore power", "Its node restarts.", "power-off"),
       heal("Restore power", "Its whole site restarts.", "site-loss"),
       setsLeader && makeInitial,
     ];
@@ -93,13 +94,14 @@ const ofApiServer = (cluster: Cluster, places: Places): (Action | false)[] => {
 /** @param mayChange the settings that an open lab allows to differ */
 export const actionsFor = (
   run: Run,
-  { name, member, api }: ClusterNode,
+  { name, member, api, workers }: ClusterNode,
   now: number,
   places: Places,
   mayChange: string[] = [],
 ): Action[] => {
   const { cluster } = run;
-  const needed = (member && membersOf(cluster).length === 1) || (api && clientsOf(cluster).length === 1);
+  const needed = (member && membersOf(cluster).length === 1) || (api && clientsOf(cluster).length === 1) ||
+ (workers !== undefined && cluster.nodes.filter((node) => node.workers !== undefined).length === 1);
   const remove: Action = ["Remove", "Removes it from the whole run.", { do: "remove", node: name }];
   return [
     ...(member ? ofMember(run, name, now, mayChange.includes("leader")) : []),

@@ -20,6 +20,8 @@ const SIGNS: Record<string, [string, string?] | undefined> = {
   "graceful-stop": ["×", "↑"],
   upgrade: ["×", "↑"],
   "site-loss": ["×", "↑"],
+  "power-off": ["×", "↑"],
+  reboot: ["×", "↑"],
   pause: ["‖", "▸"],
   partition: ["/", "↔"],
   "link-down": ["/", "↔"],

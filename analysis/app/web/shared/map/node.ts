@@ -17,7 +17,9 @@ const DOWN_BY: Record<string, string | undefined> = {
   crash: "crashed",
   "full-disk": "crashed",
   "site-loss": "no power",
+  "power-off": "no power",
   "graceful-stop": "stopped",
+  reboot: "rebooting",
   upgrade: "stopped",
 };
 
@@ -117,7 +119,7 @@ const memberView = (node: ClusterNode, cluster: Cluster, element: HTMLElement): 
 };
 
 const boxView = (node: ClusterNode, cluster: Cluster, element: HTMLElement): NodeView => {
-  const [{ name, api, proxy }, site] = [node, siteLabel(node, cluster)];
+  const [{ name, api, proxy, workers }, site] = [node, siteLabel(node, cluster)];
   const only = api && clientsOf(cluster).length === 1;
   const kind = api ? "API server" : proxy && name !== "proxy" && "proxy";
   set(element, { class: "node box" });
@@ -127,7 +129,9 @@ const boxView = (node: ClusterNode, cluster: Cluster, element: HTMLElement): Nod
       { viewBox: "0 0 80 80", "aria-hidden": "true" },
       svg("rect", { class: "body", x: 4, y: 12, width: 72, height: 56, rx: api ? 9 : 24 }),
     ),
-    only ? html("b", { class: "long" }, "API server") : nameplate(name, cluster),
+    only || workers !== undefined
+      ? html("b", { class: "long" }, only ? "API server" : `${workers} ${workers === 1 ? "worker" : "workers"}`)
+      : nameplate(name, cluster),
     " ",
     api && proxy ? html("i", {}, "proxy") : "",
     " ",

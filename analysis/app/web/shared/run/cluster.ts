@@ -8,6 +8,7 @@ export interface ClusterNode {
   api: boolean;
   proxy: boolean;
   site?: string;
+  workers?: number; // if it stands for the workers of its site
 }
 
 export interface Link {

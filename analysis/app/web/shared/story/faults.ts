@@ -100,6 +100,7 @@ const sentences = (run: Run, fault: Fault): [start: string, end?: string] => {
         ? [`${target} crashes. ${follows}`]
         : [`The ${target} crashes.`, `The ${target} restarts.`];
     case "site-loss":
+    case "power-off":
       return [`${target} loses power. ${follows}`, `Power is restored at ${target}.`];
     case "pause":
       return [
@@ -124,8 +125,9 @@ const sentences = (run: Run, fault: Fault): [start: string, end?: string] => {
       return [handOver(run, fault)];
     case "upgrade":
     case "graceful-stop":
+    case "reboot":
       return [
-        `${target} begins a graceful shutdown.${leaderOf(momentOf(run.lives, start - INSTANT)) === target ? " As the leader, it first tries to transfer leadership." : ""}`,
+        `${target} begins a graceful ${type === "reboot" ? "reboot" : "shutdown"}.${leaderOf(momentOf(run.lives, start - INSTANT)) === target ? " As the leader, it first tries to transfer leadership." : ""}`,
       ];
     case "link-down":
       return [`The link ${target} goes down.`, `The link ${target} is up again.`];

@@ -260,6 +260,27 @@ test("whatever menus offer can be done, and the story stays true", async () => {
   }
 });
 
+test("nodes lose power and reboot in a cluster with workers", async () => {
+  const scenario = {
+    topology: { type: "stacked", sites: { fra: "e1", ams: "e2", lon: "e3" }, workers: { edge: 3 } },
+    default_link: { rtt: "10ms" },
+    transport: "message",
+    kubernetes: { duration: "8s" },
+    faults: [
+      { at: "1s", type: "power-off", target: "e1", for: "2s" },
+      { at: "5s", type: "reboot", target: "e2" },
+    ],
+  };
+  const run = await runOf([], JSON.stringify(scenario));
+  assertTells(run, "e1 loses power", "Power is restored at e1", "e2 begins a graceful reboot");
+  const places = placesOf(run.cluster);
+  const node = (name) => run.cluster.nodes.find((each) => each.name === name);
+  const offers = (name, now) => actionsFor(run, node(name), now, places).map(([says]) => says);
+  assert.ok(offers("e1", 2000).includes("Restore power") && offers("e2", 7900).includes("Restart"));
+  assert.deepEqual([node("edge-workers").workers, offers("edge-workers", 0)], [3, []]);
+  assert.ok(distance(places["edge-workers"], places.e1) > 0);
+});
+
 test("on the map a longer round trip is a longer link", async () => {
   const { cluster } = await runOf([]);
   const places = placesOf(cluster);
