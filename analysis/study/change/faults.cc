@@ -145,6 +145,8 @@ AffectsOnly(const FaultConfig& fault, const std::string& member)
     return fault.Target() == member && Contains({"crash",
                                                  "pause",
                                                  "graceful-stop",
+                                                 "power-off",
+                                                 "reboot",
                                                  "upgrade",
                                                  "restart",
                                                  "slow-disk",

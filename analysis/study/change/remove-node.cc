@@ -66,6 +66,10 @@ class NodeRemover
         FromList(written, "joining", topology.joining);
         FromList(written, "api_servers", topology.apiServers);
         const auto site = topology.SiteOf(m_node);
+        if (m_node == WorkersNode(site))
+        {
+            EraseKey(m_written, "/topology/workers", site);
+        }
         if (!site.empty() && FromList(written["sites"], site, topology.sites.at(site)))
         {
             m_gone.push_back(site);
@@ -107,6 +111,10 @@ class NodeRemover
         if (m_before.leader == m_node)
         {
             m_written.erase("leader");
+        }
+        if (m_before.kubernetes && m_before.kubernetes->leaderElection.holder == m_node)
+        {
+            EraseKey(m_written, "/kubernetes/leader_election", "holder");
         }
         EraseKey(m_written, "/member_overrides", m_node);
         for (const auto& gone : m_gone)
@@ -229,6 +237,12 @@ RemoveNode(ScenarioDraft& draft, const ChangeRequest& change)
     if (before.ClientNodes() == std::vector{node})
     {
         throw InputError(node + " is the only API server, and a scenario needs at least one");
+    }
+    if (const auto& workers = before.topology.workers;
+        workers.size() == 1 && node == WorkersNode(workers.begin()->first))
+    {
+        throw InputError(node + " is the only group of workers: to take them off the network, "
+                                "replace topology.workers with kubernetes.nodes");
     }
     NodeRemover(draft.Edit(), before, node).Remove();
 }

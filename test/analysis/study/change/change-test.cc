@@ -27,6 +27,21 @@ ReasonAgainst(const std::string& scenario, const std::string& changes)
     return WhatIsThrown<InputError>([&] { TextAfter(scenario, changes); });
 }
 
+TEST(ScenarioChange, WorkersAreRemovedWithTheirLinksAndFaults)
+{
+    using Workers = std::map<std::string, std::uint64_t>;
+    const auto withoutEdge = ScenarioAfter(WORKERS_SCENARIO, "remove node=edge-workers");
+    EXPECT_EQ(withoutEdge.topology.workers, (Workers{{"fra", 2}}));
+    EXPECT_FALSE(withoutEdge.topology.sites.contains("edge"));
+    EXPECT_EQ(withoutEdge.faults.size(), 2U);
+    EXPECT_EQ(PartAfter(WORKERS_SCENARIO, "remove node=fra-workers", "/topology/workers"),
+              "{'edge':3}");
+    EXPECT_EQ(ScenarioAfter(WORKERS_SCENARIO, "remove node=e1").Workers(), 5U);
+    const auto last = TextAfter(WORKERS_SCENARIO, "remove node=edge-workers");
+    EXPECT_NE(ReasonAgainst(last, "remove node=fra-workers").find("is the only group of workers"),
+              std::string::npos);
+}
+
 TEST(ScenarioChange, TheTextIsShort)
 {
     // 100 a second for 3.38 + 6 + 10 s.

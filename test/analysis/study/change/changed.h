@@ -48,4 +48,14 @@ inline constexpr const char* TANGLED_SCENARIO = R"({ // with a comment
     {"at": "6s", "type": "save-snapshot", "target": "etcd-0.k8s.io"},
     {"at": "7s", "type": "restore-snapshot", "members": ["etcd-1.k8s.io", "etcd-3.k8s.io"]}]})";
 
+/// Workers in a site that also has a member, and in a site of their own.
+inline constexpr const char* WORKERS_SCENARIO = R"({
+  "topology": {"type": "stacked", "sites": {"fra": "e1", "ams": "e2", "lon": "e3"},
+    "workers": {"fra": 2, "edge": 3}},
+  "default_link": {"rtt": "10ms"}, "links": {"edge-fra": {"rtt": "40ms"}},
+  "kubernetes": {"leader_election": {"holder": "e1"}},
+  "faults": [{"at": "1s", "type": "site-loss", "target": "edge"},
+    {"at": "2s", "type": "power-off", "target": "fra-workers"},
+    {"at": "3s", "type": "reboot", "target": "e2"}]})";
+
 } // namespace etcdlab

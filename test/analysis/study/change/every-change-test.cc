@@ -16,7 +16,7 @@ namespace
 std::vector<std::string>
 ScenariosToChange()
 {
-    std::vector<std::string> all = {TANGLED_SCENARIO, R"({
+    std::vector<std::string> all = {TANGLED_SCENARIO, WORKERS_SCENARIO, R"({
       "topology": {"members": ["etcd-0", "etcd-1", "etcd-2"]}, "default_link": {"rtt": "1ms"},
       "links": {"api-etcd-0": {"rtt": "20ms"}, "etcd-0-etcd-1": {"rtt": "10ms"}}})"};
     for (const auto& [name, file] : ShippedFiles("scenario"))
