@@ -42,6 +42,8 @@ struct LossFigures
     std::vector<double> means = {}; //!< latency of the writes after that, ms
     std::vector<LeaderFigures> leaders = {}; //!< those that may lead then, by formula
     bool takesQuorum = false;                //!< Whether too few members are left.
+    /// How long API servers elsewhere keep sending requests to a member there; 0 if they use none.
+    Duration stall{0};
 
     double Pause() const; //!< the mean of `pauses`
     double LongestPause() const;

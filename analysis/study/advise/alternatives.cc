@@ -284,7 +284,8 @@ UnsimulatedChoice(const Alternative& alternative)
     {
         choice.losses.push_back({.site = alternative.Called(site),
                                  .takes = TakenWith(scenario, site),
-                                 .takesQuorum = TakesQuorum(scenario, site)});
+                                 .takesQuorum = TakesQuorum(scenario, site),
+                                 .stall = StallAfterLoss(scenario, site)});
     }
     return choice;
 }

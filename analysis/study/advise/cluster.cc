@@ -93,6 +93,15 @@ TakenWith(const Scenario& scenario, const std::string& site)
     return taken;
 }
 
+Duration
+StallAfterLoss(const Scenario& scenario, const std::string& site)
+{
+    const auto& members = scenario.topology.members;
+    const bool hasMember = CountOutside(scenario, members, site) < members.size();
+    return hasMember && scenario.Endpoints() == "all" ? scenario.client.keepaliveTimeout
+                                                      : Duration{0};
+}
+
 std::vector<PossibleLeader>
 PossibleLeaders(const Scenario& scenario)
 {
