@@ -110,6 +110,10 @@ class SitesOnProgram(OnProgram, Sites):
         self.change(self.press, ".cut[data-key=dc1]")
         self.assertIn("a new run in which witness has power", self.text("#toast"))
         self.assertIn("Writes resume after", self.text("#headline"))
+        self.assertIn("If dc1 held the leader-election leases, Kubernetes works again after about 18 s.",
+                      self.text("#why"))
+        self.assertIn("Kubernetes works again about 18 s after dc1 or dc2 is lost.", self.text("#kubernetes"))
+        self.assertEqual(self.texts("#losses td:nth-of-type(3)"), ["18 s", "18 s", "1 s"])
         self.change(self.press, ".event.heals")  # the run stays that of the placement
         self.assertEqual(self.texts(".dark-site strong"), ["dc1"])
 

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab advise as people use it.
 #include "analysis/app/server/simulated-answers.h"
+#include "analysis/results/availability.h"
 #include "test/system/program-fixture.h"
+#include "test/system/runs.h"
 
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
@@ -130,6 +132,36 @@ TEST_F(Program, AdviseAnswersByFormulaAndSimulatesTheBestThree)
         << run.out;
     const auto all = Run("advise regions --all").out;
     EXPECT_TRUE(Has(all, "Simulated: 10 of 10 choices") && Has(all, "leader paused")) << all;
+}
+
+TEST_F(Program, AdviseEstimatesTheOutageOfKubernetesWithinThreeSecondsOfItsSimulation)
+{
+    Write("rtt.csv", "a,b,10\na,c,10\nb,c,10\n");
+    for (const std::string topology : {"stacked", "external"})
+    {
+        const auto advice =
+            Run("advise rtt.csv --json -k 1 --set workload.count=10 --topology " + topology);
+        ASSERT_EQ(advice.code, 0) << advice.err;
+        const auto choice = json::parse(advice.out)["choices"][0];
+        auto scenario = choice["scenario"];
+        scenario.erase("workload");
+        scenario["transport"] = "message";
+        scenario["leader"] = "e1";
+        scenario["kubernetes"] = {{"version", "1.34"}, {"nodes", 1}, {"duration", "45s"}};
+        scenario["faults"] = {{{"at", "5s"}, {"type", "site-loss"}, {"target", "a"}}};
+        constexpr int SEEDS = 3;
+        double mean = 0;
+        for (int seed = 1; seed <= SEEDS; ++seed)
+        {
+            scenario["seed"] = seed;
+            const auto run =
+                etcdlab::RunChecked(etcdlab::ReadScenarioText(scenario.dump(), topology));
+            const auto cluster = run.result.kubernetes.value_or(etcdlab::KubernetesResult{});
+            const auto disruptions = etcdlab::MakeAvailability(cluster).disruptions;
+            mean += etcdlab::ToSeconds(etcdlab::LongestLength(disruptions)) / SEEDS;
+        }
+        EXPECT_NEAR(choice["losses"]["a"]["kubernetes_outage_s"], mean, 3) << topology;
+    }
 }
 
 TEST_F(Program, AdviseBeginsWithTheSimulationWhereChanceDecides)

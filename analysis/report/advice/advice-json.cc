@@ -4,6 +4,7 @@
 #include "analysis/report/advice/remarks.h"
 #include "analysis/report/advice/shell-commands.h"
 #include "analysis/report/advice/verdicts.h"
+#include "analysis/study/advise/kubernetes-outage.h"
 #include "helper/scenario/short-scenario.h"
 
 namespace etcdlab::report
@@ -47,6 +48,10 @@ LossFiguresJson(const study::Choice& choice, const study::LossFigures& loss)
         json["mean_ms"] = loss.Mean();
     }
     json["leaders"] = LeaderFiguresJson(loss.leaders);
+    if (const auto outage = study::KubernetesOutage(choice, loss))
+    {
+        json["kubernetes_outage_s"] = *outage;
+    }
     return json;
 }
 
@@ -110,6 +115,10 @@ RankedChoiceJson(const study::Choice& choice,
     if (choice.dollarsPerMillion)
     {
         json["dollars_per_million"] = *choice.dollarsPerMillion;
+    }
+    if (const auto remark = KubernetesRemark(choice, question.unit); !remark.empty())
+    {
+        json["kubernetes"] = remark;
     }
     AddListsOfChoice(json, choice, question);
     return json;

@@ -7,6 +7,7 @@
 #include "analysis/report/advice/verdicts.h"
 #include "analysis/report/compare/clients-report.h"
 #include "analysis/results/mean-interval.h"
+#include "analysis/study/advise/kubernetes-outage.h"
 
 #include <algorithm>
 #include <cmath>
@@ -62,7 +63,8 @@ LossesTable(const std::vector<study::Choice>& choices, const study::AdviceQuesti
                   "writes",
                   "outage, s",
                   "max, s",
-                  question.operation + " afterwards, ms"}};
+                  "Kubernetes, s",
+                  question.operation + " after, ms"}};
     for (const auto& choice : choices)
     {
         auto name = choice.name;
@@ -71,11 +73,13 @@ LossesTable(const std::vector<study::Choice>& choices, const study::AdviceQuesti
                                     : std::vector<study::LossFigures>())
         {
             const bool stop = !loss.takes.empty();
+            const auto kubernetes = study::KubernetesOutage(choice, loss);
             rows.push_back({name,
                             loss.site,
                             stop ? "stop: it has " + loss.takes : "continue",
                             stop ? "-" : FixedNumber(loss.Pause(), 1),
                             stop ? "-" : FixedNumber(loss.LongestPause(), 1),
+                            kubernetes ? FixedNumber(*kubernetes, 0) : "-",
                             stop ? "-" : LatencyAfter(loss)});
             name = "";
         }

@@ -342,7 +342,9 @@ AdviceRemarks(const std::vector<study::Choice>& choices, const study::AdviceQues
 {
     Precondition(!choices.empty() && choices.front().failure.empty(), "there is a best choice");
     const auto& best = choices.front();
-    return RecoverySteps(best, question) + NewClusterRecovery(best) + Ties(choices, question) +
+    const auto kubernetes = KubernetesRemark(best, question.unit);
+    return RecoverySteps(best, question) + NewClusterRecovery(best) +
+           (kubernetes.empty() ? "" : kubernetes + "\n") + Ties(choices, question) +
            ApiServersText(best, question) + FreeText(best) + LeaderText(best) + TimersText(best);
 }
 

@@ -2,6 +2,7 @@
 #include "analysis/report/advice/verdicts.h"
 
 #include "analysis/output/text.h"
+#include "analysis/study/advise/kubernetes-outage.h"
 
 namespace etcdlab::report
 {
@@ -105,6 +106,40 @@ LongestPathText(const study::TimerFacts& timers)
     return timers.between.empty()
                ? "a single member"
                : "an RTT of " + TripInWords(timers.longestRtt) + " between " + timers.between;
+}
+
+std::string
+KubernetesRemark(const study::Choice& choice, const std::string& unit)
+{
+    const auto outageOf = [&choice](const study::LossFigures& loss) {
+        return study::KubernetesOutage(choice, loss).value_or(0);
+    };
+    double longest = 0;
+    for (const auto& loss : choice.losses)
+    {
+        longest = std::max(longest, outageOf(loss));
+    }
+    if (longest < ToSeconds(kube::LeaderElectionConfig().Timers().leaseDuration))
+    {
+        return "";
+    }
+    const auto isLong = [&](const study::LossFigures& loss) {
+        constexpr double ALIKE = 0.85;
+        return outageOf(loss) >= ALIKE * longest;
+    };
+    const auto lost = std::ranges::all_of(choice.losses, isLong)
+                          ? "a " + unit
+                          : output::Join(choice.losses, " or ", [&](const auto& loss) {
+                                return isLong(loss) ? loss.site : "";
+                            });
+    return fmt::format(
+        "Kubernetes works again about {} s after {} is lost. This estimate assumes kubeadm's "
+        "timers, and that standbys must take over from kube-controller-manager and "
+        "kube-scheduler.{} Pods on lost workers are replaced after about 6 minutes at the "
+        "earliest.",
+        FixedNumber(longest, 0),
+        lost,
+        choice.endpoints == "all" ? " With external etcd, it is only a rough estimate." : "");
 }
 
 std::string

@@ -30,6 +30,11 @@ bool AreDefaults(const study::TimerFacts& timers);
 /// "an RTT of 42 ms between dc2 and witness", or "a single member".
 std::string LongestPathText(const study::TimerFacts& timers);
 
+/// When Kubernetes works again after the worst losses that writes survive, and what that assumes.
+/// Empty if none of them has an estimate that includes a change of lease holders.
+/// @param unit see AdviceQuestion
+std::string KubernetesRemark(const study::Choice& choice, const std::string& unit);
+
 /// A sentence on how to write again if a site never comes back. @param loss one that stops writes
 std::string RecoveryAdvice(const study::Choice& choice, const study::LossFigures& loss);
 

@@ -39,11 +39,10 @@ struct LossFigures
     std::string takes = {};
     /// The longest time that an API server elsewhere had no write answered, by simulated loss.
     std::vector<double> pauses = {};
-    std::vector<double> means = {}; //!< latency of the writes after that, ms
-    std::vector<LeaderFigures> leaders = {}; //!< those that may lead then, by formula
-    bool takesQuorum = false;                //!< Whether too few members are left.
-    /// How long API servers elsewhere keep sending requests to a member there; 0 if they use none.
-    Duration stall{0};
+    std::vector<double> means = {};              //!< latency of the writes after that, ms
+    std::vector<LeaderFigures> leaders = {};     //!< those that may lead then, by formula
+    bool takesQuorum = false;                    //!< Whether too few members are left.
+    std::optional<Duration> stall = Duration{0}; //!< See StallAfterLoss.
 
     double Pause() const; //!< the mean of `pauses`
     double LongestPause() const;
@@ -96,7 +95,7 @@ struct Choice
     std::vector<std::string> freeOfCharge; //!< "disks", "processors": what took no time
     std::string endpoints = {};            //!< whom API servers use: see Scenario::Endpoints
     std::string failure;                   //!< why there is no result; empty: there is one
-    bool violated = false; //!< whether the reason is a broken promise of Raft or etcd
+    bool violated = false;             //!< whether the reason is a broken promise of Raft or etcd
     bool simulated = false;            //!< false: all figures are those of the formula
     std::vector<SiteFacts> sites = {}; //!< in the order of the members
     std::vector<SiteTrip> trips = {};

@@ -93,13 +93,22 @@ TakenWith(const Scenario& scenario, const std::string& site)
     return taken;
 }
 
-Duration
+std::optional<Duration>
 StallAfterLoss(const Scenario& scenario, const std::string& site)
 {
+    if (scenario.Endpoints() == "local")
+    {
+        return Duration{0};
+    }
+    const auto& client = scenario.client;
+    if (scenario.Endpoints() != "all" || client.balancer.name != "round-robin" ||
+        client.KeepaliveTime() == Duration{0})
+    {
+        return std::nullopt;
+    }
     const auto& members = scenario.topology.members;
     const bool hasMember = CountOutside(scenario, members, site) < members.size();
-    return hasMember && scenario.Endpoints() == "all" ? scenario.client.keepaliveTimeout
-                                                      : Duration{0};
+    return hasMember ? client.keepaliveTimeout : Duration{0};
 }
 
 std::vector<PossibleLeader>

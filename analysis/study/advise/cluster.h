@@ -41,9 +41,9 @@ bool TakesQuorum(const Scenario& scenario, const std::string& site);
 /// Empty: writes go on.
 std::string TakenWith(const Scenario& scenario, const std::string& site);
 
-/// API servers that use all members keep a lost one until a request to it has gone unacknowledged
-/// for gRPC's keepalive timeout (TCP_USER_TIMEOUT). @return that time, or 0
-Duration StallAfterLoss(const Scenario& scenario, const std::string& site);
+/// How long API servers elsewhere keep sending requests to a lost site's members. With round robin,
+/// that is gRPC's keepalive timeout (TCP_USER_TIMEOUT). Empty for clients that Kubernetes lacks.
+std::optional<Duration> StallAfterLoss(const Scenario& scenario, const std::string& site);
 
 /// A member that may lead, and how many members its site has.
 struct PossibleLeader

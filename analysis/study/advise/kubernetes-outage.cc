@@ -8,17 +8,18 @@ Duration
 KubernetesOutage(const ControlPlaneLoss& loss, const kube::LeaseTimers& timers)
 {
     const auto apiOutage = std::max(loss.etcdOutage, loss.stall);
-    if (!loss.takesLeases && loss.etcdOutage <= timers.renewDeadline)
+    if (!loss.takesLeases && apiOutage < timers.renewDeadline)
     {
         return apiOutage;
     }
-    return std::max(apiOutage, timers.leaseDuration + timers.retryPeriod + loss.etcdOutage * 3 / 4);
+    const auto delay = std::max(loss.etcdOutage * 3 / 4, loss.stall);
+    return std::max(apiOutage, timers.leaseDuration + timers.retryPeriod + delay);
 }
 
 std::optional<double>
 KubernetesOutage(const Choice& choice, const LossFigures& loss)
 {
-    if (!loss.takes.empty() || loss.pauses.empty())
+    if (!loss.takes.empty() || loss.pauses.empty() || !loss.stall)
     {
         return std::nullopt;
     }
@@ -29,7 +30,7 @@ KubernetesOutage(const Choice& choice, const LossFigures& loss)
     for (const double pause : loss.pauses)
     {
         const auto outage = std::chrono::round<Duration>(std::chrono::duration<double>(pause));
-        sum += KubernetesOutage({outage, takesLeases, loss.stall},
+        sum += KubernetesOutage({outage, takesLeases, *loss.stall},
                                 kube::LeaderElectionConfig().Timers());
     }
     return ToSeconds(sum) / static_cast<double>(loss.pauses.size());

@@ -5,6 +5,7 @@
 #include "analysis/study/advise/advice.h"
 #include "analysis/study/advise/advise.h"
 #include "analysis/study/advise/choice-trials.h"
+#include "analysis/study/advise/kubernetes-outage.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/errors.h"
 #include "test/analysis/printed.h"
@@ -205,6 +206,35 @@ TEST(Advice, IsDataToo)
     EXPECT_EQ(json["choices"][0]["losses"]["a"]["takes"], "2 of 3 members");
     EXPECT_EQ(json["choices"][0]["losses"]["b"]["pause_s"], 0.5);
     EXPECT_EQ(json["choices"][0]["losses"]["b"]["longest_pause_s"], 0.6);
+}
+
+TEST(KubernetesOutage, IsATakeoverIfTheLeasesAreLost)
+{
+    const kube::LeaseTimers kubeadm{15s, 10s, 2s};
+    EXPECT_EQ(KubernetesOutage({2s, true}, kubeadm), 18500ms);
+    EXPECT_EQ(KubernetesOutage({2s, true}, {137s, 107s, 26s}), 164500ms);
+    EXPECT_EQ(KubernetesOutage({2s, true, 10s}, kubeadm), 27s);
+    EXPECT_EQ(KubernetesOutage({100s, true}, kubeadm), 100s);
+    EXPECT_EQ(KubernetesOutage({2s, false}, kubeadm), 2s);
+    EXPECT_EQ(KubernetesOutage({2s, false, 5s}, kubeadm), 5s);
+    EXPECT_EQ(KubernetesOutage({12s, false}, kubeadm), 26s) << "the holders exit";
+}
+
+TEST(KubernetesOutage, IsReportedOnlyForLossesThatHaveAnEstimate)
+{
+    auto choice = MakeChoice("a, b", {3});
+    choice.sites[0].apiServers = {"e1"};
+    const auto json = [&choice] { return report::AdviceJson({choice}, {})["choices"][0]; };
+    EXPECT_EQ(json()["losses"]["a"]["kubernetes_outage_s"], 18.125); // 15 + 2 + 3/4 of 1.5
+    EXPECT_EQ(json()["losses"]["b"]["kubernetes_outage_s"], 0.5);
+    EXPECT_TRUE(json()
+                    .value("kubernetes", "")
+                    .starts_with("Kubernetes works again about 18 s after a is lost."));
+    choice.losses[0].takes = "2 of 3 members";
+    choice.losses[1].stall.reset();
+    EXPECT_FALSE(json().contains("kubernetes"));
+    EXPECT_FALSE(json()["losses"]["a"].contains("kubernetes_outage_s"));
+    EXPECT_FALSE(json()["losses"]["b"].contains("kubernetes_outage_s"));
 }
 
 TEST(AdvicePlan, HasTheChoicesOfASweepAndNothingElse)

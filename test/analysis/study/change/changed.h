@@ -56,6 +56,6 @@ inline constexpr const char* WORKERS_SCENARIO = R"({
   "kubernetes": {"leader_election": {"holder": "e1"}},
   "faults": [{"at": "1s", "type": "site-loss", "target": "edge"},
     {"at": "2s", "type": "power-off", "target": "fra-workers"},
-    {"at": "3s", "type": "reboot", "target": "e2"}]})";
+    {"at": "3s", "type": "reboot", "target": "e2", "for": "60s"}]})";
 
 } // namespace etcdlab

@@ -100,8 +100,10 @@ export const actionsFor = (
   mayChange: string[] = [],
 ): Action[] => {
   const { cluster } = run;
-  const needed = (member && membersOf(cluster).length === 1) || (api && clientsOf(cluster).length === 1) ||
- (workers !== undefined && cluster.nodes.filter((node) => node.workers !== undefined).length === 1);
+  const needed =
+    (member && membersOf(cluster).length === 1) ||
+    (api && clientsOf(cluster).length === 1) ||
+    (workers !== undefined && cluster.nodes.filter((node) => node.workers !== undefined).length === 1);
   const remove: Action = ["Remove", "Removes it from the whole run.", { do: "remove", node: name }];
   return [
     ...(member ? ofMember(run, name, now, mayChange.includes("leader")) : []),

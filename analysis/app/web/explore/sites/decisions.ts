@@ -10,6 +10,7 @@ import { state, watch } from "../core/state";
 import { ms, seconds } from "../../shared/story/words";
 import type { Advice, AdviceQuestion, Choice, Site } from "../../shared/run/advice";
 import { byCost, choicesOf, chosen, powerCutOf, sitesAt } from "./placement";
+import { kubernetesAfter } from "./sentences";
 
 export interface Placed {
   advice: Advice;
@@ -105,7 +106,8 @@ export class Decisions {
     if (cut) this.player.playPart(cut.start - 500, Math.min(cut.end - 100, (cut.answered ?? cut.start) + 2000));
   }
 
-  itemsFor({ choice }: Placed, { name, members, api_servers }: Site): Item[] {
+  itemsFor({ choice }: Placed, site: Site): Item[] {
+    const { name, members, api_servers } = site;
     const { writes_go_on, pause_s, longest_pause_s = 0 } = choice.losses[name];
     const outcome = !writes_go_on
       ? "Writes stop until power is restored."
@@ -116,13 +118,17 @@ export class Decisions {
           : "Causes a failover.";
     const cut = this.cutSite();
     const others = choice.sites
-      .filter((site) => site.name !== name)
-      .flatMap((site) => site.api_servers.map(() => site.name));
+      .filter((other) => other.name !== name)
+      .flatMap((other) => other.api_servers.map(() => other.name));
     const mayLead = members.length > 0 && this.leader() !== name && !cut;
     const items: (Item | false)[] = [
       this.isCut(name)
         ? ["Restore power", "The site restarts and catches up.", () => this.switchPower(name)]
-        : ["Cut power", cut ? `Starts a new run in which ${cut} has power.` : outcome, () => this.switchPower(name)],
+        : [
+            "Cut power",
+            cut ? `Starts a new run in which ${cut} has power.` : outcome + kubernetesAfter(choice, site),
+            () => this.switchPower(name),
+          ],
       mayLead && [
         "Make leader",
         `Mean write latency becomes ${ms(choice.leaders[name].mean_ms)}.`,

@@ -2,8 +2,10 @@
 // The headline of a placement, and the narration of a power cut.
 import type { Run } from "../../shared/run/run";
 import { capital, count, list, ms, seconds } from "../../shared/story/words";
-import type { Advice, Choice, Leader } from "../../shared/run/advice";
+import type { Advice, Choice, Leader, Site } from "../../shared/run/advice";
 import { byCost, type PowerCut, powerCutOf, sitesAt } from "./placement";
+
+const LEASE_SECONDS = 15; // kubeadm's lease duration
 
 export type Said = [headline: string, why: string, says: string];
 
@@ -63,6 +65,15 @@ export const ofPlacement = (advice: Advice, choice: Choice): [headline: string, 
   return [`Placing them in ${names} is ${choice.as_good ? "equally good" : worse}.`, why];
 };
 
+/** A sentence with a leading space, or nothing. A site without an API server holds no lease. */
+export const kubernetesAfter = ({ losses }: Choice, { name, api_servers }: Site): string => {
+  const outage = losses[name].kubernetes_outage_s;
+  if (outage === undefined || (api_servers.length === 0 && outage < LEASE_SECONDS)) return "";
+  const assumed =
+    api_servers.length > 0 ? `If ${name} held the leader-election leases` : "If a leader-election lease expires";
+  return ` ${assumed}, Kubernetes works again after about ${seconds(1000 * outage, 0)}.`;
+};
+
 const failures = ({ history }: Run, { site, start, end }: PowerCut): string => {
   const others = history.requests.filter(
     (request) => !site.api_servers.includes(request.client) && request.start >= start && request.start < end,
@@ -100,13 +111,13 @@ const withoutPower = (run: Run, choice: Choice, cut: PowerCut, t: number): Said 
       `${gone}. ${leader ? `A member in ${leader.name} has just been elected.` : "There is no leader, so no write succeeds."}`,
     ];
   }
-  const cost = compared(mean, before);
+  const [cost, kubernetes] = [compared(mean, before), kubernetesAfter(choice, cut.site)];
   const [usual, most] = [loss.pause_s, loss.longest_pause_s].map((pause) => pause && seconds(1000 * pause));
   if (answered === undefined) {
     const led = usual && cut.site.members.length > 0 ? `With the leader there, the mean outage would be ${usual}.` : "";
     return [
       "Writes continue.",
-      `The leader was not in ${name}, so no election is needed. ${failures(run, cut) || led}`,
+      `The leader was not in ${name}, so no election is needed. ${failures(run, cut) || led}${kubernetes}`,
       `${gone}. The leader is still in ${leader.name}. ${cost}`,
     ];
   }
@@ -115,7 +126,7 @@ const withoutPower = (run: Run, choice: Choice, cut: PowerCut, t: number): Said 
     .reverse();
   return [
     `Writes resume after ${seconds(answered - start)}.`,
-    `${usual ? `In ten simulated losses, the mean outage was ${usual} and the longest ${most}. ` : ""}${failures(run, cut)}`,
+    `${usual ? `In ten simulated losses, the mean outage was ${usual} and the longest ${most}. ` : ""}${failures(run, cut)}${kubernetes}`,
     `The new leader is in ${leader.name}. ${cost}${other ? ` With the leader in ${other[0]}, it would be ${ms(other[1])}.` : ""}`,
   ];
 };

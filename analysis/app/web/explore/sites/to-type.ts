@@ -26,8 +26,8 @@ const code = (text: string) =>
 
 const lossRows = ({ sites, losses }: Choice): string[][] =>
   sites.map(({ name }) => {
-    const { writes_go_on, pause_s, longest_pause_s, leaders } = losses[name];
-    if (!writes_go_on) return [name, "until it is restored", "–", "–"];
+    const { writes_go_on, pause_s, longest_pause_s, kubernetes_outage_s, leaders } = losses[name];
+    if (!writes_go_on) return [name, "until it is restored", "–", "–", "–"];
     const costs = byCost(leaders).map(([site, cost]) => [site, ms(cost)]);
     const then = costs.every(([, cost]) => cost === costs[0][1])
       ? costs[0][1]
@@ -35,6 +35,7 @@ const lossRows = ({ sites, losses }: Choice): string[][] =>
     return [
       name,
       ...[pause_s, longest_pause_s].map((pause) => (pause === undefined ? "…" : seconds(1000 * pause))),
+      kubernetes_outage_s === undefined ? (pause_s === undefined ? "…" : "–") : seconds(1000 * kubernetes_outage_s, 0),
       then,
     ];
   });
@@ -43,7 +44,10 @@ const cellsOf = ({ rows }: HTMLTableElement) =>
   [...rows].map(({ cells }) => [...cells].map(({ textContent }) => textContent));
 
 const losses = (choice: Choice) => {
-  const [head, rows] = [["Lost site", "Mean outage", "Longest", "Write latency afterwards"], lossRows(choice)];
+  const [head, rows] = [
+    ["Lost site", "Mean outage", "Longest", "Kubernetes works after", "Write latency afterwards"],
+    lossRows(choice),
+  ];
   return html(
     "div",
     {},
@@ -57,6 +61,7 @@ const losses = (choice: Choice) => {
         html("tr", {}, html("th", { scope: "row" }, name), ...cells.map((cell) => html("td", {}, cell))),
       ),
     ),
+    html("p", { id: "kubernetes", hidden: !choice.kubernetes }, choice.kubernetes ?? ""),
     html(
       "div",
       { class: "buttons" },

@@ -24,6 +24,7 @@ export interface Loss {
   leaders?: Record<string, Leader>; // if they do: those that may lead then
   pause_s?: number; // once it is simulated, with the leader in it
   longest_pause_s?: number;
+  kubernetes_outage_s?: number; // an estimate, once it is simulated
 }
 
 export interface Site {
@@ -42,6 +43,7 @@ export interface Choice {
   mean_ms: number;
   leaders: Record<string, Leader>;
   losses: Record<string, Loss>; // of each of its sites
+  kubernetes?: string; // when it works again after a loss, and what that assumes
   as_good: boolean; // as the best; so is the best itself
   reason: string; // a few words: "best", "as good", "milan is 9.8 ms from the next", "dc2 must not die"
   limits: { between: [string, string]; says: string }[]; // published ones that it is beyond

@@ -268,7 +268,7 @@ test("nodes lose power and reboot in a cluster with workers", async () => {
     kubernetes: { duration: "8s" },
     faults: [
       { at: "1s", type: "power-off", target: "e1", for: "2s" },
-      { at: "5s", type: "reboot", target: "e2" },
+      { at: "5s", type: "reboot", target: "e2", for: "60s" },
     ],
   };
   const run = await runOf([], JSON.stringify(scenario));
