@@ -130,7 +130,11 @@ const boxView = (node: ClusterNode, cluster: Cluster, element: HTMLElement): Nod
       svg("rect", { class: "body", x: 4, y: 12, width: 72, height: 56, rx: api ? 9 : 24 }),
     ),
     only || workers !== undefined
-      ? html("b", { class: "long" }, only ? "API server" : `${workers} ${workers === 1 ? "worker" : "workers"}`)
+      ? html(
+          "b",
+          { class: only ? "long" : "longer" },
+          only ? "API server" : `${workers} ${workers === 1 ? "worker" : "workers"}`,
+        )
       : nameplate(name, cluster),
     " ",
     api && proxy ? html("i", {}, "proxy") : "",
