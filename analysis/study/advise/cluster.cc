@@ -93,6 +93,24 @@ TakenWith(const Scenario& scenario, const std::string& site)
     return taken;
 }
 
+std::optional<Duration>
+StallAfterLoss(const Scenario& scenario, const std::string& site)
+{
+    if (scenario.Endpoints() == "local")
+    {
+        return Duration{0};
+    }
+    const auto& client = scenario.client;
+    if (scenario.Endpoints() != "all" || client.balancer.name != "round-robin" ||
+        client.KeepaliveTime() == Duration{0})
+    {
+        return std::nullopt;
+    }
+    const auto& members = scenario.topology.members;
+    const bool hasMember = CountOutside(scenario, members, site) < members.size();
+    return hasMember ? client.keepaliveTimeout : Duration{0};
+}
+
 std::vector<PossibleLeader>
 PossibleLeaders(const Scenario& scenario)
 {
