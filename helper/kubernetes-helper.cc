@@ -141,7 +141,7 @@ KubernetesHelper::ConfigOfCluster(const std::vector<std::string>& controlPlane) 
     cluster.controllerManager = config.components;
     cluster.serviceAccountCredentials = config.serviceAccountCredentials;
     cluster.leaderElection = LockOf(config);
-    cluster.timers = config.leaderElection.Timers();
+    cluster.election = config.leaderElection;
     cluster.controlPlane.clear();
     for (const auto& node : controlPlane)
     {
@@ -295,7 +295,24 @@ KubernetesHelper::StopNode(const std::string& node, bool withoutPower)
 void
 KubernetesHelper::SetRunning(const std::string& node, bool running)
 {
-    running ? StartApiServer(node) : StopApiServer(node);
+    // On SIGTERM, an API server first tries to remove its address from etcd, for up to 20 s
+    // (pkg/controlplane/controller/kubernetesservice). A local member is gone by then.
+    constexpr Duration SHUTDOWN_HOOK = std::chrono::seconds(20);
+    auto& shutdown = m_shutdowns[node];
+    if (!running && m_unpowered[node] == 0 && m_scenario.Endpoints() == "local")
+    {
+        shutdown =
+            ns3::Simulator::Schedule(ToTime(SHUTDOWN_HOOK), [this, node] { StopApiServer(node); });
+    }
+    else if (!running || !shutdown.IsExpired())
+    {
+        shutdown.Cancel();
+        StopApiServer(node);
+    }
+    if (running)
+    {
+        StartApiServer(node);
+    }
     const auto site = m_scenario.topology.SiteOf(node);
     if (m_scenario.topology.workers.contains(site) && node == WorkersNode(site))
     {

@@ -114,12 +114,13 @@ class KubernetesHelper
     std::vector<std::string> m_nodes; //!< of the API servers
     const Wan* m_wan = nullptr;       //!< null in an ns-3 program
     std::function<std::string()> m_leader = [] { return ""; };
-    std::unique_ptr<kube::LoadBalancer> m_balancer; //!< null with one API server
-    std::size_t m_connections = 1;                  //!< made to API servers in turn
-    std::map<std::string, int> m_stoppedServers;    //!< by how many faults
-    std::map<std::string, int> m_stoppedNodes;      //!< likewise
-    std::map<std::string, int> m_unpowered;         //!< likewise
-    std::vector<Duration> m_cpuBefore;              //!< each API server's, at the begin
+    std::unique_ptr<kube::LoadBalancer> m_balancer;  //!< null with one API server
+    std::size_t m_connections = 1;                   //!< made to API servers in turn
+    std::map<std::string, int> m_stoppedServers;     //!< by how many faults
+    std::map<std::string, int> m_stoppedNodes;       //!< likewise
+    std::map<std::string, int> m_unpowered;          //!< likewise
+    std::map<std::string, ns3::EventId> m_shutdowns; //!< when each API server finishes its own
+    std::vector<Duration> m_cpuBefore;               //!< each API server's, at the begin
     ns3::Ptr<RandomStream> m_random;
     std::unique_ptr<kube::Cluster> m_cluster;
     std::vector<std::unique_ptr<kube::ApiClient>> m_users; //!< one for each release

@@ -15,7 +15,7 @@ set(ETCDLAB_SLOW_TESTS
     # Exhaustive checks.
     */Labs.FitEachStudent/* */Labs.*/06_disks */Labs.*/10_large_objects */Labs.Wrong*/15_backup LabClass.ThirtyStudentsInAnExam
     */Labs.WrongAnswers*/08_quorum */Labs.WrongAnswers*/12_five_cities */Labs.WrongAnswers*/14_clients_that_know
-    Schema.AgreesWithTheReader*
+    Schema.AgreesWithTheReader* Workers.FiveThousand*
     # Whole Helm installs beyond the first.
     Install.SameWork* Install.ACrash* ReportProgram.ShowsTheThesis*)
 
@@ -26,7 +26,7 @@ set(ETCDLAB_TOO_SLOW_TO_SANITIZE
     *RoughWorlds.*/1 *RoughWorlds.*/2 *RoughWorlds.*/3 Further/RandomNetworks.*
     Schema.AgreesWithTheReader* ReportProgram.ShowsTheThesis* RealPrometheus.ServesTheThesis*
     *ReferenceFigures.* Figures.TheLinkBetweenTheFollowersChangesNothing Program.FitFindsDelaysAndProxyCost
-    SweepProgram.SensitivityFinds* SweepPlans.LeaderOrProxy* */Labs.*
+    SweepProgram.SensitivityFinds* SweepPlans.LeaderOrProxy* Workers.FiveThousand* */Labs.*
     Documentation.WhatIsShownAsFilesWorks
     Fault.GracefulStopCutsOff* Fault.GracefulStopThatDrains* Crash.NothingAcknowledgedIsLostWhenAllMembersDieAtOnce
     Install.SameWork* Install.ACrash* Install.TheFitted* Install.Todays* Slurm.* Installed.*)

@@ -41,12 +41,12 @@ CheckWorkers(const Scenario& scenario, const Document& document)
 
 /// As in client-go's NewLeaderElector.
 void
-CheckLeaderElection(const Scenario& scenario,
-                    const kube::LeaderElectionConfig& config,
-                    const Document& document)
+CheckLeaseTimers(const kube::LeaderElectionConfig& config,
+                 bool ofScheduler,
+                 const Document& document)
 {
     const std::string at = "/kubernetes/leader_election/";
-    const auto [duration, deadline, period] = config.Timers();
+    const auto [duration, deadline, period] = config.Timers(ofScheduler);
     if (duration <= deadline)
     {
         document.Fail(at + (config.renewDeadline ? "renew_deadline" : "lease_duration"),
@@ -58,11 +58,6 @@ CheckLeaderElection(const Scenario& scenario,
         document.Fail(at + (config.retryPeriod ? "retry_period" : "renew_deadline"),
                       "Kubernetes requires a renew deadline (" + Format(deadline) +
                           ") above 1.2 times the retry period (" + Format(period) + ")");
-    }
-    if (const auto nodes = scenario.ClientNodes();
-        !config.holder.empty() && !Contains(nodes, config.holder))
-    {
-        document.Fail(at + "holder", Unknown("API server", config.holder, nodes));
     }
 }
 
@@ -77,7 +72,13 @@ CheckKubernetes(const Scenario& scenario, const Document& document)
         return;
     }
     const auto& config = *scenario.kubernetes;
-    CheckLeaderElection(scenario, config.leaderElection, document);
+    CheckLeaseTimers(config.leaderElection, false, document);
+    CheckLeaseTimers(config.leaderElection, true, document);
+    const auto& holder = config.leaderElection.holder;
+    if (const auto nodes = scenario.ClientNodes(); !holder.empty() && !Contains(nodes, holder))
+    {
+        document.Fail("/kubernetes/leader_election/holder", Unknown("API server", holder, nodes));
+    }
     const auto room = scenario.Workers() * static_cast<std::uint64_t>(kube::NodeBody().pods);
     if (config.pods > room)
     {

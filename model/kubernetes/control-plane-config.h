@@ -33,13 +33,15 @@ struct LeaderElectionConfig
 
     auto operator<=>(const LeaderElectionConfig&) const = default;
 
-    LeaseTimers Timers() const
+    /// @param ofScheduler false: those of the controller manager
+    LeaseTimers Timers(bool ofScheduler = false) const
     {
         using namespace std::chrono_literals;
         // kubeadm and k3s keep component-base's RecommendedDefaultLeaderElectionConfiguration.
-        // OpenShift: library-go pkg/config/leaderelection, LeaderElectionDefaulting.
-        const auto usual =
-            preset == "openshift" ? LeaseTimers{137s, 107s, 26s} : LeaseTimers{15s, 10s, 2s};
+        // OpenShift: bindata/assets/config/defaultconfig.yaml of each component's operator.
+        const auto usual = preset != "openshift" ? LeaseTimers{15s, 10s, 2s}
+                           : ofScheduler         ? LeaseTimers{137s, 107s, 26s}
+                                                 : LeaseTimers{15s, 12s, 3s};
         return {leaseDuration.value_or(usual.leaseDuration),
                 renewDeadline.value_or(usual.renewDeadline),
                 retryPeriod.value_or(usual.retryPeriod)};
@@ -84,9 +86,11 @@ Describe(Visitor& v, LeaderElectionConfig& c)
     constexpr double HOUR = 3600e9;
     v.Field("preset",
             c.preset,
-            {.help = "Defaults for the three timers: 15s, 10s and 2s for kubeadm and k3s, and "
-                     "137s, 107s and 26s for openshift",
-             .source = "Kubernetes' defaults; OpenShift's library-go",
+            {.help =
+                 "Defaults for the three timers. kubeadm and k3s have 15s, 10s and 2s. openshift "
+                 "has 137s, 107s and 26s for the scheduler, and 15s, 12s and 3s for the "
+                 "controller manager",
+             .source = "Kubernetes' defaults; OpenShift's operators",
              .choices = {"kubeadm", "k3s", "openshift"}});
     v.Field("lease_duration",
             c.leaseDuration,

@@ -139,7 +139,11 @@ TEST(Standbys, UseTheTimersOfThePreset)
         RunThreeSites(R"({"at": "3s", "type": "power-off", "target": "e1"})",
                       {"kubernetes.leader_election.preset=openshift", "kubernetes.duration=260s"}));
     ASSERT_EQ(gaps.size(), 2U);
-    ExpectTakeover(gaps[0], 137, 26);
+    for (const auto& gap : gaps)
+    {
+        gap.component == kube::KUBE_SCHEDULER ? ExpectTakeover(gap, 137, 26)
+                                              : ExpectTakeover(gap, 15, 3);
+    }
 }
 
 TEST(Standbys, LongerTimersKeepTheLeasesOnASlowDisk)
@@ -163,14 +167,16 @@ TEST(Standbys, TimersThatKubernetesRefusesAreRefused)
     }
 }
 
-TEST(NodeFaults, ARebootClosesConnectionsAndTheNodeReturns)
+TEST(NodeFaults, ARebootTransfersEtcdsLeadershipAndTheNodeReturns)
 {
     const auto run =
         RunThreeSites(R"({"at": "3s", "type": "reboot", "target": "leader", "for": "15s"})");
     const auto seen = AvailabilityIn(run);
     EXPECT_LT(run.summary.facts.outcomes.value_or(Outcomes()).leaderless, 200ms);
     ASSERT_EQ(seen.history.markedDown.size(), 1U);
-    EXPECT_NEAR(ToSeconds(seen.history.markedDown[0].start), 3 + 5, 1); // Checks fail at once.
+    EXPECT_NEAR(ToSeconds(seen.history.markedDown[0].start),
+                3 + 11.5,
+                1.6); // /readyz fails after 2 to 3 s, and three checks follow
     EXPECT_GT(seen.history.markedDown[0].end, 18s);
     ASSERT_EQ(GapsIn(run).size(), 2U);
 }

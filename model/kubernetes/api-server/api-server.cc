@@ -210,6 +210,12 @@ ApiServer::IsReady() const
 }
 
 bool
+ApiServer::AcceptsConnections() const
+{
+    return m_process && m_process->listener;
+}
+
+bool
 ApiServer::PassesReadyz() const
 {
     return m_process && m_process->bootstrap->IsDone() && m_process->loops->EtcdResponds();
@@ -218,7 +224,7 @@ ApiServer::PassesReadyz() const
 bool
 ApiServer::Accept(ByteStreamPtr stream)
 {
-    if (!m_process || !m_process->listener)
+    if (!AcceptsConnections())
     {
         return false;
     }

@@ -99,6 +99,7 @@ class ApiServer : public ApiBackend
         return m_hasPower;
     }
 
+    bool AcceptsConnections() const override;
     bool PassesReadyz() const override;
     bool Accept(ByteStreamPtr stream) override;
     void Dial(const ns3::Ptr<ns3::Node>& from, Network::ConnectHandler connected) override;

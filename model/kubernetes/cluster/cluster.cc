@@ -159,7 +159,7 @@ Cluster::StartComponent(const std::string& name)
     }
     if (m_config.leaderElection)
     {
-        const auto& [duration, deadline, period] = m_config.timers;
+        const auto [duration, deadline, period] = m_config.election.Timers(name == KUBE_SCHEDULER);
         setup.election = {
             *m_config.leaderElection, "", "", m_version.readsLocks, duration, deadline, period};
     }

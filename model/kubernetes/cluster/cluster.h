@@ -33,7 +33,7 @@ struct ClusterConfig
     bool serviceAccountCredentials = true;
     Duration restartDelay =
         std::chrono::seconds(10); //!< after a component has lost its lead; assumed
-    LeaseTimers timers = LeaderElectionConfig().Timers();
+    LeaderElectionConfig election = {};
     /// The first one initially holds the leases.
     std::vector<ControlPlaneNode> controlPlane = {{"control-plane"}};
     std::map<std::string, std::uint64_t> sites =

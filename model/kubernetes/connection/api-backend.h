@@ -15,6 +15,8 @@ class ApiBackend
     /// Without power, its node neither accepts nor refuses connections.
     virtual bool HasPower() const = 0;
 
+    virtual bool AcceptsConnections() const = 0;
+
     /// Whether it has started, and its last check of etcd succeeded.
     virtual bool PassesReadyz() const = 0;
 

@@ -77,6 +77,13 @@ LoadBalancer::CheckHealth(std::size_t backend, Duration first)
         {
             co_await Sleep(std::min(m_config.checkInterval, LoadBalancerConfig::CONNECT_TIMEOUT));
         }
+        else if (!passes && server->AcceptsConnections() && (contrary > 0 || !m_up[backend]))
+        {
+            // The check waits for etcd. The first failure has already taken this long to show.
+            constexpr Duration ETCD_CHECK_TIMEOUT =
+                std::chrono::seconds(2); // --etcd-readycheck-timeout
+            co_await Sleep(ETCD_CHECK_TIMEOUT);
+        }
         contrary = passes == m_up[backend] ? 0 : contrary + 1;
         if (contrary == (passes ? m_config.rise : m_config.fall))
         {
