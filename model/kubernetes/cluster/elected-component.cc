@@ -55,7 +55,8 @@ ElectedComponent::Start(const std::string& node)
     election.name = m_setup.name;
     // Each process has an identity of its own, so it waits for the lease of the one before it.
     election.identity = node + "_" + std::to_string(m_starts);
-    if (m_starts++ == 0) // Otherwise a fault would always meet the same phase of the renewals.
+    // Otherwise every takeover would begin at the same phase of the first holder's renewals.
+    if (m_starts++ == 0 && m_setup.nodes.size() > 1)
     {
         election.headStart = std::chrono::round<Duration>(election.retryPeriod * m_setup.random());
     }

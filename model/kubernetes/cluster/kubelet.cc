@@ -242,7 +242,7 @@ Kubelet::WatchNode()
         m_process->node.Start();
     }
     // In a cluster that has run for a while, the kubelets' reports are spread over their period.
-    auto reported = Now() - std::chrono::round<Duration>(config.statusReport * m_common.random());
+    auto reported = Now() - std::chrono::seconds(m_number - 1) % config.statusReport;
     while (true)
     {
         ApiResult read;
