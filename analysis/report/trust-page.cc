@@ -215,8 +215,9 @@ HowToMeasure(const Reference& reference)
     for (const auto& group : reference.groups)
     {
         const auto& run = group.figures.front().run;
-        reason = run.kind == "run" ? WhyNotEmulated(ReadScenarioFile(run.scenario, run.settings))
-                                   : "such trials can only be simulated";
+        reason = run.kind != "leader-loss"
+                     ? WhyNotEmulated(ReadScenarioFile(run.scenario, run.settings))
+                     : "such trials can only be simulated";
         if (reason.empty())
         {
             return "To measure it again with real etcd: `etcdlab trust --measure " +

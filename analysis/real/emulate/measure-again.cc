@@ -31,8 +31,9 @@ class Measurements
     /// Why an observation cannot be made here; empty: it can.
     std::string WhyNot(const Observation& what) const
     {
-        return what.kind == "run" ? WhyNotEmulated(Read(what))
-                                  : "observation \"" + what.kind + "\" can only be simulated";
+        return what.kind != "leader-loss"
+                   ? WhyNotEmulated(Read(what))
+                   : "observation \"" + what.kind + "\" can only be simulated";
     }
 
     const nlohmann::json& Real(const Observation& what)

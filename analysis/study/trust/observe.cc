@@ -24,6 +24,32 @@ using namespace std::chrono_literals;
 
 constexpr std::uint64_t ELECTION_SEEDS = 3;
 constexpr Duration ELECTION_TIME = 300s;
+constexpr std::uint64_t MEDIAN_SEEDS = 9;
+
+/// The median of each number that all these summaries have outside of lists. Their number is odd.
+nlohmann::json
+MedianOfEach(std::vector<nlohmann::json> all)
+{
+    if (std::ranges::all_of(all, &nlohmann::json::is_number))
+    {
+        std::sort(all.begin(), all.end());
+        return all[all.size() / 2];
+    }
+    nlohmann::json medians;
+    if (std::ranges::all_of(all, &nlohmann::json::is_object))
+    {
+        for (const auto& item : all.front().items())
+        {
+            std::vector<nlohmann::json> values;
+            for (const auto& each : all)
+            {
+                values.push_back(each.value(item.key(), nlohmann::json()));
+            }
+            medians[item.key()] = MedianOfEach(std::move(values));
+        }
+    }
+    return medians;
+}
 
 nlohmann::json
 InSeconds(std::vector<Duration> samples)
@@ -71,6 +97,17 @@ Observatory::Observe(const Observation& observation)
             return nlohmann::json(SummaryJson(MakeSummary(m_simulator.run(scenario))));
         });
     }
+    if (observation.kind == "median")
+    {
+        return m_medians.Get(Read(observation), [this](Scenario scenario) {
+            std::vector<nlohmann::json> summaries;
+            for (scenario.seed = 1; scenario.seed <= MEDIAN_SEEDS; ++scenario.seed)
+            {
+                summaries.emplace_back(SummaryJson(MakeSummary(m_simulator.run(scenario))));
+            }
+            return MedianOfEach(std::move(summaries));
+        });
+    }
     if (observation.kind == "leader-loss")
     {
         return m_failovers.Get(Read(observation), [this](const Scenario& scenario) {
@@ -86,7 +123,7 @@ Observatory::Observe(const Observation& observation)
         });
     }
     throw std::invalid_argument("unknown observation \"" + observation.kind +
-                                "\": expected leader-loss or run");
+                                "\": expected leader-loss, median or run");
 }
 
 const std::vector<LeaderLoss>&

@@ -25,6 +25,7 @@ class Observatory
     /**
      * Returns, depending on the kind of observation:
      * - "run": summary.json of the scenario's run;
+     * - "median": the same with the median of each number over nine seeds;
      * - "leader-loss": {"to_leader_s", "to_write_s"}, each with min, p50 and max over the trials.
      *
      * @throws InputError, RunError, and std::invalid_argument for an unknown kind
@@ -45,6 +46,7 @@ class Observatory
     std::uint64_t m_trials;
     Simulator m_simulator;
     RunCache<nlohmann::json> m_summaries;
+    RunCache<nlohmann::json> m_medians;
     RunCache<std::vector<LeaderLoss>> m_losses;
     RunCache<nlohmann::json> m_failovers; //!< The statistics of m_losses.
 };
