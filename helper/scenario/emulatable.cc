@@ -48,7 +48,16 @@ WhyNoRealKubernetes(const Scenario& scenario)
     }
     return !resource.empty() ? "the profile's " + resource +
                                    " can only be simulated: expected configmaps and secrets"
+           : !scenario.topology.workers.empty()
+               ? "kubelets can only be simulated: expected no topology.workers"
            : config.nodes > 0 ? "kubelets can only be simulated: expected kubernetes.nodes 0"
+           : config.pods > 0  ? "pods can only be simulated: expected kubernetes.pods 0"
+           : config.apiServer.separateEvents
+               ? "a second etcd cluster for events can only be simulated: expected "
+                 "kubernetes.api_server.separate_events false"
+           : config.loadBalancer.IsVirtualIp() && scenario.ClientNodes().size() > 1
+               ? "a virtual IP can only be simulated: expected kubernetes.load_balancer.type "
+                 "\"health-checks\""
            : scenario.client.balancer.name != "round-robin"
                ? "a real API server always uses round robin: expected client.balancer "
                  "\"round-robin\""
@@ -112,12 +121,10 @@ WhyNotEmulated(const Scenario& scenario, bool apiServer)
     {
         faults.push_back(fault.type.name);
     }
-    // A site without power would take its clients along.
     static const std::vector<std::string> simulated = {"clock-drift",
                                                        "slow-disk",
                                                        "stuck-disk",
                                                        "full-disk",
-                                                       "site-loss",
                                                        "restart-api-server",
                                                        "upgrade",
                                                        "save-snapshot",
@@ -128,6 +135,13 @@ WhyNotEmulated(const Scenario& scenario, bool apiServer)
         if (Contains(simulated, fault))
         {
             return "the fault " + fault + " can only be simulated";
+        }
+        // The gRPC clients run on the nodes, and cannot be stopped and started again.
+        if (!scenario.kubernetes && Contains({"power-off", "reboot", "site-loss"}, fault))
+        {
+            return "the fault " + fault +
+                   " can only be simulated, unless `emulate --kube-apiserver` specifies a real API "
+                   "server";
         }
     }
     return "";

@@ -7,9 +7,9 @@ target_compile_definitions(etcdlab-test-integration PRIVATE ETCDLAB_PROGRAM="${p
 add_dependencies(etcdlab-test-integration etcdlab)
 
 # Emulations run alone, because other work delays their packets.
-etcdlab_discover(etcdlab-test-integration integration EXCEPT Emulation.* Slurm.*)
-etcdlab_discover(etcdlab-test-integration integration ONLY Emulation.* EXCEPT *RealApiServer* PROPERTIES RUN_SERIAL ON)
-etcdlab_discover(etcdlab-test-integration kubernetes ONLY *RealApiServer* PROPERTIES RUN_SERIAL ON)
+etcdlab_discover(etcdlab-test-integration integration EXCEPT Emulation.* RealApiServer.* Slurm.*)
+etcdlab_discover(etcdlab-test-integration integration ONLY Emulation.* PROPERTIES RUN_SERIAL ON)
+etcdlab_discover(etcdlab-test-integration kubernetes ONLY RealApiServer.* PROPERTIES RUN_SERIAL ON)
 etcdlab_discover(etcdlab-test-integration slurm ONLY Slurm.* PROPERTIES RESOURCE_LOCK slurm-ports)
 etcdlab_script_test(TypedLines kubernetes ${CMAKE_CURRENT_SOURCE_DIR}/typed-lines.sh ${program})
 

@@ -141,15 +141,60 @@ TEST_F(Emulation, ARealBulkFlowFillsASharedLine)
     EXPECT_GT(summary.facts.lines.at("fra->ams").traffic.at("background").utilization, 0.7);
 }
 
-TEST_F(Emulation, ARealApiServerAsksEtcdWhatTheSimulatedOneDoes)
+/// The file "programs" names the directory of Kubernetes' programs.
+class RealApiServer : public Emulation
 {
-    const auto installed =
-        Shell("'" ETCDLAB_SOURCE_DIR "/test/integration/kubernetes-programs.sh' >programs 2>why");
-    if (installed == 77) // the script's exit code where there is no micromamba
+  protected:
+    void SetUp() override
     {
-        GTEST_SKIP() << Contents(m_directory / "why");
+        Emulation::SetUp();
+        if (IsSkipped())
+        {
+            return;
+        }
+        const auto installed = Shell("'" ETCDLAB_SOURCE_DIR
+                                     "/test/integration/kubernetes-programs.sh' >programs 2>why");
+        if (installed == 77) // the script's exit code where there is no micromamba
+        {
+            GTEST_SKIP() << Contents(m_directory / "why");
+        }
+        ASSERT_EQ(installed, 0) << Contents(m_directory / "why");
     }
-    ASSERT_EQ(installed, 0) << Contents(m_directory / "why");
+};
+
+// With these timers, a standby takes over 4 - 0.5 to 4 + 2 * 1.1 s after the holder's last renewal.
+// An etcd failover and a busy machine can add to that.
+TEST_F(RealApiServer, StandbysTakeOverFromANodeWithoutPower)
+{
+    Write("s.json",
+          R"({"topology": {"type": "stacked"}, "default_link": {"rtt": "1ms"}, "leader": "e1",
+        "kubernetes": {"nodes": 0, "settle": "8s", "duration": "35s", "leader_election":
+                       {"lease_duration": "4s", "renew_deadline": "3s", "retry_period": "500ms"}},
+        "faults": [{"type": "power-off", "target": "e2", "at": "1s", "for": "12s"}]})");
+    const auto run = Run("emulate s.json --kube-apiserver \"$(cat programs)/kube-apiserver\" "
+                         "--tries 1 --out out --disk " +
+                         Disk());
+    ASSERT_EQ(run.code, 0) << run.err;
+    const auto summary = ReadSummary(m_directory / "out");
+    const auto kubernetes = summary.kubernetes.value_or(KubernetesSummary{});
+    ASSERT_EQ(kubernetes.lostLocks.size(), 2U) << run.out;
+    for (const auto& gap : kubernetes.lostLocks)
+    {
+        EXPECT_EQ(gap.node, "e2");
+        EXPECT_TRUE(gap.successor == "e1" || gap.successor == "e3") << gap.successor;
+        EXPECT_GT(gap.end - gap.start, 3s);
+        EXPECT_LT(gap.end - gap.start, 12s);
+    }
+    // The load balancer needs three failed checks, and each takes 2 s after a pause of 2 s.
+    const auto api = kubernetes.availability.value_or(Availability{}).api.value_or(ApiOutages{});
+    EXPECT_GT(TotalLength(api.degraded), 8s);
+    EXPECT_LT(TotalLength(api.degraded), 20s);
+    EXPECT_LT(TotalLength(api.unavailable), 3s);
+    EXPECT_EQ(summary.facts.members.size(), 3U) << "e2 did not start again";
+}
+
+TEST_F(RealApiServer, AsksEtcdWhatTheSimulatedOneDoes)
+{
     for (const std::string scenario : {"baseline", "optimised"})
     {
         const auto run =
@@ -292,6 +337,10 @@ TEST_F(Emulation, SaysWhatItCannotDo)
     EXPECT_EQ(helm.code, 2);
     EXPECT_NE(helm.err.find("a Kubernetes cluster can only be simulated"), std::string::npos)
         << helm.err;
+    const auto power = Run("emulate seed --fault power-off:e1@1s");
+    EXPECT_EQ(power.code, 2);
+    EXPECT_NE(power.err.find("power-off can only be simulated, unless"), std::string::npos)
+        << power.err;
     const auto program = Run("emulate seed --kube-apiserver ./missing");
     EXPECT_EQ(program.code, 2);
     EXPECT_NE(program.err.find("--kube-apiserver: expected the program kube-apiserver"),
@@ -300,7 +349,9 @@ TEST_F(Emulation, SaysWhatItCannotDo)
     fs::permissions(Write("api", "#!/bin/sh\necho Kubernetes v1.34.3"), fs::perms::owner_all);
     for (const auto& [scenario, reason] :
          {std::pair("idle-cluster", "kubelets can only be simulated"),
-          {"many-pods", "the profile's pods can only be simulated"}})
+          {"many-pods", "the profile's pods can only be simulated"},
+          {"stacked --set kubernetes.load_balancer.type=virtual-ip", "a virtual IP can only be"},
+          {"stacked --set kubernetes.api_server.separate_events=true", "for events can only be"}})
     {
         const auto run = Run(std::string("emulate --kube-apiserver ./api ") + scenario);
         EXPECT_EQ(run.code, 2);

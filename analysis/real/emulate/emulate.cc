@@ -4,17 +4,18 @@
 #include "analysis/output/text.h"
 #include "analysis/real/emulate/emulated-result.h"
 #include "analysis/real/emulate/process-faults.h"
-#include "analysis/real/emulate/real-api-client.h"
 #include "analysis/real/emulate/real-bulk.h"
 #include "analysis/real/emulate/real-clients.h"
 #include "analysis/real/emulate/real-control-plane.h"
 #include "analysis/real/emulate/real-proxies.h"
+#include "analysis/real/emulate/real-releases.h"
 #include "analysis/real/emulate/stall-watch.h"
 #include "analysis/real/import/http-get.h"
 #include "analysis/run/link-traffic.h"
 #include "analysis/run/logged-faults.h"
 #include "helper/build-network.h"
 #include "helper/fault-injector.h"
+#include "helper/scenario/control-plane.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/file.h"
 #include "model/simulator/clock.h"
@@ -91,6 +92,16 @@ class Emulation
             m_hosts[name] = std::make_unique<Host>(name, address.str(), CongestionControl());
             m_wan.Attach(*m_hosts[name]);
             m_record.nodes[address.str()] = name;
+        }
+        if (scenario.kubernetes)
+        {
+            m_outside.emplace("clients", EmulatedWan::OUTSIDE_ADDRESS, CongestionControl());
+            m_wan.AttachOutside(*m_outside,
+                                scenario.ClientNodes(),
+                                scenario.kubernetes->apiServer.componentLatency);
+            m_controlPlane.emplace(
+                scenario, m_hosts, *m_outside, options.programs, options.directory);
+            m_releases.emplace(scenario, *m_outside);
         }
         m_conditions.emplace(m_wan, scenario.background, RealBulk(m_hosts));
         if (!scenario.faults.empty() || scenario.randomFaults)
@@ -227,27 +238,43 @@ class Emulation
     {
         const auto& config = *m_scenario.kubernetes;
         m_progress.Show("starting the API servers");
-        m_controlPlane.Start(m_cluster.Certificate());
+        m_controlPlane->Start(m_cluster.Certificate(),
+                              ControlPlaneNodes(m_scenario, m_cluster.Leader()));
         m_progress.Show("waiting for the cluster to settle for " + Format(config.settle));
         std::this_thread::sleep_for(config.settle);
-        m_controlPlane.CheckThatAllRun();
+        m_controlPlane->CheckThatAllRun();
         BeginWarmUp();
         auto stalls = BeginLoad();
-        const auto end = std::chrono::steady_clock::now() + config.duration;
         auto released = m_released.get_future();
         OnTheLinks([this] {
-            m_releases.Begin(
-                [this](KubernetesResult seen) { m_released.set_value(std::move(seen)); });
+            m_releases->Begin([this](KubernetesResult seen) {
+                const auto epoch = m_record.WallClockStart().time_since_epoch();
+                seen.history.leaseTerms = m_controlPlane->LeaseTerms(epoch);
+                seen.lostLocks = kube::GapsBetween(seen.history.leaseTerms, seen.end);
+                m_released.set_value(std::move(seen));
+            });
         });
         while (released.wait_for(250ms) != std::future_status::ready)
         {
-            OnTheLinks([this] { m_asked = m_releases.Requests(); });
+            OnTheLinks([this] {
+                m_asked = m_releases->Requests();
+                m_controlPlane->RestartExited();
+            });
             m_progress.Show(m_asked, 0);
         }
         m_record.kubernetes = released.get();
-        m_progress.Show("running the cluster for " + Format(config.duration));
-        std::this_thread::sleep_until(end);
         m_record.facts.stalled = stalls.Stop();
+    }
+
+    /// WhyNotEmulated refuses the faults that call this unless there is a control plane.
+    Undo StopNode(const std::string& node, bool withoutPower)
+    {
+        const auto reconnect = withoutPower ? m_wan.CutFromOutside(node) : Undo([] {});
+        const auto restart = m_controlPlane->Stop(node, withoutPower ? SIGKILL : SIGTERM);
+        return [reconnect, restart] {
+            reconnect();
+            restart();
+        };
     }
 
     void MakeFaults()
@@ -267,7 +294,8 @@ class Emulation
                 .signal = [this, node](int signal) { m_proxies.On(node).Signal(signal); },
                 .runs = [this, node] { return m_proxies.On(node).Runs(); }};
         }
-        auto site = std::make_unique<ProcessFaults>(m_wan, m_cluster, std::move(processes));
+        auto site = std::make_unique<ProcessFaults>(
+            m_wan, m_cluster, std::move(processes), std::bind_front(&Emulation::StopNode, this));
         m_faultSite = site.get();
         m_faults = std::make_unique<FaultInjector>(std::move(site), m_scenario.Faultable());
         for (const auto& fault : m_scenario.faults)
@@ -292,12 +320,13 @@ class Emulation
     const EmulationOptions& m_options;
     RealTime m_realTime;
     std::map<std::string, std::unique_ptr<Host>> m_hosts; //!< outlive what reads their packets
+    std::optional<Host> m_outside; //!< Likewise. It has the API's clients and load balancer.
     EmulatedWan m_wan;
     std::optional<NetworkConditions> m_conditions;
     RealCluster m_cluster{m_scenario, m_hosts, m_options.programs, m_options.directory};
     RealProxies m_proxies{m_scenario, m_hosts, m_options.directory};
-    RealControlPlane m_controlPlane{m_scenario, m_hosts, m_options.programs, m_options.directory};
-    RealReleases m_releases{m_scenario, m_hosts};
+    std::optional<RealControlPlane> m_controlPlane;
+    std::optional<RealReleases> m_releases;
     std::promise<KubernetesResult> m_released;
     std::atomic<std::size_t> m_asked = 0; //!< the releases' requests so far
     ProgressLine m_progress{m_scenario.name};

@@ -133,6 +133,14 @@ CollectMember(const Scenario& scenario, const std::string& name, const ScrapedPa
 
 } // namespace
 
+std::chrono::system_clock::time_point
+EmulationRecord::WallClockStart() const
+{
+    return std::chrono::system_clock::now() -
+           std::chrono::duration_cast<std::chrono::system_clock::duration>(
+               std::chrono::steady_clock::now() - start);
+}
+
 RunResult
 MakeResult(const Scenario& scenario,
            const EmulationRecord& record,
@@ -142,9 +150,7 @@ MakeResult(const Scenario& scenario,
     RunResult result = record.lines;
     StaleReads reads;
     CollectRequests(scenario, record, cluster, result, reads);
-    const auto begin = std::chrono::system_clock::now() -
-                       std::chrono::duration_cast<std::chrono::system_clock::duration>(
-                           std::chrono::steady_clock::now() - record.start);
+    const auto begin = record.WallClockStart();
     result.kubernetes = record.kubernetes;
     if (result.kubernetes)
     {

@@ -30,6 +30,9 @@ struct EmulationRecord
     std::optional<KubernetesResult> kubernetes; //!< what its clients have seen
     std::map<std::string, std::string> nodes;   //!< by their addresses
     RunResult lines = {};                       //!< Has only what the lines carried.
+
+    /// `start` on the clock that the programs' logs use.
+    std::chrono::system_clock::time_point WallClockStart() const;
 };
 
 RunResult MakeResult(const Scenario& scenario,

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/real/emulate/emulated-wan.h"
 
+#include "model/simulator/clock.h"
+
 #include <ns3/fd-reader.h>
 #include <ns3/ipv4-l3-protocol.h>
 #include <ns3/realtime-simulator-impl.h>
@@ -102,9 +104,22 @@ class EmulatedWan::Port
     Port(const Port&) = delete;
     Port& operator=(const Port&) = delete;
 
-    void AddRoute(ns3::Ipv4Address to, ns3::Ptr<ns3::NetDevice> device)
+    void AddRoute(ns3::Ipv4Address to, const ns3::Ptr<ns3::NetDevice>& device)
     {
-        m_routes[to] = std::move(device);
+        m_routes[to] = [device](const ns3::Ptr<ns3::Packet>& packet) {
+            device->Send(packet, device->GetBroadcast(), ns3::Ipv4L3Protocol::PROT_NUMBER);
+        };
+    }
+
+    /// A route without a link. It drops packets while `cuts` is not 0.
+    void AddDirectRoute(Port& to, Duration latency, const int& cuts)
+    {
+        m_routes[to.m_own] = [&to, latency, &cuts](const ns3::Ptr<ns3::Packet>& packet) {
+            if (cuts == 0)
+            {
+                ns3::Simulator::Schedule(ToTime(latency), [&to, packet] { to.Deliver(*packet); });
+            }
+        };
     }
 
     void Start(const Host& host)
@@ -133,8 +148,7 @@ class EmulatedWan::Port
     {
         if (const auto route = m_routes.find(DestinationOf(*packet)); route != m_routes.end())
         {
-            route->second->Send(
-                packet, route->second->GetBroadcast(), ns3::Ipv4L3Protocol::PROT_NUMBER);
+            route->second(packet);
         }
     }
 
@@ -150,8 +164,13 @@ class EmulatedWan::Port
             PassOn(packet->Copy());
             return;
         }
+        Deliver(*packet);
+    }
+
+    void Deliver(const ns3::Packet& packet)
+    {
         std::array<std::uint8_t, LARGEST_PACKET> data; // NOLINT: filled by the next line
-        const auto size = packet->CopyData(data.data(), LARGEST_PACKET);
+        const auto size = packet.CopyData(data.data(), LARGEST_PACKET);
         if (write(m_host, data.data(), size) < 0)
         {
             return; // the device is being removed
@@ -165,7 +184,7 @@ class EmulatedWan::Port
     ns3::Ptr<ns3::Node> m_node;
     ns3::Ipv4Address m_own;
     std::vector<Duration>& m_late;
-    std::map<ns3::Ipv4Address, ns3::Ptr<ns3::NetDevice>> m_routes;
+    std::map<ns3::Ipv4Address, std::function<void(const ns3::Ptr<ns3::Packet>&)>> m_routes;
     ns3::Ptr<PacketReader> m_reader;
 };
 
@@ -203,6 +222,28 @@ void
 EmulatedWan::Attach(const Host& host)
 {
     m_ports.at(host.Name())->Start(host);
+}
+
+void
+EmulatedWan::AttachOutside(const Host& host,
+                           const std::vector<std::string>& nodes,
+                           Duration latency)
+{
+    m_outside = std::make_unique<Port>(
+        ns3::CreateObject<ns3::Node>(), ns3::Ipv4Address(OUTSIDE_ADDRESS), m_late);
+    for (const auto& node : nodes)
+    {
+        m_outside->AddDirectRoute(*m_ports.at(node), latency, m_cuts[node]);
+        m_ports.at(node)->AddDirectRoute(*m_outside, latency, m_cuts[node]);
+    }
+    m_outside->Start(host);
+}
+
+std::function<void()>
+EmulatedWan::CutFromOutside(const std::string& node)
+{
+    ++m_cuts[node];
+    return [this, node] { --m_cuts[node]; };
 }
 
 void

@@ -5,6 +5,7 @@
 #include "analysis/real/emulate/host.h"
 #include "model/transport/tcp/wan-link.h"
 
+#include <functional>
 #include <map>
 #include <memory>
 #include <string>
@@ -38,6 +39,17 @@ class EmulatedWan : public WanBuilder
     /// Join a host to the node of its name. It must live as long as the simulation.
     void Attach(const Host& host);
 
+    /// The address of the host that AttachOutside takes.
+    static constexpr const char* OUTSIDE_ADDRESS = "10.255.255.254";
+
+    /// Join a host that is in no site. It exchanges packets with each of `nodes` after `latency`,
+    /// without using a link, and it forwards none. It must live as long as the simulation.
+    void AttachOutside(const Host& host, const std::vector<std::string>& nodes, Duration latency);
+
+    /// Drop all packets between a node and the outside host. Calls may overlap.
+    /// @return a function that ends this
+    std::function<void()> CutFromOutside(const std::string& node);
+
     /// Run ns-3 until somebody stops it.
     static void Run();
 
@@ -51,6 +63,8 @@ class EmulatedWan : public WanBuilder
   private:
     class Port;
     std::map<std::string, std::unique_ptr<Port>> m_ports; //!< by node
+    std::unique_ptr<Port> m_outside;
+    std::map<std::string, int> m_cuts; //!< The open calls of CutFromOutside, by node.
     std::vector<Duration> m_late; //!< of each packet that has arrived
 };
 

@@ -175,12 +175,11 @@ EtcdRequestOf(const AnsweredCall& call,
         type = (key + "/").starts_with(known->prefix) ? known : type;
     }
     const auto middle = start + call.took / 2;
-    const bool caused =
-        type != nullptr && std::any_of(asked.begin(), asked.end(), [&](const auto& request) {
-            // Logs have whole milliseconds.
-            return request.start <= middle + std::chrono::milliseconds(1) &&
-                   middle <= request.end && IsAbout(request, key, *type);
-        });
+    const auto cause = std::ranges::find_if(asked, [&](const auto& request) {
+        // Logs have whole milliseconds.
+        return type != nullptr && request.start <= middle + std::chrono::milliseconds(1) &&
+               middle <= request.end && IsAbout(request, key, *type);
+    });
     const auto bytes = [](std::int64_t told) {
         return static_cast<std::uint32_t>(std::max<std::int64_t>(told, 0));
     };
@@ -190,7 +189,7 @@ EtcdRequestOf(const AnsweredCall& call,
             .rpc = name(call.method),
             .kind = name(KindOfCall(call, IsBare(key, type))),
             .resource = type == nullptr ? "" : name(type->resource),
-            .origin = caused ? "client" : "control plane",
+            .origin = cause == asked.end() ? "control plane" : cause->component,
             .member = "",
             .outcome = call.responseBytes == 0 ? "failed" : "ok",
             .requestBytes = bytes(call.requestBytes),

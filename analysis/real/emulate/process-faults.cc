@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/real/emulate/process-faults.h"
 
+#include "model/simulator/clock.h"
+
 #include <ns3/simulator.h>
 
 #include <regex>
@@ -47,10 +49,12 @@ Refuse()
 
 ProcessFaults::ProcessFaults(Wan& wan,
                              RealCluster& cluster,
-                             std::map<std::string, FaultyProcess> processes)
+                             std::map<std::string, FaultyProcess> processes,
+                             NodeStopper stopNode)
     : m_links(wan),
       m_cluster(cluster),
-      m_processes(std::move(processes))
+      m_processes(std::move(processes)),
+      m_stopNode(std::move(stopNode))
 {
 }
 
@@ -171,7 +175,12 @@ ProcessFaults::Change(const MemberRequest& request, Duration patience)
             static const std::regex cluster("ETCD_INITIAL_CLUSTER=\"(.*)\"");
             if (std::smatch found; std::regex_search(etcdctl.output, found, cluster))
             {
-                m_cluster.StartMember(request.name, found[1]);
+                ns3::Simulator::ScheduleWithContext(
+                    ns3::Simulator::NO_CONTEXT,
+                    ToTime(request.startAfter),
+                    [this, name = request.name, existing = found[1].str()] {
+                        m_cluster.StartMember(name, existing);
+                    });
             }
         }
         if (result == "ok" || std::chrono::steady_clock::now() + ASK_AGAIN > deadline)
@@ -200,6 +209,12 @@ ProcessFaults::HoldDown(const std::string& process)
             m_processes.at(process).start();
         }
     };
+}
+
+Undo
+ProcessFaults::StopNode(const std::string& node, bool withoutPower)
+{
+    return m_stopNode(node, withoutPower);
 }
 
 Undo

@@ -5,6 +5,7 @@
 #include "analysis/real/emulate/real-cluster.h"
 #include "analysis/results/run-course.h"
 #include "helper/link-faults.h"
+#include "model/fault/node-site.h"
 
 #include <functional>
 #include <future>
@@ -28,16 +29,21 @@ struct FaultyProcess
  * The faults that reality allows: signals, etcdctl, and changes of links. Disks and clocks cannot be
  * made slow: see WhyNotEmulated. Everything is called by ns-3's thread; etcdctl runs beside it.
  */
-class ProcessFaults : public FaultSite
+class ProcessFaults : public FaultSite, public NodeSite
 {
   public:
-    /// @param processes by their names in FaultScope
-    ProcessFaults(Wan& wan, RealCluster& cluster, std::map<std::string, FaultyProcess> processes);
+    using NodeStopper = std::function<Undo(const std::string& node, bool withoutPower)>;
+
+    /// @param processes by their names in FaultScope  @param stopNode implements StopNode
+    ProcessFaults(Wan& wan,
+                  RealCluster& cluster,
+                  std::map<std::string, FaultyProcess> processes,
+                  NodeStopper stopNode);
     ~ProcessFaults() override;
 
     /// Wait for the calls of etcdctl that are still running. Call this after the simulation.
     /// @return a sentence for each failed call that the fault log has no result for
-    /// @throws RunError if etcdctl or a new member could not be started
+    /// @throws RunError if etcdctl could not be started
     std::vector<std::string> Finish();
 
     /// Give each failed `compact` and `disarm-alarm` its error as the result. These fault types do
@@ -47,6 +53,7 @@ class ProcessFaults : public FaultSite
     std::string Leader() const override;
     bool Exists(const std::string& process) const override;
     void ChangeMembers(const MemberRequest& request, Duration patience, Answer done) override;
+    Undo StopNode(const std::string& node, bool withoutPower) override;
     Undo Crash(const std::string& process) override;
     Undo StopGracefully(const std::string& member) override;
     void Restart(const std::string& process) override;
@@ -81,6 +88,7 @@ class ProcessFaults : public FaultSite
     LinkFaults m_links;
     RealCluster& m_cluster;
     std::map<std::string, FaultyProcess> m_processes;
+    NodeStopper m_stopNode;
     std::map<std::string, std::set<int>> m_down;   //!< the faults that keep each process down
     std::map<std::string, std::set<int>> m_paused; //!< the same of those that pause it
     int m_next = 0;

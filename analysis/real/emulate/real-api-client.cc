@@ -24,6 +24,10 @@ namespace
 /// What a config map takes in etcd besides its name and its one value; measured of 1.34.3.
 constexpr std::size_t OBJECT_BYTES = 180;
 
+// client-go rest/request.go: maxRetries. The server's Retry-After begins at 1 s.
+constexpr int MOST_API_RETRIES = 10;
+constexpr Duration API_RETRY_AFTER = std::chrono::seconds(1);
+
 /// A secret's value travels in base 64: four characters for three bytes.
 std::size_t
 BytesOfFourCharacters(const kube::ResourceType& type)
@@ -113,7 +117,7 @@ class RealApiClient::Exchange
         : m_asked(std::move(asked))
     {
         const Host::Visit there(client.m_host);
-        m_socket.connect({boost::asio::ip::address_v4::loopback(), API_GATEWAY_PORT}, m_error);
+        m_socket.connect({boost::asio::ip::address_v4::loopback(), client.m_port}, m_error);
         m_thread = std::thread([this, &client, key] { Talk(client, key); });
     }
 
@@ -125,6 +129,11 @@ class RealApiClient::Exchange
 
     Exchange(const Exchange&) = delete;
     Exchange& operator=(const Exchange&) = delete;
+
+    const Asked& Request() const
+    {
+        return m_asked;
+    }
 
   private:
     void Talk(RealApiClient& client, std::uint64_t key)
@@ -160,10 +169,11 @@ class RealApiClient::Exchange
                 body.erase(0, end + 1);
             }
         }
-        const int status = m_error ? 0 : static_cast<int>(answer.get().result_int());
-        tell([&client, key, status, rest = std::move(body)](const Asked& asked) {
-            client.m_exchanges.erase(key);
-            asked.ended(status, rest);
+        // The gateway responds with an HTML page if its own connection fails.
+        const bool failed = m_error || answer.get()[http::field::content_type] == "text/html";
+        const int status = failed ? 0 : static_cast<int>(answer.get().result_int());
+        tell([&client, key, status, rest = std::move(body)](const Asked&) {
+            client.Finish(key, status, rest);
         });
     }
 
@@ -196,8 +206,13 @@ class RealApiClient::OpenWatch : public kube::ApiWatch
     std::uint64_t m_key;
 };
 
-RealApiClient::RealApiClient(const Host& host, kube::RequestLog& log)
+RealApiClient::RealApiClient(const Host& host,
+                             std::uint16_t port,
+                             std::string_view component,
+                             kube::RequestLog& log)
     : m_host(host),
+      m_port(port),
+      m_component(component),
       m_log(log)
 {
 }
@@ -213,31 +228,60 @@ RealApiClient::Ask(Asked asked)
 }
 
 void
+RealApiClient::Finish(std::uint64_t key, int status, const std::string& body)
+{
+    constexpr int TOO_MANY_REQUESTS = 429;
+    const auto open = m_exchanges.find(key);
+    if (open == m_exchanges.end())
+    {
+        return;
+    }
+    auto asked = open->second->Request();
+    if (status != TOO_MANY_REQUESTS || ++asked.retries > MOST_API_RETRIES)
+    {
+        m_exchanges.erase(open);
+        asked.ended(status, body);
+        return;
+    }
+    RunAt(Now() + API_RETRY_AFTER, [this, key, asked] {
+        if (m_exchanges.contains(key))
+        {
+            m_exchanges[key] = std::make_unique<Exchange>(*this, key, asked);
+        }
+    });
+}
+
+void
 RealApiClient::Send(kube::ApiCall call, Done done)
 {
     const bool reads = call.verb == "GET" || call.verb == "LIST";
     const bool writes = call.verb == "POST" || call.verb == "PUT";
     const bool named = call.verb != "POST" && call.verb != "LIST";
     const kube::ApiRequest begun{.start = Now(),
-                                 .component = "client",
+                                 .component = m_component,
                                  .verb = call.verb,
                                  .resource = kube::RequestLog::Name(call.type->resource),
                                  .nameSpace = call.key.nameSpace,
                                  .name = call.key.name,
                                  .requestBytes = call.object.bytes};
-    Ask({.method = reads ? "GET" : std::string(call.verb),
-         .target = PathOf(*call.type, call.key.nameSpace) + (named ? "/" + call.key.name : "") +
-                   (call.from == kube::ReadFrom::WATCH_CACHE ? "?resourceVersion=0" : ""),
-         .body = writes ? JsonOf(call.object) : "",
-         .line = {},
-         .ended = [this, begun, type = call.type, done = std::move(done)](int status,
-                                                                          const auto& body) {
-             auto record = begun;
-             record.end = Now();
-             record.status = status;
-             m_log.Add(std::move(record));
-             done(ApiResultOf(status, body, *type));
-         }});
+    const auto key =
+        Ask({.method = reads ? "GET" : std::string(call.verb),
+             .target = PathOf(*call.type, call.key.nameSpace) + (named ? "/" + call.key.name : "") +
+                       (call.from == kube::ReadFrom::WATCH_CACHE ? "?resourceVersion=0" : ""),
+             .body = writes ? JsonOf(call.object) : "",
+             .line = {},
+             .ended = [this, begun, type = call.type, done = std::move(done)](int status,
+                                                                              const auto& body) {
+                 auto record = begun;
+                 record.end = Now();
+                 record.status = status;
+                 m_log.Add(std::move(record));
+                 done(ApiResultOf(status, body, *type));
+             }});
+    if (call.timeout > Duration{0})
+    {
+        RunAt(Now() + call.timeout, [this, key] { Finish(key, 0, ""); });
+    }
 }
 
 kube::ApiWatchPtr
@@ -265,42 +309,6 @@ RealApiClient::Watch(const kube::ResourceType& type,
          .line = line,
          .ended = [ended = handlers.ended](int, const auto&) { ended(""); }});
     return std::make_unique<OpenWatch>(*this, key);
-}
-
-RealReleases::RealReleases(const Scenario& scenario,
-                           const std::map<std::string, std::unique_ptr<Host>>& hosts)
-    : m_scenario(scenario),
-      m_hosts(hosts)
-{
-}
-
-void
-RealReleases::Begin(const std::function<void(KubernetesResult)>& done)
-{
-    KubernetesResult result;
-    result.begin = Now();
-    const auto& config = m_scenario.kubernetes;
-    if (!config || !config->profile)
-    {
-        done(result);
-        return;
-    }
-    m_run = std::make_unique<kube::WorkloadRun>(
-        std::make_shared<const kube::Profile>(*config->profile));
-    const auto nodes = m_scenario.ClientNodes();
-    for (const auto& release : config->releases)
-    {
-        // In turn as in KubernetesHelper, where the kubelets have taken the first.
-        const auto& host = *m_hosts.at(nodes[(m_users.size() + 1) % nodes.size()]);
-        m_users.push_back(std::make_unique<RealApiClient>(host, m_log));
-        m_run->Add(*m_users.back(), release);
-    }
-    m_run->Begin([this, begun = result, done] {
-        auto ended = begun;
-        ended.releases = m_run->Results();
-        ended.api = m_log.ApiRequests();
-        done(std::move(ended));
-    });
 }
 
 } // namespace etcdlab::real

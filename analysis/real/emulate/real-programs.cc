@@ -95,7 +95,7 @@ AddKubernetes(const std::string& file,
     {
         settings.emplace_back("kubernetes.components=false");
     }
-    // No kubelet probes the API server, and all components have one token.
+    // No kubelet probes the API server, and all controllers have one token.
     settings.insert(settings.end(),
                     {"kubernetes.version=" + version,
                      "kubernetes.api_server.readyz_interval=0s",

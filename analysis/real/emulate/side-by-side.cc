@@ -90,6 +90,30 @@ CountOf(const std::string& operation)
     };
 }
 
+/// The times in which the API, the controllers and the scheduler did not work, if the probe ran.
+std::vector<std::pair<std::string, Read>>
+OutagesOfKubernetes()
+{
+    const auto seconds = [](Duration (*time)(const Availability&)) -> Read {
+        return [time](const Summary& run) -> std::optional<double> {
+            if (!run.kubernetes || !run.kubernetes->availability ||
+                !run.kubernetes->availability->api)
+            {
+                return std::nullopt;
+            }
+            return ToSeconds(time(*run.kubernetes->availability));
+        };
+    };
+    return {{"API unavailable",
+             seconds([](const Availability& a) { return TotalLength(a.api->unavailable); })},
+            {"API degraded",
+             seconds([](const Availability& a) { return TotalLength(a.api->degraded); })},
+            {"takeover, kube-controller-manager",
+             seconds([](const Availability& a) { return a.controllersIdle; })},
+            {"takeover, kube-scheduler",
+             seconds([](const Availability& a) { return a.schedulerIdle; })}};
+}
+
 } // namespace
 
 Summary
@@ -121,7 +145,15 @@ PairFigures(const Summary& emulated, const std::vector<Summary>& simulated)
             figures.push_back(*pair);
         }
     };
+    for (const auto& [what, read] : OutagesOfKubernetes())
+    {
+        add(what, "s", read);
+    }
     const auto& kubernetes = emulated.kubernetes;
+    if (!figures.empty() && kubernetes->releases.empty())
+    {
+        return figures; // The components' own requests to etcd would only hide them.
+    }
     if (kubernetes && !kubernetes->releases.empty())
     {
         const auto& phases = kubernetes->releases.front().phases;

@@ -37,7 +37,8 @@ struct FigurePair
 Summary ComparedSummary(RunResult run);
 
 /// Latencies by operation and member, answers per second, and interruptions. With Kubernetes: the
-/// phases of the first release, and the number of requests to etcd by operation.
+/// API's outage and the takeover times, the phases of the first release, and the number of requests
+/// to etcd by operation.
 /// @param simulated the same scenario with several seeds; not empty
 std::vector<FigurePair> PairFigures(const Summary& emulated, const std::vector<Summary>& simulated);
 

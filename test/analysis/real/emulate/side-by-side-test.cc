@@ -45,5 +45,27 @@ TEST(SideBySide, TheAnswerIsTheLargestErrorThatChanceDoesNotExplain)
               "s: the simulation's largest error is -20.0 %, for put, mean.");
 }
 
+TEST(SideBySide, AFaultAddsTheOutageOfTheApiAndTheTakeoverTimes)
+{
+    using namespace std::chrono_literals;
+    auto run = WithMean(100);
+    auto& availability = run.kubernetes.emplace().availability.emplace();
+    EXPECT_EQ(PairFigures(run, {run}).front().what, "put, requests");
+
+    availability.api = {1s, {{3s, 5s}}, {{3s, 9s}, {20s, 21s}}};
+    availability.controllersIdle = 18s;
+    availability.schedulerIdle = 17s;
+    std::map<std::string, double> values;
+    for (const auto& figure : PairFigures(run, {run}))
+    {
+        values[figure.what] = figure.emulated;
+    }
+    const decltype(values) expected = {{"API unavailable", 2},
+                                       {"API degraded", 7},
+                                       {"takeover, kube-controller-manager", 18},
+                                       {"takeover, kube-scheduler", 17}};
+    EXPECT_EQ(values, expected);
+}
+
 } // namespace
 } // namespace etcdlab::real
