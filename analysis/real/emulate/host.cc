@@ -154,6 +154,9 @@ Subprocess
 Host::Start(const std::vector<std::string>& command, const std::filesystem::path& log) const
 {
     const Visit there(*this);
+    // An API server derives the name of its identity lease from the host name.
+    Check(unshare(CLONE_NEWUTS), "cannot create a UTS namespace");
+    Check(sethostname(m_address.data(), m_address.size()), "cannot set a node's host name");
     try
     {
         return Subprocess(command, {.log = log});

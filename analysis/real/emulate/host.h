@@ -39,7 +39,7 @@ class Host
         return m_device.Number();
     }
 
-    /// Start a program.
+    /// Start a program. It sees the address as its host name, and so does the calling thread.
     /// @param log the file to which its standard error is appended; empty: it is part of the output
     /// @throws RunError if there is no such program
     Subprocess Start(const std::vector<std::string>& command,

@@ -209,12 +209,10 @@ RealControlPlane::Start(const std::string& certificate, const std::vector<std::s
     WriteFiles();
     const auto servers = m_scenario.ClientNodes();
     Launch(m_outside, {"haproxy", "-db", "-f", FileCalled("gateway.cfg")});
-    for (const auto& node : servers)
-    {
-        Launch(*m_hosts.at(node), ApiServerCommand(node, certificate));
-    }
+    // One at a time, as with kubeadm. If they race to allocate the first service IP, one may exit.
     for (std::size_t i = 0; i < servers.size(); ++i)
     {
+        Launch(*m_hosts.at(servers[i]), ApiServerCommand(servers[i], certificate));
         WaitUntil([this, i] { return IsReady(DirectPort(i)); },
                   "the API server on " + servers[i] + " was not ready");
     }
