@@ -24,7 +24,7 @@ using namespace std::chrono_literals;
 
 constexpr std::uint64_t ELECTION_SEEDS = 3;
 constexpr Duration ELECTION_TIME = 300s;
-constexpr std::uint64_t MEDIAN_SEEDS = 9;
+constexpr std::uint64_t MEDIAN_SEEDS = 21;
 
 /// The median of each number that all these summaries have outside of lists. Their number is odd.
 nlohmann::json
