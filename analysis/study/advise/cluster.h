@@ -41,6 +41,10 @@ bool TakesQuorum(const Scenario& scenario, const std::string& site);
 /// Empty: writes go on.
 std::string TakenWith(const Scenario& scenario, const std::string& site);
 
+/// How long API servers elsewhere keep sending requests to a lost site's members. With round robin,
+/// that is gRPC's keepalive timeout (TCP_USER_TIMEOUT). Empty for clients that Kubernetes lacks.
+std::optional<Duration> StallAfterLoss(const Scenario& scenario, const std::string& site);
+
 /// A member that may lead, and how many members its site has.
 struct PossibleLeader
 {
