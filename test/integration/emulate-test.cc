@@ -162,7 +162,7 @@ class RealApiServer : public Emulation
     }
 };
 
-// With these timers, a standby takes over 4 - 0.5 to 4 + 2 * 1.1 s after the holder's last renewal.
+// With these timers, a standby takes over 4 - 0.5 to 4 + 2 * 1.1 s after the power-off.
 // An etcd failover and a busy machine can add to that.
 TEST_F(RealApiServer, StandbysTakeOverFromANodeWithoutPower)
 {
@@ -337,7 +337,8 @@ TEST_F(Emulation, SaysWhatItCannotDo)
     EXPECT_EQ(helm.code, 2);
     EXPECT_NE(helm.err.find("a Kubernetes cluster can only be simulated"), std::string::npos)
         << helm.err;
-    const auto power = Run("emulate seed --fault power-off:e1@1s");
+    const auto power =
+        Run(R"(emulate seed --set 'faults=[{"type": "power-off", "target": "e1", "at": "1s"}]')");
     EXPECT_EQ(power.code, 2);
     EXPECT_NE(power.err.find("power-off can only be simulated, unless"), std::string::npos)
         << power.err;
