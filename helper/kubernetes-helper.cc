@@ -343,8 +343,8 @@ KubernetesHelper::WhyNotReady() const
     }
     return m_scenario.kubernetes->pods == 0
                ? ""
-               : "not all of kubernetes.pods are running: the controllers or the workers are too "
-                 "slow for that many";
+               : "not all of kubernetes.pods are running: the control plane or the workers are too "
+                 "slow, or etcd rejects writes";
 }
 
 void

@@ -39,10 +39,11 @@ ProbeSucceeded(const kube::ApiRequest& probe)
 Duration
 ProbeThreshold(const std::vector<kube::ApiRequest>& probes)
 {
+    constexpr std::size_t FIRST_PROBES = 9; // A fault that slows most of the run must not raise it.
     std::vector<Duration> latencies;
     for (const auto& probe : probes)
     {
-        if (ProbeSucceeded(probe))
+        if (ProbeSucceeded(probe) && latencies.size() < FIRST_PROBES)
         {
             latencies.push_back(probe.end - probe.start);
         }
@@ -125,6 +126,7 @@ FindApiOutages(const std::vector<kube::ApiRequest>& requests, Window probed)
     std::ranges::copy_if(requests, std::back_inserter(probes), [](const auto& request) {
         return request.component == kube::PROBE_COMPONENT;
     });
+    std::ranges::sort(probes, {}, &kube::ApiRequest::start);
     ApiOutages outages{ProbeThreshold(probes), {}, {}};
     std::vector<Duration> successes = {probed.start, probed.end};
     std::vector<Window> bad;
@@ -233,7 +235,11 @@ Describe(SummaryVisitor& v, kube::QueuedRequests& q)
 void
 Describe(SummaryVisitor& v, ApiOutages& o)
 {
-    v.Field({"threshold_s", "s", "a probe that takes longer counts as stalled"}, o.threshold);
+    v.Field({"threshold_s",
+             "s",
+             "a probe that takes longer counts as stalled: 1 s, or three times the median of the "
+             "first nine"},
+            o.threshold);
     DescribeWindows(v, {"unavailable", "", "periods in which no probe succeeded"}, o.unavailable);
     DescribeWindows(
         v, {"degraded", "", "periods in which some or all probes failed or stalled"}, o.degraded);

@@ -11,7 +11,7 @@ namespace etcdlab
 struct ApiOutages
 {
     /// One second, which is Kubernetes' latency objective for single objects, or three times the
-    /// median latency of the probes if that is longer.
+    /// median latency of the first probes if that is longer.
     Duration threshold{0};
     std::vector<Window> unavailable; //!< No probe succeeded.
     std::vector<Window> degraded;    //!< Some or all probes were bad. It includes `unavailable`.

@@ -8,25 +8,55 @@
 namespace etcdlab
 {
 
+namespace
+{
+
+/// Empty if the cluster has settled, or if it cannot move on because its API is down.
+std::string
+WhatIsPending(const KubernetesResult& result)
+{
+    const auto& history = result.history;
+    const auto down = result.probed
+                          ? FindApiOutages(result.api, {result.begin, result.end}).unavailable
+                          : std::vector<Window>();
+    if (!down.empty() && down.back().end >= result.end)
+    {
+        return "";
+    }
+    if (const auto gap = std::ranges::find(result.lostLocks, false, &kube::LostLock::regained);
+        gap != result.lostLocks.end())
+    {
+        return "no instance of " + gap->component + " had taken over yet";
+    }
+    if (history.silentWorkers > 0)
+    {
+        return "the heartbeats of " + SpokenCount(history.silentWorkers, "worker") +
+               " were failing, but the node controller had not reacted";
+    }
+    return history.strandedPods == 0 ? ""
+                                     : SpokenCount(history.strandedPods, "pod") +
+                                           " on NotReady nodes had not been evicted yet";
+}
+
+} // namespace
+
 std::vector<Warning>
 KubernetesWarnings(const kube::KubernetesConfig& config, const KubernetesResult& result)
 {
     const auto& history = result.history;
     std::vector<Warning> warnings;
-    const std::string longer = "; raise kubernetes.duration to see what follows";
-    if (history.silentWorkers > 0)
+    if (const auto pending = WhatIsPending(result); !pending.empty())
     {
         warnings.push_back({"ended-too-early",
-                            "at the end of the run, the heartbeats of " +
-                                SpokenCount(history.silentWorkers, "worker") +
-                                " were failing, but the node controller had not reacted" + longer});
+                            "at the end of the run, " + pending +
+                                "; raise kubernetes.duration to see what follows"});
     }
-    else if (history.strandedPods > 0 && history.throttledZones.empty())
+    if (!history.livenessRestarts.empty())
     {
-        warnings.push_back({"ended-too-early",
-                            "the run ended before the eviction of " +
-                                SpokenCount(history.strandedPods, "pod") + " on NotReady nodes" +
-                                longer});
+        warnings.push_back({"api-server-restarts",
+                            "an API server was restarted because it could not reach etcd; a real "
+                            "one then crash-loops, so it can return up to 5 minutes later than "
+                            "simulated"});
     }
     if (!history.notReady.empty() && result.pods.empty())
     {

@@ -57,7 +57,10 @@ constexpr auto WARNING_KINDS = std::to_array<WarningKind>({
     {"never-completed", "some requests would have waited for ever"},
     {"release-failed", "a Helm release failed, so the run has no install time"},
     {"ended-too-early",
-     "the run ended while workers were about to become NotReady, or pods were still to be evicted"},
+     "the run ended before a standby took over, workers became NotReady, or their pods were "
+     "evicted"},
+    {"api-server-restarts",
+     "an API server failed its liveness probe, and a real one could take longer to return"},
     {"no-pods", "workers became NotReady, but had no pods that could be evicted"},
     {"api-server-saturated", "an API server's CPU was nearly always busy"},
     {"k3s-exits", "k3s exits as a whole when it loses a lease, which is not simulated"},
@@ -332,10 +335,12 @@ AddOutcomeWarnings(const Scenario& scenario,
         result.facts.faults, [](const LoggedFault& fault) { return fault.index.has_value(); }));
     if (begun < scenario.faults.size())
     {
-        warnings.push_back(
-            {"fault-not-reached",
-             "the run ended before " + SpokenCount(scenario.faults.size() - begun, "fault") +
-                 " of the scenario started; raise workload.duration or workload.count"});
+        warnings.push_back({"fault-not-reached",
+                            "the run ended before " +
+                                SpokenCount(scenario.faults.size() - begun, "fault") +
+                                " of the scenario started; raise " +
+                                (scenario.kubernetes ? "kubernetes.duration"
+                                                     : "workload.duration or workload.count")});
     }
     for (const auto& member :
          result.facts.faults.empty() ? LaggingMembers(result) : std::vector<std::string>())

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Control planes of several nodes under faults, and workers in sites.
+#include "analysis/report/compare/comparison-headline.h"
 #include "analysis/report/run/run-headline.h"
 #include "test/system/runs.h"
 
@@ -311,6 +312,54 @@ TEST(Workers, ARunThatEndsBeforeTheConsequencesSaysSo)
         EXPECT_TRUE(
             HasWarning(RunEdge(loss, {"kubernetes.duration=" + duration}), "ended-too-early"));
     }
+}
+
+// Evictions resume when the whole zone is NotReady, which takes the control-plane node's grace period.
+TEST(Workers, WaitForTheControlPlaneNodeOfTheirZoneToBecomeNotReady)
+{
+    const auto run = RunThreeSites(R"({"at": "5s", "type": "power-off", "target": "b-workers"},
+                                      {"at": "100s", "type": "power-off", "target": "e2"})",
+                                   {"topology.workers.a=3",
+                                    "topology.workers.b=3",
+                                    "kubernetes.pods=6",
+                                    "kubernetes.leader_election.holder=e1",
+                                    "leader=e1",
+                                    "kubernetes.duration=190s",
+                                    "kubernetes.load_balancer.close_connections=true",
+                                    "kubernetes.node_controller.toleration=0s"});
+    const auto evictions = AvailabilityIn(run).history.evictions;
+    ASSERT_EQ(evictions.size(), 3U);
+    EXPECT_GT(evictions.back().time, 100s + 45s);
+}
+
+TEST(Headlines, NameAFullDatabaseThatTheProbeCannotSee)
+{
+    const auto run =
+        RunThreeSites(R"({"at": "3s", "type": "power-off", "target": "e3", "for": "10s"})",
+                      {"member.quota_backend_bytes=1MB",
+                       "kubernetes.duration=10m",
+                       "kubernetes.api_server.compaction_interval=0s"});
+    const auto why = report::RunHeadline(run.summary, run.result.requests).why;
+    EXPECT_NE(why.find("database space exceeded"), std::string::npos) << why;
+}
+
+TEST(Headlines, OfAComparisonAreAboutTheApiRatherThanEtcd)
+{
+    std::vector<study::Side> sides;
+    for (const std::string type : {"health-checks", "virtual-ip"})
+    {
+        const auto run = RunThreeSites(
+            R"({"at": "3s", "type": "power-off", "target": "e1"})",
+            {"kubernetes.load_balancer.type=" + type, "leader=e3", "kubernetes.components=false"});
+        sides.push_back({std::nullopt, {run.summary}, type});
+    }
+    const auto headline = report::AnswerComparison(sides).headline;
+    EXPECT_TRUE(headline.sentence.starts_with(
+        "With virtual-ip, the control plane's total disruption is 3."))
+        << headline.sentence;
+    EXPECT_NE(headline.why.find("With health-checks, the API's total outage is zero."),
+              std::string::npos)
+        << headline.why;
 }
 
 TEST(Workers, SeparateEventsDoNotReachEtcd)

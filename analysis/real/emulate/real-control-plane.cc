@@ -133,7 +133,8 @@ std::vector<std::string>
 RealControlPlane::ComponentCommand(const std::string& program) const
 {
     const auto& config = *m_scenario.kubernetes;
-    const auto timers = config.leaderElection.Timers();
+    const auto timers =
+        config.leaderElection.Timers(NameOfProgram(program) == kube::KUBE_SCHEDULER);
     return {program,
             "--kubeconfig=" + FileCalled(NameOfProgram(program) + ".yaml"),
             "--secure-port=0",
@@ -294,12 +295,14 @@ RealControlPlane::RestartExited()
 std::vector<kube::LeaseTerm>
 RealControlPlane::LeaseTerms(Duration epoch) const
 {
-    const auto deadline = m_scenario.kubernetes->leaderElection.Timers().renewDeadline;
     std::vector<kube::LeaseTerm> terms;
     for (const auto& instance : m_instances)
     {
         if (Contains({kube::KUBE_CONTROLLER_MANAGER, kube::KUBE_SCHEDULER}, instance.component))
         {
+            const bool isScheduler = instance.component == kube::KUBE_SCHEDULER;
+            const auto deadline =
+                m_scenario.kubernetes->leaderElection.Timers(isScheduler).renewDeadline;
             if (auto term = TermInLog(instance, ReadFile(instance.log), epoch, deadline))
             {
                 terms.push_back(std::move(*term));

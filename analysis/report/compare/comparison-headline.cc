@@ -247,7 +247,9 @@ class ComparisonWords
 
     std::string Amount(const study::Criterion& criterion, const MeanInterval& value)
     {
-        return criterion.kind == CriterionKind::LOST     ? PlusMinus(value)
+        const bool isCount = criterion.kind == CriterionKind::LOST ||
+                             criterion.kind == CriterionKind::KUBERNETES_COUNT;
+        return isCount                                   ? PlusMinus(value)
                : criterion.kind == CriterionKind::FAILED ? PlusMinus(value) + " %"
                : value.mean >= 1000                      ? PlusMinus(value, 1000) + " s"
                                                          : PlusMinus(value) + " ms";
@@ -268,6 +270,9 @@ class ComparisonWords
             return criterion.noun + (value ? " takes " + amount : " fails");
         case CriterionKind::OUTAGE:
             return OutageStatement(criterion, m_sides[side], none ? "" : amount);
+        case CriterionKind::KUBERNETES_TIME:
+        case CriterionKind::KUBERNETES_COUNT:
+            return criterion.noun + (none ? " is zero" : " is " + amount);
         case CriterionKind::FAILED:
             return none ? "no request fails" : amount + " of the requests fail";
         default:

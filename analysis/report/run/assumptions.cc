@@ -184,8 +184,9 @@ AssumedKubernetes(const Scenario& scenario)
             });
         text += ", the leader-election leases initially on " +
                 (dependsOnLeader ? "the node of etcd's leader" : holder) +
-                (config.loadBalancer.IsVirtualIp() ? " with the virtual IP"
-                                                   : ", a load balancer that never fails");
+                (config.loadBalancer.IsVirtualIp()
+                     ? " with the virtual IP (which needs one layer-2 network)"
+                     : ", a load balancer that never fails");
     }
     return text + (config.apiServer.separateEvents
                        ? ", events in a second etcd cluster that responds at once"

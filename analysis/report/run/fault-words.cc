@@ -81,7 +81,10 @@ AffectedNames(const Summary& run, const LoggedFault& fault)
         const bool hasMember = std::ranges::any_of(run.facts.members, [&first](const auto& member) {
             return (", " + first + ",").find(" " + member.name + ",") != std::string::npos;
         });
-        return {hasMember ? "a part of the cluster" : first};
+        const auto count = static_cast<std::size_t>(std::ranges::count(first, ',')) + 1;
+        return {hasMember    ? "a part of the cluster"
+                : count == 1 ? first
+                             : "a group of " + SpokenCount(count, "node")};
     }
     return fault.members.empty() || fault.record.type == "site-loss"
                ? std::vector{target.starts_with("proxy") ? "the " + target : target}
@@ -196,7 +199,11 @@ FaultsClause(const Summary& run, const std::vector<LoggedFault>& faults)
     }
     const auto clause =
         output::Join(types, ", ", [&](const auto& type) { return ClauseOfType(run, type); });
-    return clause.starts_with("the ") || clause.starts_with("a ") ? Capitalized(clause) : clause;
+    const bool startsWithName = !types.empty() && types[0][0].record.type != "partition" &&
+                                WordsOf(types[0][0]).clause.starts_with('%');
+    return clause.starts_with("the ") || (clause.starts_with("a ") && !startsWithName)
+               ? Capitalized(clause)
+               : clause;
 }
 
 } // namespace etcdlab::report

@@ -154,6 +154,8 @@ KubernetesTimeline(const Summary& run)
         timeline.push_back(
             {"endpoint", time, time, "the etcd lease of " + lease.firstKey + " expired"});
     }
+    std::erase_if(timeline,
+                  [](const auto& event) { return event.end && *event.end < Duration{0}; });
     std::stable_sort(timeline.begin(), timeline.end(), [](const auto& a, const auto& b) {
         return a.start < b.start;
     });

@@ -210,6 +210,47 @@ EvictionsClause(const Summary& run)
            throttled;
 }
 
+bool
+ProbeMissedWriteOutage(const Summary& run)
+{
+    const auto& api = AvailabilityOf(run).api;
+    return api && run.facts.outcomes &&
+           run.facts.outcomes->writes.Longest() >
+               LongestLength(api->degraded) + kube::PROBE_DEADLINE;
+}
+
+std::string
+WriteErrorSentence(const Summary& run)
+{
+    if (!ProbeMissedWriteOutage(run) || run.failures.empty())
+    {
+        return "";
+    }
+    const auto& [error, count] =
+        *std::ranges::max_element(run.failures, {}, [](const auto& each) { return each.second; });
+    return fmt::format("The probe only reads, so it missed that etcd accepted no writes. The most "
+                       "frequent error, {} times, was \"{}\".",
+                       output::Grouped(std::to_string(count)),
+                       error);
+}
+
+std::string
+MarkedDownSentence(const Summary& run)
+{
+    std::vector<std::string> nodes;
+    for (const auto& down : AvailabilityOf(run).history.markedDown)
+    {
+        if (!Contains(nodes, down.node))
+        {
+            nodes.push_back(down.node);
+        }
+    }
+    return nodes.empty() || !ApiOutageClause(run).empty()
+               ? ""
+               : "The load balancer stopped using " + SpokenList(nodes) +
+                     ", because /readyz failed there.";
+}
+
 std::string
 QueueingSentence(const Summary& run)
 {

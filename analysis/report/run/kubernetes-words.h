@@ -25,6 +25,15 @@ std::string NotReadyClause(const Summary& run);
 /// "40 pods were evicted, and their replacements were ready 6 to 9 min after the fault"
 std::string EvictionsClause(const Summary& run);
 
+/// Whether etcd took no writes for much longer than the probe, which only reads, had trouble.
+bool ProbeMissedWriteOutage(const Summary& run);
+
+/// A sentence with etcd's most frequent error in that case.
+std::string WriteErrorSentence(const Summary& run);
+
+/// A sentence on API servers that failed /readyz, unless an API outage is reported anyway.
+std::string MarkedDownSentence(const Summary& run);
+
 /// A sentence on API Priority and Fairness, if it held requests back noticeably.
 std::string QueueingSentence(const Summary& run);
 

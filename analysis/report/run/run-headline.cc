@@ -75,6 +75,8 @@ class HeadlineBuilder
         {
             headline.Add(brief && effects[i] == Failed() ? "" : SentenceCase(effects[i]) + ".");
         }
+        headline.Add(WriteErrorSentence(m_run));
+        headline.Add(MarkedDownSentence(m_run));
         headline.Add(QueueingSentence(m_run));
         if (!brief)
         {
@@ -87,8 +89,9 @@ class HeadlineBuilder
     /// What the probe of a Kubernetes API saw says more, unless it missed an outage of writes.
     bool ShowsEtcdOutages() const
     {
-        return ApiOutageClause(m_run).empty() &&
-               (ApiAvailableClause(m_run).empty() || m_outages.Longest() > m_outages.threshold);
+        return ApiOutageClause(m_run).empty()
+                   ? ApiAvailableClause(m_run).empty() || m_outages.Longest() > m_outages.threshold
+                   : ProbeMissedWriteOutage(m_run);
     }
 
     /// The names of Kubernetes' components keep their spelling.

@@ -98,7 +98,9 @@ SeedsChart(const study::Side& side, const study::Criterion& criterion)
             group.bars.push_back({"seed " + std::to_string(run.facts.seed), *value});
         }
     }
-    const auto* unit = criterion.kind == study::Criterion::Kind::LOST     ? ""
+    const auto* unit = criterion.kind == study::Criterion::Kind::LOST ||
+                               criterion.kind == study::Criterion::Kind::KUBERNETES_COUNT
+                           ? ""
                        : criterion.kind == study::Criterion::Kind::FAILED ? "%"
                                                                           : "ms";
     return BarsPart(

@@ -98,6 +98,41 @@ AddOutageCriteria(std::vector<Criterion>& criteria,
     add(ofCluster, false);
 }
 
+/// For clusters whose API was probed. Their users do not see etcd's outages directly.
+void
+AddKubernetesCriteria(std::vector<Criterion>& criteria)
+{
+    using Kind = Criterion::Kind;
+    const auto add = [&criteria](Kind kind, const char* noun, double (*of)(const Availability&)) {
+        criteria.push_back({kind, noun, [of](const Summary& run) {
+                                return of(run.kubernetes.value().availability.value());
+                            }});
+    };
+    add(Kind::KUBERNETES_TIME,
+        "the control plane's total disruption",
+        [](const Availability& seen) { return Milliseconds(TotalLength(seen.disruptions)); });
+    add(Kind::KUBERNETES_TIME, "the API's total outage", [](const Availability& seen) {
+        return Milliseconds(TotalLength(seen.api.value().unavailable));
+    });
+    add(Kind::KUBERNETES_TIME,
+        "the time with failed or stalled API requests",
+        [](const Availability& seen) {
+            return Milliseconds(TotalLength(seen.api.value().degraded));
+        });
+    add(Kind::KUBERNETES_COUNT, "the number of evicted pods", [](const Availability& seen) {
+        return static_cast<double>(seen.history.evictions.size());
+    });
+    add(Kind::KUBERNETES_COUNT,
+        "the number of workers that become NotReady",
+        [](const Availability& seen) { return static_cast<double>(seen.NodesNotReady()); });
+    add(Kind::KUBERNETES_TIME,
+        "the time from the start of the load to the last eviction",
+        [](const Availability& seen) {
+            const auto& evictions = seen.history.evictions;
+            return evictions.empty() ? 0 : Milliseconds(evictions.back().time);
+        });
+}
+
 /// All that apply, the most important first.
 std::vector<Criterion>
 CriteriaOf(const std::vector<Side>& sides)
@@ -128,8 +163,18 @@ CriteriaOf(const std::vector<Side>& sides)
             {Criterion::Kind::RELEASES, ReleasesNoun(*all.front().kubernetes), wall});
         return criteria;
     }
-    AddOutageCriteria(criteria, all, subject);
-    criteria.push_back({Criterion::Kind::FAILED, "request", failed, {Subject::REQUESTS}});
+    if (std::ranges::all_of(all, [](const Summary& run) {
+            return run.kubernetes && run.kubernetes->availability &&
+                   run.kubernetes->availability->api;
+        }))
+    {
+        AddKubernetesCriteria(criteria);
+    }
+    else
+    {
+        AddOutageCriteria(criteria, all, subject);
+        criteria.push_back({Criterion::Kind::FAILED, "request", failed, {Subject::REQUESTS}});
+    }
     criteria.push_back({Criterion::Kind::LATENCY,
                         subject.Noun(),
                         [subject](const Summary& run) {

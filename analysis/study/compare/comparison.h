@@ -48,11 +48,13 @@ struct Criterion
 {
     enum class Kind
     {
-        LOST,     //!< answered writes that are missing
-        RELEASES, //!< ms until the last release was done
-        OUTAGE,   //!< ms in which all API servers stood still, or the longest outage of one
-        FAILED,   //!< per cent of the requests
-        LATENCY   //!< the mean in ms, with requests that waited in vain
+        LOST,            //!< answered writes that are missing
+        RELEASES,        //!< ms until the last release was done
+        OUTAGE,          //!< ms in which all API servers stood still, or the longest outage of one
+        FAILED,          //!< per cent of the requests
+        LATENCY,         //!< the mean in ms, with requests that waited in vain
+        KUBERNETES_TIME, //!< ms. The noun names the whole metric: "the API's total outage"
+        KUBERNETES_COUNT //!< Likewise: "the number of evicted pods"
     };
 
     Kind kind = Kind::LATENCY;

@@ -3,6 +3,7 @@
 
 #include "analysis/closed-form/explain.h"
 #include "analysis/results/outcomes.h"
+#include "helper/scenario/control-plane.h"
 
 #include <algorithm>
 
@@ -14,6 +15,14 @@ UsualMetrics(const Scenario& scenario)
 {
     nlohmann::ordered_json metrics;
     // The first metric that varies makes the headline, and latency leaves out failed requests.
+    if (ProbesApi(scenario) && !scenario.kubernetes.value().profile)
+    {
+        const std::string seen = "/kubernetes/availability/";
+        metrics["disrupted_s"] = seen + "disrupted/total_s";
+        metrics["api_outage_s"] = seen + "api/unavailable/total_s";
+        metrics["pods_evicted"] = seen + "pods_evicted";
+        metrics["nodes_not_ready"] = seen + "nodes_not_ready";
+    }
     if (!scenario.faults.empty() || scenario.randomFaults)
     {
         // A closed loop has few failures, however long it waits.

@@ -226,8 +226,12 @@ class NodeLifecycleController : public Controller
         }
         for (const auto& node : m_control->controlPlane)
         {
+            if (node.isReady() || !m_seen.contains(node.name))
+            {
+                m_seen[node.name] = Now();
+            }
             auto& zone = ZoneAt(node.site);
-            ++(node.isReady() ? zone.ready : zone.notReady);
+            ++(IsSilent(node.name) ? zone.notReady : zone.ready);
         }
     }
 

@@ -56,6 +56,18 @@ TEST(ApiOutages, ASteadilySlowApiIsAvailable)
     EXPECT_TRUE(outages.degraded.empty());
 }
 
+TEST(ApiOutages, ASlowdownDoesNotRaiseTheThreshold)
+{
+    const auto outages =
+        FindApiOutages(Probes([](Duration start, int) {
+                           return std::pair<Duration, int>(start < 5s ? 10ms : 1100ms, 404);
+                       }),
+                       {0s, 30s});
+    EXPECT_EQ(outages.threshold, 1s);
+    ASSERT_EQ(outages.degraded.size(), 1U);
+    EXPECT_EQ(outages.degraded[0].end, 30s);
+}
+
 TEST(ApiOutages, AnOutageLastsToTheEndAlthoughTheLastProbesAreStillInFlight)
 {
     auto probes = Probes([](auto...) { return std::pair<Duration, int>(10ms, 404); });
