@@ -100,7 +100,7 @@ AddOutageCriteria(std::vector<Criterion>& criteria,
 
 /// For clusters whose API was probed. Their users do not see etcd's outages directly.
 void
-AddKubernetesCriteria(std::vector<Criterion>& criteria)
+AddKubernetesCriteria(std::vector<Criterion>& criteria, const std::vector<Summary>& runs)
 {
     using Kind = Criterion::Kind;
     const auto add = [&criteria](Kind kind, const char* noun, double (*of)(const Availability&)) {
@@ -125,12 +125,14 @@ AddKubernetesCriteria(std::vector<Criterion>& criteria)
     add(Kind::KUBERNETES_COUNT,
         "the number of workers that become NotReady",
         [](const Availability& seen) { return static_cast<double>(seen.NodesNotReady()); });
-    add(Kind::KUBERNETES_TIME,
-        "the time from the start of the load to the last eviction",
-        [](const Availability& seen) {
-            const auto& evictions = seen.history.evictions;
-            return evictions.empty() ? 0 : Milliseconds(evictions.back().time);
+    if (std::ranges::none_of(runs, [](const Summary& run) {
+            return run.kubernetes.value().availability.value().history.evictions.empty();
+        }))
+    {
+        add(Kind::KUBERNETES_TIME, "the time of the last eviction", [](const Availability& seen) {
+            return Milliseconds(seen.history.evictions.back().time);
         });
+    }
 }
 
 /// All that apply, the most important first.
@@ -168,7 +170,7 @@ CriteriaOf(const std::vector<Side>& sides)
                    run.kubernetes->availability->api;
         }))
     {
-        AddKubernetesCriteria(criteria);
+        AddKubernetesCriteria(criteria, all);
     }
     else
     {

@@ -23,7 +23,7 @@ UsualMetrics(const Scenario& scenario)
         metrics["pods_evicted"] = seen + "pods_evicted";
         metrics["nodes_not_ready"] = seen + "nodes_not_ready";
     }
-    if (!scenario.faults.empty() || scenario.randomFaults)
+    else if (!scenario.faults.empty() || scenario.randomFaults)
     {
         // A closed loop has few failures, however long it waits.
         const bool writes =
