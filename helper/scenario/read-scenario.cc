@@ -37,7 +37,8 @@ AddEtcdOfKubernetes(nlohmann::json& scenario)
     }
     if (auto& member = scenario["member"]; member.is_null() || member.is_object())
     {
-        member["version"] = member["version"].is_null() ? nlohmann::json("3.7") : member["version"];
+        member["version"] =
+            member["version"].is_null() ? nlohmann::json("3.7.0") : member["version"];
     }
 }
 

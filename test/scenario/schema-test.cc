@@ -276,7 +276,7 @@ Complete(const std::vector<std::string>& settings = {})
     auto scenario = json::parse(EffectiveScenario(ReadScenarioText(
         R"({"default_link": {"rtt": "1ms"}, "links": {"api-e1": {"rtt": "2ms"}}, "proxy": {}, "prometheus": {}, "kubernetes": {},
             "background": {"e1": {"from": "api", "to": "e1"}},
-            "member_overrides": {"e1": {}}, "random_faults": {}, "topology": {"joining": ["e4"], "sites": {"fra": ["e1"]}}, "faults": [
+            "member_overrides": {"e1": {}}, "random_faults": {}, "topology": {"joining": ["e4"], "sites": {"fra": ["e1"]}, "workers": {"fra": 2}}, "faults": [
             {"type": "add-member", "for": "1s", "target": "e4", "learner": true, "start_after": "1s"},
             {"type": "clock-drift", "for": "1s", "target": "e1", "clock_rate": 2},
             {"type": "compact"},
@@ -358,7 +358,7 @@ TEST(Schema, KeysAreThoseOfTheEffectiveScenario)
             }
             const bool named = at == "/links" || at == "/member_overrides" ||
                                at == "/topology/sites" || at == "/interfaces" ||
-                               at == "/background" || inList;
+                               at == "/topology/workers" || at == "/background" || inList;
             const auto below = at + "/" + (named && !inList ? "*" : key);
             if (!named)
             {

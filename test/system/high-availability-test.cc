@@ -336,7 +336,7 @@ TEST(Headlines, NameAFullDatabaseThatTheProbeCannotSee)
 {
     const auto run =
         RunThreeSites(R"({"at": "3s", "type": "power-off", "target": "e3", "for": "10s"})",
-                      {"member.quota_backend_bytes=1MB",
+                      {"member.quota_backend_bytes=300kB",
                        "kubernetes.duration=10m",
                        "kubernetes.api_server.compaction_interval=0s"});
     const auto why = report::RunHeadline(run.summary, run.result.requests).why;
@@ -389,7 +389,7 @@ TEST(Versions, Kubernetes137ComesWithEtcd37AndPollsNoDatabaseSize)
     const auto scenario = ReadScenarioText(
         R"({"transport": "message", "default_link": {"rtt": "1ms"}, "kubernetes": {"version": "1.37"}})",
         "today");
-    EXPECT_EQ(scenario.member.version, "3.7");
+    EXPECT_EQ(scenario.member.version, "3.7.0");
     const auto run = RunChecked(scenario);
     EXPECT_FALSE(run.summary.latency.contains("Status"));
     EXPECT_TRUE(run.summary.latency.contains("Txn-update"));

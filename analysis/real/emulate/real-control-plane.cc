@@ -12,7 +12,6 @@
 #include "model/simulator/clock.h"
 
 #include <algorithm>
-#include <ranges>
 #include <thread>
 #include <utility>
 
@@ -254,10 +253,13 @@ RealControlPlane::Stop(const std::string& node, int signal)
         return instance.node == node && instance.host != &m_outside && !instance.replaced;
     };
     ++m_stops[node];
-    for (auto& instance : m_instances | std::views::filter(isOnNode))
+    for (auto& instance : m_instances)
     {
-        instance.stopped = instance.stopped.value_or(Now());
-        instance.process.Signal(signal);
+        if (isOnNode(instance))
+        {
+            instance.stopped = instance.stopped.value_or(Now());
+            instance.process.Signal(signal);
+        }
     }
     return [this, node, isOnNode] {
         if (--m_stops[node] > 0)

@@ -47,7 +47,7 @@ ComponentClient::ComponentClient(ApiServer& server, ComponentOptions options)
                options.user},
       m_route{&server,
               options.balancer,
-              options.from,
+              std::move(options.from),
               options.latency.value_or(server.Setup().config.apiServer.componentLatency)}
 {
 }

@@ -32,7 +32,9 @@ ListsFrom(const KubernetesVersion& version, bool controllers = false)
 
 struct Cluster::ControllerManager
 {
-    ControllerManager(Cluster& cluster, const std::string& node, std::function<void()> working)
+    ControllerManager(Cluster& cluster,
+                      const std::string& node,
+                      const std::function<void()>& working)
         : version(cluster.m_version),
           informers(cluster.m_makeClient(KUBE_CONTROLLER_MANAGER, node),
                     cluster.m_random,
@@ -70,7 +72,9 @@ struct Cluster::ControllerManager
 
 struct Cluster::SchedulerProcess
 {
-    SchedulerProcess(Cluster& cluster, const std::string& node, std::function<void()> working)
+    SchedulerProcess(Cluster& cluster,
+                     const std::string& node,
+                     const std::function<void()>& working)
         : informers(cluster.m_makeClient(KUBE_SCHEDULER, node),
                     cluster.m_random,
                     ListsFrom(cluster.m_version)),
@@ -92,7 +96,7 @@ struct Cluster::SchedulerProcess
 Cluster::Cluster(ClusterConfig config, MakeClient makeClient, Random random)
     : Cluster(
           std::move(config),
-          [makeClient](const std::string& component, const std::string&) {
+          [makeClient = std::move(makeClient)](const std::string& component, const std::string&) {
               return makeClient(component);
           },
           std::move(random))
@@ -150,7 +154,7 @@ Cluster::StartComponent(const std::string& name)
         m_config.restartDelay,
         m_random,
         [this, name](const std::string& node) { return m_makeClient(name, node); },
-        [this](const std::string& node, std::function<void()> working) {
+        [this](const std::string& node, const std::function<void()>& working) {
             return std::make_shared<Process>(*this, node, std::move(working));
         }};
     for (const auto& node : m_config.controlPlane)
