@@ -467,7 +467,8 @@ IsBeyondSchemas(const std::string& message)
         "cannot be named|without slashes|expected a profile file|belong to a profile|is not "
         "after|expected the name of|stacked|the default link has|cannot read|no file or "
         "built-in|built-in files|cannot apply|steady state|nothing to remove|there are no sites|at "
-        "least one node|node [^ ]+ is given twice|a router is in no site|a flow needs");
+        "least one node|node [^ ]+ is given twice|a router is in no site|a flow needs|workers need|"
+        "Kubernetes requires");
     return std::regex_search(message, beyond);
 }
 
