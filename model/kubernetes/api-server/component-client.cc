@@ -40,14 +40,14 @@ class ComponentClient::OpenWatch : public ApiWatch
     std::function<void()> m_cancel;
 };
 
-ComponentClient::ComponentClient(ApiServer& server, ComponentOptions options)
+ComponentClient::ComponentClient(ApiServer& server, const ComponentOptions& options)
     : m_server(server),
       m_caller{RequestLog::Name(options.component),
                RequestLog::Name(options.origin.empty() ? options.component : options.origin),
                options.user},
       m_route{&server,
               options.balancer,
-              std::move(options.from),
+              options.from,
               options.latency.value_or(server.Setup().config.apiServer.componentLatency)}
 {
 }

@@ -17,7 +17,7 @@ namespace etcdlab::kube
 class ComponentClient : public ApiClient
 {
   public:
-    ComponentClient(ApiServer& server, ComponentOptions options);
+    ComponentClient(ApiServer& server, const ComponentOptions& options);
     ~ComponentClient() override;
 
     const ResourceTypes& Types() const override;

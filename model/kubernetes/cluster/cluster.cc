@@ -155,7 +155,7 @@ Cluster::StartComponent(const std::string& name)
         m_random,
         [this, name](const std::string& node) { return m_makeClient(name, node); },
         [this](const std::string& node, const std::function<void()>& working) {
-            return std::make_shared<Process>(*this, node, std::move(working));
+            return std::make_shared<Process>(*this, node, working);
         }};
     for (const auto& node : m_config.controlPlane)
     {
