@@ -261,9 +261,10 @@ ApiServer::NodePorts()
 }
 
 std::unique_ptr<ApiClient>
+// NOLINTNEXTLINE(performance-unnecessary-value-param): The signature is released.
 ApiServer::Connect(ComponentOptions options)
 {
-    return std::make_unique<ComponentClient>(*this, std::move(options));
+    return std::make_unique<ComponentClient>(*this, options);
 }
 
 std::size_t
