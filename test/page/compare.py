@@ -88,6 +88,18 @@ class Compare:
         self.type("#side-A [data-key='api e2']", "far", Keys.ENTER)
         self.assertIn("far", self.wait(lambda: self.text("#error")))
 
+    def test_failed_requests_are_shown_with_the_bars_of_their_side(self):
+        # Without a quorum from 1 s on, the second half of the requests fails.
+        faults = [{"at": "1s", "type": "crash", "target": member} for member in ("e2", "e3")]
+        self.open_scenario({"extends": "lan", "transport": "message", "leader": "e1", "faults": faults,
+                            "workload": {"rate": "10/s", "count": 20}})
+        self.compared(self.press, "#pin")
+        self.pick("#side-A h2 button", "Example…")
+        self.compared(self.press, "#gallery [data-key=lan]")
+        self.assertEqual(self.texts("#breakdown .side-A .alarm"), [])
+        self.assertEqual(self.texts("#breakdown .side-B .alarm"), ["10 of 20 requests failed (50 %)"])
+        self.assertIn("10 of 20 requests failed", self.find("#breakdown .sheet").get_attribute("aria-label"))
+
     def test_a_side_goes_to_the_cluster_view_and_comes_back(self):
         self.open("")
         self.headline()

@@ -7,6 +7,7 @@ import { html, set } from "../../shared/dom";
 import { stretchesOf } from "../../shared/look/charts";
 import type { Path, Result, Setup } from "./pair/answers";
 import { type Both, SIDES } from "./pair/pairs";
+import { failuresOf } from "./pair/wording";
 
 const KEY = {
   write: "API server to member and back",
@@ -57,6 +58,7 @@ export const latencyBarsOf = (titles: Both<string>, setups: Both<Setup>, results
       ms: mean_ms,
       labels: time ? labels : ["No request succeeded."],
       measured: install ? undefined : setups[side].measured_ms,
+      failures: failuresOf(results[side]),
       rows: paths.map((path) => rowOf(path, leader, setups[side].cluster.accounting === "thesis")),
     };
   });

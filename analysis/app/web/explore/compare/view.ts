@@ -17,7 +17,7 @@ import { type Both, both, bothAwaited, comparing, pairOf, SIDES } from "./pair/p
 import { SetupPanel, type Sources } from "./setup-panel";
 import { Simulations } from "./pair/simulations";
 import { VaryPane } from "./vary/pane";
-import { type Headline, headlineOf, mismatchOf, noteOf, speedOf, titleOf } from "./pair/wording";
+import { failuresOf, type Headline, headlineOf, mismatchOf, noteOf, speedOf, titleOf } from "./pair/wording";
 
 const button = (id: string, text: string, click: () => void) => html("button", { id, click }, text, html("b"));
 
@@ -185,7 +185,7 @@ export class CompareView {
   private showBreakdown(titles: Both<string>, setups: Both<Setup>, results: Both<Result>, least = 0) {
     const installs = SIDES.flatMap((side) => {
       const { install } = results[side];
-      return install ? { ...install, name: titles[side] } : [];
+      return install ? { ...install, name: titles[side], failures: failuresOf(results[side]) } : [];
     });
     find("breakdown").replaceChildren(
       ...(installs.length === SIDES.length ? installsOf(installs, least) : latencyBarsOf(titles, setups, results)),

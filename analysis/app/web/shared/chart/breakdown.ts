@@ -23,6 +23,7 @@ export interface BreakdownSide {
   ms?: number; // none: it has no result, and the first label says why
   labels: string[];
   measured?: number;
+  failures?: string; // shown below the result, which does not reveal them
   rows: BreakdownRow[];
 }
 
@@ -127,6 +128,10 @@ export const breakdownOf = (sides: BreakdownSide[], most: number, thick: number,
     if (narrow) top += height + 6;
     parts.push(...resultOf(side, x, middle(), height + 4, narrow));
     top += height + 5 + gap;
+    if (side.failures) {
+      parts.push(label(narrow ? 0 : x(0), top + 7, side.failures, "alarm large halo"));
+      top += 18 + gap;
+    }
     for (const row of side.rows) {
       const y = top + height / 2;
       parts.push(
@@ -150,9 +155,10 @@ export const breakdownOf = (sides: BreakdownSide[], most: number, thick: number,
 /** The same for a screen reader. */
 export const breakdownText = (sides: BreakdownSide[]): string =>
   sides
-    .map(({ name, labels, measured, rows }, i) =>
+    .map(({ name, labels, measured, failures, rows }, i) =>
       [
         `${letterOf(i)}, ${name}: ${labels[0]}${measured === undefined ? "" : `, measured ${measuredText(measured)}`}.`,
+        ...(failures ? [`${failures}.`] : []),
         ...rows.map(
           ({ names, total, segments }) =>
             `${names[0]} ${total} (${segments.map((each) => each.labels[0]).join(", ")}).`,

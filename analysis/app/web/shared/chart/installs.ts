@@ -13,6 +13,7 @@ export interface Install {
   helm: boolean; // otherwise it is another workload with releases
   wall?: number; // until the last release ended; none: one failed
   measured?: number;
+  failures?: string; // as in BreakdownSide; only Compare adds it
   releases: { name: string; end: number; error: string; phases: { name: string; from: number; to: number }[] }[];
   growth: [ms: number, wal: number, sent: number, received: number][]; // bytes
 }
@@ -20,7 +21,7 @@ export interface Install {
 const MOST_RELEASES = 6;
 const [WAL, SENT, RECEIVED] = [1, 2, 3];
 
-const sideOf = ({ name, helm, wall, measured, releases }: Install): BreakdownSide => {
+const sideOf = ({ name, helm, wall, measured, failures, releases }: Install): BreakdownSide => {
   const noun = helm ? "install" : "release";
   const what = releases.length === 1 ? noun : releases.length === 2 ? `both ${noun}s` : `${releases.length} ${noun}s`;
   const failed = releases.find(({ error }) => error);
@@ -28,6 +29,7 @@ const sideOf = ({ name, helm, wall, measured, releases }: Install): BreakdownSid
     name,
     ms: wall,
     measured,
+    failures,
     labels:
       wall === undefined
         ? [failed ? `${failed.name} failed: ${failed.error}` : `The ${noun}s did not finish.`]

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The names of the two sides, and the headline of their comparison.
 import { measuredText, timeText } from "../../../shared/chart/breakdown";
-import { capital, count } from "../../../shared/story/words";
+import { capital, count, figure } from "../../../shared/story/words";
 import type { Pair, SideName } from "../../link/situation";
 import type { Result, Setup, Verdict } from "./answers";
 import { differencesOf, settingOf } from "./differences";
@@ -31,6 +31,14 @@ export const usesThesis = (setups: Both<Setup>): boolean =>
 
 /** The install time, or else the mean latency, in ms. */
 export const speedOf = ({ install, mean_ms }: Result): number | undefined => (install ? install.wall : mean_ms);
+
+/** How many of a run's requests failed. Empty if none did. */
+export const failuresOf = ({ summary }: Result): string => {
+  const { ok, failed }: { ok: number; failed: number } = JSON.parse(summary).requests;
+  if (failed === 0) return "";
+  const [some, all] = [failed, ok + failed].map((n) => n.toLocaleString("en"));
+  return `${some} of ${all} requests failed (${figure((100 * failed) / (ok + failed))}\u00a0%)`;
+};
 
 const DOUBTS = {
   election: "The two runs elected different leaders, which alone can cause this. Click a member to fix the leader.",
