@@ -93,7 +93,7 @@ class Compare:
         faults = [{"at": "1s", "type": "crash", "target": member} for member in ("e2", "e3")]
         self.open_scenario({"extends": "lan", "transport": "message", "leader": "e1", "faults": faults,
                             "workload": {"rate": "10/s", "count": 20}})
-        self.compared(self.press, "#pin")
+        self.assertEqual(self.compared(self.press, "#pin"), "A and B are the same scenario.")
         self.pick("#side-A h2 button", "Example…")
         self.compared(self.press, "#gallery [data-key=lan]")
         self.assertEqual(self.texts("#breakdown .side-A .alarm"), [])
@@ -107,7 +107,8 @@ class Compare:
         self.change(self.type, "#map [data-key='api e1']", "100", Keys.ENTER)
         self.assertIn("400 ms in A and 210 ms in B", self.compared(self.press, "#tabs [data-key=compare]"))
         self.compared(self.press, "#tabs [data-key=cluster]")
-        self.assertIn("400 ms in both", self.compared(self.press, "#pin"))
+        self.assertEqual(self.compared(self.press, "#pin"), "A and B are the same scenario.")
+        self.assertEqual(self.text("#breakdown").count("mean 400 ms"), 2)
         self.assertIn("from 400 ms to 210 ms", self.compared(self.pick, "#side-B h2 button", "A with a leader proxy"))
 
     def test_a_varied_setting_gives_the_numbers_of_its_commands(self):

@@ -48,7 +48,6 @@ const DOUBTS = {
 const reasonOf = (setups: Both<Setup>, results: Both<Result>, speeds: Both<number>, verdict: Verdict) => {
   const measured = both((side) => setups[side].measured_ms);
   const [thesis, proxy] = [usesThesis(setups), onlyAddsProxy(setups)];
-  if (differencesOf(setups).length === 0) return "A and B are the same scenario. Edit one of them, or vary a setting.";
   if (verdict.doubt) return DOUBTS[verdict.doubt];
   if (results.A.install && proxy && measured.A && measured.B) {
     const values = `The thesis measured ${measuredText(measured.A)} and ${measuredText(measured.B)} for two concurrent installs.`;
@@ -80,6 +79,8 @@ export const mismatchOf = ({ A, B }: Both<Result>): Headline | undefined =>
 export const headlineOf = (setups: Both<Setup>, results: Both<Result>, verdict: Verdict): Headline => {
   const [{ A }, mismatch] = [results, mismatchOf(results)];
   if (mismatch) return mismatch;
+  if (differencesOf(setups).length === 0)
+    return ["A and B are the same scenario.", "Edit one of them, or vary a setting."];
   if (!verdict.only_speed) return [verdict.sentence, verdict.why];
   const speeds = both((side) => speedOf(results[side]) ?? 0);
   const metric = !A.install
