@@ -66,6 +66,15 @@ export const renew = (element: Element, children: Node[]): void => {
   }
 };
 
+/** Writes a message of the engine, which has `code` in backticks. Input that it "quotes" is shown as it was typed. */
+export const writeMessage = (element: Element, text: string): Element => {
+  const parts = text.split(/("(?:[^"\\\n]|\\.)*"|\B`[^`\n]+`\B)/);
+  const nodeOf = (part: string, i: number) =>
+    i % 2 === 1 && part.startsWith("`") ? html("code", {}, part.slice(1, -1)) : new Text(part);
+  renew(element, text ? parts.map(nodeOf) : []);
+  return element;
+};
+
 export const clamp = (value: number, least: number, most: number): number => Math.max(least, Math.min(value, most));
 
 /** Drawings grow with the type: 1 if that has 16 px. */

@@ -2,7 +2,7 @@
 // The Compare view: it follows the situation's pair, simulates it, and shows the result.
 import { timeText } from "../../shared/chart/breakdown";
 import { installsOf } from "../../shared/chart/installs";
-import { find, html, press, set, write } from "../../shared/dom";
+import { find, html, press, set, write, writeMessage } from "../../shared/dom";
 import { toast } from "../../shared/look/frame";
 import type { Session } from "../core/session";
 import { state, watch } from "../core/state";
@@ -209,6 +209,6 @@ export class CompareView {
     // On a phone, the headline is out of view while a map is edited.
     if (sentence !== heading.textContent && heading.getBoundingClientRect().bottom < 0) toast(sentence);
     write(heading, sentence);
-    write(find("because"), why);
+    writeMessage(find("because"), why);
   }
 }

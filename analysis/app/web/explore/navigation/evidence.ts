@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Import: logs, metrics and the output of tools from a real cluster become a verdict and a scenario.
-import { find, html, press, set, write } from "../../shared/dom";
+import { find, html, press, set, write, writeMessage } from "../../shared/dom";
 import { textOf } from "../../shared/files";
 import type { Player } from "../core/player";
 import type { Session } from "../core/session";
@@ -37,11 +37,11 @@ export const showEvidence = (ask: Ask, session: Session, player: Player): ((file
 
   const show = (imported?: Imported, error = "") => {
     scenario = imported?.scenario;
-    write(find("evidence-verdict"), imported?.headline ?? error);
+    writeMessage(find("evidence-verdict"), imported?.headline ?? error);
     set(find("evidence-verdict"), { class: Boolean(error) && "bad" });
     find("findings").replaceChildren(
-      ...(imported?.results ?? []).filter(Boolean).map((result) => html("p", {}, result)),
-      imported ? html("pre", {}, imported.details) : "",
+      ...(imported?.results ?? []).filter(Boolean).map((result) => writeMessage(html("p"), result)),
+      imported ? writeMessage(html("pre"), imported.details) : "",
     );
     set(find("open-cluster"), { "aria-disabled": String(!imported) });
   };

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The header's commands (Undo, Share, Present and the theme), the progress of a simulation, and errors.
-import { find, press, set, write } from "../../shared/dom";
+import { find, press, set, write, writeMessage } from "../../shared/dom";
 import { copyText } from "../../shared/copy-text";
 import { showTheme, toast } from "../../shared/look/frame";
 import type { Session } from "../core/session";
@@ -41,7 +41,7 @@ export const showHeader = (session: Session): void => {
     () => {
       set(find("undo"), { "aria-disabled": String(!state.canUndo) });
       write(find("progress"), state.progress);
-      write(find("error"), state.trouble);
+      writeMessage(find("error"), state.trouble);
       find("running").hidden = !state.progress;
       find("trouble").hidden = !state.trouble;
       set(root, { "data-empty": !state.run, "data-busy": state.busy });

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The user's own RTTs: pasted anywhere, dropped, or opened. The engine reads them while they are typed.
-import { find, html, press, set, write } from "../../shared/dom";
+import { find, html, press, set, write, writeMessage } from "../../shared/dom";
 import { onPicked, textOf } from "../../shared/files";
 import { state } from "../core/state";
 import { ms } from "../../shared/story/words";
@@ -50,7 +50,7 @@ export const showOwnTable = (
       : plain;
   };
   const read = () => {
-    reading = reading.then(judge).catch((error) => write(find("read"), error.message) ?? undefined);
+    reading = reading.then(judge).catch((error) => void writeMessage(find("read"), error.message));
     reading.then((question) => {
       set(find("read"), { class: !question && "bad" });
       set(find("use"), { "aria-disabled": String(!question) });
