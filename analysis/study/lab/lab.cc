@@ -102,6 +102,17 @@ MedianAt(const std::vector<Json>& summaries, const std::string& at)
     return values[(values.size() - 1) / 2];
 }
 
+/// What the value at a path in summary.json counts, in the singular. Empty if that is unknown.
+std::string
+CountedAt(const std::string& at)
+{
+    return at == "/members/#"                               ? "member"
+           : at == "/outcomes/elections/#"                  ? "election"
+           : at == "/outcomes/unavailable/writes/windows/#" ? "write outage"
+           : at == "/requests/failed"                       ? "failed request"
+                                                            : "";
+}
+
 /// A value with the unit that its path in summary.json names.
 std::string
 WithUnit(double value, const std::string& at)
@@ -109,6 +120,17 @@ WithUnit(double value, const std::string& at)
     const bool inMs = at.ends_with("_ms") || (at.starts_with("/latency_ms/") &&
                                               !at.ends_with("/count") && !at.ends_with("/#"));
     return Number(value) + (inMs ? " ms" : at.ends_with("_per_s") ? "/s" : "");
+}
+
+/// A measured value, with its unit or with the name of what it measures.
+std::string
+Measured(double value, const std::string& at)
+{
+    if (const auto noun = CountedAt(at); !noun.empty())
+    {
+        return Number(value) + " " + noun + (value == 1 ? "" : "s");
+    }
+    return (at.ends_with("/utilization") ? "a utilization of " : "") + WithUnit(value, at);
 }
 
 LabVerdict
@@ -128,14 +150,17 @@ MarkMeasurement(const LabMark& mark, const LabWork& work, const LabValues& value
     };
     const auto least = limit(mark.atLeast);
     const auto most = limit(mark.atMost);
+    const auto measured = Measured(*value, mark.measure);
     if ((!least || *value >= *least) && (!most || *value <= *most))
     {
-        return {mark.points, WithUnit(*value, mark.measure)};
+        return {mark.points, measured};
     }
     constexpr double HOUR_MS = 3.6e6;
     const auto found = *value >= HOUR_MS / 2 && mark.measure.starts_with("/latency_ms/")
                            ? "Requests failed, and each counts as one hour, which"
-                           : WithUnit(*value, mark.measure);
+                       : measured == WithUnit(*value, mark.measure)
+                           ? measured
+                           : "The simulation had " + measured + ", which";
     const auto missed = most && *value > *most
                             ? " is above the limit of " + WithUnit(*most, mark.measure)
                             : " is below the minimum of " + WithUnit(*least, mark.measure);

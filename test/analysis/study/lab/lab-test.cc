@@ -138,8 +138,11 @@ TEST(Lab, ScenariosEarnPointsByWhatTheyMeasure)
             {.answers = {}, .summaries = {{{"outcomes", {{"elections", std::move(elections)}}}}}});
     };
     EXPECT_EQ(calm({1, 2}).points, 1U) << "the length of the list";
-    EXPECT_EQ(calm(Json::array()).says, "0 is below the minimum of 1.");
-    EXPECT_EQ(calm({1, 2, 3}).says, "3 is above the limit of 2.");
+    EXPECT_EQ(calm(Json::array()).says,
+              "The simulation had 0 elections, which is below the minimum of 1.");
+    EXPECT_EQ(calm({1, 2, 3}).says,
+              "The simulation had 3 elections, which is above the limit of 2.");
+    EXPECT_EQ(calm(Json::array({1})).says, "1 election");
 }
 
 TEST(Lab, TheMedianOfAllSeedsCounts)
