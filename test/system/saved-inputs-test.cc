@@ -34,6 +34,8 @@ TEST_F(SavedInputs, TablesOfRttsGiveTheSameLinks)
 TEST_F(SavedInputs, ClassListsHaveOnlyStudents)
 {
     Write("polish.csv", "Nazwisko;Imię;Indeks\nLovelace;Ada;1\nOkri;Ben;2\n");
+    Write("total.csv", "Name,Points\nAda,1\nBen,2\nTotal:,3\nAverage,1.5\n");
+    Write("surname.csv", "Surname,First name\nOkri,Ben\nTotal,Ada\n");
     const auto studentsIn = [this](const std::string& list) {
         std::filesystem::remove_all(m_directory / "class");
         EXPECT_EQ(Run("lab start 1 class --names " + list).code, 0);
@@ -46,6 +48,8 @@ TEST_F(SavedInputs, ClassListsHaveOnlyStudents)
     };
     using Names = std::set<std::string>;
     EXPECT_EQ(studentsIn(INPUT_CASES + "names-german.csv"), (Names{"Lovelace Ada", "Okri Ben"}));
+    EXPECT_EQ(studentsIn("total.csv"), (Names{"Ada", "Ben"}));
+    EXPECT_EQ(studentsIn("surname.csv"), (Names{"Okri Ben", "Total Ada"}));
     EXPECT_EQ(studentsIn("polish.csv"), (Names{"Lovelace Ada", "Okri Ben"}));
     EXPECT_EQ(studentsIn(INPUT_CASES + "names-canvas.csv"), (Names{"Lovelace, Ada", "Okri, Ben"}));
 }

@@ -75,6 +75,21 @@ IsNoStudent(const TableRow& row)
            });
 }
 
+/// Whether a row has only a label such as "Total", and numbers. With any other word, it may be a
+/// student of that name.
+bool
+IsTotal(const TableRow& row)
+{
+    auto words = row.cells;
+    std::erase_if(words, [](const std::string& cell) {
+        return cell.find_first_not_of("0123456789.,%- ") == std::string::npos;
+    });
+    return words.size() == 1 &&
+           Contains(
+               {"total", "totals", "grand total", "average", "gesamt", "summe", "totale", "totaal"},
+               NameKey(words[0].substr(0, words[0].find_last_not_of(": ") + 1)));
+}
+
 /// @param columns empty: all
 std::string
 NameInRow(const TableRow& row, const std::vector<std::size_t>& columns)
@@ -101,6 +116,10 @@ ReadStudentNames(const std::filesystem::path& file)
 {
     auto rows = ReadTable(ReadInputFile(file), file.string());
     std::erase_if(rows, IsNoStudent);
+    while (!rows.empty() && IsTotal(rows.back()))
+    {
+        rows.pop_back();
+    }
     auto header = std::find_if(
         rows.begin(), rows.end(), [](const TableRow& row) { return !ColumnsOfNames(row).empty(); });
     const auto columns =
