@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Bars on one scale, with their hops, intervals and means.
-import { html, set, svg } from "../shared/dom";
+import { html, isStill, set, svg } from "../shared/dom";
 import { round, stretchesOf } from "../shared/look/charts";
 import { isPrinting } from "../shared/chart/paper";
 import type { Bars } from "./report";
 import { extent, type Scale, scaleOf } from "../shared/chart/scales";
-import { animate, figureOf, isStill, NARROW, sheetOf } from "../shared/chart/sheet";
+import { animate, figureOf, NARROW, sheetOf } from "../shared/chart/sheet";
 import { digits, exact, label, Row, shortened, widthOf, wrapped } from "../shared/chart/words";
 
 type Group = Bars["groups"][number];

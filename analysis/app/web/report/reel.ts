@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The time of a film. Each step is as long as its sentence, whether it took a second or a microsecond.
-import { clamp } from "../shared/dom";
+import { clamp, isStill } from "../shared/dom";
 import type { Message } from "../shared/run/history";
 import { INSTANT } from "../shared/run/members";
 import { LONGEST_FRAME, readingTime, STILL_AT, type Step } from "../shared/story/step";
-
-const still = matchMedia("(prefers-reduced-motion: reduce)");
 
 /** The moments that divide a step into equal parts on screen. So a vote is seen that flies for a fiftieth of it. */
 const momentsOf = (from: number, to: number, messages: Message[]) => {
@@ -43,7 +41,7 @@ export class Reel {
   /** The moment of the run. If nothing may move, a step plays as one picture. */
   get now(): number {
     const moments = this.moments[this.index];
-    const part = (moments.length - 1) * (still.matches && this.playing ? STILL_AT : this.position - this.index);
+    const part = (moments.length - 1) * (isStill() && this.playing ? STILL_AT : this.position - this.index);
     const [from, to] = [moments[Math.floor(part)], moments[Math.ceil(part)]];
     return from + (to - from) * (part % 1);
   }
@@ -69,7 +67,7 @@ export class Reel {
   step(by: number): void {
     const index = this.index + by;
     if (!this.steps[index]) return;
-    if (still.matches) this.go(index + STILL_AT);
+    if (isStill()) this.go(index + STILL_AT);
     else this.go(index, index + 0.9999);
   }
 }

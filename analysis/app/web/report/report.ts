@@ -14,7 +14,7 @@ export interface Report {
 
 export type Part = (Words | Table | Course | Installs | Bars | Lines | Drawing | Film) & { screen_only?: true };
 
-export interface Words {
+interface Words {
   kind: "text" | "command";
   text: string;
 }
@@ -48,7 +48,7 @@ export interface Course {
 }
 
 /** The releases of several runs, from a common zero. */
-export interface Installs {
+interface Installs {
   kind: "installs";
   runs: Install[];
 }
@@ -90,7 +90,7 @@ export interface Lines {
 }
 
 /** A topology or a ladder, as the program draws it. */
-export interface Drawing {
+interface Drawing {
   kind: "drawing";
   svg: string;
 }

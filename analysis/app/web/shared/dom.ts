@@ -81,3 +81,5 @@ export const clamp = (value: number, least: number, most: number): number => Mat
 export const zoom = (): number => Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 16;
 
 export const isNarrow = (): boolean => matchMedia("(max-width: 44rem)").matches;
+
+export const isStill = (): boolean => matchMedia("(prefers-reduced-motion: reduce)").matches;

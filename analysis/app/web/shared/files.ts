@@ -21,12 +21,12 @@ export const textOf = async (file: Blob): Promise<string> => {
   }
 };
 
-/** Lets a button open a file, by a hidden field. */
-export const onPicked = (button: string, field: string, take: (text: string) => unknown): void => {
+/** Lets a button open files, by a hidden field. */
+export const onPicked = (button: string, field: string, take: (files: File[]) => Promise<unknown>): void => {
   const picker = find<HTMLInputElement>(field);
   press(button, () => picker.click());
   picker.addEventListener("change", async () => {
-    for (const file of picker.files ?? []) take(await textOf(file));
+    if (picker.files?.length) await take([...picker.files]);
     picker.value = "";
   });
 };

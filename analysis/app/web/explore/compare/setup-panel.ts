@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The two sides with their maps and menus, and the settings in which they differ.
-import { isStill } from "../../shared/chart/sheet";
-import { html, refill, set, write } from "../../shared/dom";
+import { html, isStill, refill, set, write } from "../../shared/dom";
 import { fileLink, textOf } from "../../shared/files";
 import type { Session } from "../core/session";
 import { complain, state } from "../core/state";
@@ -24,7 +23,7 @@ export interface Sources {
 /** How long the slowest request takes on screen, in ms. */
 const ON_SCREEN = 3500;
 
-export const badge = (side: SideName): HTMLElement => html("span", { class: `badge side-${side}` }, side);
+const badge = (side: SideName): HTMLElement => html("span", { class: `badge side-${side}` }, side);
 
 export class SetupPanel {
   private readonly inBoth = html("input", { type: "checkbox", id: "in-both", checked: true });

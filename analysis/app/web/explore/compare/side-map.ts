@@ -16,7 +16,7 @@ interface Leg {
   end: number;
 }
 
-export interface MapEdits {
+interface MapEdits {
   rtt(ends: Link["ends"], text: string): void;
   leader(member: string): void;
 }

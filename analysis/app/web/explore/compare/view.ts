@@ -4,6 +4,7 @@ import { timeText } from "../../shared/chart/breakdown";
 import { installsOf } from "../../shared/chart/installs";
 import { find, html, press, set, write, writeMessage } from "../../shared/dom";
 import { toast } from "../../shared/look/frame";
+import type { Headline } from "../../shared/story/headline";
 import type { Session } from "../core/session";
 import { state, watch } from "../core/state";
 import type { Ask } from "../engine/engines";
@@ -17,7 +18,7 @@ import { type Both, both, bothAwaited, comparing, pairOf, SIDES } from "./pair/p
 import { SetupPanel, type Sources } from "./setup-panel";
 import { Simulations } from "./pair/simulations";
 import { VaryPane } from "./vary/pane";
-import { failuresOf, type Headline, headlineOf, mismatchOf, noteOf, speedOf, titleOf } from "./pair/wording";
+import { failuresOf, headlineOf, mismatchOf, noteOf, speedOf, titleOf } from "./pair/wording";
 
 const button = (id: string, text: string, click: () => void) => html("button", { id, click }, text, html("b"));
 

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Lets the time on screen pass: as fast as one reads, or one step at a time.
+import { clamp, isStill } from "../../shared/dom";
 import { INSTANT, latest } from "../../shared/run/members";
 import { playsRun } from "../link/situation";
 import type { Session } from "./session";
 import { state, update, watch } from "./state";
 import { LONGEST_FRAME, readingTime, STILL_AT, type Step } from "../../shared/story/step";
-
-const still = matchMedia("(prefers-reduced-motion: reduce)");
 
 const LONGEST_STEP = 2500; // ms of the run
 
@@ -33,17 +32,17 @@ export class Player {
 
   /** Plays, unless the reader wants nothing to move. */
   goOn(): void {
-    if (playsRun(state.situation) && state.now < this.until()) this.play(!still.matches);
+    if (playsRun(state.situation) && state.now < this.until()) this.play(!isStill());
   }
 
   go(now: number): void {
-    update({ playing: false, now: Math.max(0, Math.min(now, this.until())) });
+    update({ playing: false, now: clamp(now, 0, this.until()) });
   }
 
   /** Plays from one moment to another. If nothing may move, it shows one of them, `shown` of the way. */
   playPart(from: number, to: number, shown = 1): void {
     this.halt = Math.min(to, this.until());
-    update(still.matches ? { playing: false, now: from + shown * (this.halt - from) } : { playing: true, now: from });
+    update(isStill() ? { playing: false, now: from + shown * (this.halt - from) } : { playing: true, now: from });
   }
 
   /** Goes to the first step from a time on: that of what somebody has just done. */
@@ -95,7 +94,7 @@ export class Player {
       this.proceed(time);
       if (!state.run || !state.playing) return;
       const end = Math.min(this.halt, this.until());
-      const now = Math.min(end, this.later(Math.max(0, Math.min(LONGEST_FRAME, time - last))));
+      const now = Math.min(end, this.later(clamp(time - last, 0, LONGEST_FRAME)));
       update({ now, playing: now < end });
     });
   }

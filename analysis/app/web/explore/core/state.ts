@@ -7,7 +7,7 @@ import type { Operation, Run } from "../../shared/run/run";
 import type { Advice } from "../../shared/run/advice";
 import type { Step } from "../../shared/story/step";
 
-export interface State {
+interface State {
   situation: Situation; // what people decided; it stands in the address
   canUndo: boolean;
   run?: Run; // what came of it

@@ -11,7 +11,7 @@ import { program } from "./program";
  */
 export type Ask = <Answer, Part = object>(what: string, question: object, asking?: Asking<Part>) => Promise<Answer>;
 
-export interface Asking<Part> {
+interface Asking<Part> {
   signal?: AbortSignal;
   onPartial?: (partial: Part) => void;
 }
@@ -28,7 +28,7 @@ const tabIsBack = async () => {
  * Asks the first engine, and the next one if that has no answer. A question that got lost while the tab was away is
  * asked again.
  */
-export const askOf =
+const askOf =
   (...engines: Engine[]): Ask =>
   async <Answer, Part>(what: string, question: object, { signal, onPartial }: Asking<Part> = {}) => {
     const text = JSON.stringify({ ...question, live: true });

@@ -48,7 +48,7 @@ export const entryOf = (situation: Situation): Entry | undefined => {
 
 export const linkTo = ({ kind, name }: Entry): string => `#${kind}=${encodeURIComponent(name)}`;
 
-export interface Progress {
+interface Progress {
   done: boolean;
   score?: { points: number; of: number }; // a lab's best
 }

@@ -2,7 +2,7 @@
 // Stories: the changes that each makes to the app's first cluster. Their narration is derived from the run.
 import type { Change } from "../../shared/run/cluster";
 
-export interface Story {
+interface Story {
   name: string; // used in links
   title: string;
   intro: string;

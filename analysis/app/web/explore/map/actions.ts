@@ -11,7 +11,7 @@ export type Action = [says: string, means: string, ...changes: Change[]];
 /** etcd's FAQ advises no more, and the map has room for them. */
 const MOST_MEMBERS = 7;
 
-export const membersOf = ({ nodes }: Cluster): string[] => nodes.filter(({ member }) => member).map(({ name }) => name);
+const membersOf = ({ nodes }: Cluster): string[] => nodes.filter(({ member }) => member).map(({ name }) => name);
 
 /** A moment as scenarios write it. It is not before the one on screen, and as round as the run's length allows. */
 export const timeText = ({ history }: Run, t: number): string => {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Import: logs, metrics and the output of tools from a real cluster become a verdict and a scenario.
 import { find, html, press, set, write, writeMessage } from "../../shared/dom";
-import { textOf } from "../../shared/files";
+import { onPicked, textOf } from "../../shared/files";
 import type { Player } from "../core/player";
 import type { Session } from "../core/session";
 import type { Ask } from "../engine/engines";
@@ -25,11 +25,7 @@ const EVIDENCE =
 /** @returns a function that takes dropped files if they are evidence, and says whether they were */
 export const showEvidence = (ask: Ask, session: Session, player: Player): ((files: File[]) => Promise<boolean>) => {
   const dialog = find<HTMLDialogElement>("evidence");
-  const [text, seconds, picker] = [
-    find<HTMLTextAreaElement>("evidence-text"),
-    find<HTMLInputElement>("evidence-seconds"),
-    find<HTMLInputElement>("evidence-files"),
-  ];
+  const [text, seconds] = [find<HTMLTextAreaElement>("evidence-text"), find<HTMLInputElement>("evidence-seconds")];
   let files: Input[] = [];
   let scenario: string | undefined;
   let latest = 0;
@@ -76,11 +72,7 @@ export const showEvidence = (ask: Ask, session: Session, player: Player): ((file
   };
 
   press("to-evidence", open);
-  press("pick-evidence", () => picker.click());
-  picker.addEventListener("change", async () => {
-    await add([...(picker.files ?? [])]);
-    picker.value = "";
-  });
+  onPicked("pick-evidence", "evidence-files", add);
   for (const field of [text, seconds]) field.addEventListener("input", read);
   press("clear-evidence", () => {
     [files, text.value, seconds.value] = [[], "", ""];

@@ -11,7 +11,7 @@ export interface Bar {
   draw(waited: number | undefined, ailment: string): void;
 }
 
-export interface Scale {
+interface Scale {
   longest: number; // ms
   width: number; // px
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The Settings drawer: settings, warnings, the run's results, and the scenario's text.
 import { find, html, press, refill, set, write } from "../../shared/dom";
-import { fileLink, onPicked } from "../../shared/files";
+import { fileLink, onPicked, textOf } from "../../shared/files";
 import { copyText } from "../../shared/copy-text";
 import type { Setting } from "../../shared/run/cluster";
 import type { Run } from "../../shared/run/run";
@@ -125,7 +125,7 @@ const showText = (session: Session) => {
   press("apply", () => take(text.value));
   const fileName = () => (/^\s*(\{\s*["}/]|\/)/.test(text.value) ? "scenario.json" : "scenario.yaml");
   press("save", () => fileLink(fileName(), `${text.value.trimEnd()}\n`).click());
-  onPicked("open", "file", take);
+  onPicked("open", "file", async ([file]) => take(await textOf(file)));
 };
 
 export const showSettings = (session: Session): void => {

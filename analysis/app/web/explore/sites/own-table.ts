@@ -78,7 +78,7 @@ export const showOwnTable = (
     dialog.close();
     decisions.open({ sites, choice: undefined, leads: undefined });
   });
-  onPicked("open-table", "table-file", (table) => open({ table }));
+  onPicked("open-table", "table-file", async ([file]) => open({ table: await textOf(file) }));
   document.addEventListener("paste", (event) => {
     const table = event.clipboardData?.getData("text");
     if (!table || event.defaultPrevented || document.activeElement?.matches("input:not([type=range]), textarea"))

@@ -7,10 +7,10 @@ import { byCost, type PowerCut, powerCutOf, sitesAt } from "./placement";
 
 const LEASE_SECONDS = 15; // kubeadm's lease duration
 
-export type Said = [headline: string, why: string, says: string];
+type Said = [headline: string, why: string, says: string];
 
 /** Two digits are enough to choose by. */
-export const rough = (value: number): string => String(value < 9.95 ? Number(value.toPrecision(2)) : Math.round(value));
+const rough = (value: number): string => String(value < 9.95 ? Number(value.toPrecision(2)) : Math.round(value));
 
 /**
  * The best and the worst that leaders make of a write: "11 to 14 ms".

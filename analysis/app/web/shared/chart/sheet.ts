@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // What a chart is drawn on. It is drawn anew for each width, so its words keep their size.
-import { html, set, svg, zoom } from "../dom";
+import { html, isStill, set, svg, zoom } from "../dom";
 import { isPrinting, watchPrinting } from "./paper";
 
 /** A chart that is narrower is a phone's. */
@@ -49,8 +49,6 @@ export const sheetOf = (picture: (width: number) => Picture): Sheet => {
 
 export const figureOf = (over: (Node | false)[], ...below: (Node | false)[]): HTMLElement =>
   html("figure", { class: "chart" }, html("div", { class: "over" }, ...over), ...below);
-
-export const isStill = (): boolean => matchMedia("(prefers-reduced-motion: reduce)").matches;
 
 /** Calls `show` with shares from 0 to 1. @return what stops it */
 export const animate = (duration: number, show: (share: number) => void): (() => void) => {

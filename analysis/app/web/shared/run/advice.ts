@@ -17,7 +17,7 @@ export interface Leader {
   from: Record<string, number>; // by the site of the API server
 }
 
-export interface Loss {
+interface Loss {
   writes_go_on: boolean;
   takes?: string; // if they do not: "2 of 3 members"
   way_out?: string; // a sentence, if the site never comes back

@@ -42,7 +42,7 @@ export interface Way {
 }
 
 /** By formula, through each voter that is not away. Without a majority there are no ways. */
-export interface Costs {
+interface Costs {
   write: Way[];
   read: Way[]; // linearizable, unless all reads of the workload are serializable
 }

@@ -100,7 +100,7 @@ export interface History {
 }
 
 /** An interval of lines.csv. */
-export type LineSample = [t: number, utilization: number, packets: number, queue_ms: number, dropped: number];
+type LineSample = [t: number, utilization: number, packets: number, queue_ms: number, dropped: number];
 
 /** What is known of a run. */
 export interface Told {

@@ -4,7 +4,7 @@ import type { Cluster, Line, Link } from "./cluster";
 import type { Told } from "./history";
 import { sum } from "./run";
 
-export interface LineState {
+interface LineState {
   shares: Record<string, number>; // of the line's time, by class of traffic
   queue_ms: number; // the mean wait of the cluster's packets, or of all if it sent none
   dropped: number;

@@ -7,13 +7,13 @@ import { latest, leaderOf, type Lives, livesOf, type Moment, momentOf, reachOf, 
 export type Operation = "write" | "read";
 
 /** A time in which the same member leads the same others. */
-export interface Phase {
+interface Phase {
   t: number;
   to: number;
   condition?: number; // its place in `conditions`; none: nobody leads a majority
 }
 
-export interface Course extends Told {
+interface Course extends Told {
   lives: Lives;
   phases: Phase[];
   conditions: Condition[];

@@ -3,7 +3,7 @@
 import type { NamedSetting, Setup } from "./answers";
 import { type Both, both } from "./pairs";
 
-export interface Difference extends Both<string> {
+interface Difference extends Both<string> {
   path: string;
   name: string;
 }

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The names of the two sides, and the headline of their comparison.
 import { measuredText, timeText } from "../../../shared/chart/breakdown";
+import type { Headline } from "../../../shared/story/headline";
 import { capital, count, figure } from "../../../shared/story/words";
 import type { Pair, SideName } from "../../link/situation";
 import type { Result, Setup, Verdict } from "./answers";
 import { differencesOf, settingOf } from "./differences";
 import { type Both, both, SIDES } from "./pairs";
-
-export type Headline = [sentence: string, why: string];
 
 export const titleOf = (pair: Pair, setups: Both<Setup>, side: SideName): string => {
   const { endpoints, proxy } = setups[side].cluster;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The headline of a sweep, and the names of its metrics.
+import type { Headline } from "../../../shared/story/headline";
 import { capital, list } from "../../../shared/story/words";
 import type { SideName } from "../../link/situation";
 import { type Both, otherOf, SIDES } from "../pair/pairs";
@@ -56,7 +57,7 @@ export const crossoverText = ({ x, between }: Crossover, unit: string): string =
 const subjectOf = ({ setting: { name, path } }: Range) =>
   name === path ? name : `the ${/^.[A-Z]/.test(name) ? name : name.charAt(0).toLowerCase() + name.slice(1)}`;
 
-const ofOneCurve = (range: Range, { name, unit }: Metric, points: CurvePoint[]): [string, string] => {
+const ofOneCurve = (range: Range, { name, unit }: Metric, points: CurvePoint[]): Headline => {
   const sound = points.filter(({ y, trouble }) => y !== undefined && !trouble);
   if (sound.length < 2) return ["Too few runs have a result to show a trend.", ""];
   const at = ({ x }: CurvePoint) => (range.setting.choices ? range.values[x] : withUnit(x, range.unit));
@@ -83,12 +84,7 @@ const ofOneCurve = (range: Range, { name, unit }: Metric, points: CurvePoint[]):
   ];
 };
 
-const ofTwoCurves = (
-  range: Range,
-  metric: Metric,
-  curves: Both<CurvePoint[]>,
-  names: Both<string>,
-): [string, string] => {
+const ofTwoCurves = (range: Range, metric: Metric, curves: Both<CurvePoint[]>, names: Both<string>): Headline => {
   const lower = curves.A.map((point, i) => lowerOf(point, curves.B[i]));
   const at = (i: number) => (range.setting.choices ? range.values[i] : withUnit(range.stops[i], range.unit));
   const where = (side?: SideName) => lower.flatMap((each, i) => (each === side ? i : []));
@@ -148,7 +144,7 @@ export const sweepHeadline = (
   metric: Metric,
   curves: Both<CurvePoint[]>,
   names?: Both<string>,
-): [string, string] => {
+): Headline => {
   const [sentence, why] = names ? ofTwoCurves(range, metric, curves, names) : ofOneCurve(range, metric, curves.A);
   const troubled = range.stops.filter((_, i) => curves.A[i].trouble || curves.B[i].trouble);
   const trouble = [...curves.A, ...curves.B].find((point) => point.trouble)?.trouble.replace(/\.$/, "");
