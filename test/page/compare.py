@@ -95,7 +95,7 @@ class Compare:
                             "workload": {"rate": "10/s", "count": 20}})
         self.assertEqual(self.compared(self.press, "#pin"), "A and B are the same scenario.")
         self.pick("#side-A h2 button", "Example…")
-        self.compared(self.press, "#gallery [data-key=lan]")
+        self.compared(self.press, "#gallery [data-key=five-members]")
         self.assertEqual(self.texts("#breakdown .side-A .alarm"), [])
         self.assertEqual(self.texts("#breakdown .side-B .alarm"), ["10 of 20 requests failed (50 %)"])
         self.assertIn("10 of 20 requests failed", self.find("#breakdown .sheet").get_attribute("aria-label"))

@@ -52,7 +52,7 @@ export const latencyBarsOf = (titles: Both<string>, setups: Both<Setup>, results
     const { mean_ms, paths, leader, install, noun, has_timeouts } = results[side];
     const time = mean_ms === undefined ? "" : timeText(mean_ms);
     const mean = `mean ${results.A.noun === results.B.noun ? "" : `${noun} `}${time}`;
-    const labels = has_timeouts ? [`${mean}, including timeouts`, `${time} with timeouts`] : [mean, time];
+    const labels = has_timeouts ? [`${mean}, including timeouts`, `${time} with timeouts`, time] : [mean, time];
     return {
       name: titles[side],
       ms: mean_ms,
