@@ -2,7 +2,6 @@
 #include "analysis/results/load-warnings.h"
 
 #include "analysis/results/measured-requests.h"
-#include "model/storage/sync-times.h"
 
 #include <algorithm>
 
@@ -37,31 +36,18 @@ WriteLoadOf(const RunResult& result)
     return {load.writes * perSecond, load.bytes * perSecond};
 }
 
-constexpr double BUSY_CPU = 0.5;
-
 bool
 IsLargeAndLoaded(const RunResult& result, const WriteLoad& load, double followers)
 {
     constexpr double USUAL_FOLLOWERS = 4;    // etcd's FAQ suggests five members
     constexpr double MANY_WRITES = 1000;     // `etcdctl check perf --load=m`
     constexpr double MANY_BYTES = 100e6 / 8; // a tenth of Gigabit Ethernet
+    constexpr double BUSY_CPU = 0.5;
     const bool isBusy = std::ranges::any_of(result.utilization, [](const Utilization& each) {
         return each.resource == Utilization::CPU && each.share > BUSY_CPU;
     });
     return followers > USUAL_FOLLOWERS && load.writes > 0 &&
            (isBusy || load.writes >= MANY_WRITES || load.bytes * followers >= MANY_BYTES);
-}
-
-bool
-IsFastAndLoaded(const MemberConfig& member, const WriteLoad& load, double followers)
-{
-    constexpr auto FAST = std::chrono::microseconds(500); // half of the fastest validated median
-    const auto& disk = member.disk;
-    const auto median = disk.syncTimes.empty() ? (disk.syncMin + disk.syncMax) / 2
-                                               : SyncTimes(disk.syncTimes).At(0.5);
-    // Without batching, each follower acknowledges an entry, and then its commit.
-    const double busy = load.writes * 2 * followers * ToSeconds(member.cpu.message);
-    return median < FAST && busy > BUSY_CPU * static_cast<double>(member.cpu.cores);
 }
 
 } // namespace
@@ -83,15 +69,6 @@ LoadWarnings(const Scenario& scenario, const RunResult& result)
                  (scenario.interfaces.empty()
                       ? "; set interfaces.all.rate to include the leader's network interface"
                       : "")});
-    }
-    if (std::ranges::any_of(members, [&](const auto& name) {
-            return IsFastAndLoaded(scenario.Member(name), load, followers);
-        }))
-    {
-        warnings.push_back({"fast-disk",
-                            "with fsyncs this short, the model spends too much CPU time on Raft "
-                            "messages, so a real "
-                            "cluster is probably faster; compare with --set member.disk=ssd"});
     }
     return warnings;
 }

@@ -325,7 +325,14 @@ class EtcdMember : public Application
     std::unique_ptr<Snapshots> m_snapshots;
     std::unique_ptr<MemberAdmin> m_admin;
     bool m_removed = false;
-    std::map<raft::NodeId, std::size_t> m_received; //!< by peer: messages waiting for a core
+
+    struct Received
+    {
+        std::size_t waiting = 0; //!< Messages that wait for a core.
+        Duration processed{0};   //!< When the last one is done.
+    };
+
+    std::map<raft::NodeId, Received> m_received; //!< by peer
     std::uint64_t m_receiveFailures = 0;
     std::unique_ptr<PeerProbers> m_probers;
     GrpcServer m_grpc;

@@ -228,14 +228,21 @@ EtcdMember::OnPeerRequest(const MessagePtr& request, const PeerHttpResponder& re
 void
 EtcdMember::Receive(const raft::Message& message)
 {
-    const auto start =
-        m_cpu->Run(Now(), m_config.cpu.message, "message") + m_config.cpu.messageWakeup;
+    auto& [waiting, processed] = m_received[message.from];
+    // Most of a message's CPU time is the wake-up for it. So one that only reports an index costs
+    // nothing if the peer's previous message is still waiting for a core.
+    const bool onlyIndex = message.type == raft::MessageType::APP_RESP ||
+                           (message.type == raft::MessageType::APP && message.entries.empty());
+    if (!onlyIndex || processed - m_config.cpu.message <= Now())
+    {
+        processed = m_cpu->Run(Now(), m_config.cpu.message, "message");
+    }
+    const auto start = processed + m_config.cpu.messageWakeup;
     if (start <= Now())
     {
         Take(message); // spares a copy
         return;
     }
-    auto& waiting = m_received[message.from];
     if (waiting >= RECEIVE_BUFFER_MESSAGES)
     {
         NS_LOG_WARN(m_setup.name << ": dropped a message from " << NameOf(message.from));
@@ -244,7 +251,7 @@ EtcdMember::Receive(const raft::Message& message)
     }
     ++waiting;
     RunAt(start, m_life.Guard([this, message] {
-        --m_received[message.from];
+        --m_received[message.from].waiting;
         Take(message);
     }));
 }

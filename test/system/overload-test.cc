@@ -1,0 +1,171 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// Clusters at and beyond their saturation point.
+#include "test/system/cases.h"
+
+#include <gtest/gtest.h>
+
+namespace etcdlab
+{
+namespace
+{
+
+TEST(Overload, IsNamedWithItsBottleneck)
+{
+    const auto cpu = RunCase("lan", {"workload.rate=50000/s"});
+    EXPECT_NEAR(cpu.throughputPerSecond, 27'000, 27'000 * 0.15);
+    EXPECT_EQ(cpu.facts.bottleneck.value().resource, Utilization::CPU);
+    EXPECT_TRUE(Warns(cpu, "overloaded"));
+
+    const auto apply = RunCase("lan", {"workload.rate=600/s", "member.cpu.apply=2ms"});
+    EXPECT_EQ(apply.facts.bottleneck.value().resource, Utilization::CPU)
+        << "one core applies 500/s";
+
+    // 1 Mbit/s carries about 107 puts of 1 KiB a second.
+    const auto link =
+        RunCase("until-saturated.json", {"workload.rate=150/s", "workload.count=1000"});
+    EXPECT_NEAR(link.throughputPerSecond, 107, 5);
+    EXPECT_EQ(link.facts.bottleneck.value().at, "api to e1");
+    EXPECT_FALSE(RunCase("until-saturated.json", {"workload.rate=90/s", "workload.count=1000"})
+                     .facts.bottleneck);
+}
+
+TEST(Overload, OfAWindowIsFound)
+{
+    // At most 4 MiB are in flight for an RTT of 200 ms, which is 320 puts of 64 KiB a second.
+    const auto run = RunCase("lan",
+                             {"links.api-e1.rtt=200ms",
+                              "client.balancer=pinned",
+                              "client.tls=true",
+                              "workload.value_size=64KiB",
+                              "workload.rate=400/s",
+                              "workload.count=auto"});
+    EXPECT_EQ(run.facts.bottleneck.value().resource, Utilization::WINDOW);
+    EXPECT_LT(run.throughputPerSecond, 320);
+    EXPECT_TRUE(run.facts.outcomes->writes.windows.empty()) << "slow start is no outage";
+}
+
+/// 10 Mbit/s carry about 280 puts of 4 KiB a second.
+Summary
+RunWithSlowFollowers(std::vector<std::string> settings)
+{
+    settings.insert(settings.begin(),
+                    {"links.e1-e2.rate=10Mbps",
+                     "links.e1-e3.rate=5Mbps",
+                     "leader=e1",
+                     "client.balancer=pinned",
+                     "workload.value_size=4KiB",
+                     "workload.count=2000"});
+    return RunCase("lan", settings);
+}
+
+TEST(LargeCluster, RunsWithManyConnectionsAndWarnsOnlyUnderLoad)
+{
+    const auto at = [](const std::string& members, const std::string& clients) {
+        return RunCase("lan",
+                       {"topology.members=" + members,
+                        "default_link.rtt=10ms",
+                        "member={\"disk\": \"ideal\", \"cpu\": \"ideal\"}",
+                        "client.balancer=pinned",
+                        "workload.concurrency=" + clients,
+                        "workload.connections=" + clients,
+                        "workload.value_size=8B",
+                        "workload.count=" + clients + "0"});
+    };
+    const auto light = at("25", "1");
+    EXPECT_NEAR(light.throughputPerSecond, 50, 0.5) << "two RTTs for each write";
+    EXPECT_FALSE(Warns(light, "large-cluster"));
+    EXPECT_TRUE(Warns(at("7", "30"), "large-cluster"));
+    const auto many = at("3", "1000");
+    EXPECT_EQ(many.ok, 10'000U);
+    EXPECT_FALSE(Warns(many, "large-cluster"));
+}
+
+TEST(LargeCluster, IsSlowerMainlyIfItsMembersShareAMachineOrAnInterface)
+{
+    const auto factor = [](const std::string& setting, const std::string& size) {
+        const auto at = [&](const std::string& members) {
+            return RunCase("lan",
+                           {setting,
+                            "topology.members=" + members,
+                            "workload.value_size=" + size,
+                            "client.balancer=pinned",
+                            "workload.count=300"})
+                .throughputPerSecond;
+        };
+        return at("11") / at("3");
+    };
+    EXPECT_GT(factor("seed=1", "256B"), 0.8);
+    EXPECT_NEAR(factor("member.machine=m", "256B"), 0.26, 0.1) << "as SingularityNET published";
+    EXPECT_NEAR(factor("interfaces.all.rate=10Mbps", "4KiB"), 0.2, 0.03)
+        << "10 copies instead of 2";
+}
+
+TEST(Overload, IsNotClaimedForAShortRunThatKeepsUp)
+{
+    const auto run = RunCase("lan",
+                             {"default_link.rtt=25ms",
+                              "default_link.jitter=2ms",
+                              "member.disk=hdd",
+                              "workload.rate=100/s",
+                              "workload.count=80",
+                              "seed=3"});
+    EXPECT_FALSE(Warns(run, "overloaded"));
+}
+
+TEST(Overload, IsNotClaimedForABurstOfLossesButTheirLimitIsNamed)
+{
+    // At 2 % loss and an RTT of 20 ms, TCP carries 1.22 * 1448 B / 20 ms / sqrt(0.02) = 625 kB/s.
+    const auto at = [](const std::string& rate) {
+        return RunCase("lan",
+                       {"topology.type=stacked",
+                        "topology.api_servers=3",
+                        "leader=e1",
+                        "seed=2",
+                        "default_link.rtt=20ms",
+                        "default_link.loss=2%",
+                        "workload.duration=10s",
+                        "workload.rate=" + rate});
+    };
+    const auto near = at("130/s"); // 390 puts of 1.2 kB per second to each follower
+    EXPECT_TRUE(Warns(near, "loss-limited"));
+    EXPECT_FALSE(Warns(near, "overloaded"));
+    EXPECT_FALSE(Warns(at("20/s"), "loss-limited"));
+    EXPECT_TRUE(Warns(at("400/s"), "overloaded"));
+}
+
+TEST(Overload, IsThatOfTheQuorum)
+{
+    EXPECT_EQ(RunWithSlowFollowers({"workload.rate=400/s"}).facts.bottleneck.value().at,
+              "e1 to e2");
+    const auto run = RunWithSlowFollowers({"workload.rate=250/s"});
+    EXPECT_FALSE(run.facts.bottleneck);
+    EXPECT_TRUE(Warns(run, "lagging-member"));
+}
+
+TEST(Overload, IsNotBlamedOnAFault)
+{
+    const std::string crash = R"(faults=[{"at":"4s","type":"crash","target":"e3","for":"1s"}])";
+    EXPECT_TRUE(Warns(RunWithSlowFollowers({"workload.rate=400/s", crash}), "overloaded"));
+    EXPECT_FALSE(Warns(RunWithSlowFollowers({"workload.rate=100/s", crash}), "overloaded"));
+}
+
+TEST(Saturation, OfTheCpuDoesNotDependOnTheDisk)
+{
+    // Four cores spend 140 us on each request and 18 us on applying it, which allows 25,316 a second.
+    for (const std::string disk : {"ssd", "nvme", "ideal"})
+    {
+        const auto run = RunCase(
+            "lan",
+            {"member.disk=" + disk,
+             R"(member.cpu={"cores": 4, "request": "140us", "message": "80us", "apply": "18us"})",
+             "client.balancer=pinned",
+             "workload.value_size=8B",
+             "workload.concurrency=500",
+             "workload.warmup=1500",
+             "workload.count=5000"});
+        EXPECT_NEAR(run.throughputPerSecond, 25'316, 25'316 * 0.1) << disk;
+    }
+}
+
+} // namespace
+} // namespace etcdlab
