@@ -2,7 +2,11 @@
 #include "analysis/run/program-result.h"
 
 #include "analysis/results/headline.h"
+#include "analysis/results/measured-requests.h"
+#include "analysis/results/outages.h"
+#include "analysis/results/text.h"
 #include "analysis/results/warnings.h"
+#include "model/base/contains.h"
 
 #include <algorithm>
 
@@ -38,25 +42,41 @@ WhyNoLoad(const ProgramWorld& world, const RunResult& result)
     return "the clients were still in their warm-up. Simulate longer, or lower Warmup";
 }
 
-/// Whether service was interrupted before the first fault, although no CPU or disk was saturated.
+/// Whether a client was interrupted without a fault, although no CPU or disk was saturated.
 bool
-HasUnexplainedOutage(const RunResult& result)
+HasUnexplainedOutage(const Scenario& scenario, const RunResult& result)
 {
     const auto& facts = result.facts;
-    const auto& windows = facts.outcomes->all.windows;
-    // An outage counts from the start of the first request that it held up.
-    const auto explained = [&facts](const Window& outage) {
-        return !facts.faults.empty() && facts.faults.front().record.start < outage.end;
+    auto windows = facts.outcomes->all.windows;
+    for (const auto& [name, client] : facts.outcomes->apiServers)
+    {
+        if (client.longestOutage)
+        {
+            windows.push_back(client.longestOutage->time);
+        }
+    }
+    // An outage counts from the start of the first request that it held up. A member that returns
+    // can cause an election, which starts within two timeouts.
+    const auto explained = [&](const Window& outage) {
+        return std::ranges::any_of(facts.faults, [&](const LoggedFault& fault) {
+            return fault.record.start < outage.end &&
+                   fault.record.end.value_or(outage.start) + 2 * scenario.member.electionTimeout >=
+                       outage.start;
+        });
     };
-    const bool interrupted = !std::ranges::all_of(windows, explained) ||
-                             (facts.faults.empty() && facts.outcomes->leaderChanges > 0);
+    const bool failed = std::ranges::any_of(result.requests, [](const auto& request) {
+        return !request.warmup && !Succeeded(&request);
+    });
+    const bool interrupted =
+        !std::ranges::all_of(windows, explained) ||
+        (facts.faults.empty() && (failed || facts.outcomes->leaderChanges > 0));
     const auto bottleneck = BottleneckOf(result).resource;
     return interrupted && bottleneck != Utilization::CPU && bottleneck != Utilization::DISK;
 }
 
 /// Empty if the usual analysis of a steady state applies.
 std::string
-WhyNoSteadyState(const ProgramWorld& world, const RunResult& result)
+WhyNoSteadyState(const ProgramWorld& world, const RunResult& result, const SteadyState& state)
 {
     if (result.kubernetes)
     {
@@ -70,9 +90,15 @@ WhyNoSteadyState(const ProgramWorld& world, const RunResult& result)
     {
         return "a member or a proxy started during the load";
     }
-    return HasUnexplainedOutage(result) ? "service was interrupted without an injected fault, "
-                                          "perhaps by a failed or congested link"
-                                        : "";
+    if (HasUnexplainedOutage(world.GetScenario(), result))
+    {
+        return "service was interrupted without an injected fault, perhaps by a failed, lossy or "
+               "congested link";
+    }
+    return state.transient > 0 && !state.overload
+               ? "latency changed within the first " + std::to_string(state.transient) +
+                     " measured requests, because the network changed or Warmup is too low"
+               : "";
 }
 
 /// The results of a Kubernetes cluster cover the time from its begin to the end of the simulation.
@@ -99,25 +125,65 @@ ClipToRun(KubernetesResult& kubernetes, Duration end)
     }
 }
 
+/// Whether a partition leaves all of etcdlab's applications connected.
+bool
+SeparatesNothing(const Scenario& scenario, const FaultConfig& fault)
+{
+    const auto groups = fault.Find<NodeGroups>("groups").value_or(NodeGroups{});
+    const auto hasApplication = [&scenario](const std::string& node) {
+        return Contains(scenario.topology.members, node) ||
+               Contains(scenario.topology.apiServers, node) ||
+               (scenario.proxy && Contains(scenario.proxy->listenAddress, node));
+    };
+    const auto affected = std::ranges::count_if(
+        groups, [&](const auto& group) { return std::ranges::any_of(group, hasApplication); });
+    return affected < std::min<std::ptrdiff_t>(std::ssize(groups), 2);
+}
+
 /// A headline would say that requests continued despite these faults.
 void
-RemoveFaultsWithoutEffect(RunResult& result)
+RemoveFaultsWithoutEffect(const Scenario& scenario, RunResult& result)
 {
     const auto begin = result.requests.front().start;
     std::erase_if(result.facts.faults, [&](const LoggedFault& fault) {
         const auto& record = fault.record;
-        const bool isOver = record.end && *record.end <= begin;
-        if (isOver || record.target.empty())
+        const std::string why =
+            record.end && *record.end <= begin
+                ? "was over before the load began at " + SpokenTime(begin)
+            : record.target.empty() ? "found no target"
+            : SeparatesNothing(scenario, scenario.faults.at(fault.index.value()))
+                ? "separated no nodes with etcdlab's applications"
+                : "";
+        if (!why.empty())
         {
             result.facts.warnings.push_back(
                 {"fault-without-effect",
                  "the " + record.type + (record.target.empty() ? "" : " of " + record.target) +
-                     " at " + SpokenTime(record.start) +
-                     (isOver ? " was over before the load began at " + SpokenTime(begin)
-                             : " found no target")});
+                     " at " + TrimmedNumber(ToSeconds(record.start), 3) + " s " + why});
         }
-        return isOver || record.target.empty();
+        return !why.empty();
     });
+}
+
+/// Requests in flight at the end are left out, which hides a fault that still holds them up.
+void
+WarnOfEarlyStop(const ProgramWorld& world, RunResult& result)
+{
+    auto& facts = result.facts;
+    const auto inFlight = world.GetRequestsBegun() - std::ssize(result.requests);
+    const auto& failover = facts.outcomes->failover;
+    const bool isHeldUp =
+        (failover && failover->end >= facts.simulatedTime) ||
+        (!facts.faults.empty() && result.requests.back().start < facts.faults.back().record.start);
+    if (inFlight > 0 && isHeldUp && !LoadEndedEarly(facts))
+    {
+        facts.warnings.push_back(
+            {"load-ended",
+             "the simulation was stopped before the effect of a fault was over, and the results "
+             "omit " +
+                 SpokenCount(static_cast<std::uint64_t>(inFlight), "request") +
+                 " in flight; simulate longer"});
+    }
 }
 
 } // namespace
@@ -145,9 +211,10 @@ CompleteProgramResult(const ProgramWorld& world, RunResult& result)
     {
         ClipToRun(*result.kubernetes, facts.simulatedTime);
     }
-    if (const auto reason = WhyNoSteadyState(world, result); reason.empty())
+    const auto state = AnalyzeSteadyState(scenario, result);
+    if (const auto reason = WhyNoSteadyState(world, result, state); reason.empty())
     {
-        AddSteadyState(scenario, AnalyzeSteadyState(scenario, result), result);
+        AddSteadyState(scenario, state, result);
     }
     else
     {
@@ -156,10 +223,11 @@ CompleteProgramResult(const ProgramWorld& world, RunResult& result)
         facts.offeredPerSecond.reset();
         facts.warnings.push_back(
             {"no-steady-state",
-             reason + ", so the statistics mix different conditions, have no confidence intervals, "
-                      "and are not checked for overload"});
+             reason + ", so the statistics may mix different conditions, have no confidence "
+                      "intervals, and are not checked for overload"});
     }
-    RemoveFaultsWithoutEffect(result);
+    RemoveFaultsWithoutEffect(scenario, result);
+    WarnOfEarlyStop(world, result);
 }
 
 } // namespace etcdlab

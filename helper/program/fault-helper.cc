@@ -86,7 +86,8 @@ FaultHelper::Add(const std::string& fault, const ns3::Time& at) const
         {
             throw std::invalid_argument(
                 type.name +
-                " needs the topology of a scenario. To fail a link, change your own devices");
+                " needs the topology of a scenario. In a program, crash a node's member or proxy, "
+                "or change your own devices to fail a link");
         }
         Schedule(type, at, {});
     }

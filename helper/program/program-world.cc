@@ -200,6 +200,16 @@ ProgramWorld::Prepare()
     m_prepared();
     SetUpProxies();
     m_apiServers.empty() ? SetUpClients() : SetUpApiServers();
+    for (auto& fault : described.faults)
+    {
+        // FaultHelper::Crash names a node, on which a member comes first.
+        const auto node = fault.Target();
+        if (!Contains(described.topology.members, node) &&
+            std::ranges::count(m_installedProxies, node, &Installed::name) > 0)
+        {
+            fault.Set("target", PROXY_PREFIX + node);
+        }
+    }
     AddStopsAsFaults();
     try
     {
@@ -329,7 +339,10 @@ ProgramWorld::SetUpProxies()
 void
 ProgramWorld::SetUpClients()
 {
-    OnRequestBegun([this](const auto&) { m_begin = m_begin.value_or(Now()); });
+    OnRequestBegun([this](const auto&) {
+        m_begin = m_begin.value_or(Now());
+        ++m_requestsBegun;
+    });
     const ns3::Callback<void> finished([this] {
         if (++m_clientsFinished == m_clients.size())
         {

@@ -73,6 +73,12 @@ class ProgramWorld : private ScenarioOfProgram, public World
     /// After the load: whether a member or a proxy started during it.
     bool HasLateServer() const;
 
+    /// Of all KvClients, including the requests that have not ended.
+    std::int64_t GetRequestsBegun() const
+    {
+        return m_requestsBegun;
+    }
+
   private:
     /// A proxy, a client or an API server.
     struct Installed
@@ -102,6 +108,7 @@ class ProgramWorld : private ScenarioOfProgram, public World
     Observers<> m_loadEnded;
     std::size_t m_ownFaults = 0; //!< Those of AddFault. Stop times follow them.
     std::size_t m_clientsFinished = 0;
+    std::int64_t m_requestsBegun = 0;
     bool m_hasEnded = false;
 };
 

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/report/run/run-headline.h"
 #include "helper/program/fault-helper.h"
+#include "helper/tcp-proxy-helper.h"
 #include "test/helper/own-network.h"
 #include "test/thrown.h"
 
@@ -141,9 +143,42 @@ TEST_F(OwnFaults, ThoseWithoutEffectAreOnlyWarnedOf)
     const auto members = Install();
     FaultHelper(members).CrashLeader(ns3::MilliSeconds(1));
     FaultHelper(members).Crash(etcd.Get(1), ns3::Seconds(1), ns3::Seconds(1));
+    FaultHelper(members).Partition(etcd.Get(0), clients.Get(1), ns3::Seconds(5)); // it is unused
     const auto result = Simulate(members);
     EXPECT_TRUE(result.facts.faults.empty());
-    EXPECT_EQ(std::ranges::count(result.facts.warnings, "fault-without-effect", &Warning::code), 2);
+    EXPECT_EQ(std::ranges::count(result.facts.warnings, "fault-without-effect", &Warning::code), 3);
+}
+
+TEST_F(OwnFaults, AStopDuringTheFailoverIsWarnedOf)
+{
+    Default("etcdlab::KvClient::Rate", "20");
+    const auto members = Install();
+    FaultHelper(members).CrashLeader(ns3::Seconds(5));
+    EXPECT_TRUE(Warns(Simulate(members, 5.5), "load-ended"));
+}
+
+TEST_F(OwnFaults, AnOutageLongAfterAFaultIsNotItsEffect)
+{
+    Default("etcdlab::KvClient::Rate", "20");
+    const auto members = Install();
+    FaultHelper(members).SlowDisk(
+        etcd.Get(2), ns3::MilliSeconds(1), ns3::Seconds(4), ns3::Seconds(1));
+    const auto ip = clients.Get(0)->GetObject<ns3::Ipv4>();
+    ns3::Simulator::Schedule(ns3::Seconds(10), [ip] { ip->SetDown(1); });
+    const auto result = Simulate(members);
+    const auto sentence = report::RunHeadline(MakeSummary(result), result.requests).sentence;
+    EXPECT_TRUE(sentence.starts_with("Writes were unavailable")) << sentence;
+    EXPECT_FALSE(result.facts.intervals);
+}
+
+TEST_F(OwnNetwork, AProxyCrashesByItsNode)
+{
+    Default("etcdlab::KvClient::Timeout", "1s");
+    Build();
+    const auto members = InstallMembers();
+    InstallClient(TcpProxyHelper(members).Install(clients.Get(1)));
+    FaultHelper(members).Crash(clients.Get(1), ns3::Seconds(4), ns3::Seconds(1));
+    EXPECT_EQ(Simulate(members).facts.faults.at(0).record.target, "proxy@n4");
 }
 
 TEST_F(OwnNetwork, AMemberMayStartAfterTheLoad)
