@@ -73,4 +73,15 @@ ReadReplications(const fs::path& first)
     return others;
 }
 
+bool
+HasOutdatedReplications(const fs::path& first)
+{
+    const auto scenario = ScenarioButSeed(first);
+    return !scenario.is_null() &&
+           std::ranges::any_of(fs::directory_iterator(first), [&scenario](const auto& entry) {
+               return entry.path().filename().string().starts_with(PREFIX) &&
+                      ScenarioButSeed(entry.path()) != scenario;
+           });
+}
+
 } // namespace etcdlab

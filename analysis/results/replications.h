@@ -22,4 +22,7 @@ std::filesystem::path ReplicationDirectory(const std::filesystem::path& first, s
  */
 std::vector<Summary> ReadReplications(const std::filesystem::path& first);
 
+/// Whether a result's directory holds results that ReadReplications skips for their scenario.
+bool HasOutdatedReplications(const std::filesystem::path& first);
+
 } // namespace etcdlab

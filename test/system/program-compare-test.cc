@@ -79,7 +79,8 @@ TEST_F(Program, CompareTellsDifferencesOverSeveralSeeds)
     EXPECT_EQ(Contents(m_directory / "results/optimised/seed-3/requests.csv"),
               Contents(m_directory / "third/requests.csv"));
     EXPECT_EQ(Run("compare results/optimised SCENARIOS/baseline.json --replications 3").err,
-              "results/optimised: --replications needs scenarios to run, but this is the result of "
+              "results/optimised: --replications needs either only scenarios or only results, but "
+              "this is the result of "
               "a run\n");
     Write("other.json",
           R"({"extends": ")" ETCDLAB_SOURCE_DIR R"(/scenarios/baseline.json", "seed": 7})");
@@ -88,6 +89,33 @@ TEST_F(Program, CompareTellsDifferencesOverSeveralSeeds)
     EXPECT_NE(other.err.find("other.json: /seed: expected 1, that of "), std::string::npos)
         << other.err;
     EXPECT_EQ(Run("compare SCENARIOS/baseline.json other.json --replications 0").code, 2);
+}
+
+TEST_F(Program, CompareReadsSavedSeedsAndNoticesOutdatedOnes)
+{
+    const std::string command = "compare lan --vary member.disk=ssd,hdd --set transport=message "
+                                "--set workload.count=50 --json -n ";
+    const auto simulated = nlohmann::json::parse(Run(command + "3").out);
+    const std::string saved = "compare results/lan-disk=ssd results/lan-disk=hdd --json -n ";
+    EXPECT_EQ(nlohmann::json::parse(Run(saved + "3").out)["figures"], simulated["figures"]);
+    EXPECT_EQ(Run(saved + "4").code, 2);
+
+    EXPECT_EQ(Run(command + "2").err.find("earlier comparison"), std::string::npos);
+    EXPECT_NE(Run(command + "2 --set default_link.rtt=1ms").err.find("earlier comparison"),
+              std::string::npos);
+}
+
+TEST_F(Program, CompareSaysThatTwoScenariosAreTheSame)
+{
+    Write("copy.json", R"({"extends": "leader-crash"})");
+    const auto text = Run("compare leader-crash copy.json --set transport=message").out;
+    EXPECT_TRUE(text.starts_with("leader-crash and copy are the same scenario.")) << text;
+}
+
+TEST_F(Program, APlanIsNotTakenForAScenario)
+{
+    Write("plan.json", R"({"scenario": "lan", "metrics": {"ok": "/requests/ok"}, "axes": []})");
+    EXPECT_NE(Run("compare lan plan.json").err.find("found a plan"), std::string::npos);
 }
 
 TEST_F(Program, CompareKeepsWhatEndedAndSaysThatItIsAPart)

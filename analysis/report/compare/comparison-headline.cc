@@ -53,7 +53,7 @@ NeverRecovers(const study::Criterion& criterion, const study::Side& side)
     };
     return std::ranges::all_of(side.seeds, [&](const Summary& run) {
         const auto& outcomes = run.facts.outcomes;
-        return outcomes &&
+        return outcomes && !LoadEndedEarly(run.facts) &&
                (study::EndsWithoutLeader(run.facts) ||
                 (criterion.ofOneServer ? std::ranges::any_of(outcomes->apiServers, staysDown)
                                        : ClusterStaysDown(*outcomes)));
@@ -71,10 +71,26 @@ OutageStatement(const study::Criterion& criterion,
         return criterion.ofOneServer ? "no API server has an outage"
                                      : criterion.noun + "s have no cluster-wide outage";
     }
+    const auto affected = std::ranges::count_if(
+        side.seeds, [&criterion](const Summary& run) { return criterion.figure(run) > 0.0; });
+    const bool isBound = std::ranges::any_of(side.seeds, LoadEndedEarly, &Summary::facts);
     return (criterion.ofOneServer ? "the worst-affected API server is" : criterion.noun + "s are") +
-           " unavailable for " +
+           " unavailable for " + (isBound ? "at least " : "") +
            (NeverRecovers(criterion, side) ? "the rest of the run (" + amount + " in total)"
-                                           : amount);
+                                           : amount) +
+           (affected < std::ssize(side.seeds)
+                ? fmt::format(" (only {} of {} seeds had an outage)", affected, side.seeds.size())
+                : "");
+}
+
+/// Whether two sides have the same settings and the same results.
+bool
+AreTheSame(const std::vector<study::Side>& sides)
+{
+    return sides.size() == 2 && sides[0].scenario && sides[1].scenario &&
+           study::DifferentSettings(sides).empty() &&
+           std::ranges::equal(
+               sides[0].seeds, sides[1].seeds, {}, &Summary::latency, &Summary::latency);
 }
 
 /// What differs from the default model: "transport message, "
@@ -195,9 +211,15 @@ class ComparisonWords
         {
             answer.headline.sentence = Both(answer.criterion);
         }
+        else if (AreTheSame(m_sides))
+        {
+            answer.headline.sentence = fmt::format(
+                "{} and {} are the same scenario.", SideName(m_sides, 0), SideName(m_sides, 1));
+        }
         else if (m_ranking.decisive)
         {
             DescribeDifference(answer);
+            AddOtherSides(answer);
         }
         else
         {
@@ -352,6 +374,19 @@ class ComparisonWords
                                              : "the " + SpokenCount(m_sides.size(), "scenario");
         return Mean(criterion, 0) ? "There is no clear difference between " + all + "."
                                   : fmt::format("With {}, {}.", all, Statement(criterion, 0));
+    }
+
+    /// Those between the best and the worst. More than a few are easier to read in the table.
+    void AddOtherSides(ComparisonAnswer& answer)
+    {
+        constexpr std::size_t FEW = 4;
+        for (std::size_t side = 0; side < m_sides.size() && m_sides.size() <= FEW; ++side)
+        {
+            if (side != m_told && side != m_against)
+            {
+                answer.headline.Add(With(side, Statement(answer.criterion, side)));
+            }
+        }
     }
 
     void AddOtherCriteria(Headline& headline)

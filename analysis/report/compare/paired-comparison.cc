@@ -246,14 +246,17 @@ LatencyLine(const Replications& base, const Replications& other, const std::stri
     }
     const std::string& first = base[0].facts.scenario;
     const std::string& second = other[0].facts.scenario;
+    const std::string metric = study::HasTimeouts(BothOf(base, other), operation)
+                                   ? "mean latency with timeouts"
+                                   : "mean latency";
     if (!IsShown(*difference))
     {
-        return operation + ": no significant difference in mean latency between " + first +
+        return operation + ": no significant difference in " + metric + " between " + first +
                " and " + second + ", because the interval " + IntervalText(*difference) +
                " ms includes 0. More seeds narrow the interval.\n";
     }
     const auto ratio = study::RatioOf(base, other, mean);
-    return operation + ": mean latency is " + IntervalText(Positive(*difference)) + " ms " +
+    return operation + ": " + metric + " is " + IntervalText(Positive(*difference)) + " ms " +
            (difference->mean > 0 ? "higher" : "lower") + " with " + first + " than with " + second +
            (ratio ? " (ratio " + IntervalText(*ratio) + ").\n" : ".\n");
 }

@@ -7,6 +7,7 @@
 #include "helper/scenario/read-scenario.h"
 
 #include <algorithm>
+#include <iostream>
 #include <limits>
 #include <map>
 
@@ -104,9 +105,9 @@ CheckReplications(const std::vector<CompareInput>& inputs, std::uint64_t replica
     {
         if (!input.scenario)
         {
-            throw InputError(
-                input.path,
-                "--replications needs scenarios to run, but this is the result of a run");
+            throw InputError(input.path,
+                             "--replications needs either only scenarios or only results, but "
+                             "this is the result of a run");
         }
         if (input.scenario->seed != inputs.front().scenario->seed)
         {
@@ -126,6 +127,27 @@ CheckReplications(const std::vector<CompareInput>& inputs, std::uint64_t replica
                             replications - 1));
         }
     }
+}
+
+/// The runs with consecutive seeds that an earlier comparison saved with a result.
+std::vector<Summary>
+SavedSeeds(const CompareInput& input, std::uint64_t firstSeed, std::uint64_t replications)
+{
+    auto runs = ReadReplications(input.directory);
+    runs.insert(runs.begin(), input.result);
+    std::erase_if(runs, [&](const Summary& run) {
+        return run.facts.seed < firstSeed || run.facts.seed - firstSeed >= replications;
+    });
+    if (runs.size() < replications)
+    {
+        throw InputError(input.path,
+                         fmt::format("--replications: expected the results of {} seeds from {} on, "
+                                     "found {}: compare the scenarios to simulate more",
+                                     replications,
+                                     firstSeed,
+                                     runs.size()));
+    }
+    return runs;
 }
 
 /// The scenario that was run, or that stands beside a result.
@@ -179,7 +201,7 @@ ComparedRuns::ComparedRuns(const CompareOptions& options)
                          Mismatch("a scenario to change", "only results"));
     }
     CheckDirectories(m_inputs);
-    if (options.replications > 1)
+    if (options.replications > 1 && !Scenarios().empty())
     {
         CheckReplications(m_inputs, options.replications);
     }
@@ -209,7 +231,7 @@ ComparedRuns::Scenarios() const
 Comparison
 ComparedRuns::Run(const Simulator& simulator)
 {
-    m_options.replications > 1 ? RunSeeds(simulator) : RunOnce(simulator);
+    m_options.replications > 1 && !Scenarios().empty() ? RunSeeds(simulator) : RunOnce(simulator);
     Comparison comparison{{}, m_missing};
     for (std::size_t i = 0; i < m_inputs.size() && !m_runs[i].empty(); ++i)
     {
@@ -228,7 +250,10 @@ ComparedRuns::RunOnce(const Simulator& simulator)
         {
             m_toSave.emplace_back(i, simulator.runWithSamples(*input.scenario));
         }
-        m_runs[i] = {input.scenario ? MakeSummary(m_toSave.back().second) : input.result};
+        m_runs[i] = input.scenario ? std::vector{MakeSummary(m_toSave.back().second)}
+                    : m_options.replications > 1
+                        ? SavedSeeds(input, m_inputs[0].result.facts.seed, m_options.replications)
+                        : std::vector{input.result};
     }
 }
 
@@ -287,6 +312,15 @@ ComparedRuns::Finish() const
     for (const auto& [i, result] : m_toSave)
     {
         SaveRun(m_inputs[i].directory, *m_inputs[i].scenario, result);
+    }
+    for (const auto& input : m_inputs)
+    {
+        if (input.scenario && m_missing.empty() && HasOutdatedReplications(input.directory))
+        {
+            std::cerr << "etcdlab: warning: " << input.directory.string()
+                      << " also holds seeds of an earlier comparison with other settings, in "
+                         "seed-N; etcdlab ignores them\n";
+        }
     }
     if (!m_missing.empty())
     {

@@ -80,7 +80,7 @@ AddOutageCriteria(std::vector<Criterion>& criteria,
         {
             longest = std::max(longest, server.longestOutage.value_or(Outage{}).time.Length());
         }
-        return longest;
+        return servers.size() > 1 ? longest : ofCluster(run);
     };
     const auto add = [&](const auto& outage, bool ofOneServer) {
         criteria.push_back({Criterion::Kind::OUTAGE,

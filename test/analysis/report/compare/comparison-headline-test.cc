@@ -61,9 +61,10 @@ TEST(ComparisonHeadline, ExplainsTheProxyByTheSettingsAndNotByAName)
 
 TEST(ComparisonHeadline, SetsTheBestOfManyAgainstTheWorst)
 {
-    EXPECT_EQ(
-        SentenceOfSides({SideTaking("a", {20}), SideTaking("b", {30}), SideTaking("c", {10})}),
-        "With c, writes are 3 times as fast as with b.");
+    const auto answer = report::AnswerComparison(
+        {SideTaking("a", {20}), SideTaking("b", {30}), SideTaking("c", {10})});
+    EXPECT_EQ(answer.headline.sentence, "With c, writes are 3 times as fast as with b.");
+    EXPECT_TRUE(answer.headline.why.ends_with("With a, mean write latency is 20 ms."));
 }
 
 TEST(ComparisonHeadline, DoubtsADifferenceBetweenSingleRunsWhoseIntervalsOverlap)
@@ -132,6 +133,9 @@ TEST(ComparisonHeadline, PutsTroubleBeforeSpeed)
               "With b, writes are unavailable for 1.6 s instead of 3 s.");
     EXPECT_EQ(SentenceOfSides({SideTaking("a", {400}), failing("b", 53, 1ms)}),
               "With b, 3 % of the requests fail.");
+    auto rare = failing("a", 80, 2s);
+    rare.seeds.push_back(MadeRun().Reported("a", 2).summary);
+    EXPECT_TRUE(SentenceOfSides({rare}).ends_with("(only 1 of 2 seeds had an outage)."));
 }
 
 } // namespace
