@@ -112,12 +112,15 @@ CommonRanges(const SweepPlot& figure, const std::string& metric)
         {
             return "set autoscale " + std::string(axis) + "\n";
         }
-        constexpr double MARGIN = 0.03;
-        const auto at = [&, from = *least, to = *most](double share) {
-            return TrimmedNumber(
-                logarithmic ? from * std::pow(to / from, share) : from + (to - from) * share, 9);
-        };
-        return fmt::format("set {}range [{}:{}]\n", axis, at(-MARGIN), at(1 + MARGIN));
+        // Only powers of ten are labelled on a logarithmic axis.
+        const double margin = 0.03 * (*most - *least);
+        return fmt::format(
+            "set {}range [{}:{}]\n",
+            axis,
+            TrimmedNumber(
+                logarithmic ? std::pow(10, std::floor(std::log10(*least))) : *least - margin, 9),
+            TrimmedNumber(logarithmic ? std::pow(10, std::ceil(std::log10(*most))) : *most + margin,
+                          9));
     };
     return range("x", xs, figure.choice.logX) + range("y", ys, figure.choice.logY);
 }
@@ -199,6 +202,7 @@ GnuplotScript(const SweepPlot& figure, const std::string& name)
         "set datafile missing NaN\n"
         "set tics nomirror\n"
         "set border 3\n"
+        "set errorbars dashtype 1\n"
         "set grid ytics linecolor '#dddddd'\n"
         "{}{}set offsets {}\n",
         number(choice.width / 10),
@@ -206,9 +210,10 @@ GnuplotScript(const SweepPlot& figure, const std::string& name)
         GnuplotFile(name + ".pdf"),
         choice.logX ? "set logscale x\n" : "",
         choice.logY ? "set logscale y\n" : "",
-        // A margin would extend the axis of a measured value below zero.
-        choice.along.empty() && choice.cdf.empty() ? "graph 0.03, graph 0.03, graph 0.05, graph 0"
-                                                   : "0, 0, 0, 0");
+        // A margin would extend the axis of a measured value below zero, and a logarithmic one by decades.
+        choice.along.empty() && choice.cdf.empty() && !choice.logX && !choice.logY
+            ? "graph 0.03, graph 0.03, graph 0.05, graph 0"
+            : "0, 0, 0, 0");
     const auto [xName, xUnit] = NameAndUnit(choice.x);
     text +=
         "set xlabel " + GnuplotString(choice.xLabel.empty() ? xName + xUnit : choice.xLabel) + "\n";
