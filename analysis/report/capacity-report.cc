@@ -109,6 +109,14 @@ CapacityWarnings(const study::Capacity& capacity)
                             "p99 is already close to the target at " + ThreeDigits(near->offered) +
                                 "/s, so another seed can give a very different rate"});
     }
+    else if (capacity.best && capacity.target &&
+             capacity.best->highestP99 > Milliseconds(*capacity.target))
+    {
+        warnings.push_back({"flat-curve",
+                            "the 95 % interval of p99 at this rate extends to " +
+                                SpokenMs(capacity.best->highestP99) +
+                                ", so another seed can miss the target; leave a margin"});
+    }
     // The other warnings of a run are about its length, which the search chose.
     std::ranges::copy_if((capacity.best ? capacity.best : capacity.limit)->warnings,
                          std::back_inserter(warnings),
@@ -116,11 +124,9 @@ CapacityWarnings(const study::Capacity& capacity)
                              return each.code == "assumed-disk-tail" ||
                                     each.code == "lagging-member" || each.code == "needs-packets" ||
                                     each.code == "default-queue" ||
-                                    each.code == "deep-queue-loss" ||
-                                    each.code == "large-cluster" || each.code == "fast-disk";
+                                    each.code == "deep-queue-loss" || each.code == "large-cluster";
                          });
-    if (!capacity.freeOfCharge.empty() &&
-        std::ranges::count(warnings, "fast-disk", &Warning::code) == 0)
+    if (!capacity.freeOfCharge.empty())
     {
         warnings.push_back({"ideal-resources",
                             IdealPartsClause(capacity.freeOfCharge) +

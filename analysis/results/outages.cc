@@ -3,6 +3,7 @@
 
 #include "analysis/results/measured-requests.h"
 #include "model/base/contains.h"
+#include "model/fault/fault-config.h"
 
 #include <algorithm>
 #include <map>
@@ -111,8 +112,7 @@ LosesPower(const RunFacts& facts, Window time)
 {
     return std::ranges::any_of(facts.faults, [&time](const LoggedFault& fault) {
         const auto& record = fault.record;
-        return Contains({"site-loss", "power-off", "reboot"}, record.type) &&
-               time.start <= record.start && record.start <= time.end;
+        return TurnsNodesOff(record.type) && time.start <= record.start && record.start <= time.end;
     });
 }
 
@@ -187,6 +187,44 @@ ContinuesOwnOutages(const Window& gap, Duration threshold, const RunResult& resu
            });
 }
 
+/**
+ * If the load ends before a failover does, no request shows the recovery, and the last outage extends
+ * to the last timeout. This ends it with the election, or with the last request that was sent.
+ *
+ * @return whether that shortened it
+ */
+bool
+EndWithTheLoad(Unavailability& outages,
+               const std::vector<Window>& leaderless,
+               const RunResult& result,
+               auto counts)
+{
+    if (outages.windows.empty() || leaderless.empty() || result.kubernetes)
+    {
+        return false;
+    }
+    auto& last = outages.windows.back();
+    const auto elected = leaderless.back().end;
+    auto known = elected;
+    for (const auto& request : result.requests)
+    {
+        if (counts(request) && request.end > last.start)
+        {
+            if (Succeeded(&request) || request.outcome == NEVER_COMPLETED)
+            {
+                return false;
+            }
+            known = std::max(known, request.start);
+        }
+    }
+    if (elected <= last.start || known >= std::min(elected + outages.threshold, last.end))
+    {
+        return false;
+    }
+    last.end = known;
+    return true;
+}
+
 } // namespace
 
 void
@@ -226,6 +264,9 @@ AddOutages(RunResult& result)
     std::erase_if(outcomes.all.windows, isStartUp);
     std::erase_if(outcomes.writes.windows, isStartUp);
 
+    bool loadEnded = EndWithTheLoad(outcomes.writes, leaderless, result, IsWrite);
+    loadEnded |= EndWithTheLoad(outcomes.all, leaderless, result, [](const auto&) { return true; });
+
     std::map<std::string, RequestList> clients;
     for (const auto& request : requests)
     {
@@ -244,10 +285,13 @@ AddOutages(RunResult& result)
             };
             auto counted = own;
             std::erase_if(counted, [&](const auto* request) { return !counts(*request); });
-            const auto windows = clients.size() > 1
-                                     ? FindOutages(requests, counts, leaderless, faults).windows
-                                     : (onlyWrites ? outcomes.writes : outcomes.all).windows;
-            for (const auto& window : windows)
+            auto outages = onlyWrites ? outcomes.writes : outcomes.all;
+            if (clients.size() > 1)
+            {
+                outages = FindOutages(requests, counts, leaderless, faults);
+                loadEnded |= EndWithTheLoad(outages, leaderless, result, counts);
+            }
+            for (const auto& window : outages.windows)
             {
                 if (!isStartUp(window) && (!longest || window.Length() > longest->time.Length()))
                 {
@@ -271,6 +315,19 @@ AddOutages(RunResult& result)
         AddBlackout(outcomes.all, time, result, [](const auto&) { return true; });
         AddBlackout(outcomes.writes, time, result, IsWrite);
     }
+    if (loadEnded)
+    {
+        result.facts.warnings.push_back(
+            {"load-ended",
+             "the load ended before the failover did, so the outage is only a lower bound; raise "
+             "the load's duration or count"});
+    }
+}
+
+bool
+LoadEndedEarly(const RunFacts& facts)
+{
+    return std::ranges::count(facts.warnings, "load-ended", &Warning::code) > 0;
 }
 
 bool

@@ -11,6 +11,9 @@ namespace etcdlab
 /// @param result with its requests, faults and reigns
 void AddOutages(RunResult& result);
 
+/// Whether the load ended too early to show how long an outage lasts.
+bool LoadEndedEarly(const RunFacts& facts);
+
 /// Whether one API server's outage is more than its share of the cluster's. API servers recover
 /// within a few requests of each other.
 bool ExceedsClusterOutage(Duration own, Duration cluster);

@@ -38,9 +38,6 @@ constexpr auto WARNING_KINDS = std::to_array<WarningKind>({
      "accurate"},
     {"large-cluster",
      "more than five members are under a heavy write load, where the model is not validated"},
-    {"fast-disk",
-     "the CPU is busy with Raft messages and fsyncs are very short, where the model underestimates "
-     "throughput"},
     {"needs-packets",
      "a line was congested or dropped packets, which the transport `message` models less "
      "accurately than `tcp`"},
@@ -52,20 +49,27 @@ constexpr auto WARNING_KINDS = std::to_array<WarningKind>({
      "a background flow started after the run ended, or met none of the cluster's traffic"},
     {"ideal-resources", "a capacity is only an upper bound, because disks or CPUs cost no time"},
     {"flat-curve",
-     "a capacity is imprecise, because p99 is close to its target over a wide range of rates"},
+     "a capacity is imprecise, because p99 varies between seeds or rises only slowly near its "
+     "target"},
     {"lagging-member",
      "a member fell ever further behind, so the cluster tolerates one failure fewer"},
     {"unreachable-member",
      "a member serves no clients, because its RTT to the leader reaches etcd's peer dial timeout"},
     {"fault-not-reached", "the run ended before one of its faults began"},
     {"fault-without-effect",
-     "a fault of an ns-3 program was over before the load began, or found no target"},
+     "a fault of an ns-3 program was over before the load began, or affected no application"},
     {"failed-requests",
      "requests of a sweep's run failed, and `latency_ms` omits them; `latency_with_timeouts_ms` "
      "includes timeouts"},
     {"no-recovery",
      "a sweep's run ended during an outage, so that outage, or its failover time, is only a lower "
      "bound"},
+    {"load-ended",
+     "the load ended before a failover or a fault's effect did, so an outage is only a lower "
+     "bound"},
+    {"sparse-requests",
+     "writes were too far apart to measure an outage as short as the failover; the time without a "
+     "leader does not depend on the rate"},
     {"never-completed", "some requests would have waited for ever"},
     {"release-failed", "a Helm release failed, so the run has no install time"},
     {"ended-too-early",
@@ -338,6 +342,32 @@ AddLineWarnings(const Scenario& scenario, const RunResult& result, std::vector<W
     }
 }
 
+/// Outages are gaps between responses, so their resolution is the interval between requests.
+std::optional<Warning>
+SparseRequestsWarning(const RunResult& result)
+{
+    constexpr int ENOUGH = 4; // writes in a failover: an error of a quarter
+    const auto& facts = result.facts;
+    const auto writes = std::ranges::count_if(
+        result.requests, [](const auto& request) { return !request.warmup && IsWrite(request); });
+    // A leadership transfer, whose gap is shorter than one RTT, is no outage worth measuring.
+    const auto failover = facts.outcomes ? facts.outcomes->failover : std::nullopt;
+    if (!facts.offeredPerSecond || writes < 2 || !failover ||
+        failover->Length() <= 2 * UnloadedLatency(result.requests))
+    {
+        return std::nullopt;
+    }
+    const auto interval = ArrivalWindow(result.requests).Length() / (writes - 1);
+    if (interval * ENOUGH <= failover->Length())
+    {
+        return std::nullopt;
+    }
+    return Warning{"sparse-requests",
+                   "a write was sent only every " + SpokenTime(interval) +
+                       ", so the outage is a rough measure of the failover of " +
+                       SpokenTime(failover->Length()) + "; raise the request rate"};
+}
+
 void
 AddOutcomeWarnings(const Scenario& scenario,
                    const RunResult& result,
@@ -383,7 +413,7 @@ AddOutcomeWarnings(const Scenario& scenario,
         {
             warnings.push_back(
                 {"release-failed",
-                 "the Helm release " + release.release + " failed: " + release.error});
+                 "the Helm release " + Quoted(release.release) + " failed: " + release.error});
         }
     }
     if (const auto& outcomes = result.facts.outcomes; outcomes && !outcomes->undecided.empty())
@@ -421,9 +451,9 @@ BottleneckText(const Utilization& bottleneck, const std::string& leader)
     }
     if (resource == Utilization::NETWORK)
     {
-        return "probably the network, which etcdlab does not measure in an ns-3 program, because "
-               "no "
-               "member's CPU or disk bandwidth is saturated";
+        return "probably the network, because no member's CPU or disk is saturated (etcdlab does "
+               "not "
+               "measure the links of an ns-3 program)";
     }
     if (resource == Utilization::LINE)
     {
@@ -467,7 +497,8 @@ AddSteadyState(const Scenario& scenario, const SteadyState& state, RunResult& re
     const auto obstacle = ObstacleWarning(state, result);
     for (const auto& warning : {obstacle ? obstacle : PrecisionWarning(scenario, state.widest),
                                 DiskTailWarning(scenario, state),
-                                LossWarning(scenario, result)})
+                                LossWarning(scenario, result),
+                                SparseRequestsWarning(result)})
     {
         if (warning)
         {

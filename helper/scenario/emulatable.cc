@@ -137,7 +137,7 @@ WhyNotEmulated(const Scenario& scenario, bool apiServer)
             return "the fault " + fault + " can only be simulated";
         }
         // The gRPC clients run on the nodes, and cannot be stopped and started again.
-        if (!scenario.kubernetes && Contains({"power-off", "reboot", "site-loss"}, fault))
+        if (!scenario.kubernetes && TurnsNodesOff(fault))
         {
             return "the fault " + fault +
                    " can only be simulated, unless `emulate --kube-apiserver` specifies a real API "

@@ -333,6 +333,11 @@ class Loader
             document.Fail(
                 "", Mismatch("a scenario, which is an object with keys", Found(document.value)));
         }
+        if (document.value.contains("scenario") && document.value.contains("axes"))
+        {
+            document.Fail("/axes",
+                          Mismatch("a scenario", "a plan, which `etcdlab sweep --dry-run` checks"));
+        }
         RestoreStrings(document, "", "");
         ComposeNames(document);
         KeepPrivateLinks(document);

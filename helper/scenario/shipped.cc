@@ -34,7 +34,8 @@ ShippedDirectory()
         }
     }
     throw InputError("the built-in files of etcdlab are missing: expected them in " +
-                     beside.string() + " or " + above.string());
+                     beside.string() + " or " + above.string() +
+                     ". Link to the program instead of copying it, or install it again");
 }
 
 std::map<std::string, fs::path>

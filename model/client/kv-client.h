@@ -69,11 +69,6 @@ class KvClient : public Application
         return m_workloadConfig;
     }
 
-    const ClientSetup& GetSetup() const
-    {
-        return m_setup;
-    }
-
     /// Call once, before the application starts.
     /// @throws std::invalid_argument for an unknown balancer or workload
     void SetUp(ClientSetup setup);

@@ -16,6 +16,13 @@ namespace etcdlab
 /// The longest time that fault settings allow, in ns: 11 days.
 inline constexpr double LONGEST_FAULT = 1e15;
 
+/// Whether faults of this type turn off whole nodes, with their API servers.
+inline bool
+TurnsNodesOff(std::string_view type)
+{
+    return type == "site-loss" || type == "power-off" || type == "reboot";
+}
+
 /// One fault: what happens, and when.
 struct FaultConfig
 {

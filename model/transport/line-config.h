@@ -25,11 +25,6 @@ struct LineConfig
     LinkConfig link; //!< Its rate, queue, queue discipline and trace count.
     /// The links that it carries, each with the node at ends.first first. An interface has none.
     std::vector<std::pair<std::string, std::string>> carries = {};
-
-    bool IsInterface() const
-    {
-        return ends.second.empty();
-    }
 };
 
 enum class TrafficClass : std::uint8_t

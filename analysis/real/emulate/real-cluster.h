@@ -94,7 +94,6 @@ class RealCluster
     std::vector<std::string> Command(const std::string& name, const std::string& existing) const;
     void MakeCertificate() const;
     void ReadLogs() const;
-    std::string LeaderNow() const;
 
     const Scenario& m_scenario;
     const std::map<std::string, std::unique_ptr<Host>>& m_hosts;

@@ -118,6 +118,15 @@ Answer(const std::vector<study::TimerChoice>& choices, const study::TimerQuestio
         text += " None of the settings that were tried is certain to stay below " +
                 TrimmedNumber(question.spuriousElections, 3) + " per month.";
     }
+    const auto isFaster = [&](const study::TimerChoice& choice) {
+        return choice.spuriousElections.atMost <= question.spuriousElections &&
+               choice.FailoverTime().mean < best.FailoverTime().mean;
+    };
+    if (std::ranges::any_of(choices, isFaster))
+    {
+        text += " The faster settings are below those of etcd's tuning guide, which is not "
+                "recommended while packet loss and jitter are unknown.";
+    }
     if (best.election < question.guideElection)
     {
         text += " etcd's tuning guide recommends a longer election timeout (its default, or ten "

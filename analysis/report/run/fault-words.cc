@@ -3,6 +3,7 @@
 
 #include "analysis/output/text.h"
 #include "model/base/contains.h"
+#include "model/fault/fault-config.h"
 
 #include <algorithm>
 #include <array>
@@ -66,8 +67,7 @@ AffectedTheLeader(const Summary& run, const LoggedFault& fault)
         }
     }
     return fault.record.target == "leader" ||
-           (fault.members == std::vector{leader} &&
-            !Contains({"site-loss", "power-off", "reboot"}, fault.record.type));
+           (fault.members == std::vector{leader} && !TurnsNodesOff(fault.record.type));
 }
 
 std::vector<std::string>

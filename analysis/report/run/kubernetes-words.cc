@@ -144,7 +144,12 @@ std::string
 ApiAvailableClause(const Summary& run)
 {
     const auto& api = AvailabilityOf(run).api;
-    return api && api->degraded.empty() ? "the API stayed available for reads" : "";
+    // The probe only reads.
+    const bool wrote =
+        run.failed == 0 && run.facts.outcomes && run.facts.outcomes->writes.windows.empty();
+    return !api || !api->degraded.empty() ? ""
+           : wrote                        ? "the API stayed available"
+                                          : "the API stayed available for reads";
 }
 
 std::string

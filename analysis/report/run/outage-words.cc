@@ -148,8 +148,10 @@ WorstOutageOf(const Summary& run)
             (!own->recovered || !IsClearlyLonger(longest->time.Length(), own->time.Length())))
         {
             worst.servers.push_back(name);
+            worst.times.push_back(own->time);
         }
     }
+    std::ranges::sort(worst.times, {}, &Window::start);
     return worst;
 }
 
@@ -157,6 +159,13 @@ std::string
 WorstOutageClause(const WorstOutage& worst, const std::string& noun)
 {
     const bool several = worst.servers.size() > 1;
+    const auto overlap = [](const Window& one, const Window& next) { return next.start < one.end; };
+    if (several && std::ranges::adjacent_find(worst.times, overlap) == worst.times.end())
+    {
+        return fmt::format("the API servers {} were unavailable one at a time, for up to {} each",
+                           SpokenList(worst.servers),
+                           OutageTime(worst.outage.time.Length()));
+    }
     return fmt::format("the API server{} {} completed no {} for {}",
                        several ? "s" : "",
                        SpokenList(worst.servers),

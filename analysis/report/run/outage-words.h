@@ -16,6 +16,7 @@ struct WorstOutage
 {
     std::vector<std::string> servers; //!< All whose outages were about as long.
     Outage outage;
+    std::vector<Window> times = {}; //!< Of those outages, in their order.
 };
 
 std::optional<WorstOutage> WorstOutageOf(const Summary& run);

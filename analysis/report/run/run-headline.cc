@@ -6,9 +6,11 @@
 #include "analysis/report/run/kubernetes-words.h"
 #include "analysis/report/run/line-parts.h"
 #include "analysis/report/run/outage-words.h"
+#include "analysis/results/outages.h"
 #include "analysis/results/warnings.h"
 #include "analysis/study/compare/figures.h"
 #include "model/base/contains.h"
+#include "model/fault/fault-config.h"
 
 #include <algorithm>
 
@@ -61,7 +63,9 @@ class HeadlineBuilder
         const auto first = !effects.empty() ? effects.front()
                            : calm           ? Speed()
                            : GoesOn()       ? m_all.Noun() + "s continued"
-                                            : "no " + m_all.Noun() + " was sent afterwards";
+                           : LoadEndedEarly(m_run.facts)
+                               ? "no later " + m_all.Noun() + " had completed when the run ended"
+                               : "no " + m_all.Noun() + " was sent afterwards";
         const auto causes = first == Stopped() ? CausesOfOutages() : m_faults;
         const auto cause = FaultsClause(m_run, causes);
         Headline headline{(cause.empty() ? SentenceCase(first) : cause + ", and " + first) + "."};
@@ -176,7 +180,7 @@ class HeadlineBuilder
     std::vector<LoggedFault> CausesOfOutages() const
     {
         std::vector<LoggedFault> causes;
-        for (const auto& outage : m_worst ? std::vector{m_worst->outage.time} : m_outages.windows)
+        for (const auto& outage : m_worst ? m_worst->times : m_outages.windows)
         {
             auto around = FaultsAround(m_run, {outage.start, outage.start + m_outages.threshold});
             // What only slows the cluster down did not stop it, if another fault came later.
@@ -184,6 +188,11 @@ class HeadlineBuilder
             std::erase_if(around, [latest](const LoggedFault& fault) {
                 return fault.record.start < latest &&
                        Contains({"slow-disk", "link-change", "clock-drift"}, fault.record.type);
+            });
+            // A program can disturb its network in ways that are not among the faults.
+            std::erase_if(around, [&](const LoggedFault& fault) {
+                return m_run.facts.transport == Scenario::OWN_NETWORK &&
+                       fault.record.end.value_or(outage.start) < outage.start;
             });
             std::copy_if(around.begin(),
                          around.end(),
@@ -304,6 +313,10 @@ class HeadlineBuilder
             });
         const auto total = m_outages.Total();
         const auto clause = stopped.Noun() + "s were unavailable ";
+        if (!resumed && LoadEndedEarly(m_run.facts))
+        {
+            return clause + "for at least " + SpokenTime(total);
+        }
         if (!resumed && 2 * windows.back().Length() > total)
         {
             return clause + "for the rest of the run";
@@ -385,11 +398,11 @@ class HeadlineBuilder
                            then.max > 1.5 * Milliseconds(m_worst ? m_worst->outage.time.Length()
                                                                  : m_outages.Longest());
         // A lower mean is no improvement if the slowest API server has stopped sending.
-        const bool losesPower = std::ranges::any_of(m_faults, [](const auto& fault) {
-            return Contains({"site-loss", "power-off", "reboot"}, fault.record.type);
-        });
+        const bool losesPower = std::ranges::any_of(
+            m_faults, [](const auto& fault) { return TurnsNodesOff(fault.record.type); });
+        constexpr std::uint64_t ENOUGH = 10; // fewer may just have gone to other members
         const bool shifts =
-            m_outages.windows.empty() &&
+            m_outages.windows.empty() && std::min(before.count, then.count) >= ENOUGH &&
             (then.mean > 1.2 * before.mean || (before.mean > 1.2 * then.mean && !losesPower));
         return !some    ? ""
                : peaks  ? m_subject.Noun() + " latency peaked at " + SpokenMs(then.max)

@@ -13,6 +13,7 @@
 #include "analysis/study/compare/figures.h"
 #include "helper/scenario/older-defaults.h"
 #include "model/base/contains.h"
+#include "model/fault/fault-config.h"
 
 #include <algorithm>
 #include <cmath>
@@ -424,7 +425,7 @@ AnApiServerLostPower(const Summary& run, const std::vector<RequestRecord>& reque
 {
     return std::ranges::any_of(run.facts.faults, [&](const LoggedFault& fault) {
         const auto& record = fault.record;
-        if (!Contains({"site-loss", "power-off", "reboot"}, record.type) || !run.facts.outcomes)
+        if (!TurnsNodesOff(record.type) || !run.facts.outcomes)
         {
             return false;
         }

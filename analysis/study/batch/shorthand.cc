@@ -114,7 +114,10 @@ FaultJson(const std::string& text)
         const auto equals = item.find('=');
         if (equals == std::string::npos)
         {
-            throw InputError(place, Mismatch("KEY=VALUE after the time", Quoted(item)));
+            throw InputError(place,
+                             Mismatch("KEY=VALUE after the time, or a list as the target, as in "
+                                      "partition:e1,e2@5s",
+                                      Quoted(item)));
         }
         const auto key = item.substr(0, equals);
         const auto value = item.substr(equals + 1);
@@ -122,6 +125,10 @@ FaultJson(const std::string& text)
         const bool isText = declared != type->second.settings.end() &&
                             std::holds_alternative<std::string>(declared->initial);
         fault[key] = isText ? nlohmann::ordered_json(value) : SettingJson(value);
+        if (key == "members" && fault[key].is_string())
+        {
+            fault[key] = {value}; // several go before the time, as the target
+        }
     }
     return fault;
 }

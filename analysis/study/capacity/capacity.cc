@@ -142,6 +142,11 @@ class Search
                         .settled = settled,
                         .leader = facts.leader,
                         .warnings = facts.warnings};
+        const auto intervals = facts.intervals.value_or(Intervals{});
+        for (const auto& [operation, bounds] : intervals.latency)
+        {
+            point.highestP99 = std::max(point.highestP99, bounds.p99.high);
+        }
         point.meetsTarget =
             point.sustained &&
             (!m_capacity.target || point.latency.p99 <= Milliseconds(*m_capacity.target));
@@ -212,14 +217,17 @@ FindCapacity(const Scenario& scenario,
 {
     if (!scenario.HasSteadyState())
     {
-        throw InputError(label,
-                         Mismatch("a workload whose rate can be raised, without faults",
-                                  scenario.kubernetes ? "a Kubernetes cluster"
-                                  : scenario.NetworkChanges()
-                                      ? "a link trace, or a background flow with at, for or size"
-                                  : scenario.faults.empty() && !scenario.randomFaults
-                                      ? "a request trace"
-                                      : "faults (--set faults=null removes them)"));
+        throw InputError(
+            label,
+            Mismatch(
+                "a workload whose rate can be raised, without faults",
+                scenario.kubernetes
+                    ? "a Kubernetes cluster (--set kubernetes=null replaces it with etcd clients)"
+                : scenario.NetworkChanges()
+                    ? "a link trace, or a background flow with at, for or size"
+                : scenario.faults.empty() && !scenario.randomFaults
+                    ? "a request trace"
+                    : "faults (--set faults=null removes them)"));
     }
     return Search(scenario, target, simulator).Run();
 }

@@ -17,6 +17,7 @@ struct LoadPoint
     double offered = 0;             //!< Requests per second, of all API servers together.
     double throughput = 0;          //!< Likewise.
     LatencyStatistics latency = {}; //!< Of all successful requests.
+    double highestP99 = 0;          //!< The upper end of the 95 % interval of p99, in ms.
     bool sustained = false;         //!< No request failed, and no backlog grew.
     bool meetsTarget = false;       //!< It is sustained, and its p99 is within any target.
     bool settled = true;            //!< Its latency was about the same throughout the run.
