@@ -153,10 +153,10 @@ AddSweepOptions(CLI::App& command, SweepCommandOptions& options)
             }
         });
     command.add_flag("--retry-failed", options.retryFailed, "Repeat the runs that failed");
-    command.add_flag(
-        "--set-aside",
-        options.setAside,
-        "Continue although points were removed from the plan. Their runs stay in the file");
+    command.add_flag("--set-aside",
+                     options.setAside,
+                     "Continue although the scenario changed or points were removed. The old runs "
+                     "stay in the file");
     command.add_flag("--dry-run",
                      options.dryRun,
                      "Time one run with each transport, and estimate the whole sweep");

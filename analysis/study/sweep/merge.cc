@@ -2,6 +2,7 @@
 #include "analysis/study/sweep/merge.h"
 
 #include "analysis/output/text.h"
+#include "analysis/study/sweep/input-files.h"
 #include "analysis/study/sweep/same-model.h"
 #include "analysis/study/sweep/store.h"
 #include "analysis/study/sweep/stored-sweep.h"
@@ -61,11 +62,12 @@ CommonPlan::CommonPlan(const std::vector<fs::path>& files, const SweepOptions& o
     };
     m_buildsDiffer = differ("version") || differ("commit");
     m_isNeeded = m_buildsDiffer || differ("design") || differ("metrics") || differ("scenario") ||
-                 differ("plan");
+                 differ("plan") || differ("files");
     for (std::size_t i = 0; m_isNeeded && i < files.size(); ++i)
     {
         Consider(files[i]);
     }
+    AddInputFiles(m_sweep.plan, m_sweep.scenario);
     if (m_sweep.scenario.empty() && differ("scenario"))
     {
         Refuse(files.back(), "scenario");
@@ -96,6 +98,11 @@ CommonPlan::Give(const Database& database, const fs::path& file) const
     if (!m_isNeeded)
     {
         return;
+    }
+    if (const auto changed = ChangedFile(StoredFiles(database), m_sweep.plan.files);
+        !changed.empty())
+    {
+        Refuse(file, changed);
     }
     try
     {

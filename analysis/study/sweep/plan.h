@@ -7,6 +7,7 @@
 
 #include <cstdint>
 #include <filesystem>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -59,6 +60,9 @@ struct StoppingRule
     bool IsMet(const std::vector<double>& values) const;
 };
 
+/// Hashes of files: by the setting that names them ("" for the scenario), then by name as written.
+using InputFiles = std::map<std::string, std::map<std::string, std::string>>;
+
 struct SweepPlan
 {
     std::string description;
@@ -79,6 +83,7 @@ struct SweepPlan
     std::string text = {}; //!< the plan as it was written
     /// Whether the file keeps a short form of each run's summary, for metrics that come later.
     bool keepsFigures = true;
+    InputFiles files = {}; //!< See input-files.h.
 
     /**
      * The seed of a run. With common random numbers, replication r has the same seed at every

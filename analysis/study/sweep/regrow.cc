@@ -4,6 +4,7 @@
 #include "analysis/output/checksum.h"
 #include "analysis/output/text.h"
 #include "analysis/study/sweep/columns.h"
+#include "analysis/study/sweep/input-files.h"
 #include "analysis/study/sweep/run-copy.h"
 #include "analysis/study/sweep/stored-sweep.h"
 #include "analysis/study/sweep/sweep-tables.h"
@@ -29,6 +30,7 @@ class Mover
         for (std::size_t point = 0; point < plan.points.size(); ++point)
         {
             m_points.emplace(IdentityOf(plan, scenario, point), point);
+            m_points.emplace(WrittenIdentityOf(plan, scenario, point), point);
         }
         m_points.erase("");
     }
@@ -84,18 +86,22 @@ RefuseConflict(const std::filesystem::path& path,
 }
 
 [[noreturn]] void
-RefuseToMix(const std::filesystem::path& path, const std::string& complaint)
+RefuseToMix(const std::filesystem::path& path,
+            const std::string& complaint,
+            bool canSetAside = false)
 {
     RefuseConflict(path,
                    "its results " + complaint + ", so they cannot be mixed with this sweep's",
-                   "a different --out");
+                   canSetAside ? "a different --out, or --set-aside" : "a different --out");
 }
 
+/// @param changed the name of a file; empty: it is not known
 std::string
-OtherScenario(const SweepPlan& plan)
+OtherScenario(const SweepPlan& plan, const std::string& changed = "")
 {
-    return "are from a different scenario: " + plan.scenario.string() +
-           " or a file that it extends has changed";
+    return "are from a different scenario: " +
+           (changed.empty() ? plan.scenario.string() + " or a file that it extends" : changed) +
+           " has changed";
 }
 
 Before
@@ -117,6 +123,7 @@ BeforeOf(const Database& database,
         RefuseToMix(path, "are from a plan that this version rejects");
     }
     stored->scenario = plan.scenario; // it may have been moved, with the files that it names
+    AddInputFiles(*stored, base);
     return {*stored, base};
 }
 
@@ -157,13 +164,15 @@ MoveAll(const Database& database, RunReader& old, const Before& before, Mover& m
         {
             continue;
         }
-        if (!setAside || identity.empty())
+        const auto written = known ? WrittenIdentityOf(before.plan, before.scenario, point) : "";
+        const auto key = written.empty() ? identity : written;
+        if (!setAside || key.empty())
         {
             return (known ? before.plan.DescribePoint(point) : "point " + std::to_string(point)) +
                    " with seed " + run["cells"]["seed"].dump();
         }
         aside
-            .Bind({identity,
+            .Bind({key,
                    run["cells"]["seed"],
                    run.dump(-1, ' ', false, Json::error_handler_t::replace)})
             .Step();
@@ -236,6 +245,7 @@ Regrow(const Database& database,
     const bool samePoints =
         empty ||
         (!options.trustNothing && SweepMetadata(database, "design") == plan.design &&
+         StoredFiles(database) == plan.files &&
          (scenario.empty() || SweepMetadata(database, "scenario") == output::HashOf(scenario)));
     if (!samePoints || PathsOf(columns.metrics) != PathsOf(oldMetrics) ||
         RunsColumns(columns, MetricNames(columns)) != StoredColumns(database))
@@ -255,9 +265,10 @@ Regrow(const Database& database,
         {
             Mover mover(plan, scenario, grown);
             const auto left = MoveAll(database, old, before, mover, options.setAside);
-            if (!left.empty() && before.scenario != scenario)
+            const auto changed = ChangedFile(before.plan.files, plan.files);
+            if (!left.empty() && (before.scenario != scenario || !changed.empty()))
             {
-                RefuseToMix(path, OtherScenario(plan));
+                RefuseToMix(path, OtherScenario(plan, changed), !options.setAside);
             }
             if (!left.empty())
             {

@@ -21,9 +21,9 @@ struct RegrowOptions
 /**
  * Give a file the points and columns of a plan. Call it in a transaction.
  *
- * A run belongs wherever the plan has its effective scenario and its seed. So values, axes and
- * variants may be added, and renamed or sorted anew. A metric is known by its path. Those that the
- * plan no longer has keep their columns.
+ * A run belongs wherever the plan has its effective scenario, its input files and its seed. So
+ * values, axes and variants may be added, renamed or reordered. A metric is known by its path.
+ * Those that the plan no longer has keep their columns.
  *
  * @param path for messages
  * @param scenario the text that all points change; empty: it is not known, but is the file's

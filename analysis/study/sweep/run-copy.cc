@@ -2,7 +2,9 @@
 #include "analysis/study/sweep/run-copy.h"
 
 #include "analysis/output/checksum.h"
+#include "analysis/output/text.h"
 #include "analysis/study/sweep/columns.h"
+#include "analysis/study/sweep/input-files.h"
 #include "analysis/study/sweep/sweep-tables.h"
 #include "helper/scenario/read-scenario.h"
 
@@ -30,12 +32,21 @@ IdentityOf(const SweepPlan& plan, const std::string& scenario, std::size_t point
         }
         auto read = ReadScenarioText(scenario, plan.scenario.string(), settings);
         read.description.clear();
-        return output::HashOf(EffectiveScenario(read));
+        return output::HashOf(EffectiveScenario(read) + FileHashesOf(plan, point));
     }
     catch (const InputError&)
     {
         return "";
     }
+}
+
+std::string
+WrittenIdentityOf(const SweepPlan& plan, const std::string& scenario, std::size_t point)
+{
+    const auto files = FileHashesOf(plan, point);
+    return files.empty()
+               ? ""
+               : output::HashOf(scenario + output::Join(plan.points[point].settings, "\n") + files);
 }
 
 RunReader::RunReader(const Database& database,

@@ -17,6 +17,12 @@ namespace etcdlab::study
 /// @param scenario the text that all points change; empty: it is not known
 std::string IdentityOf(const SweepPlan& plan, const std::string& scenario, std::size_t point);
 
+/// An identity that needs no file, so that it can still be computed after a file has changed. Empty
+/// if the point refers to no file.
+std::string WrittenIdentityOf(const SweepPlan& plan,
+                              const std::string& scenario,
+                              std::size_t point);
+
 class RunReader
 {
   public:

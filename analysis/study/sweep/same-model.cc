@@ -2,6 +2,7 @@
 #include "analysis/study/sweep/same-model.h"
 
 #include "analysis/output/text.h"
+#include "analysis/study/sweep/input-files.h"
 #include "analysis/study/sweep/sweep-tables.h"
 #include "model/base/errors.h"
 
@@ -90,6 +91,7 @@ SweepIn(const Database& database, const std::filesystem::path& file)
     }
     Sweep sweep{ReadSweepPlan(text, file.string()), SweepMetadata(database, "base")};
     sweep.plan.scenario = SweepMetadata(database, "scenario_file");
+    AddInputFiles(sweep.plan, sweep.scenario);
     return sweep;
 }
 

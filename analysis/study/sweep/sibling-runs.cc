@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/sweep/sibling-runs.h"
 
+#include "analysis/study/sweep/input-files.h"
 #include "analysis/study/sweep/run-copy.h"
 #include "analysis/study/sweep/store.h"
 #include "analysis/study/sweep/stored-sweep.h"
@@ -20,7 +21,8 @@ namespace
 std::string
 NumberingOf(const Database& database)
 {
-    return SweepMetadata(database, "scenario") + SweepMetadata(database, "design");
+    return SweepMetadata(database, "scenario") + SweepMetadata(database, "design") +
+           SweepMetadata(database, "files");
 }
 
 class SiblingCopier
@@ -82,6 +84,7 @@ class SiblingCopier
         }
         own.erase("");
         other.scenario = m_plan.scenario;
+        AddInputFiles(other, scenario);
         Places places;
         for (std::size_t point = 0; point < other.points.size(); ++point)
         {

@@ -211,6 +211,7 @@ StoredPlan(const Database& database)
     plan.text = SweepMetadata(database, "plan");
     plan.scenario = SweepMetadata(database, "scenario_file");
     plan.metrics = StoredMetrics(database);
+    plan.files = StoredFiles(database);
     try
     {
         const auto document = ParseDocument(plan.design, "design");

@@ -157,6 +157,20 @@ StoredMetrics(const Database& database)
     return metrics;
 }
 
+InputFiles
+StoredFiles(const Database& database)
+{
+    const auto text = SweepMetadata(database, "files");
+    try
+    {
+        return text.empty() ? InputFiles() : nlohmann::json::parse(text).get<InputFiles>();
+    }
+    catch (const nlohmann::json::exception& error)
+    {
+        throw InputError(std::string("expected the files of a sweep, found: ") + error.what());
+    }
+}
+
 bool
 HasRuns(const Database& database, const std::filesystem::path& path)
 {
@@ -192,6 +206,8 @@ NotePlan(const Database& database, const SweepPlan& plan, const std::string& sce
     }
     SetSweepMetadata(database, "derived", derived.dump());
     SetSweepMetadata(database, "design", plan.design);
+    SetSweepMetadata(
+        database, "files", plan.files.empty() ? "" : nlohmann::json(plan.files).dump());
     SetSweepMetadata(database, "plan", plan.text);
     if (!scenario.empty() && scenario != SweepMetadata(database, "base"))
     {

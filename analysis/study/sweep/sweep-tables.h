@@ -62,6 +62,9 @@ std::vector<std::string> StoredColumns(const Database& database);
 /// The metrics that it has, likewise. @throws InputError if the file's list of them is damaged
 std::vector<SweepMetric> StoredMetrics(const Database& database);
 
+/// Empty in files of 0.5.0 and earlier. @throws InputError if the list is damaged
+InputFiles StoredFiles(const Database& database);
+
 /// Whether a file has runs. Changes nothing.
 /// @throws InputError if it is no SQLite database, or has something else
 bool HasRuns(const Database& database, const std::filesystem::path& path);

@@ -6,8 +6,8 @@
 #include "analysis/results/measured-requests.h"
 #include "analysis/results/summary.h"
 #include "analysis/study/batch/progress.h"
+#include "analysis/study/sweep/input-files.h"
 #include "analysis/study/sweep/possible-figures.h"
-#include "helper/scenario/layers.h"
 #include "helper/scenario/plan-reader.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/scenario/shipped.h"
@@ -50,6 +50,22 @@ EndsInOutage(const RunResult& result)
            (!outages.empty() && std::ranges::none_of(result.requests, endsIt));
 }
 
+/// Each run reads its files again, so an edit would otherwise reach only the later runs.
+void
+CheckInputFiles(const Sweep& sweep, std::size_t point)
+{
+    const auto& plan = sweep.plan;
+    if (plan.files.empty())
+    {
+        return;
+    }
+    const auto now = HashInputFiles(plan, sweep.scenario, {&plan.points.at(point), 1});
+    if (const auto changed = ChangedFile(plan.files, now); !changed.empty())
+    {
+        throw RunError(changed + " has changed since the sweep began");
+    }
+}
+
 RunRow
 SimulateRun(const Sweep& sweep, RunKey run, const Simulator& simulator)
 {
@@ -60,6 +76,7 @@ SimulateRun(const Sweep& sweep, RunKey run, const Simulator& simulator)
         row.scenario = output::HashOf(EffectiveScenario(scenario));
         const auto result =
             (NeedsSamples(sweep.plan) ? simulator.runWithSamples : simulator.run)(scenario);
+        CheckInputFiles(sweep, run.point);
         auto quantiles = QuantilesOf(sweep.plan.metrics);
         if (sweep.plan.keepsFigures)
         {
@@ -231,7 +248,7 @@ ReadSweepText(const std::string& text, const std::string& label)
     sweep.plan = ReadSweepPlan(text, label);
     ReadScenarioFile(sweep.plan.scenario, {}); // reports errors with their lines
     // Later changes of the file only affect later sweeps.
-    auto scenario = LoadLayers(sweep.plan.scenario).value;
+    auto scenario = FlattenedScenario(sweep.plan.scenario);
     if (scenario.contains("links"))
     {
         auto& links = scenario["links"];
@@ -242,6 +259,7 @@ ReadSweepText(const std::string& text, const std::string& label)
         }
     }
     sweep.scenario = scenario.dump();
+    AddInputFiles(sweep.plan, sweep.scenario);
     sweep.command = PortableCommand(sweep.plan.scenario, scenario);
     CheckMetrics(sweep, text, label);
     return sweep;

@@ -15,7 +15,7 @@
 namespace etcdlab::study
 {
 
-/// A plan and its scenario. Later changes of their files do not matter.
+/// A plan and its scenario. Later changes of these two files do not matter.
 struct Sweep
 {
     SweepPlan plan;

@@ -274,7 +274,7 @@ TEST_F(SweepTest, OtherSweepsResultsAreNotMixedIn)
     EXPECT_EQ(ComplaintAbout(other, "a.db"),
               "a.db: its results are from a different scenario: a.json or a file that it extends "
               "has changed" +
-                  end);
+                  end + ", or --set-aside");
     {
         const Database database(m_directory.Path() / "a.db", Database::Mode::WRITE);
         database.Execute("UPDATE sweep SET value = '0.0.1' WHERE key IN ('version', 'commit')");
