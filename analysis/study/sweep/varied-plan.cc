@@ -32,6 +32,10 @@ VariedSweep(const std::string& file,
             const bool isCommon = std::ranges::all_of(
                 variants, [&](const Variant& other) { return Contains(other.settings, setting); });
             const auto equals = setting.find('=');
+            if (isCommon && (setting.starts_with("seed=") || setting.starts_with("/seed=")))
+            {
+                continue; // it becomes the plan's first seed
+            }
             (isCommon ? common : point)[setting.substr(0, equals)] =
                 SettingJson(setting.substr(equals + 1));
         }
