@@ -228,11 +228,11 @@ class Published(InEmptyDirectory):
     def test_a_changed_script_stays_and_draws(self):
         self.sweep(["e1", "e2"])
         self.etcdlab("plot", "a.db")
-        self.assertNotIn("changed,", self.etcdlab("plot", "a.db", "--log", "y"))
+        self.assertNotIn("edited", self.etcdlab("plot", "a.db", "--log", "y"))
         script = pathlib.Path("a.gp")
         own = script.read_text(encoding="utf-8").replace("set xlabel 'leader'", "set xlabel 'who leads'")
         script.write_text(own, encoding="utf-8")
-        self.assertIn("a.new.gp", self.etcdlab("plot", "a.db"))
+        self.assertIn("a.new.gp", self.etcdlab("plot", "a.db", "--log", "y"))
         self.assertEqual(script.read_text(encoding="utf-8"), own)
         self.assertIn(b"who leads", subprocess.check_output(["pdftotext", "a.pdf", "-"]))
 

@@ -104,6 +104,37 @@ TEST_F(SweepFigures, AFailoverThatOutlastsItsRunIsALowerBound)
               std::string::npos);
 }
 
+TEST_F(SweepFigures, AFigureUsesNoForeignScriptAndOverwritesNoForeignData)
+{
+    Write("plan.json", PlanWith(R"("a": "/latency_ms/put/all/mean", "b": "/throughput_per_s")"));
+    ASSERT_EQ(Run("sweep plan.json").code, 0);
+    Write("runs.csv", "mine");
+    EXPECT_EQ(Run("plot results/plan.db -o runs").code, 2);
+    EXPECT_EQ(Contents(m_directory / "runs.csv"), "mine");
+    ASSERT_EQ(Run("plot results/plan.db -o g").code, 0);
+    ASSERT_EQ(Shell("sed -i \"s/ylabel 'a'/ylabel 'edited'/\" g.gp"), 0);
+    const auto drawsEdit = [&](const std::string& metric) {
+        EXPECT_EQ(Run("plot results/plan.db -o g --y " + metric).code, 0);
+        return Shell("pdftotext g.pdf - | grep -q edited") == 0;
+    };
+    EXPECT_TRUE(drawsEdit("a"));
+    EXPECT_FALSE(drawsEdit("b"));
+    EXPECT_EQ(Shell("grep -q edited g.old.gp"), 0);
+}
+
+TEST_F(SweepFigures, AVariedReplayHasLatenciesAndTakesASeed)
+{
+    Write("log.csv",
+          "t_s,rpc,operation,resource,origin,request_bytes,response_bytes,response_count\n"
+          "0,Txn,Txn-create,pods,x,700,100,1\n");
+    Write("r.yaml", "default_link: {rtt: 1ms}\nworkload: {type: replay, log: log.csv}");
+    const auto swept = Run("sweep r.yaml --vary topology.members=3,5 --set seed=77");
+    EXPECT_NE(swept.out.find("Mean Txn-create request latency"), std::string::npos) << swept.err;
+    EXPECT_EQ(swept.out.find("+-"), std::string::npos);
+    EXPECT_NE(Run("export csv results/r.db").out.find("\n0,0,77,"), std::string::npos);
+    EXPECT_NE(Run("sweep r.yaml -n 6").err.find(R"(edit "replications")"), std::string::npos);
+}
+
 TEST_F(SweepFigures, SensitivityLeavesOutWhatSomePointsLack)
 {
     Write("plan.json", R"({"scenario": "lan",

@@ -82,7 +82,69 @@ TEST_F(ShardedSweep, AMetricThatOnlySomeShardsHaveIsReported)
     EXPECT_NE(Run("merge all.db results/plan.*-of-2.db").out.find("metrics of 1 of 2 runs"),
               std::string::npos);
     RunShards(2, 2);
-    EXPECT_EQ(Run("merge all.db results/plan.*-of-2.db").out, "1 rows added to all.db\n");
+    EXPECT_EQ(Run("merge all.db results/plan.*-of-2.db").out,
+              "0 rows added to all.db, and 1 updated\n");
+}
+
+struct ReferredFile
+{
+    std::string scenario;
+    std::string settings;
+    std::string text; //!< The edit replaces its 7 with an 8.
+};
+
+TEST_F(ShardedSweep, AnEditedInputFileIsAChangedScenario)
+{
+    const std::string trace = "time_s,rtt_ms\n0,7\n1,9\n";
+    const std::vector<ReferredFile> files = {
+        {"links: {e1-e2: {trace: in.txt}}", "", trace},
+        {"", "links.e1-e2.trace: in.txt", trace},
+        {"topology: {graph: in.txt, sites: {a: [api, e1], b: [e2, e3]}}\n"
+         "links: {a-A: {rtt: 1ms}, b-B: {rtt: 1ms}}",
+         "",
+         R"(graph [node [id 0 label "A"] node [id 1 label "B"] edge [source 0 target 1 latency "7 ms"]])"},
+        {"workload: {type: replay, log: in.txt}",
+         "",
+         "t_s,rpc,operation,resource,origin,request_bytes,response_bytes,response_count\n"
+         "0,Txn,Txn-create,pods,x,700,100,1\n"}};
+    for (const auto& [scenario, settings, text] : files)
+    {
+        SCOPED_TRACE(scenario + settings);
+        ASSERT_EQ(Shell("rm -rf results"), 0);
+        Write("s.yaml", "default_link: {rtt: 1ms}\ntransport: message\n" + scenario);
+        Write("plan.yaml",
+              "scenario: s.yaml\naxes: [grid: {leader: [e1, e2]}]\nmetrics: {m: /requests/ok}\n"
+              "settings: {" +
+                  settings + "}");
+        const auto simulatesNothing = [&](const std::string& options) {
+            return Run("sweep plan.yaml " + options).out.find("2 runs, 2 of") != std::string::npos;
+        };
+        Write("in.txt", text);
+        const auto first = Run("sweep plan.yaml");
+        ASSERT_EQ(first.code, 0) << first.err;
+        ASSERT_EQ(Shell("sed -i s/7/8/ in.txt"), 0);
+        EXPECT_NE(Run("sweep plan.yaml").err.find("in.txt has changed"), std::string::npos);
+        EXPECT_EQ(Run("verify results/plan.db").code, 1);
+        EXPECT_NE(Run("sweep plan.yaml --shard 1/2").out.find("1 runs, 0 of"), std::string::npos);
+        EXPECT_NE(Run("merge results/plan.db results/plan.1-of-2.db").err.find("different in.txt"),
+                  std::string::npos);
+        EXPECT_FALSE(simulatesNothing("--set-aside"));
+        Write("in.txt", text);
+        EXPECT_TRUE(simulatesNothing("--set-aside")) << "the first runs come back";
+    }
+    ASSERT_EQ(Shell("mkdir moved && mv s.yaml plan.yaml moved"), 0);
+    EXPECT_NE(Run("sweep moved/plan.yaml").out.find("2 runs, 2 of"), std::string::npos);
+}
+
+TEST_F(ShardedSweep, AnInheritedFileIsNextToTheScenarioThatNamesIt)
+{
+    ASSERT_EQ(Shell("mkdir base"), 0);
+    Write("base/s.yaml", "default_link: {trace: t.csv}\ntransport: message");
+    Write("base/t.csv", "time_s,rtt_ms\n0,7\n1,9\n");
+    Write("t.csv", "not a trace");
+    Write("s.yaml", "extends: base/s.yaml");
+    const auto swept = Run("sweep s.yaml --vary leader=e1,e2");
+    EXPECT_EQ(swept.code, 0) << swept.err;
 }
 
 TEST_F(ShardedSweep, AStoppingRuleThatIsMetLeavesNothingMissing)
@@ -91,6 +153,25 @@ TEST_F(ShardedSweep, AStoppingRuleThatIsMetLeavesNothingMissing)
     EXPECT_EQ(RunShards(1, 1), 6);
     EXPECT_EQ(nlohmann::json::parse(Run("export status results/plan.db").out).at("missing_runs"),
               0);
+}
+
+TEST_F(ShardedSweep, EveryReaderRepeatsTheWarningsOfTheSweep)
+{
+    const auto expectEverywhere = [&](const std::string& text) {
+        for (const char* command :
+             {"sweep plan.yaml", "plot results/plan.db --json", "export status results/plan.db"})
+        {
+            EXPECT_NE(Run(command).out.find(text), std::string::npos) << command << ": " << text;
+        }
+    };
+    Plan("1ms, 2ms", "replications: 3\nuntil: {metric: m, within: 1e-9}");
+    ASSERT_EQ(Shell("sed -i 's|metrics: {|&p: /latency_ms/put/all/p99.9, |' plan.yaml"), 0);
+    expectEverywhere("stopping-rule-not-met");
+    expectEverywhere("few-requests");
+    Plan("1ms, 2ms", "replications: 1");
+    expectEverywhere("4 of 6 runs: the plan no longer");
+    EXPECT_NE(Run("sweep plan.yaml").out.find("6 runs, 6 of them"), std::string::npos);
+    EXPECT_NE(Run("verify results/plan.db --runs 1").out.find("only 2 of"), std::string::npos);
 }
 
 TEST_F(ShardedSweep, RunsAreReusedWhereverValuesAreInserted)

@@ -98,12 +98,14 @@ nlohmann::ordered_json
 SweepStatus(const study::ReportedSweep& sweep)
 {
     const auto tally = report::TallyOfSweep(sweep);
-    return {{"points", sweep.points.size()},
-            {"planned_points", std::max(sweep.planned, sweep.points.size())},
-            {"runs", tally.runs},
-            {"failed_runs", tally.failed},
-            {"missing_runs", sweep.missingRuns + sweep.outdatedRuns},
-            {"warnings", report::SweepWarningsJson(report::SweepCaveats(sweep))}};
+    return {
+        {"points", sweep.points.size()},
+        {"planned_points", std::max(sweep.planned, sweep.points.size())},
+        {"runs", tally.runs},
+        {"failed_runs", tally.failed},
+        {"missing_runs", sweep.missingRuns + sweep.outdatedRuns},
+        {"warnings",
+         report::SweepWarningsJson(report::SweepCaveats(sweep), report::WarningsOfRuns(sweep))}};
 }
 
 struct HaproxyOptions

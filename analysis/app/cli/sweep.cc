@@ -87,11 +87,12 @@ RunSweepCommand(const SweepOrVaryOptions& options)
     document.headline = report::SweepHeadline(reported);
     document.warnings = report::SweepWarnings(reported);
     document.parts.insert(document.parts.begin(), output::TextPart(plan.description));
+    const auto simulated = finished.counts.ended - finished.counts.earlier;
     document.foot =
-        fmt::format("{} runs, {} of them already in the file. +- is the half-width of the 95 % "
-                    "confidence interval.\nResults: {} (table `runs`)",
-                    finished.counts.ended,
-                    finished.counts.earlier,
+        fmt::format("{} runs, {} of them already in the file.{}\nResults: {} (table `runs`)",
+                    finished.rows.size(),
+                    finished.rows.size() - simulated,
+                    report::IntervalsLegend(reported),
                     finished.file);
     Print(document);
     if (!options.allowFailed)
@@ -124,9 +125,10 @@ struct MergeOptions
 void
 Merge(const MergeOptions& options)
 {
-    const auto added =
+    const auto [added, updated] =
         study::MergeSweeps(options.out, {options.parts.begin(), options.parts.end()}, OnAllCores());
-    std::cout << added << " rows added to " << options.out << "\n";
+    std::cout << added << " rows added to " << options.out
+              << (updated > 0 ? fmt::format(", and {} updated\n", updated) : "\n");
     const auto merged = study::ReadReportedSweep(options.out);
     for (const auto& caveat : report::SweepCaveats(merged))
     {
@@ -180,10 +182,6 @@ AddSweepCommand(CLI::App& app)
                       options->keep,
                       "With --vary: also store this result file of each run, such as requests")
             ->type_name("NAME"));
-    for (auto* option : ofScenario)
-    {
-        option->needs(vary);
-    }
     AddSweepOptions(*command, *options);
     command->add_flag("--allow-failed", options->allowFailed, "Exit with 0 even if runs failed");
     Choices(
@@ -201,7 +199,19 @@ AddSweepCommand(CLI::App& app)
             options->shards,
             "Number of tasks in the job array, each with one CPU unless --jobs is given [16]")
         ->check(CLI::Range(1, 100'000));
-    command->callback([options, command] {
+    command->callback([options, command, ofScenario] {
+        for (const auto* option : ofScenario)
+        {
+            if (const auto name = option->get_name(); option->count() > 0 && options->vary.empty())
+            {
+                const auto key =
+                    name == "--replications" || name == "--keep" ? name.substr(2) : "settings";
+                throw InputError(fmt::format(
+                    "{} needs a scenario and --vary. For a plan, edit \"{}\" in its file",
+                    name,
+                    key));
+            }
+        }
         if (options->engine == "slurm" && command->count("--jobs") == 0)
         {
             options->jobs = 1; // the nodes may have fewer cores than this machine
@@ -234,12 +244,13 @@ void
 AddVerifyCommand(CLI::App& app)
 {
     auto options = std::make_shared<VerifyOptions>();
-    auto* command = AddCommand(app,
-                               {"verify",
-                                "Check that a sweep's results can be reproduced from its plan",
-                                {{"", "etcdlab verify results/leader-or-proxy.db --runs 5"}},
-                                "The file must contain exactly the runs of the plan, and each must "
-                                "give the same result again. Otherwise the exit code is 1."});
+    auto* command =
+        AddCommand(app,
+                   {"verify",
+                    "Check that a sweep's results can be reproduced from its plan",
+                    {{"", "etcdlab verify results/leader-or-proxy.db --runs 5"}},
+                    "The file must contain all runs of the plan and no other points, and "
+                    "each must give the same result again. Otherwise the exit code is 1."});
     command->add_option("file", options->file, "The results of a sweep")
         ->type_name("FILE")
         ->required();

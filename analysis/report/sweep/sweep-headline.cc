@@ -2,8 +2,11 @@
 #include "analysis/report/sweep/sweep-headline.h"
 
 #include "analysis/output/text.h"
+#include "analysis/results/run-figures.h"
+#include "analysis/results/statistics.h"
 #include "analysis/results/warnings.h"
 #include "analysis/study/sweep/sweep-view.h"
+#include "model/base/contains.h"
 
 #include <algorithm>
 #include <cmath>
@@ -130,7 +133,11 @@ WinnerHeadline(const study::SweepView& view, const study::VariantContest& contes
             equals.push_back(variant.name);
         }
     }
-    headline.Add(equals.empty() ? "" : "They are equally fast with " + SpokenList(equals) + ".");
+    headline.Add(equals.empty() ? ""
+                                : fmt::format("{} are as fast with {} as with {}.",
+                                              Capitalized(study::MetricWords(view).requests),
+                                              SpokenList(equals),
+                                              best.name));
     headline.Add(MetricRange(view) + ".");
     return headline;
 }
@@ -185,6 +192,22 @@ RangeHeadline(const study::SweepView& view)
     return headline;
 }
 
+Headline
+RankingHeadline(const study::SweepView& view)
+{
+    const auto deciding = DecidingParameter(view);
+    for (const auto& contest : study::VariantContests(view))
+    {
+        const auto winner = WinnerHeadline(view, contest);
+        if (winner && !study::MetricWords(view).requests.empty() &&
+            (!deciding || *deciding == contest.parameter))
+        {
+            return *winner;
+        }
+    }
+    return RangeHeadline(view);
+}
+
 /// @param points how many have the metric
 Headline
 MetricHeadline(const study::SweepView& view, std::size_t points)
@@ -198,21 +221,57 @@ MetricHeadline(const study::SweepView& view, std::size_t points)
     {
         return {fmt::format("{} at each of {}.", MetricRange(view), SpokenCount(points, "point"))};
     }
-    if (AllIntervalsOverlap(view))
+    const bool overlap = AllIntervalsOverlap(view);
+    if (overlap && std::ranges::none_of(view.sweep.points, [&](const auto& point) {
+            return study::IsLessInPairs(view, view.least, &point);
+        }))
     {
         return {MetricRange(view) + ", and the confidence intervals of all points overlap.",
                 "More replications may show a difference."};
     }
-    const auto deciding = DecidingParameter(view);
-    for (const auto& contest : study::VariantContests(view))
+    auto headline = RankingHeadline(view);
+    if (overlap)
     {
-        const auto winner = WinnerHeadline(view, contest);
-        if (winner && !words.requests.empty() && (!deciding || *deciding == contest.parameter))
+        headline.Add("The intervals overlap, but runs that are paired by replication show a "
+                     "difference (see plot --difference-from).");
+    }
+    else if (view.At(view.least).count == 1 || view.At(view.most).count == 1)
+    {
+        headline.sentence.insert(headline.sentence.size() - 1, " (one seed)");
+        headline.Add("With one seed, differences may be noise. For confidence intervals, add -n 5 "
+                     "to --vary, or \"replications: 5\" to a plan.");
+    }
+    return headline;
+}
+
+/// A percentile needs one request above it.
+void
+WarnOfFewRequests(const study::ReportedSweep& sweep,
+                  std::size_t metric,
+                  std::vector<Warning>& warnings)
+{
+    auto fewest = UINT64_MAX;
+    for (const auto& point : sweep.points)
+    {
+        if (metric < point.requests.size() && point.requests[metric] > 0)
         {
-            return *winner;
+            fewest = std::min(fewest, point.requests[metric]);
         }
     }
-    return RangeHeadline(view);
+    const double share =
+        fewest == UINT64_MAX
+            ? 1
+            : QuantileShare(FigurePath(sweep.paths[metric]).Quantile()).value_or(1);
+    const double needed = share < 1 ? std::ceil(1 / (1 - share) - 1e-6) : 0;
+    if (static_cast<double>(fewest) < needed)
+    {
+        warnings.push_back({"few-requests",
+                            fmt::format("{}: a run has only {}, and with fewer than {} this "
+                                        "percentile is close to the maximum",
+                                        sweep.metrics[metric],
+                                        SpokenCount(fewest, "request"),
+                                        TrimmedNumber(needed, 0))});
+    }
 }
 
 /// Where only some runs of a point have a metric, they may be the lucky ones.
@@ -255,7 +314,7 @@ TallyOfSweep(const study::ReportedSweep& sweep)
 }
 
 std::vector<std::string>
-SweepCaveats(const study::ReportedSweep& sweep)
+FailureCaveats(const study::ReportedSweep& sweep)
 {
     const auto tally = TallyOfSweep(sweep);
     const auto ofAll = " of " + SpokenCount(tally.runs, "run");
@@ -269,11 +328,31 @@ SweepCaveats(const study::ReportedSweep& sweep)
         caveats.push_back(
             fmt::format("{}{} ended without a result.", tally.failed - tally.violated, ofAll));
     }
-    if (const auto unfinished = study::UnfinishedText(sweep); !unfinished.empty())
-    {
-        caveats.push_back("The sweep is unfinished: this file has " + unfinished + ".");
-    }
     return caveats;
+}
+
+std::string
+UnfinishedCaveat(const study::ReportedSweep& sweep)
+{
+    const auto unfinished = study::UnfinishedText(sweep);
+    return unfinished.empty() ? "" : "The sweep is unfinished: this file has " + unfinished + ".";
+}
+
+std::vector<std::string>
+SweepCaveats(const study::ReportedSweep& sweep)
+{
+    auto caveats = FailureCaveats(sweep);
+    caveats.push_back(UnfinishedCaveat(sweep));
+    std::erase(caveats, "");
+    return caveats;
+}
+
+std::string
+IntervalsLegend(const study::ReportedSweep& sweep)
+{
+    return std::ranges::any_of(sweep.points, [](const auto& point) { return point.ok > 1; })
+               ? " +- is the half-width of the 95 % confidence interval."
+               : "";
 }
 
 Headline
@@ -326,22 +405,48 @@ SweepHeadline(const study::ReportedSweep& sweep)
 }
 
 std::vector<Warning>
-WarningsOfRuns(const study::ReportedSweep& sweep)
+WarningsOfRuns(const study::ReportedSweep& sweep, const std::vector<std::string>& metrics)
 {
     const bool hasLatency = std::ranges::any_of(
         sweep.paths, [](const auto& path) { return path.starts_with("/latency_ms/"); });
+    const auto ofAll = " of " + SpokenCount(TallyOfSweep(sweep).runs, "run");
     std::vector<Warning> warnings;
     for (const auto& [code, runs] : sweep.warnings)
     {
         if (const auto kind = KindOfWarning(code);
             !kind.ofScenario && (hasLatency || code != "failed-requests"))
         {
-            warnings.push_back({code,
-                                fmt::format("{} of {}: {}",
-                                            runs,
-                                            SpokenCount(TallyOfSweep(sweep).runs, "run"),
-                                            kind.meaning)});
+            warnings.push_back({code, fmt::format("{}{}: {}", runs, ofAll, kind.meaning)});
         }
+    }
+    for (std::size_t metric = 0; metric < sweep.paths.size(); ++metric)
+    {
+        if (metrics.empty() || Contains(metrics, sweep.metrics[metric]))
+        {
+            WarnOfFewRequests(sweep, metric, warnings);
+        }
+    }
+    std::size_t imprecise = 0;
+    std::size_t extra = 0;
+    for (const auto& point : sweep.points)
+    {
+        imprecise += point.missesRule ? 1 : 0;
+        extra += point.extraRuns;
+    }
+    if (imprecise > 0)
+    {
+        warnings.push_back(
+            {"stopping-rule-not-met",
+             SpokenCount(imprecise, "point") +
+                 R"(: the stopping rule "until" is not met, and needs more "replications")"});
+    }
+    if (extra > 0)
+    {
+        warnings.push_back({"extra-runs",
+                            fmt::format("{}{}: the plan no longer asks for these replications, but "
+                                        "the results include them",
+                                        extra,
+                                        ofAll)});
     }
     return warnings;
 }

@@ -9,14 +9,25 @@
 namespace etcdlab::report
 {
 
-/// A sentence each for violated invariants, failed runs and missing runs, if there are any.
+/// A sentence each for violated invariants and failed runs, if there are any.
+std::vector<std::string> FailureCaveats(const study::ReportedSweep& sweep);
+
+/// A sentence if runs are missing; otherwise empty.
+std::string UnfinishedCaveat(const study::ReportedSweep& sweep);
+
+/// Both of the above.
 std::vector<std::string> SweepCaveats(const study::ReportedSweep& sweep);
+
+/// A sentence that explains "+-", after a space. Empty if no point has an interval.
+std::string IntervalsLegend(const study::ReportedSweep& sweep);
 
 /// The caveats come first, followed by what the runs found.
 Headline SweepHeadline(const study::ReportedSweep& sweep);
 
 /// Each kind of warning about the results of its runs, with the number of runs that have it.
-std::vector<Warning> WarningsOfRuns(const study::ReportedSweep& sweep);
+/// @param metrics those whose percentiles matter; empty: all
+std::vector<Warning> WarningsOfRuns(const study::ReportedSweep& sweep,
+                                    const std::vector<std::string>& metrics = {});
 
 /// The same as lines for people.
 std::vector<std::string> SweepWarnings(const study::ReportedSweep& sweep);

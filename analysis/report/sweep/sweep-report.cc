@@ -157,7 +157,6 @@ SweepReport(const study::ReportedSweep& sweep, const std::string& file)
     const auto points = SpokenCount(sweep.points.size(), "point");
     report.about = sweep.name + ", a sweep of " + points;
     report.headline = SweepHeadline(sweep);
-    report.warnings = SweepWarnings(sweep);
     if (!sweep.failures.empty())
     {
         report.next.push_back(FailedRunsQuestion(sweep));
@@ -183,6 +182,11 @@ SweepReport(const study::ReportedSweep& sweep, const std::string& file)
             }
         }
     }
+    for (auto warning : SweepWarnings(sweep))
+    {
+        std::ranges::replace(warning, '`', '"');
+        report.parts.push_back(TextPart(warning));
+    }
     const auto tally = TallyOfSweep(sweep);
     report.sections.push_back(
         {"All points",
@@ -190,8 +194,7 @@ SweepReport(const study::ReportedSweep& sweep, const std::string& file)
              (tally.failed == 0 ? "none failed" : std::to_string(tally.failed) + " failed"),
          {PointsTable(sweep), CommandPart("etcdlab export csv " + ShellWord(file))}});
     report.foot = "Simulated with etcdlab " + sweep.version +
-                  ". Values are means over the runs of a point; +- is the half-width of the 95 % "
-                  "confidence interval.";
+                  ". Values are means over the runs of a point." + IntervalsLegend(sweep);
     return report;
 }
 

@@ -3,7 +3,6 @@
 
 #include "analysis/output/text.h"
 #include "analysis/results/mean-interval.h"
-#include "analysis/results/statistics.h"
 #include "analysis/results/warnings.h"
 
 #include <algorithm>
@@ -24,7 +23,7 @@ using Json = nlohmann::json;
 /// The rows of runs that are ok, by point.
 using OkRows = std::map<std::size_t, std::vector<const study::RunRow*>>;
 
-/// Of how many requests each run's quantiles are, and which of them are too few.
+/// Of how many requests each run's quantiles are.
 std::string
 Quantiles(const study::SweepPlan& plan, const std::vector<study::RunRow>& rows)
 {
@@ -48,45 +47,11 @@ Quantiles(const study::SweepPlan& plan, const std::vector<study::RunRow>& rows)
             continue;
         }
         const auto [least, most] = std::minmax_element(counts.begin(), counts.end());
-        const auto& quantile = plan.metrics[i - 1];
-        const double share = QuantileShare(quantile.path.Quantile()).value();
-        text += quantile.name + " is computed from " +
+        text += plan.metrics[i - 1].name + " is computed from " +
                 output::SpanText(std::to_string(*least), std::to_string(*most)) +
-                " requests in each run";
-        const double needed = std::ceil(1 / std::max(1 - share, 1e-9) - 1e-6);
-        if (share < 1 && static_cast<double>(*least) < needed)
-        {
-            text += ". That is too few: with fewer than " + TrimmedNumber(needed, 0) +
-                    ", it is close to the maximum";
-        }
-        text += ".\n";
+                " requests in each run.\n";
     }
     return text;
-}
-
-/// Points whose interval is still longer than the stopping rule asks.
-std::string
-Unreached(const study::SweepPlan& plan, const OkRows& done)
-{
-    std::size_t count = 0;
-    for (const auto& [point, rows] : done)
-    {
-        std::vector<double> values;
-        for (const auto* row : rows)
-        {
-            if (const auto value = study::RuleMetric(plan, *row))
-            {
-                values.push_back(*value);
-            }
-        }
-        count += plan.until && !values.empty() && !plan.until->IsMet(values) ? 1 : 0;
-    }
-    return count == 0
-               ? ""
-               : fmt::format(
-                     R"(The stopping rule "until" is not met at {} of {} points: they need more "replications".)",
-                     count,
-                     done.size());
 }
 
 /// Metrics that no run has, and why.
@@ -281,9 +246,7 @@ SweepTable(const study::SweepPlan& plan, const std::vector<study::RunRow>& rows)
             all.push_back(&row);
         }
     }
-    Document document{.parts = {MeansTable(plan, done),
-                                TextPart(Quantiles(plan, rows)),
-                                TextPart(Unreached(plan, done))}};
+    Document document{.parts = {MeansTable(plan, done), TextPart(Quantiles(plan, rows))}};
     document.Add(Lacking(plan, rows));
     document.Add(Failures(plan, rows));
     return document;

@@ -54,7 +54,7 @@ MetricSamples(const ReportedSweep& sweep, const PlotAxes& axes, std::size_t metr
 /// Collects the latencies of runs, and counts what a CDF of them omits.
 struct LatencySamples
 {
-    std::string only;
+    std::set<std::string> only;
     std::vector<CdfSample> samples = {};
     std::set<std::string> operations = {};
     std::size_t runs = 0;
@@ -68,7 +68,7 @@ struct LatencySamples
         for (const auto& request : records)
         {
             operations.insert(request.operation);
-            if (request.warmup || (!only.empty() && request.operation != only))
+            if (request.warmup || (!only.empty() && !only.contains(request.operation)))
             {
                 continue;
             }
@@ -96,10 +96,10 @@ std::vector<CdfSample>
 RequestSamples(const ReportedSweep& sweep,
                const PlotAxes& axes,
                const KeptRequests& requests,
-               const std::string& operation,
+               const std::set<std::string>& operations,
                output::SweepPlot& figure)
 {
-    LatencySamples all{operation};
+    LatencySamples all{operations};
     std::size_t runs = 0;
     for (const auto& point : sweep.points)
     {
@@ -113,10 +113,13 @@ RequestSamples(const ReportedSweep& sweep,
             "a CDF of latency needs the requests, which this sweep did not keep. Run it "
             "with another --out, and with `keep: [requests]` in the plan or --keep requests");
     }
-    if (!operation.empty() && !all.operations.contains(operation))
+    for (const auto& operation : operations)
     {
-        throw InputError(
-            Unknown("operation", operation, {all.operations.begin(), all.operations.end()}));
+        if (!all.operations.contains(operation))
+        {
+            throw InputError(
+                Unknown("operation", operation, {all.operations.begin(), all.operations.end()}));
+        }
     }
     if (all.runs < runs)
     {
@@ -134,7 +137,7 @@ RequestSamples(const ReportedSweep& sweep,
     for (auto& sample : all.samples)
     {
         sample.row.parameters["operation"] = sample.operation;
-        if (operation.empty() && all.operations.size() > 1)
+        if (operations.size() != 1 && all.operations.size() > 1)
         {
             sample.row.line += (sample.row.line.empty() ? "" : ", ") + sample.operation;
         }
@@ -170,14 +173,14 @@ AddSteps(CdfSample& sample, std::vector<output::PlotRow>& rows)
 void
 AddCdfs(const ReportedSweep& sweep,
         const KeptRequests& requests,
-        const std::string& operation,
+        const std::set<std::string>& operations,
         output::SweepPlot& figure)
 {
     auto& choice = figure.choice;
     const bool isLatency = choice.metrics.empty();
     choice.x = isLatency ? "latency_ms" : choice.cdf;
     const auto axes = ChooseAxes(sweep, choice, "");
-    auto samples = isLatency ? RequestSamples(sweep, axes, requests, operation, figure)
+    auto samples = isLatency ? RequestSamples(sweep, axes, requests, operations, figure)
                              : MetricSamples(sweep, axes, FindMetric(sweep, choice.cdf));
     if (samples.empty())
     {

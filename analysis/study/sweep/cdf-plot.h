@@ -22,12 +22,12 @@ using KeptRequests = std::function<void(
  * Every row is exact, but a line has about a thousand at most: steps below 0.001 are merged, except
  * in the upper tail.
  *
- * @param operation the only one to show; empty: all
+ * @param operations the only ones to show; empty: all
  * @throws InputError
  */
 void AddCdfs(const ReportedSweep& sweep,
              const KeptRequests& requests,
-             const std::string& operation,
+             const std::set<std::string>& operations,
              output::SweepPlot& figure);
 
 } // namespace etcdlab::study

@@ -231,19 +231,18 @@ class Merger
         : m_path(path),
           m_out(out),
           m_find(out.Prepare("SELECT * FROM runs WHERE point = ? AND replication = ?")),
-          m_put(out.Prepare("INSERT OR REPLACE INTO runs VALUES (?" + Places(m_find.Columns() - 1) +
-                            ")"))
+          m_put(out.Prepare("INSERT OR REPLACE INTO runs VALUES (" +
+                            Listed(StoredColumns(out), "?") + ")"))
     {
     }
 
     /// @param database of the same plan
-    std::uint64_t Add(const fs::path& part, const Database& database)
+    void Add(const fs::path& part, const Database& database, MergeCounts& counts)
     {
-        std::uint64_t added = 0;
         auto rows = database.Prepare("SELECT * FROM runs");
         while (rows.Step())
         {
-            added += Add(part, ReadRow(rows)) ? 1 : 0;
+            Add(part, ReadRow(rows), counts);
         }
         Copy(database, "kept", "INSERT OR IGNORE INTO kept VALUES (?, ?, ?, ?)");
         Copy(database, "aside", "INSERT OR IGNORE INTO aside VALUES (?, ?, ?)");
@@ -251,22 +250,11 @@ class Merger
              "empty_cells",
              "INSERT INTO empty_cells VALUES (?, ?, ?, ?, ?) ON CONFLICT DO UPDATE SET "
              "status = excluded.status, message = excluded.message WHERE status <> 'ok'");
-        return added;
     }
 
   private:
-    static std::string Places(int further)
-    {
-        std::string places;
-        for (int i = 0; i < further; ++i)
-        {
-            places += ", ?";
-        }
-        return places;
-    }
-
-    /// Add what a row says to what the file has of its run. @return whether that was more
-    bool Add(const fs::path& part, const Cells& row)
+    /// Add what a row says to what the file has of its run.
+    void Add(const fs::path& part, const Cells& row, MergeCounts& counts)
     {
         Cells there;
         m_find.Bind({row.at("point"), row.at("replication")});
@@ -276,13 +264,18 @@ class Merger
         }
         if (there.empty())
         {
-            return Put(row);
+            Put(row, counts.added);
+            return;
         }
         const auto now = row.at("status").get<RunStatus>();
         const auto earlier = there.at("status").get<RunStatus>();
         if (!IsCertain(now) || !IsCertain(earlier))
         {
-            return !Replaces(earlier, now) && Put(row);
+            if (!Replaces(earlier, now))
+            {
+                Put(row, counts.updated);
+            }
+            return;
         }
         if (!Agree(row, there))
         {
@@ -304,10 +297,13 @@ class Merger
                 more = true;
             }
         }
-        return more && Put(there);
+        if (more)
+        {
+            Put(there, counts.updated);
+        }
     }
 
-    bool Put(const Cells& row)
+    void Put(const Cells& row, std::uint64_t& count)
     {
         std::vector<Json> values;
         for (int i = 0; i < m_find.Columns(); ++i)
@@ -315,7 +311,7 @@ class Merger
             values.push_back(row.at(m_find.Name(i)));
         }
         m_put.Bind(values).Step();
-        return true;
+        ++count;
     }
 
     /// Copy a table that earlier versions may not have written.
@@ -379,7 +375,7 @@ ForgetFilledCells(const Database& database)
 
 } // namespace
 
-std::uint64_t
+MergeCounts
 MergeSweeps(const fs::path& out, const std::vector<fs::path>& parts, const SweepOptions& options)
 {
     for (const auto& part : parts)
@@ -416,18 +412,18 @@ MergeSweeps(const fs::path& out, const std::vector<fs::path>& parts, const Sweep
         }
         common.Give(database, files.front());
         MakeOtherTables(database);
-        std::uint64_t added = 0;
+        MergeCounts counts;
         Merger merger(out, database);
         for (const auto& part : parts)
         {
             const auto source = common.Open(part);
-            added += merger.Add(part, source);
+            merger.Add(part, source, counts);
             NoteEarlierBuild(database, BuildOf(source));
         }
         ForgetFilledCells(database);
         transaction.Commit();
         Vacuum(database);
-        return added;
+        return counts;
     }
     catch (...)
     {

@@ -11,6 +11,12 @@
 namespace etcdlab::study
 {
 
+struct MergeCounts
+{
+    std::uint64_t added = 0;
+    std::uint64_t updated = 0; //!< Rows that were replaced or completed.
+};
+
 /**
  * Add the rows of other files of a sweep to one file: either all or none. Merging again changes
  * nothing. If two files have the same run, the one that says more counts (Replaces), and the cells of
@@ -21,13 +27,12 @@ namespace etcdlab::study
  *
  * @param options how to repeat runs; without a simulation, files of different builds are refused
  * @param out created if it does not exist
- * @return the number of rows that are new or replaced
  * @throws InputError if a file belongs to another sweep, or if two results of a run contradict
  *         each other
  * @throws DatabaseError
  */
-std::uint64_t MergeSweeps(const std::filesystem::path& out,
-                          const std::vector<std::filesystem::path>& parts,
-                          const SweepOptions& options = {});
+MergeCounts MergeSweeps(const std::filesystem::path& out,
+                        const std::vector<std::filesystem::path>& parts,
+                        const SweepOptions& options = {});
 
 } // namespace etcdlab::study

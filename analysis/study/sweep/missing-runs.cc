@@ -7,8 +7,8 @@
 namespace etcdlab::study
 {
 
-std::uint64_t
-MissingRuns(const Database& database, const SweepPlan& plan)
+SweepSchedule
+StoredSchedule(const Database& database, const SweepPlan& plan)
 {
     SweepSchedule schedule(plan, {});
     auto query = database.Prepare(fmt::format("SELECT point, replication, status, {} FROM runs",
@@ -20,7 +20,7 @@ MissingRuns(const Database& database, const SweepPlan& plan)
                         metric.is_number() ? std::optional(metric.get<double>()) : std::nullopt,
                         query.Value(2).get<RunStatus>() == RunStatus::OK);
     }
-    return schedule.Known() - schedule.Ended();
+    return schedule;
 }
 
 std::uint64_t

@@ -51,6 +51,10 @@ ValueWords(const ReportedSweep& sweep, const ReportedPoint& point, std::size_t p
     }
     if (!point.values[parameter].is_number())
     {
+        if (name.ends_with("leader") || name.ends_with("node")) // "e1" alone does not show its role
+        {
+            return name + " " + value;
+        }
         return value == "true" ? name : value == "false" ? "no " + name : value;
     }
     const auto unit = value.find_last_of("0123456789") + 1;
@@ -65,7 +69,9 @@ ValueWords(const ReportedSweep& sweep, const ReportedPoint& point, std::size_t p
 } // namespace
 
 std::size_t
-FindParameter(const ReportedSweep& sweep, const std::string& name)
+FindParameter(const ReportedSweep& sweep,
+              const std::string& name,
+              const std::vector<std::string>& others)
 {
     for (const auto* names : {&sweep.parameters, &sweep.names})
     {
@@ -75,7 +81,9 @@ FindParameter(const ReportedSweep& sweep, const std::string& name)
             return static_cast<std::size_t>(found - names->begin());
         }
     }
-    throw InputError(Unknown("parameter", name, sweep.parameters));
+    auto known = sweep.parameters;
+    known.insert(known.end(), others.begin(), others.end());
+    throw InputError(Unknown(others.empty() ? "parameter" : "column", name, known));
 }
 
 std::size_t
@@ -105,26 +113,19 @@ ValueTexts(const ReportedSweep& sweep, std::size_t parameter)
     return texts;
 }
 
-std::vector<ReportedPoint>
-TakePoints(ReportedSweep& sweep, const std::string& name, const std::string& wanted)
+std::string
+FindValue(const ReportedSweep& sweep, const std::string& name, const std::string& wanted)
 {
-    const auto parameter = FindParameter(sweep, name);
-    const auto known = ValueTexts(sweep, parameter);
+    const auto known = ValueTexts(sweep, FindParameter(sweep, name));
     const auto number = nlohmann::json::parse(wanted, nullptr, false);
-    const auto cell = Contains(known, wanted)
-                          ? wanted
-                          : ValueText(number.is_number() ? number : CellOf(ValueOfText(wanted)));
+    auto cell = Contains(known, wanted)
+                    ? wanted
+                    : ValueText(number.is_number() ? number : CellOf(ValueOfText(wanted)));
     if (!Contains(known, cell))
     {
         throw InputError(Unknown("value of " + name, wanted, known));
     }
-    const auto taken =
-        std::stable_partition(sweep.points.begin(), sweep.points.end(), [&](const auto& point) {
-            return ValueText(point.values[parameter]) != cell;
-        });
-    std::vector<ReportedPoint> points(taken, sweep.points.end());
-    sweep.points.erase(taken, sweep.points.end());
-    return points;
+    return cell;
 }
 
 PlotAxes

@@ -8,8 +8,12 @@
 namespace etcdlab::study
 {
 
-/// @param name of its column, or as the plan has it  @throws InputError with the most similar one
-std::size_t FindParameter(const ReportedSweep& sweep, const std::string& name);
+/// @param name of its column, or as the plan has it
+/// @param others further columns that the message may suggest
+/// @throws InputError with the most similar one
+std::size_t FindParameter(const ReportedSweep& sweep,
+                          const std::string& name,
+                          const std::vector<std::string>& others = {});
 
 /// @throws InputError with the most similar one
 std::size_t FindMetric(const ReportedSweep& sweep, const std::string& name);
@@ -19,11 +23,11 @@ bool IsNumericParameter(const ReportedSweep& sweep, std::size_t parameter);
 /// A parameter's DistinctValues as text.
 std::vector<std::string> ValueTexts(const ReportedSweep& sweep, std::size_t parameter);
 
-/// Remove the points that have a value, and return them.
+/// One of a parameter's ValueTexts. @throws InputError with the most similar one
 /// @param wanted as the table has it, or as a plan would: "20" or "20ms"
-std::vector<ReportedPoint> TakePoints(ReportedSweep& sweep,
-                                      const std::string& name,
-                                      const std::string& wanted);
+std::string FindValue(const ReportedSweep& sweep,
+                      const std::string& name,
+                      const std::string& wanted);
 
 struct PlotAxes
 {

@@ -17,11 +17,19 @@ BaselinePoints::BaselinePoints(ReportedSweep& sweep, const output::PlotBaseline&
       m_derived(sweep.derived),
       m_isRatio(baseline.isRatio)
 {
-    for (auto& point : TakePoints(sweep, baseline.parameter, baseline.value))
+    const auto cell = FindValue(sweep, baseline.parameter, baseline.value);
+    const auto isBaseline = [&](const ReportedPoint& point) {
+        return ValueText(point.values[m_parameter]) == cell;
+    };
+    for (const auto& point : sweep.points)
     {
-        m_words = ChoiceWords(sweep, point, {m_parameter});
-        m_points.emplace(OtherValues(point), point);
+        if (isBaseline(point))
+        {
+            m_words = ChoiceWords(sweep, point, {m_parameter});
+            m_points.emplace(OtherValues(point), point);
+        }
     }
+    std::erase_if(sweep.points, isBaseline);
     const auto isPaired = [this](const auto& point) {
         return m_points.contains(OtherValues(point));
     };
@@ -49,19 +57,10 @@ BaselinePoints::Compare(const ReportedPoint& point, std::size_t metric)
         return {};
     }
     const auto& baseline = found->second;
-    const auto& theirs = baseline.replications[metric];
-    ResultPairs pairs;
-    for (std::size_t i = 0; i < point.metrics[metric].size(); ++i)
-    {
-        const auto same = std::ranges::lower_bound(theirs, point.replications[metric][i]);
-        if (same != theirs.end() && *same == point.replications[metric][i])
-        {
-            pairs.emplace_back(point.metrics[metric][i],
-                               baseline.metrics[metric][same - theirs.begin()]);
-        }
-    }
+    const auto pairs = PairsOf(point, baseline, metric);
     m_hasUnpairedRuns =
-        m_hasUnpairedRuns || pairs.size() < std::max(theirs.size(), point.metrics[metric].size());
+        m_hasUnpairedRuns ||
+        pairs.size() < std::max(baseline.metrics[metric].size(), point.metrics[metric].size());
     return m_isRatio ? PairedRatio(pairs) : PairedDifference(pairs);
 }
 
@@ -98,10 +97,9 @@ BaselinePoints::Describe(std::size_t points, output::SweepPlot& figure) const
         unclear > 0)
     {
         figure.summary += fmt::format(
-            "\nThe interval includes {} at {} of {}, so the difference there may be noise.",
+            "\nThe interval includes {}{}, so the difference may be noise.",
             none,
-            unclear,
-            SpokenCount(rows.size(), "point"));
+            rows.size() == 1 ? "" : fmt::format(" at {} of {} points", unclear, rows.size()));
     }
     if (rows.size() < points)
     {

@@ -81,9 +81,10 @@ SquaredCorrelation(const std::vector<double>& a, const std::vector<double>& b)
     return variances > 0 ? both * both / variances : 0;
 }
 
-/// Whether the value of `a` always determines that of `b`.
+} // namespace
+
 bool
-Tells(const ReportedSweep& sweep, std::size_t a, std::size_t b)
+Determines(const ReportedSweep& sweep, std::size_t a, std::size_t b)
 {
     std::map<Json, Json> told;
     for (const auto& point : sweep.points)
@@ -97,7 +98,23 @@ Tells(const ReportedSweep& sweep, std::size_t a, std::size_t b)
     return true;
 }
 
-} // namespace
+ResultPairs
+PairsOf(const ReportedPoint& variant, const ReportedPoint& baseline, std::size_t metric)
+{
+    ResultPairs pairs;
+    for (std::size_t i = 0; !variant.replications.empty() && i < variant.metrics[metric].size();
+         ++i)
+    {
+        const auto& theirs = baseline.replications[metric];
+        const auto same = std::ranges::lower_bound(theirs, variant.replications[metric][i]);
+        if (same != theirs.end() && *same == variant.replications[metric][i])
+        {
+            pairs.emplace_back(variant.metrics[metric][i],
+                               baseline.metrics[metric][same - theirs.begin()]);
+        }
+    }
+    return pairs;
+}
 
 MeanInterval
 MetricAt(const ReportedPoint& point, std::size_t metric)
@@ -135,7 +152,7 @@ FreeParameters(const ReportedSweep& sweep)
         const auto distinct = DistinctValues(sweep, i).size();
         const bool told = distinct < sweep.points.size() &&
                           std::any_of(free.begin(), free.end(), [&](std::size_t other) {
-                              return Tells(sweep, other, i);
+                              return Determines(sweep, other, i);
                           });
         if (distinct > 1 && !told && !sweep.derived.contains(i))
         {

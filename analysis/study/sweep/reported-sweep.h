@@ -4,6 +4,7 @@
 
 #include "analysis/results/mean-interval.h"
 #include "analysis/study/batch/task.h"
+#include "analysis/study/sweep/paired-interval.h"
 
 #include <nlohmann/json.hpp>
 
@@ -33,6 +34,9 @@ struct ReportedPoint
     /// The replication that each value in `metrics` comes from.
     std::vector<std::vector<std::uint64_t>> replications = {};
     std::map<std::string, std::size_t> warnings = {}; //!< By code, how many runs have it.
+    std::size_t violated = 0;                         //!< Of the runs that failed.
+    bool missesRule = false;   //!< Its interval is longer than the stopping rule allows.
+    std::size_t extraRuns = 0; //!< Replications that the plan no longer asks for.
 };
 
 /// Runs that ended in the same way without a result.
@@ -67,6 +71,14 @@ std::string UnfinishedText(const ReportedSweep& sweep);
 
 /// The mean of a metric at a point, with its 95 % interval. If no run has the metric, count is 0.
 MeanInterval MetricAt(const ReportedPoint& point, std::size_t metric);
+
+/// The results of two points in each replication that both have.
+ResultPairs PairsOf(const ReportedPoint& variant,
+                    const ReportedPoint& baseline,
+                    std::size_t metric);
+
+/// Whether the value of parameter `a` always determines that of `b`.
+bool Determines(const ReportedSweep& sweep, std::size_t a, std::size_t b);
 
 /// The parameters that a chart must show, in order: they vary, and do not follow from others.
 std::vector<std::size_t> FreeParameters(const ReportedSweep& sweep);

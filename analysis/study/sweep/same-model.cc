@@ -3,6 +3,7 @@
 
 #include "analysis/output/text.h"
 #include "analysis/study/sweep/input-files.h"
+#include "analysis/study/sweep/missing-runs.h"
 #include "analysis/study/sweep/sweep-tables.h"
 #include "model/base/errors.h"
 
@@ -176,12 +177,18 @@ VerifySweep(const std::filesystem::path& file,
                                           BuildOf(copy),
                                           ThisBuild())));
     }
+    const auto planned = StoredSchedule(copy, sweep.plan).Ended();
     return fmt::format(
-        "{} was produced by {}: {} of its {} runs were repeated and gave the same results.",
+        "{} was produced by {}: {} of its {} runs were repeated and gave the same results.{}",
         file.string(),
         named,
         rows.size(),
-        all.size());
+        all.size(),
+        planned == all.size()
+            ? ""
+            : fmt::format("\nThe plan asks for only {} of these runs, so its means differ from the "
+                          "file's. Raise \"replications\" before you publish it.",
+                          planned));
 }
 
 } // namespace etcdlab::study

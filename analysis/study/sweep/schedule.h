@@ -51,6 +51,11 @@ class SweepSchedule
         return m_ended;
     }
 
+    std::uint64_t EndedAt(std::size_t point) const
+    {
+        return m_points.at(point).endedWanted;
+    }
+
     /// The number of all runs, as far as known. It grows if a point needs more replications.
     std::uint64_t Known() const
     {

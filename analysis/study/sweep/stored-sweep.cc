@@ -151,6 +151,7 @@ ReadPoints(const Database& database, const fs::path& path)
         if (status != "ok")
         {
             ++point.failed;
+            point.violated += status == "violated" ? 1 : 0;
             auto& [count, command] =
                 failures
                     .try_emplace({status, query.Value(last + 1).get<std::string>()},
@@ -245,7 +246,8 @@ AddStoredDesign(const Database& database, ReportedSweep& sweep)
     }
     const auto& plan = *stored;
     sweep.planned = plan.points.size();
-    sweep.missingRuns = MissingRuns(database, plan);
+    const auto schedule = StoredSchedule(database, plan);
+    sweep.missingRuns = schedule.Known() - schedule.Ended();
     sweep.outdatedRuns = OutdatedRuns(database, plan);
     const auto json = nlohmann::json::parse(plan.design);
     for (const auto& parameter : plan.parameters)
@@ -256,9 +258,19 @@ AddStoredDesign(const Database& database, ReportedSweep& sweep)
         }
         sweep.names.push_back(parameter.name.substr(parameter.name.starts_with('$') ? 1 : 0));
     }
+    const auto ruled = static_cast<std::size_t>(
+        std::ranges::find(sweep.metrics, plan.until ? plan.until->metric : "") -
+        sweep.metrics.begin());
     for (auto& point : sweep.points)
     {
-        for (const auto& value : plan.points[point.number.value_or(0)].values)
+        const auto number = point.number.value_or(0);
+        point.missesRule = plan.until && ruled < point.metrics.size() &&
+                           !point.metrics[ruled].empty() &&
+                           !plan.until->IsMet(point.metrics[ruled]);
+        // Files without their plan do not record its replications.
+        point.extraRuns =
+            plan.text.empty() ? 0 : point.ok + point.failed - schedule.EndedAt(number);
+        for (const auto& value : plan.points[number].values)
         {
             point.texts.push_back(value ? value->text : "-");
         }

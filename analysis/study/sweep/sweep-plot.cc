@@ -43,6 +43,34 @@ PlainMean(const ReportedPoint& point, std::size_t metric)
     return {count, mean, mean - half, mean + half};
 }
 
+/// Name the unit of a share, and the parameters that change together with one that the figure shows.
+void
+DescribeAxes(const ReportedSweep& sweep, const PlotAxes& axes, output::SweepPlot& figure)
+{
+    auto& choice = figure.choice;
+    const auto x = axes.x.value_or(0);
+    if (choice.xLabel.empty() && choice.along.empty() && !sweep.points.empty() &&
+        IsNumericParameter(sweep, x) && ParameterValue(sweep.points.back(), x).ends_with('%'))
+    {
+        choice.xLabel = choice.x + " (fraction)";
+        std::ranges::replace(choice.xLabel, '_', ' ');
+    }
+    auto shown = axes.lines;
+    shown.insert(shown.end(), axes.panels.begin(), axes.panels.end());
+    shown.push_back(x);
+    for (std::size_t i = 0; sweep.sampled.empty() && i < sweep.parameters.size(); ++i)
+    {
+        const auto with =
+            std::ranges::find_if(shown, [&](auto each) { return Determines(sweep, each, i); });
+        if (with != shown.end() && std::ranges::count(shown, i) == 0 &&
+            !sweep.derived.contains(i) && DistinctValues(sweep, i).size() > 1)
+        {
+            figure.caveats.push_back(ParameterName(sweep, i) + " changes with " +
+                                     ParameterName(sweep, *with));
+        }
+    }
+}
+
 /// Add a row for each point and metric, in the order of the parameter that the lines follow.
 void
 AddMeans(ReportedSweep sweep, output::SweepPlot& figure)
@@ -53,12 +81,9 @@ AddMeans(ReportedSweep sweep, output::SweepPlot& figure)
     {
         throw InputError("--along", Mismatch("a metric as --x", Quoted(choice.x)));
     }
-    if (auto columns = sweep.parameters;
-        !isMetricOnX && !choice.x.empty() && !Contains(columns, choice.x) &&
-        !Contains(sweep.names, choice.x.substr(choice.x.starts_with('$') ? 1 : 0)))
+    if (!isMetricOnX && !choice.x.empty())
     {
-        columns.insert(columns.end(), sweep.metrics.begin(), sweep.metrics.end());
-        throw InputError(Unknown("column", choice.x, columns));
+        FindParameter(sweep, choice.x, sweep.metrics);
     }
     auto& along = isMetricOnX ? choice.along : choice.x;
     std::optional<BaselinePoints> baseline;
@@ -70,6 +95,7 @@ AddMeans(ReportedSweep sweep, output::SweepPlot& figure)
     const auto axes = ChooseAxes(sweep, choice, along);
     const auto parameter = axes.x.value_or(0);
     along = sweep.parameters[parameter];
+    DescribeAxes(sweep, axes, figure);
     const auto xs = ValueTexts(sweep, parameter);
     figure.words =
         isMetricOnX || IsNumericParameter(sweep, parameter) ? std::vector<std::string>() : xs;
@@ -121,16 +147,12 @@ AddOmissions(const ReportedSweep& all, const ReportedSweep& shown, output::Sweep
     }
     std::size_t runs = 0;
     std::size_t failed = 0;
-    std::map<std::string, std::size_t> warned;
+    auto warned = shown.warnings;
     std::map<std::string, std::size_t> lacking;
     for (const auto& point : shown.points)
     {
         runs += point.ok + point.failed;
         failed += point.failed;
-        for (const auto& [code, count] : point.warnings)
-        {
-            warned[code] += count;
-        }
         for (std::size_t i = 0; i < shown.metrics.size(); ++i)
         {
             const auto& name = shown.metrics[i];
@@ -179,6 +201,18 @@ WarnOfLogScale(output::SweepPlot& figure)
         figure.warnings.push_back("A logarithmic axis cannot show " + points +
                                   " at or below zero.");
     }
+    const auto clipped = std::ranges::count_if(figure.rows, [&figure](const output::PlotRow& row) {
+        const double x = figure.choice.logX && row.xHalfWidth > 0 ? std::stod(row.x) : 0;
+        return (figure.choice.logY && row.mean > 0 && row.low <= 0) ||
+               (x > 0 && x <= row.xHalfWidth);
+    });
+    if (clipped > 0)
+    {
+        const auto bars = SpokenCount(static_cast<std::uint64_t>(clipped), "error bar");
+        figure.caveats.push_back(bars + " cut off");
+        figure.warnings.push_back("A logarithmic axis cuts off " + bars +
+                                  " with a lower limit at or below zero.");
+    }
 }
 
 /// List the panels and the lines as they first appear, and sort the rows by them.
@@ -205,23 +239,72 @@ ArrangeRows(output::SweepPlot& figure)
     });
 }
 
+bool
+IsLatencyCdf(const ReportedSweep& sweep, const output::PlotChoice& choice)
+{
+    return (choice.cdf == "latency" || choice.cdf == "latency_ms") &&
+           !Contains(sweep.metrics, choice.cdf);
+}
+
+bool
+SelectsOperation(const ReportedSweep& sweep,
+                 const output::PlotChoice& choice,
+                 const std::string& name)
+{
+    return IsLatencyCdf(sweep, choice) && name == "operation" && !Contains(sweep.parameters, name);
+}
+
 } // namespace
+
+ReportedSweep
+SelectPoints(ReportedSweep sweep, const output::PlotChoice& choice)
+{
+    std::map<std::size_t, std::set<std::string>> wanted;
+    for (const auto& [name, value] : choice.only)
+    {
+        if (!SelectsOperation(sweep, choice, name))
+        {
+            wanted[FindParameter(sweep, name)].insert(FindValue(sweep, name, value));
+        }
+    }
+    if (wanted.empty())
+    {
+        return sweep;
+    }
+    std::erase_if(sweep.points, [&wanted](const ReportedPoint& point) {
+        return std::ranges::any_of(wanted, [&point](const auto& each) {
+            return !each.second.contains(ValueText(point.values[each.first]));
+        });
+    });
+    if (sweep.points.empty())
+    {
+        throw InputError("--only", "no point has this combination of values");
+    }
+    sweep.warnings.clear();
+    sweep.failures = {{0, RunStatus::VIOLATED, "", ""}};
+    for (const auto& point : sweep.points)
+    {
+        sweep.failures.front().runs += point.violated;
+        for (const auto& [code, count] : point.warnings)
+        {
+            sweep.warnings[code] += count;
+        }
+    }
+    return sweep;
+}
 
 output::SweepPlot
 MakePlot(const ReportedSweep& all, output::PlotChoice choice, const KeptRequests& requests)
 {
-    const bool isLatency = (choice.cdf == "latency" || choice.cdf == "latency_ms") &&
-                           !Contains(all.metrics, choice.cdf);
-    auto sweep = all;
-    std::string operation;
+    const bool isLatency = IsLatencyCdf(all, choice);
+    const auto sweep = SelectPoints(all, choice);
+    std::set<std::string> operations;
     for (const auto& [name, wanted] : choice.only)
     {
-        if (isLatency && name == "operation" && !Contains(sweep.parameters, name))
+        if (SelectsOperation(all, choice, name))
         {
-            operation = wanted;
-            continue;
+            operations.insert(wanted);
         }
-        sweep.points = TakePoints(sweep, name, wanted);
     }
     if (choice.metrics.empty() && !isLatency)
     {
@@ -230,7 +313,7 @@ MakePlot(const ReportedSweep& all, output::PlotChoice choice, const KeptRequests
     output::SweepPlot figure{
         .choice = std::move(choice), .rows = {}, .panels = {}, .lines = {}, .words = {}};
     figure.choice.cdf.empty() ? AddMeans(sweep, figure)
-                              : AddCdfs(sweep, requests, operation, figure);
+                              : AddCdfs(sweep, requests, operations, figure);
     if (figure.rows.empty())
     {
         const bool ok =

@@ -7,6 +7,10 @@
 namespace etcdlab::study
 {
 
+/// The points that `choice.only` selects, with their own warnings and number of violations. Several
+/// values of one parameter are alternatives. @throws InputError
+ReportedSweep SelectPoints(ReportedSweep sweep, const output::PlotChoice& choice);
+
 /// @param requests only a CDF of latency needs them
 /// @throws InputError if the sweep has no such column, with the most similar one
 output::SweepPlot MakePlot(const ReportedSweep& sweep,

@@ -217,13 +217,32 @@ VariantContests(const SweepView& view)
 }
 
 bool
+IsLessInPairs(const SweepView& view, const ReportedPoint* a, const ReportedPoint* b)
+{
+    std::vector<double> differences;
+    for (const auto& [atA, atB] : PairsOf(*a, *b, view.metric))
+    {
+        differences.push_back(atB - atA);
+    }
+    if (a == b || differences.size() < 2)
+    {
+        return false;
+    }
+    const auto points = static_cast<double>(view.sweep.points.size());
+    const auto difference = IntervalOfMean(differences, 1 - 0.05 / (points * (points - 1) / 2));
+    return difference.mean > difference.halfWidth;
+}
+
+bool
 IsClearlyLess(const SweepView& view, const ReportedPoint* a, const ReportedPoint* b)
 {
     constexpr double TIE = 0.01; // a factor with three digits shows no less
     const auto half = [](const MeanInterval& mean) { return mean.count > 1 ? mean.halfWidth : 0; };
     const auto low = view.At(a);
     const auto high = view.At(b);
-    return high.mean - low.mean > std::max(TIE * std::abs(low.mean), half(low) + half(high));
+    const double gap = high.mean - low.mean;
+    return gap > TIE * std::abs(low.mean) &&
+           (gap > half(low) + half(high) || IsLessInPairs(view, a, b));
 }
 
 MetricWords::MetricWords(const SweepView& view)

@@ -58,7 +58,7 @@ std::vector<std::pair<std::string, std::vector<const ReportedPoint*>>> PointsBy(
 /**
  * The values of a parameter against each other; less is better. A case is a choice of the other
  * parameters in which every value has a result above 0. Results tie if they are within 1 % of each
- * other, or if their intervals overlap.
+ * other, or if their intervals overlap and their pairs of runs show no difference.
  */
 struct VariantContest
 {
@@ -77,6 +77,10 @@ struct VariantContest
 
 /// A contest for each parameter that is no number and has a case, by their share of the variance.
 std::vector<VariantContest> VariantContests(const SweepView& view);
+
+/// Whether runs that are paired by replication show that the metric is less at `a` than at `b`. The
+/// 95 % confidence applies to all comparisons between the sweep's points together (Bonferroni).
+bool IsLessInPairs(const SweepView& view, const ReportedPoint* a, const ReportedPoint* b);
 
 /// Whether the metric is less at `a` than at `b`, and they do not tie.
 bool IsClearlyLess(const SweepView& view, const ReportedPoint* a, const ReportedPoint* b);

@@ -69,20 +69,23 @@ def _read(file: str | os.PathLike[str], functions: Mapping[str, Callable[[Result
     return runs
 
 
-def _warn_of(runs: pandas.DataFrame) -> None:
+def _warn_of(runs: pandas.DataFrame) -> set[str]:
     cells = runs.iloc[:, -1].dropna() if runs.columns[-1] != "scenario" else []  # files of 0.5.0 end there
-    for code, count in collections.Counter(code for cell in cells for code in cell.split(",") if code).items():
+    counts = collections.Counter(code for cell in cells for code in cell.split(",") if code)
+    for code, count in counts.items():
         warnings.warn(EtcdlabWarning(code, f"{count} of {len(runs)} runs have this warning"), stacklevel=3)
+    return set(counts)
 
 
-def _warn_if_incomplete(file: str | os.PathLike[str]) -> None:
+def _warn_of_status(file: str | os.PathLike[str], reported: set[str]) -> None:
     try:
         found = json.loads(call(["export", "status", os.path.abspath(file)]))["warnings"]
     except EtcdlabError as error:  # reading the file needs no program
         warnings.warn(EtcdlabWarning("unchecked", f"the sweep may be incomplete: {error}"), stacklevel=3)
         return
     for warning in found:
-        warnings.warn(EtcdlabWarning(warning["code"], warning["message"]), stacklevel=3)
+        if warning["code"] not in reported:
+            warnings.warn(EtcdlabWarning(warning["code"], warning["message"]), stacklevel=3)
 
 
 def load(file: str | os.PathLike[str],
@@ -92,8 +95,7 @@ def load(file: str | os.PathLike[str],
     metrics: additional columns, computed from the files that the sweep kept of each run
     """
     runs = _read(file, metrics or {})
-    _warn_if_incomplete(file)
-    _warn_of(runs)
+    _warn_of_status(file, _warn_of(runs))
     return runs
 
 

@@ -278,16 +278,16 @@ TEST_F(FinishedSweepTest, MergingKeepsTheBetterRowAndCompletesIt)
     // These runs had the first metric before the second was asked for, and then crashed.
     Run(MakeSweep(""), "half.db", {.simulate = Quick});
     Run(sweep, "half.db", {.simulate = Never});
-    EXPECT_EQ(MergeSweeps(Path("one.db"), {Path("bad.db"), Path("whole.db")}), 11U);
-    EXPECT_EQ(MergeSweeps(Path("other.db"), {Path("whole.db"), Path("bad.db")}), 10U);
+    EXPECT_EQ(MergeSweeps(Path("one.db"), {Path("bad.db"), Path("whole.db")}).added, 10U);
+    EXPECT_EQ(MergeSweeps(Path("other.db"), {Path("whole.db"), Path("bad.db")}).added, 10U);
     EXPECT_EQ(Rows("one.db"), Rows("whole.db"));
     EXPECT_EQ(Rows("other.db"), Rows("whole.db"));
-    EXPECT_EQ(MergeSweeps(Path("half.db"), {Path("good.db")}), 5U);
+    EXPECT_EQ(MergeSweeps(Path("half.db"), {Path("good.db")}).updated, 5U);
     EXPECT_EQ(Rows("half.db"), Rows("good.db"));
     EXPECT_EQ(Ask("half.db", "SELECT * FROM empty_cells"),
               Ask("good.db", "SELECT * FROM empty_cells"))
         << "the crashes are forgotten";
-    EXPECT_EQ(MergeSweeps(Path("half.db"), {Path("good.db")}), 0U);
+    EXPECT_EQ(MergeSweeps(Path("half.db"), {Path("good.db")}).updated, 0U);
 }
 
 /// A copy of a file that an earlier version wrote.
@@ -306,10 +306,10 @@ TEST_F(FinishedSweepTest, FilesOfTheFirstVersionAreReadAndMerged)
     EXPECT_EQ(ReadReportedSweep(Path("1.db")).points.size(), 1U);
     EXPECT_EQ(ReadReportedSweep(Path("1.db")).planned, 2U);
     EXPECT_EQ(ReadReportedSweep(Path("2.db")).points[0].texts.at(0), "5ms");
-    EXPECT_EQ(MergeSweeps(Path("all.db"), {Path("1.db"), Path("2.db")}), 2U);
+    EXPECT_EQ(MergeSweeps(Path("all.db"), {Path("1.db"), Path("2.db")}).added, 2U);
     EXPECT_EQ(Ask("all.db", "SELECT links_e1_e2_rtt_ms, put_ms, status FROM runs"),
               "1|6.035781|\"ok\"|5|7.702328|\"ok\"");
-    EXPECT_EQ(MergeSweeps(Path("1.db"), {Path("2.db")}), 1U);
+    EXPECT_EQ(MergeSweeps(Path("1.db"), {Path("2.db")}).added, 1U);
     EXPECT_EQ(Rows("1.db"), Rows("all.db"));
     EXPECT_NE(Contents(Path("1.db")), before);
 }

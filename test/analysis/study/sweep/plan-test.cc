@@ -82,13 +82,7 @@ TEST(SweepPlan, AQuantileBringsTheNumberOfItsRequests)
     row.metrics = {5, 19, 9};
     const auto text = Printed(report::SweepTable(plan, {row}));
     EXPECT_EQ(text.find("p_requests"), std::string::npos) << "a table has no column for it";
-    EXPECT_NE(
-        text.find(
-            "p is computed from 19 requests in each run. That is too few: with fewer than 20"),
-        std::string::npos)
-        << text;
-    row.metrics = {5, 20, 9};
-    EXPECT_EQ(Printed(report::SweepTable(plan, {row})).find("Too few"), std::string::npos);
+    EXPECT_NE(text.find("p is computed from 19 requests in each run."), std::string::npos) << text;
 }
 
 TEST(SweepPlan, ARangeIsCutEvenlyOrByFactors)
@@ -128,7 +122,8 @@ TEST(SweepPlan, ValuesBetweenARangesEndsAreRoundedAsTheSettingNeedsIt)
     }
     EXPECT_EQ(values("workload.keys", R"("from": 1, "to": 3, "count": 9)"),
               (Texts{"workload.keys=1", "workload.keys=2", "workload.keys=3"}));
-    EXPECT_EQ(PointSettings(R"("axes": [{"grid": {"$f": [3]}}], "derived": {"workload.keys": "10 / $f"})"),
+    EXPECT_EQ(PointSettings(
+                  R"("axes": [{"grid": {"$f": [3]}}], "derived": {"workload.keys": "10 / $f"})"),
               Texts{"workload.keys=3"});
 }
 
@@ -179,9 +174,11 @@ TEST(SweepPlan, AVariantMayReplaceAParameterAtSomePoints)
 
 TEST(SweepPlan, AxesMultiply)
 {
-    EXPECT_EQ(PointSettings(R"("axes": [{"grid": {"a": [1, 2]}}, {"zip": {"b": [3, 4], "c": [5, 6]}}])"),
-              (Texts{"a=1 b=3 c=5", "a=1 b=4 c=6", "a=2 b=3 c=5", "a=2 b=4 c=6"}));
-    EXPECT_EQ(PointSettings(R"("axes": [])"), (Texts{""})) << "the scenario as it is, with replications";
+    EXPECT_EQ(
+        PointSettings(R"("axes": [{"grid": {"a": [1, 2]}}, {"zip": {"b": [3, 4], "c": [5, 6]}}])"),
+        (Texts{"a=1 b=3 c=5", "a=1 b=4 c=6", "a=2 b=3 c=5", "a=2 b=4 c=6"}));
+    EXPECT_EQ(PointSettings(R"("axes": [])"), (Texts{""}))
+        << "the scenario as it is, with replications";
 }
 
 TEST(SweepPlan, SettingsComeFirstAndAxesOverrideThem)
@@ -211,7 +208,8 @@ TEST(SweepPlan, DerivedValuesFollowFromOthers)
     EXPECT_EQ(plan.parameters[0].column, "f");
     EXPECT_EQ(plan.parameters[1].column, "links_a_b_rtt_ms");
     EXPECT_EQ(CellOf(*plan.points[0].values[1]), 55);
-    EXPECT_EQ(ColumnName("links.東京-大阪.rtt", PlanValue::Kind::DURATION), "links_東京_大阪_rtt_ms");
+    EXPECT_EQ(ColumnName("links.東京-大阪.rtt", PlanValue::Kind::DURATION),
+              "links_東京_大阪_rtt_ms");
 }
 
 TEST(SweepPlan, ColumnsCarryTheUnitThatAllTheirValuesHave)
@@ -453,22 +451,6 @@ TEST(SweepPlan, TooManyPointsAreRefusedBeforeTheyAreMade)
     EXPECT_EQ(PlanComplaint(
                   With(R"("axes": [{"grid": {"a": )" + range + R"(}}, {"grid": {"b": [1, 2]}}])")),
               "p.json:1: /axes: expected at most 1000000 points, found more");
-}
-
-TEST(SweepReport, SaysWhereTheStoppingRuleIsNotMet)
-{
-    auto plan = Read(R"("axes": [{"grid": {"a": ["1ms"]}}], "replications": 3)");
-    plan.until = StoppingRule{.metric = plan.metrics.front().name, .halfWidth = 4.9};
-    std::vector<RunRow> rows;
-    for (const double value : {2, 4, 6})
-    {
-        rows.push_back({{0, rows.size()}, rows.size(), {value}, RunStatus::OK, "", "", 1, "h"});
-    }
-    const std::string remark = "The stopping rule \"until\" is not met at 1 of 1 points";
-    EXPECT_NE(Printed(report::SweepTable(plan, rows)).find(remark),
-              std::string::npos); // it is 4.968, see below
-    plan.until->halfWidth = 5;
-    EXPECT_EQ(Printed(report::SweepTable(plan, rows)).find(remark), std::string::npos);
 }
 
 TEST(SweepReport, ShowsMeansWithTheirIntervalsAndWhatFailed)

@@ -94,8 +94,8 @@ TEST_F(Growth, PartsOfDifferentAgesMerge)
     const auto last = MakeSweep(R"("replications": 2)", m_last);
     Run(last, "new.db", {.shard = {0, 2}, .simulate = OfScenario});
     const auto& here = m_directory.Path();
-    EXPECT_EQ(MergeSweeps(here / "all.db", {here / "old.db", here / "new.db"}), 10U);
-    EXPECT_EQ(MergeSweeps(here / "old.db", {here / "new.db"}), 6U);
+    EXPECT_EQ(MergeSweeps(here / "all.db", {here / "old.db", here / "new.db"}).added, 10U);
+    EXPECT_EQ(MergeSweeps(here / "old.db", {here / "new.db"}).added, 6U);
     EXPECT_EQ(Figures("old.db"), Figures("all.db"));
     EXPECT_EQ(Grow(m_last, "all.db"), "10 of 12");
 }

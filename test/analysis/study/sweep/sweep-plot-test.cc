@@ -86,6 +86,33 @@ TEST(SweepPlot, ShowsWhatIsAskedFor)
               "unknown value of route \"prox\": did you mean \"proxy\"? Known: direct, proxy");
 }
 
+TEST(SweepPlot, SeveralValuesOfAParameterAreAlternatives)
+{
+    auto sweep = SampleSweep();
+    sweep.points.front().warnings = sweep.warnings = {{"drift", 2}};
+    const auto shown = SelectPoints(
+        sweep, {.only = {{"distance_ms", "20"}, {"route", "direct"}, {"distance_ms", "10"}}});
+    EXPECT_EQ(shown.points.size(), 4U);
+    EXPECT_TRUE(shown.warnings.empty());
+}
+
+TEST(SweepPlot, LabelsAndNotesLeaveNothingToGuess)
+{
+    auto sweep = SampleSweep();
+    sweep.parameters = {"distance_ms", "loss", "leader", "zipped"};
+    for (auto& point : sweep.points)
+    {
+        point.values.push_back(point.values[0]);
+        point.texts = {"1ms", "50%", point.values[2].get<std::string>(), "1"};
+    }
+    const auto plot = MakePlot(sweep, {.x = "loss", .panels = {"distance_ms"}, .logY = true});
+    EXPECT_EQ(plot.choice.xLabel, "loss (fraction)");
+    EXPECT_EQ(plot.lines.front(), "leader direct");
+    EXPECT_EQ(
+        plot.caveats,
+        (std::vector<std::string>{"zipped changes with distance_ms", "8 error bars cut off"}));
+}
+
 TEST(SweepPlot, FindsALinesRowsWhateverItIsCalled)
 {
     auto sweep = SampleSweep();

@@ -334,9 +334,9 @@ TEST_F(SweepTest, ShardsMergeToTheWholeAndMergingAgainAddsNothing)
         parts.push_back(m_directory.Path() / name);
     }
     const auto merged = m_directory.Path() / "merged.db";
-    EXPECT_EQ(MergeSweeps(merged, parts), 20U);
+    EXPECT_EQ(MergeSweeps(merged, parts).added, 20U);
     EXPECT_EQ(Rows("merged.db"), Rows("whole.db"));
-    EXPECT_EQ(MergeSweeps(merged, parts), 0U);
+    EXPECT_EQ(MergeSweeps(merged, parts).added, 0U);
     EXPECT_EQ(Rows("merged.db"), Rows("whole.db"));
     EXPECT_EQ(Run(sweep, "merged.db", {.simulate = Quick}).earlier, 20U)
         << "it is a sweep's file like any";
@@ -382,8 +382,9 @@ TEST_F(SweepTest, MergingTakesAResultForAFailureOfTheMachines)
         }});
     Run(sweep, "good.db", {.simulate = Quick});
     const auto path = [&](const char* name) { return m_directory.Path() / name; };
-    EXPECT_EQ(MergeSweeps(path("merged.db"), {path("bad.db"), path("good.db"), path("bad.db")}),
-              11U);
+    EXPECT_EQ(
+        MergeSweeps(path("merged.db"), {path("bad.db"), path("good.db"), path("bad.db")}).added,
+        10U);
     EXPECT_EQ(Rows("merged.db"), Rows("good.db"));
 }
 
