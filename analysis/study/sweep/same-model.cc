@@ -2,6 +2,8 @@
 #include "analysis/study/sweep/same-model.h"
 
 #include "analysis/output/text.h"
+#include "analysis/study/sweep/input-files.h"
+#include "analysis/study/sweep/missing-runs.h"
 #include "analysis/study/sweep/sweep-tables.h"
 #include "model/base/errors.h"
 
@@ -90,6 +92,7 @@ SweepIn(const Database& database, const std::filesystem::path& file)
     }
     Sweep sweep{ReadSweepPlan(text, file.string()), SweepMetadata(database, "base")};
     sweep.plan.scenario = SweepMetadata(database, "scenario_file");
+    AddInputFiles(sweep.plan, sweep.scenario);
     return sweep;
 }
 
@@ -174,12 +177,18 @@ VerifySweep(const std::filesystem::path& file,
                                           BuildOf(copy),
                                           ThisBuild())));
     }
+    const auto planned = StoredSchedule(copy, sweep.plan).Ended();
     return fmt::format(
-        "{} was produced by {}: {} of its {} runs were repeated and gave the same results.",
+        "{} was produced by {}: {} of its {} runs were repeated and gave the same results.{}",
         file.string(),
         named,
         rows.size(),
-        all.size());
+        all.size(),
+        planned == all.size()
+            ? ""
+            : fmt::format("\nThe plan asks for only {} of these runs, so its means differ from the "
+                          "file's. Raise \"replications\" before you publish it.",
+                          planned));
 }
 
 } // namespace etcdlab::study
