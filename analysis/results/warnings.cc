@@ -346,7 +346,7 @@ AddLineWarnings(const Scenario& scenario, const RunResult& result, std::vector<W
 std::optional<Warning>
 SparseRequestsWarning(const RunResult& result)
 {
-    constexpr int ENOUGH = 4; // writes in a failover: an error of a quarter
+    constexpr int FEWEST_WRITES = 4; // in a failover: an error of a quarter
     const auto& facts = result.facts;
     const auto writes = std::ranges::count_if(
         result.requests, [](const auto& request) { return !request.warmup && IsWrite(request); });
@@ -358,7 +358,7 @@ SparseRequestsWarning(const RunResult& result)
         return std::nullopt;
     }
     const auto interval = ArrivalWindow(result.requests).Length() / (writes - 1);
-    if (interval * ENOUGH <= failover->Length())
+    if (interval * FEWEST_WRITES <= failover->Length())
     {
         return std::nullopt;
     }
