@@ -2,13 +2,13 @@
 # SPDX-License-Identifier: GPL-2.0-only
 # Formatters, linters and type checkers. Files that existed in 0.4.0 are exempt.
 #
-#   test/lint.sh         the files that have changed since 0.5.0
+#   test/lint.sh         the files that have changed since the commit `linted` below
 #   test/lint.sh --all   all that are not exempt, also with Clang's static analyzer
 #   test/lint.sh --fix   formats the changed C++, TypeScript and JavaScript first
 set -euo pipefail
 cd "$(dirname "$0")/.."
 exempt=9272b0d # released as 0.4.0
-linted=d25b1a1 # released as 0.5.0
+linted=cd9eac1 # .ci/run has passed on it. Move it forward with each release
 [[ $* != --help ]] || exec sed -n '3,/^set /s/^# \{0,1\}//p' test/lint.sh
 [[ $* =~ ^(--all|--fix)?$ ]] || { echo "expected nothing, --all or --fix; found: $*" >&2; exit 2; }
 [[ ! -e .git ]] || scenarios/setup.sh --linters # git is one of them

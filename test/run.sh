@@ -50,7 +50,7 @@ part_quick() { # a short check: the linters, and only those tests of "default" t
     build etcdlab-test-pure
     run quick
 }
-part_lint() { # formatters, linters and type checkers, on the files that have changed since 0.5.0
+part_lint() { # formatters, linters and type checkers, on the files that have changed recently
     lint
 }
 part_integration() { # with real etcd, HAProxy, Prometheus, Wireshark and Valgrind; the Debian package; the manual's extensions

@@ -12,10 +12,18 @@ set(ETCDLAB_SLOW_TESTS
     # Further seeds and inputs of tests that run with their first ones by default.
     *RandomWorlds.*/1 *RandomWorlds.*/2 *RandomWorlds.*/3 *RandomWorlds.*/4 *RandomWorlds.*/5 *RandomWorlds.*/6 *RandomWorlds.*/7
     *RoughWorlds.*/0 *RoughWorlds.*/1 *RoughWorlds.*/3 Further/RandomNetworks.*
+    PreVote/RandomTest.*/1 */PublishedTable.*/spreadsheet */PublishedTable.*/quotedbothdirections */PublishedTable.*/tenregions
     # Exhaustive checks.
     */Labs.FitEachStudent/* */Labs.*/06_disks */Labs.*/10_large_objects */Labs.Wrong*/15_backup LabClass.ThirtyStudentsInAnExam
     */Labs.WrongAnswers*/08_quorum */Labs.WrongAnswers*/12_five_cities */Labs.WrongAnswers*/14_clients_that_know
     Schema.AgreesWithTheReader* Workers.FiveThousand*
+    Agreement.OneKeyWithAllOrders ScenarioFile.KeepsTheMeaningOfEveryBuiltInScenario EveryChange.OnEveryShippedScenario
+    */Labs.Wrong*/13_overwritten_log Bytes.WalBytesPerPutEqualTheFormulaOnEveryMember Program.FitVariesRttsCountsSizesAndBandwidths
+    # Long runs of commands and faults that also have short tests.
+    SweepProgram.ASweepBecomesAFigureForPrint SoundProgram.TimersDoNotTake* SoundProgram.ImportKeepsTheRarestFsyncs
+    HealthChecks.MustConnect* Import.OfHostsIsFollowedByCommandsThatWork Program.AdviseForTheThesisLinks* Program.AdviseEstimatesTheOutage*
+    ReportProgram.ShowsWhatWasMeasuredOfTheSame* RunLadder.FollowsTheRequestsOfAnApiServer Recovery.WatchesMissChanges*
+    Fault.GracefulStopCutsOff* LargeCluster.RunsWithManyConnections* ApiServer.AnIdleClusterAsks*
     # Whole Helm installs beyond the first.
     Install.SameWork* Install.ACrash* ReportProgram.ShowsTheThesis*)
 
