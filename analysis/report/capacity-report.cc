@@ -30,8 +30,16 @@ HasBottleneck(const study::Capacity& capacity)
 Headline
 CapacityHeadline(const study::Capacity& capacity)
 {
-    const auto& [scenario, servers, target, curve, best, limit, confirmed, bottleneck, free] =
-        capacity;
+    const auto& [scenario,
+                 servers,
+                 target,
+                 curve,
+                 best,
+                 limit,
+                 confirmed,
+                 bottleneck,
+                 free,
+                 elected] = capacity;
     const auto within = target ? " with p99 at most " + SpokenTime(*target) : "";
     if (!best)
     {
@@ -82,6 +90,13 @@ std::vector<Warning>
 CapacityWarnings(const study::Capacity& capacity)
 {
     std::vector<Warning> warnings;
+    if (capacity.leaderIsElected)
+    {
+        warnings.push_back({"elected-leader",
+                            "this holds for the leader " + capacity.curve.front().leader +
+                                ", which won the election with this seed; check the others with "
+                                "--set leader=MEMBER"});
+    }
     if (capacity.best && capacity.limit && !capacity.confirmed)
     {
         warnings.push_back({"too-short",

@@ -48,6 +48,7 @@ constexpr auto WARNING_KINDS = std::to_array<WarningKind>({
     {"background-unused",
      "a background flow started after the run ended, or met none of the cluster's traffic"},
     {"ideal-resources", "a capacity is only an upper bound, because disks or CPUs cost no time"},
+    {"elected-leader", "a capacity holds only for the member that happened to be elected"},
     {"flat-curve",
      "a capacity is imprecise, because p99 varies between seeds or rises only slowly near its "
      "target"},

@@ -195,7 +195,7 @@ def check_headline(scenario, result):
         r"While all were active, mean latency was #": [mean([r.latency for r in together if r.write or not writes])],
         r"(?<=server was |rvers were )unavailable for (?:up to )?#": [outages[1:]],
         r"# other API servers": [range(2, len(outages))],
-        r"unavailable for #": [outages[:1] + [stop["longest_ms"] for stop in stops]],
+        r"unavailable for (?:at least )?#": [outages[:1] + [stop["longest_ms"] for stop in stops]],
         r"unavailable # times": [[len(stop["windows"]) for stop in stops]],
         r"for # in total \(longest outage #\)": [[stop[key] for stop in stops] for key in ("total_ms", "longest_ms")],
         r"no leader for the last #": [gaps[-1:]],

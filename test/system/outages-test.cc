@@ -272,8 +272,9 @@ TEST(Outages, OfARollingRestartAreNotReportedAsOne)
          R"(faults=[{"at":"2s","type":"crash","target":"fra","for":"5s"}, {"at":"17s","type":"crash","target":"nyc","for":"5s"}])"});
     const auto sentence = report::RunHeadline(run.summary, run.result.requests).sentence;
     EXPECT_TRUE(sentence.starts_with("fra and nyc crashed one after another, and the API servers "
-                                     "fra and nyc were unavailable one at a time"))
+                                     "fra and nyc completed no write for up to"))
         << sentence;
+    EXPECT_TRUE(sentence.ends_with(", but never at the same time.")) << sentence;
 }
 
 TEST(Outages, OfTheSlowestSiteAreNoGainInLatency)

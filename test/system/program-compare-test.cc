@@ -98,7 +98,9 @@ TEST_F(Program, CompareReadsSavedSeedsAndNoticesOutdatedOnes)
     const auto simulated = nlohmann::json::parse(Run(command + "3").out);
     const std::string saved = "compare results/lan-disk=ssd results/lan-disk=hdd --json -n ";
     EXPECT_EQ(nlohmann::json::parse(Run(saved + "3").out)["figures"], simulated["figures"]);
+    EXPECT_EQ(simulated["figures"].back()["figure"], "throughput, 1/s");
     EXPECT_EQ(Run(saved + "4").code, 2);
+    EXPECT_NE(Run(saved + "1").err.find("add --replications 3"), std::string::npos);
 
     EXPECT_EQ(Run(command + "2").err.find("earlier comparison"), std::string::npos);
     EXPECT_NE(Run(command + "2 --set default_link.rtt=1ms").err.find("earlier comparison"),

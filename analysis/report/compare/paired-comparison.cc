@@ -151,6 +151,7 @@ FigureRows(const std::vector<Summary>& all)
     {
         rows.push_back({EACH_RUN, event.name, event.of});
     }
+    rows.push_back({EACH_RUN, "throughput, 1/s", &Summary::throughputPerSecond});
     return rows;
 }
 

@@ -160,19 +160,16 @@ WorstOutageClause(const WorstOutage& worst, const std::string& noun)
 {
     const bool several = worst.servers.size() > 1;
     const auto overlap = [](const Window& one, const Window& next) { return next.start < one.end; };
-    if (several && std::ranges::adjacent_find(worst.times, overlap) == worst.times.end())
-    {
-        return fmt::format("the API servers {} were unavailable one at a time, for up to {} each",
-                           SpokenList(worst.servers),
-                           OutageTime(worst.outage.time.Length()));
-    }
-    return fmt::format("the API server{} {} completed no {} for {}",
+    const bool inTurn =
+        several && std::ranges::adjacent_find(worst.times, overlap) == worst.times.end();
+    return fmt::format("the API server{} {} completed no {} for {}{}",
                        several ? "s" : "",
                        SpokenList(worst.servers),
                        noun,
                        !worst.outage.recovered
                            ? "the rest of the run"
-                           : (several ? "up to " : "") + OutageTime(worst.outage.time.Length()));
+                           : (several ? "up to " : "") + OutageTime(worst.outage.time.Length()),
+                       inTurn ? ", but never at the same time" : "");
 }
 
 std::string

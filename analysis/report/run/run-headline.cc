@@ -53,6 +53,7 @@ class HeadlineBuilder
                                             NotReadyClause(m_run),
                                             EvictionsClause(m_run),
                                             ShowsEtcdOutages() ? Stopped() : "",
+                                            CutShort(),
                                             ExpiredLeases(),
                                             ApiAvailableClause(m_run),
                                             Failed(),
@@ -63,11 +64,11 @@ class HeadlineBuilder
         const auto first = !effects.empty() ? effects.front()
                            : calm           ? Speed()
                            : GoesOn()       ? m_all.Noun() + "s continued"
-                           : LoadEndedEarly(m_run.facts)
-                               ? "no later " + m_all.Noun() + " had completed when the run ended"
-                               : "no " + m_all.Noun() + " was sent afterwards";
+                                            : "no " + m_all.Noun() + " was sent afterwards";
         const auto causes = first == Stopped() ? CausesOfOutages() : m_faults;
-        const auto cause = FaultsClause(m_run, causes);
+        const bool isEarly = !causes.empty() && !m_requests.empty() &&
+                             causes.back().record.start < m_requests.front().start;
+        const auto cause = FaultsClause(m_run, causes) + (isEarly ? " before the load began" : "");
         Headline headline{(cause.empty() ? SentenceCase(first) : cause + ", and " + first) + "."};
         headline.Add(Rescue().empty() ? ""
                                       : FaultsClause(m_run, Rescue()) +
@@ -330,6 +331,13 @@ class HeadlineBuilder
                                  SpokenTime(total),
                                  SpokenTime(m_outages.Longest()),
                                  resumed ? "" : ", the last time until the run ended");
+    }
+
+    std::string CutShort() const
+    {
+        return LoadEndedEarly(m_run.facts) && m_outages.windows.empty()
+                   ? "the run ended too early to show the outage"
+                   : "";
     }
 
     std::string Failed() const

@@ -55,7 +55,9 @@ class Search
           m_capacity{.scenario = scenario.name,
                      .apiServers = scenario.ClientNodes().size(),
                      .target = target,
-                     .freeOfCharge = scenario.FreeOfCharge()}
+                     .freeOfCharge = scenario.FreeOfCharge(),
+                     .leaderIsElected =
+                         scenario.leader.empty() && scenario.topology.members.size() > 1}
     {
         m_scenario.until.reset();
         m_scenario.automatic.reset();

@@ -150,6 +150,18 @@ SavedSeeds(const CompareInput& input, std::uint64_t firstSeed, std::uint64_t rep
     return runs;
 }
 
+/// How many seeds all these results have.
+std::size_t
+SavedSeedCount(const std::vector<CompareInput>& inputs)
+{
+    auto fewest = std::numeric_limits<std::size_t>::max();
+    for (const auto& input : inputs)
+    {
+        fewest = std::min(fewest, 1 + ReadReplications(input.directory).size());
+    }
+    return fewest;
+}
+
 /// The scenario that was run, or that stands beside a result.
 std::optional<Scenario>
 ScenarioOfInput(const CompareInput& input)
@@ -312,6 +324,12 @@ ComparedRuns::Finish() const
     for (const auto& [i, result] : m_toSave)
     {
         SaveRun(m_inputs[i].directory, *m_inputs[i].scenario, result);
+    }
+    if (m_options.replications == 1 && Scenarios().empty() && SavedSeedCount(m_inputs) > 1)
+    {
+        std::cerr << fmt::format("etcdlab: warning: these results have {0} seeds, but only the "
+                                 "first was compared; add --replications {0}\n",
+                                 SavedSeedCount(m_inputs));
     }
     for (const auto& input : m_inputs)
     {

@@ -154,7 +154,19 @@ TEST_F(OwnFaults, AStopDuringTheFailoverIsWarnedOf)
     Default("etcdlab::KvClient::Rate", "20");
     const auto members = Install();
     FaultHelper(members).CrashLeader(ns3::Seconds(5));
-    EXPECT_TRUE(Warns(Simulate(members, 5.5), "load-ended"));
+    const auto result = Simulate(members, 5.5);
+    EXPECT_TRUE(Warns(result, "load-ended"));
+    EXPECT_EQ(report::RunHeadline(MakeSummary(result), result.requests).sentence,
+              "The leader crashed, and the run ended too early to show the outage.");
+}
+
+TEST_F(OwnFaults, OneBeforeTheLoadIsNotTakenForHarmless)
+{
+    const auto members = Install();
+    FaultHelper(members).Crash(etcd.Get(2), ns3::Seconds(2));
+    const auto result = Simulate(members);
+    const auto sentence = report::RunHeadline(MakeSummary(result), result.requests).sentence;
+    EXPECT_TRUE(sentence.starts_with("e3 crashed before the load began")) << sentence;
 }
 
 TEST_F(OwnFaults, AnOutageLongAfterAFaultIsNotItsEffect)

@@ -109,8 +109,9 @@ TEST(PairedComparison, RequestsThatTimedOutCountAsLatency)
         whole.count += 1;
     }
     const auto text = Printed(report::CompareReplications({Runs("a", {10, 12}), others}));
-    EXPECT_NE(text.find("put: mean latency is 500.00 +- 0.00 ms lower with a than with b"),
-              std::string::npos)
+    EXPECT_NE(
+        text.find("put: mean latency with timeouts is 500.00 +- 0.00 ms lower with a than with b"),
+        std::string::npos)
         << text;
     EXPECT_NE(text.find("mean, with timeouts"), std::string::npos) << text;
 }
