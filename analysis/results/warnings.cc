@@ -453,8 +453,7 @@ BottleneckText(const Utilization& bottleneck, const std::string& leader)
     if (resource == Utilization::NETWORK)
     {
         return "probably the network, because no member's CPU or disk is saturated (etcdlab does "
-               "not "
-               "measure the links of an ns-3 program)";
+               "not measure the links of an ns-3 program)";
     }
     if (resource == Utilization::LINE)
     {

@@ -177,12 +177,11 @@ WarnOfEarlyStop(const ProgramWorld& world, RunResult& result)
         (!facts.faults.empty() && result.requests.back().start < facts.faults.back().record.start);
     if (inFlight > 0 && isHeldUp && !LoadEndedEarly(facts))
     {
-        facts.warnings.push_back(
-            {"load-ended",
-             "the simulation was stopped before the effect of a fault was over, and the results "
-             "omit " +
-                 SpokenCount(static_cast<std::uint64_t>(inFlight), "request") +
-                 " in flight; simulate longer"});
+        facts.warnings.push_back({"load-ended",
+                                  "the simulation was stopped before the effect of a fault was "
+                                  "over, and the results omit " +
+                                      SpokenCount(static_cast<std::uint64_t>(inFlight), "request") +
+                                      " in flight; simulate longer"});
     }
 }
 

@@ -274,7 +274,7 @@ TEST(Outages, OfARollingRestartAreNotReportedAsOne)
     EXPECT_TRUE(sentence.starts_with("fra and nyc crashed one after another, and the API servers "
                                      "fra and nyc completed no write for up to"))
         << sentence;
-    EXPECT_TRUE(sentence.ends_with(", but never at the same time.")) << sentence;
+    EXPECT_TRUE(sentence.ends_with(", at different times.")) << sentence;
 }
 
 TEST(Outages, OfTheSlowestSiteAreNoGainInLatency)

@@ -41,6 +41,7 @@ CompareRuns(const CompareCommandOptions& options)
         }
     };
     PrintThenWrite(print, [&] { runs.Finish(); });
+    std::ranges::for_each(runs.IgnoredSeeds(), PrintWarning);
 }
 
 void

@@ -169,7 +169,7 @@ WorstOutageClause(const WorstOutage& worst, const std::string& noun)
                        !worst.outage.recovered
                            ? "the rest of the run"
                            : (several ? "up to " : "") + OutageTime(worst.outage.time.Length()),
-                       inTurn ? ", but never at the same time" : "");
+                       inTurn ? ", at different times" : "");
 }
 
 std::string

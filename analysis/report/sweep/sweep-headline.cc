@@ -407,14 +407,22 @@ SweepHeadline(const study::ReportedSweep& sweep)
 std::vector<Warning>
 WarningsOfRuns(const study::ReportedSweep& sweep, const std::vector<std::string>& metrics)
 {
-    const bool hasLatency = std::ranges::any_of(
-        sweep.paths, [](const auto& path) { return path.starts_with("/latency_ms/"); });
+    const auto measures = [&sweep](const char* part) {
+        return std::ranges::any_of(sweep.paths, [part](const std::string& path) {
+            return path.find(part) != std::string::npos;
+        });
+    };
+    const auto applies = [&measures](const std::string& code) {
+        return code == "failed-requests" ? measures("/latency_ms/")
+               : code == "sparse-requests"
+                   ? measures("/unavailable/") || measures("/longest_outage/")
+                   : true;
+    };
     const auto ofAll = " of " + SpokenCount(TallyOfSweep(sweep).runs, "run");
     std::vector<Warning> warnings;
     for (const auto& [code, runs] : sweep.warnings)
     {
-        if (const auto kind = KindOfWarning(code);
-            !kind.ofScenario && (hasLatency || code != "failed-requests"))
+        if (const auto kind = KindOfWarning(code); !kind.ofScenario && applies(code))
         {
             warnings.push_back({code, fmt::format("{}{}: {}", runs, ofAll, kind.meaning)});
         }

@@ -7,7 +7,6 @@
 #include "helper/scenario/read-scenario.h"
 
 #include <algorithm>
-#include <iostream>
 #include <limits>
 #include <map>
 
@@ -325,21 +324,6 @@ ComparedRuns::Finish() const
     {
         SaveRun(m_inputs[i].directory, *m_inputs[i].scenario, result);
     }
-    if (m_options.replications == 1 && Scenarios().empty() && SavedSeedCount(m_inputs) > 1)
-    {
-        std::cerr << fmt::format("etcdlab: warning: these results have {0} seeds, but only the "
-                                 "first was compared; add --replications {0}\n",
-                                 SavedSeedCount(m_inputs));
-    }
-    for (const auto& input : m_inputs)
-    {
-        if (input.scenario && m_missing.empty() && HasOutdatedReplications(input.directory))
-        {
-            std::cerr << "etcdlab: warning: " << input.directory.string()
-                      << " also holds seeds of an earlier comparison with other settings, in "
-                         "seed-N; etcdlab ignores them\n";
-        }
-    }
     if (!m_missing.empty())
     {
         const auto what =
@@ -354,6 +338,29 @@ ComparedRuns::Finish() const
     {
         throw RunError(m_saveError);
     }
+}
+
+std::vector<std::string>
+ComparedRuns::IgnoredSeeds() const
+{
+    std::vector<std::string> warnings;
+    if (const auto saved = Scenarios().empty() ? SavedSeedCount(m_inputs) : 0;
+        m_options.replications == 1 && saved > 1)
+    {
+        warnings.push_back(fmt::format(
+            "these results have {0} seeds, but only the first was compared; add --replications {0}",
+            saved));
+    }
+    for (const auto& input : m_inputs)
+    {
+        if (input.scenario && HasOutdatedReplications(input.directory))
+        {
+            warnings.push_back(input.directory.string() +
+                               " also holds seeds of an earlier comparison with other settings, in "
+                               "seed-N; etcdlab ignores them");
+        }
+    }
+    return warnings;
 }
 
 std::vector<Scenario>

@@ -53,6 +53,9 @@ class ComparedRuns
     /// @throws Violation, RunError if a seed has no result, or could not be saved
     void Finish() const;
 
+    /// After Finish: warnings about saved seeds that the comparison did not use.
+    std::vector<std::string> IgnoredSeeds() const;
+
   private:
     void RunOnce(const Simulator& simulator);
     void RunSeeds(const Simulator& simulator);
