@@ -414,7 +414,7 @@ AddOutcomeWarnings(const Scenario& scenario,
         {
             warnings.push_back(
                 {"release-failed",
-                 "the Helm release " + Quoted(release.release) + " failed: " + release.error});
+                 "the Helm release \"" + release.release + "\" failed: " + release.error});
         }
     }
     if (const auto& outcomes = result.facts.outcomes; outcomes && !outcomes->undecided.empty())
