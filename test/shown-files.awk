@@ -2,6 +2,7 @@
 # The C++ files that Markdown shows, written below the directory `to`. Each names its path in its first line: // PATH
 /^```cpp$/ {
     getline
+    if ($1 != "//") next # only an excerpt
     file = to "/" $2
     directory = file
     sub(/\/[^\/]*$/, "", directory)

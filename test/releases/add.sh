@@ -23,7 +23,7 @@ subcommands() {
 options() {
     local help name
     help=$(etcdlab "$@" --help)
-    for name in $(sed -nE 's/^ {2,6}(-[-a-zA-Z]+(, ?-[-a-zA-Z]+)*).*/\1/p' <<<"$help" | tr , ' '); do
+    for name in $(sed -nE 's/^ {2,6}(-[-a-zA-Z0-9]+(, ?-[-a-zA-Z0-9]+)*).*/\1/p' <<<"$help" | tr , ' '); do
         echo "$* $name"
     done
     subcommands "$@" | while read -r name; do
@@ -35,7 +35,7 @@ options >options.txt
 mkdir cpp sweep
 # Up to 0.5.0, the examples were in the READMEs of the source folders.
 find "$source" -path "$source/build" -prune -o -name '*.md' -exec awk -v to=cpp -f "$here/../shown-files.awk" {} +
-cp "$source"/scenarios/*.cc cpp
+cp "$source"/scenarios/example[s]/etcdlab-thesis.cc "$source"/scenarios/*.cc cpp # the first since 0.6.0
 "$here/api.py" "$source" >api.cc
 (cd "$source" && cp --parents scenarios/{.,plans,profiles}/*.{json,csv} "$work")
 find scenarios -name '*.schema.json' -delete
@@ -77,6 +77,13 @@ fi
 if grep -qx 'advise --out' options.txt; then
     printf '%s\n' ,a,b,c a,0,10,20 b,10,0,30 c,20,30,0 >sites.csv
     etcdlab advise sites.csv --keep 1 --replications 1 --jobs 1 --out advice.json >/dev/null
+fi
+
+if grep -q '^init ' options.txt; then
+    etcdlab init --out starter.yaml >/dev/null
+    sed -i '/yaml-language-server/d' starter.yaml # the path of the schema
+    etcdlab run shared-line --set workload.count=12 --set workload.warmup=0 --out results/lines >/dev/null
+    etcdlab schema --attributes | awk -f "$here/attributes.awk" >attributes.txt
 fi
 
 if grep -rlF -e "$work" -e "$source" -e "$(dirname "$program")" . >&2; then

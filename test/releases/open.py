@@ -48,7 +48,13 @@ class Specimen:
 
     def test_scenarios(self):
         own = [file for file in self.files("*.json") if ".measured" not in file.suffixes]
-        self.etcdlab("check", *self.files("scenarios/*.json"), *own)
+        self.etcdlab("check", *self.files("scenarios/*.json"), *own, *self.folder.glob("*.yaml"))
+
+    def test_attributes(self):
+        for file in self.folder.glob("attributes.txt"):
+            today = subprocess.check_output(["awk", "-f", Path(__file__).with_name("attributes.awk")], text=True,
+                                            input=self.etcdlab("schema", "--attributes"))
+            self.assertLessEqual(set(file.read_text().splitlines()), set(today.splitlines()))
 
     def test_results(self):
         for result in self.files("results/*"):
