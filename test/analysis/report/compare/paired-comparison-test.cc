@@ -24,6 +24,7 @@ Runs(const std::string& scenario, const std::vector<double>& means)
         run.facts.scenario = scenario;
         run.facts.seed = runs.size() + 1;
         run.ok = 300;
+        run.throughputPerSecond = 5;
         run.latency = {{"put", {{ALL_MEMBERS, statistics}}}};
         runs.push_back(run);
     }
@@ -34,21 +35,23 @@ Runs(const std::string& scenario, const std::vector<double>& means)
 // of that. Differences 2 and 3: 2.5 +- half of it. Ratios 1.25 and 1.3333: 1.2917 +- 12.706 / 24.
 TEST(PairedComparison, AnIntervalThatHoldsZeroShowsNoDifference)
 {
-    EXPECT_EQ(Printed(report::CompareReplications({Runs("a", {10, 12}), Runs("b", {8, 9})})),
-              "  [1] a   leader none: 600 succeeded, 0 failed\n"
-              "  [2] b   leader none: 600 succeeded, 0 failed\n"
-              "\n"
-              "Means over seeds 1 to 2; +- is the half-width of the 95 % confidence interval "
-              "(Student's t).\n"
-              "\n"
-              "latency in ms                   [1]           [2]     [1] - [2]       [1]/[2]\n"
-              "put            mean  11.00 +- 12.71  8.50 +- 6.35  2.50 +- 6.35  1.29 +- 0.53\n"
-              "               p50   11.00 +- 12.71  8.50 +- 6.35  2.50 +- 6.35  1.29 +- 0.53\n"
-              "               p90   11.00 +- 12.71  8.50 +- 6.35  2.50 +- 6.35  1.29 +- 0.53\n"
-              "               p99   11.00 +- 12.71  8.50 +- 6.35  2.50 +- 6.35  1.29 +- 0.53\n"
-              "\n"
-              "put: no significant difference in mean latency between a and b, because the "
-              "interval 2.50 +- 6.35 ms includes 0. More seeds narrow the interval.\n");
+    EXPECT_EQ(
+        Printed(report::CompareReplications({Runs("a", {10, 12}), Runs("b", {8, 9})})),
+        "  [1] a   leader none: 600 succeeded, 0 failed\n"
+        "  [2] b   leader none: 600 succeeded, 0 failed\n"
+        "\n"
+        "Means over seeds 1 to 2; +- is the half-width of the 95 % confidence interval "
+        "(Student's t).\n"
+        "\n"
+        "latency in ms                              [1]           [2]     [1] - [2]       [1]/[2]\n"
+        "put            mean             11.00 +- 12.71  8.50 +- 6.35  2.50 +- 6.35  1.29 +- 0.53\n"
+        "               p50              11.00 +- 12.71  8.50 +- 6.35  2.50 +- 6.35  1.29 +- 0.53\n"
+        "               p90              11.00 +- 12.71  8.50 +- 6.35  2.50 +- 6.35  1.29 +- 0.53\n"
+        "               p99              11.00 +- 12.71  8.50 +- 6.35  2.50 +- 6.35  1.29 +- 0.53\n"
+        "each run       throughput, 1/s    5.00 +- 0.00  5.00 +- 0.00  0.00 +- 0.00  1.00 +- 0.00\n"
+        "\n"
+        "put: no significant difference in mean latency between a and b, because the "
+        "interval 2.50 +- 6.35 ms includes 0. More seeds narrow the interval.\n");
 }
 
 // 10 and 20 against 8 and 18: alone each is known to +- 63.5 only, the pairs' difference exactly.
