@@ -22,7 +22,9 @@ CLASSES = (CursorKind.CLASS_DECL, CursorKind.STRUCT_DECL)
 def headers():
     files = [path for folder in FOLDERS for path in Path(folder).rglob("*")]
     found = {path for path in files if path.suffix == ".h" and (LIBRARY.match(str(path)) or MOVED in path.read_text())}
-    for page in (path for path in files if path.suffix == ".md"):
+    # Up to 0.5.0, the manual was the READMEs of the source folders.
+    manual = Path("docs").rglob("*") if Path("mkdocs.yml").exists() else files
+    for page in (path for path in manual if path.suffix == ".md"):
         for name in re.findall(r"[\w./-]+\.h\b", page.read_text()):
             found |= {Path(os.path.normpath(path)) for path in (page.parent / name, Path(name)) if path.is_file()}
     return sorted(path for path in found if path.parts[0] != "test")

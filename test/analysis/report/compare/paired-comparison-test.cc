@@ -80,7 +80,7 @@ TEST(PairedComparison, WhatOneLacksIsADash)
               std::string::npos)
         << text;
     EXPECT_NE(text.find("put            mean             11.00 +- 12.71                  -         "
-                        "          -        -\n"),
+                        "          -             -\n"),
               std::string::npos)
         << text;
     EXPECT_NE(text.find("failed requests: 0 of 600 with a, 300 of 900 with b.\n"),
