@@ -12,8 +12,8 @@ endforeach()
 file(GLOB archives CONFIGURE_DEPENDS *.tar.gz)
 foreach(archive ${archives})
     string(REGEX REPLACE ".*/|\\.tar\\.gz" "" version ${archive})
-    etcdlab_script_test(Releases.Cpp.${version} packaging env CXX=${CMAKE_CXX_COMPILER} ${CMAKE_CURRENT_SOURCE_DIR}/compile.sh
-                        ${archive} "$<JOIN:$<TARGET_OBJECTS:etcdlab>,:>" ${objects})
+    etcdlab_script_test(Releases.Cpp.${version} packaging env CXX=${CMAKE_CXX_COMPILER} BUILD=${PROJECT_BINARY_DIR}
+                        ${CMAKE_CURRENT_SOURCE_DIR}/compile.sh ${archive} "$<JOIN:$<TARGET_OBJECTS:etcdlab>,:>" ${objects})
     if(version VERSION_GREATER_EQUAL 0.5.0) # the first release with a library
         etcdlab_script_test(Releases.Api.${version} integration env CXX=${CMAKE_CXX_COMPILER} ${CMAKE_CURRENT_SOURCE_DIR}/api.sh
                             ${archive} ${PROJECT_BINARY_DIR})
