@@ -38,8 +38,8 @@ template <class T>
 const T*
 As(const MessagePtr& message)
 {
-    return message && typeid(*message) == typeid(T) ? static_cast<const T*>(message.get())
-                                                    : nullptr;
+    const Message* plain = message.get();
+    return plain != nullptr && typeid(*plain) == typeid(T) ? static_cast<const T*>(plain) : nullptr;
 }
 
 /// A run of bytes of a stream, and the messages that end in it.
