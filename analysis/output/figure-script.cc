@@ -188,7 +188,7 @@ struct Layout
 } // namespace
 
 std::string
-GnuplotScript(const SweepPlot& figure, const std::string& name)
+GnuplotScript(const SweepPlot& figure, const std::string& name, const std::string& data)
 {
     const auto& choice = figure.choice;
     const Layout layout(figure);
@@ -265,7 +265,7 @@ GnuplotScript(const SweepPlot& figure, const std::string& name)
             text +=
                 fmt::format("{}{} skip 1 using {} lc rgb '{}' dt {}{} title {}",
                             i == 0 ? " " : ", \\\n     ",
-                            GnuplotFile(name + ".csv"),
+                            GnuplotFile(data.empty() ? name + ".csv" : data),
                             UsingClause(figure, SeriesOf(panel, figure.lines[i])),
                             COLOURS[i % COLOURS.size()],
                             i % DASHES + 1,

@@ -2,10 +2,14 @@
 #include "analysis/output/figure.h"
 
 #include "analysis/output/checksum.h"
+#include "analysis/output/quoting.h"
 #include "analysis/output/text.h"
 #include "analysis/process/subprocess.h"
 #include "model/base/errors.h"
 #include "model/base/file.h"
+
+#include <algorithm>
+#include <sstream>
 
 namespace etcdlab::output
 {
@@ -51,29 +55,74 @@ Sealed(const std::string& script)
     return script + UNCHANGED + HashOf(script) + "\n";
 }
 
-/// Write the script, but lose none that somebody has changed. @return what to tell of that
+/// The lines of a gnuplot script that label the figure, apart from its legend.
 std::string
-WriteScript(const std::string& stem, const std::string& script)
+LabelsIn(const std::string& script)
 {
-    const auto file = stem + ".gp";
+    std::string labels;
+    std::istringstream lines(script);
+    for (std::string line; std::getline(lines, line);)
+    {
+        for (const char* start :
+             {"set xlabel", "set ylabel", "set label 1 ", "set title", "set xtics ("})
+        {
+            labels += line.starts_with(start) ? line : "";
+        }
+    }
+    return labels;
+}
+
+/// Write the script. An edited one is kept, and renamed if it belongs to a different figure.
+/// @param data the name of the figure's CSV file
+/// @return a remark about an edited script
+std::string
+WriteScript(const SweepPlot& figure, const fs::path& stem, const std::string& data)
+{
+    const auto file = stem.string() + ".gp";
+    const auto script = GnuplotScript(figure, stem.filename().string(), data);
     const auto there = fs::exists(file) ? ReadFile(file) : "";
     if (there.empty() || there == Sealed(there.substr(0, there.rfind(UNCHANGED))))
     {
         WriteFileAtomically(file, Sealed(script));
         return "";
     }
-    if (there.find("of(panel, line, value)") !=
-        std::string::npos) // up to 0.4.0: its lines had other names
+    const auto has = [&there](const auto& text) { return there.find(text) != std::string::npos; };
+    const auto isDrawn = [&has](const PlotRow& row) { return has(SeriesOf(row.panel, row.line)); };
+    if (has(HashOf(script)) || (LabelsIn(there) == LabelsIn(script) && has(GnuplotFile(data)) &&
+                                std::ranges::any_of(figure.rows, isDrawn)))
     {
-        fs::rename(file, stem + ".old.gp");
-        WriteFileAtomically(file, Sealed(script));
-        return "The script from an earlier version was renamed to " + stem + ".old.gp.\n";
+        WriteFileAtomically(stem.string() + ".new.gp", Sealed(script));
+        return fmt::format("{} has been edited, so it was kept and used to draw the figure. New "
+                           "lines, ranges and options are only in {}.new.gp.\n",
+                           file,
+                           stem.string());
     }
-    WriteFileAtomically(stem + ".new.gp", Sealed(script));
-    return fmt::format("{} has been edited, so it was kept and used to draw the figure. New lines, "
-                       "ranges and options are only in {}.new.gp.\n",
+    auto old = stem.string() + ".old.gp";
+    for (int number = 2; fs::exists(old); ++number)
+    {
+        old = fmt::format("{}.old{}.gp", stem.string(), number);
+    }
+    fs::rename(file, old);
+    WriteFileAtomically(file, Sealed(script));
+    return fmt::format("{} was edited for a different figure or an earlier version, so it was "
+                       "renamed to {}.\n",
                        file,
-                       stem);
+                       old);
+}
+
+/// The name of a CSV file for the figure's data that overwrites no other data, such as an export.
+std::string
+DataFileName(const fs::path& directory, std::string name)
+{
+    const auto isTaken = [](const fs::path& file) {
+        return fs::is_regular_file(file) && !fs::is_empty(file) &&
+               !ReadFile(file).starts_with("panel,line,x,");
+    };
+    while (isTaken(directory / (name + ".csv")))
+    {
+        name += "-figure";
+    }
+    return name + ".csv";
 }
 
 } // namespace
@@ -92,16 +141,17 @@ DrawPlot(const SweepPlot& figure, const fs::path& stem)
     const auto name = stem.filename().string();
     const auto directory = stem.has_parent_path() ? stem.parent_path() : fs::path(".");
     fs::create_directories(directory);
-    WriteFileAtomically(stem.string() + ".csv", PlotCsv(figure));
-    const auto remark = WriteScript(stem.string(), GnuplotScript(figure, name));
+    const auto data = DataFileName(directory, name);
+    WriteFileAtomically(directory / data, PlotCsv(figure));
+    const auto remark = WriteScript(figure, stem, data);
     const auto file = "./" + name; // so that it is not taken for an option
     auto warnings = RunTool(directory, "gnuplot-nox", {"gnuplot", file + ".gp"});
     warnings +=
         RunTool(directory, "poppler-utils", {"pdftocairo", "-svg", file + ".pdf", file + ".svg"});
-    return {fmt::format("Figure: {}.pdf and .svg\nData:   {}.csv\nScript: {}.gp (gnuplot; edit it "
+    return {fmt::format("Figure: {}.pdf and .svg\nData:   {}\nScript: {}.gp (gnuplot; edit it "
                         "to change the figure)\n{}",
                         stem.string(),
-                        stem.string(),
+                        (stem.parent_path() / data).string(),
                         stem.string(),
                         remark),
             warnings};

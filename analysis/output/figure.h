@@ -87,8 +87,11 @@ std::string PlotCsv(const SweepPlot& figure);
 /// interval is null.
 nlohmann::ordered_json PlotTable(const SweepPlot& figure);
 
-/// A script for gnuplot that draws NAME.csv into NAME.pdf. @param name without a directory
-std::string GnuplotScript(const SweepPlot& figure, const std::string& name);
+/// A script for gnuplot that draws NAME.pdf. Both names are without a directory.
+/// @param data the CSV file; empty: NAME.csv
+std::string GnuplotScript(const SweepPlot& figure,
+                          const std::string& name,
+                          const std::string& data = "");
 
 struct DrawnPlot
 {
@@ -98,7 +101,7 @@ struct DrawnPlot
 
 /**
  * Draw a figure as STEM.pdf and STEM.svg, and keep its data and gnuplot's script beside them. A script
- * that somebody has changed stays, and draws.
+ * that was edited for this figure is kept and used. No CSV file with other data is overwritten.
  *
  * @throws InputError if it has too many lines
  * @throws RunError if gnuplot or pdftocairo is missing, or fails. Data and script are there then

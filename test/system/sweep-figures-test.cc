@@ -109,7 +109,9 @@ TEST_F(SweepFigures, AFigureUsesNoForeignScriptAndOverwritesNoForeignData)
     Write("plan.json", PlanWith(R"("a": "/latency_ms/put/all/mean", "b": "/throughput_per_s")"));
     ASSERT_EQ(Run("sweep plan.json").code, 0);
     Write("runs.csv", "mine");
-    EXPECT_EQ(Run("plot results/plan.db -o runs").code, 2);
+    EXPECT_EQ(Run("plot results/plan.db -o runs").code, 0);
+    EXPECT_TRUE(Contents(m_directory / "runs-figure.csv").starts_with("panel,line,x,"));
+    EXPECT_EQ(Shell("grep -q runs-figure.csv runs.gp && test -s runs.pdf"), 0);
     EXPECT_EQ(Contents(m_directory / "runs.csv"), "mine");
     ASSERT_EQ(Run("plot results/plan.db -o g").code, 0);
     ASSERT_EQ(Shell("sed -i \"s/ylabel 'a'/ylabel 'edited'/\" g.gp"), 0);
@@ -120,6 +122,9 @@ TEST_F(SweepFigures, AFigureUsesNoForeignScriptAndOverwritesNoForeignData)
     EXPECT_TRUE(drawsEdit("a"));
     EXPECT_FALSE(drawsEdit("b"));
     EXPECT_EQ(Shell("grep -q edited g.old.gp"), 0);
+    // An export replaces the data that the edited script reads.
+    ASSERT_EQ(Shell("cp g.old.gp g.gp && cp runs.csv g.csv"), 0);
+    EXPECT_FALSE(drawsEdit("a"));
 }
 
 TEST_F(SweepFigures, AVariedReplayHasLatenciesAndTakesASeed)

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab plot: draws a sweep's results for print.
 #include "analysis/app/cli/commands.h"
-#include "analysis/output/checksum.h"
 #include "analysis/output/figure.h"
 #include "analysis/output/text.h"
 #include "analysis/report/sweep/sweep-headline.h"
@@ -14,7 +13,6 @@
 
 #include <iostream>
 #include <memory>
-#include <sstream>
 #include <unistd.h>
 
 namespace etcdlab::app
@@ -68,78 +66,6 @@ ChoiceOf(const PlotOptions& options)
     return choice;
 }
 
-/// The figure's path without an extension, at which its data overwrites no other CSV file.
-fs::path
-StemOf(const PlotOptions& options)
-{
-    const auto isTaken = [](const std::string& data) {
-        return fs::is_regular_file(data) && !fs::is_empty(data) &&
-               !ReadFile(data).starts_with("panel,line,x,");
-    };
-    auto stem =
-        fs::path(options.out.empty() ? options.sweep : options.out).replace_extension().string();
-    if (options.out.empty() && isTaken(stem + ".csv"))
-    {
-        PrintWarning(
-            fmt::format("{0}.csv is not from a figure, so the figure is named {0}-figure.", stem));
-        stem += "-figure";
-    }
-    if (isTaken(stem + ".csv"))
-    {
-        throw InputError(stem + ".csv",
-                         "the figure's data would overwrite this file, which is not from a figure: "
-                         "expected a different --out");
-    }
-    return stem;
-}
-
-/// The lines of a gnuplot script that label the figure, apart from its legend.
-std::string
-LabelsIn(const std::string& script)
-{
-    std::string labels;
-    std::istringstream lines(script);
-    for (std::string line; std::getline(lines, line);)
-    {
-        for (const char* start :
-             {"set xlabel", "set ylabel", "set label 1 ", "set title", "set xtics ("})
-        {
-            labels += line.starts_with(start) ? line : "";
-        }
-    }
-    return labels;
-}
-
-/// Rename an edited script whose labels may be those of another figure, so that it does not draw.
-void
-RetireForeignScript(const output::SweepPlot& figure, const fs::path& stem)
-{
-    const auto file = stem.string() + ".gp";
-    const auto script = fs::exists(file) ? ReadFile(file) : "";
-    const auto has = [&script](const auto& text) { return script.find(text) != std::string::npos; };
-    // The last line that etcdlab wrote has the checksum of those above it.
-    const auto isEdited =
-        !script.empty() &&
-        !script.ends_with(output::HashOf(script.substr(0, script.rfind("\n#") + 1)) + "\n");
-    const auto fresh = output::GnuplotScript(figure, stem.filename().string());
-    const auto& row = figure.rows.front();
-    if (!isEdited || has(output::HashOf(fresh)) ||
-        (LabelsIn(script) == LabelsIn(fresh) && has(output::SeriesOf(row.panel, row.line))))
-    {
-        return;
-    }
-    auto old = stem.string() + ".old.gp";
-    for (int number = 2; fs::exists(old); ++number)
-    {
-        old = fmt::format("{}.old{}.gp", stem.string(), number);
-    }
-    fs::rename(file, old);
-    PrintWarning(fmt::format("{} was edited for a different figure, so it was renamed to {}, and a "
-                             "new script draws this one.",
-                             file,
-                             old));
-}
-
 void
 Plot(const PlotOptions& options)
 {
@@ -173,9 +99,9 @@ Plot(const PlotOptions& options)
                    {"warnings", report::SweepWarningsJson(warnings, ofRuns)}});
         return;
     }
-    const auto stem = StemOf(options);
+    const auto stem =
+        fs::path(options.out.empty() ? options.sweep : options.out).replace_extension();
     TryPlace(stem.string() + ".pdf", MissingDirectories::MADE);
-    RetireForeignScript(figure, stem);
     const auto drawn = output::DrawPlot(figure, stem);
     std::cerr << drawn.warnings;
     std::cout << output::Wrapped(figure.summary, StyleOf(STDOUT_FILENO).width)
