@@ -5,9 +5,11 @@
 #include "analysis/report/run/fault-words.h"
 #include "analysis/results/outages.h"
 #include "model/base/contains.h"
+#include "model/fault/fault-config.h"
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 namespace etcdlab::report
 {
@@ -90,6 +92,35 @@ AfterWhichFault(const Summary& run, const Window& failover)
         }
     }
     return cause;
+}
+
+/// Whether too many members were down for a quorum. False if that is unknown, because the membership
+/// changed or another fault may have restarted a member.
+bool
+LacksQuorum(const RunFacts& facts, Duration time)
+{
+    std::set<std::string> down;
+    for (const auto& fault : facts.faults)
+    {
+        const auto& record = fault.record;
+        if (record.start > time)
+        {
+            break;
+        }
+        if (Contains({"restart", "force-new-cluster", "restore-snapshot"}, record.type))
+        {
+            return false;
+        }
+        if ((TurnsNodesOff(record.type) ||
+             Contains({"crash", "pause", "graceful-stop"}, record.type)) &&
+            record.end.value_or(time) >= time)
+        {
+            down.insert(fault.members.begin(), fault.members.end());
+        }
+    }
+    const auto isDown = [&down](const MemberResult& member) { return down.contains(member.name); };
+    return facts.outcomes->memberChanges.empty() &&
+           2 * std::ranges::count_if(facts.members, isDown) >= std::ssize(facts.members);
 }
 
 std::string
@@ -180,13 +211,17 @@ FailoverSentence(const Summary& run)
     {
         return "";
     }
+    const std::string why = LacksQuorum(run.facts, failover->start + failover->Length() / 2)
+                                ? ", because too many members were down for a quorum"
+                                : "";
     return failover->end >= run.facts.simulatedTime
-               ? "The cluster had no leader for the last " + SpokenTime(failover->Length()) +
-                     " of the run."
+               ? fmt::format("The cluster had no leader for the last {} of the run{}.",
+                             SpokenTime(failover->Length()),
+                             why)
                : fmt::format("The cluster had no leader for {}{}{}.",
                              run.facts.outcomes->leaderless > failover->Length() ? "up to " : "",
                              SpokenTime(failover->Length()),
-                             AfterWhichFault(run, *failover));
+                             why.empty() ? AfterWhichFault(run, *failover) : why);
 }
 
 std::string

@@ -67,6 +67,19 @@ TEST(RunHeadline, GivesNoLengthToAnOutageThatNeverEnded)
               "fra lost power, and writes were unavailable for the rest of the run.");
 }
 
+TEST(RunHeadline, NamesALostQuorum)
+{
+    const auto namesIt = [](MadeRun run) {
+        run.Fail(50, 80, 2s).facts.outcomes->failover = Window{5s, 8s};
+        return HeadlineOfMade(run).why.find("for a quorum") != std::string::npos;
+    };
+    auto run = MadeRun().Strike({"crash", "e2", 1s, {}});
+    EXPECT_FALSE(namesIt(run));
+    EXPECT_TRUE(namesIt(MadeRun(run).Strike({"crash", "e1", 5s, 7s})));
+    EXPECT_FALSE(namesIt(MadeRun(run).Strike({"crash", "e1", 5s, 5100ms})));
+    EXPECT_FALSE(namesIt(run.Strike({"restart", "e2", 2s, 2s}).Strike({"crash", "e1", 5s, {}})));
+}
+
 TEST(RunHeadline, DoesNotHideEarlierOutagesBehindAShortOneAtTheEnd)
 {
     const auto sentence =
