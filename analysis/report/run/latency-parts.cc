@@ -140,6 +140,13 @@ BarsByMember(const ReportedRun& run, const std::string& name, const study::Subje
 {
     BarGroup group{
         name, run.scenario ? BalancingText(*run.scenario) : "", {}, subject.WholeMean(run.summary)};
+    if (const auto failed = run.summary.failed; failed > 0)
+    {
+        group.says += output::Grouped(fmt::format("{}{} of {} requests failed, which the bars omit",
+                                                  group.says.empty() ? "" : "; ",
+                                                  failed,
+                                                  failed + run.summary.ok));
+    }
     const auto form = FormOf(run);
     const auto operation = MainOperation(run.summary, subject);
     for (const auto& member : run.summary.facts.members)

@@ -126,6 +126,15 @@ TEST(LatencyParts, HaveTheClosedFormBesideTheMean)
     EXPECT_TRUE(BarsByMember(run, "", {study::Subject::WRITES}).bars.at(2).hops.empty());
 }
 
+TEST(LatencyParts, BarsMentionTheRequestsThatTheyOmit)
+{
+    const auto says = [](const MadeRun& run) {
+        return BarsByMember(run.Reported(), "", {study::Subject::WRITES}).says;
+    };
+    EXPECT_EQ(says(MadeRun()), "");
+    EXPECT_EQ(says(MadeRun().Fail(50, 66, 2s)), "16 of 100 requests failed, which the bars omit");
+}
+
 TEST(NextQuestions, AreAnsweredByTheRunOfTheirCommand)
 {
     auto run = RunWithScenario(MadeRun([](int) { return 80; }));
