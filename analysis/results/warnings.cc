@@ -78,6 +78,8 @@ constexpr auto WARNING_KINDS = std::to_array<WarningKind>({
      "evicted"},
     {"api-server-restarts",
      "an API server failed its liveness probe, and a real one could take longer to return"},
+    {"no-deadline",
+     "background requests of an API server waited for more than a minute, and count as successful"},
     {"no-pods", "workers became NotReady, but had no pods that could be evicted"},
     {"api-server-saturated", "an API server's CPU was nearly always busy"},
     {"k3s-exits", "k3s exits as a whole when it loses a lease, which is not simulated"},

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // What summary.json says of a Kubernetes cluster, from records made by hand.
+#include "analysis/results/availability.h"
 #include "analysis/results/kubernetes-summary.h"
 #include "analysis/results/summary.h"
 
 #include <gtest/gtest.h>
+
+#include <algorithm>
 
 namespace etcdlab
 {
@@ -81,6 +84,20 @@ TEST(KubernetesSummaryTest, ThereIsNoWallTimeIfAReleaseFailedOrHasNotEnded)
     summary.kubernetes = MakeKubernetesSummary(failed);
     EXPECT_TRUE(SummaryJson(summary)["kubernetes"].at("wall_s").is_null());
     EXPECT_EQ(ParseSummary(SummaryText(summary), "x").kubernetes->wall, std::nullopt);
+}
+
+TEST(KubernetesSummaryTest, ARequestThatSucceedsAfterMinutesIsWarnedAbout)
+{
+    auto result = TwoReleases();
+    const auto warns = [&result](Duration latency, std::string_view outcome) {
+        result.etcd[0].end = latency;
+        result.etcd[0].outcome = outcome;
+        return std::ranges::count(KubernetesWarnings({}, result), "no-deadline", &Warning::code) >
+               0;
+    };
+    EXPECT_TRUE(warns(61s, "ok"));
+    EXPECT_FALSE(warns(59s, "ok"));
+    EXPECT_FALSE(warns(61s, "context deadline exceeded"));
 }
 
 TEST(KubernetesSummaryTest, ItsJsonReadsBackAsTheSame)
