@@ -344,7 +344,11 @@ Describe(SummaryVisitor& v, Summary& s)
         v, "peer_links", {"<member>", "", "traffic from the first member to the second"}, f.peers);
     DescribeDirections(
         v, "links", {"<node>", "", "traffic from the first node to the second"}, f.links);
-    v.Field({"traffic", "", "network traffic during the measured load"}, s.traffic, InFile::NEWER);
+    v.Field({"traffic",
+             "",
+             "network traffic during the measured load; not measured in an ns-3 program"},
+            s.traffic,
+            OnlyIf(f.transport != Scenario::OWN_NETWORK));
     v.Map("lines",
           {"<line>",
            "",

@@ -132,6 +132,7 @@ TEST_F(OwnNetwork, AClientRunsFromItsStartToItsStop)
     EXPECT_EQ(result.facts.simulatedTime, 8s);
     EXPECT_NEAR(static_cast<double>(result.requests.size()), 49.5, 0.5);
     EXPECT_EQ(MakeSummary(result).failed, 0U);
+    EXPECT_FALSE(SummaryJson(MakeSummary(result)).contains("traffic")); // It was not measured.
 }
 
 TEST_F(OwnNetwork, AMemberStopsAtItsStopTime)
