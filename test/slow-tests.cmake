@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-only
 # The tests of the part "slow", as GoogleTest filters. A test belongs here if it needs more than about 3 s of CPU time and cannot be
-# shortened. What it tests must also have a short test in the default part.
+# shortened. What it tests should also have a short test in the default part. The exceptions are marked below.
 set(ETCDLAB_SLOW_TESTS
     # Validation against measurements of real systems.
     */ReferenceFigures.* Import.PredictsWhatTheClientOfTheRealClusterMeasured Import.ComparesTheScenarioWithThePages
@@ -19,12 +19,13 @@ set(ETCDLAB_SLOW_TESTS
     Schema.AgreesWithTheReader* Workers.FiveThousand*
     Agreement.OneKeyWithAllOrders ScenarioFile.KeepsTheMeaningOfEveryBuiltInScenario EveryChange.OnEveryShippedScenario
     */Labs.Wrong*/13_overwritten_log Bytes.WalBytesPerPutEqualTheFormulaOnEveryMember Program.FitVariesRttsCountsSizesAndBandwidths
-    # Long runs of commands and faults that also have short tests.
-    SweepProgram.ASweepBecomesAFigureForPrint SoundProgram.TimersDoNotTake* SoundProgram.ImportKeepsTheRarestFsyncs
-    HealthChecks.MustConnect* Import.OfHostsIsFollowedByCommandsThatWork Program.AdviseForTheThesisLinks* Program.AdviseEstimatesTheOutage*
-    ReportProgram.ShowsWhatWasMeasuredOfTheSame* RunLadder.FollowsTheRequestsOfAnApiServer Recovery.WatchesMissChanges*
-    Fault.GracefulStopCutsOff* LargeCluster.RunsWithManyConnections* ApiServer.AnIdleClusterAsks*
-    # Whole Helm installs beyond the first.
+    # Long runs of features that also have short tests.
+    SweepProgram.ASweepBecomesAFigureForPrint SoundProgram.ImportKeepsTheRarestFsyncs Import.OfHostsIsFollowedByCommandsThatWork
+    Program.AdviseForTheThesisLinks* Program.AdviseEstimatesTheOutage* ApiServer.AnIdleClusterAsks*
+    # Cases that have no short test yet, although their commands and faults do. The default part does not check them.
+    SoundProgram.TimersDoNotTake* HealthChecks.MustConnect* ReportProgram.ShowsWhatWasMeasuredOfTheSame* Recovery.WatchesMissChanges*
+    RunLadder.FollowsTheRequestsOfAnApiServer Fault.GracefulStopCutsOff* LargeCluster.RunsWithManyConnections*
+    # Whole Helm installs beyond the first. The default part has no install during which the leader crashes.
     Install.SameWork* Install.ACrash* ReportProgram.ShowsTheThesis*)
 
 # What takes minutes under the sanitizers, and only does more of what other tests do.
