@@ -309,10 +309,12 @@ class QuestionBuilder
         std::erase_if(faults, [&request](const auto& fault) {
             return fault.record.end && *fault.record.end < request.start;
         });
-        return faults.empty() ? ""
-                              : fmt::format("{} at {}.",
-                                            FaultsClause(m_run.summary, {faults.front()}),
-                                            SpokenTime(faults.front().record.start));
+        constexpr std::ptrdiff_t MOST_FAULTS = 3; // the latest ones
+        faults.erase(faults.begin(), faults.end() - std::min(std::ssize(faults), MOST_FAULTS));
+        return output::Join(faults, " ", [this](const LoggedFault& fault) {
+            return fmt::format(
+                "{} at {}.", FaultsClause(m_run.summary, {fault}), SpokenTime(fault.record.start));
+        });
     }
 
     template <class... Settings>

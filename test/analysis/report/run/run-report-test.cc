@@ -135,6 +135,15 @@ TEST(LatencyParts, BarsMentionTheRequestsThatTheyOmit)
     EXPECT_EQ(says(MadeRun().Fail(50, 66, 2s)), "16 of 100 requests failed, which the bars omit");
 }
 
+TEST(NextQuestions, NameAllFaultsThatAFailedRequestMet)
+{
+    const auto run = RunWithScenario(
+        MadeRun().Strike({"crash", "e3", 1s, {}}).Strike({"crash", "e2", 5s, 7s}).Fail(50, 51, 2s));
+    const auto answer =
+        NextQuestions(run, {.run = [](const Scenario&) { return MadeRun(); }}).at(0).answer;
+    EXPECT_NE(answer.find("e3 crashed at 1 s. e2 crashed at 5 s."), std::string::npos) << answer;
+}
+
 TEST(NextQuestions, AreAnsweredByTheRunOfTheirCommand)
 {
     auto run = RunWithScenario(MadeRun([](int) { return 80; }));
