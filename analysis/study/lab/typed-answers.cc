@@ -39,15 +39,39 @@ WithoutNote(std::string text)
     return text;
 }
 
+/// Whether the text after a number is nothing, the unit that ends the question's key, or a noun.
+bool
+IsUnitOf(const std::string& key, const std::string& text)
+{
+    if (text.empty() || key.ends_with("_ms"))
+    {
+        return text.empty() || text == "ms";
+    }
+    const auto isNoun = [](const std::string& word) {
+        constexpr std::size_t SHORTEST = 4; // not a prefix or a unit, such as "k" or "ms"
+        return word.size() >= SHORTEST &&
+               std::ranges::all_of(word, [](char c) { return c >= 'a' && c <= 'z'; });
+    };
+    if (!key.ends_with("_per_s"))
+    {
+        return isNoun(text);
+    }
+    const auto noun = text.substr(0, std::min(text.find('/'), text.rfind("per")));
+    return text == "hz" ||
+           ((noun.empty() || isNoun(noun)) &&
+            Contains({"/s", "/sec", "/second", "persecond"}, text.substr(noun.size())));
+}
+
 TypedAnswer
 NumberInAnswer(const std::string& key, const std::string& typed)
 {
     auto text = WithoutNote(NameKey(typed));
     std::erase(text, ' ');
     const bool inMs = key.ends_with("_ms");
-    if (inMs && text.ends_with("ms"))
+    const auto unit = text.substr(text.find_last_of("0123456789") + 1);
+    if (IsUnitOf(key, unit))
     {
-        text.erase(text.size() - 2);
+        text.erase(text.size() - unit.size());
     }
     text = output::WithDecimalPoint(text);
     double number = 0;

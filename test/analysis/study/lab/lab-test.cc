@@ -103,6 +103,26 @@ TEST(Lab, AnswersEarnPointsOrAReason)
               "2 is a number, but the answer is a word in quotes.");
 }
 
+TEST(Lab, RatesAndCountsMayHaveTheirUnits)
+{
+    const auto points = [](const std::string& key, const char* typed) {
+        auto mark = TheLab().marks.at(0);
+        mark.answer = key;
+        return Mark(mark, {.answers = {{key, typed}}}, WorkedOut).points;
+    };
+    for (const char* typed : {"450/s", "450,0 /s", "450 writes/s", "450 per second", "450 Hz"})
+    {
+        EXPECT_EQ(points("writes_per_s", typed), 2U) << typed;
+    }
+    for (const char* typed : {"450 ms", "450k/s", "450/min", "450 per minute"})
+    {
+        EXPECT_EQ(points("writes_per_s", typed), 0U) << typed;
+    }
+    EXPECT_EQ(points("lost", "450 writes"), 2U);
+    EXPECT_EQ(points("lost", "450 k"), 0U);
+    EXPECT_EQ(points("lost", "450 or 451"), 0U);
+}
+
 TEST(Lab, AWordIsKnownHoweverItIsSpelled)
 {
     const auto missing = [](const char* word) {
