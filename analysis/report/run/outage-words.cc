@@ -107,19 +107,20 @@ LacksQuorum(const RunFacts& facts, Duration time)
         {
             break;
         }
-        if (Contains({"restart", "force-new-cluster", "restore-snapshot"}, record.type))
+        if (record.type == "restart")
         {
             return false;
         }
         if ((TurnsNodesOff(record.type) ||
-             Contains({"crash", "pause", "graceful-stop"}, record.type)) &&
+             Contains({"crash", "pause", "graceful-stop", "full-disk"}, record.type)) &&
             record.end.value_or(time) >= time)
         {
             down.insert(fault.members.begin(), fault.members.end());
         }
     }
     const auto isDown = [&down](const MemberResult& member) { return down.contains(member.name); };
-    return facts.outcomes->memberChanges.empty() &&
+    const auto& changes = facts.outcomes->memberChanges;
+    return (changes.empty() || changes.front().start > time) &&
            2 * std::ranges::count_if(facts.members, isDown) >= std::ssize(facts.members);
 }
 
@@ -211,9 +212,13 @@ FailoverSentence(const Summary& run)
     {
         return "";
     }
-    const std::string why = LacksQuorum(run.facts, failover->start + failover->Length() / 2)
-                                ? ", because too many members were down for a quorum"
-                                : "";
+    // These two moments are half of the time apart. An election takes up the end.
+    const auto tenth = failover->Length() / 10;
+    const std::string why =
+        LacksQuorum(run.facts, failover->start + tenth) &&
+                LacksQuorum(run.facts, failover->start + 6 * tenth)
+            ? ", and for most of that time too many members were down for a quorum"
+            : "";
     return failover->end >= run.facts.simulatedTime
                ? fmt::format("The cluster had no leader for the last {} of the run{}.",
                              SpokenTime(failover->Length()),

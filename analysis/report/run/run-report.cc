@@ -205,7 +205,7 @@ ConfidenceText(const std::vector<ReportedRun>& runs, const std::vector<study::Si
         seeds > 1 ? SpokenCount(seeds, "seed") + ", 95 % intervals" : "one run of each",
         {TextPart(seeds > 1
                       ? fmt::format("The confidence intervals use Student's t distribution. Four "
-                                    "times as many seeds roughly halve their width. Charts of "
+                                    "times as many seeds halve their width, or better. Charts of "
                                     "requests and their paths show seed {}.",
                                     runs[0].summary.facts.seed)
                       : "Differences between single runs can be noise. Run several seeds to "
