@@ -120,7 +120,7 @@ LacksQuorum(const RunFacts& facts, Duration time)
     }
     const auto isDown = [&down](const MemberResult& member) { return down.contains(member.name); };
     const auto& changes = facts.outcomes->memberChanges;
-    return (changes.empty() || changes.front().start > time) &&
+    return !down.empty() && (changes.empty() || changes.front().start > time) &&
            2 * std::ranges::count_if(facts.members, isDown) >= std::ssize(facts.members);
 }
 
