@@ -30,14 +30,14 @@ build() {
     exit 1
 }
 
-echo "Building what the main comparison needs (about 2 minutes on two cores)"
+echo "Building what the main comparison needs (about 3 minutes on two cores)"
 build first-table
 echo "Simulating four runs of 330 requests each"
 echo
 "$built/first-table"
 
 echo
-echo "Building the etcdlab command (about 6 more minutes)"
+echo "Building the etcdlab command (about 7 more minutes)"
 build etcdlab
 echo
 "$built/etcdlab" reproduce
