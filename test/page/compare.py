@@ -150,7 +150,7 @@ class Compare:
         built_in = {file.stem for file in (ROOT / "scenarios").glob("*.json")}
         compared = r"(helm-)?(baseline|optimised)(-thesis)?|reference-rig.*|etcdlab\.schema"
         self.assertEqual(set(listed[4:]), {name for name in built_in if not re.fullmatch(compared, name)})
-        self.compared(self.press, "#gallery [data-key=linearizable-reads]")
+        self.change(self.press, "#gallery [data-key=linearizable-reads]")
         self.assertEqual(self.scenario(), {"extends": "linearizable-reads"})
         self.assertTrue(self.find("#map").is_displayed())
 
