@@ -219,8 +219,10 @@ TEST_F(Starter, AFollowersCrashAtTheEndIsNoOutageOfTheCluster)
 
 TEST_F(Starter, TheLossOfTheQuorumIsTheHeadline)
 {
-    ExpectPart(Output("run", "--set leader=lon --fault crash:fra@2s --fault crash:lon@12s"),
-               "fra and lon crashed, and writes were unavailable for the rest of the run.");
+    const auto text = Output("run", "--set leader=lon --fault crash:fra@2s --fault crash:lon@12s");
+    ExpectPart(text, "fra and lon crashed, and writes were unavailable for the rest of the run.");
+    // That would explain only the longer outage of the API server fra.
+    EXPECT_EQ(text.find("etcd endpoint"), std::string::npos) << text;
 }
 
 TEST_F(Starter, ANodeLosesPowerLikeASite)

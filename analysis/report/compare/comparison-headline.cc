@@ -345,6 +345,11 @@ class ComparisonWords
                                     Statement(criterion, m_told) + " instead of " +
                                         Amount(criterion, *Mean(criterion, m_against)))};
         }
+        else if (m_sides.size() == 2 &&
+                 Statement(criterion, m_told) == Statement(criterion, m_against))
+        {
+            answer.headline = {Both(criterion)};
+        }
         else
         {
             answer.headline = {With(m_told, Statement(criterion, m_told)),

@@ -51,6 +51,14 @@ LongestOutageOf(const Outcomes& outcomes)
     return longest;
 }
 
+/// Whether an API server's outage is clearly longer than any that all of them had.
+bool
+OutlastsCluster(const Outcomes& outcomes, const Outage& outage)
+{
+    const auto& common = outcomes.writes.windows.empty() ? outcomes.all : outcomes.writes;
+    return ExceedsClusterOutage(outage.time.Length(), common.Longest());
+}
+
 std::string
 OtherServersSentence(const Outcomes& outcomes, const WorstOutage& worst)
 {
@@ -162,13 +170,7 @@ WorstOutageOf(const Summary& run)
     const auto& outcomes = run.facts.outcomes;
     const auto longest =
         outcomes && outcomes->apiServers.size() > 1 ? LongestOutageOf(*outcomes) : std::nullopt;
-    if (!longest)
-    {
-        return std::nullopt;
-    }
-    const auto& common = outcomes->writes.windows.empty() ? outcomes->all : outcomes->writes;
-    if (ClusterStaysDown(*outcomes) ||
-        !ExceedsClusterOutage(longest->time.Length(), common.Longest()))
+    if (!longest || ClusterStaysDown(*outcomes) || !OutlastsCluster(*outcomes, *longest))
     {
         return std::nullopt;
     }
@@ -237,13 +239,15 @@ OutageExplanation(const Summary& run, bool withFailover)
         return "";
     }
     const auto worst = WorstOutageOf(run);
-    const auto longest = LongestOutageOf(*run.facts.outcomes);
-    const auto failover = run.facts.outcomes->failover.value_or(Window{}).Length();
+    const auto& outcomes = *run.facts.outcomes;
+    const auto longest = LongestOutageOf(outcomes);
+    // An API server that failed earlier does not explain why the whole cluster stays down.
+    const bool needsReason =
+        longest && longest->time.Length() > outcomes.failover.value_or(Window{}).Length() &&
+        !(ClusterStaysDown(outcomes) && OutlastsCluster(outcomes, *longest));
     return output::Join(std::vector{withFailover ? FailoverSentence(run) : "",
-                                    longest && longest->time.Length() > failover
-                                        ? ReasonSentence(*longest, run.facts)
-                                        : "",
-                                    worst ? OtherServersSentence(*run.facts.outcomes, *worst) : ""},
+                                    needsReason ? ReasonSentence(*longest, run.facts) : "",
+                                    worst ? OtherServersSentence(outcomes, *worst) : ""},
                         " ");
 }
 

@@ -269,6 +269,7 @@ RankSides(const std::vector<Side>& sides)
         const auto [best, worst] = BestAndWorst(sides, criteria[i]);
         // The failures and latencies of a cluster that stays down depend on how long its run went on.
         const bool staysDown = criteria[i].kind == Criterion::Kind::OUTAGE &&
+                               !criteria[i].ofOneServer &&
                                std::ranges::any_of(sides, [](const Side& side) {
                                    return EndsWithoutLeader(side.seeds.front().facts);
                                });

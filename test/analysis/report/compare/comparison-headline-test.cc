@@ -110,6 +110,27 @@ TEST(ComparisonHeadline, DoesNotPreferAClusterThatLostAllPower)
     EXPECT_EQ(report::AnswerComparison({failing, dead}).best, 0U);
 }
 
+TEST(ComparisonHeadline, NamesALostQuorumAndNotAnApiServerThatIsDownOnBothSides)
+{
+    std::vector sides = {SideTaking("a", {10}), SideTaking("b", {10}, {"member.disk=hdd"})};
+    for (auto& side : sides)
+    {
+        auto& facts = side.seeds[0].facts;
+        facts.simulatedTime = 30s;
+        facts.outcomes->apiServers["fra"].longestOutage = Outage{{5s, 30s}};
+        facts.outcomes->apiServers["lon"] = {};
+    }
+    const auto loseQuorum = [](Side& side) {
+        side.seeds[0].facts.outcomes->writes.windows = {{20s, 30s}};
+        side.seeds[0].facts.outcomes->failover = Window{20s, 30s};
+    };
+    const std::string outage = "writes are unavailable for the rest of the run (10 s in total).";
+    loseQuorum(sides[1]);
+    EXPECT_EQ(SentenceOfSides(sides), "With member.disk hdd, " + outage);
+    loseQuorum(sides[0]);
+    EXPECT_EQ(SentenceOfSides(sides), "In both cases, " + outage);
+}
+
 TEST(ComparisonHeadline, HasTheIntervalOfThePairs)
 {
     // Ratios 1.9, 2 and 2.1: t(2) = 4.303, times 0.1, over the root of 3.
