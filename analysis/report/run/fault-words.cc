@@ -175,7 +175,7 @@ FaultsAround(const Summary& run, Window time)
 }
 
 std::string
-FaultsClause(const Summary& run, const std::vector<LoggedFault>& faults)
+FaultsClause(const Summary& run, const std::vector<LoggedFault>& faults, const char* separator)
 {
     constexpr std::size_t MOST_TYPES = 2;
     std::vector<std::vector<LoggedFault>> types;
@@ -198,7 +198,7 @@ FaultsClause(const Summary& run, const std::vector<LoggedFault>& faults)
         return SpokenCount(faults.size(), "fault") + " were injected";
     }
     const auto clause =
-        output::Join(types, ", ", [&](const auto& type) { return ClauseOfType(run, type); });
+        output::Join(types, separator, [&](const auto& type) { return ClauseOfType(run, type); });
     const bool startsWithName = !types.empty() && types[0][0].record.type != "partition" &&
                                 WordsOf(types[0][0]).clause.starts_with('%');
     return clause.starts_with("the ") || (clause.starts_with("a ") && !startsWithName)

@@ -33,6 +33,9 @@ std::vector<LoggedFault> InjectedFaults(const Summary& run);
 std::vector<LoggedFault> FaultsAround(const Summary& run, Window time);
 
 /// The begin of a sentence: "The leader crashed", "e1 and e2 were stopped one after another", "7 faults were injected". Empty without faults.
-std::string FaultsClause(const Summary& run, const std::vector<LoggedFault>& faults);
+/// @param separator between faults of different types
+std::string FaultsClause(const Summary& run,
+                         const std::vector<LoggedFault>& faults,
+                         const char* separator = ", ");
 
 } // namespace etcdlab::report

@@ -88,10 +88,10 @@ class QuestionBuilder
         {
             return {};
         }
-        Headline told{fmt::format("{}{} take {}?",
-                                  failed ? "Why did a failed " : "Why did the slowest ",
-                                  study::SubjectOf({*slowest}).Noun(),
-                                  SpokenTime(took)),
+        const auto noun = study::SubjectOf({*slowest}).Noun();
+        Headline told{failed
+                          ? fmt::format("Why did a {} fail after {}?", noun, SpokenTime(took))
+                          : fmt::format("Why did the slowest {} take {}?", noun, SpokenTime(took)),
                       fmt::format("It was sent {}at {}.",
                                   slowest->member.empty() ? "" : "to " + slowest->member + " ",
                                   SpokenTime(slowest->start))};

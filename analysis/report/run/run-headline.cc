@@ -231,7 +231,9 @@ class HeadlineBuilder
             return std::ranges::count(causes, fault) > 0;
         });
         // A recovery consists of many steps, which are not news.
-        return others.empty() || !Rescue().empty() ? "" : FaultsClause(m_run, others) + " as well.";
+        return others.empty() || !Rescue().empty()
+                   ? ""
+                   : FaultsClause(m_run, others, " and ") + " as well.";
     }
 
     std::string Lost() const

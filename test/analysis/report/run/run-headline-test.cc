@@ -59,6 +59,15 @@ TEST(RunHeadline, NamesTheFaultThatAnOutageBeganWith)
               "e3 was paused, the leader crashed, and 3 acknowledged writes were lost.");
 }
 
+TEST(RunHeadline, ListsTheOtherFaultsInOneSentence)
+{
+    MadeRun run;
+    run.Strike({"pause", "e3", 1s, 2s}).Strike({"graceful-stop", "e2", 2s, 3s});
+    run.Strike({"crash", "e1", 5s, {}}).Fail(50, 66, 2s);
+    EXPECT_EQ(BriefRunHeadline(MakeSummary(run), run.requests).why,
+              "e3 was paused and e2 was stopped as well.");
+}
+
 TEST(RunHeadline, GivesNoLengthToAnOutageThatNeverEnded)
 {
     EXPECT_EQ(HeadlineOfMade(
