@@ -9,6 +9,7 @@
 #include "model/base/nearest.h"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 
 namespace etcdlab::study
@@ -49,7 +50,11 @@ IsUnitOf(const std::string& key, const std::string& text)
     }
     const auto isNoun = [](const std::string& word) {
         constexpr std::size_t SHORTEST = 4; // not a prefix or a unit, such as "k" or "ms"
+        const auto begins = [&word](const char* factor) { return word.starts_with(factor); };
         return word.size() >= SHORTEST &&
+               std::ranges::none_of(
+                   std::array{"dozen", "hundred", "thousand", "million", "billion", "kilo", "mega"},
+                   begins) &&
                std::ranges::all_of(word, [](char c) { return c >= 'a' && c <= 'z'; });
     };
     if (!key.ends_with("_per_s"))

@@ -114,7 +114,8 @@ TEST(Lab, RatesAndCountsMayHaveTheirUnits)
     {
         EXPECT_EQ(points("writes_per_s", typed), 2U) << typed;
     }
-    for (const char* typed : {"450 ms", "450k/s", "450/min", "450 per minute"})
+    for (const char* typed :
+         {"450 ms", "450k/s", "450/min", "450 per minute", "450 thousand writes/s"})
     {
         EXPECT_EQ(points("writes_per_s", typed), 0U) << typed;
     }
