@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 namespace etcdlab
 {
@@ -158,38 +159,32 @@ AddBlackout(Unavailability& outages, Window leaderless, const RunResult& result,
     }
 }
 
-/// Whether only API servers that were already down, or had lost their own member, waited in a gap.
-/// The others had finished their load.
+/// Whether a gap began because an API server finished its load. With a leader, that one could have been
+/// served further, so the outage is only that of the others.
 bool
-ContinuesOwnOutages(const Window& gap, Duration threshold, const RunResult& result)
+FollowsEndOfLoad(const Window& gap, Duration threshold, const RunResult& result)
 {
-    const auto wasDown = [&](const RequestRecord& request) {
-        const auto& own = result.facts.outcomes->apiServers.at(request.client).longestOutage;
-        if (!own || own->time.end < gap.end)
+    std::map<std::string, const RequestRecord*> lastSent; // by client
+    const RequestRecord* lastServed = nullptr;            // before the gap
+    for (const auto& request : result.requests)
+    {
+        lastSent[request.client] = &request;
+        if (Succeeded(&request) && request.end <= gap.start &&
+            (lastServed == nullptr || request.end >= lastServed->end))
         {
-            return false;
+            lastServed = &request;
         }
-        const bool isLocal =
-            own->leaderless == Duration{0} &&
-            (own->reason == Outage::DEAD_ENDPOINT || own->reason == Outage::PARTITION);
-        return isLocal || own->time.start + threshold < gap.start;
-    };
-    const auto isOutside = [&gap](const RequestRecord& request) {
-        return request.end <= gap.start || request.start >= gap.end;
-    };
-    return !LosesPower(result.facts, {gap.start - threshold, gap.start + threshold}) &&
-           std::ranges::all_of(
-               result.requests,
-               [&](const auto& each) { return isOutside(each) || wasDown(each); }) &&
-           std::ranges::any_of(result.requests, [&](const auto& each) {
-               return each.outcome == "ok" && each.end <= gap.start &&
-                      each.end + threshold >= gap.start && !wasDown(each);
-           });
+    }
+    return lastSent.size() > 1 && lastServed != nullptr &&
+           lastServed == lastSent.at(lastServed->client) &&
+           LeaderlessTime(result.facts.outcomes->reigns, gap) == Duration{0} &&
+           !LosesPower(result.facts, {gap.start - threshold, gap.start + threshold});
 }
 
 /**
- * If the load ends before a failover does, no request shows the recovery, and the last outage extends
- * to the last timeout. This ends it with the election, or with the last request that was sent.
+ * If the load ends before a failover does, no request shows the recovery. The last outage extends to
+ * the last timeout, or until an API server gets its own member back. This ends it with the election,
+ * or with the last request that was sent, if the requests of some client have only failed.
  *
  * @return whether that shortened it
  */
@@ -206,18 +201,26 @@ EndWithTheLoad(Unavailability& outages,
     auto& last = outages.windows.back();
     const auto elected = leaderless.back().end;
     auto known = elected;
+    auto limit = std::min(elected + outages.threshold, last.end);
+    std::set<std::string> clients;
+    std::set<std::string> waited; // until they were served, or forever
     for (const auto& request : result.requests)
     {
         if (counts(request) && request.end > last.start)
         {
+            clients.insert(request.client);
+            known = std::max(known, request.start);
             if (Succeeded(&request) || request.outcome == NEVER_COMPLETED)
             {
-                return false;
+                waited.insert(request.client);
             }
-            known = std::max(known, request.start);
+            if (Succeeded(&request)) // Soon after the election, this does show the recovery.
+            {
+                limit = std::min(limit, last.end - outages.threshold);
+            }
         }
     }
-    if (elected <= last.start || known >= std::min(elected + outages.threshold, last.end))
+    if (waited == clients || elected <= last.start || known >= limit)
     {
         return false;
     }
@@ -261,8 +264,12 @@ AddOutages(RunResult& result)
     const auto isStartUp = [&, begin = ArrivalWindow(requests).start](const Window& gap) {
         return gap.end <= begin && LeaderlessTime(outcomes.reigns, gap) == Duration{0};
     };
-    std::erase_if(outcomes.all.windows, isStartUp);
-    std::erase_if(outcomes.writes.windows, isStartUp);
+    for (auto* common : {&outcomes.all, &outcomes.writes})
+    {
+        std::erase_if(common->windows, [&](const Window& gap) {
+            return isStartUp(gap) || FollowsEndOfLoad(gap, common->threshold, result);
+        });
+    }
 
     bool loadEnded = EndWithTheLoad(outcomes.writes, leaderless, result, IsWrite);
     loadEnded |= EndWithTheLoad(outcomes.all, leaderless, result, [](const auto&) { return true; });
@@ -304,12 +311,6 @@ AddOutages(RunResult& result)
             }
         }
     }
-    for (auto* common : {&outcomes.all, &outcomes.writes})
-    {
-        std::erase_if(common->windows, [&](const Window& gap) {
-            return ContinuesOwnOutages(gap, common->threshold, result);
-        });
-    }
     for (const auto& time : leaderless)
     {
         AddBlackout(outcomes.all, time, result, [](const auto&) { return true; });
@@ -336,10 +337,16 @@ ExceedsClusterOutage(Duration own, Duration cluster)
     return own > cluster * 11 / 10 + std::chrono::milliseconds(100);
 }
 
+const Unavailability&
+ClusterOutages(const Outcomes& outcomes)
+{
+    return outcomes.writes.windows.empty() ? outcomes.all : outcomes.writes;
+}
+
 bool
 ClusterStaysDown(const Outcomes& outcomes)
 {
-    const auto& common = (outcomes.writes.windows.empty() ? outcomes.all : outcomes.writes).windows;
+    const auto& common = ClusterOutages(outcomes).windows;
     bool waiting = false; // An API server's load may end before the outage does.
     for (const auto& [name, server] : outcomes.apiServers)
     {

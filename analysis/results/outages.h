@@ -18,6 +18,9 @@ bool LoadEndedEarly(const RunFacts& facts);
 /// within a few requests of each other.
 bool ExceedsClusterOutage(Duration own, Duration cluster);
 
+/// The outages of writes, or else those of all requests.
+const Unavailability& ClusterOutages(const Outcomes& outcomes);
+
 /// Whether an outage of the whole cluster lasts until the end of the run.
 bool ClusterStaysDown(const Outcomes& outcomes);
 

@@ -217,6 +217,26 @@ TEST_F(Starter, AFollowersCrashAtTheEndIsNoOutageOfTheCluster)
     }
 }
 
+TEST_F(Starter, TheClustersOutageDoesNotGrowIfTheLoadEndsSoonAfterAFault)
+{
+    // The API server lon waits for its own member for 3 s or forever, but the others do not.
+    for (const std::string fault : {"crash:lon@4.5s", "crash:lon@4.5s+3s", "partition:lon@4.5s+3s"})
+    {
+        for (const char* duration : {"5s", "6.5s", "10s"})
+        {
+            Output("run", "--set leader=lon --fault " + fault + " --duration " + duration);
+            const auto outcomes = nlohmann::json::parse(
+                Contents(m_directory / "results/cluster/summary.json"))["outcomes"];
+            const double afterElection =
+                outcomes["unavailable"]["writes"]["total_ms"].get<double>() -
+                outcomes["failover_ms"].get<double>();
+            // 100 ms until the next request, and at most one RTT to nyc for it.
+            EXPECT_GE(afterElection, -1) << fault << " " << duration;
+            EXPECT_LE(afterElection, 100 + 85) << fault << " " << duration;
+        }
+    }
+}
+
 TEST_F(Starter, TheLossOfTheQuorumIsTheHeadline)
 {
     const auto text = Output("run", "--set leader=lon --fault crash:fra@2s --fault crash:lon@12s");

@@ -55,8 +55,7 @@ LongestOutageOf(const Outcomes& outcomes)
 bool
 OutlastsCluster(const Outcomes& outcomes, const Outage& outage)
 {
-    const auto& common = outcomes.writes.windows.empty() ? outcomes.all : outcomes.writes;
-    return ExceedsClusterOutage(outage.time.Length(), common.Longest());
+    return ExceedsClusterOutage(outage.time.Length(), ClusterOutages(outcomes).Longest());
 }
 
 std::string

@@ -316,7 +316,7 @@ class HeadlineBuilder
             });
         const auto total = m_outages.Total();
         const auto clause = stopped.Noun() + "s were unavailable ";
-        if (!resumed && LoadEndedEarly(m_run.facts))
+        if (LoadEndedEarly(m_run.facts))
         {
             return clause + "for at least " + SpokenTime(total);
         }
@@ -512,10 +512,7 @@ BriefRunHeadline(const Summary& run, const std::vector<RequestRecord>& requests)
 Unavailability
 OutagesOf(const Summary& run)
 {
-    const auto& outcomes = run.facts.outcomes;
-    return !outcomes                          ? Unavailability{}
-           : outcomes->writes.windows.empty() ? outcomes->all
-                                              : outcomes->writes;
+    return run.facts.outcomes ? ClusterOutages(*run.facts.outcomes) : Unavailability{};
 }
 
 } // namespace etcdlab::report
