@@ -44,22 +44,6 @@ SideMark(const std::vector<study::Side>& sides, std::size_t side, std::size_t ot
                : fmt::format("with {} {}", path, value);
 }
 
-/// Whether the outage lasted until the end, with every seed. It is then as long as the run allows.
-bool
-NeverRecovers(const study::Criterion& criterion, const study::Side& side)
-{
-    const auto staysDown = [](const auto& server) {
-        return !server.second.longestOutage.value_or(Outage{}).recovered;
-    };
-    return std::ranges::all_of(side.seeds, [&](const Summary& run) {
-        const auto& outcomes = run.facts.outcomes;
-        return outcomes && !LoadEndedEarly(run.facts) &&
-               (study::EndsWithoutLeader(run.facts) ||
-                (criterion.ofOneServer ? std::ranges::any_of(outcomes->apiServers, staysDown)
-                                       : ClusterStaysDown(*outcomes)));
-    });
-}
-
 /// @param amount empty: there was no outage
 std::string
 OutageStatement(const study::Criterion& criterion,
@@ -76,8 +60,8 @@ OutageStatement(const study::Criterion& criterion,
     const bool isBound = std::ranges::any_of(side.seeds, LoadEndedEarly, &Summary::facts);
     return (criterion.ofOneServer ? "the worst-affected API server is" : criterion.noun + "s are") +
            " unavailable for " + (isBound ? "at least " : "") +
-           (NeverRecovers(criterion, side) ? "the rest of the run (" + amount + " in total)"
-                                           : amount) +
+           (study::NeverRecovers(criterion, side) ? "the rest of the run (" + amount + " in total)"
+                                                  : amount) +
            (affected < std::ssize(side.seeds)
                 ? fmt::format(" (only {} of {} seeds had an outage)", affected, side.seeds.size())
                 : "");
@@ -226,7 +210,7 @@ class ComparisonWords
             answer.headline.sentence = NoDifference(answer.criterion);
         }
         AddOtherCriteria(answer.headline);
-        if (m_ranking.decisive)
+        if (m_ranking.decisive && !AreAlike(answer.criterion))
         {
             const auto& criterion = answer.criterion;
             const auto election = ElectionCaveat(m_sides);
@@ -303,6 +287,11 @@ class ComparisonWords
         }
     }
 
+    bool AreAlike(const study::Criterion& criterion)
+    {
+        return Statement(criterion, m_told) == Statement(criterion, m_against);
+    }
+
     /// "With a, CLAUSE."
     std::string With(std::size_t side, const std::string& clause) const
     {
@@ -339,14 +328,13 @@ class ComparisonWords
             }
         }
         else if (ratio && criterion.kind == CriterionKind::OUTAGE && m_sides.size() == 2 &&
-                 !NeverRecovers(criterion, m_sides[m_against]))
+                 !study::NeverRecovers(criterion, m_sides[m_ranking.worst]))
         {
             answer.headline = {With(m_told,
                                     Statement(criterion, m_told) + " instead of " +
                                         Amount(criterion, *Mean(criterion, m_against)))};
         }
-        else if (m_sides.size() == 2 &&
-                 Statement(criterion, m_told) == Statement(criterion, m_against))
+        else if (m_sides.size() == 2 && AreAlike(criterion))
         {
             answer.headline = {Both(criterion)};
         }

@@ -62,7 +62,18 @@ AddDifferences(const std::string& path,
     }
 }
 
-/// The outage of the worst API server comes first, where it exceeds that of the cluster.
+/// Whether the run shows that the whole cluster does not recover.
+bool
+StaysDown(const Summary& run)
+{
+    const auto& outcomes = run.facts.outcomes;
+    return outcomes && !LoadEndedEarly(run.facts) &&
+           (ClusterStaysDown(*outcomes) ||
+            (outcomes->failover && outcomes->failover->end >= run.facts.simulatedTime));
+}
+
+/// The outage of the worst API server counts where it exceeds that of the cluster. It comes first,
+/// unless a cluster stays down.
 void
 AddOutageCriteria(std::vector<Criterion>& criteria,
                   const std::vector<Summary>& runs,
@@ -82,20 +93,21 @@ AddOutageCriteria(std::vector<Criterion>& criteria,
         }
         return servers.size() > 1 ? longest : ofCluster(run);
     };
-    const auto add = [&](const auto& outage, bool ofOneServer) {
-        criteria.push_back({Criterion::Kind::OUTAGE,
-                            subject.Noun(),
-                            [outage](const Summary& run) { return Milliseconds(outage(run)); },
-                            subject,
-                            ofOneServer});
+    const auto criterion = [&subject](const auto& outage, bool ofOneServer) {
+        return Criterion{Criterion::Kind::OUTAGE,
+                         subject.Noun(),
+                         [outage](const Summary& run) { return Milliseconds(outage(run)); },
+                         subject,
+                         ofOneServer};
     };
+    criteria.push_back(criterion(ofCluster, false));
     if (std::ranges::any_of(runs, [&](const Summary& run) {
             return ExceedsClusterOutage(ofWorst(run), ofCluster(run));
         }))
     {
-        add(ofWorst, true);
+        criteria.insert(criteria.end() - (std::ranges::any_of(runs, StaysDown) ? 0 : 1),
+                        criterion(ofWorst, true));
     }
-    add(ofCluster, false);
 }
 
 /// For clusters whose API was probed. Their users do not see etcd's outages directly.
@@ -206,14 +218,14 @@ DifferBy(const Criterion& criterion, const Side& one, const Side& other)
 std::pair<std::size_t, std::size_t>
 BestAndWorst(const std::vector<Side>& sides, const Criterion& criterion)
 {
-    std::vector<double> means;
+    std::vector<std::pair<bool, double>> ranks;
     for (const auto& side : sides)
     {
         const auto mean = MeanOf(side.seeds, criterion.figure);
-        means.push_back(mean ? mean->mean : HUGE_VAL);
+        ranks.emplace_back(NeverRecovers(criterion, side), mean ? mean->mean : HUGE_VAL);
     }
-    const auto [best, worst] = std::minmax_element(means.begin(), means.end());
-    return {best - means.begin(), worst - means.begin()};
+    const auto [best, worst] = std::minmax_element(ranks.begin(), ranks.end());
+    return {best - ranks.begin(), worst - ranks.begin()};
 }
 
 } // namespace
@@ -247,10 +259,19 @@ OnlyAddsProxy(const std::vector<Side>& sides, std::size_t side, std::size_t othe
 }
 
 bool
-EndsWithoutLeader(const RunFacts& facts)
+NeverRecovers(const Criterion& criterion, const Side& side)
 {
-    return facts.outcomes && facts.outcomes->failover &&
-           facts.outcomes->failover->end >= facts.simulatedTime;
+    const auto serverStaysDown = [](const Summary& run) {
+        return !LoadEndedEarly(run.facts) &&
+               std::ranges::any_of(run.facts.outcomes.value().apiServers, [](const auto& server) {
+                   return !server.second.longestOutage.value_or(Outage{}).recovered;
+               });
+    };
+    return criterion.kind == Criterion::Kind::OUTAGE &&
+           std::ranges::all_of(side.seeds, [&](const Summary& run) {
+               return criterion.figure(run) > 0.0 &&
+                      (StaysDown(run) || (criterion.ofOneServer && serverStaysDown(run)));
+           });
 }
 
 Ranking
@@ -268,11 +289,9 @@ RankSides(const std::vector<Side>& sides)
     {
         const auto [best, worst] = BestAndWorst(sides, criteria[i]);
         // The failures and latencies of a cluster that stays down depend on how long its run went on.
-        const bool staysDown = criteria[i].kind == Criterion::Kind::OUTAGE &&
-                               !criteria[i].ofOneServer &&
-                               std::ranges::any_of(sides, [](const Side& side) {
-                                   return EndsWithoutLeader(side.seeds.front().facts);
-                               });
+        const bool staysDown =
+            NeverRecovers(criteria[i], sides[worst]) &&
+            !(criteria[i].ofOneServer && NeverRecovers(criteria[i], sides[best]));
         if (sides.size() == 1 || staysDown || DifferBy(criteria[i], sides[best], sides[worst]))
         {
             ranking.decisive = i;

@@ -40,9 +40,6 @@ std::vector<std::vector<std::string>> DifferentSettings(const std::vector<Side>&
 /// Whether there are two sides, and `side` differs from `other` only in having a proxy.
 bool OnlyAddsProxy(const std::vector<Side>& sides, std::size_t side, std::size_t other);
 
-/// Whether the longest time without a leader lasted until the run ended.
-bool EndsWithoutLeader(const RunFacts& facts);
-
 /// What sides are compared by. Less is better.
 struct Criterion
 {
@@ -69,6 +66,10 @@ struct Criterion
         return kind == Kind::RELEASES || kind == Kind::LATENCY;
     }
 };
+
+/// Whether the criterion is an outage that lasted until the end, with every seed. Its length then only
+/// shows how long the run went on, and it is worse than any outage that ended.
+bool NeverRecovers(const Criterion& criterion, const Side& side);
 
 struct Ranking
 {

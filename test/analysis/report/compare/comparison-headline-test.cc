@@ -103,14 +103,16 @@ TEST(ComparisonHeadline, DoesNotPreferAClusterThatLostAllPower)
     facts.outcomes->failover = Window{10s, 30s};
     EXPECT_EQ(SentenceOfSides({SideTaking("a", {10}), dead}),
               "With dead, writes are unavailable for the rest of the run (20 s in total).");
-    // An outage of about the same length, in which requests fail, is not worse.
+    // A longer outage that ends, and in which requests fail, is not worse.
     auto failing = SideTaking("a", {10});
-    failing.seeds[0].facts.outcomes->writes.windows = {{1s, 18s}};
+    failing.seeds[0].facts.outcomes->writes.windows = {{1s, 29s}};
     failing.seeds[0].failed = 50;
     EXPECT_EQ(report::AnswerComparison({failing, dead}).best, 0U);
+    EXPECT_EQ(SentenceOfSides({failing, dead}),
+              "With dead, writes are unavailable for the rest of the run (20 s in total).");
 }
 
-TEST(ComparisonHeadline, NamesALostQuorumAndNotAnApiServerThatIsDownOnBothSides)
+TEST(ComparisonHeadline, NamesALostQuorumBeforeAnApiServerThatIsDown)
 {
     std::vector sides = {SideTaking("a", {10}), SideTaking("b", {10}, {"member.disk=hdd"})};
     for (auto& side : sides)
@@ -127,6 +129,10 @@ TEST(ComparisonHeadline, NamesALostQuorumAndNotAnApiServerThatIsDownOnBothSides)
     const std::string outage = "writes are unavailable for the rest of the run (10 s in total).";
     loseQuorum(sides[1]);
     EXPECT_EQ(SentenceOfSides(sides), "With member.disk hdd, " + outage);
+    // Also if the other side's API server is down for longer.
+    sides[1].seeds[0].facts.outcomes->apiServers["fra"].longestOutage = Outage{{20s, 30s}};
+    EXPECT_EQ(SentenceOfSides(sides), "With member.disk hdd, " + outage);
+    EXPECT_EQ(report::AnswerComparison(sides).best, 0U);
     loseQuorum(sides[0]);
     EXPECT_EQ(SentenceOfSides(sides), "In both cases, " + outage);
 }
