@@ -158,7 +158,6 @@ World::MakeFaults()
     m_faults->Start("warmup");
 }
 
-/// A plain client only pauses its load. It keeps its connections.
 Undo
 World::StopNode(const std::string& node, bool withoutPower)
 {

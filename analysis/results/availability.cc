@@ -12,23 +12,6 @@ namespace etcdlab
 namespace
 {
 
-/// In order, and joined wherever they are at most `gap` apart.
-std::vector<Window>
-JoinedWindows(std::vector<Window> windows, Duration gap)
-{
-    std::ranges::sort(windows, {}, &Window::start);
-    std::vector<Window> joined;
-    for (const auto& window : windows)
-    {
-        if (joined.empty() || window.start > joined.back().end + gap)
-        {
-            joined.push_back(window);
-        }
-        joined.back().end = std::max(joined.back().end, window.end);
-    }
-    return joined;
-}
-
 bool
 ProbeSucceeded(const kube::ApiRequest& probe)
 {
@@ -95,18 +78,6 @@ DescribeWindows(SummaryVisitor& v, const ResultKey& key, std::vector<Window>& wi
 }
 
 } // namespace
-
-Duration
-TotalLength(const std::vector<Window>& windows)
-{
-    return Unavailability{{}, windows}.Total();
-}
-
-Duration
-LongestLength(const std::vector<Window>& windows)
-{
-    return Unavailability{{}, windows}.Longest();
-}
 
 std::uint64_t
 Availability::NodesNotReady() const
@@ -187,7 +158,7 @@ MakeAvailability(const KubernetesResult& result)
                 window.Length();
         }
     }
-    availability.disruptions = JoinedWindows(std::move(disruptions), Duration{0});
+    availability.disruptions = JoinedWindows(std::move(disruptions));
     return availability;
 }
 

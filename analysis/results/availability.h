@@ -45,7 +45,4 @@ Availability MakeAvailability(const KubernetesResult& result);
 std::vector<Warning> KubernetesWarnings(const kube::KubernetesConfig& config,
                                         const KubernetesResult& result);
 
-Duration TotalLength(const std::vector<Window>& windows);
-Duration LongestLength(const std::vector<Window>& windows);
-
 } // namespace etcdlab

@@ -300,7 +300,8 @@ OutageBy(Window cause,
 Unavailability
 FindGaps(const std::vector<RequestRecord>& requests,
          const std::function<bool(const RequestRecord&)>& counts,
-         bool isDisrupted)
+         bool isDisrupted,
+         std::optional<Duration> thinkTime)
 {
     Requests late;
     for (const auto& request : requests)
@@ -331,9 +332,13 @@ FindGaps(const std::vector<RequestRecord>& requests,
             continue;
         }
         const Window window{std::max(gap.start, waiting.front()->start), gap.end};
+        const bool blocksLoop =
+            thinkTime && gap.Length() > threshold + *thinkTime &&
+            std::ranges::any_of(waiting, [&](const auto* each) { return ordinary.IsLong(each); });
         if (window.Length() > threshold &&
-            ShowInterruption(
-                waiting, gap.end, ordinary, i + 1 == times.size() ? ending : Ending::RESPONSE))
+            (blocksLoop ||
+             ShowInterruption(
+                 waiting, gap.end, ordinary, i + 1 == times.size() ? ending : Ending::RESPONSE)))
         {
             result.windows.push_back(window);
         }
@@ -369,16 +374,17 @@ Unavailability
 FindUnavailability(const std::vector<RequestRecord>& requests,
                    const std::function<bool(const RequestRecord&)>& counts)
 {
-    return FindGaps(requests, counts, false);
+    return FindGaps(requests, counts, false, {});
 }
 
 Unavailability
 FindOutages(const std::vector<RequestRecord>& requests,
             const std::function<bool(const RequestRecord&)>& counts,
             const std::vector<Window>& leaderless,
-            const std::vector<Window>& faults)
+            const std::vector<Window>& faults,
+            std::optional<Duration> thinkTime)
 {
-    auto outages = FindGaps(requests, counts, leaderless.size() + faults.size() > 0);
+    auto outages = FindGaps(requests, counts, leaderless.size() + faults.size() > 0, thinkTime);
     Requests all;
     for (const auto& request : requests)
     {

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/results/outages.h"
 
-#include "analysis/results/measured-requests.h"
+#include "analysis/results/load-coverage.h"
 #include "model/base/contains.h"
 #include "model/fault/fault-config.h"
 
 #include <algorithm>
 #include <map>
-#include <set>
 
 namespace etcdlab
 {
@@ -47,7 +46,8 @@ ReasonByFaults(const RunFacts& facts, Duration time, const std::string& member)
         {
             continue;
         }
-        if (TakesAway(fault) && Contains(fault.members, member))
+        if (TakesAway(fault) &&
+            (Contains(fault.members, member) || record.target.starts_with("proxy@")))
         {
             return Outage::DEAD_ENDPOINT;
         }
@@ -79,12 +79,14 @@ ReasonOf(const Outage& outage, const RequestList& requests, const RunFacts& fact
     }
     const bool blocked =
         last->start < time.start + time.Length() / 4 && last->end > middle && outage.recovered;
+    const auto* reason = ReasonByFaults(facts, middle, last->member);
     if (blocked && last->outcome != "ok")
     {
-        return last->outcome.starts_with("etcdserver:") ? Outage::ETCD_TIMEOUT
-                                                        : Outage::CLIENT_TIMEOUT;
+        // A paused member reports its timeout only when it resumes.
+        return !last->outcome.starts_with("etcdserver:")           ? Outage::CLIENT_TIMEOUT
+               : reason == std::string_view(Outage::DEAD_ENDPOINT) ? reason
+                                                                   : Outage::ETCD_TIMEOUT;
     }
-    const auto* reason = ReasonByFaults(facts, middle, last->member);
     if (reason != std::string_view(Outage::OTHER))
     {
         return reason;
@@ -107,228 +109,224 @@ OutageIn(Window window, const RequestList& requests, const RunFacts& facts)
     return outage;
 }
 
-/// Whether a site or a node lost power or shut down in this time.
-bool
-LosesPower(const RunFacts& facts, Window time)
+/// When an API server had no power or was restarting.
+std::vector<Window>
+DownTimes(const Scenario& scenario, const RunFacts& facts, const std::string& server)
 {
-    return std::ranges::any_of(facts.faults, [&time](const LoggedFault& fault) {
-        const auto& record = fault.record;
-        return TurnsNodesOff(record.type) && time.start <= record.start && record.start <= time.end;
-    });
+    std::vector<Window> down;
+    for (const auto& [record, index, members] : facts.faults)
+    {
+        const bool isTarget =
+            (", " + record.target + ",").find(" " + server + ",") != std::string::npos ||
+            (record.type == "site-loss" && record.target == scenario.topology.SiteOf(server));
+        if (isTarget && (TurnsNodesOff(record.type) || record.type == "restart-api-server"))
+        {
+            down.push_back({record.start, record.end.value_or(facts.simulatedTime)});
+        }
+    }
+    return JoinedWindows(std::move(down));
 }
 
-/// API servers without power send nothing, so requests do not show all of an outage. This adds a time
-/// without a leader that followed a power loss, if requests waited in it or it lasted to the end.
-/// @param counts which requests these outages are of
+/// @param counted the API server's requests in which `outages` were found
 void
-AddBlackout(Unavailability& outages, Window leaderless, const RunResult& result, auto counts)
+KeepWorstOutage(std::optional<Outage>& worst,
+                const Unavailability& outages,
+                const RequestList& counted,
+                const RunFacts& facts)
 {
-    const auto threshold = outages.threshold;
-    const auto overlaps = [&leaderless](const Window& outage) {
-        return outage.start <= leaderless.end && leaderless.start <= outage.end;
-    };
-    auto& windows = outages.windows;
-    if (!LosesPower(result.facts, {leaderless.start - threshold, leaderless.end}) ||
-        (leaderless.end < result.facts.simulatedTime && std::ranges::none_of(windows, overlaps)))
+    for (const auto& window : outages.windows)
     {
-        return;
-    }
-    Window whole = leaderless;
-    Duration seen{0};
-    for (const auto& outage : windows)
-    {
-        if (overlaps(outage))
+        if (!worst || window.Length() > worst->time.Length() || &window == &outages.windows.back())
         {
-            whole = {std::min(whole.start, outage.start), std::max(whole.end, outage.end)};
-            seen += outage.Length();
+            auto outage = OutageIn(window, counted, facts);
+            outage.lowerBound = outages.lowerBound;
+            worst = !worst || outage.IsWorseThan(*worst) ? outage : worst;
         }
     }
-    for (const auto& request : result.requests)
+}
+
+class OutageFinder
+{
+  public:
+    OutageFinder(const Scenario& scenario, RunResult& result)
+        : m_scenario(scenario),
+          m_requests(result.requests),
+          m_facts(result.facts),
+          m_outcomes(result.facts.outcomes.value()),
+          m_leaderless(LeaderlessWindows(m_outcomes.reigns,
+                                         {m_requests.front().start, m_facts.simulatedTime})),
+          m_hasReads(!std::ranges::all_of(m_requests, IsWrite))
     {
-        if (counts(request) && Succeeded(&request) && request.end < whole.end)
+        for (const auto& fault : m_facts.faults)
         {
-            whole.start = std::max(whole.start, request.end);
+            if (fault.record.end && !fault.record.target.empty())
+            {
+                m_faults.push_back({fault.record.start, *fault.record.end});
+            }
+        }
+        for (const auto& request : m_requests)
+        {
+            m_clients[request.client].push_back(&request);
         }
     }
-    if (std::ranges::any_of(result.requests, counts) && whole.Length() > seen + threshold)
+
+    void Complete()
     {
-        std::erase_if(windows, [&whole](const Window& outage) {
-            return whole.start <= outage.start && outage.end <= whole.end;
+        for (const auto& request : m_requests)
+        {
+            auto& server = m_outcomes.apiServers[request.client];
+            (Succeeded(&request) ? server.ok : server.failed) += request.warmup ? 0 : 1;
+        }
+        for (auto& [name, server] : m_outcomes.apiServers)
+        {
+            server.down = DownTimes(m_scenario, m_facts, name);
+        }
+        if (!m_leaderless.empty())
+        {
+            m_outcomes.failover = std::ranges::max(m_leaderless, {}, &Window::Length);
+        }
+        m_outcomes.writes = OfCluster(true);
+        m_outcomes.all = m_hasReads ? OfCluster(false) : m_outcomes.writes;
+    }
+
+  private:
+    /// The gaps between responses that are outages. @param server empty: all
+    Unavailability Find(bool onlyWrites, const std::string& server = {}) const
+    {
+        const auto counts = [&](const RequestRecord& request) {
+            return (server.empty() || request.client == server) &&
+                   (!onlyWrites || IsWrite(request));
+        };
+        const auto thinkTime = ThinkTime(m_scenario);
+        auto outages = FindOutages(m_requests, counts, m_leaderless, m_faults, thinkTime);
+        auto& windows = outages.windows;
+        // In a closed loop, a read that waits also holds up the writes.
+        if (onlyWrites && m_hasReads && thinkTime && std::ranges::any_of(m_requests, counts))
+        {
+            std::ranges::copy(Find(false, server).windows, std::back_inserter(windows));
+            windows = JoinedWindows(std::move(windows), TOUCHING);
+        }
+        // With a leader, a gap in the warm-up is TCP's slow start.
+        std::erase_if(windows, [&, begin = ArrivalWindow(m_requests).start](const Window& gap) {
+            return gap.end <= begin && LeaderlessTime(m_outcomes.reigns, gap) == Duration{0};
         });
-        windows.insert(std::ranges::upper_bound(windows, whole.start, {}, &Window::start), whole);
+        return outages;
     }
-}
 
-/// Whether a gap began because an API server finished its load. With a leader, that one could have been
-/// served further, so the outage is only that of the others.
-bool
-FollowsEndOfLoad(const Window& gap, Duration threshold, const RunResult& result)
-{
-    std::map<std::string, const RequestRecord*> lastSent; // by client
-    const RequestRecord* lastServed = nullptr;            // before the gap
-    for (const auto& request : result.requests)
+    /// An outage of the cluster is one of all API servers, so it needs the coverage of each. This
+    /// also records their own longest outages.
+    Unavailability OfCluster(bool onlyWrites)
     {
-        lastSent[request.client] = &request;
-        if (Succeeded(&request) && request.end <= gap.start &&
-            (lastServed == nullptr || request.end >= lastServed->end))
+        auto cluster = Find(onlyWrites);
+        Coverage common{{{Duration{0}, m_facts.simulatedTime}}};
+        RequestList all;
+        for (const auto& [name, own] : m_clients)
         {
-            lastServed = &request;
-        }
-    }
-    return lastSent.size() > 1 && lastServed != nullptr &&
-           lastServed == lastSent.at(lastServed->client) &&
-           LeaderlessTime(result.facts.outcomes->reigns, gap) == Duration{0} &&
-           !LosesPower(result.facts, {gap.start - threshold, gap.start + threshold});
-}
-
-/**
- * If the load ends before a failover does, no request shows the recovery. The last outage extends to
- * the last timeout, or until an API server gets its own member back. This ends it with the election,
- * or with the last request that was sent, if the requests of some client have only failed.
- *
- * @return whether that shortened it
- */
-bool
-EndWithTheLoad(Unavailability& outages,
-               const std::vector<Window>& leaderless,
-               const RunResult& result,
-               auto counts)
-{
-    if (outages.windows.empty() || leaderless.empty() || result.kubernetes)
-    {
-        return false;
-    }
-    auto& last = outages.windows.back();
-    const auto elected = leaderless.back().end;
-    auto known = elected;
-    auto limit = std::min(elected + outages.threshold, last.end);
-    std::set<std::string> clients;
-    std::set<std::string> waited; // until they were served, or forever
-    for (const auto& request : result.requests)
-    {
-        if (counts(request) && request.end > last.start)
-        {
-            clients.insert(request.client);
-            known = std::max(known, request.start);
-            if (Succeeded(&request) || request.outcome == NEVER_COMPLETED)
+            auto counted = own;
+            std::erase_if(counted, [=](const auto* each) { return onlyWrites && !IsWrite(*each); });
+            if (counted.empty())
             {
-                waited.insert(request.client);
+                continue;
             }
-            if (Succeeded(&request)) // Soon after the election, this does show the recovery.
+            auto outages = m_clients.size() == 1 ? cluster : Find(onlyWrites, name);
+            const auto coverage = CoverageOf(m_scenario, m_facts, own, counted, outages);
+            ClipOutages(outages, counted, coverage);
+            auto& server = m_outcomes.apiServers.at(name);
+            KeepWorstOutage(server.longestOutage, outages, counted, m_facts);
+            server.totalOutage = std::max(server.totalOutage, outages.Total());
+            common = {Intersection(common.times, coverage.times),
+                      common.staysDown && coverage.staysDown};
+            all.insert(all.end(), counted.begin(), counted.end());
+        }
+        for (const auto& down : all.empty() ? std::vector<Window>() : m_outcomes.WithoutApiServer())
+        {
+            cluster.windows.push_back(Blackout(down, all));
+            cluster.windows = JoinedWindows(std::move(cluster.windows), TOUCHING);
+        }
+        ClipOutages(cluster, all, common);
+        if (cluster.StaysDown()) // Kubernetes' API servers may have stopped trying
+        {
+            cluster.windows.back().end = m_facts.simulatedTime;
+        }
+        return cluster;
+    }
+
+    /// The outage around a time in which no API server ran. It includes a time without a leader that
+    /// came first, because the requests that an API server had in flight are lost with its power.
+    Window Blackout(const Window& down, const RequestList& counted) const
+    {
+        Window outage{down.start, m_facts.simulatedTime};
+        for (const auto& time : m_leaderless)
+        {
+            outage.start =
+                time.start < down.start && down.start <= time.end ? time.start : outage.start;
+        }
+        for (const auto* request : counted)
+        {
+            if (Succeeded(request) && request->end <= down.start)
             {
-                limit = std::min(limit, last.end - outages.threshold);
+                outage.start = std::max(outage.start, request->end);
+            }
+            else if (Succeeded(request))
+            {
+                outage.end = std::min(outage.end, request->end);
             }
         }
+        return outage;
     }
-    if (waited == clients || elected <= last.start || known >= limit)
-    {
-        return false;
-    }
-    last.end = known;
-    return true;
-}
+
+    /// As the gap of JoinedWindows, it keeps outages apart that have one response between them.
+    static constexpr Duration TOUCHING{-1};
+
+    const Scenario& m_scenario;
+    const std::vector<RequestRecord>& m_requests;
+    const RunFacts& m_facts;
+    Outcomes& m_outcomes;
+    std::vector<Window> m_leaderless;
+    std::vector<Window> m_faults; //!< Those that ended.
+    std::map<std::string, RequestList> m_clients;
+    bool m_hasReads;
+};
 
 } // namespace
 
 void
-AddOutages(RunResult& result)
+AddOutages(const Scenario& scenario, RunResult& result)
 {
-    const auto& facts = result.facts;
-    const auto& requests = result.requests;
-    auto& outcomes = result.facts.outcomes.value();
-    if (requests.empty())
+    if (result.requests.empty())
     {
         return;
     }
-    const auto leaderless =
-        LeaderlessWindows(outcomes.reigns, {requests.front().start, facts.simulatedTime});
-    std::vector<Window> faults;
-    for (const auto& fault : facts.faults)
+    OutageFinder(scenario, result).Complete();
+    const auto& outcomes = *result.facts.outcomes;
+    // In a Kubernetes cluster, the probe shows what the outage of one API server means to its users.
+    if (outcomes.writes.lowerBound || outcomes.all.lowerBound ||
+        (!result.kubernetes && HasLowerBound(outcomes.apiServers)))
     {
-        if (fault.record.end && !fault.record.target.empty())
-        {
-            faults.push_back({fault.record.start, *fault.record.end});
-        }
-    }
-    if (!leaderless.empty())
-    {
-        outcomes.failover = std::ranges::max(leaderless, {}, &Window::Length);
-    }
-    if (leaderless.size() + faults.size() > 0)
-    {
-        outcomes.all = FindOutages(
-            requests, [](const auto&) { return true; }, leaderless, faults);
-        outcomes.writes = FindOutages(requests, IsWrite, leaderless, faults);
-    }
-    // With a leader, a gap in the warm-up is TCP's slow start.
-    const auto isStartUp = [&, begin = ArrivalWindow(requests).start](const Window& gap) {
-        return gap.end <= begin && LeaderlessTime(outcomes.reigns, gap) == Duration{0};
-    };
-    for (auto* common : {&outcomes.all, &outcomes.writes})
-    {
-        std::erase_if(common->windows, [&](const Window& gap) {
-            return isStartUp(gap) || FollowsEndOfLoad(gap, common->threshold, result);
-        });
-    }
-
-    bool loadEnded = EndWithTheLoad(outcomes.writes, leaderless, result, IsWrite);
-    loadEnded |= EndWithTheLoad(outcomes.all, leaderless, result, [](const auto&) { return true; });
-
-    std::map<std::string, RequestList> clients;
-    for (const auto& request : requests)
-    {
-        clients[request.client].push_back(&request);
-        auto& server = outcomes.apiServers[request.client];
-        (request.outcome == "ok" ? server.ok : server.failed) += request.warmup ? 0 : 1;
-    }
-    for (const auto& [name, own] : clients)
-    {
-        // In a closed loop, a read that waits also holds up the writes.
-        auto& longest = outcomes.apiServers[name].longestOutage;
-        for (const bool onlyWrites : {true, false})
-        {
-            const auto counts = [onlyWrites, &client = name](const RequestRecord& request) {
-                return request.client == client && (!onlyWrites || IsWrite(request));
-            };
-            auto counted = own;
-            std::erase_if(counted, [&](const auto* request) { return !counts(*request); });
-            auto outages = onlyWrites ? outcomes.writes : outcomes.all;
-            if (clients.size() > 1)
-            {
-                outages = FindOutages(requests, counts, leaderless, faults);
-                loadEnded |= EndWithTheLoad(outages, leaderless, result, counts);
-            }
-            for (const auto& window : outages.windows)
-            {
-                if (!isStartUp(window) && (!longest || window.Length() > longest->time.Length()))
-                {
-                    longest = OutageIn(window, counted, facts);
-                }
-            }
-            if (counted.size() == own.size())
-            {
-                break;
-            }
-        }
-    }
-    for (const auto& time : leaderless)
-    {
-        AddBlackout(outcomes.all, time, result, [](const auto&) { return true; });
-        AddBlackout(outcomes.writes, time, result, IsWrite);
-    }
-    if (loadEnded)
-    {
-        result.facts.warnings.push_back(
-            {"load-ended",
-             "the load ended before the failover did, so the outage is only a lower bound; raise "
-             "the load's duration or count"});
+        result.facts.warnings.push_back({"load-ended",
+                                         "the load of an API server ended during an outage, so the "
+                                         "outage's length is only a lower bound; raise "
+                                         "the load's duration or count"});
     }
 }
 
 bool
-LoadEndedEarly(const RunFacts& facts)
+HasLowerBound(const std::map<std::string, ApiServerOutcome>& servers)
 {
-    return std::ranges::count(facts.warnings, "load-ended", &Warning::code) > 0;
+    return std::ranges::any_of(servers, [](const auto& server) {
+        return server.second.longestOutage.value_or(Outage{}).lowerBound;
+    });
+}
+
+Duration
+LongestDownTime(const Outcomes& outcomes)
+{
+    Duration longest{0};
+    for (const auto& [name, server] : outcomes.apiServers)
+    {
+        longest = std::max(longest, TotalLength(server.down));
+    }
+    return longest;
 }
 
 bool
@@ -341,27 +339,6 @@ const Unavailability&
 ClusterOutages(const Outcomes& outcomes)
 {
     return outcomes.writes.windows.empty() ? outcomes.all : outcomes.writes;
-}
-
-bool
-ClusterStaysDown(const Outcomes& outcomes)
-{
-    const auto& common = ClusterOutages(outcomes).windows;
-    bool waiting = false; // An API server's load may end before the outage does.
-    for (const auto& [name, server] : outcomes.apiServers)
-    {
-        const auto& own = server.longestOutage;
-        if (!own || common.empty())
-        {
-            continue;
-        }
-        if (own->recovered && own->time.end >= common.back().end)
-        {
-            return false;
-        }
-        waiting = waiting || (!own->recovered && own->time.end <= common.back().end);
-    }
-    return waiting;
 }
 
 } // namespace etcdlab

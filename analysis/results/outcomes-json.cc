@@ -22,6 +22,12 @@ Describe(SummaryVisitor& v, Unavailability& u)
     v.Derived({"longest_ms", "ms", "the longest outage"}, u.Longest());
     v.Derived({"total_ms", "ms", "the total length of all outages"}, u.Total());
     v.Field({"windows", "", "the [outages](results.md)"}, u.windows);
+    v.Field({"recovered", "", "present and false if no request succeeded after the last outage"},
+            u.recovered,
+            OnlyIf(!u.recovered));
+    v.Field({"lower_bound", "", "present and true if the load ended during an outage"},
+            u.lowerBound,
+            OnlyIf(u.lowerBound));
 }
 
 void
@@ -46,7 +52,11 @@ Describe(SummaryVisitor& v, Outage& o)
 {
     Describe(v, o.time);
     v.Derived({"length_ms", "ms", "length of the outage"}, o.time.Length());
-    v.Field({"recovered", "", "false if the outage lasted until the end of the run"}, o.recovered);
+    v.Field({"recovered", "", "false if no request succeeded after the outage"}, o.recovered);
+    v.Field(
+        {"lower_bound", "", "present and true if the load ended during this outage or a later one"},
+        o.lowerBound,
+        OnlyIf(o.lowerBound));
     v.Field({"leaderless_ms", "ms", "time during the outage in which the cluster had no leader"},
             o.leaderless);
     v.Field(
@@ -65,6 +75,11 @@ Describe(SummaryVisitor& v, ApiServerOutcome& a)
               a.longestOutage ? a.longestOutage->time.Length() : Duration{0});
     v.Field({"longest_outage", "", "its longest outage, either of writes or of all requests"},
             a.longestOutage);
+    v.Field(
+        {"total_outage_ms", "ms", "the total length of its outages"}, a.totalOutage, InFile::NEWER);
+    v.Field({"down", "", "periods in which it had no power or was restarting, if there were any"},
+            a.down,
+            OnlyIf(!a.down.empty()));
 }
 
 void
@@ -149,7 +164,11 @@ Describe(SummaryVisitor& v, Outcomes& o)
              "broken connections"},
             o.ambiguous);
     v.Group({"unavailable"}, InFile::ALWAYS, [&] {
-        v.Field({"all", "", "periods in which requests were waiting and none succeeded"}, o.all);
+        v.Field({"all",
+                 "",
+                 "periods in which no request succeeded, because all were waiting or no API server "
+                 "was running"},
+                o.all);
         v.Field({"writes", "", "the same periods for writes only"}, o.writes);
     });
     v.Map("without_answer_ms",
@@ -177,6 +196,8 @@ Describe(SummaryVisitor& v, Outcomes& o)
           {"<node>", "", "requests and outages of this API server"},
           o.apiServers,
           OnlyIf(!o.apiServers.empty()));
+    v.Derived({"longest_outage_ms", "ms", "the longest outage of any API server or of the cluster"},
+              o.LongestOutage());
     v.Map("serializable_reads", {MEMBER_OR_ALL}, o.serializable, OnlyIf(!o.serializable.empty()));
     DescribeJudgement(v, o);
 }

@@ -6,6 +6,74 @@
 namespace etcdlab
 {
 
+std::vector<Window>
+JoinedWindows(std::vector<Window> windows, Duration gap)
+{
+    std::ranges::sort(windows, {}, &Window::start);
+    std::vector<Window> joined;
+    for (const auto& window : windows)
+    {
+        if (joined.empty() || window.start > joined.back().end + gap)
+        {
+            joined.push_back(window);
+        }
+        joined.back().end = std::max(joined.back().end, window.end);
+    }
+    return joined;
+}
+
+std::vector<Window>
+Intersection(const std::vector<Window>& one, const std::vector<Window>& other)
+{
+    std::vector<Window> both;
+    for (const auto& a : one)
+    {
+        for (const auto& b : other)
+        {
+            const Window common{std::max(a.start, b.start), std::min(a.end, b.end)};
+            if (common.start < common.end)
+            {
+                both.push_back(common);
+            }
+        }
+    }
+    return both;
+}
+
+Duration
+TotalLength(const std::vector<Window>& windows)
+{
+    return Unavailability{{}, windows}.Total();
+}
+
+Duration
+LongestLength(const std::vector<Window>& windows)
+{
+    return Unavailability{{}, windows}.Longest();
+}
+
+std::vector<Window>
+Outcomes::WithoutApiServer() const
+{
+    auto down = apiServers.empty() ? std::vector<Window>() : apiServers.begin()->second.down;
+    for (const auto& [name, server] : apiServers)
+    {
+        down = Intersection(down, server.down);
+    }
+    return down;
+}
+
+Duration
+Outcomes::LongestOutage() const
+{
+    auto longest = std::max(all.Longest(), writes.Longest());
+    for (const auto& [name, server] : apiServers)
+    {
+        longest = std::max(longest, server.longestOutage.value_or(Outage{}).time.Length());
+    }
+    return longest;
+}
+
 bool
 IsWrite(const RequestRecord& request)
 {

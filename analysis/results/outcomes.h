@@ -30,15 +30,31 @@ struct Window
     }
 };
 
+/// In order, and joined wherever they are at most `gap` apart.
+std::vector<Window> JoinedWindows(std::vector<Window> windows, Duration gap = {});
+
+/// The times that are in both lists. Each must be in order.
+std::vector<Window> Intersection(const std::vector<Window>& one, const std::vector<Window>& other);
+
+Duration TotalLength(const std::vector<Window>& windows);
+Duration LongestLength(const std::vector<Window>& windows);
+
 /// The interruptions of some kind of requests.
 struct Unavailability
 {
     Duration threshold{0}; //!< what takes no longer is ordinary
     std::vector<Window> windows;
+    bool recovered = true;   //!< False if no request succeeded after the last outage.
+    bool lowerBound = false; //!< The load ended during an outage, which may have lasted longer.
     bool operator==(const Unavailability&) const = default;
 
     Duration Longest() const; //!< 0 without interruptions
     Duration Total() const;
+
+    bool StaysDown() const
+    {
+        return !windows.empty() && !recovered && !lowerBound;
+    }
 };
 
 /**
@@ -71,11 +87,15 @@ Unavailability FindUnavailability(const std::vector<RequestRecord>& requests,
  * FindUnavailability, and also the shorter outages that have a known cause: the gap between responses
  * in which a time without a leader, or a fault, ends. It counts if it is at least half as long as
  * its cause, and if that cause held up a request.
+ *
+ * @param thinkTime of a closed loop. Requests that hang keep it from sending others, so in a gap that
+ *        exceeds the threshold by this time, one that took too long is enough
  */
 Unavailability FindOutages(const std::vector<RequestRecord>& requests,
                            const std::function<bool(const RequestRecord&)>& counts,
                            const std::vector<Window>& leaderless,
-                           const std::vector<Window>& faults);
+                           const std::vector<Window>& faults,
+                           std::optional<Duration> thinkTime = {});
 
 /// Whether a request is a put, a deletion or a transaction (also Kubernetes' "Txn-create" etc.).
 bool IsWrite(const RequestRecord& request);
@@ -134,10 +154,22 @@ struct Outage
     static constexpr const char* OTHER = "other";
 
     Window time;
-    bool recovered = true;   //!< False if it lasted to the end of the run.
+    bool recovered = true;   //!< False if no request succeeded after it.
     Duration leaderless{0};  //!< How much of it the cluster had no leader.
     std::string reason = {}; //!< For the larger part of it.
+    bool lowerBound = false; //!< The load ended during this outage or a later one.
     bool operator==(const Outage&) const = default;
+
+    bool StaysDown() const
+    {
+        return !recovered && !lowerBound;
+    }
+
+    /// An outage that never ends is worse than any that does.
+    bool IsWorseThan(const Outage& other) const
+    {
+        return StaysDown() == other.StaysDown() ? time.Length() > other.time.Length() : StaysDown();
+    }
 };
 
 /// What the measured requests of one API server went through.
@@ -146,6 +178,8 @@ struct ApiServerOutcome
     std::uint64_t ok = 0;
     std::uint64_t failed = 0;
     std::optional<Outage> longestOutage = {};
+    Duration totalOutage{0};
+    std::vector<Window> down = {}; //!< It had no power or was restarting, and sent nothing.
     bool operator==(const ApiServerOutcome&) const = default;
 };
 
@@ -190,6 +224,11 @@ struct Outcomes
     std::optional<Window> failover = {}; //!< The longest time without a leader.
     std::map<std::string, ApiServerOutcome> apiServers = {};
     bool operator==(const Outcomes&) const = default;
+
+    /// When all API servers were down.
+    std::vector<Window> WithoutApiServer() const;
+    /// Of any API server, or of the whole cluster.
+    Duration LongestOutage() const;
 };
 
 } // namespace etcdlab

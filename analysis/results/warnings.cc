@@ -3,6 +3,7 @@
 
 #include "analysis/results/availability.h"
 #include "analysis/results/headline.h"
+#include "analysis/results/load-coverage.h"
 #include "analysis/results/load-warnings.h"
 #include "analysis/results/measured-requests.h"
 #include "analysis/results/statistics.h"
@@ -56,7 +57,7 @@ constexpr auto WARNING_KINDS = std::to_array<WarningKind>({
      "a member fell ever further behind, so the cluster tolerates one failure fewer"},
     {"unreachable-member",
      "a member serves no clients, because its RTT to the leader reaches etcd's peer dial timeout"},
-    {"fault-not-reached", "the run ended before one of its faults began"},
+    {"fault-not-reached", "the run, or the load of an API server, ended before a fault began"},
     {"fault-without-effect",
      "a fault of an ns-3 program was over before the load began, or affected no application"},
     {"failed-requests",
@@ -65,9 +66,7 @@ constexpr auto WARNING_KINDS = std::to_array<WarningKind>({
     {"no-recovery",
      "a sweep's run ended during an outage, so that outage, or its failover time, is only a lower "
      "bound"},
-    {"load-ended",
-     "the load ended before a failover or a fault's effect did, so an outage is only a lower "
-     "bound"},
+    {"load-ended", "the load ended during an outage, so the outage's length is only a lower bound"},
     {"sparse-requests",
      "writes were too far apart to measure an outage as short as the failover; the time without a "
      "leader does not depend on the rate"},
@@ -347,28 +346,53 @@ AddLineWarnings(const Scenario& scenario, const RunResult& result, std::vector<W
 
 /// Outages are gaps between responses, so their resolution is the interval between requests.
 std::optional<Warning>
-SparseRequestsWarning(const RunResult& result)
+SparseRequestsWarning(const Scenario& scenario, const RunResult& result)
 {
     constexpr int FEWEST_WRITES = 4; // in a failover: an error of a quarter
     const auto& facts = result.facts;
     const auto writes = std::ranges::count_if(
         result.requests, [](const auto& request) { return !request.warmup && IsWrite(request); });
+    const auto thinkTime = ThinkTime(scenario);
+    if (!facts.outcomes || writes < 2 || !(facts.offeredPerSecond || thinkTime))
+    {
+        return std::nullopt;
+    }
+    const auto& failover = facts.outcomes->failover;
+    const auto length = failover ? failover->Length() : facts.outcomes->writes.Longest();
+    const auto interval =
+        thinkTime.value_or(ArrivalWindow(result.requests).Length() / (writes - 1) *
+                           static_cast<std::int64_t>(scenario.workload.burst));
     // A leadership transfer, whose gap is shorter than one RTT, is no outage worth measuring.
-    const auto failover = facts.outcomes ? facts.outcomes->failover : std::nullopt;
-    if (!facts.offeredPerSecond || writes < 2 || !failover ||
-        failover->Length() <= 2 * UnloadedLatency(result.requests))
+    if (interval * FEWEST_WRITES <= length || length <= 2 * UnloadedLatency(result.requests))
     {
         return std::nullopt;
     }
-    const auto interval = ArrivalWindow(result.requests).Length() / (writes - 1);
-    if (interval * FEWEST_WRITES <= failover->Length())
+    return Warning{
+        "sparse-requests",
+        (thinkTime ? "the outage includes up to " + SpokenTime(interval) + " of think time, so it"
+                   : "writes were sent only every " + SpokenTime(interval) + ", so the outage") +
+            " is a rough measure" + (failover ? " of the failover of " + SpokenTime(length) : "") +
+            (thinkTime ? "; lower workload.think_time" : "; raise the request rate")};
+}
+
+/// With a count of requests, fast API servers can finish before a fault that would have affected them.
+std::vector<std::string>
+FinishedBeforeAFault(const RunResult& result)
+{
+    const auto& facts = result.facts;
+    std::vector<std::string> servers;
+    for (const auto& own :
+         facts.faults.empty() ? std::vector<RequestList>() : MeasuredByClient(result.requests))
     {
-        return std::nullopt;
+        const auto& name = own.front()->client;
+        if (std::ranges::max(own, {}, &RequestRecord::end)->end <
+                facts.faults.back().record.start &&
+            facts.outcomes.value().apiServers.at(name).down.empty())
+        {
+            servers.push_back(name);
+        }
     }
-    return Warning{"sparse-requests",
-                   "a write was sent only every " + SpokenTime(interval) +
-                       ", so the outage is a rough measure of the failover of " +
-                       SpokenTime(failover->Length()) + "; raise the request rate"};
+    return servers;
 }
 
 void
@@ -386,6 +410,16 @@ AddOutcomeWarnings(const Scenario& scenario,
                                 " of the scenario started; raise " +
                                 (scenario.kubernetes ? "kubernetes.duration"
                                                      : "workload.duration or workload.count")});
+    }
+    else if (const auto servers = scenario.kubernetes || scenario.HasOwnNetwork()
+                                      ? std::vector<std::string>()
+                                      : FinishedBeforeAFault(result);
+             !servers.empty())
+    {
+        warnings.push_back({"fault-not-reached",
+                            "the load of " + SpokenList(servers) +
+                                " ended before the last fault started, so the results omit its "
+                                "effect there; use a longer workload.duration"});
     }
     for (const auto& member :
          result.facts.faults.empty() ? LaggingMembers(result) : std::vector<std::string>())
@@ -500,7 +534,7 @@ AddSteadyState(const Scenario& scenario, const SteadyState& state, RunResult& re
     for (const auto& warning : {obstacle ? obstacle : PrecisionWarning(scenario, state.widest),
                                 DiskTailWarning(scenario, state),
                                 LossWarning(scenario, result),
-                                SparseRequestsWarning(result)})
+                                SparseRequestsWarning(scenario, result)})
     {
         if (warning)
         {

@@ -3,7 +3,6 @@
 
 #include "analysis/results/headline.h"
 #include "analysis/results/measured-requests.h"
-#include "analysis/results/outages.h"
 #include "analysis/results/text.h"
 #include "analysis/results/warnings.h"
 #include "model/base/contains.h"
@@ -175,8 +174,11 @@ WarnOfEarlyStop(const ProgramWorld& world, RunResult& result)
     const bool isHeldUp =
         (failover && failover->end >= facts.simulatedTime) ||
         (!facts.faults.empty() && result.requests.back().start < facts.faults.back().record.start);
-    if (inFlight > 0 && isHeldUp && !LoadEndedEarly(facts))
+    if (inFlight > 0 && isHeldUp)
     {
+        facts.outcomes->writes.lowerBound = facts.outcomes->all.lowerBound = true;
+        std::erase_if(facts.warnings,
+                      [](const Warning& each) { return each.code == "load-ended"; });
         facts.warnings.push_back({"load-ended",
                                   "the simulation was stopped before the effect of a fault was "
                                   "over, and the results omit " +

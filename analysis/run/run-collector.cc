@@ -246,7 +246,7 @@ RunCollector::Collect(RunResult& result)
     {
         result.facts.leader = followed; // a paused former leader also takes itself for one
     }
-    AddOutages(result);
+    AddOutages(scenario, result);
     result.facts.firstLeader = FirstLeader(result);
     result.metrics = m_metrics.Finish(result.requests);
     const auto& delays = m_world.GetWatchDelays();

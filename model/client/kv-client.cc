@@ -183,9 +183,10 @@ KvClient::SetPower(bool on)
 {
     m_power = on;
     m_powerSince = Now();
-    for (std::size_t i = 0; on && i < m_connections.size(); ++i)
+    if (on && m_runs && m_hasBegun) // a real API server is a new process now
     {
-        m_connections[i].channel->ResetBackoff(); // a real API server is a new process now
+        EndProcess();
+        StartProcess(m_setup.endpoints);
     }
 }
 

@@ -83,7 +83,7 @@ class KvClient : public Application
     void OnLoad(std::function<void()> handler);
 
     /// Whether its machine has power. Without power it makes no requests, and those that had no
-    /// answer yet are not recorded.
+    /// answer yet are not recorded. It starts with new connections when the power returns.
     void SetPower(bool on);
 
     /// The API server's process ends. Requests under way fail, and nobody asks until it starts again.

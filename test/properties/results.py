@@ -6,7 +6,7 @@ import random
 import re
 import sys
 from collections import Counter
-from itertools import pairwise
+from itertools import pairwise, product
 from statistics import fmean, median, quantiles
 
 from harness import Failure, estimates, for_each_seed, half_widths, print_failure, run
@@ -58,12 +58,14 @@ def stalls(rows):
 
 
 def common_stalls(rows):
-    """The stalls without those in which only API servers wait that had been without a success before."""
+    """The stalls while all API servers had a load, without those in which only ones wait that had no success before."""
     def was_served(client, time):
         return any(r.client == client and r.ok and time - 500 < r.end <= time + EPSILON for r in rows)
 
-    return [(a, b) for a, b in stalls(rows) if len({r.client for r in rows}) == 1
-            or any(was_served(client, a) for client in {r.client for r in rows if a < r.end and r.start < b})]
+    last_sent = {r.client: r.start for r in rows}
+    during_load = [(a, min(b, *last_sent.values())) for a, b in stalls(rows)]
+    return [(a, b) for a, b in during_load if b - a > 1000 and (len(last_sent) == 1
+            or any(was_served(client, a) for client in {r.client for r in rows if a < r.end and r.start < b}))]
 
 
 def check_statistics(scenario, result):
@@ -182,6 +184,9 @@ def check_headline(scenario, result):
     writes, reads = ([r.latency for r in measured(rows, ok=True, write=write)] for write in (True, False))
     outages = sorted((server["longest_outage_ms"] for server in outcomes["api_servers"].values()), reverse=True)
     stops, gaps = list(outcomes["unavailable"].values()), [b - a for a, b in leaderless(result)]
+    times = [[(w["start_ms"], w["end_ms"]) for w in s.get("down", [])] for s in outcomes["api_servers"].values()]
+    down = [sum(b - a for a, b in own) for own in times]
+    without = sum(max(0, min(b for _, b in each) - max(a for a, _ in each)) for each in product(*times))
     throughput, names = summary["throughput_per_s"], list(summary["latency_ms"].get("put", {}))
 
     first_done = min(max(r.start for r in rows if r.client == name) for name in {r.client for r in rows})
@@ -191,13 +196,15 @@ def check_headline(scenario, result):
         return [fmean(values)] if values else []
 
     phrases = {
-        r"completed no \w+ for (?:up to )?#": [outages[:1]],
+        r"completed no \w+ for (?:up to |at least )?#": [outages[:1]],
         r"While all were active, mean latency was #": [mean([r.latency for r in together if r.write or not writes])],
-        r"(?<=server was |rvers were )unavailable for (?:up to )?#": [outages[1:]],
+        r"(?<=server was |rvers were )unavailable for (?:up to |at least )?#": [outages[1:]],
+        r"down for (?:up to )?#": [[max(down)]],
+        r"No API server was running for #": [[without]],
         r"# other API servers": [range(2, len(outages))],
         r"unavailable for (?:at least )?#": [outages[:1] + [stop["longest_ms"] for stop in stops]],
         r"unavailable # times": [[len(stop["windows"]) for stop in stops]],
-        r"for # in total \(longest outage #\)": [[stop[key] for stop in stops] for key in ("total_ms", "longest_ms")],
+        r"for (?:at least )?# in total \(longest outage #\)": [[stop[key] for stop in stops] for key in ("total_ms", "longest_ms")],
         r"no leader for the last #": [gaps[-1:]],
         r"no leader for (?:up to )?#": [[max(gaps, default=0)]],
         r"All # \w+ succeeded": [[] if failed else [len(rows)]],

@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
 
+#include <regex>
 #include <sstream>
 #include <string>
 
@@ -263,6 +264,44 @@ TEST_F(Starter, AnElectionTimeoutIsComparedByItsOutage)
     ExpectPart(compared, "With member.election_timeout=5s, writes are unavailable for ");
     ExpectPart(compared, "In both cases, the worst-affected API server is unavailable for ");
     ExpectPart(Output("sweep", options), "the maximum is at member.election_timeout=5s");
+}
+
+TEST_F(Starter, ASweepLeadsWithAnApiServersOutageIfThatDiffers)
+{
+    const auto text = Output(
+        "sweep", "--set leader=lon --vary client.endpoints=local,all --fault crash:leader@3s+10s");
+    ExpectPart(text, "The longest outage of any API server is");
+    ExpectPart(text, "the maximum is at client.endpoints=local");
+}
+
+TEST_F(Starter, TheRateOptionServesSettingsThatNeedARate)
+{
+    ExpectPart(Output("run", "--duration 2s --set workload.burst=5"), "of 30/s offered");
+    ExpectPart(Output("compare", "--duration 2s --vary workload.arrivals=even,poisson"), "poisson");
+}
+
+TEST_F(Starter, AComparisonAddsUpTheOutagesOfAnApiServer)
+{
+    // fra's own member is down twice for 4 s.
+    const auto text = Output("compare",
+                             "--set leader=lon --vary client.endpoints=all,local --fault "
+                             "crash:fra@1s+4s --fault crash:fra@11s+4s");
+    std::smatch total;
+    ASSERT_TRUE(std::regex_search(
+        text, total, std::regex(R"(API server is unavailable for ([\d.]+) s in total)")))
+        << text;
+    EXPECT_GT(std::stod(total[1]), 8);
+}
+
+TEST_F(Starter, AComparisonOfKubernetesClustersLeadsWithALostQuorum)
+{
+    const auto text =
+        Run("compare cluster.yaml --set transport=message --set kubernetes.nodes=1 --duration 20s "
+            "--vary leader=lon,fra --fault crash:fra@2s --fault crash:nyc@2s")
+            .out;
+    EXPECT_TRUE(text.starts_with("In both cases, writes are unavailable for the rest of the run."))
+        << text;
+    ExpectPart(text, "total disruption is at least");
 }
 
 TEST_F(Starter, LeadersThatDifferByChanceAreNamedAsACause)

@@ -34,6 +34,20 @@ TEST(PowerLoss, AnApiServerReconnectsSoonHoweverLongItWasOff)
         << "its member's start, and gRPC's first backoff of 1 s";
 }
 
+TEST(PowerLoss, EndsTheRequestsThatAnApiServerHadInFlight)
+{
+    // Some of these faults come while a request is at a member, whose response is then lost.
+    for (int ms = 1000; ms < 1200; ms += 25)
+    {
+        const auto run =
+            RunCase("three-sites.json",
+                    {"workload.duration=20s",
+                     R"(faults=[{"type":"site-loss","target":"ams","for":"12s","at":")" +
+                         std::to_string(ms) + R"(ms"}])"});
+        EXPECT_NEAR(ToSeconds(run.facts.outcomes->writes.Total()), 13, 1) << ms;
+    }
+}
+
 TEST(Outage, IsFoundAlsoIfMostRequestsWaitedForIt)
 {
     using std::chrono::seconds;
@@ -83,6 +97,22 @@ TEST(Outages, TellTheFailoverFromEtcdsTimeout)
     }
 }
 
+TEST(Outages, OnAPausedMemberOrACrashedProxyAreOnADeadEndpoint)
+{
+    const auto paused =
+        RunCase("three-sites.json",
+                {"workload.duration=20s",
+                 R"(faults=[{"at":"1s","type":"pause","target":"e3","for":"15s"}])"});
+    EXPECT_EQ(OutageAt(paused, "api").reason, Outage::DEAD_ENDPOINT);
+    const auto proxy =
+        RunCase("three-sites.json",
+                {"proxy.target_policy=leader",
+                 "workload.rate=20/s",
+                 "workload.duration=10s",
+                 R"(faults=[{"at":"1s","type":"crash","target":"proxy","for":"3s"}])"});
+    EXPECT_EQ(OutageAt(proxy, "api").reason, Outage::DEAD_ENDPOINT);
+}
+
 TEST(Outages, HaveNoThreshold)
 {
     const auto crash = RunCase("leader-crash",
@@ -129,21 +159,132 @@ TEST(Outages, OfOneApiServerAreNotTheClustersAfterTheLoad)
     {
         const auto run =
             RunCase("three-cities.json", {"workload.rate=20/s", "workload.duration=15s", fault});
-        EXPECT_GT(OutageAt(run, "lon").time.Length(), 20s);
+        EXPECT_GT(OutageAt(run, "lon").time.Length(), 12900ms) << "at least the rest of the load";
         EXPECT_NEAR(ToSeconds(run.facts.outcomes->writes.Total()), 1.7, 0.7);
     }
 }
 
-TEST(Outages, OfTheClusterEndWithAResponseToAnyApiServer)
+/// An API server in ams, and one member in each of three sites. e1 leads.
+FinishedRun
+RunOneApiServer(std::vector<std::string> settings)
 {
-    // a1's last request failed at 20 s. The cluster answered a2 again at 25 s.
-    Outcomes outcomes;
-    outcomes.writes.windows = {{15s, 25s}};
-    outcomes.apiServers["a1"].longestOutage = Outage{.time = {5s, 20s}, .recovered = false};
-    outcomes.apiServers["a2"].longestOutage = Outage{.time = {15s, 25s}, .recovered = true};
-    EXPECT_FALSE(ClusterStaysDown(outcomes));
-    outcomes.apiServers["a2"].longestOutage->recovered = false;
-    EXPECT_TRUE(ClusterStaysDown(outcomes));
+    settings.insert(settings.begin(), "transport=message");
+    return RunShipped(CASES + "three-sites.json", settings);
+}
+
+std::string
+FirstSentence(const FinishedRun& run)
+{
+    return report::RunHeadline(run.summary, run.result.requests).sentence;
+}
+
+TEST(Outages, OfAClosedLoopAreAllItsLongGaps)
+{
+    // One request after another hangs on the lost member, until none is left to send.
+    for (const auto* loop : {"workload.concurrency=2", "workload.concurrency=4"})
+    {
+        const auto run =
+            RunOneApiServer({loop,
+                             "workload.duration=45s",
+                             R"(faults=[{"at":"1s","type":"site-loss","target":"fra"}])"});
+        std::vector<Duration> successes;
+        for (const auto& request : run.result.requests)
+        {
+            successes.push_back(request.outcome == "ok" ? request.end
+                                                        : run.result.requests.front().end);
+        }
+        std::ranges::sort(successes);
+        Duration gaps{0};
+        for (std::size_t i = 1; i < successes.size(); ++i)
+        {
+            gaps += successes[i] - successes[i - 1] > 1s ? successes[i] - successes[i - 1] : 0s;
+        }
+        const auto& writes = run.summary.facts.outcomes->writes;
+        EXPECT_GT(gaps, 8s) << loop;
+        EXPECT_NEAR(ToSeconds(writes.Total()), ToSeconds(gaps), 0.01) << loop;
+        EXPECT_FALSE(writes.lowerBound) << loop;
+    }
+}
+
+TEST(Outages, OfAClosedLoopHoldUpItsWritesAlsoIfAReadWaits)
+{
+    const auto run =
+        RunOneApiServer({"workload.put=1",
+                         "workload.linearizable_range=19",
+                         "workload.duration=8s",
+                         R"(faults=[{"at":"1s","type":"pause","target":"e3","for":"4s"}])"});
+    EXPECT_NEAR(ToSeconds(run.summary.facts.outcomes->writes.Total()), 4, 0.4);
+}
+
+TEST(Outages, IncludeTheTimeInWhichTheOnlyApiServerWasDown)
+{
+    const auto writes = [](const std::string& fault) {
+        const auto run = RunOneApiServer({"workload.rate=20/s",
+                                          "workload.duration=10s",
+                                          R"(faults=[{"at":"2s",)" + fault + "}]"});
+        const auto& facts = run.summary.facts;
+        EXPECT_EQ(facts.outcomes->writes.windows.at(0).start, facts.faults.at(0).record.start);
+        return facts.outcomes->writes;
+    };
+    const auto lost = writes(R"("type":"site-loss","target":"ams")");
+    EXPECT_TRUE(lost.StaysDown());
+    EXPECT_GT(lost.Total(), 7900ms);
+    const auto restarted = writes(R"("type":"restart-api-server","for":"3s")");
+    EXPECT_TRUE(restarted.recovered && !restarted.lowerBound);
+    EXPECT_NEAR(ToSeconds(restarted.Total()), 3, 0.3);
+    EXPECT_TRUE(writes(R"("type":"power-off","target":"api","for":"20s")").lowerBound);
+}
+
+TEST(Outages, AreALowerBoundIfALongerLoadWouldEndThem)
+{
+    // The only request hangs until the keepalive closes its connection, after 30 + 10 s.
+    const auto paused = RunOneApiServer(
+        {"workload.duration=3s", R"(faults=[{"at":"1s","type":"pause","target":"e3"}])"});
+    EXPECT_EQ(FirstSentence(paused),
+              "e3 was paused, and writes were unavailable for at least 40 s.");
+    EXPECT_TRUE(Warns(paused.summary, "load-ended"));
+
+    // The quorum is lost for good, or until after the run.
+    const auto crash = [](const std::string& more) {
+        return RunOneApiServer(
+                   {"workload.rate=20/s",
+                    "workload.duration=3s",
+                    R"(faults=[{"at":"1s","type":"crash","target":"e1"}, {"at":"1s","type":"crash","target":"e2")" +
+                        more + "}]"})
+            .summary;
+    };
+    EXPECT_TRUE(crash("").facts.outcomes->writes.StaysDown());
+    EXPECT_FALSE(Warns(crash(""), "load-ended"));
+    EXPECT_TRUE(crash(R"(,"for":"60s")").facts.outcomes->writes.lowerBound);
+}
+
+TEST(Outages, OfOneApiServerAreNotTheClustersIfTheOthersHadFinished)
+{
+    const auto run = RunCase("three-cities.json",
+                             {"leader=fra",
+                              "workload.count=60",
+                              R"(faults=[{"at":"4s","type":"partition","groups":[["nyc"]]}])"});
+    EXPECT_TRUE(OutageAt(run, "nyc").StaysDown());
+    EXPECT_TRUE(run.facts.outcomes->writes.windows.empty());
+    EXPECT_TRUE(Warns(run, "fault-not-reached"));
+}
+
+TEST(Outages, OfAnApiServerOmitTheTimeInWhichItWasDownAndSaySo)
+{
+    const auto headline = [](const std::string& fault) {
+        const auto run = RunShipped(CASES + "three-cities.json",
+                                    {"transport=message",
+                                     "workload.rate=20/s",
+                                     "workload.duration=15s",
+                                     R"(faults=[{"at":"2s","for":"10s",)" + fault + "}]"});
+        return report::RunHeadline(run.summary, run.result.requests);
+    };
+    const auto reboot = headline(R"("type":"reboot","target":"nyc")");
+    EXPECT_TRUE(reboot.sentence.ends_with(" after it was back.")) << reboot.sentence;
+    EXPECT_NE(reboot.why.find("The API server nyc was down for 10 s."), std::string::npos);
+    // lon leads, and is the fastest. Neither its member nor the others' latency is affected.
+    EXPECT_EQ(headline(R"("type":"restart-api-server","target":"lon")").sentence,
+              "The API server lon was restarted, and writes continued.");
 }
 
 TEST(Outages, IncludeTheTimeInWhichNoApiServerHadPower)
@@ -259,6 +400,14 @@ TEST(Outages, AreRoughIfRequestsAreFarApart)
     };
     EXPECT_TRUE(warnsAt("1/s"));
     EXPECT_FALSE(warnsAt("10/s")) << "a failover takes at least 0.9 s";
+    const std::string crash = R"(faults=[{"at":"2s","type":"crash","target":"leader"}])";
+    EXPECT_TRUE(Warns(
+        RunCase("three-sites.json", {"workload.think_time=2s", "workload.duration=20s", crash}),
+        "sparse-requests"));
+    EXPECT_TRUE(
+        Warns(RunCase("three-sites.json",
+                      {"workload.rate=10/s", "workload.burst=20", "workload.duration=10s", crash}),
+              "sparse-requests"));
 }
 
 TEST(Outages, OfARollingRestartAreNotReportedAsOne)

@@ -186,7 +186,7 @@ MakeResult(const Scenario& scenario,
     facts.outcomes->memberChanges = MemberChangesOf(record.faults);
     facts.faults = record.struck;
     facts.firstLeader = FirstLeader(result);
-    AddOutages(result);
+    AddOutages(scenario, result);
     AddSteadyState(scenario, AnalyzeSteadyState(scenario, result), result);
     const auto late = wan.GetLateness();
     facts.emulation = record.facts;

@@ -57,11 +57,28 @@ OutageStatement(const study::Criterion& criterion,
     }
     const auto affected = std::ranges::count_if(
         side.seeds, [&criterion](const Summary& run) { return criterion.figure(run) > 0.0; });
-    const bool isBound = std::ranges::any_of(side.seeds, LoadEndedEarly, &Summary::facts);
+    const auto since = study::DownSince(criterion, side);
+    const auto start =
+        since.value_or(Duration{0}) == Duration{0} || side.seeds.front().facts.faults.empty()
+            ? ""
+            : " (from " + SpokenTime(*since) + " after the first fault)";
+    const bool isSum = std::ranges::any_of(side.seeds, [&criterion](const Summary& run) {
+        const auto outcomes = run.facts.outcomes.value_or(Outcomes{});
+        return criterion.ofOneServer
+                   ? criterion.figure(run) > Milliseconds(outcomes.LongestOutage())
+                   : ClusterOutages(outcomes).windows.size() > 1;
+    });
+    const bool lacksApiServer = std::ranges::all_of(side.seeds, [&criterion](const Summary& run) {
+        return run.facts.outcomes &&
+               2 * Milliseconds(TotalLength(run.facts.outcomes->WithoutApiServer())) >
+                   criterion.figure(run);
+    });
     return (criterion.ofOneServer ? "the worst-affected API server is" : criterion.noun + "s are") +
-           " unavailable for " + (isBound ? "at least " : "") +
-           (study::NeverRecovers(criterion, side) ? "the rest of the run (" + amount + " in total)"
-                                                  : amount) +
+           " unavailable for " +
+           (since ? "the rest of the run" + start
+                  : (study::IsLowerBound(criterion, side) ? "at least " : "") + amount +
+                        (isSum ? " in total" : "")) +
+           (lacksApiServer ? ", with no API server running" : "") +
            (affected < std::ssize(side.seeds)
                 ? fmt::format(" (only {} of {} seeds had an outage)", affected, side.seeds.size())
                 : "");
@@ -209,6 +226,13 @@ class ComparisonWords
         {
             answer.headline.sentence = NoDifference(answer.criterion);
         }
+        if (m_sides.size() > 1 && study::IsLowerBound(answer.criterion, m_sides[answer.best]) &&
+            !study::DownSince(answer.criterion, m_sides[m_ranking.worst]))
+        {
+            answer.headline.Add(
+                "The load ended during an outage, so it takes a longer load to rank them.");
+        }
+        answer.headline.Add(DownCaveat());
         AddOtherCriteria(answer.headline);
         if (m_ranking.decisive && !AreAlike(answer.criterion))
         {
@@ -278,7 +302,10 @@ class ComparisonWords
             return OutageStatement(criterion, m_sides[side], none ? "" : amount);
         case CriterionKind::KUBERNETES_TIME:
         case CriterionKind::KUBERNETES_COUNT:
-            return criterion.noun + (none ? " is zero" : " is " + amount);
+            return criterion.noun + (none ? " is zero"
+                                     : study::IsLowerBound(criterion, m_sides[side])
+                                         ? " is at least " + amount
+                                         : " is " + amount);
         case CriterionKind::FAILED:
             return none ? "no request fails" : amount + " of the requests fail";
         default:
@@ -306,9 +333,9 @@ class ComparisonWords
     {
         const auto a = Statement(criterion, m_told);
         const auto b = Statement(criterion, m_against);
-        return m_told == m_against ? Capitalized(a) + "."
-               : a == b            ? "In both cases, " + a + "."
-                                   : With(m_told, a) + " " + With(m_against, b);
+        return m_told == m_against             ? Capitalized(a) + "."
+               : a == b && m_sides.size() == 2 ? "In both cases, " + a + "."
+                                               : With(m_told, a) + " " + With(m_against, b);
     }
 
     void DescribeDifference(ComparisonAnswer& answer)
@@ -328,7 +355,8 @@ class ComparisonWords
             }
         }
         else if (ratio && criterion.kind == CriterionKind::OUTAGE && m_sides.size() == 2 &&
-                 !study::NeverRecovers(criterion, m_sides[m_ranking.worst]))
+                 !study::DownSince(criterion, m_sides[m_ranking.worst]) &&
+                 !study::IsLowerBound(criterion, m_sides[m_against]))
         {
             answer.headline = {With(m_told,
                                     Statement(criterion, m_told) + " instead of " +
@@ -340,8 +368,13 @@ class ComparisonWords
         }
         else
         {
-            answer.headline = {With(m_told, Statement(criterion, m_told)),
-                               With(m_against, Statement(criterion, m_against))};
+            // A side that stays down is the main result.
+            const bool swaps =
+                m_against == m_ranking.worst && study::DownSince(criterion, m_sides[m_against]);
+            const auto first = swaps ? m_against : m_told;
+            const auto second = swaps ? m_told : m_against;
+            answer.headline = {With(first, Statement(criterion, first)),
+                               With(second, Statement(criterion, second))};
         }
     }
 
@@ -380,6 +413,26 @@ class ComparisonWords
                 answer.headline.Add(With(side, Statement(answer.criterion, side)));
             }
         }
+    }
+
+    /// Losing an API server altogether can look better than one that keeps failing.
+    std::string DownCaveat() const
+    {
+        std::vector<std::string> names;
+        for (std::size_t side = 0; side < m_sides.size(); ++side)
+        {
+            const auto& run = m_sides[side].seeds.front();
+            const auto& outcomes = run.facts.outcomes;
+            if (outcomes && !run.kubernetes &&
+                LongestDownTime(*outcomes) > TotalLength(outcomes->WithoutApiServer()))
+            {
+                names.push_back(SideName(m_sides, side));
+            }
+        }
+        return names.empty() ? ""
+                             : fmt::format("With {}, an API server is down and sends no requests, "
+                                           "which counts neither as an outage nor as failures.",
+                                           SpokenList(names));
     }
 
     void AddOtherCriteria(Headline& headline)

@@ -5,6 +5,9 @@
 #include "model/base/contains.h"
 #include "model/fault/fault-config.h"
 
+#include <boost/algorithm/string/classification.hpp>
+#include <boost/algorithm/string/split.hpp>
+
 #include <algorithm>
 #include <array>
 
@@ -67,7 +70,8 @@ AffectedTheLeader(const Summary& run, const LoggedFault& fault)
         }
     }
     return fault.record.target == "leader" ||
-           (fault.members == std::vector{leader} && !TurnsNodesOff(fault.record.type));
+           (fault.members == std::vector{leader} && !TurnsNodesOff(fault.record.type) &&
+            fault.record.type != "restart-api-server");
 }
 
 std::vector<std::string>
@@ -85,6 +89,11 @@ AffectedNames(const Summary& run, const LoggedFault& fault)
         return {hasMember    ? "a part of the cluster"
                 : count == 1 ? first
                              : "a group of " + SpokenCount(count, "node")};
+    }
+    if (fault.record.type == "restart-api-server")
+    {
+        std::vector<std::string> servers;
+        return boost::split(servers, target, boost::is_any_of(", "), boost::token_compress_on);
     }
     return fault.members.empty() || fault.record.type == "site-loss"
                ? std::vector{target.starts_with("proxy") ? "the " + target : target}
@@ -117,6 +126,10 @@ ClauseOfType(const Summary& run, const std::vector<LoggedFault>& faults)
     if (names.size() > 1)
     {
         ReplaceFirst(clause, "% was", "% were");
+    }
+    if (faults.front().record.type == "restart-api-server")
+    {
+        ReplaceFirst(clause, "%", names.size() > 1 ? "the API servers %" : "the API server %");
     }
     ReplaceFirst(clause, "%", leaders && names.size() == 1 ? "the leader" : SpokenList(names));
     return clause + (faults.size() == 1  ? ""

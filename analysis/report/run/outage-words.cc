@@ -33,17 +33,21 @@ OutageTime(Duration time)
     return time >= 10s && time < 100s ? output::SecondsText(time, 1) : SpokenTime(time);
 }
 
+/// "at least 1.6 s"
+std::string
+OutageLength(const Outage& outage)
+{
+    return (outage.lowerBound ? "at least " : "") + OutageTime(outage.time.Length());
+}
+
 /// Those that never ended come first.
 std::optional<Outage>
 LongestOutageOf(const Outcomes& outcomes)
 {
     std::optional<Outage> longest;
-    const auto rank = [](const Outage& outage) {
-        return std::pair(!outage.recovered, outage.time.Length());
-    };
     for (const auto& [name, server] : outcomes.apiServers)
     {
-        if (server.longestOutage && (!longest || rank(*server.longestOutage) > rank(*longest)))
+        if (server.longestOutage && (!longest || server.longestOutage->IsWorseThan(*longest)))
         {
             longest = server.longestOutage;
         }
@@ -62,20 +66,22 @@ std::string
 OtherServersSentence(const Outcomes& outcomes, const WorstOutage& worst)
 {
     std::size_t others = 0;
-    Duration longest{0};
+    Outage longest;
     for (const auto& [name, server] : outcomes.apiServers)
     {
-        if (!Contains(worst.servers, name) && server.longestOutage)
+        if (const auto& own = server.longestOutage; own && !Contains(worst.servers, name))
         {
             ++others;
-            longest = std::max(longest, server.longestOutage->time.Length());
+            longest.time = own->IsWorseThan(longest) ? own->time : longest.time;
+            longest.lowerBound = longest.lowerBound || own->lowerBound;
         }
     }
     return others == 0   ? ""
-           : others == 1 ? "Another API server was unavailable for " + OutageTime(longest) + "."
-                         : fmt::format("{} other API servers were unavailable for up to {}.",
+           : others == 1 ? "Another API server was unavailable for " + OutageLength(longest) + "."
+                         : fmt::format("{} other API servers were unavailable for {}{}.",
                                        others,
-                                       OutageTime(longest));
+                                       "up to " + OutageTime(longest.time.Length()),
+                                       longest.lowerBound ? " or longer" : "");
 }
 
 /// "after link-down n1-n3 ended", if the end of a fault set the failover off.
@@ -161,6 +167,30 @@ ReasonSentence(const Outage& outage, const RunFacts& facts)
                : "During the longest outage the cluster had a leader, but " + reason->second + ".";
 }
 
+/// An API server that is down has no outage of its own.
+std::string
+DownSentence(const Outcomes& outcomes)
+{
+    if (const auto all = outcomes.WithoutApiServer(); !all.empty())
+    {
+        return "No API server was running for " + SpokenTime(TotalLength(all)) + ".";
+    }
+    std::vector<std::string> servers;
+    for (const auto& [name, server] : outcomes.apiServers)
+    {
+        if (!server.down.empty())
+        {
+            servers.push_back(name);
+        }
+    }
+    const auto longest = SpokenTime(LongestDownTime(outcomes));
+    return servers.empty() ? ""
+           : servers.size() == 1
+               ? fmt::format("The API server {} was down for {}.", servers.front(), longest)
+               : fmt::format(
+                     "The API servers {} were down for up to {}.", SpokenList(servers), longest);
+}
+
 } // namespace
 
 std::optional<WorstOutage>
@@ -169,7 +199,8 @@ WorstOutageOf(const Summary& run)
     const auto& outcomes = run.facts.outcomes;
     const auto longest =
         outcomes && outcomes->apiServers.size() > 1 ? LongestOutageOf(*outcomes) : std::nullopt;
-    if (!longest || ClusterStaysDown(*outcomes) || !OutlastsCluster(*outcomes, *longest))
+    if (!longest || ClusterOutages(*outcomes).StaysDown() ||
+        !(longest->StaysDown() || OutlastsCluster(*outcomes, *longest)))
     {
         return std::nullopt;
     }
@@ -177,11 +208,14 @@ WorstOutageOf(const Summary& run)
     for (const auto& [name, server] : outcomes->apiServers)
     {
         const auto& own = server.longestOutage;
-        if (own && own->recovered == longest->recovered &&
-            (!own->recovered || !IsClearlyLonger(longest->time.Length(), own->time.Length())))
+        if (own && own->StaysDown() == longest->StaysDown() &&
+            (own->StaysDown() || !IsClearlyLonger(longest->time.Length(), own->time.Length())))
         {
             worst.servers.push_back(name);
             worst.times.push_back(own->time);
+            worst.wereDown = worst.wereDown && !server.down.empty() &&
+                             server.down.front().end <= own->time.start;
+            worst.outage.lowerBound = worst.outage.lowerBound || own->lowerBound;
         }
     }
     std::ranges::sort(worst.times, {}, &Window::start);
@@ -195,13 +229,17 @@ WorstOutageClause(const WorstOutage& worst, const std::string& noun)
     const auto overlap = [](const Window& one, const Window& next) { return next.start < one.end; };
     const bool inTurn =
         several && std::ranges::adjacent_find(worst.times, overlap) == worst.times.end();
-    return fmt::format("the API server{} {} completed no {} for {}{}",
+    return fmt::format("the API server{} {} completed no {} for {}{}{}",
                        several ? "s" : "",
                        SpokenList(worst.servers),
                        noun,
-                       !worst.outage.recovered
-                           ? "the rest of the run"
-                           : (several ? "up to " : "") + OutageTime(worst.outage.time.Length()),
+                       worst.outage.StaysDown() ? "the rest of the run"
+                       : several ? "up to " + OutageTime(worst.outage.time.Length()) +
+                                       (worst.outage.lowerBound ? " or longer" : "")
+                                 : OutageLength(worst.outage),
+                       !worst.wereDown ? ""
+                       : several       ? " after they were back"
+                                       : " after it was back",
                        inTurn ? ", at different times" : "");
 }
 
@@ -243,10 +281,11 @@ OutageExplanation(const Summary& run, bool withFailover)
     // An API server that failed earlier does not explain why the whole cluster stays down.
     const bool needsReason =
         longest && longest->time.Length() > outcomes.failover.value_or(Window{}).Length() &&
-        !(ClusterStaysDown(outcomes) && OutlastsCluster(outcomes, *longest));
+        !(ClusterOutages(outcomes).StaysDown() && OutlastsCluster(outcomes, *longest));
     return output::Join(std::vector{withFailover ? FailoverSentence(run) : "",
                                     needsReason ? ReasonSentence(*longest, run.facts) : "",
-                                    worst ? OtherServersSentence(outcomes, *worst) : ""},
+                                    worst ? OtherServersSentence(outcomes, *worst) : "",
+                                    run.kubernetes ? "" : DownSentence(outcomes)},
                         " ");
 }
 
@@ -265,9 +304,9 @@ ApiServerTable(const Summary& run)
         rows.push_back({name,
                         std::to_string(server.ok),
                         std::to_string(server.failed),
-                        !outage             ? "-"
-                        : outage->recovered ? OutageTime(outage->time.Length())
-                                            : "until the end",
+                        !outage               ? "-"
+                        : outage->StaysDown() ? "until the end"
+                                              : OutageLength(*outage),
                         outage ? output::SecondsText(outage->time.start, 1) : "-",
                         outage ? outage->reason : "-"});
     }

@@ -17,6 +17,7 @@ struct WorstOutage
     std::vector<std::string> servers; //!< All whose outages were about as long.
     Outage outage;
     std::vector<Window> times = {}; //!< Of those outages, in their order.
+    bool wereDown = true;           //!< Whether each of them was down before its outage.
 };
 
 std::optional<WorstOutage> WorstOutageOf(const Summary& run);

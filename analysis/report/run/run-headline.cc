@@ -10,9 +10,9 @@
 #include "analysis/results/warnings.h"
 #include "analysis/study/compare/figures.h"
 #include "model/base/contains.h"
-#include "model/fault/fault-config.h"
 
 #include <algorithm>
+#include <set>
 
 namespace etcdlab::report
 {
@@ -316,28 +316,26 @@ class HeadlineBuilder
             });
         const auto total = m_outages.Total();
         const auto clause = stopped.Noun() + "s were unavailable ";
-        if (LoadEndedEarly(m_run.facts))
-        {
-            return clause + "for at least " + SpokenTime(total);
-        }
-        if (!resumed && 2 * windows.back().Length() > total)
+        const std::string least = m_outages.lowerBound ? "at least " : "";
+        if (!resumed && !m_outages.lowerBound && 2 * windows.back().Length() > total)
         {
             return clause + "for the rest of the run";
         }
         return windows.size() == 1
-                   ? clause + "for " + SpokenTime(total)
-                   : fmt::format("{}{}, for {} in total (longest outage {}){}",
-                                 clause,
-                                 windows.size() == 2 ? "twice"
-                                                     : SpokenCount(windows.size(), "time"),
-                                 SpokenTime(total),
-                                 SpokenTime(m_outages.Longest()),
-                                 resumed ? "" : ", the last time until the run ended");
+                   ? clause + "for " + least + SpokenTime(total)
+                   : fmt::format(
+                         "{}{}, for {} in total (longest outage {}){}",
+                         clause,
+                         windows.size() == 2 ? "twice" : SpokenCount(windows.size(), "time"),
+                         least + SpokenTime(total),
+                         SpokenTime(m_outages.Longest()),
+                         resumed || m_outages.lowerBound ? ""
+                                                         : ", the last time until the run ended");
     }
 
     std::string CutShort() const
     {
-        return LoadEndedEarly(m_run.facts) && m_outages.windows.empty()
+        return m_outages.lowerBound && m_outages.windows.empty()
                    ? "the run ended too early to show the outage"
                    : "";
     }
@@ -398,22 +396,42 @@ class HeadlineBuilder
         const auto counts = [this](const auto& request) {
             return request.outcome == "ok" && m_subject.Has(request.operation);
         };
-        const auto before = Latencies(
-            [&](const auto& request) { return counts(request) && request.end < time.start; });
-        const auto then = Latencies([&](const auto& request) {
+        const auto isBefore = [&](const auto& request) {
+            return counts(request) && request.end < time.start;
+        };
+        const auto isDuring = [&](const auto& request) {
             return counts(request) && request.end >= time.start && request.start < time.end;
+        };
+        const auto differ = [](const LatencyStatistics& one, const LatencyStatistics& other) {
+            constexpr std::uint64_t ENOUGH = 10; // fewer may just have gone to other members
+            return std::min(one.count, other.count) >= ENOUGH &&
+                   std::max(one.mean, other.mean) > 1.2 * std::min(one.mean, other.mean);
+        };
+        // The mean also changes when a fast or a slow API server stops sending. That is no effect.
+        std::set<std::string> sending;
+        for (const auto& request : m_requests)
+        {
+            if (isDuring(request))
+            {
+                sending.insert(request.client);
+            }
+        }
+        const bool affectsServer = std::ranges::any_of(sending, [&](const std::string& server) {
+            return differ(Latencies([&](const auto& each) {
+                              return each.client == server && isBefore(each);
+                          }),
+                          Latencies([&](const auto& each) {
+                              return each.client == server && isDuring(each);
+                          }));
         });
+        const auto before = Latencies(
+            [&](const auto& each) { return isBefore(each) && sending.contains(each.client); });
+        const auto then = Latencies(isDuring);
         const bool some = before.count > 0 && then.count > 0;
         const bool peaks = then.max > 3 * std::max(before.max, then.p50) &&
                            then.max > 1.5 * Milliseconds(m_worst ? m_worst->outage.time.Length()
                                                                  : m_outages.Longest());
-        // A lower mean is no improvement if the slowest API server has stopped sending.
-        const bool losesPower = std::ranges::any_of(
-            m_faults, [](const auto& fault) { return TurnsNodesOff(fault.record.type); });
-        constexpr std::uint64_t ENOUGH = 10; // fewer may just have gone to other members
-        const bool shifts =
-            m_outages.windows.empty() && std::min(before.count, then.count) >= ENOUGH &&
-            (then.mean > 1.2 * before.mean || (before.mean > 1.2 * then.mean && !losesPower));
+        const bool shifts = m_outages.windows.empty() && affectsServer && differ(before, then);
         return !some    ? ""
                : peaks  ? m_subject.Noun() + " latency peaked at " + SpokenMs(then.max)
                : shifts ? fmt::format("mean {} latency {} from {} to {}",

@@ -332,7 +332,8 @@ OutagesText(const std::string& what, const Unavailability& unavailability)
     {
         return "";
     }
-    auto text = what + ": " + Seconds(unavailability.Total()) +
+    auto text = what + (unavailability.lowerBound ? ": at least " : ": ") +
+                Seconds(unavailability.Total()) +
                 (windows.size() > 1 ? " in " + SpokenCount(windows.size(), "outage") : "");
     for (std::size_t i = 0; i < std::min(MOST_LISTED, windows.size()); ++i)
     {

@@ -370,7 +370,7 @@ SweepHeadline(const study::ReportedSweep& sweep)
     if (const auto stuck = sweep.warnings.find("no-recovery"); stuck != sweep.warnings.end())
     {
         sentences.push_back(fmt::format(
-            "The cluster had not recovered at the end of {} of {}, "
+            "The cluster or an API server had not recovered at the end of {} of {}, "
             "so their outages, and possibly their failover times, are only lower bounds.",
             stuck->second,
             SpokenCount(TallyOfSweep(sweep).runs, "run")));
@@ -415,7 +415,7 @@ WarningsOfRuns(const study::ReportedSweep& sweep, const std::vector<std::string>
     const auto applies = [&measures](const std::string& code) {
         return code == "failed-requests" ? measures("/latency_ms/")
                : code == "sparse-requests"
-                   ? measures("/unavailable/") || measures("/longest_outage/")
+                   ? measures("/unavailable/") || measures("/longest_outage")
                    : true;
     };
     const auto ofAll = " of " + SpokenCount(TallyOfSweep(sweep).runs, "run");

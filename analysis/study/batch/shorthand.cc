@@ -133,13 +133,33 @@ FaultJson(const std::string& text)
     return fault;
 }
 
+/// The scenario before the shorthand is applied. Settings that need a rate may rely on --rate.
+Scenario
+ReadBeforeShorthand(const ScenarioReader& read, SettingList settings, const Shorthand& shorthand)
+{
+    try
+    {
+        return read(settings);
+    }
+    catch (const InputError& error)
+    {
+        if (shorthand.rate.empty() ||
+            !Contains({"/workload/arrivals", "/workload/burst"}, error.Pointer()))
+        {
+            throw;
+        }
+    }
+    settings.insert(settings.end(), {"workload.concurrency=1", "workload.rate=1/s"});
+    return read(settings);
+}
+
 class ShorthandExpander
 {
   public:
-    ShorthandExpander(const ScenarioReader& read, SettingList settings)
+    ShorthandExpander(const ScenarioReader& read, SettingList settings, const Shorthand& shorthand)
         : m_read(read),
           m_settings(std::move(settings)),
-          m_scenario(read(m_settings))
+          m_scenario(ReadBeforeShorthand(read, m_settings, shorthand))
     {
     }
 
@@ -372,7 +392,7 @@ WithShorthand(const ScenarioReader& read, SettingList settings, const Shorthand&
 {
     return shorthand == Shorthand()
                ? settings
-               : ShorthandExpander(read, std::move(settings)).Expand(shorthand);
+               : ShorthandExpander(read, std::move(settings), shorthand).Expand(shorthand);
 }
 
 std::string
@@ -393,7 +413,7 @@ VariantsOf(const ScenarioReader& read,
     {
         variants = Multiplied(variants, each);
     }
-    const auto base = vary.empty() ? Scenario() : read(settings);
+    const auto base = vary.empty() ? Scenario() : ReadBeforeShorthand(read, settings, shorthand);
     std::map<std::string, std::string> seen; // the variants, by their effective scenarios
     for (auto& variant : variants)
     {
@@ -403,7 +423,7 @@ VariantsOf(const ScenarioReader& read,
             Scenario varied;
             try
             {
-                varied = read(variant.settings);
+                varied = ReadBeforeShorthand(read, variant.settings, shorthand);
             }
             catch (const InputError& error)
             {

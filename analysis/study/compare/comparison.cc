@@ -62,51 +62,96 @@ AddDifferences(const std::string& path,
     }
 }
 
-/// Whether the run shows that the whole cluster does not recover.
-bool
-StaysDown(const Summary& run)
+Unavailability
+OutagesOfCluster(const Summary& run, const Subject& subject)
 {
     const auto& outcomes = run.facts.outcomes;
-    return outcomes && !LoadEndedEarly(run.facts) &&
-           (ClusterStaysDown(*outcomes) ||
-            (outcomes->failover && outcomes->failover->end >= run.facts.simulatedTime));
+    return !outcomes                         ? Unavailability{}
+           : subject.kind == Subject::WRITES ? outcomes->writes
+                                             : outcomes->all;
 }
 
-/// The outage of the worst API server counts where it exceeds that of the cluster. It comes first,
-/// unless a cluster stays down.
+/// The start of the criterion's outage in this run, if it never ends.
+std::optional<Duration>
+StartOfLastingOutage(const Criterion& criterion, const Summary& run)
+{
+    const auto cluster = OutagesOfCluster(run, criterion.subject);
+    auto start = cluster.StaysDown() ? std::optional(cluster.windows.back().start) : std::nullopt;
+    if (criterion.ofOneServer && run.facts.outcomes)
+    {
+        for (const auto& [name, server] : run.facts.outcomes->apiServers)
+        {
+            if (const auto& own = server.longestOutage; own && own->StaysDown())
+            {
+                start = std::min(start.value_or(Duration::max()), own->time.start);
+            }
+        }
+    }
+    return start;
+}
+
+bool
+SomeClusterStaysDown(const std::vector<Summary>& runs, const Subject& subject)
+{
+    return std::ranges::any_of(runs, [&subject](const Summary& run) {
+        return OutagesOfCluster(run, subject).StaysDown();
+    });
+}
+
+/// Of the cluster, or of the API server with the largest one.
+Duration
+TotalOutage(const Summary& run, const Subject& subject, bool ofOneServer)
+{
+    auto total = OutagesOfCluster(run, subject).Total();
+    if (const auto& outcomes = run.facts.outcomes;
+        ofOneServer && outcomes && outcomes->apiServers.size() > 1)
+    {
+        for (const auto& [name, server] : outcomes->apiServers)
+        {
+            total = std::max(total, server.totalOutage);
+        }
+    }
+    return total;
+}
+
+Criterion
+OutageCriterion(const Subject& subject, bool ofOneServer)
+{
+    const auto total = [=](const Summary& run) {
+        return Milliseconds(TotalOutage(run, subject, ofOneServer));
+    };
+    return {Criterion::Kind::OUTAGE, subject.Noun(), total, subject, ofOneServer};
+}
+
+/// Outages and failures. The outage of the worst API server counts where it exceeds that of the
+/// cluster. It comes first, unless a cluster stays down.
 void
 AddOutageCriteria(std::vector<Criterion>& criteria,
                   const std::vector<Summary>& runs,
                   const Subject& subject)
 {
-    const auto ofCluster = [writes = subject.kind == Subject::WRITES](const Summary& run) {
-        const auto& outcomes = run.facts.outcomes;
-        return outcomes ? (writes ? outcomes->writes : outcomes->all).Total() : Duration{0};
-    };
-    const auto ofWorst = [ofCluster](const Summary& run) {
-        auto longest = ofCluster(run);
-        const auto& outcomes = run.facts.outcomes;
-        const auto servers = outcomes ? outcomes->apiServers : decltype(outcomes->apiServers)();
-        for (const auto& [name, server] : servers)
-        {
-            longest = std::max(longest, server.longestOutage.value_or(Outage{}).time.Length());
-        }
-        return servers.size() > 1 ? longest : ofCluster(run);
-    };
-    const auto criterion = [&subject](const auto& outage, bool ofOneServer) {
-        return Criterion{Criterion::Kind::OUTAGE,
-                         subject.Noun(),
-                         [outage](const Summary& run) { return Milliseconds(outage(run)); },
-                         subject,
-                         ofOneServer};
-    };
-    criteria.push_back(criterion(ofCluster, false));
+    const bool staysDown = SomeClusterStaysDown(runs, subject);
+    const auto ofServer = OutageCriterion(subject, true);
+    criteria.push_back(OutageCriterion(subject, false));
     if (std::ranges::any_of(runs, [&](const Summary& run) {
-            return ExceedsClusterOutage(ofWorst(run), ofCluster(run));
+            return ExceedsClusterOutage(TotalOutage(run, subject, true),
+                                        TotalOutage(run, subject, false)) ||
+                   (!OutagesOfCluster(run, subject).StaysDown() &&
+                    StartOfLastingOutage(ofServer, run));
         }))
     {
-        criteria.insert(criteria.end() - (std::ranges::any_of(runs, StaysDown) ? 0 : 1),
-                        criterion(ofWorst, true));
+        criteria.insert(criteria.end() - (staysDown ? 0 : 1), ofServer);
+    }
+    // The share of failures misleads if it depends on the run's length, or if no API server sent any.
+    if (!staysDown && std::ranges::none_of(runs, [](const Summary& run) {
+            return run.facts.outcomes && !run.facts.outcomes->WithoutApiServer().empty();
+        }))
+    {
+        const auto failed = [](const Summary& run) {
+            return 100 * static_cast<double>(run.failed) /
+                   std::max(1.0, static_cast<double>(run.ok + run.failed));
+        };
+        criteria.push_back({Criterion::Kind::FAILED, "request", failed, {Subject::REQUESTS}});
     }
 }
 
@@ -120,6 +165,11 @@ AddKubernetesCriteria(std::vector<Criterion>& criteria, const std::vector<Summar
                                 return of(run.kubernetes.value().availability.value());
                             }});
     };
+    const bool staysDown = SomeClusterStaysDown(runs, {Subject::WRITES});
+    if (staysDown)
+    {
+        criteria.push_back(OutageCriterion({Subject::WRITES}, false));
+    }
     add(Kind::KUBERNETES_TIME,
         "the control plane's total disruption",
         [](const Availability& seen) { return Milliseconds(TotalLength(seen.disruptions)); });
@@ -131,6 +181,10 @@ AddKubernetesCriteria(std::vector<Criterion>& criteria, const std::vector<Summar
         [](const Availability& seen) {
             return Milliseconds(TotalLength(seen.api.value().degraded));
         });
+    if (staysDown) // Without etcd, no node becomes NotReady and no pod is evicted.
+    {
+        return;
+    }
     add(Kind::KUBERNETES_COUNT, "the number of evicted pods", [](const Availability& seen) {
         return static_cast<double>(seen.history.evictions.size());
     });
@@ -164,10 +218,6 @@ CriteriaOf(const std::vector<Side>& sides)
         return run.kubernetes->wall ? std::optional(Milliseconds(*run.kubernetes->wall))
                                     : std::nullopt;
     };
-    const auto failed = [](const Summary& run) {
-        return 100 * static_cast<double>(run.failed) /
-               std::max(1.0, static_cast<double>(run.ok + run.failed));
-    };
     std::vector<Criterion> criteria = {{Criterion::Kind::LOST, "write", lost}};
     if (std::all_of(all.begin(), all.end(), [](const auto& run) {
             return run.kubernetes && !run.kubernetes->releases.empty();
@@ -187,7 +237,6 @@ CriteriaOf(const std::vector<Side>& sides)
     else
     {
         AddOutageCriteria(criteria, all, subject);
-        criteria.push_back({Criterion::Kind::FAILED, "request", failed, {Subject::REQUESTS}});
     }
     criteria.push_back({Criterion::Kind::LATENCY,
                         subject.Noun(),
@@ -202,6 +251,11 @@ CriteriaOf(const std::vector<Side>& sides)
 bool
 DifferBy(const Criterion& criterion, const Side& one, const Side& other)
 {
+    if (const auto since = DownSince(criterion, one), until = DownSince(criterion, other);
+        since && until)
+    {
+        return std::chrono::abs(*since - *until) > std::max(*since, *until) / 5;
+    }
     const auto a = MeanOf(one.seeds, criterion.figure);
     const auto b = MeanOf(other.seeds, criterion.figure);
     if (!a || !b)
@@ -222,7 +276,8 @@ BestAndWorst(const std::vector<Side>& sides, const Criterion& criterion)
     for (const auto& side : sides)
     {
         const auto mean = MeanOf(side.seeds, criterion.figure);
-        ranks.emplace_back(NeverRecovers(criterion, side), mean ? mean->mean : HUGE_VAL);
+        const auto since = DownSince(criterion, side);
+        ranks.emplace_back(since, since ? -Milliseconds(*since) : mean ? mean->mean : HUGE_VAL);
     }
     const auto [best, worst] = std::minmax_element(ranks.begin(), ranks.end());
     return {best - ranks.begin(), worst - ranks.begin()};
@@ -258,19 +313,42 @@ OnlyAddsProxy(const std::vector<Side>& sides, std::size_t side, std::size_t othe
            !sides[other].scenario->proxy;
 }
 
-bool
-NeverRecovers(const Criterion& criterion, const Side& side)
+std::optional<Duration>
+DownSince(const Criterion& criterion, const Side& side)
 {
-    const auto serverStaysDown = [](const Summary& run) {
-        return !LoadEndedEarly(run.facts) &&
-               std::ranges::any_of(run.facts.outcomes.value().apiServers, [](const auto& server) {
-                   return !server.second.longestOutage.value_or(Outage{}).recovered;
-               });
-    };
-    return criterion.kind == Criterion::Kind::OUTAGE &&
-           std::ranges::all_of(side.seeds, [&](const Summary& run) {
-               return criterion.figure(run) > 0.0 &&
-                      (StaysDown(run) || (criterion.ofOneServer && serverStaysDown(run)));
+    Duration sum{0};
+    for (const auto& run : side.seeds)
+    {
+        const auto start = criterion.kind == Criterion::Kind::OUTAGE
+                               ? StartOfLastingOutage(criterion, run)
+                               : std::nullopt;
+        if (!start)
+        {
+            return std::nullopt;
+        }
+        const auto& faults = run.facts.faults;
+        sum += std::max(*start - (faults.empty() ? Duration{0} : faults.front().record.start),
+                        Duration{0});
+    }
+    return std::chrono::floor<std::chrono::seconds>(sum / std::ssize(side.seeds));
+}
+
+bool
+IsLowerBound(const Criterion& criterion, const Side& side)
+{
+    if (criterion.kind == Criterion::Kind::KUBERNETES_TIME)
+    {
+        return std::ranges::any_of(side.seeds, [](const Summary& run) {
+            const auto& seen = run.kubernetes.value().availability.value();
+            return !seen.disruptions.empty() && seen.disruptions.back().end >= seen.end;
+        });
+    }
+    return criterion.kind == Criterion::Kind::OUTAGE && !DownSince(criterion, side) &&
+           std::ranges::any_of(side.seeds, [&criterion](const Summary& run) {
+               return OutagesOfCluster(run, criterion.subject).lowerBound ||
+                      StartOfLastingOutage(criterion, run) ||
+                      (criterion.ofOneServer && run.facts.outcomes &&
+                       HasLowerBound(run.facts.outcomes->apiServers));
            });
 }
 
@@ -287,12 +365,16 @@ RankSides(const std::vector<Side>& sides)
     });
     for (std::size_t i = 0; i < criteria.size() && !ranking.decisive; ++i)
     {
-        const auto [best, worst] = BestAndWorst(sides, criteria[i]);
-        // The failures and latencies of a cluster that stays down depend on how long its run went on.
-        const bool staysDown =
-            NeverRecovers(criteria[i], sides[worst]) &&
-            !(criteria[i].ofOneServer && NeverRecovers(criteria[i], sides[best]));
-        if (sides.size() == 1 || staysDown || DifferBy(criteria[i], sides[best], sides[worst]))
+        const auto& criterion = criteria[i];
+        const auto [best, worst] = BestAndWorst(sides, criterion);
+        // Next to an outage of unknown length, latencies depend on when the run happened to end.
+        const bool isOpenEnded = DownSince(criterion, sides[best])
+                                     ? !criterion.ofOneServer
+                                     : DownSince(criterion, sides[worst]) ||
+                                           std::ranges::any_of(sides, [&](const Side& side) {
+                                               return IsLowerBound(criterion, side);
+                                           });
+        if (sides.size() == 1 || isOpenEnded || DifferBy(criterion, sides[best], sides[worst]))
         {
             ranking.decisive = i;
         }

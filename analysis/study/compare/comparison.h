@@ -47,7 +47,7 @@ struct Criterion
     {
         LOST,            //!< answered writes that are missing
         RELEASES,        //!< ms until the last release was done
-        OUTAGE,          //!< ms in which all API servers stood still, or the longest outage of one
+        OUTAGE,          //!< total ms in which all API servers, or the worst one, stood still
         FAILED,          //!< per cent of the requests
         LATENCY,         //!< the mean in ms, with requests that waited in vain
         KUBERNETES_TIME, //!< ms. The noun names the whole metric: "the API's total outage"
@@ -67,9 +67,12 @@ struct Criterion
     }
 };
 
-/// Whether the criterion is an outage that lasted until the end, with every seed. Its length then only
-/// shows how long the run went on, and it is worse than any outage that ended.
-bool NeverRecovers(const Criterion& criterion, const Side& side);
+/// If the criterion is an outage that never ends, with every seed: its mean start, in whole seconds after
+/// the first fault. Its length only shows how long the run went on. It is worse than any that ends.
+std::optional<Duration> DownSince(const Criterion& criterion, const Side& side);
+
+/// Whether the criterion is an outage that could have lasted longer, with some seed.
+bool IsLowerBound(const Criterion& criterion, const Side& side);
 
 struct Ranking
 {

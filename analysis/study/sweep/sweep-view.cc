@@ -114,7 +114,10 @@ LeadingView(const ReportedSweep& sweep)
     for (std::size_t metric = 0; metric < sweep.metrics.size(); ++metric)
     {
         auto view = ViewOfMetric(sweep, metric);
-        if (view.least != view.most)
+        // As in a comparison, one API server's outage only leads if it differs by a fifth.
+        if (view.least != view.most &&
+            (sweep.paths.empty() || sweep.paths[metric] != "/outcomes/longest_outage_ms" ||
+             view.At(view.least).mean < 0.8 * view.At(view.most).mean))
         {
             return view;
         }
@@ -256,6 +259,7 @@ MetricWords::MetricWords(const SweepView& view)
         {"/throughput_per_s", {"Throughput is", "requests/s"}},
         {"/requests/failed", {"The number of failed requests is", ""}},
         {"/outcomes/failover_ms", {"Failover time is", "ms"}},
+        {"/outcomes/longest_outage_ms", {"The longest outage of any API server is", "ms"}},
         {"/outcomes/unavailable/writes/longest_ms", {"The longest write outage is", "ms"}},
         {"/outcomes/unavailable/all/longest_ms", {"The longest outage is", "ms"}}};
     const auto path = view.sweep.paths.empty() ? "" : view.sweep.paths[view.metric];

@@ -3,7 +3,6 @@
 
 #include "analysis/output/checksum.h"
 #include "analysis/output/text.h"
-#include "analysis/results/measured-requests.h"
 #include "analysis/results/summary.h"
 #include "analysis/study/batch/progress.h"
 #include "analysis/study/sweep/input-files.h"
@@ -33,21 +32,18 @@ NeedsSamples(const SweepPlan& plan)
            });
 }
 
-/// Whether the run ended without a leader, or before writes succeeded again.
+/// Whether the run ended without a leader, or before the cluster or an API server recovered.
 bool
 EndsInOutage(const RunResult& result)
 {
     const auto& outcomes = result.facts.outcomes;
-    if (!outcomes)
-    {
-        return false;
-    }
-    const auto& outages = outcomes->writes.windows;
-    const auto endsIt = [&outages](const RequestRecord& request) {
-        return IsWrite(request) && Succeeded(&request) && request.end >= outages.back().end;
+    const auto waits = [](const auto& server) {
+        return !server.second.longestOutage.value_or(Outage{}).recovered;
     };
-    return (outcomes->failover && outcomes->failover->end >= result.facts.simulatedTime) ||
-           (!outages.empty() && std::ranges::none_of(result.requests, endsIt));
+    return outcomes &&
+           (!outcomes->writes.recovered ||
+            (!result.kubernetes && std::ranges::any_of(outcomes->apiServers, waits)) ||
+            (outcomes->failover && outcomes->failover->end >= result.facts.simulatedTime));
 }
 
 /// Each run reads its files again, so an edit would otherwise reach only the later runs.

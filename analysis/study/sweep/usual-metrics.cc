@@ -69,6 +69,10 @@ UsualMetrics(const Scenario& scenario)
             request.operation = operation;
             return IsWrite(request);
         });
+        if (scenario.ClientNodes().size() > 1)
+        {
+            metrics["longest_outage_ms"] = "/outcomes/longest_outage_ms";
+        }
         metrics["outage_ms"] =
             writes ? "/outcomes/unavailable/writes/total_ms" : "/outcomes/unavailable/all/total_ms";
         metrics["failed"] = "/requests/failed";

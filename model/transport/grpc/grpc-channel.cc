@@ -145,20 +145,6 @@ GrpcChannel::Start()
     }
 }
 
-void
-GrpcChannel::ResetBackoff()
-{
-    for (std::size_t i = 0; !m_impl->closed && i < m_impl->endpoints.size(); ++i)
-    {
-        if (m_impl->states[i] != SubConnState::READY)
-        {
-            m_impl->subConns[i].backoff = Duration{0};
-            m_impl->Failed(i);
-            m_impl->subConns[i].failures = 0;
-        }
-    }
-}
-
 bool
 GrpcChannel::AllReady() const
 {

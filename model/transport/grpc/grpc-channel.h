@@ -118,10 +118,6 @@ class GrpcChannel
     /// Unary calls that wait for an answer.
     std::size_t InFlight() const;
 
-    /// Forget earlier failures, and retry every endpoint that is not ready (grpc-go's
-    /// ResetConnectBackoff).
-    void ResetBackoff();
-
     /// End all connections. Unanswered calls and streams end with CANCELLED before this returns.
     void Shutdown();
     /// Reset all connections and forget the calls, as when the process dies.

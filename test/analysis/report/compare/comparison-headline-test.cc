@@ -98,18 +98,19 @@ TEST(ComparisonHeadline, DoesNotPreferAClusterThatLostAllPower)
     // No request fails, because no API server sends any.
     auto dead = SideTaking("dead", {5});
     auto& facts = dead.seeds[0].facts;
-    facts.simulatedTime = 30s;
-    facts.outcomes->writes.windows = {{10s, 30s}};
-    facts.outcomes->failover = Window{10s, 30s};
-    EXPECT_EQ(SentenceOfSides({SideTaking("a", {10}), dead}),
-              "With dead, writes are unavailable for the rest of the run (20 s in total).");
+    facts.outcomes->writes = {.windows = {{10s, 30s}}, .recovered = false};
+    facts.outcomes->apiServers["api"].down = {{10s, 30s}};
+    const auto* sentence =
+        "With dead, writes are unavailable for the rest of the run, with no API server running.";
+    EXPECT_EQ(SentenceOfSides({SideTaking("a", {10}), dead}), sentence);
     // A longer outage that ends, and in which requests fail, is not worse.
     auto failing = SideTaking("a", {10});
     failing.seeds[0].facts.outcomes->writes.windows = {{1s, 29s}};
     failing.seeds[0].failed = 50;
     EXPECT_EQ(report::AnswerComparison({failing, dead}).best, 0U);
-    EXPECT_EQ(SentenceOfSides({failing, dead}),
-              "With dead, writes are unavailable for the rest of the run (20 s in total).");
+    EXPECT_EQ(SentenceOfSides({failing, dead}), sentence);
+    EXPECT_EQ(report::AnswerComparison({failing, dead}).headline.why,
+              "With a, writes are unavailable for 28 s.");
 }
 
 TEST(ComparisonHeadline, NamesALostQuorumBeforeAnApiServerThatIsDown)
@@ -118,23 +119,76 @@ TEST(ComparisonHeadline, NamesALostQuorumBeforeAnApiServerThatIsDown)
     for (auto& side : sides)
     {
         auto& facts = side.seeds[0].facts;
-        facts.simulatedTime = 30s;
-        facts.outcomes->apiServers["fra"].longestOutage = Outage{{5s, 30s}};
+        facts.outcomes->apiServers["fra"] = {.longestOutage = Outage{{5s, 30s}},
+                                             .totalOutage = 25s};
         facts.outcomes->apiServers["lon"] = {};
     }
     const auto loseQuorum = [](Side& side) {
-        side.seeds[0].facts.outcomes->writes.windows = {{20s, 30s}};
-        side.seeds[0].facts.outcomes->failover = Window{20s, 30s};
+        side.seeds[0].facts.outcomes->writes = {.windows = {{20s, 30s}}, .recovered = false};
     };
-    const std::string outage = "writes are unavailable for the rest of the run (10 s in total).";
+    const std::string outage = "writes are unavailable for the rest of the run.";
     loseQuorum(sides[1]);
     EXPECT_EQ(SentenceOfSides(sides), "With member.disk hdd, " + outage);
     // Also if the other side's API server is down for longer.
-    sides[1].seeds[0].facts.outcomes->apiServers["fra"].longestOutage = Outage{{20s, 30s}};
+    sides[1].seeds[0].facts.outcomes->apiServers["fra"] = {.longestOutage = Outage{{20s, 30s}},
+                                                           .totalOutage = 10s};
     EXPECT_EQ(SentenceOfSides(sides), "With member.disk hdd, " + outage);
     EXPECT_EQ(report::AnswerComparison(sides).best, 0U);
     loseQuorum(sides[0]);
     EXPECT_EQ(SentenceOfSides(sides), "In both cases, " + outage);
+}
+
+TEST(ComparisonHeadline, RanksOutagesThatDoNotEndByTheirStart)
+{
+    std::vector sides = {SideTaking("a", {10}), SideTaking("b", {20})};
+    sides[0].seeds[0].facts.outcomes->writes = {.windows = {{10s, 20s}}, .recovered = false};
+    sides[1].seeds[0].facts.outcomes->writes = {.windows = {{15s, 60s}}, .recovered = false};
+    for (auto& side : sides)
+    {
+        side.seeds[0].facts.faults = {{{"crash", "e1", 10s, {}}, {}, {}}};
+    }
+    const auto answer = report::AnswerComparison(sides);
+    EXPECT_EQ(answer.best, 1U);
+    EXPECT_EQ(answer.headline.Text(),
+              "With a, writes are unavailable for the rest of the run.\nWith b, writes are "
+              "unavailable for the rest of the run (from 5 s after the first fault).\n");
+}
+
+TEST(ComparisonHeadline, SaysThatAnApiServerWasDown)
+{
+    std::vector sides = {SideTaking("a", {10}), SideTaking("b", {20})};
+    sides[0].seeds[0].facts.outcomes->apiServers = {{"fra", {.down = {{1s, 9s}}}}, {"lon", {}}};
+    EXPECT_NE(report::AnswerComparison(sides).headline.why.find("With a, an API server is down"),
+              std::string::npos);
+}
+
+TEST(ComparisonHeadline, RanksAnApiServerThatStaysDownBelowOneThatRecovers)
+{
+    std::vector sides = {SideTaking("a", {10}), SideTaking("b", {20})};
+    sides[0].seeds[0].facts.outcomes->apiServers = {{"fra", {0, 0, Outage{{5s, 25s}}, 20s}},
+                                                    {"lon", {}}};
+    sides[1].seeds[0].facts.outcomes->apiServers = {{"fra", {0, 0, Outage{{20s, 30s}, false}, 10s}},
+                                                    {"lon", {}}};
+    EXPECT_EQ(report::AnswerComparison(sides).best, 0U);
+    EXPECT_EQ(SentenceOfSides(sides),
+              "With b, the worst-affected API server is unavailable for the rest of the run.");
+}
+
+TEST(ComparisonHeadline, DoesNotRankByALowerBound)
+{
+    // Latencies differ, and the outages hardly do.
+    std::vector sides = {SideTaking("a", {10}), SideTaking("b", {20})};
+    sides[0].seeds[0].facts.outcomes->writes = {
+        .windows = {{1s, 3s}}, .recovered = false, .lowerBound = true};
+    sides[1].seeds[0].facts.outcomes->writes.windows = {{1s, 3100ms}};
+    EXPECT_EQ(
+        report::AnswerComparison(sides).headline.Text(),
+        "With b, writes are unavailable for 2.1 s.\nWith a, writes are unavailable for at least 2 "
+        "s. The load ended during an outage, so it takes a longer load to rank them.\n");
+    // A bound that is worse already decides.
+    sides[0].seeds[0].facts.outcomes->writes.windows = {{1s, 9s}};
+    EXPECT_EQ(report::AnswerComparison(sides).headline.why,
+              "With a, writes are unavailable for at least 8 s.");
 }
 
 TEST(ComparisonHeadline, HasTheIntervalOfThePairs)

@@ -30,6 +30,7 @@ export const metricOf = (column: string, path: string): Metric => {
   }
   const known: Record<string, Metric> = {
     install_s: { name: "Install time", unit: "s", wins: "is faster" },
+    longest_outage_ms: { name: "Longest outage of an API server", unit: "ms", wins: "has the shorter outage" },
     outage_ms: { name: "Total outage", unit: "ms", wins: "has the shorter outage" },
     failover_ms: { name: "Failover time", unit: "ms", wins: "fails over faster" },
     failed: { name: "Failed requests", unit: "", wins: "has fewer failures" },
