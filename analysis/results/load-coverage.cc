@@ -132,7 +132,7 @@ CoverageOf(const Scenario& scenario,
     const auto& down = facts.outcomes->apiServers.at(requests.front()->client).down;
     auto times = LeaderlessWindows(facts.outcomes->reigns, run);
     const bool staysDown =
-        lastChange && ((!down.empty() && down.back().end >= run.end) ||
+        lastChange && ((!down.empty() && down.back().end > *lastChange) ||
                        (!times.empty() && times.back().end >= run.end &&
                         run.end - std::max(times.back().start, *lastChange) >=
                             TIMEOUTS_TO_SETTLE * scenario.member.electionTimeout));

@@ -218,6 +218,8 @@ def check_headline(scenario, result):
         r"completed # of # \w+ per second": [[throughput], [summary.get("offered_per_s", 0)]],
         r"# % busy": [[100 * summary.get("bottleneck", {}).get("utilization", 0)]],
         r"# (?:faults were injected|times)": [range(len(summary.get("faults", [])) + 1)],
+        r"a request only every #": [[1000 * len(outages) / summary.get("offered_per_s", 1)]],
+        r"group of # nodes": [range(2, len(scenario["links"]) + 2)],
         r"had # leader change": [[sum(e["time_ms"] > result.rows[0].start for e in outcomes["elections"])]],
     } | {rf"# through {name}\b": [mean([r.latency for r in measured(rows, ok=True, write=True, member=name)])]
          for name in names}
@@ -246,7 +248,7 @@ def check_headline(scenario, result):
             yield f"no request succeeded after the fault at {latest} ms: {text}"
     unrecovered = [s for s in outcomes["api_servers"].values() if not s.get("longest_outage", {}).get("recovered", 1)]
     led = all(end < 1000 * summary["simulated_time_s"] - EPSILON for _, end in leaderless(result))
-    if re.search(r"(unavailable|no \w+) for the rest of the run", text) and not unrecovered and led:
+    if re.search(r"(unavailable|no \w+) for the rest of the run", text) and not unrecovered and led and not without:
         yield f"the cluster ended with a leader, and every API server recovered from its longest outage: {text}"
 
 

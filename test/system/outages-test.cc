@@ -233,6 +233,13 @@ TEST(Outages, IncludeTheTimeInWhichTheOnlyApiServerWasDown)
     EXPECT_TRUE(restarted.recovered && !restarted.lowerBound);
     EXPECT_NEAR(ToSeconds(restarted.Total()), 3, 0.3);
     EXPECT_TRUE(writes(R"("type":"power-off","target":"api","for":"20s")").lowerBound);
+    // This run ends at the moment at which the power returns.
+    EXPECT_TRUE(
+        RunCase(
+            "three-sites.json",
+            {"workload.duration=2s",
+             R"(faults=[{"at":"1s","type":"pause","target":"e3"}, {"at":"1.5s","type":"site-loss","target":"ams","for":"3s"}])"})
+            .facts.outcomes->writes.lowerBound);
 }
 
 TEST(Outages, AreALowerBoundIfALongerLoadWouldEndThem)
