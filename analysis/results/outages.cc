@@ -228,10 +228,16 @@ class OutageFinder
             {
                 continue;
             }
+            auto& server = m_outcomes.apiServers.at(name);
             auto outages = m_clients.size() == 1 ? cluster : Find(onlyWrites, name);
+            // With a leader, an API server that merely sent nothing in a gap would have been served.
+            std::erase_if(cluster.windows, [&](const Window& gap) {
+                return LeaderlessTime(m_outcomes.reigns, gap) == Duration{0} &&
+                       Intersection({gap}, outages.windows).empty() &&
+                       Intersection({gap}, server.down).empty();
+            });
             const auto coverage = CoverageOf(m_scenario, m_facts, own, counted, outages);
             ClipOutages(outages, counted, coverage);
-            auto& server = m_outcomes.apiServers.at(name);
             KeepWorstOutage(server.longestOutage, outages, counted, m_facts);
             server.totalOutage = std::max(server.totalOutage, outages.Total());
             common = {Intersection(common.times, coverage.times),

@@ -70,6 +70,9 @@ constexpr auto WARNING_KINDS = std::to_array<WarningKind>({
     {"sparse-requests",
      "writes were too far apart to measure an outage as short as the failover; the time without a "
      "leader does not depend on the rate"},
+    {"few-connections",
+     "a proxy balanced fewer connections than there are members, so the effect of a fault depends "
+     "on which members they reached"},
     {"never-completed", "some requests would have waited for ever"},
     {"release-failed", "a Helm release failed, so the run has no install time"},
     {"ended-too-early",
@@ -395,31 +398,68 @@ FinishedBeforeAFault(const RunResult& result)
     return servers;
 }
 
+std::optional<Warning>
+FaultNotReachedWarning(const Scenario& scenario, const RunResult& result)
+{
+    const auto& facts = result.facts;
+    const std::string raise = scenario.kubernetes ? "; raise kubernetes.duration"
+                                                  : "; raise workload.duration or workload.count";
+    const auto begun = static_cast<std::size_t>(std::ranges::count_if(
+        facts.faults, [](const LoggedFault& fault) { return fault.index.has_value(); }));
+    if (begun < scenario.faults.size())
+    {
+        return Warning{"fault-not-reached",
+                       "the run ended before " +
+                           SpokenCount(scenario.faults.size() - begun, "fault") +
+                           " of the scenario started" + raise};
+    }
+    if (const auto& random = scenario.randomFaults; random && !result.requests.empty())
+    {
+        const auto zero = random->since == "load" ? ArrivalWindow(result.requests).start
+                                                  : result.requests.front().start;
+        if (facts.simulatedTime - zero < random->until - random->every)
+        {
+            return Warning{"fault-not-reached",
+                           "the run ended before random_faults.until, after " +
+                               SpokenCount(facts.faults.size() - begun, "random fault") + raise};
+        }
+    }
+    const auto servers = scenario.kubernetes || scenario.HasOwnNetwork()
+                             ? std::vector<std::string>()
+                             : FinishedBeforeAFault(result);
+    return servers.empty() ? std::nullopt
+                           : std::optional(Warning{
+                                 "fault-not-reached",
+                                 "the load of " + SpokenList(servers) +
+                                     " ended before the last fault started, so the results omit "
+                                     "its effect there; use a longer workload.duration"});
+}
+
+/// A TCP proxy balances connections, not requests.
+std::optional<Warning>
+FewConnectionsWarning(const Scenario& scenario, const RunFacts& facts)
+{
+    const auto connections = scenario.workload.connections;
+    if (facts.faults.empty() || scenario.kubernetes || !scenario.proxy ||
+        scenario.proxy->targetPolicy.name != "round-robin" ||
+        connections >= scenario.topology.members.size())
+    {
+        return std::nullopt;
+    }
+    return Warning{"few-connections",
+                   "each API server has only " + SpokenCount(connections, "connection") +
+                       " through the proxy, so the effect of a fault depends on which member it "
+                       "reached; a real one has about 70, so raise workload.connections"};
+}
+
 void
 AddOutcomeWarnings(const Scenario& scenario,
                    const RunResult& result,
                    std::vector<Warning>& warnings)
 {
-    const auto begun = static_cast<std::size_t>(std::ranges::count_if(
-        result.facts.faults, [](const LoggedFault& fault) { return fault.index.has_value(); }));
-    if (begun < scenario.faults.size())
+    if (const auto warning = FaultNotReachedWarning(scenario, result))
     {
-        warnings.push_back({"fault-not-reached",
-                            "the run ended before " +
-                                SpokenCount(scenario.faults.size() - begun, "fault") +
-                                " of the scenario started; raise " +
-                                (scenario.kubernetes ? "kubernetes.duration"
-                                                     : "workload.duration or workload.count")});
-    }
-    else if (const auto servers = scenario.kubernetes || scenario.HasOwnNetwork()
-                                      ? std::vector<std::string>()
-                                      : FinishedBeforeAFault(result);
-             !servers.empty())
-    {
-        warnings.push_back({"fault-not-reached",
-                            "the load of " + SpokenList(servers) +
-                                " ended before the last fault started, so the results omit its "
-                                "effect there; use a longer workload.duration"});
+        warnings.push_back(*warning);
     }
     for (const auto& member :
          result.facts.faults.empty() ? LaggingMembers(result) : std::vector<std::string>())
@@ -534,7 +574,8 @@ AddSteadyState(const Scenario& scenario, const SteadyState& state, RunResult& re
     for (const auto& warning : {obstacle ? obstacle : PrecisionWarning(scenario, state.widest),
                                 DiskTailWarning(scenario, state),
                                 LossWarning(scenario, result),
-                                SparseRequestsWarning(scenario, result)})
+                                SparseRequestsWarning(scenario, result),
+                                FewConnectionsWarning(scenario, facts)})
     {
         if (warning)
         {

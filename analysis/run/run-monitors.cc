@@ -22,6 +22,8 @@ constexpr Duration SHOWN_WAIT = std::chrono::seconds(10);
 /// After the client's own timeouts, TCP may be silent for this long (Linux: TCP_RTO_MAX), and gRPC
 /// between two attempts to connect (its maximum backoff). Twice that is safe.
 constexpr Duration LONGEST_BACKOFF = std::chrono::seconds(240);
+/// Without a keepalive, only TCP closes a dead connection (Linux: tcp_retries2 = 15).
+constexpr Duration TCP_GIVES_UP = std::chrono::seconds(925);
 /// Without faults, only a slow link keeps a request so long. PlainWorld gives up a little later.
 constexpr Duration PATIENCE_WITHOUT_FAULTS = std::chrono::seconds(3500);
 
@@ -140,10 +142,12 @@ StallMonitor::Check()
 {
     const auto& scenario = m_world.GetScenario();
     const auto& client = scenario.client;
-    const auto patience =
-        m_world.GetFaultLog().empty()
-            ? PATIENCE_WITHOUT_FAULTS
-            : client.timeout + client.KeepaliveTime() + client.keepaliveTimeout + LONGEST_BACKOFF;
+    const auto closing = client.KeepaliveTime() > Duration{0}
+                             ? client.KeepaliveTime() + client.keepaliveTimeout
+                             : TCP_GIVES_UP;
+    const auto patience = m_world.GetFaultLog().empty()
+                              ? PATIENCE_WITHOUT_FAULTS
+                              : client.timeout + closing + LONGEST_BACKOFF;
     const auto lastFault =
         m_world.GetLoadBegin().value_or(m_world.GetBegin().value_or(Now())) + LastFault(scenario);
     const bool arriving = scenario.workload.rate > 0 &&

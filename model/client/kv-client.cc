@@ -87,13 +87,19 @@ KvClient::SetUpChannels()
 {
     m_connections.clear();
     m_connections.resize(m_workloadConfig.connections);
+    auto endpoints = m_setup.endpoints;
     for (auto& [channel, interceptor] : m_connections)
     {
         channel = std::make_unique<GrpcChannel>(*m_setup.network,
                                                 GetNode(),
-                                                m_setup.endpoints,
-                                                MakeBalancer(m_clientConfig, m_setup.endpoints),
+                                                endpoints,
+                                                MakeBalancer(m_clientConfig, endpoints),
                                                 OptionsOf(m_clientConfig));
+        // etcd's clients shuffle their endpoints, so they do not all turn to one member at a time.
+        if (m_clientConfig.balancer.name == "round-robin" && !endpoints.empty())
+        {
+            std::rotate(endpoints.begin(), endpoints.begin() + 1, endpoints.end());
+        }
         std::optional<RetryPolicy> retry;
         if (m_clientConfig.retry == "clientv3")
         {

@@ -304,6 +304,14 @@ TEST_F(Starter, AComparisonOfKubernetesClustersLeadsWithALostQuorum)
     ExpectPart(text, "total disruption is at least");
 }
 
+TEST_F(Starter, LoadsOfDifferentLengthsAreNamedAsACause)
+{
+    const std::string caveat = "The loads differ in length";
+    const std::string options = "--set transport=message --fault crash:lon@1s ";
+    ExpectPart(Output("compare", options + "--vary workload.count=50,200"), caveat);
+    EXPECT_EQ(Output("compare", options + "--vary leader=lon,nyc").find(caveat), std::string::npos);
+}
+
 TEST_F(Starter, LeadersThatDifferByChanceAreNamedAsACause)
 {
     const std::string caveat = "The runs elected different leaders";

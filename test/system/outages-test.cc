@@ -294,6 +294,58 @@ TEST(Outages, OfAnApiServerOmitTheTimeInWhichItWasDownAndSaySo)
               "The API server lon was restarted, and writes continued.");
 }
 
+TEST(Outages, OfOneApiServerAreNotTheClustersIfTheOthersWriteRarely)
+{
+    const auto run = RunCase("three-cities.json",
+                             {"workload.rate=10/s",
+                              "workload.duration=30s",
+                              "workload.linearizable_range=19",
+                              R"(faults=[{"at":"1s","type":"pause","target":"nyc","for":"25s"}])"});
+    EXPECT_GT(OutageAt(run, "nyc").time.Length(), 20s);
+    EXPECT_TRUE(run.facts.outcomes->writes.windows.empty());
+}
+
+TEST(Outages, AreNotCausedByConnectionsThatAllTurnToALostFollower)
+{
+    const auto run = RunCase("three-sites.json",
+                             {"workload.rate=20/s",
+                              "workload.duration=8s",
+                              "workload.connections=40",
+                              R"(faults=[{"at":"1s","type":"power-off","target":"e3"}])"});
+    EXPECT_TRUE(run.facts.outcomes->writes.windows.empty());
+}
+
+TEST(Outages, WithoutAKeepaliveEndWhenTcpGivesUp)
+{
+    const auto run = RunCase("three-sites.json",
+                             {"workload.duration=2s",
+                              "client.keepalive_time=0s",
+                              R"(faults=[{"at":"1s","type":"power-off","target":"e3"}])"});
+    EXPECT_FALSE(Warns(run, "never-completed"));
+    EXPECT_TRUE(run.facts.outcomes->writes.lowerBound);
+}
+
+TEST(Outages, DependOnTheLoadsLengthAndConnectionsWithAWarning)
+{
+    const std::string random =
+        R"(random_faults={"types":["crash"],"every":"5s","until":"20s","keep_quorum":true})";
+    const auto lasting = [&random](const std::string& duration) {
+        return RunCase("three-sites.json",
+                       {"workload.rate=10/s", "workload.duration=" + duration, random});
+    };
+    EXPECT_TRUE(Warns(lasting("3s"), "fault-not-reached"));
+    EXPECT_FALSE(Warns(lasting("25s"), "fault-not-reached"));
+    const auto balancing = [](const std::string& connections) {
+        return RunCase("three-sites.json",
+                       {"workload.duration=2s",
+                        "proxy.target_policy=round-robin",
+                        "workload.connections=" + connections,
+                        R"(faults=[{"at":"1s","type":"crash","target":"e3"}])"});
+    };
+    EXPECT_TRUE(Warns(balancing("1"), "few-connections"));
+    EXPECT_FALSE(Warns(balancing("3"), "few-connections"));
+}
+
 TEST(Outages, IncludeTheTimeInWhichNoApiServerHadPower)
 {
     const auto lose = [](const std::string& more) {

@@ -142,6 +142,28 @@ ElectionCaveat(const std::vector<study::Side>& sides)
                                                 : ": add --set leader=MEMBER or --replications 10");
 }
 
+/// The same failures make up less of a longer load.
+std::string
+LengthCaveat(const std::vector<study::Side>& sides)
+{
+    std::vector<double> seconds;
+    for (const auto& side : sides)
+    {
+        if (side.scenario && side.scenario->workload.rate > 0 &&
+            !side.seeds.front().facts.faults.empty())
+        {
+            const auto& load = side.scenario->workload;
+            seconds.push_back(load.duration > Duration{0}
+                                  ? ToSeconds(load.duration)
+                                  : static_cast<double>(load.count) / load.rate);
+        }
+    }
+    return seconds.empty() || std::ranges::max(seconds) < 1.2 * std::ranges::min(seconds)
+               ? ""
+               : "The loads differ in length, which distorts shares of failures and mean "
+                 "latencies: add --duration.";
+}
+
 /// With one seed each, a difference in mean latency is in doubt if the runs' own intervals overlap.
 std::string
 ChanceCaveat(const study::Subject& subject, const study::Side& one, const study::Side& other)
@@ -232,7 +254,6 @@ class ComparisonWords
             answer.headline.Add(
                 "The load ended during an outage, so it takes a longer load to rank them.");
         }
-        answer.headline.Add(DownCaveat());
         AddOtherCriteria(answer.headline);
         if (m_ranking.decisive && !AreAlike(answer.criterion))
         {
@@ -442,6 +463,8 @@ class ComparisonWords
         const bool misleads = criteria.size() > 1 && criteria.back().kind == CriterionKind::LATENCY;
         const auto count = criteria.size() - (misleads ? 1 : 0);
         headline.Add(m_ranking.decisive == count ? "This includes requests that timed out." : "");
+        headline.Add(DownCaveat());
+        headline.Add(LengthCaveat(m_sides));
         for (std::size_t i = 0; i < count; ++i)
         {
             headline.Add(m_ranking.decisive == i ? "" : Both(criteria[i]));

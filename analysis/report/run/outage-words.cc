@@ -169,26 +169,38 @@ ReasonSentence(const Outage& outage, const RunFacts& facts)
 
 /// An API server that is down has no outage of its own.
 std::string
-DownSentence(const Outcomes& outcomes)
+DownSentence(const RunFacts& facts)
 {
+    const auto& outcomes = facts.outcomes.value();
+    const auto endsLast = [&facts](const std::vector<Window>& down) {
+        return down.size() == 1 && down.front().end >= facts.simulatedTime;
+    };
+    const std::string rest = "the rest of the run";
     if (const auto all = outcomes.WithoutApiServer(); !all.empty())
     {
-        return "No API server was running for " + SpokenTime(TotalLength(all)) + ".";
+        return "No API server was running for " +
+               (endsLast(all) ? rest : SpokenTime(TotalLength(all))) + ".";
     }
     std::vector<std::string> servers;
+    bool returns = false;
     for (const auto& [name, server] : outcomes.apiServers)
     {
         if (!server.down.empty())
         {
             servers.push_back(name);
+            returns = returns || !endsLast(server.down);
         }
     }
-    const auto longest = SpokenTime(LongestDownTime(outcomes));
-    return servers.empty() ? ""
-           : servers.size() == 1
-               ? fmt::format("The API server {} was down for {}.", servers.front(), longest)
-               : fmt::format(
-                     "The API servers {} were down for up to {}.", SpokenList(servers), longest);
+    const bool several = servers.size() > 1;
+    return servers.empty()
+               ? ""
+               : fmt::format("The API server{} {} {} down for {}.",
+                             several ? "s" : "",
+                             SpokenList(servers),
+                             several ? "were" : "was",
+                             returns
+                                 ? (several ? "up to " : "") + SpokenTime(LongestDownTime(outcomes))
+                                 : rest);
 }
 
 } // namespace
@@ -285,7 +297,7 @@ OutageExplanation(const Summary& run, bool withFailover)
     return output::Join(std::vector{withFailover ? FailoverSentence(run) : "",
                                     needsReason ? ReasonSentence(*longest, run.facts) : "",
                                     worst ? OtherServersSentence(outcomes, *worst) : "",
-                                    run.kubernetes ? "" : DownSentence(outcomes)},
+                                    run.kubernetes ? "" : DownSentence(run.facts)},
                         " ");
 }
 
