@@ -87,11 +87,12 @@ FailsForGood(const Scenario& scenario,
             return !scenario.HasOwnNetwork(); // a program's client may merely have been stopped
         }
         // An error from etcd shows that the connection works. Otherwise the keepalive may yet close it.
-        const auto settled = request->outcome.starts_with("etcdserver:")
-                                 ? TIMEOUTS_TO_SETTLE * scenario.member.electionTimeout
-                                 : client.KeepaliveTime() + client.keepaliveTimeout;
+        const bool byEtcd = request->outcome.starts_with("etcdserver:");
+        const auto settled = byEtcd ? TIMEOUTS_TO_SETTLE * scenario.member.electionTimeout
+                                    : client.KeepaliveTime() + client.keepaliveTimeout;
         const auto since = firstTried.try_emplace(request->member, request->start).first->second;
-        return request->start >= std::max(since, lastChange) + settled;
+        return (byEtcd || client.KeepaliveTime() > Duration{0}) &&
+               request->start >= std::max(since, lastChange) + settled;
     });
 }
 

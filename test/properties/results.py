@@ -204,7 +204,8 @@ def check_headline(scenario, result):
         r"# other API servers": [range(2, len(outages))],
         r"unavailable for (?:at least )?#": [outages[:1] + [stop["longest_ms"] for stop in stops]],
         r"unavailable # times": [[len(stop["windows"]) for stop in stops]],
-        r"for (?:at least )?# in total \(longest outage #\)": [[stop[key] for stop in stops] for key in ("total_ms", "longest_ms")],
+        r"for (?:at least )?# in total \(longest outage #\)":
+            [[stop[key] for stop in stops] for key in ("total_ms", "longest_ms")],
         r"no leader for the last #": [gaps[-1:]],
         r"no leader for (?:up to )?#": [[max(gaps, default=0)]],
         r"All # \w+ succeeded": [[] if failed else [len(rows)]],

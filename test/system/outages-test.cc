@@ -318,9 +318,11 @@ TEST(Outages, AreNotCausedByConnectionsThatAllTurnToALostFollower)
 TEST(Outages, WithoutAKeepaliveEndWhenTcpGivesUp)
 {
     const auto run = RunCase("three-sites.json",
-                             {"workload.duration=2s",
+                             {"workload.duration=15s",
+                              "workload.rate=10/s",
+                              "client.balancer=pick-first",
                               "client.keepalive_time=0s",
-                              R"(faults=[{"at":"1s","type":"power-off","target":"e3"}])"});
+                              R"(faults=[{"at":"1s","type":"power-off","target":"e1"}])"});
     EXPECT_FALSE(Warns(run, "never-completed"));
     EXPECT_TRUE(run.facts.outcomes->writes.lowerBound);
 }
