@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// Warns if a run's load cannot show the effect of its faults.
+#pragma once
+
+#include "analysis/results/run-result.h"
+#include "helper/scenario/scenario.h"
+
+#include <optional>
+
+namespace etcdlab
+{
+
+/// Outages are gaps between responses, so their resolution is the interval between requests.
+std::optional<Warning> SparseRequestsWarning(const Scenario& scenario, const RunResult& result);
+
+/// The run, or an API server's load, ended before a fault.
+std::optional<Warning> FaultNotReachedWarning(const Scenario& scenario, const RunResult& result);
+
+/// A TCP proxy balances connections, not requests.
+std::optional<Warning> FewConnectionsWarning(const Scenario& scenario, const RunFacts& facts);
+
+} // namespace etcdlab
