@@ -187,13 +187,17 @@ KvClient::OnLoad(std::function<void()> handler)
 void
 KvClient::SetPower(bool on)
 {
-    m_power = on;
-    m_powerSince = Now();
+    if (on == m_power)
+    {
+        return;
+    }
     if (on && m_runs && m_hasBegun) // a real API server is a new process now
     {
         EndProcess();
         StartProcess(m_setup.endpoints);
     }
+    m_power = on;
+    m_powerSince = Now();
 }
 
 void
@@ -556,7 +560,13 @@ KvClient::Ended(RequestRecord record,
     {
         m_ended(record, call.request, reply);
     }
-    if (counts && m_power && record.start >= m_powerSince)
+    if (!m_power)
+    {
+        record.end = m_powerSince;
+        record.outcome = "the API server lost power";
+    }
+    // The requests that are lost with the power show an outage only if they were overdue.
+    if (counts && (m_power || record.end - record.start >= OVERDUE_AT_LEAST))
     {
         m_records.push_back(std::move(record));
     }

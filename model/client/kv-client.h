@@ -82,8 +82,9 @@ class KvClient : public Application
     /// Called before the first request that counts is made, i.e. after the warm-up's.
     void OnLoad(std::function<void()> handler);
 
-    /// Whether its machine has power. Without power it makes no requests, and those that had no
-    /// answer yet are not recorded. It starts with new connections when the power returns.
+    /// Whether its machine has power. Without power it makes no requests. Those in flight fail if they
+    /// have waited for a second, and are otherwise not recorded. It starts with new connections when
+    /// the power returns.
     void SetPower(bool on);
 
     /// The API server's process ends. Requests under way fail, and nobody asks until it starts again.
@@ -182,7 +183,7 @@ class KvClient : public Application
     std::uint64_t m_completed = 0; //!< requests that have ended, recorded or not
     bool m_power = true;
     bool m_runs = true;         //!< false between EndProcess and StartProcess
-    Duration m_powerSince{0};   //!< requests made before are not recorded
+    Duration m_powerSince{0};   //!< when m_power last changed
     std::uint64_t m_issued = 0; //!< requests made, or to be made after a think time
     Duration m_begin{0};
     std::function<void()> m_load;
