@@ -13,6 +13,9 @@ namespace
 /// A follower campaigns after at most two election timeouts, and again after a split vote.
 constexpr int TIMEOUTS_TO_SETTLE = 5;
 
+/// KvClient::SetPower drops the requests that started this shortly before a power loss.
+constexpr Duration UNRECORDED = std::chrono::seconds(1);
+
 /// 0 if none succeeded.
 Duration
 LastSuccess(const RequestList& requests)
@@ -137,7 +140,10 @@ CoverageOf(const Scenario& scenario,
                        (!times.empty() && times.back().end >= run.end &&
                         run.end - std::max(times.back().start, *lastChange) >=
                             TIMEOUTS_TO_SETTLE * scenario.member.electionTimeout));
-    times.insert(times.end(), down.begin(), down.end());
+    for (const auto& window : down)
+    {
+        times.push_back({window.start - UNRECORDED, window.end});
+    }
     // The load of a Kubernetes cluster lasts as long as the run.
     times.push_back({run.start, scenario.kubernetes ? run.end : std::min(end, shown)});
     return {JoinedWindows(std::move(times), outages.threshold), staysDown};
@@ -167,6 +173,32 @@ ClipOutages(Unavailability& outages, const RequestList& counted, const Coverage&
         }
         outages.windows.insert(outages.windows.end(), parts.begin(), parts.end());
     }
+}
+
+Duration
+LongestCoveredGap(const RequestList& counted, const Coverage& coverage, Duration threshold)
+{
+    std::vector times = {counted.front()->start,
+                         std::ranges::max(counted, {}, &RequestRecord::end)->end};
+    for (const auto* request : counted)
+    {
+        if (Succeeded(request))
+        {
+            times.push_back(request->end);
+        }
+    }
+    std::ranges::sort(times);
+    Duration longest{0};
+    for (std::size_t i = 1; i < times.size(); ++i)
+    {
+        if (const Window gap{times[i - 1], times[i]}; gap.Length() > longest)
+        {
+            const auto covered = LongestLength(Intersection({gap}, coverage.times));
+            longest =
+                std::max(longest, gap.Length() - covered > threshold ? covered : gap.Length());
+        }
+    }
+    return longest;
 }
 
 } // namespace etcdlab

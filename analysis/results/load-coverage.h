@@ -32,4 +32,10 @@ Coverage CoverageOf(const Scenario& scenario,
 /// @param counted the requests in which they were found
 void ClipOutages(Unavailability& outages, const RequestList& counted, const Coverage& coverage);
 
+/// The longest gap between an API server's responses. As with an outage, only its covered part
+/// counts if the rest exceeds the threshold.
+Duration LongestCoveredGap(const RequestList& counted,
+                           const Coverage& coverage,
+                           Duration threshold);
+
 } // namespace etcdlab

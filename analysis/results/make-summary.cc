@@ -30,6 +30,8 @@ Rounded(LatencyStatistics s)
 /// A request that fails sooner, although nothing was answered, was refused.
 constexpr double WAITED_MS = 500;
 constexpr double MEDIANS_WAITED = 3;
+/// Requests that pile up in an outage raise the median, but not the minimum.
+constexpr double MINIMUMS_WAITED = 30;
 
 /// The latencies of an operation's measured requests.
 struct Waits
@@ -44,7 +46,9 @@ std::vector<Duration>
 InVain(Waits& waits, const LatencyStatistics& answered)
 {
     auto inVain = std::move(waits.timedOut);
-    const auto ordinary = answered.count == 0 ? WAITED_MS : MEDIANS_WAITED * answered.p50;
+    const auto most = std::max(WAITED_MS, MINIMUMS_WAITED * answered.min);
+    const auto ordinary =
+        answered.count == 0 ? most : std::min(most, MEDIANS_WAITED * answered.p50);
     std::copy_if(waits.failed.begin(),
                  waits.failed.end(),
                  std::back_inserter(inVain),

@@ -57,9 +57,25 @@ ReasonByFaults(const RunFacts& facts, Duration time, const std::string& member)
     return reason;
 }
 
+/// Whether the next response after an outage took no longer than usual.
+bool
+EndsWithAQuickRequest(const Window& outage, const RequestList& requests, Duration threshold)
+{
+    const RequestRecord* next = nullptr;
+    for (const auto* request : requests)
+    {
+        const bool isEarlier = next == nullptr || request->end < next->end;
+        next = Succeeded(request) && request->end >= outage.end && isEarlier ? request : next;
+    }
+    return next != nullptr && next->end - next->start <= threshold;
+}
+
 /// @param requests of the client, by start
 const char*
-ReasonOf(const Outage& outage, const RequestList& requests, const RunFacts& facts)
+ReasonOf(const Outage& outage,
+         const RequestList& requests,
+         Duration threshold,
+         const RunFacts& facts)
 {
     const auto& time = outage.time;
     if (outage.leaderless * 4 >= time.Length() * 3)
@@ -68,45 +84,67 @@ ReasonOf(const Outage& outage, const RequestList& requests, const RunFacts& fact
     }
     // The middle of the part that the failover does not explain, if that came first.
     const auto middle = time.end - (time.Length() - outage.leaderless) / 2;
-    const RequestRecord* last = nullptr; // that began before
+    const RequestRecord* last = nullptr;   // that began before
+    const RequestRecord* failed = nullptr; // the last one to fail in the outage after a long wait
     for (const auto* request : requests)
     {
         last = request->start <= middle && request->end > time.start ? request : last;
+        if (!Succeeded(request) && request->end - request->start > threshold &&
+            request->end > (failed != nullptr ? failed->end : time.start) &&
+            request->end <= time.end)
+        {
+            failed = request;
+        }
     }
     if (last == nullptr)
     {
         return Outage::OTHER;
     }
-    const bool blocked =
-        last->start < time.start + time.Length() / 4 && last->end > middle && outage.recovered;
-    const auto* reason = ReasonByFaults(facts, middle, last->member);
-    if (blocked && last->outcome != "ok")
+    // The client sent nothing more until a failure let it go on, and then etcd was available.
+    const auto early = time.start + time.Length() / 4;
+    if (failed != nullptr && std::max(failed->start, last->start) < early && failed->end > middle &&
+        EndsWithAQuickRequest(time, requests, threshold))
     {
         // A paused member reports its timeout only when it resumes.
-        return !last->outcome.starts_with("etcdserver:")           ? Outage::CLIENT_TIMEOUT
+        const auto* reason = ReasonByFaults(facts, middle, failed->member);
+        return !failed->outcome.starts_with("etcdserver:")         ? Outage::CLIENT_TIMEOUT
                : reason == std::string_view(Outage::DEAD_ENDPOINT) ? reason
                                                                    : Outage::ETCD_TIMEOUT;
     }
-    if (reason != std::string_view(Outage::OTHER))
-    {
-        return reason;
-    }
-    // gRPC's backoff can outlast the fault that broke the connection.
-    return outage.leaderless * 2 >= time.Length()
-               ? Outage::NO_LEADER
-               : ReasonByFaults(facts, time.start + time.Length() / 4, last->member);
+    // gRPC's backoff can outlast the fault that broke the connection. Requests that waited for a new
+    // connection name their new member, and only those that failed name the old one.
+    const std::vector<std::string> reasons = {
+        ReasonByFaults(facts, middle, last->member),
+        ReasonByFaults(facts, early, last->member),
+        ReasonByFaults(facts, early, (failed != nullptr ? failed : last)->member)};
+    return Contains(reasons, Outage::DEAD_ENDPOINT) ? Outage::DEAD_ENDPOINT
+           : Contains(reasons, Outage::PARTITION)   ? Outage::PARTITION
+           : outage.leaderless * 2 >= time.Length() ? Outage::NO_LEADER
+                                                    : Outage::OTHER;
 }
 
-Outage
-OutageIn(Window window, const RequestList& requests, const RunFacts& facts)
+/// The times between some windows, which must be in order.
+std::vector<Window>
+Complement(const std::vector<Window>& windows)
 {
-    Outage outage{window};
-    outage.recovered = std::ranges::any_of(requests, [&](const RequestRecord* request) {
-        return request->outcome == "ok" && request->end >= window.end;
+    std::vector<Window> rest = {{Duration{0}, Duration::max()}};
+    for (const auto& window : windows)
+    {
+        rest.back().end = window.start;
+        rest.push_back({window.end, Duration::max()});
+    }
+    return rest;
+}
+
+/// An API server's outage ends when it goes down. Its first request afterwards need not be part of one.
+void
+OmitDownTimes(Unavailability& outages, const std::vector<Window>& down)
+{
+    outages.windows = Intersection(outages.windows, Complement(down));
+    std::erase_if(outages.windows, [&](const Window& part) {
+        return std::ranges::count(down, part.start, &Window::end) > 0 &&
+               part.Length() <= outages.threshold;
     });
-    outage.leaderless = LeaderlessTime(facts.outcomes->reigns, window);
-    outage.reason = ReasonOf(outage, requests, facts);
-    return outage;
 }
 
 /// When an API server had no power or was restarting.
@@ -127,24 +165,6 @@ DownTimes(const Scenario& scenario, const RunFacts& facts, const std::string& se
     return JoinedWindows(std::move(down));
 }
 
-/// @param counted the API server's requests in which `outages` were found
-void
-KeepWorstOutage(std::optional<Outage>& worst,
-                const Unavailability& outages,
-                const RequestList& counted,
-                const RunFacts& facts)
-{
-    for (const auto& window : outages.windows)
-    {
-        if (!worst || window.Length() > worst->time.Length() || &window == &outages.windows.back())
-        {
-            auto outage = OutageIn(window, counted, facts);
-            outage.lowerBound = outages.lowerBound;
-            worst = !worst || outage.IsWorseThan(*worst) ? outage : worst;
-        }
-    }
-}
-
 class OutageFinder
 {
   public:
@@ -159,9 +179,10 @@ class OutageFinder
     {
         for (const auto& fault : m_facts.faults)
         {
-            if (fault.record.end && !fault.record.target.empty())
+            if (!fault.record.target.empty())
             {
-                m_faults.push_back({fault.record.start, *fault.record.end});
+                m_faults.push_back(
+                    {fault.record.start, fault.record.end.value_or(Duration::max())});
             }
         }
         for (const auto& request : m_requests)
@@ -214,7 +235,7 @@ class OutageFinder
     }
 
     /// An outage of the cluster is one of all API servers, so it needs the coverage of each. This
-    /// also records their own longest outages.
+    /// also records their own outages and gaps, so writes must come before all requests.
     Unavailability OfCluster(bool onlyWrites)
     {
         auto cluster = Find(onlyWrites);
@@ -238,8 +259,12 @@ class OutageFinder
             });
             const auto coverage = CoverageOf(m_scenario, m_facts, own, counted, outages);
             ClipOutages(outages, counted, coverage);
-            KeepWorstOutage(server.longestOutage, outages, counted, m_facts);
+            OmitDownTimes(outages, server.down);
+            KeepWorstOutage(name, outages, counted);
             server.totalOutage = std::max(server.totalOutage, outages.Total());
+            auto& gaps = m_outcomes.silences[name];
+            gaps.all = LongestCoveredGap(counted, coverage, outages.threshold);
+            gaps.writes = onlyWrites ? gaps.all : gaps.writes;
             common = {Intersection(common.times, coverage.times),
                       common.staysDown && coverage.staysDown};
             all.insert(all.end(), counted.begin(), counted.end());
@@ -255,6 +280,34 @@ class OutageFinder
             cluster.windows.back().end = m_facts.simulatedTime;
         }
         return cluster;
+    }
+
+    /// @param counted the API server's requests in which `outages` were found
+    void KeepWorstOutage(const std::string& server,
+                         const Unavailability& outages,
+                         const RequestList& counted)
+    {
+        auto& worst = m_outcomes.apiServers.at(server).longestOutage;
+        const auto& down = m_outcomes.apiServers.at(server).down;
+        // In a closed loop, the reads may be what holds up the writes.
+        const auto& waiting = ThinkTime(m_scenario) ? m_clients.at(server) : counted;
+        for (const auto& window : outages.windows)
+        {
+            if (worst && window.Length() <= worst->time.Length() &&
+                &window != &outages.windows.back())
+            {
+                continue;
+            }
+            Outage outage{window};
+            outage.recovered = std::ranges::count(down, window.end, &Window::start) > 0 ||
+                               std::ranges::any_of(counted, [&](const RequestRecord* request) {
+                                   return Succeeded(request) && request->end >= window.end;
+                               });
+            outage.leaderless = LeaderlessTime(m_outcomes.reigns, window);
+            outage.reason = ReasonOf(outage, waiting, outages.threshold, m_facts);
+            outage.lowerBound = outages.lowerBound;
+            worst = !worst || outage.IsWorseThan(*worst) ? outage : worst;
+        }
     }
 
     /// The outage around a time in which no API server ran. It includes a time without a leader that
@@ -289,7 +342,7 @@ class OutageFinder
     const RunFacts& m_facts;
     Outcomes& m_outcomes;
     std::vector<Window> m_leaderless;
-    std::vector<Window> m_faults; //!< Those that ended.
+    std::vector<Window> m_faults;
     std::map<std::string, RequestList> m_clients;
     bool m_hasReads;
 };

@@ -34,7 +34,9 @@ void
 Describe(SummaryVisitor& v, Silence& s)
 {
     v.Field(
-        {"all", "ms", "the longest gap between responses, whether or not a request was waiting"},
+        {"all",
+         "ms",
+         "the longest gap between responses during the load, whether or not a request was waiting"},
         s.all);
     v.Field({"writes", "ms", "the longest gap between responses to writes"}, s.writes);
 }
@@ -52,7 +54,10 @@ Describe(SummaryVisitor& v, Outage& o)
 {
     Describe(v, o.time);
     v.Derived({"length_ms", "ms", "length of the outage"}, o.time.Length());
-    v.Field({"recovered", "", "false if no request succeeded after the outage"}, o.recovered);
+    v.Field({"recovered",
+             "",
+             "false if neither a success nor the API server's downtime ended the outage"},
+            o.recovered);
     v.Field(
         {"lower_bound", "", "present and true if the load ended during this outage or a later one"},
         o.lowerBound,

@@ -33,12 +33,32 @@ constexpr int SLOW_START_RTTS = 30;
 /// An event that is expected three times happens in 95 % of the runs.
 constexpr double ENOUGH_EVENTS = 3;
 
+double
+CompletionRateIn(const Window& window, const std::vector<RequestRecord>& requests)
+{
+    constexpr Duration INSTANT = std::chrono::microseconds(1); // less has no meaningful rate
+    double inWindow = 0;
+    double measured = 0;
+    Duration last = window.end;
+    for (const auto& request : requests)
+    {
+        last = request.warmup ? last : std::max(last, request.end);
+        if (Succeeded(&request))
+        {
+            inWindow += request.end > window.start && request.end <= window.end ? 1 : 0;
+            measured += request.warmup ? 0 : 1;
+        }
+    }
+    const auto time = inWindow > 0 ? window.Length() : last - window.start;
+    return measured == 0 || time < INSTANT ? 0
+                                           : (inWindow > 0 ? inWindow : measured) / ToSeconds(time);
+}
+
 /// The half-width of CompletionRate as a share of it, from ten slices of the time.
 double
-SpreadOfCompletions(const std::vector<RequestRecord>& requests)
+SpreadOfCompletions(const Window& window, const std::vector<RequestRecord>& requests)
 {
     constexpr std::int64_t SLICES = 10;
-    const auto window = ArrivalWindow(requests);
     std::vector<double> counts(SLICES);
     for (const auto& request : requests)
     {
@@ -243,19 +263,24 @@ class Analysis
     /// @return half of its interval, as a share
     double MeasureThroughput()
     {
+        auto load = ArrivalWindow(m_result.requests);
         if (m_state.overload && m_scenario.HasSteadyState())
         {
             m_state.throughput = m_state.overload->throughput;
-            return std::max(THROUGHPUT_WITHIN, SpreadOfCompletions(m_result.requests));
+            return std::max(THROUGHPUT_WITHIN, SpreadOfCompletions(load, m_result.requests));
         }
         const bool allOk = std::ranges::all_of(m_clients, [](const RequestList& requests) {
             return std::ranges::all_of(requests, Succeeded);
         });
-        if (!m_scenario.HasSteadyState() || !allOk ||
-            ArrivalWindow(m_result.requests).Length() == Duration{0})
+        if (!m_scenario.HasSteadyState() || !allOk || load.Length() == Duration{0})
         {
-            m_state.throughput = CompletionRate(m_result.requests);
-            return SpreadOfCompletions(m_result.requests);
+            if (!m_open && !allOk) // Requests that hang may have blocked the loop until its end.
+            {
+                const auto end = load.start + m_scenario.workload.duration;
+                load.end = std::max(load.end, std::min(end, m_result.facts.simulatedTime));
+            }
+            m_state.throughput = CompletionRateIn(load, m_result.requests);
+            return SpreadOfCompletions(load, m_result.requests);
         }
         return m_open ? MeasureArrivals() : MeasureCycles();
     }
@@ -381,24 +406,7 @@ class Analysis
 double
 CompletionRate(const std::vector<RequestRecord>& requests)
 {
-    constexpr Duration SHORTEST = std::chrono::microseconds(1); // less has no meaningful rate
-    const auto window = ArrivalWindow(requests);
-    double inWindow = 0;
-    double measured = 0;
-    Duration last = window.end;
-    for (const auto& request : requests)
-    {
-        last = request.warmup ? last : std::max(last, request.end);
-        if (Succeeded(&request))
-        {
-            inWindow += request.end > window.start && request.end <= window.end ? 1 : 0;
-            measured += request.warmup ? 0 : 1;
-        }
-    }
-    const auto time = inWindow > 0 ? window.Length() : last - window.start;
-    return measured == 0 || time < SHORTEST
-               ? 0
-               : (inWindow > 0 ? inWindow : measured) / ToSeconds(time);
+    return CompletionRateIn(ArrivalWindow(requests), requests);
 }
 
 SteadyState

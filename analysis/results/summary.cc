@@ -283,8 +283,8 @@ DescribeWaits(SummaryVisitor& v, Summary& s)
           {"<operation>",
            "",
            "like `latency_ms` of all members, but including requests that timed out, and requests "
-           "that failed otherwise after more than three times `latency_ms.<operation>.all.p50` "
-           "(500 ms if none succeeded)"},
+           "that failed otherwise after more than three times its `p50`, or after more than both "
+           "500 ms and 30 times its `min`"},
           s.latencyWithTimeouts,
           InFile::NEWER);
     v.Map("watch_delay_ms",

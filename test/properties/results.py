@@ -195,7 +195,13 @@ def check_headline(scenario, result):
     def mean(values):
         return [fmean(values)] if values else []
 
+    ended = max((w["end_ms"] for w in (outcomes["unavailable"]["writes"]["windows"] or stops[0]["windows"])), default=0)
+    later = [(n, r) for n, r in enumerate((r for r in result.rows if r.start >= ended), 1) if not r.ok]
+    later_failures = [100 * failures / n for failures, (n, _) in enumerate(later, 1)]
     phrases = {
+        r"outage, # % of the requests failed for another #": [later_failures, [r.start - ended for _, r in later]],
+        r"outage, # % of the requests failed until": [later_failures],
+        r"several outages(?:, | each, up to )#": [[s["total_outage_ms"] for s in outcomes["api_servers"].values()]],
         r"completed no \w+ for (?:up to |at least )?#": [outages[:1]],
         r"While all were active, mean latency was #": [mean([r.latency for r in together if r.write or not writes])],
         r"(?<=server was |rvers were )unavailable for (?:up to |at least )?#": [outages[1:]],

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The outages and lost writes that a run with faults reports.
 #include "analysis/report/run/run-headline.h"
+#include "analysis/results/fault-warnings.h"
 #include "analysis/results/outages.h"
 #include "test/system/cases.h"
 
@@ -46,6 +47,32 @@ TEST(PowerLoss, EndsTheRequestsThatAnApiServerHadInFlight)
                          std::to_string(ms) + R"(ms"}])"});
         EXPECT_NEAR(ToSeconds(run.facts.outcomes->writes.Total()), 13, 1) << ms;
     }
+}
+
+TEST(PowerLoss, DoesNotEraseTheOutageBeforeIt)
+{
+    for (const std::string returns : {"", R"(,"for":"1s")"})
+    {
+        const auto run = RunCase(
+            "three-cities.json",
+            {"workload.rate=10/s",
+             "workload.duration=12s",
+             R"(faults=[{"type":"pause","target":"fra","at":"1s","for":"5s"}, {"type":"power-off","target":"fra","at":"5.05s")" +
+                 returns + "}]"});
+        // Of the requests from 1 s on, those up to 4 s have waited for a second.
+        EXPECT_NEAR(run.failures.at("the API server lost power"), 31, 1) << returns;
+        EXPECT_NEAR(ToSeconds(OutageAt(run, "fra").time.Length()), 4.05, 0.11) << returns;
+        EXPECT_FALSE(OutageAt(run, "fra").StaysDown()) << "the time without power is no outage";
+    }
+}
+
+TEST(Throughput, OfAClosedLoopIncludesTheTimeInWhichItHangs)
+{
+    const auto run =
+        RunCase("three-sites.json",
+                {"workload.duration=8s", R"(faults=[{"type":"pause","target":"e3","at":"2s"}])"});
+    EXPECT_NEAR(run.throughputPerSecond, static_cast<double>(run.ok) / 8, 0.2);
+    EXPECT_TRUE(Warns(run, "no-steady-state"));
 }
 
 TEST(Outage, IsFoundAlsoIfMostRequestsWaitedForIt)
@@ -111,6 +138,98 @@ TEST(Outages, OnAPausedMemberOrACrashedProxyAreOnADeadEndpoint)
                  "workload.duration=10s",
                  R"(faults=[{"at":"1s","type":"crash","target":"proxy","for":"3s"}])"});
     EXPECT_EQ(OutageAt(proxy, "api").reason, Outage::DEAD_ENDPOINT);
+}
+
+TEST(Outages, HaveTheReasonOfTheFailureThatEndedThem)
+{
+    // Requests at a follower time out in etcd after 7 s. A later one hangs at the lost leader for longer.
+    const auto run = RunCase("three-sites.json",
+                             {"workload.concurrency=4",
+                              "workload.duration=14s",
+                              R"(faults=[{"type":"power-off","target":"e1","at":"1s"}])"});
+    const auto outage = OutageAt(run, "api");
+    EXPECT_NEAR(ToSeconds(outage.time.end - run.facts.faults.at(0).record.start), 7, 0.2);
+    EXPECT_EQ(outage.reason, Outage::ETCD_TIMEOUT);
+}
+
+TEST(Outages, AreDueToAPartitionThatOutlastsATimeoutOrHoldsUpOnlyReads)
+{
+    for (const std::string reads : {"0", "19"})
+    {
+        const auto run =
+            RunCase("three-cities.json",
+                    {"workload.duration=14s",
+                     "workload.linearizable_range=" + reads,
+                     R"(faults=[{"type":"partition","groups":[["lon"]],"at":"1s","for":"10s"}])"});
+        EXPECT_GT(OutageAt(run, "lon").time.Length(), 10s) << reads;
+        EXPECT_EQ(OutageAt(run, "lon").reason, Outage::PARTITION) << reads;
+    }
+}
+
+TEST(Outages, OnACrashedMemberAreNotDueToALinkBetweenTheOthers)
+{
+    const auto run = RunCase(
+        "three-cities.json",
+        {"workload.rate=10/s",
+         "workload.duration=14s",
+         R"(faults=[{"type":"link-down","link":"lon-nyc","at":"1s","for":"3s"}, {"type":"crash","target":"fra","at":"1s","for":"5s"}])"});
+    EXPECT_EQ(OutageAt(run, "fra").reason, Outage::DEAD_ENDPOINT);
+}
+
+TEST(Outages, AreRoughIfNoWriteHappenedToBeSentAfterTheElection)
+{
+    // Ten puts a second. The election ends at 2 s, and the outage with the first put after it.
+    const auto warns = [](Duration pause) {
+        RunResult result;
+        for (Duration time = 0s; time < 10s; time += time == 1900ms ? pause : 100ms)
+        {
+            auto& put = result.requests.emplace_back();
+            put.operation = "put";
+            put.start = time;
+            put.end = time + 1ms;
+        }
+        result.facts.offeredPerSecond = 10;
+        auto& outcomes = result.facts.outcomes.emplace();
+        outcomes.reigns = {{"e1", {0s, 1s}}, {"e2", {2s, 10s}}};
+        outcomes.failover = {1s, 2s};
+        outcomes.writes.windows = {{1s, 1901ms + pause}};
+        Scenario scenario;
+        scenario.workload.rate = 10;
+        return SparseRequestsWarning(scenario, result).has_value();
+    };
+    EXPECT_FALSE(warns(400ms)) << "0.3 of 1.3 s";
+    EXPECT_TRUE(warns(500ms)) << "0.4 of 1.4 s";
+}
+
+TEST(Outages, UntilTheKeepaliveLeavesALostMemberAreOnADeadEndpoint)
+{
+    // Most requests wait for the new connection, so the median latency is several seconds.
+    const auto run = RunCase("lan",
+                             {"client.balancer=pick-first",
+                              "leader=e2",
+                              "workload.rate=20/s",
+                              "workload.duration=35s",
+                              R"(faults=[{"at":"1s","type":"power-off","target":"e1"}])"});
+    ASSERT_GT(Puts(run).p50, 4000);
+    EXPECT_EQ(OutageAt(run, "api").reason, Outage::DEAD_ENDPOINT);
+    EXPECT_EQ(run.facts.outcomes->writes.threshold, 7s);
+    // Of the failures, only those of the last 500 ms before the connection closed did not wait.
+    EXPECT_NEAR(run.latencyWithTimeouts.at("put").count, run.ok + run.failed - 10, 1);
+}
+
+TEST(LongestGap, EndsWithTheLoad)
+{
+    // Every third request hangs on e3 until long after the load. The others are at most 100 ms apart.
+    for (const std::string duration : {"3s", "3.05s", "3.1s"})
+    {
+        const auto run = RunCase("lan",
+                                 {"leader=e1",
+                                  "workload.rate=20/s",
+                                  "workload.duration=" + duration,
+                                  R"(faults=[{"at":"1s","type":"power-off","target":"e3"}])"});
+        ASSERT_GT(run.facts.simulatedTime, 10s);
+        EXPECT_NEAR(Milliseconds(run.facts.outcomes->silences.at("api").all), 100, 10) << duration;
+    }
 }
 
 TEST(Outages, HaveNoThreshold)
@@ -485,6 +604,31 @@ TEST(Outages, OfARollingRestartAreNotReportedAsOne)
                                      "fra and nyc completed no write for up to"))
         << sentence;
     EXPECT_TRUE(sentence.ends_with(", at different times.")) << sentence;
+}
+
+TEST(Outages, OfTwoLeadersNameThemAndTheFailures)
+{
+    const auto run = RunShipped(
+        CASES + "three-cities.json",
+        {"transport=message",
+         "workload.rate=10/s",
+         "workload.duration=16s",
+         R"(faults=[{"at":"1s","type":"crash","target":"leader","for":"3s"}, {"at":"10s","type":"crash","target":"leader"}])"});
+    const auto text = report::BriefRunHeadline(run.summary, run.result.requests).Text();
+    EXPECT_NE(text.find("lon crashed as well."), std::string::npos) << text;
+    EXPECT_NE(text.find(" writes failed"), std::string::npos) << text;
+}
+
+TEST(Latency, ThatChangesIsOfTheApiServersThatStillSucceed)
+{
+    // The leader's nearest follower is lost, so a commit takes 72 instead of 14 ms.
+    const auto run = RunShipped(CASES + "three-cities.json",
+                                {"transport=message",
+                                 "workload.rate=20/s",
+                                 "workload.duration=6s",
+                                 R"(faults=[{"at":"3s","type":"site-loss","target":"fra"}])"});
+    const auto text = report::RunHeadline(run.summary, run.result.requests).Text();
+    EXPECT_NE(text.find("latency at lon and nyc rose from"), std::string::npos) << text;
 }
 
 TEST(Outages, OfTheSlowestSiteAreNoGainInLatency)

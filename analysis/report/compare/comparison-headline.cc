@@ -84,6 +84,16 @@ OutageStatement(const study::Criterion& criterion,
                 : "");
 }
 
+/// Whether an API server is down while another one runs.
+bool
+LosesApiServer(const study::Side& side)
+{
+    const auto& run = side.seeds.front();
+    const auto& outcomes = run.facts.outcomes;
+    return outcomes && !run.kubernetes &&
+           LongestDownTime(*outcomes) > TotalLength(outcomes->WithoutApiServer());
+}
+
 /// Whether two sides have the same settings and the same results.
 bool
 AreTheSame(const std::vector<study::Side>& sides)
@@ -312,6 +322,10 @@ class ComparisonWords
         const auto value = Mean(criterion, side);
         const auto amount = value ? Amount(criterion, *value) : "";
         const bool none = !value || value->mean == 0;
+        const auto* butDown =
+            LosesApiServer(m_sides[side]) && !std::ranges::all_of(m_sides, LosesApiServer)
+                ? ", but an API server is down"
+                : "";
         switch (criterion.kind)
         {
         case CriterionKind::LOST:
@@ -320,7 +334,8 @@ class ComparisonWords
         case CriterionKind::RELEASES:
             return criterion.noun + (value ? " takes " + amount : " fails");
         case CriterionKind::OUTAGE:
-            return OutageStatement(criterion, m_sides[side], none ? "" : amount);
+            return OutageStatement(criterion, m_sides[side], none ? "" : amount) +
+                   (criterion.ofOneServer ? butDown : "");
         case CriterionKind::KUBERNETES_TIME:
         case CriterionKind::KUBERNETES_COUNT:
             return criterion.noun + (none ? " is zero"
@@ -328,7 +343,7 @@ class ComparisonWords
                                          ? " is at least " + amount
                                          : " is " + amount);
         case CriterionKind::FAILED:
-            return none ? "no request fails" : amount + " of the requests fail";
+            return (none ? "no request fails" : amount + " of the requests fail") + butDown;
         default:
             return value ? fmt::format("mean {} latency is {}", criterion.noun, amount)
                          : "no request succeeds";
@@ -377,7 +392,8 @@ class ComparisonWords
         }
         else if (ratio && criterion.kind == CriterionKind::OUTAGE && m_sides.size() == 2 &&
                  !study::DownSince(criterion, m_sides[m_ranking.worst]) &&
-                 !study::IsLowerBound(criterion, m_sides[m_against]))
+                 !study::IsLowerBound(criterion, m_sides[m_against]) &&
+                 LosesApiServer(m_sides[0]) == LosesApiServer(m_sides[1]))
         {
             answer.headline = {With(m_told,
                                     Statement(criterion, m_told) + " instead of " +
@@ -442,10 +458,7 @@ class ComparisonWords
         std::vector<std::string> names;
         for (std::size_t side = 0; side < m_sides.size(); ++side)
         {
-            const auto& run = m_sides[side].seeds.front();
-            const auto& outcomes = run.facts.outcomes;
-            if (outcomes && !run.kubernetes &&
-                LongestDownTime(*outcomes) > TotalLength(outcomes->WithoutApiServer()))
+            if (LosesApiServer(m_sides[side]))
             {
                 names.push_back(SideName(m_sides, side));
             }

@@ -117,6 +117,12 @@ ClauseOfType(const Summary& run, const std::vector<LoggedFault>& faults)
         inTurn = inTurn && (i == 0 || faults[i - 1].record.end.value_or(Duration::max()) <=
                                           faults[i].record.start);
     }
+    // "The leader" is ambiguous if another sentence is about a fault of another leader.
+    leaders = leaders && std::ranges::none_of(InjectedFaults(run), [&](const LoggedFault& other) {
+                  return AffectedTheLeader(run, other) &&
+                         other.record.type == faults.front().record.type &&
+                         AffectedNames(run, other) != names;
+              });
     std::string clause(WordsOf(faults.front()).clause);
     if (clause.empty() || WasRefused(faults.front()))
     {

@@ -84,6 +84,44 @@ OtherServersSentence(const Outcomes& outcomes, const WorstOutage& worst)
                                        longest.lowerBound ? " or longer" : "");
 }
 
+/// One success can split an outage, so the longest one may be only a part of it.
+/// @param isClusterTotalShown whether the headline gives the total of the cluster's outages
+std::string
+TotalsSentence(const Outcomes& outcomes, bool isClusterTotalShown)
+{
+    auto recovered = outcomes.apiServers;
+    std::erase_if(recovered, [](const auto& server) {
+        return !server.second.longestOutage || server.second.longestOutage->StaysDown();
+    });
+    Duration longest{0};
+    Duration most{0};
+    for (const auto& [name, server] : recovered)
+    {
+        longest = std::max(longest, server.longestOutage->time.Length());
+        most = std::max(most, server.totalOutage);
+    }
+    if (!IsClearlyLonger(most, longest) ||
+        (isClusterTotalShown && !ExceedsClusterOutage(most, ClusterOutages(outcomes).Total())))
+    {
+        return "";
+    }
+    std::vector<std::string> servers;
+    for (const auto& [name, server] : recovered)
+    {
+        if (!IsClearlyLonger(most, server.totalOutage))
+        {
+            servers.push_back(name);
+        }
+    }
+    const bool several = servers.size() > 1;
+    return fmt::format("The API server{} {} had several outages{}{} in total{}.",
+                       several ? "s" : "",
+                       SpokenList(servers),
+                       several ? " each, up to " : ", ",
+                       OutageTime(most),
+                       HasLowerBound(outcomes.apiServers) ? " or longer" : "");
+}
+
 /// "after link-down n1-n3 ended", if the end of a fault set the failover off.
 std::string
 AfterWhichFault(const Summary& run, const Window& failover)
@@ -297,8 +335,51 @@ OutageExplanation(const Summary& run, bool withFailover)
     return output::Join(std::vector{withFailover ? FailoverSentence(run) : "",
                                     needsReason ? ReasonSentence(*longest, run.facts) : "",
                                     worst ? OtherServersSentence(outcomes, *worst) : "",
+                                    TotalsSentence(outcomes, !worst),
                                     run.kubernetes ? "" : DownSentence(run.facts)},
                         " ");
+}
+
+std::string
+LaterFailuresSentence(const Summary& run, const std::vector<RequestRecord>& requests)
+{
+    constexpr std::ptrdiff_t RECOVERED = 100; // successes in a row: less than 1 % fail
+    constexpr int FEWEST = 6;                 // failures, as for an outage
+    const auto outages =
+        run.facts.outcomes ? ClusterOutages(*run.facts.outcomes) : Unavailability{};
+    if (outages.windows.empty() || requests.empty() || run.kubernetes || WorstOutageOf(run))
+    {
+        return "";
+    }
+    const auto begin = outages.windows.back().end;
+    const auto faults = InjectedFaults(run);
+    const auto next =
+        std::ranges::find_if(faults, [=](const auto& each) { return each.record.start > begin; });
+    const auto limit =
+        next == faults.end() ? requests.back().start : next->record.start - outages.threshold;
+    const auto end = std::ranges::upper_bound(requests, limit, {}, &RequestRecord::start);
+    const auto first = std::ranges::lower_bound(requests, begin, {}, &RequestRecord::start);
+    auto last = first; // that failed
+    int failed = 0;
+    for (auto each = first; each < end && each - last <= RECOVERED; ++each)
+    {
+        if (each->outcome != "ok")
+        {
+            last = each;
+            ++failed;
+        }
+    }
+    if (failed < FEWEST || last->start - begin <= std::max(outages.threshold, outages.Longest()))
+    {
+        return "";
+    }
+    const bool goesOn = end - last <= RECOVERED && last->end + outages.threshold >= limit;
+    return fmt::format("After the {}outage, {:.0f} % of the requests failed {}.",
+                       outages.windows.size() > 1 ? "last " : "",
+                       100.0 * failed / static_cast<double>(last - first + 1),
+                       !goesOn                ? "for another " + SpokenTime(last->start - begin)
+                       : next == faults.end() ? "until the load ended"
+                                              : "at least until the next fault");
 }
 
 Part

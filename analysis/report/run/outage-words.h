@@ -31,6 +31,10 @@ std::string OutageExplanation(const Summary& run, bool withFailover);
 /// "The cluster had no leader for 1.6 s." Empty if it always had one. The run must have outcomes.
 std::string FailoverSentence(const Summary& run);
 
+/// "After the outage, 33 % of the requests failed for another 38 s." Empty unless failures went on
+/// for longer than the cluster's outage. @param requests by start
+std::string LaterFailuresSentence(const Summary& run, const std::vector<RequestRecord>& requests);
+
 /// Each API server's requests and longest outage. Empty with only one, or without an outage.
 Part ApiServerTable(const Summary& run);
 

@@ -73,12 +73,16 @@ class HeadlineBuilder
         headline.Add(Rescue().empty() ? ""
                                       : FaultsClause(m_run, Rescue()) +
                                             ", which is a manual step by an operator.");
+        headline.Add(LaterFailuresSentence(m_run, m_requests));
         headline.Add(ShowsEtcdOutages() ? OutageExplanation(m_run, !brief) : "");
         headline.Add(OtherFaults(causes));
         headline.Add(LineSentences(m_run));
+        // The outage may be the effect of one fault, and most failures that of another.
+        const bool omitsFailures = brief && m_faults.size() < 2;
         for (std::size_t i = 1; i < effects.size(); ++i)
         {
-            headline.Add(brief && effects[i] == Failed() ? "" : SentenceCase(effects[i]) + ".");
+            headline.Add(omitsFailures && effects[i] == Failed() ? ""
+                                                                 : SentenceCase(effects[i]) + ".");
         }
         headline.Add(WriteErrorSentence(m_run));
         headline.Add(MarkedDownSentence(m_run));
@@ -432,14 +436,20 @@ class HeadlineBuilder
                            then.max > 1.5 * Milliseconds(m_worst ? m_worst->outage.time.Length()
                                                                  : m_outages.Longest());
         const bool shifts = m_outages.windows.empty() && affectsServer && differ(before, then);
-        return !some    ? ""
-               : peaks  ? m_subject.Noun() + " latency peaked at " + SpokenMs(then.max)
-               : shifts ? fmt::format("mean {} latency {} from {} to {}",
-                                      m_subject.Noun(),
-                                      then.mean > before.mean ? "rose" : "fell",
-                                      SpokenMs(before.mean),
-                                      SpokenMs(then.mean))
-                        : "";
+        return !some   ? ""
+               : peaks ? m_subject.Noun() + " latency peaked at " + SpokenMs(then.max)
+               : shifts
+                   ? fmt::format("{}{} {} from {} to {}",
+                                 m_run.failed > 0
+                                     ? "the mean latency of successful " + m_subject.Noun() + "s"
+                                     : "mean " + m_subject.Noun() + " latency",
+                                 sending.size() < m_outcomes.apiServers.size()
+                                     ? " at " + SpokenList({sending.begin(), sending.end()})
+                                     : "",
+                                 then.mean > before.mean ? "rose" : "fell",
+                                 SpokenMs(before.mean),
+                                 SpokenMs(then.mean))
+                   : "";
     }
 
     std::string Elections() const

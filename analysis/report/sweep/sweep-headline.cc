@@ -295,6 +295,21 @@ SurvivorsSentence(const study::SweepView& view)
                                       view.sweep.metrics[view.metric]);
 }
 
+/// An API server's outage that hardly differs between points does not lead, but may be the longest.
+std::string
+LongestOutageSentence(const study::SweepView& leading)
+{
+    const auto& paths = leading.sweep.paths;
+    const auto metric = static_cast<std::size_t>(
+        std::ranges::find(paths, "/outcomes/longest_outage_ms") - paths.begin());
+    if (metric == paths.size() || metric == leading.metric)
+    {
+        return "";
+    }
+    const auto view = study::ViewOfMetric(leading.sweep, metric);
+    return view.most != nullptr && view.At(view.most).mean > 0 ? MetricRange(view) + "." : "";
+}
+
 } // namespace
 
 SweepTally
@@ -386,6 +401,7 @@ SweepHeadline(const study::ReportedSweep& sweep)
         const auto found = MetricHeadline(*view, points);
         sentences.push_back(found.sentence);
         sentences.push_back(found.why);
+        sentences.push_back(LongestOutageSentence(*view));
         if (points < sweep.points.size())
         {
             sentences.push_back("The metric is missing at " +

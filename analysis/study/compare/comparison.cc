@@ -283,6 +283,31 @@ BestAndWorst(const std::vector<Side>& sides, const Criterion& criterion)
     return {best - ranks.begin(), worst - ranks.begin()};
 }
 
+/// Whether the side with the shortest outage loses more time to failures than it saves. A third of
+/// the requests failing for 30 s counts as 10 s.
+bool
+FailuresOutweigh(const std::vector<Side>& sides, const Criterion& outage, const Criterion& failures)
+{
+    const auto& shortest = sides[BestAndWorst(sides, outage).first];
+    const auto& fewest = sides[BestAndWorst(sides, failures).first];
+    const auto excess = [&](const auto& figure) {
+        return MeanOf(shortest.seeds, figure).value().mean -
+               MeanOf(fewest.seeds, figure).value().mean;
+    };
+    const auto failingMs = [&failures](const Summary& run) {
+        const auto loadMs = run.throughputPerSecond > 0
+                                ? 1000 * static_cast<double>(run.ok) / run.throughputPerSecond
+                                : 0;
+        return loadMs * failures.figure(run).value() / 100;
+    };
+    // An API server that is down has no failures, which must not help its side.
+    const auto downMs = [](const Summary& run) {
+        return run.facts.outcomes ? Milliseconds(LongestDownTime(*run.facts.outcomes)) : 0;
+    };
+    return DifferBy(failures, shortest, fewest) &&
+           excess(failingMs) + excess(outage.figure) + std::min(excess(downMs), 0.0) > 0;
+}
+
 } // namespace
 
 std::vector<std::vector<std::string>>
@@ -376,10 +401,23 @@ RankSides(const std::vector<Side>& sides)
                                            });
         if (sides.size() == 1 || isOpenEnded || DifferBy(criterion, sides[best], sides[worst]))
         {
-            ranking.decisive = i;
+            const auto failures =
+                std::ranges::find(criteria, Criterion::Kind::FAILED, &Criterion::kind);
+            const bool isOutweighed = criterion.kind == Criterion::Kind::OUTAGE && !isOpenEnded &&
+                                      failures != criteria.end() &&
+                                      FailuresOutweigh(sides, criterion, *failures);
+            ranking.decisive = isOutweighed ? failures - criteria.begin() : i;
         }
     }
     std::tie(ranking.best, ranking.worst) = BestAndWorst(sides, ranking.Main());
+    // What sets the worst side apart may not be what matters among the others.
+    for (std::size_t i = 0;
+         i < sides.size() && sides.size() > 2 && ranking.decisive && !ranking.Main().IsSpeed();
+         ++i)
+    {
+        const auto pair = RankSides({sides[ranking.best], sides[i]});
+        ranking.best = i != ranking.worst && pair.decisive && pair.best == 1 ? i : ranking.best;
+    }
     return ranking;
 }
 

@@ -260,6 +260,8 @@ MetricWords::MetricWords(const SweepView& view)
         {"/requests/failed", {"The number of failed requests is", ""}},
         {"/outcomes/failover_ms", {"Failover time is", "ms"}},
         {"/outcomes/longest_outage_ms", {"The longest outage of any API server is", "ms"}},
+        {"/outcomes/unavailable/writes/total_ms", {"The total cluster-wide write outage is", "ms"}},
+        {"/outcomes/unavailable/all/total_ms", {"The total cluster-wide outage is", "ms"}},
         {"/outcomes/unavailable/writes/longest_ms", {"The longest write outage is", "ms"}},
         {"/outcomes/unavailable/all/longest_ms", {"The longest outage is", "ms"}}};
     const auto path = view.sweep.paths.empty() ? "" : view.sweep.paths[view.metric];

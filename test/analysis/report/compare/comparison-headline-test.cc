@@ -205,6 +205,45 @@ TEST(ComparisonHeadline, HasTheIntervalOfThePairs)
                     .is_null());
 }
 
+TEST(ComparisonHeadline, PutsFailuresFirstIfTheyCostMoreTimeThanAShorterOutageSaves)
+{
+    // In a load of 10 s, a's outage is 1 s shorter. Each further failure costs it 0.1 s.
+    const auto best = [](std::uint64_t failed, std::vector<Window> down = {}) {
+        std::vector sides = {SideTaking("a", {10}), SideTaking("b", {10})};
+        auto& a = sides[0].seeds[0];
+        a.facts.outcomes->writes.windows = {{1s, 2s}};
+        a.failed = failed;
+        a.ok = 100 - failed;
+        a.throughputPerSecond = static_cast<double>(a.ok) / 10;
+        auto& b = *sides[1].seeds[0].facts.outcomes;
+        b.writes.windows = {{1s, 3s}};
+        b.apiServers = {{"fra", {.down = std::move(down)}}, {"lon", {}}};
+        return report::AnswerComparison(sides).best;
+    };
+    EXPECT_EQ(best(9), 0U);
+    EXPECT_EQ(best(11), 1U);
+    EXPECT_EQ(best(11, {{1s, 10s}}), 0U) << "b has no failures only because it sends nothing";
+}
+
+TEST(ComparisonHeadline, KeepsTheBetterOfTwoSidesIfAThirdOneStaysDown)
+{
+    std::vector<Side> sides = {{{}, {MadeRun().Fail(50, 90, 1ms).Reported("a").summary}},
+                               {{}, {MadeRun().Reported("b").summary}},
+                               {{}, {MadeRun().Reported("c").summary}}};
+    sides[0].seeds[0].facts.outcomes->writes.windows = {{1s, 2s}};
+    sides[1].seeds[0].facts.outcomes->writes.windows = {{1s, 2100ms}};
+    sides[2].seeds[0].facts.outcomes->writes = {.windows = {{1s, 10s}}, .recovered = false};
+    EXPECT_EQ(report::AnswerComparison(sides).best, 1U) << "40 % of a's requests fail";
+}
+
+TEST(ComparisonHeadline, DoesNotPraiseTheSideThatLostAnApiServerForFewFailures)
+{
+    std::vector<Side> sides = {{{}, {MadeRun().Fail(50, 53, 1ms).Reported("a").summary}},
+                               {{}, {MadeRun().Reported("b").summary}}};
+    sides[1].seeds[0].facts.outcomes->apiServers = {{"fra", {.down = {{1s, 9s}}}}, {"lon", {}}};
+    EXPECT_EQ(SentenceOfSides(sides), "With b, no request fails, but an API server is down.");
+}
+
 TEST(ComparisonHeadline, PutsTroubleBeforeSpeed)
 {
     const auto failing = [](const std::string& name, int end, Duration wait) {

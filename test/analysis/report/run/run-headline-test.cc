@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/report/run/outage-words.h"
 #include "analysis/report/run/run-headline.h"
 #include "test/analysis/report/run/made-run.h"
 
@@ -51,9 +52,9 @@ TEST(RunHeadline, NamesTheFaultThatAnOutageBeganWith)
               "16 of 100 writes failed, "
               "each after 2 s. The mean latency of successful writes was 4 ms. No acknowledged "
               "write was lost.\n");
-    EXPECT_EQ(
-        BriefRunHeadline(MakeSummary(run), run.requests).Text(),
-        "The leader crashed, and writes were unavailable for 1.6 s.\ne3 was paused as well.\n");
+    EXPECT_EQ(BriefRunHeadline(MakeSummary(run), run.requests).Text(),
+              "The leader crashed, and writes were unavailable for 1.6 s.\ne3 was paused as well. "
+              "16 of 100 writes failed, each after 2 s.\n");
     run.facts.outcomes->lost = 3;
     EXPECT_EQ(HeadlineOfMade(run).sentence,
               "e3 was paused, the leader crashed, and 3 acknowledged writes were lost.");
@@ -65,7 +66,7 @@ TEST(RunHeadline, ListsTheOtherFaultsInOneSentence)
     run.Strike({"pause", "e3", 1s, 2s}).Strike({"graceful-stop", "e2", 2s, 3s});
     run.Strike({"crash", "e1", 5s, {}}).Fail(50, 66, 2s);
     EXPECT_EQ(BriefRunHeadline(MakeSummary(run), run.requests).why,
-              "e3 was paused and e2 was stopped as well.");
+              "e3 was paused and e2 was stopped as well. 16 of 100 writes failed, each after 2 s.");
 }
 
 TEST(RunHeadline, GivesNoLengthToAnOutageThatNeverEnded)
@@ -164,6 +165,40 @@ TEST(RunHeadline, KeepsTheSpellingOfAComponentThatLostItsLease)
     lost.regained = true;
     EXPECT_EQ(RunHeadline(run, {}).sentence,
               "kube-scheduler lost its leader-election lease, so no pod was scheduled for 27 s.");
+}
+
+TEST(RunHeadline, SaysHowLongFailuresWentOnAfterTheOutage)
+{
+    // Ten puts a second for 40 s. None succeeds from 1 to 3 s, and then every second one fails.
+    const auto failingUntil = [](int last) {
+        auto run = MadeRun([](int) { return 4; }, 400).Fail(10, 30, 1s);
+        for (int i = 32; i <= last; i += 2)
+        {
+            run.Fail(i, i + 1, 1ms);
+        }
+        return run;
+    };
+    const auto says = [](const MadeRun& run) {
+        return LaterFailuresSentence(MakeSummary(run), run.requests);
+    };
+    const std::string half = "After the outage, 50 % of the requests failed ";
+    EXPECT_TRUE(HeadlineOfMade(failingUntil(130)).why.starts_with(half + "for another 10 s."));
+    EXPECT_EQ(says(failingUntil(130).Fail(300, 301, 1ms)), half + "for another 10 s.");
+    EXPECT_EQ(says(failingUntil(398)), half + "until the load ended.");
+    EXPECT_EQ(says(failingUntil(398).Strike({"crash", "e2", 20s, {}})),
+              half + "at least until the next fault.");
+    EXPECT_EQ(says(failingUntil(46)), "") << "for less time than the outage";
+}
+
+TEST(RunHeadline, GivesTheTotalOfAnApiServerWithSeveralOutages)
+{
+    MadeRun run;
+    run.facts.outcomes->apiServers = {{"fra", {0, 0, Outage{{1s, 8s}}, 10s}},
+                                      {"lon", {0, 0, Outage{{1s, 3s}}, 2s}}};
+    EXPECT_TRUE(
+        HeadlineOfMade(run).why.starts_with("Another API server was unavailable for 2 s. The API "
+                                            "server fra had several outages, 10 s in total."))
+        << HeadlineOfMade(run).why;
 }
 
 TEST(FaultWords, OfANewTypeAreItsName)

@@ -43,6 +43,18 @@ TEST(SweepHeadline, SaysTheRangeAndWhatDecides)
                   ONE_SEED);
 }
 
+TEST(SweepHeadline, GivesTheLongestOutageAlsoIfItDoesNotVary)
+{
+    ReportedSweep sweep{"timers", {"timeout"}, {"longest_outage_ms", "outage_ms"}, {}};
+    sweep.paths = {"/outcomes/longest_outage_ms", "/outcomes/unavailable/writes/total_ms"};
+    sweep.points = {{{1}, 1, 0, {{900}, {100}}}, {{2}, 1, 0, {{900}, {200}}}};
+    const auto headline = report::SweepHeadline(sweep);
+    EXPECT_TRUE(
+        headline.sentence.starts_with("The total cluster-wide write outage is 100 to 200 ms"));
+    EXPECT_TRUE(headline.why.ends_with("The longest outage of any API server is 900 ms."))
+        << headline.why;
+}
+
 // m = 4 a + 4 b + c: of the variance, 16, 16 and 1 of 33.
 TEST(SweepHeadline, NamesTwoThatDecideTogether)
 {
