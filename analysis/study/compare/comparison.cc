@@ -355,7 +355,9 @@ DownSince(const Criterion& criterion, const Side& side)
         sum += std::max(*start - (faults.empty() ? Duration{0} : faults.front().record.start),
                         Duration{0});
     }
-    return std::chrono::floor<std::chrono::seconds>(sum / std::ssize(side.seeds));
+    const auto mean = sum / std::ssize(side.seeds); // Below a second, the first fault caused it.
+    return mean < std::chrono::seconds(1) ? Duration{0}
+                                          : std::chrono::round<std::chrono::seconds>(mean);
 }
 
 bool

@@ -142,7 +142,7 @@ TEST(ComparisonHeadline, RanksOutagesThatDoNotEndByTheirStart)
 {
     std::vector sides = {SideTaking("a", {10}), SideTaking("b", {20})};
     sides[0].seeds[0].facts.outcomes->writes = {.windows = {{10s, 20s}}, .recovered = false};
-    sides[1].seeds[0].facts.outcomes->writes = {.windows = {{15s, 60s}}, .recovered = false};
+    sides[1].seeds[0].facts.outcomes->writes = {.windows = {{14987ms, 60s}}, .recovered = false};
     for (auto& side : sides)
     {
         side.seeds[0].facts.faults = {{{"crash", "e1", 10s, {}}, {}, {}}};
