@@ -13,7 +13,7 @@ namespace
 /// A follower campaigns after at most two election timeouts, and again after a split vote.
 constexpr int TIMEOUTS_TO_SETTLE = 5;
 
-/// KvClient::SetPower drops the requests that started this shortly before a power loss.
+/// KvClient::Ended drops the requests that started this shortly before a power loss.
 constexpr Duration UNRECORDED = std::chrono::seconds(1);
 
 /// 0 if none succeeded.

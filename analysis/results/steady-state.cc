@@ -260,6 +260,18 @@ class Analysis
         }
     }
 
+    /// No request starts while a closed loop hangs or no API server runs, but that time counts.
+    Duration PlannedEnd(const Window& arrivals) const
+    {
+        if (const auto duration = m_scenario.workload.duration; duration > Duration{0})
+        {
+            return arrivals.start + duration;
+        }
+        const auto& outcomes = m_result.facts.outcomes;
+        const auto down = outcomes ? outcomes->WithoutApiServer() : std::vector<Window>();
+        return down.empty() ? arrivals.end : down.back().end;
+    }
+
     /// @return half of its interval, as a share
     double MeasureThroughput()
     {
@@ -274,11 +286,7 @@ class Analysis
         });
         if (!m_scenario.HasSteadyState() || !allOk || load.Length() == Duration{0})
         {
-            if (!m_open && !allOk) // Requests that hang may have blocked the loop until its end.
-            {
-                const auto end = load.start + m_scenario.workload.duration;
-                load.end = std::max(load.end, std::min(end, m_result.facts.simulatedTime));
-            }
+            load.end = std::max(load.end, std::min(PlannedEnd(load), m_result.facts.simulatedTime));
             m_state.throughput = CompletionRateIn(load, m_result.requests);
             return SpreadOfCompletions(load, m_result.requests);
         }
