@@ -192,7 +192,8 @@ ReasonSentence(const Outage& outage, const RunFacts& facts)
                ", so the outage may be shorter at a higher request rate.";
     }
     static const std::map<std::string, std::string> reasons = {
-        {Outage::CLIENT_TIMEOUT, "a request that was in flight waited for the client's timeout"},
+        {Outage::CLIENT_TIMEOUT,
+         "a request that was in flight waited for the client's timeout or keepalive"},
         {Outage::ETCD_TIMEOUT, "a request that was in flight waited for etcd's request timeout"},
         {Outage::DEAD_ENDPOINT, "the API server's etcd endpoint was down or stalled"},
         {Outage::PARTITION,

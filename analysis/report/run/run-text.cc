@@ -452,7 +452,7 @@ ResultsBlock(const Summary& run, const std::vector<RequestRecord>& requests)
     fields.push_back({"Throughput", ThroughputText(run)});
     fields.push_back({"",
                       run.facts.offeredPerSecond && AnApiServerLostPower(run, requests)
-                          ? "An API server without power sends no requests, so none of them fails."
+                          ? "An API server without power sends no new requests that could fail."
                           : ""});
     fields.push_back({"95 % intervals", IntervalsText(run)});
     fields.push_back({"Failed", FailedText(run)});
