@@ -68,6 +68,17 @@ def common_stalls(rows):
             or any(was_served(client, a) for client in {r.client for r in rows if a < r.end and r.start < b}))]
 
 
+def down_times(summary):
+    """For each API server, the times in which it was down."""
+    servers = summary["outcomes"]["api_servers"].values()
+    return [[(w["start_ms"], w["end_ms"]) for w in server.get("down", [])] for server in servers]
+
+
+def without_api_server(summary):
+    common = ((max(a for a, _ in each), min(b for _, b in each)) for each in product(*down_times(summary)))
+    return [(a, b) for a, b in common if a < b]
+
+
 def check_statistics(scenario, result):
     """Counts, latencies and throughput follow from the rows, and an overloaded run is named as one."""
     summary, rows = result.summary, result.rows
@@ -97,8 +108,9 @@ def check_statistics(scenario, result):
         if not result.headline.startswith("Overloaded") or re.search(r"All \d+", result.headline):
             yield "the headline hides the overload"
     elif summary.get("faults") or summary["requests"]["failed"]:
-        counts = [sum(starts[0] <= r.end <= starts[-1] for r in some if r.ok) for some in (good, rows)]
-        low, high = (1000 * count / (starts[-1] - starts[0]) for count in (counts[0] - 1, counts[1] + 1))
+        end = max([starts[-1]] + [b for _, b in without_api_server(summary)])
+        counts = [sum(starts[0] <= r.end <= end for r in some if r.ok) for some in (good, rows)]
+        low, high = (1000 * count / (end - starts[0]) for count in (counts[0] - 1, counts[1] + 1))
         if not low <= throughput <= high:
             yield f"throughput is {throughput}, expected {low:.6g} to {high:.6g}"
     elif not scenario.get("faults"):
@@ -184,9 +196,8 @@ def check_headline(scenario, result):
     writes, reads = ([r.latency for r in measured(rows, ok=True, write=write)] for write in (True, False))
     outages = sorted((server["longest_outage_ms"] for server in outcomes["api_servers"].values()), reverse=True)
     stops, gaps = list(outcomes["unavailable"].values()), [b - a for a, b in leaderless(result)]
-    times = [[(w["start_ms"], w["end_ms"]) for w in s.get("down", [])] for s in outcomes["api_servers"].values()]
-    down = [sum(b - a for a, b in own) for own in times]
-    without = sum(max(0, min(b for _, b in each) - max(a for a, _ in each)) for each in product(*times))
+    down = [sum(b - a for a, b in own) for own in down_times(summary)]
+    without = sum(b - a for a, b in without_api_server(summary))
     throughput, names = summary["throughput_per_s"], list(summary["latency_ms"].get("put", {}))
 
     first_done = min(max(r.start for r in rows if r.client == name) for name in {r.client for r in rows})
