@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Sums a run up.
-#include "analysis/results/steady-state.h"
+#include "analysis/results/completion-rate.h"
 #include "analysis/results/summary.h"
 
 #include <algorithm>

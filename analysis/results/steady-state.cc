@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/results/steady-state.h"
 
+#include "analysis/results/completion-rate.h"
 #include "analysis/results/ending-early.h"
 #include "analysis/results/mean-interval.h"
 #include "analysis/results/measured-requests.h"
@@ -32,27 +33,6 @@ constexpr double TURNOVERS = 20;
 constexpr int SLOW_START_RTTS = 30;
 /// An event that is expected three times happens in 95 % of the runs.
 constexpr double ENOUGH_EVENTS = 3;
-
-double
-CompletionRateIn(const Window& window, const std::vector<RequestRecord>& requests)
-{
-    constexpr Duration INSTANT = std::chrono::microseconds(1); // less has no meaningful rate
-    double inWindow = 0;
-    double measured = 0;
-    Duration last = window.end;
-    for (const auto& request : requests)
-    {
-        last = request.warmup ? last : std::max(last, request.end);
-        if (Succeeded(&request))
-        {
-            inWindow += request.end > window.start && request.end <= window.end ? 1 : 0;
-            measured += request.warmup ? 0 : 1;
-        }
-    }
-    const auto time = inWindow > 0 ? window.Length() : last - window.start;
-    return measured == 0 || time < INSTANT ? 0
-                                           : (inWindow > 0 ? inWindow : measured) / ToSeconds(time);
-}
 
 /// The half-width of CompletionRate as a share of it, from ten slices of the time.
 double
@@ -260,22 +240,10 @@ class Analysis
         }
     }
 
-    /// No request starts while a closed loop hangs or no API server runs, but that time counts.
-    Duration PlannedEnd(const Window& arrivals) const
-    {
-        if (const auto duration = m_scenario.workload.duration; duration > Duration{0})
-        {
-            return arrivals.start + duration;
-        }
-        const auto& outcomes = m_result.facts.outcomes;
-        const auto down = outcomes ? outcomes->WithoutApiServer() : std::vector<Window>();
-        return down.empty() ? arrivals.end : down.back().end;
-    }
-
     /// @return half of its interval, as a share
     double MeasureThroughput()
     {
-        auto load = ArrivalWindow(m_result.requests);
+        const auto load = ArrivalWindow(m_result.requests);
         if (m_state.overload && m_scenario.HasSteadyState())
         {
             m_state.throughput = m_state.overload->throughput;
@@ -286,9 +254,9 @@ class Analysis
         });
         if (!m_scenario.HasSteadyState() || !allOk || load.Length() == Duration{0})
         {
-            load.end = std::max(load.end, std::min(PlannedEnd(load), m_result.facts.simulatedTime));
-            m_state.throughput = CompletionRateIn(load, m_result.requests);
-            return SpreadOfCompletions(load, m_result.requests);
+            const auto period = LoadPeriod(m_scenario, m_result);
+            m_state.throughput = CompletionRate(m_scenario, m_result, period);
+            return SpreadOfCompletions(period, m_result.requests);
         }
         return m_open ? MeasureArrivals() : MeasureCycles();
     }
@@ -410,12 +378,6 @@ class Analysis
 };
 
 } // namespace
-
-double
-CompletionRate(const std::vector<RequestRecord>& requests)
-{
-    return CompletionRateIn(ArrivalWindow(requests), requests);
-}
 
 SteadyState
 AnalyzeSteadyState(const Scenario& scenario, const RunResult& result)

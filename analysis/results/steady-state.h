@@ -5,7 +5,6 @@
 #include "analysis/results/overload.h"
 
 #include <string>
-#include <vector>
 
 namespace etcdlab
 {
@@ -14,10 +13,6 @@ namespace etcdlab
 inline constexpr double MEAN_WITHIN = 0.05;
 inline constexpr double P99_WITHIN = 0.15;
 inline constexpr double THROUGHPUT_WITHIN = 0.05;
-
-/// Successful requests per second between the first and the last start of a measured one. If none
-/// ends in that time: all measured ones, from the first start to the last end.
-double CompletionRate(const std::vector<RequestRecord>& requests);
 
 /// The statistic that is furthest from the precision that is asked of it.
 struct Imprecision

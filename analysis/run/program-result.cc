@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/run/program-result.h"
 
+#include "analysis/results/completion-rate.h"
 #include "analysis/results/headline.h"
 #include "analysis/results/measured-requests.h"
 #include "analysis/results/text.h"
@@ -219,7 +220,12 @@ CompleteProgramResult(const ProgramWorld& world, RunResult& result)
     }
     else
     {
-        AddSteadyState(scenario, {.throughput = CompletionRate(result.requests)}, result);
+        // The rates of clients that run at different times do not add up.
+        const double throughput =
+            world.ClientsAreAlike()
+                ? CompletionRate(scenario, result, ArrivalWindow(result.requests))
+                : CompletionRate(result.requests);
+        AddSteadyState(scenario, {.throughput = throughput}, result);
         facts.intervals.reset();
         facts.offeredPerSecond.reset();
         facts.warnings.push_back(

@@ -32,7 +32,7 @@ foreach(file
         model/storage/disk-profile model/storage/sync-times model/storage/wal model/etcd/store/retention
         analysis/closed-form/closed-form analysis/study/trust/fit analysis/closed-form/message-sizes analysis/results/summary-visitor
         analysis/results/make-summary analysis/results/steady-state analysis/results/series analysis/results/overload analysis/results/measured-requests
-        analysis/results/mean-interval analysis/results/ending-early analysis/results/outcomes analysis/results/outcomes-json analysis/results/stale-reads
+        analysis/results/completion-rate analysis/results/mean-interval analysis/results/ending-early analysis/results/outcomes analysis/results/outcomes-json analysis/results/stale-reads
         analysis/results/traffic analysis/results/line-use analysis/results/reference analysis/results/run-figures analysis/results/result-tables analysis/results/result-files analysis/results/statistics analysis/results/summary
         analysis/study/swarm/random-world analysis/results/targets analysis/results/text analysis/results/kubernetes-summary
         analysis/results/availability analysis/results/name-key analysis/results/interruptions analysis/study/advise/placements analysis/study/advise/choose-sites

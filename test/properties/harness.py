@@ -35,6 +35,7 @@ def run(program, scenario, rows=True):
                                                write=r["operation"] in ("put", "txn", "delete_range"),
                                                start=float(r["start_ms"]), end=float(r["end_ms"]),
                                                latency=float(r["latency_ms"]), member=r["member"],
+                                               hangs=r["outcome"] == "never completed",
                                                measured=r["warmup"] == "0") for r in csv.DictReader(table)]
         return result
 

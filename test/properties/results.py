@@ -79,6 +79,25 @@ def without_api_server(summary):
     return [(a, b) for a, b in common if a < b]
 
 
+def ends_of_loads(scenario, result):
+    """For each API server, when it had sent or skipped its last request. A closed loop that stops would have kept its pace."""
+    summary, rows, count = result.summary, measured(result.rows), scenario["workload"]["count"]
+    end_of_all = max([rows[-1].start] + [b for _, b in without_api_server(summary)])
+    ends = {}
+    for name, down in zip(summary["outcomes"]["api_servers"], down_times(summary)):
+        own = [r for r in rows if r.client == name]
+        if not any(r.ok for r in own):  # Its rate is zero, whatever its warm-up completed.
+            continue
+        first, last, back = own[0].start, own[-1].start, down[-1][1] if down else 0
+        if "rate" not in scenario["workload"] and (back > last or own[-1].hangs):
+            think_ms = float(scenario["workload"]["think_time"][:-2])
+            pace = (last - first + own[0].latency + think_ms) / len(own)
+            ends[name] = min(1000 * summary["simulated_time_s"], last + pace * (count - len(own)))
+        else:
+            ends[name] = last if len(own) == count else min(end_of_all, max(last, back))
+    return ends
+
+
 def check_statistics(scenario, result):
     """Counts, latencies and throughput follow from the rows, and an overloaded run is named as one."""
     summary, rows = result.summary, result.rows
@@ -108,9 +127,10 @@ def check_statistics(scenario, result):
         if not result.headline.startswith("Overloaded") or re.search(r"All \d+", result.headline):
             yield "the headline hides the overload"
     elif summary.get("faults") or summary["requests"]["failed"]:
-        end = max([starts[-1]] + [b for _, b in without_api_server(summary)])
-        counts = [sum(starts[0] <= r.end <= end for r in some if r.ok) for some in (good, rows)]
-        low, high = (1000 * count / (end - starts[0]) for count in (counts[0] - 1, counts[1] + 1))
+        low = high = 0
+        for name, end in ends_of_loads(scenario, result).items():
+            count = sum(r.ok and r.client == name and starts[0] <= r.end <= end for r in rows)
+            low, high = low + 1000 * (count - 1) / (end - starts[0]), high + 1000 * (count + 1) / (end - starts[0])
         if not low <= throughput <= high:
             yield f"throughput is {throughput}, expected {low:.6g} to {high:.6g}"
     elif not scenario.get("faults"):

@@ -66,36 +66,6 @@ TEST(PowerLoss, DoesNotEraseTheOutageBeforeIt)
     }
 }
 
-TEST(Throughput, OfAClosedLoopIncludesTheTimeInWhichItHangs)
-{
-    const auto run =
-        RunCase("three-sites.json",
-                {"workload.duration=8s", R"(faults=[{"type":"pause","target":"e3","at":"2s"}])"});
-    EXPECT_NEAR(run.throughputPerSecond, static_cast<double>(run.ok) / 8, 0.2);
-    EXPECT_TRUE(Warns(run, "no-steady-state"));
-}
-
-TEST(Throughput, IncludesTheEndOfALoadThatStopsWithoutAFailure)
-{
-    // The faults come after a quarter of the load, and outlast it.
-    const std::string powerOff = R"(faults=[{"type":"power-off","target":"api","at":"2s"}])";
-    const std::string pause = R"(faults=[{"type":"pause","target":"e3","at":"2s","for":"6.5s"}])";
-    for (auto settings : std::vector<std::vector<std::string>>{
-             {"workload.duration=8s", "workload.think_time=40ms", pause},
-             {"workload.duration=8s", "workload.think_time=40ms", powerOff},
-             {"workload.duration=8s", "workload.rate=20/s", powerOff},
-             {"workload.count=160", "workload.rate=20/s", powerOff}})
-    {
-        SCOPED_TRACE(testing::PrintToString(settings));
-        settings.emplace_back("workload.concurrency=1"); // One request can straddle either end.
-        const auto run = RunCase("lan", settings);
-        ASSERT_EQ(run.failed, 0U);
-        ASSERT_GT(run.ok, 35U);
-        EXPECT_NEAR(run.throughputPerSecond, static_cast<double>(run.ok) / 8, 0.2);
-        EXPECT_TRUE(Warns(run, "no-steady-state"));
-    }
-}
-
 TEST(Outage, IsFoundAlsoIfMostRequestsWaitedForIt)
 {
     using std::chrono::seconds;

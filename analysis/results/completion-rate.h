@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// The throughput of a run that has no steady state, or in which requests fail.
+#pragma once
+
+#include "analysis/results/run-result.h"
+#include "helper/scenario/scenario.h"
+
+#include <vector>
+
+namespace etcdlab
+{
+
+/// Successful requests per second between the first and the last start of a measured one. If none
+/// ends in that time: all measured ones, from the first start to the last end.
+double CompletionRate(const std::vector<RequestRecord>& requests);
+
+/// The sum of the clients' rates, each from the start of `load` until its own load ends. A distant
+/// client can take many times as long as a near one, which is idle meanwhile.
+double CompletionRate(const Scenario& scenario, const RunResult& result, const Window& load);
+
+/// From the first start of a measured request to the last. It includes a final time in which no
+/// request starts because a closed loop hangs or no API server runs.
+Window LoadPeriod(const Scenario& scenario, const RunResult& result);
+
+} // namespace etcdlab
