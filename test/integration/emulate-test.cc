@@ -126,7 +126,7 @@ TEST_F(Emulation, RealEtcdTakesWhatTheThesisLinksDemand)
         {
             const auto& puts = run.latency.at("put").at(member);
             EXPECT_EQ(puts.count, 30 / demanded.size()) << member;
-            EXPECT_LT(puts.p50, ms + 50) << member << ": the shortest detour is an RTT of 50 ms";
+            EXPECT_LT(puts.p50, ms + 25) << member << ": half of the shortest detour, 50 ms";
         }
     }
     EXPECT_EQ(optimised.latency.at("put").size(), 2U) << "HAProxy sent a put to a follower";
