@@ -80,7 +80,7 @@ def without_api_server(summary):
 
 
 def ends_of_loads(scenario, result):
-    """For each API server, when it had sent or skipped its last request. A closed loop that stops would have kept its pace."""
+    """When each API server had sent or skipped its last request. A closed loop that stops would have kept its pace."""
     summary, rows, count = result.summary, measured(result.rows), scenario["workload"]["count"]
     end_of_all = max([rows[-1].start] + [b for _, b in without_api_server(summary)])
     ends = {}
