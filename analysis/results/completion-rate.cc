@@ -4,6 +4,7 @@
 #include "analysis/results/measured-requests.h"
 
 #include <algorithm>
+#include <map>
 
 namespace etcdlab
 {
@@ -34,8 +35,8 @@ CompletionRateIn(const Window& window,
         }
     }
     const auto time = inWindow > 0 ? window.Length() : last - window.start;
-    return measured == 0 || time < INSTANT ? 0
-                                           : (inWindow > 0 ? inWindow : measured) / ToSeconds(time);
+    const bool noResult = client.empty() && measured == 0;
+    return noResult || time < INSTANT ? 0 : (inWindow > 0 ? inWindow : measured) / ToSeconds(time);
 }
 
 bool
@@ -105,11 +106,22 @@ CompletionRate(const Scenario& scenario, const RunResult& result, const Window& 
     {
         return CompletionRateIn(load, result.requests); // their clients share one load
     }
-    double rate = 0;
+    std::map<std::string_view, Duration> ends;
+    auto firstEnd = load.end;
     for (const auto& own : MeasuredByClient(result.requests))
     {
         const auto end = EndOfOwnLoad(scenario.workload, result, own, load.end);
-        rate += CompletionRateIn({load.start, end}, result.requests, own.front()->client);
+        ends[own.front()->client] = end;
+        firstEnd = std::min(firstEnd, end);
+    }
+    for (const auto& request : result.requests)
+    {
+        ends.try_emplace(request.client, firstEnd); // for one that a fault stopped in its warm-up
+    }
+    double rate = 0;
+    for (const auto& [client, end] : ends)
+    {
+        rate += CompletionRateIn({load.start, end}, result.requests, client);
     }
     return rate;
 }

@@ -86,7 +86,7 @@ def ends_of_loads(scenario, result):
     ends = {}
     for name, down in zip(summary["outcomes"]["api_servers"], down_times(summary)):
         own = [r for r in rows if r.client == name]
-        if not any(r.ok for r in own):  # Its rate is zero, whatever its warm-up completed.
+        if not own:
             continue
         first, last, back = own[0].start, own[-1].start, down[-1][1] if down else 0
         if "rate" not in scenario["workload"] and (back > last or own[-1].hangs):
@@ -95,7 +95,7 @@ def ends_of_loads(scenario, result):
             ends[name] = min(1000 * summary["simulated_time_s"], last + pace * (count - len(own)))
         else:
             ends[name] = last if len(own) == count else min(end_of_all, max(last, back))
-    return ends
+    return {r.client: min([end_of_all, *ends.values()]) for r in result.rows} | ends  # Some never end their warm-up.
 
 
 def check_statistics(scenario, result):

@@ -38,6 +38,16 @@ TEST(Throughput, OfTheOtherApiServersIsNotLoweredByOneThatIsDownInItsWarmUp)
     EXPECT_LT(run.throughputPerSecond, LON_PER_S + FRA_PER_S + NYC_PER_S * 2 / 3 + 3);
 }
 
+TEST(Throughput, IncludesAnApiServerThatNeverFinishesItsWarmUp)
+{
+    // The measured load begins when lon has warmed up. nyc would need 13 s for that.
+    const auto run = RunCase("three-cities.json",
+                             {"workload.warmup=150",
+                              "workload.duration=5s",
+                              R"(faults=[{"type":"power-off","target":"nyc","at":"4.5s"}])"});
+    EXPECT_NEAR(run.throughputPerSecond, LON_PER_S + FRA_PER_S + NYC_PER_S * 4.5 / 5, 3);
+}
+
 TEST(Throughput, OfAnApiServerThatStopsIsSpreadOverItsWholeLoad)
 {
     for (const std::string type : {"power-off", "pause"})
