@@ -71,7 +71,9 @@ ResemblesOtherType(std::string text)
 std::string
 YamlKey(const std::string& key, const std::string& beforeColon)
 {
-    const auto text = YamlScalar(key);
+    // A file that begins with a comment of JSON is read as JSON.
+    const bool isComment = key.starts_with("//") || key.starts_with("/*");
+    const auto text = isComment ? DoubleQuoted(key) : YamlScalar(key);
     return text.size() > LONGEST_SIMPLE_KEY ? "? " + text + beforeColon + ":" : text + ":";
 }
 

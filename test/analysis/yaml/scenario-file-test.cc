@@ -20,7 +20,7 @@ TextsThatNeedCare()
     // clang-format off
     std::vector<std::string> texts = {
         "", "no", "On", "y", "null", "~", "TRUE", "3.10", "0.5.0", "1e3", "0x1F", "0o7", "0b1", "1_000", "12:30",
-        "2026-01-01", ".inf", "-", "---", "<<", "=", "a: b", "a #b", "a:", "[a]", "*a", "&a", "!a", " a", "a ",
+        "2026-01-01", ".inf", "-", "---", "<<", "=", "a: b", "a #b", "a:", "[a]", "*a", "&a", "!a", " a", "a ", "//a", "/*a",
         "a\u0085b", "a\u2028b", "\ufeffa", "\uffff", "\u00a0", "\U0001f600", {'a', '\0'}, std::string(2000, 'k')};
     // clang-format on
     for (unsigned seed = 0; seed < 300; ++seed)

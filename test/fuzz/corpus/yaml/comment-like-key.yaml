@@ -1,0 +1,2 @@
+seed: 1
+//note: sorted first when it is written
