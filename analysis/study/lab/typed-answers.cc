@@ -50,11 +50,13 @@ IsUnitOf(const std::string& key, const std::string& text)
     }
     const auto isNoun = [](const std::string& word) {
         constexpr std::size_t SHORTEST = 4; // not a prefix or a unit, such as "k" or "ms"
-        const auto begins = [&word](const char* factor) { return word.starts_with(factor); };
+        const auto has = [&word](const char* factor) {
+            return word.find(factor) != std::string::npos;
+        };
         return word.size() >= SHORTEST &&
                std::ranges::none_of(
-                   std::array{"dozen", "hundred", "thousand", "million", "billion", "kilo", "mega"},
-                   begins) &&
+                   std::array{"dozen", "hundred", "thousand", "illion", "kilo", "mega", "giga"},
+                   has) &&
                std::ranges::all_of(word, [](char c) { return c >= 'a' && c <= 'z'; });
     };
     if (!key.ends_with("_per_s"))

@@ -114,8 +114,12 @@ TEST(Lab, RatesAndCountsMayHaveTheirUnits)
     {
         EXPECT_EQ(points("writes_per_s", typed), 2U) << typed;
     }
-    for (const char* typed :
-         {"450 ms", "450k/s", "450/min", "450 per minute", "450 thousand writes/s"})
+    for (const char* typed : {"450 ms",
+                              "450k/s",
+                              "450/min",
+                              "450 per minute",
+                              "450 thousand writes/s",
+                              "450 trillion/s"})
     {
         EXPECT_EQ(points("writes_per_s", typed), 0U) << typed;
     }
