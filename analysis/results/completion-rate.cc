@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/results/completion-rate.h"
 
+#include "analysis/results/mean-interval.h"
 #include "analysis/results/measured-requests.h"
 
 #include <algorithm>
 #include <map>
+#include <numeric>
 
 namespace etcdlab
 {
@@ -12,13 +14,14 @@ namespace
 {
 
 /// @param client whose requests count, or empty for all
-double
+Throughput
 CompletionRateIn(const Window& window,
                  const std::vector<RequestRecord>& requests,
                  std::string_view client = {})
 {
     constexpr Duration INSTANT = std::chrono::microseconds(1); // less has no meaningful rate
-    double inWindow = 0;
+    constexpr std::int64_t SLICES = 10;
+    std::vector<double> inSlice(SLICES);
     double measured = 0;
     Duration last = window.end;
     for (const auto& request : requests)
@@ -28,15 +31,23 @@ CompletionRateIn(const Window& window,
             continue;
         }
         last = request.warmup ? last : std::max(last, request.end);
-        if (Succeeded(&request))
+        measured += Succeeded(&request) && !request.warmup ? 1 : 0;
+        if (Succeeded(&request) && request.end > window.start && request.end <= window.end)
         {
-            inWindow += request.end > window.start && request.end <= window.end ? 1 : 0;
-            measured += request.warmup ? 0 : 1;
+            ++inSlice[static_cast<std::size_t>((window.end - request.end) * SLICES /
+                                               window.Length())];
         }
     }
+    const double inWindow = std::accumulate(inSlice.begin(), inSlice.end(), 0.0);
     const auto time = inWindow > 0 ? window.Length() : last - window.start;
-    const bool noResult = client.empty() && measured == 0;
-    return noResult || time < INSTANT ? 0 : (inWindow > 0 ? inWindow : measured) / ToSeconds(time);
+    if ((client.empty() && measured == 0) || time < INSTANT)
+    {
+        return {};
+    }
+    const double seconds = ToSeconds(time);
+    return inWindow > 0 ? Throughput{inWindow / seconds,
+                                     IntervalOfMean(inSlice, 0.95).halfWidth * SLICES / seconds}
+                        : Throughput{measured / seconds, measured / seconds};
 }
 
 bool
@@ -58,34 +69,68 @@ DownUntil(const RunResult& result, const std::string& client)
     return down.empty() ? Duration{0} : down.back().end;
 }
 
-/// When the load of one client ended, or would have ended if a fault had not stopped it.
+/// A run ends early if its requests would wait forever, but the rest of its load still counts. Only
+/// the stop time of an ns-3 program cuts a load short.
+Duration
+LatestEnd(const Scenario& scenario, const RunResult& result)
+{
+    constexpr Duration UNLIMITED = std::chrono::years(1); // leaves room for arithmetic
+    return scenario.HasOwnNetwork() ? result.facts.simulatedTime : UNLIMITED;
+}
+
+/// If a fault stopped a closed loop before its count: when it would have ended at its earlier pace.
+/// @param own the measured requests of its client
+std::optional<Duration>
+EstimatedEnd(const Scenario& scenario, const RunResult& result, const RequestList& own)
+{
+    const auto& workload = scenario.workload;
+    const bool isStopped =
+        DownUntil(result, own.front()->client) > own.back()->start || NeverCompleted(*own.back());
+    if (!isStopped || workload.rate > 0 || workload.duration > Duration{0} ||
+        own.size() >= workload.count)
+    {
+        return std::nullopt;
+    }
+    // The pace is that until the last success, whose request takes a cycle too.
+    auto served = own.size();
+    while (served > 1 && !Succeeded(own[served - 1]))
+    {
+        --served;
+    }
+    const auto first = own.front()->start;
+    const auto last = own[served - 1]->start;
+    const auto cycle = own.front()->end - first + workload.thinkTime;
+    const auto rest = (last - first + cycle) *
+                      (static_cast<double>(workload.count - served) / static_cast<double>(served));
+    const auto limit = LatestEnd(scenario, result);
+    return rest < limit - last ? last + std::chrono::round<Duration>(rest) : limit;
+}
+
+/// When one client had sent or skipped its last request.
 /// @param own its measured requests  @param endOfAll the end of the whole load
 Duration
-EndOfOwnLoad(const WorkloadConfig& workload,
+EndOfOwnLoad(const Scenario& scenario,
              const RunResult& result,
              const RequestList& own,
              Duration endOfAll)
 {
     const auto first = own.front()->start;
     const auto last = own.back()->start;
+    const auto downUntil = DownUntil(result, own.front()->client);
+    const auto& workload = scenario.workload;
     if (workload.duration > Duration{0})
     {
+        if (workload.rate == 0) // It can stall after the others have finished.
+        {
+            const auto waited =
+                NeverCompleted(*own.back()) ? LatestEnd(scenario, result) : own.back()->end;
+            endOfAll = std::max({endOfAll, downUntil, waited});
+        }
         return std::min(endOfAll, std::max(last, first + workload.duration));
     }
     if (own.size() >= workload.count)
     {
         return last;
-    }
-    const auto downUntil = DownUntil(result, own.front()->client);
-    if (workload.rate == 0 && (downUntil > last || NeverCompleted(*own.back())))
-    {
-        // The rest of a closed loop would have kept its pace. The last request takes a cycle too.
-        const auto cycle = own.front()->end - first + workload.thinkTime;
-        const auto rest =
-            (last - first + cycle) *
-            (static_cast<double>(workload.count - own.size()) / static_cast<double>(own.size()));
-        return rest < result.facts.simulatedTime - last ? last + std::chrono::round<Duration>(rest)
-                                                        : result.facts.simulatedTime;
     }
     // It skipped the requests that were due while it was down, or a program has stopped it.
     return downUntil > Duration{0} ? std::min(endOfAll, std::max(last, downUntil)) : endOfAll;
@@ -93,24 +138,30 @@ EndOfOwnLoad(const WorkloadConfig& workload,
 
 } // namespace
 
-double
+Throughput
 CompletionRate(const std::vector<RequestRecord>& requests)
 {
     return CompletionRateIn(ArrivalWindow(requests), requests);
 }
 
-double
+Throughput
 CompletionRate(const Scenario& scenario, const RunResult& result, const Window& load)
 {
     if (scenario.kubernetes || scenario.workload.type.name != "mix")
     {
         return CompletionRateIn(load, result.requests); // their clients share one load
     }
+    Throughput total;
     std::map<std::string_view, Duration> ends;
     auto firstEnd = load.end;
     for (const auto& own : MeasuredByClient(result.requests))
     {
-        const auto end = EndOfOwnLoad(scenario.workload, result, own, load.end);
+        const auto estimate = EstimatedEnd(scenario, result, own);
+        if (estimate && estimate != result.facts.simulatedTime) // A stop time is no estimate.
+        {
+            total.stopped.push_back(own.front()->client);
+        }
+        const auto end = estimate.value_or(EndOfOwnLoad(scenario, result, own, load.end));
         ends[own.front()->client] = end;
         firstEnd = std::min(firstEnd, end);
     }
@@ -118,20 +169,22 @@ CompletionRate(const Scenario& scenario, const RunResult& result, const Window& 
     {
         ends.try_emplace(request.client, firstEnd); // for one that a fault stopped in its warm-up
     }
-    double rate = 0;
     for (const auto& [client, end] : ends)
     {
-        rate += CompletionRateIn({load.start, end}, result.requests, client);
+        const auto own = CompletionRateIn({load.start, end}, result.requests, client);
+        total.perSecond += own.perSecond;
+        total.halfWidth += own.halfWidth; // A fault affects the clients together.
     }
-    return rate;
+    return total;
 }
 
 Window
 LoadPeriod(const Scenario& scenario, const RunResult& result)
 {
     const auto arrivals = ArrivalWindow(result.requests);
-    auto end = arrivals.start + scenario.workload.duration;
-    if (const auto& outcomes = result.facts.outcomes; outcomes && end == arrivals.start)
+    const auto duration = scenario.workload.duration;
+    auto end = arrivals.start + duration;
+    if (const auto& outcomes = result.facts.outcomes; outcomes && duration == Duration{0})
     {
         const auto down = outcomes->WithoutApiServer();
         end = down.empty() ? end : down.back().end;

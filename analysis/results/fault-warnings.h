@@ -16,6 +16,12 @@ std::optional<Warning> SparseRequestsWarning(const Scenario& scenario, const Run
 /// The run, or an API server's load, ended before a fault.
 std::optional<Warning> FaultNotReachedWarning(const Scenario& scenario, const RunResult& result);
 
+/// Faults count from the first measured request, when a distant API server may still be warming up.
+std::optional<Warning> FaultInWarmUpWarning(const Scenario& scenario, const RunResult& result);
+
+/// @param stopped the API servers that a fault stopped before `workload.count`
+std::optional<Warning> AssumedLoadLengthWarning(const std::vector<std::string>& stopped);
+
 /// A TCP proxy balances connections, not requests.
 std::optional<Warning> FewConnectionsWarning(const Scenario& scenario, const RunFacts& facts);
 

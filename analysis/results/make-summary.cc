@@ -129,8 +129,8 @@ MakeSummary(const RunResult& result, const std::vector<std::string>& quantiles)
     Summary summary;
     summary.facts = result.facts;
     AddRequests(result.requests, quantiles, summary);
-    summary.throughputPerSecond =
-        SixDecimals(result.throughput ? *result.throughput : CompletionRate(result.requests));
+    summary.throughputPerSecond = SixDecimals(
+        result.throughput ? *result.throughput : CompletionRate(result.requests).perSecond);
     for (const auto& [client, delays] : result.watchDelays)
     {
         summary.watchDelay[client] = Rounded(MakeStatistics(delays, quantiles));

@@ -198,6 +198,13 @@ class OutageFinder
             auto& server = m_outcomes.apiServers[request.client];
             (Succeeded(&request) ? server.ok : server.failed) += request.warmup ? 0 : 1;
         }
+        for (const auto& name : m_scenario.ClientNodes())
+        {
+            if (!DownTimes(m_scenario, m_facts, name).empty()) // It may have sent no request.
+            {
+                m_outcomes.apiServers.try_emplace(name);
+            }
+        }
         for (auto& [name, server] : m_outcomes.apiServers)
         {
             server.down = DownTimes(m_scenario, m_facts, name);

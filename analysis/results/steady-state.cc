@@ -3,7 +3,6 @@
 
 #include "analysis/results/completion-rate.h"
 #include "analysis/results/ending-early.h"
-#include "analysis/results/mean-interval.h"
 #include "analysis/results/measured-requests.h"
 #include "analysis/results/series.h"
 #include "analysis/results/statistics.h"
@@ -33,24 +32,6 @@ constexpr double TURNOVERS = 20;
 constexpr int SLOW_START_RTTS = 30;
 /// An event that is expected three times happens in 95 % of the runs.
 constexpr double ENOUGH_EVENTS = 3;
-
-/// The half-width of CompletionRate as a share of it, from ten slices of the time.
-double
-SpreadOfCompletions(const Window& window, const std::vector<RequestRecord>& requests)
-{
-    constexpr std::int64_t SLICES = 10;
-    std::vector<double> counts(SLICES);
-    for (const auto& request : requests)
-    {
-        if (Succeeded(&request) && request.end > window.start && request.end <= window.end)
-        {
-            ++counts[static_cast<std::size_t>((window.end - request.end) * SLICES /
-                                              window.Length())];
-        }
-    }
-    const auto interval = IntervalOfMean(counts, 0.95);
-    return interval.mean > 0 ? interval.halfWidth / interval.mean : 1;
-}
 
 Bounds
 Around(double value, double share)
@@ -247,16 +228,18 @@ class Analysis
         if (m_state.overload && m_scenario.HasSteadyState())
         {
             m_state.throughput = m_state.overload->throughput;
-            return std::max(THROUGHPUT_WITHIN, SpreadOfCompletions(load, m_result.requests));
+            return std::max(THROUGHPUT_WITHIN, CompletionRate(m_result.requests).Spread());
         }
         const bool allOk = std::ranges::all_of(m_clients, [](const RequestList& requests) {
             return std::ranges::all_of(requests, Succeeded);
         });
         if (!m_scenario.HasSteadyState() || !allOk || load.Length() == Duration{0})
         {
-            const auto period = LoadPeriod(m_scenario, m_result);
-            m_state.throughput = CompletionRate(m_scenario, m_result, period);
-            return SpreadOfCompletions(period, m_result.requests);
+            const auto rate =
+                CompletionRate(m_scenario, m_result, LoadPeriod(m_scenario, m_result));
+            m_state.throughput = rate.perSecond;
+            m_state.stopped = rate.stopped;
+            return rate.Spread();
         }
         return m_open ? MeasureArrivals() : MeasureCycles();
     }

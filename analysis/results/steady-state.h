@@ -5,6 +5,7 @@
 #include "analysis/results/overload.h"
 
 #include <string>
+#include <vector>
 
 namespace etcdlab
 {
@@ -30,7 +31,8 @@ struct Imprecision
 
 struct SteadyState
 {
-    double throughput = 0; //!< Of all clients, per second.
+    double throughput = 0;                 //!< Of all clients, per second.
+    std::vector<std::string> stopped = {}; //!< See Throughput::stopped.
     Intervals intervals = {};
     Imprecision widest = {};
     Imprecision ofUntil = {}; //!< Of the metric that the scenario's `until` names.

@@ -6,6 +6,7 @@
 #include "analysis/results/headline.h"
 #include "analysis/results/load-warnings.h"
 #include "analysis/results/measured-requests.h"
+#include "analysis/results/outages.h"
 #include "analysis/results/statistics.h"
 #include "analysis/results/text.h"
 #include "helper/scenario/read-scenario.h"
@@ -58,11 +59,19 @@ constexpr auto WARNING_KINDS = std::to_array<WarningKind>({
     {"unreachable-member",
      "a member serves no clients, because its RTT to the leader reaches etcd's peer dial timeout"},
     {"fault-not-reached", "the run, or the load of an API server, ended before a fault began"},
+    {"fault-in-warm-up",
+     "a fault started during an API server's warm-up, so the statistics omit part of its effect"},
+    {"assumed-load-length",
+     "a closed loop stopped before `workload.count`, so the throughput is averaged over an "
+     "estimated time"},
     {"fault-without-effect",
      "a fault of an ns-3 program was over before the load began, or affected no application"},
     {"failed-requests",
      "requests of a sweep's run failed, and `latency_ms` omits them; `latency_with_timeouts_ms` "
      "includes timeouts"},
+    {"api-server-down",
+     "an API server of a sweep's run was down and sent no requests, which can make latencies and "
+     "failures look better"},
     {"no-recovery",
      "a sweep's run ended during an outage, so that outage, or its failover time, is only a lower "
      "bound"},
@@ -171,17 +180,22 @@ ObstacleWarning(const SteadyState& state, const RunResult& result)
 }
 
 std::optional<Warning>
-PrecisionWarning(const Scenario& scenario, const Imprecision& widest)
+PrecisionWarning(const Scenario& scenario, const SteadyState& state, const RunFacts& facts)
 {
-    if (widest.Factor() <= 1)
-    {
-        return std::nullopt;
-    }
-    if (!scenario.HasSteadyState())
+    const auto& widest = state.widest;
+    const bool intervalsHideOutage =
+        !state.intervals.latency.empty() && facts.outcomes &&
+        std::max(facts.outcomes->LongestOutage(), LongestDownTime(*facts.outcomes)) >
+            facts.outcomes->all.threshold;
+    if (!scenario.HasSteadyState() && (widest.Factor() > 1 || intervalsHideOutage))
     {
         return Warning{"no-steady-state",
                        "latency and throughput vary during this run, so their statistics depend on "
                        "its length and its seed"};
+    }
+    if (widest.Factor() <= 1)
+    {
+        return std::nullopt;
     }
     return Warning{"too-short",
                    "the " + widest.statistic + " is only accurate to within " +
@@ -367,6 +381,9 @@ AddOutcomeWarnings(const Scenario& scenario,
                       : " cannot keep up with the writes and its lag keeps growing") +
                  ", so the cluster would slow down or stop if another member failed"});
     }
+    const auto hungInWarmUp = [](const RequestRecord& request) {
+        return request.warmup && request.outcome == NEVER_COMPLETED;
+    };
     if (const auto stuck = std::ranges::count(
             result.requests, std::string_view(NEVER_COMPLETED), &RequestRecord::outcome);
         stuck > 0)
@@ -376,7 +393,9 @@ AddOutcomeWarnings(const Scenario& scenario,
              SpokenCount(static_cast<std::uint64_t>(stuck), "request") +
                  (scenario.HasOwnNetwork() ? " had long been waiting when the client stopped"
                                            : " would have waited forever") +
-                 ", which counts as a failure"});
+                 (std::ranges::any_of(result.requests, hungInWarmUp)
+                      ? ", which counts as a failure only after the warm-up"
+                      : ", which counts as a failure")});
     }
     for (const auto& release : result.kubernetes ? std::span(result.kubernetes->releases)
                                                  : std::span<const kube::ReleaseResult>())
@@ -466,10 +485,12 @@ AddSteadyState(const Scenario& scenario, const SteadyState& state, RunResult& re
         }
     }
     const auto obstacle = ObstacleWarning(state, result);
-    for (const auto& warning : {obstacle ? obstacle : PrecisionWarning(scenario, state.widest),
+    for (const auto& warning : {obstacle ? obstacle : PrecisionWarning(scenario, state, facts),
                                 DiskTailWarning(scenario, state),
                                 LossWarning(scenario, result),
                                 SparseRequestsWarning(scenario, result),
+                                FaultInWarmUpWarning(scenario, result),
+                                AssumedLoadLengthWarning(state.stopped),
                                 FewConnectionsWarning(scenario, facts)})
     {
         if (warning)

@@ -221,11 +221,10 @@ CompleteProgramResult(const ProgramWorld& world, RunResult& result)
     else
     {
         // The rates of clients that run at different times do not add up.
-        const double throughput =
-            world.ClientsAreAlike()
-                ? CompletionRate(scenario, result, ArrivalWindow(result.requests))
-                : CompletionRate(result.requests);
-        AddSteadyState(scenario, {.throughput = throughput}, result);
+        const auto rate = world.ClientsAreAlike()
+                              ? CompletionRate(scenario, result, ArrivalWindow(result.requests))
+                              : CompletionRate(result.requests);
+        AddSteadyState(scenario, {.throughput = rate.perSecond, .stopped = rate.stopped}, result);
         facts.intervals.reset();
         facts.offeredPerSecond.reset();
         facts.warnings.push_back(

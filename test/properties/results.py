@@ -89,10 +89,11 @@ def ends_of_loads(scenario, result):
         if not own:
             continue
         first, last, back = own[0].start, own[-1].start, down[-1][1] if down else 0
-        if "rate" not in scenario["workload"] and (back > last or own[-1].hangs):
+        if "rate" not in scenario["workload"] and len(own) < count and (back > last or own[-1].hangs):
             think_ms = float(scenario["workload"]["think_time"][:-2])
-            pace = (last - first + own[0].latency + think_ms) / len(own)
-            ends[name] = min(1000 * summary["simulated_time_s"], last + pace * (count - len(own)))
+            served = max((n for n, r in enumerate(own, 1) if r.ok), default=1)
+            pace = (own[served - 1].start - first + own[0].latency + think_ms) / served
+            ends[name] = own[served - 1].start + pace * (count - served)
         else:
             ends[name] = last if len(own) == count else min(end_of_all, max(last, back))
     return {r.client: min([end_of_all, *ends.values()]) for r in result.rows} | ends  # Some never end their warm-up.
@@ -231,7 +232,7 @@ def check_headline(scenario, result):
     later_failures = [100 * failures / n for failures, (n, _) in enumerate(later, 1)]
     phrases = {
         r"outage, # % of the requests failed for another #": [later_failures, [r.start - ended for _, r in later]],
-        r"outage, # % of the requests failed until": [later_failures],
+        r"outage, # % of the requests failed (?:at least )?until": [later_failures],
         r"several outages(?:, | each, up to )#": [[s["total_outage_ms"] for s in outcomes["api_servers"].values()]],
         r"completed no \w+ for (?:up to |at least )?#": [outages[:1]],
         r"While all were active, mean latency was #": [mean([r.latency for r in together if r.write or not writes])],

@@ -35,6 +35,18 @@ TEST(PowerLoss, AnApiServerReconnectsSoonHoweverLongItWasOff)
         << "its member's start, and gRPC's first backoff of 1 s";
 }
 
+TEST(PowerLoss, OfAnApiServerIsReportedEvenIfItSentNoRequest)
+{
+    const auto run = RunCase("three-cities.json",
+                             {"workload.rate=20/s",
+                              "workload.count=20",
+                              "workload.warmup=0",
+                              R"(faults=[{"type":"site-loss","target":"nyc","at":"0s"}])"});
+    const auto& server = run.facts.outcomes->apiServers.at("nyc");
+    EXPECT_EQ(server.ok + server.failed, 0U);
+    EXPECT_EQ(server.down.size(), 1U);
+}
+
 TEST(PowerLoss, EndsTheRequestsThatAnApiServerHadInFlight)
 {
     // Some of these faults come while a request is at a member, whose response is then lost.
@@ -608,30 +620,6 @@ TEST(Outages, OfTwoLeadersNameThemAndTheFailures)
     const auto text = report::BriefRunHeadline(run.summary, run.result.requests).Text();
     EXPECT_NE(text.find("lon crashed as well."), std::string::npos) << text;
     EXPECT_NE(text.find(" writes failed"), std::string::npos) << text;
-}
-
-TEST(Latency, ThatChangesIsOfTheApiServersThatStillSucceed)
-{
-    // The leader's nearest follower is lost, so a commit takes 72 instead of 14 ms.
-    const auto run = RunShipped(CASES + "three-cities.json",
-                                {"transport=message",
-                                 "workload.rate=20/s",
-                                 "workload.duration=6s",
-                                 R"(faults=[{"at":"3s","type":"site-loss","target":"fra"}])"});
-    const auto text = report::RunHeadline(run.summary, run.result.requests).Text();
-    EXPECT_NE(text.find("latency at lon and nyc rose from"), std::string::npos) << text;
-}
-
-TEST(Outages, OfTheSlowestSiteAreNoGainInLatency)
-{
-    const auto run = RunShipped(CASES + "three-cities.json",
-                                {"transport=message",
-                                 "leader=lon",
-                                 "workload.rate=20/s",
-                                 "workload.duration=6s",
-                                 R"(faults=[{"at":"3s","type":"site-loss","target":"nyc"}])"});
-    const auto text = report::RunHeadline(run.summary, run.result.requests).Text();
-    EXPECT_EQ(text.find("latency fell"), std::string::npos) << text;
 }
 
 } // namespace

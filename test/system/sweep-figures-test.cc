@@ -104,6 +104,18 @@ TEST_F(SweepFigures, AFailoverThatOutlastsItsRunIsALowerBound)
               std::string::npos);
 }
 
+TEST_F(SweepFigures, AFigureNotesThatAnApiServerWasDown)
+{
+    // The shorter load ends before the fault.
+    const auto swept =
+        Run("sweep lan --set transport=message --set topology.api_servers=2 --rate 10/s "
+            "--fault power-off:api2@2s --vary workload.duration=1s,3s -n 1");
+    ASSERT_EQ(swept.code, 0) << swept.err;
+    EXPECT_NE(Run("plot results/lan.db --y mean_ms").err.find("[api-server-down]"),
+              std::string::npos);
+    EXPECT_EQ(Shell("pdftotext results/lan.pdf - | grep -q 'stopped sending in 1 of 2 runs'"), 0);
+}
+
 TEST_F(SweepFigures, AFigureUsesNoForeignScriptAndOverwritesNoForeignData)
 {
     Write("plan.json", PlanWith(R"("a": "/latency_ms/put/all/mean", "b": "/throughput_per_s")"));

@@ -24,6 +24,11 @@ TEST(Throughput, OfNearAndDistantApiServersIsNotLoweredByAHarmlessFault)
             {length,
              R"(faults=[{"type":"slow-disk","target":"nyc","at":"1s","for":"1s","latency":"1ms"}])"});
         EXPECT_NEAR(run.throughputPerSecond, LON_PER_S + FRA_PER_S + NYC_PER_S, 3) << length;
+        // Each rate is constant, so the interval is within the 5 % of a steady state.
+        const auto interval = run.facts.intervals.value().throughput;
+        EXPECT_GT(interval.low, 0.949 * run.throughputPerSecond) << length;
+        EXPECT_LT(interval.high, 1.051 * run.throughputPerSecond) << length;
+        EXPECT_FALSE(Warns(run, "assumed-load-length"));
     }
 }
 
@@ -63,6 +68,50 @@ TEST(Throughput, OfAnApiServerThatStopsIsSpreadOverItsWholeLoad)
                     {"workload.warmup=0", "workload.count=40", "client.keepalive_time=0s", fault});
         EXPECT_NEAR(closed.throughputPerSecond, LON_PER_S + FRA_PER_S + NYC_PER_S * 2 / 3.54, 3)
             << type;
+        EXPECT_FALSE(Warns(open, "assumed-load-length")) << type;
+        EXPECT_TRUE(Warns(closed, "assumed-load-length")) << type;
+    }
+}
+
+TEST(Throughput, OfAStoppedCountDoesNotDependOnTheEndOfTheSimulation)
+{
+    // With 210 ms each, 1000 writes would take 210 s. The first 20 succeed.
+    const auto run = RunCase("optimised",
+                             {"workload.count=1000",
+                              "client.keepalive_time=0s",
+                              R"(faults=[{"type":"partition","groups":[["api"]],"at":"4.21s"}])"});
+    EXPECT_NEAR(run.throughputPerSecond, 20 / 210.0, 0.001);
+    EXPECT_TRUE(Warns(run, "assumed-load-length"));
+}
+
+TEST(Throughput, IncludesAStallOfTheLastApiServerAfterTheOthersHaveFinished)
+{
+    const auto with = [](const std::string& type) {
+        return RunCase(
+            "three-cities.json",
+            {"workload.duration=3s", R"(faults=[{"target":"nyc","at":"4s","type":)" + type + "}]"});
+    };
+    // The 30 requests of nyc's warm-up take 72 ms longer each than lon's, so its load ends at 5.16 s.
+    const double unharmed = with(R"("slow-disk","latency":"1us")").throughputPerSecond;
+    for (const auto* type : {R"("pause")", R"("power-off")"})
+    {
+        const auto run = with(type);
+        EXPECT_NEAR(unharmed - run.throughputPerSecond, NYC_PER_S * 1.16 / 5.16, 2 / 5.16) << type;
+        EXPECT_TRUE(Warns(run, "no-steady-state")) << type;
+    }
+}
+
+TEST(Throughput, OfAnApiServerThatFinishedBeforeItLostPowerHasAWarning)
+{
+    // 100 requests take 1.65 s in lon, and 3.05 s in fra.
+    for (const std::string at : {"1s", "2s"})
+    {
+        const auto run =
+            RunCase("three-cities.json",
+                    {"workload.count=100",
+                     "workload.warmup=0",
+                     R"(faults=[{"type":"power-off","target":"lon","at":")" + at + "\"}]"});
+        EXPECT_EQ(Warns(run, "fault-not-reached"), at == "2s");
     }
 }
 

@@ -73,6 +73,7 @@ class HeadlineBuilder
         headline.Add(Rescue().empty() ? ""
                                       : FaultsClause(m_run, Rescue()) +
                                             ", which is a manual step by an operator.");
+        headline.Add(effects.empty() ? MissingBaseline() : "");
         headline.Add(LaterFailuresSentence(m_run, m_requests));
         headline.Add(ShowsEtcdOutages() ? OutageExplanation(m_run, !brief) : "");
         headline.Add(OtherFaults(causes));
@@ -179,6 +180,21 @@ class HeadlineBuilder
             }
         }
         return MakeStatistics(std::move(latencies));
+    }
+
+    /// Of the measured requests that fit.
+    template <class Fits>
+    std::set<std::string> ClientsOf(Fits fits) const
+    {
+        std::set<std::string> clients;
+        for (const auto& request : m_requests)
+        {
+            if (!request.warmup && fits(request))
+            {
+                clients.insert(request.client);
+            }
+        }
+        return clients;
     }
 
     /// A request may have begun to wait a little before the fault that holds it up.
@@ -407,19 +423,14 @@ class HeadlineBuilder
             return counts(request) && request.end >= time.start && request.start < time.end;
         };
         const auto differ = [](const LatencyStatistics& one, const LatencyStatistics& other) {
-            constexpr std::uint64_t ENOUGH = 10; // fewer may just have gone to other members
-            return std::min(one.count, other.count) >= ENOUGH &&
+            return std::min(one.count, other.count) >= FEWEST_TO_COMPARE &&
                    std::max(one.mean, other.mean) > 1.2 * std::min(one.mean, other.mean);
         };
-        // The mean also changes when a fast or a slow API server stops sending. That is no effect.
+        // The mean also changes when a fast or a slow API server stops sending, or ends its warm-up.
+        // That is no effect.
         std::set<std::string> sending;
-        for (const auto& request : m_requests)
-        {
-            if (isDuring(request))
-            {
-                sending.insert(request.client);
-            }
-        }
+        std::ranges::set_intersection(
+            ClientsOf(isBefore), ClientsOf(isDuring), std::inserter(sending, sending.end()));
         const bool affectsServer = std::ranges::any_of(sending, [&](const std::string& server) {
             return differ(Latencies([&](const auto& each) {
                               return each.client == server && isBefore(each);
@@ -430,14 +441,15 @@ class HeadlineBuilder
         });
         const auto before = Latencies(
             [&](const auto& each) { return isBefore(each) && sending.contains(each.client); });
-        const auto then = Latencies(isDuring);
-        const bool some = before.count > 0 && then.count > 0;
+        const auto then = Latencies(
+            [&](const auto& each) { return isDuring(each) && sending.contains(each.client); });
         const bool peaks = then.max > 3 * std::max(before.max, then.p50) &&
                            then.max > 1.5 * Milliseconds(m_worst ? m_worst->outage.time.Length()
                                                                  : m_outages.Longest());
         const bool shifts = m_outages.windows.empty() && affectsServer && differ(before, then);
-        return !some   ? ""
-               : peaks ? m_subject.Noun() + " latency peaked at " + SpokenMs(then.max)
+        return sending.empty() ? ""
+               : peaks
+                   ? m_subject.Noun() + " latency peaked at " + SpokenMs(Latencies(isDuring).max)
                : shifts
                    ? fmt::format("{}{} {} from {} to {}",
                                  m_run.failed > 0
@@ -450,6 +462,26 @@ class HeadlineBuilder
                                  SpokenMs(before.mean),
                                  SpokenMs(then.mean))
                    : "";
+    }
+
+    std::string MissingBaseline() const
+    {
+        if (m_faults.empty() || m_requests.empty())
+        {
+            return "";
+        }
+        const auto start = m_faults.front().record.start;
+        const auto isComparable = [&](const auto& server) {
+            return Latencies([&](const auto& each) {
+                       return each.client == server.first && each.end < start &&
+                              m_subject.Has(each.operation);
+                   }).count >= FEWEST_TO_COMPARE;
+        };
+        return m_outcomes.apiServers.empty() ||
+                       std::ranges::any_of(m_outcomes.apiServers, isComparable)
+                   ? ""
+                   : "Too few " + m_subject.Noun() +
+                         "s came before the first fault to show whether latency changed.";
     }
 
     std::string Elections() const
@@ -512,6 +544,9 @@ class HeadlineBuilder
                                  SpokenCount(reads->second.stale, "serializable read"),
                                  SpokenTime(reads->second.oldest));
     }
+
+    /// Fewer requests may differ in latency just because they went to other members.
+    static constexpr std::uint64_t FEWEST_TO_COMPARE = 10;
 
     const Summary& m_run;
     const std::vector<RequestRecord>& m_requests;

@@ -340,7 +340,9 @@ OutagesText(const std::string& what, const Unavailability& unavailability)
         text += (i == 0 ? ", from " : ", ") + TrimmedNumber(ToSeconds(windows[i].start), 3) +
                 " to " + Seconds(windows[i].end);
     }
-    return text + (windows.size() > MOST_LISTED ? " and so on" : "");
+    return text + (windows.size() > MOST_LISTED ? " and so on"
+                   : unavailability.StaysDown() ? ", when the simulation ended"
+                                                : "");
 }
 
 /// "e1 until 5 s, then e2 (1 change, 1 s without a leader)"

@@ -429,7 +429,8 @@ WarningsOfRuns(const study::ReportedSweep& sweep, const std::vector<std::string>
         });
     };
     const auto applies = [&measures](const std::string& code) {
-        return code == "failed-requests" ? measures("/latency_ms/")
+        return code == "failed-requests"       ? measures("/latency_ms/")
+               : code == "assumed-load-length" ? measures("/throughput")
                : code == "sparse-requests"
                    ? measures("/unavailable/") || measures("/longest_outage")
                    : true;

@@ -179,6 +179,10 @@ AddOmissions(const ReportedSweep& all, const ReportedSweep& shown, output::Sweep
     {
         figure.caveats.push_back(fmt::format("{}{} ended during an outage", unrecovered, ofAll));
     }
+    if (const auto down = warned["api-server-down"]; down > 0)
+    {
+        figure.caveats.push_back(fmt::format("an API server stopped sending in {}{}", down, ofAll));
+    }
     for (const auto& [name, count] : lacking)
     {
         figure.caveats.push_back(fmt::format("no {} in {}{}", name, count, ofAll));

@@ -3,6 +3,7 @@
 
 #include "analysis/output/checksum.h"
 #include "analysis/output/text.h"
+#include "analysis/results/outages.h"
 #include "analysis/results/summary.h"
 #include "analysis/study/batch/progress.h"
 #include "analysis/study/sweep/input-files.h"
@@ -89,6 +90,11 @@ SimulateRun(const Sweep& sweep, RunKey run, const Simulator& simulator)
         if (summary.failed > 0)
         {
             codes.emplace_back("failed-requests");
+        }
+        if (const auto& outcomes = result.facts.outcomes;
+            outcomes && !result.kubernetes && LongestDownTime(*outcomes) > Duration{0})
+        {
+            codes.emplace_back("api-server-down");
         }
         if (EndsInOutage(result))
         {

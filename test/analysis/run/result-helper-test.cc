@@ -102,6 +102,19 @@ TEST_F(OwnFaults, ARequestThatHangsAtTheEndIsAFailure)
     EXPECT_NEAR(ToSeconds(result.facts.outcomes->writes.Longest()), 15, 0.1);
 }
 
+TEST_F(OwnFaults, TheThroughputOfAClientThatHangsCountsUntilTheStopTime)
+{
+    Default("etcdlab::KvClient::Count", "10000");
+    Default("etcdlab::KvClient::Warmup", "0");
+    Build();
+    const auto members = InstallMembers();
+    KvClientHelper(members).Install(clients).Start(ns3::Seconds(3));
+    const auto ip = clients.Get(0)->GetObject<ns3::Ipv4>();
+    ns3::Simulator::Schedule(ns3::Seconds(5), [ip] { ip->SetDown(1); });
+    // One client works for all 10 s, and the other for 2 s. Each may lose a request at either end.
+    EXPECT_NEAR(Simulate(members, 13).throughput.value(), 1000 / ROUND_ROBIN_MS * 1.2, 0.4);
+}
+
 TEST_F(OwnFaults, ALinkThatTheProgramFailsIsNoOverload)
 {
     Default("etcdlab::KvClient::Rate", "50");
