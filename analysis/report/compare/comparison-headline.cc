@@ -345,7 +345,7 @@ class ComparisonWords
         case CriterionKind::FAILED:
             return (none ? "no request fails" : amount + " of the requests fail") + butDown;
         default:
-            return value ? fmt::format("mean {} latency is {}", criterion.noun, amount)
+            return value ? fmt::format("mean {} latency is {}{}", criterion.noun, amount, butDown)
                          : "no request succeeds";
         }
     }
@@ -380,7 +380,10 @@ class ComparisonWords
         const auto slower = m_told == answer.best ? m_against : m_told;
         const auto ratio =
             study::RatioOf(m_sides[slower].seeds, m_sides[answer.best].seeds, criterion.figure);
-        if (ratio && criterion.IsSpeed())
+        // The mean latency falls when a distant API server stops sending, but nothing is faster.
+        const bool comparable =
+            LosesApiServer(m_sides[slower]) == LosesApiServer(m_sides[answer.best]);
+        if (ratio && comparable && criterion.IsSpeed())
         {
             DescribeSpeed(answer, *ratio);
             if (study::OnlyAddsProxy(m_sides, answer.best, slower) &&
@@ -392,8 +395,7 @@ class ComparisonWords
         }
         else if (ratio && criterion.kind == CriterionKind::OUTAGE && m_sides.size() == 2 &&
                  !study::DownSince(criterion, m_sides[m_ranking.worst]) &&
-                 !study::IsLowerBound(criterion, m_sides[m_against]) &&
-                 LosesApiServer(m_sides[0]) == LosesApiServer(m_sides[1]))
+                 !study::IsLowerBound(criterion, m_sides[m_against]) && comparable)
         {
             answer.headline = {With(m_told,
                                     Statement(criterion, m_told) + " instead of " +
@@ -463,10 +465,12 @@ class ComparisonWords
                 names.push_back(SideName(m_sides, side));
             }
         }
-        return names.empty() ? ""
-                             : fmt::format("With {}, an API server is down and sends no requests, "
-                                           "which counts neither as an outage nor as failures.",
-                                           SpokenList(names));
+        return names.empty()
+                   ? ""
+                   : fmt::format(
+                         "With {}, an API server is down and sends no requests, "
+                         "so it adds nothing to the outages, failures or latencies meanwhile.",
+                         SpokenList(names));
     }
 
     void AddOtherCriteria(Headline& headline)

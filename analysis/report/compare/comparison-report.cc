@@ -145,6 +145,17 @@ SingleRunsOf(const study::Comparison& comparison)
     return runs;
 }
 
+bool
+HasLastingOutage(const study::Comparison& comparison)
+{
+    const auto staysDown = [](const Summary& run) {
+        return run.facts.outcomes && run.facts.outcomes->writes.StaysDown();
+    };
+    return std::ranges::any_of(comparison.sides, [&](const auto& side) {
+        return std::ranges::any_of(side.seeds, staysDown);
+    });
+}
+
 } // namespace
 
 Document
@@ -162,6 +173,11 @@ ComparisonDocument(const study::Comparison& comparison)
     if (!singles.empty() && !comparison.missing.empty())
     {
         parts.insert(parts.begin(), TextPart(PartialLines({singles.front()}, comparison.missing)));
+    }
+    if (HasLastingOutage(comparison))
+    {
+        parts.push_back(TextPart("The length of an outage that never ends depends on when its "
+                                 "simulation ended, so it cannot be compared."));
     }
     return {.headline = AnswerComparison(comparison.sides).headline,
             .warnings = warnings,

@@ -93,6 +93,20 @@ TEST(ComparisonHeadline, GivesTheOverloadOfAllSeeds)
               "Overloaded: b completed 179 to 262 of 300 requests per second with 2 of 3 seeds.");
 }
 
+TEST(ComparisonDocument, NotesThatTheLengthOfALastingOutageIsArbitrary)
+{
+    for (const bool recovered : {false, true})
+    {
+        Comparison comparison;
+        comparison.sides = {SideTaking("a", {10}), SideTaking("b", {10})};
+        comparison.sides[1].seeds[0].facts.outcomes->writes = {.windows = {{10s, 30s}},
+                                                               .recovered = recovered};
+        const auto last = report::ComparisonDocument(comparison).parts.back();
+        const auto& note = std::get<output::Paragraph>(last.content).text;
+        EXPECT_EQ(note.find("never ends") == std::string::npos, recovered) << note;
+    }
+}
+
 TEST(ComparisonHeadline, DoesNotPreferAClusterThatLostAllPower)
 {
     // No request fails, because no API server sends any.
@@ -242,6 +256,14 @@ TEST(ComparisonHeadline, DoesNotPraiseTheSideThatLostAnApiServerForFewFailures)
                                {{}, {MadeRun().Reported("b").summary}}};
     sides[1].seeds[0].facts.outcomes->apiServers = {{"fra", {.down = {{1s, 9s}}}}, {"lon", {}}};
     EXPECT_EQ(SentenceOfSides(sides), "With b, no request fails, but an API server is down.");
+}
+
+TEST(ComparisonHeadline, DoesNotCallTheLossOfADistantApiServerFaster)
+{
+    std::vector sides = {SideTaking("a", {20}), SideTaking("b", {10})};
+    sides[1].seeds[0].facts.outcomes->apiServers = {{"sin", {.down = {{1s, 9s}}}}, {"lon", {}}};
+    EXPECT_EQ(SentenceOfSides(sides),
+              "With b, mean write latency is 10 ms, but an API server is down.");
 }
 
 TEST(ComparisonHeadline, PutsTroubleBeforeSpeed)
