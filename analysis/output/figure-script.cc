@@ -178,7 +178,7 @@ struct Layout
             figure.lines.size());
         const auto keyRows = (figure.lines.size() + keyColumns - 1) / keyColumns;
         const bool keyless = figure.lines.size() == 1;
-        top = 4 + (figure.caveats.empty() ? 0 : KEY_LINE);
+        top = 4 + static_cast<double>(figure.caveats.size()) * KEY_LINE;
         bottom = 9 + (keyless ? 0 : static_cast<double>(keyRows) * KEY_LINE);
         height = figure.choice.height > 0 ? figure.choice.height
                                           : PANEL_HEIGHT * static_cast<double>(rows) + bottom;
@@ -220,7 +220,7 @@ GnuplotScript(const SweepPlot& figure, const std::string& name, const std::strin
     if (!figure.caveats.empty())
     {
         text += fmt::format("set label 1 {} at screen 0.01, screen {} textcolor '{}'\n",
-                            GnuplotString(Join(figure.caveats, "; ")),
+                            GnuplotString(Join(figure.caveats, "\n")),
                             share(layout.height - Layout::KEY_LINE / 2, layout.height),
                             COLOURS[1]);
     }

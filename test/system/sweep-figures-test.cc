@@ -102,6 +102,8 @@ TEST_F(SweepFigures, AFailoverThatOutlastsItsRunIsALowerBound)
               0);
     EXPECT_NE(Run("plot results/lan.db --y mean_ms").err.find("[failed-requests]"),
               std::string::npos);
+    EXPECT_EQ(Shell("pdftotext results/lan.pdf - | grep -q '^2 of 4 runs ended'"), 0)
+        << "each caveat has its own line, so that none is cut off";
 }
 
 TEST_F(SweepFigures, AFigureNotesThatAnApiServerWasDown)
