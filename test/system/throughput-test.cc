@@ -26,8 +26,8 @@ TEST(Throughput, OfNearAndDistantApiServersIsNotLoweredByAHarmlessFault)
         EXPECT_NEAR(run.throughputPerSecond, LON_PER_S + FRA_PER_S + NYC_PER_S, 3) << length;
         // Each rate is constant, so the interval is within the 5 % of a steady state.
         const auto interval = run.facts.intervals.value().throughput;
-        EXPECT_GT(interval.low, 0.949 * run.throughputPerSecond) << length;
-        EXPECT_LT(interval.high, 1.051 * run.throughputPerSecond) << length;
+        EXPECT_GT(interval.low, 0.95 * run.throughputPerSecond) << length;
+        EXPECT_LT(interval.high, 1.05 * run.throughputPerSecond) << length;
         EXPECT_FALSE(Warns(run, "assumed-load-length"));
     }
 }
