@@ -32,7 +32,9 @@ if [[ ! -d $root ]]; then
         { cat "$root.log" >&2; refuse "debootstrap failed (see above)"; }
     mv "$root.new" "$root"
 fi
+# It reaches the mirror as this machine does, which may be through a proxy or a snapshot.
 cp -L /etc/resolv.conf /etc/hosts "$root/etc/"
+apt-config dump 2>/dev/null | grep -iE '^Acquire::(https?::Proxy|Check-)' >"$root/etc/apt/apt.conf.d/50host" || true
 mkdir -p "$root$PWD"
 # What is mounted there goes with the command.
 # shellcheck disable=SC2016 # the inner shell expands

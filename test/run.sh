@@ -122,13 +122,16 @@ part_other-debian() { # the README's two commands, the portable archive and pip,
     build etcdlab
     check CleanRoot test/clean-root.sh
 }
-part_web() { # regenerates scenarios/etcdlab.html (WebAssembly), and tests it in Node.js and Chromium
+part_newest-ns3() { # "default" with the ns-3 of Debian unstable, in a root of that
+    check NewestNs3 test/other-ns3.sh sid
+}
+part_web() { # builds the web app (WebAssembly) in build/page, and tests it in Node.js and Chromium
     setup --browser
     build etcdlab
     scenarios/build-page.sh
     run web
 }
-part_screens() { # the committed web app in Chromium, at every screen size and with every input device
+part_screens() { # the web app in Chromium, at every screen size and with every input device
     setup --browser
     build etcdlab
     run screens

@@ -17,7 +17,7 @@ class LabClass : public ProgramFixture
     static nlohmann::json Answers(const std::string& student, const std::string& word)
     {
         const auto labs = study::ReadLabs("");
-        const auto& lab = study::FindLab(labs, "2");
+        const auto lab = study::FindLab(labs, "2");
         study::StudentsLab own(lab, study::DrawnFrom(student, word), study::Ns3Simulator());
         nlohmann::json answers;
         for (const auto& mark : lab.marks)

@@ -4,6 +4,7 @@
 #include <ns3/simulator.h>
 
 #include <algorithm>
+#include <limits>
 #include <utility>
 
 namespace etcdlab
@@ -60,7 +61,22 @@ DeliveryRate::CalculateAppLimited(std::uint32_t window,
 void
 DeliveryRate::MarkLimited(std::uint32_t flight)
 {
-    m_limitedUntil = std::max<std::uint64_t>(m_connection.m_delivered + flight, 1);
+    SetLimit(std::max<std::uint64_t>(m_connection.m_delivered + flight, 1));
+}
+
+void
+DeliveryRate::SetAppLimited(std::uint32_t flight)
+{
+    MarkLimited(flight);
+}
+
+void
+DeliveryRate::SetLimit(std::uint64_t delivered)
+{
+    m_limitedUntil = delivered;
+    // Since ns-3 3.45, BBR reads this to recognize a restart after a pause. It has only 32 bits.
+    m_connection.m_appLimited = static_cast<std::uint32_t>(
+        std::min<std::uint64_t>(delivered, std::numeric_limits<std::uint32_t>::max()));
 }
 
 const DeliveryRate::TcpRateSample&
@@ -72,7 +88,7 @@ DeliveryRate::GenerateSample(std::uint32_t delivered,
 {
     if (m_connection.m_delivered > m_limitedUntil)
     {
-        m_limitedUntil = 0;
+        SetLimit(0);
     }
     m_sample.m_ackedSacked = delivered;
     m_sample.m_bytesLoss = lost;

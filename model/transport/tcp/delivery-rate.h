@@ -10,12 +10,19 @@
 namespace etcdlab
 {
 
+/// ns-3 declares SetAppLimited since 3.45, and its BBR then calls it. @internal
+class RateOps : public ns3::TcpRateOps
+{
+  public:
+    virtual void SetAppLimited(std::uint32_t flight) = 0;
+};
+
 /**
  * Follows draft-cheng-iccrg-delivery-rate-estimation-02, as Linux does. It replaces ns-3's TcpRateLinux,
  * which measures each interval from the start of the previous sample. On a connection with pauses,
  * that includes the pause, so BBR underestimates the path and slows down further with each write.
  */
-class DeliveryRate : public ns3::TcpRateOps
+class DeliveryRate : public RateOps
 {
   public:
     void SkbSent(ns3::TcpTxItem* segment, bool isStartOfTransmission) override;
@@ -36,8 +43,12 @@ class DeliveryRate : public ns3::TcpRateOps
 
     /// Until this much more has been delivered, samples do not show what the path can carry.
     void MarkLimited(std::uint32_t flight);
+    /// The same as MarkLimited. @internal
+    void SetAppLimited(std::uint32_t flight) override;
 
   private:
+    void SetLimit(std::uint64_t delivered);
+
     TcpRateConnection m_connection;
     std::uint64_t m_limitedUntil = 0; //!< Delivered bytes; 0: the sender is not limited.
     /// Of the newest segment that the current acknowledgement covers.

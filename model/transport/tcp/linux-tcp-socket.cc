@@ -40,7 +40,7 @@ namespace
 /// Of BBR's random numbers, which only say where in its cycle a connection begins.
 constexpr std::uint32_t BBR_STREAM = 1'000'000'000;
 /// The segments in flight while BBR probes the RTT. Linux then ignores its rate samples
-/// (net/ipv4/tcp_bbr.c: bbr_update_min_rtt), and ns-3 does not.
+/// (net/ipv4/tcp_bbr.c: bbr_update_min_rtt), and ns-3 does so only since 3.45.
 constexpr std::uint32_t BBR_PROBE_WINDOW = 4;
 
 /// Since 3.42, ns-3 has its own rule for when a window may grow. LinuxCubic's replaces it.
@@ -217,8 +217,7 @@ LinuxTcpSocket::CopyTo(const Ptr<Node>& node) const
     {
         auto bbr = CreateObject<TcpBbr>(); // copies would share their random numbers
         bbr->SetStream(BBR_STREAM);
-        socket->SetCongestionControlAlgorithm(bbr);
-        socket->m_rateOps = CreateObject<DeliveryRate>();
+        socket->UseBbr(bbr);
     }
     else if (variant != TcpCubic::GetTypeId() && variant != LinuxCubic::GetTypeId())
     {
@@ -232,6 +231,14 @@ LinuxTcpSocket::CopyTo(const Ptr<Node>& node) const
     }
     tcp->AddSocket(socket);
     return socket;
+}
+
+/// The order matters: since ns-3 3.45, BBR keeps the estimator that the socket has when it gets BBR.
+void
+LinuxTcpSocket::UseBbr(const Ptr<TcpCongestionOps>& bbr)
+{
+    m_rateOps = CreateObject<DeliveryRate>();
+    SetCongestionControlAlgorithm(bbr);
 }
 
 void
@@ -490,7 +497,7 @@ LinuxTcpSocket::Fork()
     auto socket = CopyObject<LinuxTcpSocket>(this);
     if (m_bbr)
     {
-        socket->m_rateOps = CreateObject<DeliveryRate>();
+        socket->UseBbr(socket->m_congestionControl);
     }
     return socket;
 }

@@ -138,6 +138,7 @@ class LinuxTcpSocket : public ns3::TcpSocketBase
     LinuxCubic* Cubic() const;
     std::uint32_t Unused() const;
     void RestartWindow();
+    void UseBbr(const ns3::Ptr<ns3::TcpCongestionOps>& bbr);
     void Tune(const TcpConfig& config, bool loopback, bool nagle);
 
     bool m_bbr = false;

@@ -9,6 +9,7 @@
 #include "test/hostile-text.h"
 #include "test/system/files.h"
 
+#include <boost/algorithm/string/replace.hpp>
 #include <gtest/gtest.h>
 
 namespace etcdlab::output
@@ -94,17 +95,27 @@ TEST_F(Quoting, GnuplotFindsEachRowOfAFileWhateverTheNames)
     }
 }
 
+/// Without the characters that the figure's font lacks. With two of those in a label, the Cairo and
+/// Pango of Debian unstable write no PDF. GnuplotStrings covers their quoting.
+std::string
+HostileLabel(unsigned seed)
+{
+    auto text = boost::replace_all_copy(HostileText(seed), "\u6771", "\u20ac");
+    std::ranges::replace(text, '\x7f', '?');
+    return text;
+}
+
 TEST_F(Quoting, APlotRunsNoneOfItsTexts)
 {
     for (const auto& name : {HostileText(6), std::string("|touch RAN;")})
     {
         SweepPlot figure;
-        figure.choice = {.xLabel = "a\nsystem \"touch RAN\" #", .yLabel = HostileText(13)};
+        figure.choice = {.xLabel = "a\nsystem \"touch RAN\" #", .yLabel = HostileLabel(13)};
         figure.panels = {figure.choice.xLabel};
         for (unsigned seed = 0; seed < 20; ++seed)
         {
-            figure.lines.push_back(HostileText(seed));
-            figure.words.push_back(HostileText(SEEDS + seed));
+            figure.lines.push_back(HostileLabel(seed));
+            figure.words.push_back(HostileLabel(SEEDS + seed));
             figure.rows.push_back(
                 {figure.panels[0], figure.lines.back(), figure.words.back(), 2, 1, 3});
         }
