@@ -19,6 +19,8 @@ struct OlderDefault
     const char* block;   //!< it counts only if the scenario has this block; `*` stands for each
     const char* setting; //!< in that block
     nlohmann::json before;
+    const char* inheritedFrom = nullptr; //!< It does not count if the scenario has this setting.
+    const char* type = nullptr;          //!< It counts only in blocks with this `type`.
 };
 
 /// Every default that a release has changed (CHANGES.md), oldest first.
@@ -42,6 +44,8 @@ OlderDefaults()
         {{0, 5, 0}, "/kubernetes", "/kubelet/api_burst", 10},
         {{0, 5, 0}, "/kubernetes", "/kubelet/event_rate", "5/s"},
         {{0, 5, 0}, "/kubernetes", "/kubelet/event_burst", 10},
+        {{0, 6, 0}, "/links/*", "/shared", false, "/default_link/shared"},
+        {{0, 6, 0}, "/faults/*", "/start_after", "0s", nullptr, "add-member"},
     };
     return defaults;
 }
@@ -74,6 +78,14 @@ BlocksAt(nlohmann::json& scenario, const char* pointer)
     return blocks;
 }
 
+bool
+IsInherited(const nlohmann::json& scenario, const OlderDefault& older)
+{
+    using Pointer = nlohmann::json::json_pointer;
+    return older.inheritedFrom != nullptr && scenario.contains(Pointer(older.inheritedFrom)) &&
+           !scenario.at(Pointer(older.inheritedFrom)).is_null();
+}
+
 /// Give a setting unless it is given, or something above it is no object: a profile's name, say.
 void
 GiveUnlessGiven(nlohmann::json& block, const OlderDefault& older)
@@ -101,11 +113,15 @@ AddOlderDefaults(Document& document)
     const auto release = NamedRelease(document.value);
     for (const auto& older : OlderDefaults())
     {
-        if (release && *release < older.changedIn)
+        if (release && *release < older.changedIn && !IsInherited(document.value, older))
         {
             for (auto* block : BlocksAt(document.value, older.block))
             {
-                GiveUnlessGiven(*block, older);
+                if (older.type == nullptr ||
+                    (block->contains("type") && block->at("type") == older.type))
+                {
+                    GiveUnlessGiven(*block, older);
+                }
             }
         }
     }

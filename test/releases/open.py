@@ -17,6 +17,15 @@ def rows(text, columns=("point", "replication", "seed", "status", "put_ms")):
     return [[row[name] for name in columns] for row in csv.DictReader(text.splitlines())]
 
 
+def settings(value, path=""):
+    """A scenario as pairs of a JSON pointer and a value."""
+    if isinstance(value, (dict, list)) and value:
+        for key, part in value.items() if isinstance(value, dict) else enumerate(value):
+            yield from settings(part, f"{path}/{key}")
+    else:
+        yield path, value
+
+
 class Specimen:
     def setUp(self):
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
@@ -49,6 +58,26 @@ class Specimen:
     def test_scenarios(self):
         own = [file for file in self.files("*.json") if ".measured" not in file.suffixes]
         self.etcdlab("check", *self.files("scenarios/*.json"), *own, *self.folder.glob("*.yaml"))
+
+    def test_defaults(self):
+        """With `defaults`, a scenario means today what the effective scenario that its release made of it means."""
+        probes = [json.loads(line) for line in (self.folder / "defaults.jsonl").read_text().splitlines()]
+        self.assertGreater(len(probes), 50)
+
+        def read(name, scenarios):
+            files = [self.folder / f"{name}-{number}.json" for number in range(len(scenarios))]
+            for file, scenario in zip(files, scenarios):
+                file.write_text(json.dumps(scenario))
+            checked = json.loads(self.etcdlab("check", "--effective", "--json", *files))
+            return [dict(settings({**each["effective"], "name": "", "defaults": ""})) for each in checked]
+
+        named = {"defaults": self.archive.name.removesuffix(".tar.gz")}
+        given = read("given", [probe["given"] | named for probe in probes])
+        saved = read("saved", [probe["effective"] | named for probe in probes])
+        changed = {f"{key} was {then.get(key)} and is {now.get(key)}": probe["given"]
+                   for probe, now, then in zip(probes, given, saved, strict=True)
+                   for key in now | then if now.get(key) != then.get(key)}
+        self.assertFalse(changed, "\n".join(["helper/scenario/older-defaults.cc lacks:", *changed]))
 
     def test_attributes(self):
         for file in self.folder.glob("attributes.txt"):

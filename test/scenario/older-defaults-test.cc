@@ -56,6 +56,36 @@ TEST(OlderDefaults, LeaveWhatTheScenarioSays)
     EXPECT_EQ(ReadScenarioText(EffectiveScenario(old), "again.json"), old);
 }
 
+TEST(OlderDefaults, GiveEachPairOfNodesItsOwnLinkUnlessALineIsAskedFor)
+{
+    const auto isShared = [](const std::string& release, std::vector<std::string> settings) {
+        settings.push_back("defaults=" + release);
+        const auto scenario = ReadScenarioText(
+            R"({"topology": {"sites": {"a": ["api", "e1"], "b": ["e2", "e3"]}}, "default_link": {"rtt": "1ms"},
+                "links": {"a-b": {"rtt": "20ms", "rate": "10Mbps"}}})",
+            "old.json",
+            settings);
+        return scenario.links.begin()->second.shared;
+    };
+    EXPECT_EQ(isShared("0.6.0", {}), true);
+    EXPECT_EQ(isShared("0.5.0", {}), false);
+    EXPECT_EQ(isShared("0.5.0", {"default_link.rate=20Mbps"}), false);
+    EXPECT_EQ(isShared("0.5.0", {"links.a-b.shared=true"}), true);
+    EXPECT_EQ(isShared("0.5.0", {"default_link.shared=true"}), true);
+}
+
+TEST(OlderDefaults, StartAnAddedMemberAtOnce)
+{
+    const auto startAfter = [](const std::string& release) {
+        const auto scenario =
+            WrittenFor(release, R"(, "topology": {"members": 1, "joining": ["e2"]},
+            "faults": [{"at": "1s", "type": "add-member", "target": "e2"}, {"at": "9s", "type": "compact"}])");
+        return scenario.faults.at(0).Find<Duration>("start_after");
+    };
+    EXPECT_EQ(startAfter("0.5.0"), Duration(0));
+    EXPECT_EQ(startAfter("0.6.0"), std::nullopt) << "which means 10 s in a cluster of one member";
+}
+
 TEST(OlderDefaults, OfAReleaseToComeAreRefused)
 {
     EXPECT_THROW(WrittenFor("99.0.0"), InputError);
