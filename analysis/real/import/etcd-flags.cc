@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcd's flags, wherever people write them.
 #include "analysis/output/text.h"
-#include "analysis/real/import/line-scan.h"
+#include "analysis/real/import/flag-words.h"
 #include "analysis/real/import/tool-output.h"
 #include "helper/scenario/document.h"
 #include "model/base/contains.h"
@@ -16,44 +16,41 @@ namespace etcdlab::real
 namespace
 {
 
-struct FlagWord
+/// Flags and variables take the words of Go's strconv.ParseBool, and etcd's file those of YAML 1.1.
+std::optional<bool>
+TruthOf(const std::string& word)
 {
-    std::string key; //!< In lower case, with hyphens, and without "--" or "ETCD_".
-    scan::Text text;
-    InputLine* line;
-};
-
-/// "--a=1", "--a 1", "a: 1", "ETCD_A=1" and "name: a, value: 1" all become the words "a" and "1".
-std::vector<FlagWord>
-FlagWords(std::vector<InputLine>& lines)
-{
-    std::vector<FlagWord> words;
-    for (auto& line : lines)
+    if (Contains({"1", "t", "true", "y", "yes", "on"}, word))
     {
-        auto text = scan::Trimmed(line.text, " \t>");
-        text.remove_prefix(text.starts_with("# etcd --") ? 1 : 0); // root's prompt
-        const auto comment = text.starts_with('#') ? 0 : text.find(" #");
-        for (const auto word :
-             scan::Split(line.taken ? "" : text.substr(0, comment), " \t=,\"'[]{}\\"))
-        {
-            std::string key(scan::Trimmed(word, "-:"));
-            std::ranges::transform(key, key.begin(), [](unsigned char c) {
-                return static_cast<char>(c == '_' ? '-' : std::tolower(c));
-            });
-            if (!key.empty() && key != "value")
-            {
-                words.push_back({key.substr(key.starts_with("etcd-") ? 5 : 0), word, &line});
-            }
-        }
+        return true;
     }
-    return words;
+    if (Contains({"0", "f", "false", "n", "no", "off"}, word))
+    {
+        return false;
+    }
+    return std::nullopt;
+}
+
+/// NAME=SCHEME://HOST:PORT (client/pkg/types/urls.go). A flag with a URL is not a member.
+std::optional<ListedMember>
+MemberIn(scan::Text part)
+{
+    std::string pair(part);
+    std::erase_if(pair, [](char c) { return c == '"' || c == '\'' || c == '\\'; });
+    const auto name = scan::Until(pair, "=");
+    const auto url = scan::After(pair, "=");
+    if (name.empty() || name.starts_with('-') || !scan::Has(scan::After(url, "://"), ":"))
+    {
+        return std::nullopt;
+    }
+    return ListedMember{"", std::string(name), scan::HostOf(url)};
 }
 
 class FlagReader
 {
   public:
     FlagReader(ToolOutput& input, EtcdSettings& settings)
-        : m_words(FlagWords(input.lines)),
+        : m_words(input.lines),
           m_report(input.report),
           m_settings(settings)
     {
@@ -62,32 +59,46 @@ class FlagReader
     void Read()
     {
         bool isOfEtcd = false;
-        for (m_at = 0; m_at < m_words.size(); ++m_at)
+        for (const auto& word : m_words.All())
         {
-            const auto& key = m_words[m_at].key;
-            if (ReadNumbers(key) || ReadOthers(key))
+            m_flag = &word;
+            m_value = m_words.ValueOf(word);
+            if (m_words.Before(word).size() >= m_endOfList && ReadFlag(word.key))
             {
-                m_words[m_at].line->taken = true;
+                word.line->taken = true;
             }
-            isOfEtcd = isOfEtcd || key == "advertise-client-urls" || key == "listen-peer-urls";
+            isOfEtcd =
+                isOfEtcd || word.key == "advertise-client-urls" || word.key == "listen-peer-urls";
         }
         if (!m_found.empty() || isOfEtcd)
         {
             m_report.took.push_back(m_found.empty() ? "etcd's flags, none of which the model needs"
                                                     : "etcd's " + SpokenList(m_found));
         }
+        std::erase_if(m_unread, [this](const auto& flag) { return Contains(m_found, flag); });
+        if (!m_unread.empty())
+        {
+            m_report.skipped.push_back(SpokenList(m_unread) +
+                                       ", because the value is a variable, or could not be read");
+        }
     }
 
   private:
-    scan::Text Word(std::size_t ahead) const
+    scan::Text Value() const
     {
-        return m_at + ahead < m_words.size() ? m_words[m_at + ahead].text : "";
+        return m_value != nullptr ? m_value->text : "";
     }
 
-    /// The next word, if it is a whole number. A variable or a sentence may follow a flag's name.
+    [[noreturn]] void Refuse(const std::string& expected) const
+    {
+        throw InputError(fmt::format("{}:{}", m_report.origin, m_value->line->number),
+                         Mismatch(expected, Quoted(Value())));
+    }
+
+    /// The value, if it is a whole number. A variable or a sentence may follow a flag's name.
     std::optional<std::uint64_t> Number(double least, double most)
     {
-        auto rest = Word(1);
+        auto rest = Value();
         const auto number = scan::TakeNumber(rest);
         if (!number || !(rest.empty() || rest == "ms"))
         {
@@ -95,23 +106,147 @@ class FlagReader
         }
         if (*number < least || *number > most)
         {
-            throw InputError(
-                fmt::format("{}:{}", m_report.origin, m_words[m_at].line->number),
-                Mismatch(fmt::format("{} from {} to {}", m_words[m_at].key, least, most),
-                         Quoted(Word(1))));
+            Refuse(fmt::format("{} from {} to {}", m_flag->key, least, most));
         }
-        m_words[m_at + 1].line->taken = true;
+        m_value->line->taken = true;
         return static_cast<std::uint64_t>(*number);
     }
 
-    template <class Value>
-    bool Set(std::optional<Value>& setting, const std::optional<Value>& value)
+    std::optional<bool> Truth()
     {
-        if (!value)
+        const auto truth = m_value != nullptr ? TruthOf(m_value->key) : std::nullopt;
+        const bool isOnItsLine = m_value != nullptr && m_value->line == m_flag->line;
+        if (!m_words.IsAssigned(*m_flag)) // On a command line, the flag alone means true.
+        {
+            return m_flag->text.starts_with('-') ? std::optional(!isOnItsLine || truth != false)
+                                                 : std::nullopt;
+        }
+        if (truth)
+        {
+            m_value->line->taken = true;
+        }
+        // Neither a variable, a template nor an empty string.
+        else if (isOnItsLine && std::isalnum(static_cast<unsigned char>(Value().front())) != 0 &&
+                 m_value->item == m_flag->item && !scan::Has(m_words.GapAfter(*m_flag), "\"\""))
+        {
+            Refuse("true or false for " + m_flag->key);
+        }
+        return truth;
+    }
+
+    /// A list of members, which ends where the flag's value ends. Empty if some are missing from it,
+    /// as in a template or in a line that is cut off.
+    std::vector<ListedMember> Members()
+    {
+        constexpr std::size_t LONGEST_PAIR = 600; // Two DNS names, with 253 characters each.
+        const auto before = m_words.Before(*m_flag);
+        const auto gap = m_words.GapAfter(*m_flag);
+        std::string ends = ", \t\n";
+        const bool isInQuotes = before.ends_with('"') || before.ends_with('\'');
+        if (isInQuotes && gap.starts_with('=')) // As in ["A=1", "B=2"].
+        {
+            ends += before.back();
+        }
+        // After a variable without quotes, the next line is the next variable.
+        const bool isOneLine = gap == "=" && !isInQuotes && !m_flag->text.starts_with('-');
+        const auto* const blanks = isOneLine ? " \t" : " \t\n";
+
+        std::vector<ListedMember> members;
+        auto rest = m_words.From(*m_value);
+        const auto total = m_words.Before(*m_value).size() + rest.size();
+        const auto skipBlanks = [&] {
+            rest.remove_prefix(std::min(rest.find_first_not_of(blanks), rest.size()));
+        };
+        for (bool goesOn = true; goesOn;)
+        {
+            const bool isAdjacent = !scan::Has(" \t\n\"'-]}", rest.substr(0, 1));
+            skipBlanks();
+            const auto part = scan::Until(rest.substr(0, LONGEST_PAIR), ends);
+            const auto member = MemberIn(part);
+            if (!member)
+            {
+                return isAdjacent ? std::vector<ListedMember>() : members;
+            }
+            // A member with several URLs is listed once for each.
+            if (std::ranges::count(members, member->name, &ListedMember::name) == 0 &&
+                members.size() < MOST_LISTED)
+            {
+                members.push_back(*member);
+            }
+            rest.remove_prefix(part.size());
+            m_endOfList = total - rest.size();
+            skipBlanks();
+            goesOn = rest.starts_with(',');
+            rest.remove_prefix(goesOn ? 1 : 0);
+        }
+        return members;
+    }
+
+    /// kubeadm lists on each node only the members that had joined by then, so the longest list counts.
+    bool ReadInitialCluster()
+    {
+        auto members = m_value != nullptr ? Members() : std::vector<ListedMember>();
+        if (members.empty())
+        {
+            return Unread();
+        }
+        const auto* const end = m_words.All().data() + m_words.All().size();
+        for (const auto* word = m_value; word < end && m_words.Before(*word).size() < m_endOfList;
+             ++word)
+        {
+            word->line->taken = true;
+        }
+        if (members.size() >= m_settings.initialCluster.size())
+        {
+            m_settings.initialCluster = std::move(members);
+        }
+        return Found("--initial-cluster");
+    }
+
+    bool ReadImage()
+    {
+        const auto tag = m_flag->key == "imagetag" ? Value() : scan::After(m_flag->text, "etcd:");
+        const auto release = ReleaseIn(tag.substr(tag.starts_with('v') ? 1 : 0));
+        if (!release || release->major != 3)
         {
             return false;
         }
-        const auto flag = "--" + m_words[m_at].key;
+        m_settings.release = Format(*release);
+        return Found("image version");
+    }
+
+    bool ReadFlag(const std::string& key)
+    {
+        constexpr double LONGEST_MS = 50'000; // embed/config.go: maxElectionMs
+        if (key == "heartbeat-interval" || key == "election-timeout")
+        {
+            const auto ms = Number(1, LONGEST_MS);
+            return Set(key == "election-timeout" ? m_settings.election : m_settings.heartbeat,
+                       ms ? std::optional<Duration>(std::chrono::milliseconds(*ms)) : std::nullopt);
+        }
+        if (key == "snapshot-count")
+        {
+            return Set(m_settings.snapshotCount, Number(1, 1e9));
+        }
+        if (key == "quota-backend-bytes")
+        {
+            return Set(m_settings.quota, Number(0, 1e14));
+        }
+        if (key == "pre-vote")
+        {
+            return Set(m_settings.preVote, Truth());
+        }
+        return key == "initial-cluster" ? ReadInitialCluster() : ReadImage();
+    }
+
+    template <class Type>
+    bool Set(std::optional<Type>& setting, const std::optional<Type>& value)
+    {
+        if (!value)
+        {
+            return Unread();
+        }
+        const auto flag = "--" + m_flag->key;
         if (setting && setting != value)
         {
             m_report.skipped.push_back("an earlier, different value of " + flag);
@@ -129,51 +264,28 @@ class FlagReader
         return true;
     }
 
-    bool ReadNumbers(const std::string& key)
+    bool Unread()
     {
-        constexpr double LONGEST_MS = 50'000; // embed/config.go: maxElectionMs
-        if (key == "heartbeat-interval" || key == "election-timeout")
+        const auto flag = "--" + m_flag->key;
+        if ((m_words.IsAssigned(*m_flag) || m_flag->text.starts_with('-')) &&
+            !Contains(m_unread, flag))
         {
-            const auto ms = Number(1, LONGEST_MS);
-            return Set(key == "election-timeout" ? m_settings.election : m_settings.heartbeat,
-                       ms ? std::optional<Duration>(std::chrono::milliseconds(*ms)) : std::nullopt);
-        }
-        return key == "snapshot-count"        ? Set(m_settings.snapshotCount, Number(1, 1e9))
-               : key == "quota-backend-bytes" ? Set(m_settings.quota, Number(0, 1e14))
-                                              : false;
-    }
-
-    bool ReadOthers(const std::string& key)
-    {
-        if (key == "pre-vote")
-        {
-            return Set(m_settings.preVote, std::optional(Word(1) != "false"));
-        }
-        if (key == "initial-cluster" && scan::Has(Word(2), "://"))
-        {
-            m_settings.initialCluster.clear();
-            for (std::size_t i = 1; scan::Has(Word(i + 1), "://"); i += 2)
-            {
-                m_settings.initialCluster.push_back(
-                    {"", std::string(Word(i)), scan::HostOf(Word(i + 1))});
-            }
-            return Found("--initial-cluster");
-        }
-        const auto tag = key == "imagetag" ? Word(1) : scan::After(Word(0), "etcd:");
-        const auto release = ReleaseIn(tag.substr(tag.starts_with('v') ? 1 : 0));
-        if (release && release->major == 3)
-        {
-            m_settings.release = Format(*release);
-            return Found("image version");
+            m_unread.push_back(flag);
         }
         return false;
     }
 
-    std::vector<FlagWord> m_words;
-    std::size_t m_at = 0;
+    /// More than any cluster has, so that a list of any length is read in linear time.
+    static constexpr std::size_t MOST_LISTED = 100;
+
+    FlagWords m_words;
+    const FlagWord* m_flag = nullptr;  //!< The word that is being read.
+    const FlagWord* m_value = nullptr; //!< Its value; may be null.
+    std::size_t m_endOfList = 0;       //!< The position after the last list of members.
     InputReport& m_report;
     EtcdSettings& m_settings;
     std::vector<std::string> m_found;
+    std::vector<std::string> m_unread;
 };
 
 } // namespace

@@ -251,8 +251,16 @@ class MemberIdentifier
             }
         }
         const auto shown = Size();
+        if (shown > 0 && shown == wanted)
+        {
+            m_evidence.assumed.push_back(
+                fmt::format("{}, as in --initial-cluster, which omits later changes "
+                            "(add the output of `etcdctl member list`)",
+                            SpokenCount(shown, "member")));
+            return;
+        }
         const bool exists = shown > 0 || !m_evidence.logs.empty() || m_evidence.perf;
-        while (exists && (Size() < USUAL_MEMBERS || (Size() % 2 == 0 && Size() > wanted)))
+        while (exists && (Size() < USUAL_MEMBERS || Size() % 2 == 0))
         {
             m_listed.push_back({NewId(), FreeName({})});
         }
