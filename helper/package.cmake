@@ -26,11 +26,9 @@ write_basic_package_version_file(package/etcdlab-config-version.cmake COMPATIBIL
 install(FILES ${PROJECT_BINARY_DIR}/package/etcdlab-config.cmake ${PROJECT_BINARY_DIR}/package/etcdlab-config-version.cmake
               helper/find-ns3.cmake helper/library-target.cmake DESTINATION lib/cmake/etcdlab COMPONENT library)
 install(TARGETS etcdlab-library DESTINATION lib COMPONENT library)
-foreach(header ${ETCDLAB_INSTALLED_HEADERS})
-    get_filename_component(folder ${header} DIRECTORY)
-    install(FILES ${header} DESTINATION include/etcdlab/${folder} COMPONENT library)
-endforeach()
-install(DIRECTORY ${ETCDLAB_FORWARDING_HEADERS}/ DESTINATION include/etcdlab COMPONENT library)
+install(CODE "set(source \"${PROJECT_SOURCE_DIR}\")
+              set(generated \"${ETCDLAB_FORWARDING_HEADERS}\")" COMPONENT library)
+install(SCRIPT helper/install-headers.cmake COMPONENT library)
 set(CPACK_INSTALL_CMAKE_PROJECTS "${PROJECT_BINARY_DIR};${PROJECT_NAME};Unspecified;/")
 
 set(CPACK_GENERATOR DEB)

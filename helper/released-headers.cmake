@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-only
-# The headers that users' programs may include: those of the library, and those of analysis/ that a released manual names.
-
-# The latter have moved, so the build writes a forwarding header at each old path, below ETCDLAB_FORWARDING_HEADERS.
+# Headers of analysis/ that a released manual names, and that have moved since. The build writes a forwarding header at each old path,
+# below ETCDLAB_FORWARDING_HEADERS.
 set(moved
     change/change.h            study/change/change.h
     change/rules.h             study/change/rules.h
@@ -25,7 +24,6 @@ set(moved
     trial/simulate-run.h       study/sweep/sweep.h
     trust/fit.h                study/trust/fit.h)
 set(ETCDLAB_FORWARDING_HEADERS ${PROJECT_BINARY_DIR}/forwarding-headers)
-set(targets)
 while(moved)
     list(POP_FRONT moved old new)
     set(text "// This header has moved. Its old name stays for programs of earlier releases.\n#pragma once\n")
@@ -34,7 +32,6 @@ while(moved)
         string(APPEND text "namespace etcdlab { using namespace ${CMAKE_MATCH_1}; }\n")
     endif()
     file(CONFIGURE OUTPUT ${ETCDLAB_FORWARDING_HEADERS}/analysis/${old} CONTENT "${text}")
-    list(APPEND targets analysis/${new})
 endwhile()
 
 configure_file(helper/ns3/etcdlab-module.h ${ETCDLAB_FORWARDING_HEADERS}/ns3/etcdlab-module.h COPYONLY)
@@ -71,16 +68,3 @@ ReportPart ScreenOnly(ReportPart part);
 std::string ReportHtml(const Report& report);
 }
 ]])
-
-# What is installed: the library's headers, and all that the forwarding headers lead to.
-file(GLOB_RECURSE ETCDLAB_INSTALLED_HEADERS CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR} model/*.h helper/*.h analysis/*.h)
-list(FILTER ETCDLAB_INSTALLED_HEADERS EXCLUDE REGEX "^analysis/(app|output|real|report|study)/")
-while(targets)
-    list(POP_FRONT targets header)
-    if(NOT header IN_LIST ETCDLAB_INSTALLED_HEADERS)
-        list(APPEND ETCDLAB_INSTALLED_HEADERS ${header})
-        file(STRINGS ${header} included REGEX "^#include \"")
-        list(TRANSFORM included REPLACE "^#include \"([^\"]*)\".*" "\\1")
-        list(APPEND targets ${included})
-    endif()
-endwhile()

@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-only
 # Today's program opens the specimens of all releases, and is built with the C++ that their manuals showed.
 etcdlab_script_test(Releases system ${CMAKE_CURRENT_SOURCE_DIR}/open.py ${program})
+etcdlab_script_test(Releases.Api integration env CXX=${CMAKE_CXX_COMPILER} ${CMAKE_CURRENT_SOURCE_DIR}/api.sh ${PROJECT_BINARY_DIR})
+etcdlab_script_test(Releases.ApiScript integration ${CMAKE_CURRENT_SOURCE_DIR}/api-test.py)
 
 set(objects)
 foreach(part ${ETCDLAB_ALL_PARTS})
@@ -14,8 +16,4 @@ foreach(archive ${archives})
     string(REGEX REPLACE ".*/|\\.tar\\.gz" "" version ${archive})
     etcdlab_script_test(Releases.Cpp.${version} packaging env CXX=${CMAKE_CXX_COMPILER} BUILD=${PROJECT_BINARY_DIR}
                         ${CMAKE_CURRENT_SOURCE_DIR}/compile.sh ${archive} "$<JOIN:$<TARGET_OBJECTS:etcdlab>,:>" ${objects})
-    if(version VERSION_GREATER_EQUAL 0.5.0) # the first release with a library
-        etcdlab_script_test(Releases.Api.${version} integration env CXX=${CMAKE_CXX_COMPILER} ${CMAKE_CURRENT_SOURCE_DIR}/api.sh
-                            ${archive} ${PROJECT_BINARY_DIR})
-    endif()
 endforeach()

@@ -1,73 +1,128 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-only
-"""Prints a C++ file that compiles as long as the library of SOURCE keeps its interface: api.py SOURCE
+"""The public declarations of the library in SOURCE: those in the headers of helper/public-api.txt without @internal.
 
-It includes the library's headers and those that the manual names, and asserts the type of each public function,
-field and constant of the library. Templates and operators are left out. Needs Debian's python3-clang.
+    api.py assertions SOURCE        prints a C++ file that compiles as long as they keep their types. Templates and
+                                    operators are left out
+    api.py names SOURCE             prints the name of each
+    api.py check SOURCE NAMES...    fails unless each is in public-api.txt, or in one of these outputs of `names`
+
+Needs Debian's python3-clang.
 """
 import os
 import re
 import sys
+from collections import Counter
 from pathlib import Path
 
 from clang.cindex import AccessSpecifier, AvailabilityKind, CursorKind, Diagnostic, Index
 
-LIBRARY = re.compile(r"(model|helper|analysis/(run|results|check|closed-form|metric|process))/")
+LIST = "helper/public-api.txt"
 FLAGS = ["-std=c++20", "-I.", "-DNS3_LOG_ENABLE", "-DNS3_ASSERT_ENABLE", '-DETCDLAB_VERSION=""', "-ferror-limit=0"]
-FOLDERS = ("model", "helper", "analysis", "scenarios", "test", "docs")
-MOVED = "// This header has moved"
-CLASSES = (CursorKind.CLASS_DECL, CursorKind.STRUCT_DECL)
+TYPES = (CursorKind.CLASS_DECL, CursorKind.STRUCT_DECL, CursorKind.CLASS_TEMPLATE, CursorKind.ENUM_DECL)
+FUNCTIONS = (CursorKind.FUNCTION_DECL, CursorKind.CXX_METHOD, CursorKind.CONSTRUCTOR)
+VALUES = (CursorKind.FIELD_DECL, CursorKind.VAR_DECL, CursorKind.ENUM_CONSTANT_DECL)
+OTHERS = (CursorKind.FUNCTION_TEMPLATE, CursorKind.CONVERSION_FUNCTION, CursorKind.TYPE_ALIAS_DECL,
+          CursorKind.TYPE_ALIAS_TEMPLATE_DECL)
+
+
+def listed():
+    return [line for line in Path(LIST).read_text().splitlines() if line and not line.startswith("#")]
 
 
 def headers():
-    files = [path for folder in FOLDERS for path in Path(folder).rglob("*")]
-    found = {path for path in files if path.suffix == ".h" and (LIBRARY.match(str(path)) or MOVED in path.read_text())}
-    # Up to 0.5.0, the manual was the READMEs of the source folders.
-    manual = Path("docs").rglob("*") if Path("mkdocs.yml").exists() else files
-    for page in (path for path in manual if path.suffix == ".md"):
-        for name in re.findall(r"[\w./-]+\.h\b", page.read_text()):
-            found |= {Path(os.path.normpath(path)) for path in (page.parent / name, Path(name)) if path.is_file()}
-    return sorted(path for path in found if path.parts[0] != "test")
-
-
-def value(kind):
-    return f"std::declval<{kind.get_canonical().spelling}>()"
-
-
-def same(expression, kind):
-    return f"static_assert(std::is_same_v<decltype({expression}), {kind.get_canonical().spelling}>);"
-
-
-def assertions(scope, prefix):
-    for cursor in scope.get_children():
-        hidden = cursor.access_specifier in (AccessSpecifier.PRIVATE, AccessSpecifier.PROTECTED)
-        if hidden or cursor.availability == AvailabilityKind.NOT_AVAILABLE or not re.fullmatch(r"\w+", cursor.spelling):
-            continue
-        if not LIBRARY.match(os.path.relpath(str(cursor.location.file))):
-            continue
-        name = f"{prefix}::{cursor.spelling}"
-        arguments = ", ".join(value(argument.type) for argument in cursor.get_arguments())
-        if cursor.kind in (CursorKind.NAMESPACE, CursorKind.ENUM_DECL, *CLASSES):
-            yield from assertions(cursor, name)
-        elif cursor.kind == CursorKind.FUNCTION_DECL:
-            yield same(f"{name}({arguments})", cursor.result_type)
-        elif cursor.kind == CursorKind.CXX_METHOD:
-            yield same(f"std::declval<{prefix}&>().{cursor.spelling}({arguments})", cursor.result_type)
-        elif cursor.kind == CursorKind.CONSTRUCTOR:
-            yield same(f"{prefix}({arguments})", scope.type)
-        elif cursor.kind in (CursorKind.FIELD_DECL, CursorKind.VAR_DECL, CursorKind.ENUM_CONSTANT_DECL):
-            yield same(name, cursor.type)
+    """Without those that the build generates, which declare nothing of the library."""
+    return [line for line in listed() if line.endswith(".h") and Path(line).exists()]
 
 
 def parse(lines):
     return Index.create().parse("api.cc", FLAGS, [("api.cc", "\n".join(lines))])
 
 
-os.chdir(sys.argv[1])
-includes = [f'#include "{header}"' for header in headers()]
-lines = includes + sorted(set(assertions(parse(includes).cursor, "")))
-# Some types cannot be spelt outside their class, such as those of lambdas and private ones.
-wrong = {each.location.line for each in parse(lines).diagnostics
-         if each.severity >= Diagnostic.Error and str(each.location.file) == "api.cc"}
-print(f"{len(includes)} headers, {len(lines) - len(includes)} declarations, {len(wrong)} left out", file=sys.stderr)
-print("\n".join(line for number, line in enumerate(lines, 1) if number not in wrong))
+def includes():
+    return [f'#include "{header}"' for header in headers()]
+
+
+def declarations():
+    """Each public declaration with its full name."""
+    files = set(headers())
+
+    def below(scope, prefix):
+        for cursor in scope.get_children():
+            if cursor.location.file is None or cursor.access_specifier == AccessSpecifier.PRIVATE:
+                continue
+            if os.path.normpath(cursor.location.file.name) not in files or "@internal" in (cursor.raw_comment or ""):
+                continue
+            name = prefix + (cursor.spelling if cursor.kind == CursorKind.NAMESPACE else plain(cursor.spelling))
+            if cursor.kind == CursorKind.NAMESPACE:
+                yield from below(cursor, name + "::")
+            elif cursor.kind in TYPES and cursor.is_definition():
+                yield name, cursor
+                yield from below(cursor, name + "::")
+            elif cursor.kind in FUNCTIONS + VALUES + OTHERS and cursor.semantic_parent.kind == scope.kind:
+                yield name, cursor
+
+    return below(parse(includes()).cursor, "")
+
+
+def plain(spelling):
+    """Without what versions of Clang spell differently: a constructor's template arguments, and a converted type."""
+    return re.sub(r"^(operator) .*|^(\w+(?<!operator))<.*", r"\1\2", spelling)
+
+
+def names():
+    """An overloaded name is repeated."""
+    return sorted(name for name, _ in {(name, cursor.get_usr()) for name, cursor in declarations()})
+
+
+def assertion(name, cursor):
+    def same(expression, kind):
+        return f"static_assert(std::is_same_v<decltype({expression}), {kind.get_canonical().spelling}>);"
+
+    owner = name.rpartition("::")[0]
+    arguments = ", ".join(f"std::declval<{each.type.get_canonical().spelling}>()" for each in cursor.get_arguments())
+    if cursor.kind == CursorKind.CXX_METHOD:
+        return same(f"std::declval<{owner}&>().{cursor.spelling}({arguments})", cursor.result_type)
+    if cursor.kind == CursorKind.CONSTRUCTOR:
+        return same(f"{owner}({arguments})", cursor.semantic_parent.type)
+    if cursor.kind == CursorKind.FUNCTION_DECL:
+        return same(f"{name}({arguments})", cursor.result_type)
+    return same(name, cursor.type)
+
+
+def assertions():
+    lines = includes() + sorted({
+        assertion(f"::{name}", cursor) for name, cursor in declarations()
+        if cursor.kind in FUNCTIONS + VALUES and re.fullmatch(r"\w+", cursor.spelling)
+        and cursor.semantic_parent.kind != CursorKind.CLASS_TEMPLATE
+        and cursor.access_specifier != AccessSpecifier.PROTECTED
+        and cursor.availability != AvailabilityKind.NOT_AVAILABLE})
+    # Some types cannot be spelt outside their class, such as those of lambdas and private ones.
+    wrong = {each.location.line for each in parse(lines).diagnostics
+             if each.severity >= Diagnostic.Error and str(each.location.file) == "api.cc"}
+    print(f"{len(lines) - len(headers())} declarations, {len(wrong)} left out", file=sys.stderr)
+    return [line for number, line in enumerate(lines, 1) if number not in wrong]
+
+
+def problems(released):
+    public = Counter(names())
+    added = {line for line in listed() if not line.endswith(".h")}
+    for name in sorted((public - released).keys() - added):
+        yield f"{name} is new in a public header: write @internal in its comment, or add it to {LIST}"
+    for name in sorted(added - public.keys()):
+        yield f"{LIST} lists {name}, which is internal or not declared in a public header"
+    for example in [*Path("docs").rglob("*.md"), *Path("scenarios").rglob("*.cc")]:
+        for header in re.findall(r'#include "((?:model|helper|analysis)/[^"]+)"', example.read_text()):
+            if header not in listed():
+                yield f"{example} shows users the internal header {header}"
+
+
+command, source, *files = sys.argv[1:]
+outputs = [Counter(Path(file).read_text().splitlines()) for file in files]
+os.chdir(source)
+if command == "check":
+    of_releases = Counter()
+    for output in outputs:
+        of_releases |= output
+    sys.exit("\n".join(problems(of_releases)) or None)
+print("\n".join({"assertions": assertions, "names": names}[command]()))

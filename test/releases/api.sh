@@ -1,9 +1,25 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-only
-# Compiles a specimen's api.cc (see api.py) against the headers that a build installs: api.sh ARCHIVE BUILD
+# The headers that a build installs keep what the releases had, and nothing has become public by accident: api.sh BUILD
 set -euo pipefail
+here=$(realpath "$(dirname "$0")")
+source=$(realpath "$here/../..")
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-tar -xzf "$1" -C "$work" ./api.cc
-cmake --install "$2" --component library --prefix "$work" >/dev/null
-"${CXX:-c++}" -std=c++20 -fsyntax-only -I"$work/include/etcdlab" -DNS3_{LOG,ASSERT}_ENABLE -DETCDLAB_VERSION='""' "$work/api.cc"
+fail() { echo "$*" >&2; exit 1; }
+cmake --install "$1" --component library --prefix "$work" >/dev/null
+installed=$work/include/etcdlab
+compile() { "${CXX:-c++}" -std=c++20 -fsyntax-only -isystem "$installed" -DNS3_{LOG,ASSERT}_ENABLE -DETCDLAB_VERSION='""' "$@"; }
+
+for archive in "$here"/*.tar.gz; do
+    tar -xzf "$archive" --one-top-level="$work/$(basename "$archive")"
+done
+compile "$work"/*.tar.gz/api.cc 2>&1 | { ! grep . >&2; } || fail "a release's interface has changed, or has become internal"
+"$here/api.py" check "$source" "$work"/*.tar.gz/api.txt
+
+internal=$(cd "$installed" && find -- * -name '*.h' | grep -vxFf public-api.txt)
+for header in $internal; do
+    head -n 1 "$installed/$header" | grep -q 'is internal' || fail "$header does not say that it is internal"
+done
+said=$(compile -x c++ - <<<"#include \"$header\"" 2>&1)
+[[ $said == *"$header is internal"* ]] || fail "the compiler does not say that $header is internal: $said"
