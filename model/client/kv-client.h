@@ -148,14 +148,16 @@ class KvClient : public Application
     void StartApplication() override;
     void StopApplication() override;
 
+    // The life cycle (kv-client.cc)
     void BeginWhenConnected(Duration deadline);
-    void Finish();
     void Disconnect();
     void SetUpChannels();
     void AssignChannelStreams();
     GrpcChannel& FirstChannel() const;
     void SetUpLoads();
     void SetUpLeases();
+
+    // The requests (kv-client-requests.cc)
     void Issue(std::uint64_t number, std::uint64_t chain);
     void IssueAtRate();
     void Send(Operation operation, bool warmup, std::uint64_t chain);
@@ -168,6 +170,7 @@ class KvClient : public Application
     void NextOfScript(std::uint64_t chain);
     void IssueAsLogged();
     void IssueOfChain(std::uint64_t chain);
+    void Finish();
 
     ClientSetup m_setup;
     ClientConfig m_clientConfig;

@@ -1,0 +1,366 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// The load of a KvClient: when it issues requests, how it records them, and when it stops.
+#include "model/client/kv-client.h"
+#include "model/client/lease-load.h"
+#include "model/simulator/clock.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+/// Between two requests of a closed loop while the client's machine has no power, or its process is
+/// down.
+constexpr Duration DOWN_PAUSE = std::chrono::seconds(1);
+/// When a client stops, a request is overdue if it has waited twice as long as the slowest success took,
+/// within these bounds. The upper one exceeds etcd's own timeout (MemberConfig::RequestTimeout).
+constexpr Duration OVERDUE_AT_LEAST = std::chrono::seconds(1);
+constexpr Duration OVERDUE_AT_MOST = std::chrono::seconds(10);
+
+} // namespace
+
+void
+KvClient::OnLoad(std::function<void()> handler)
+{
+    m_load = std::move(handler);
+}
+
+void
+KvClient::OnBegun(std::function<void(const RequestRecord&)> handler)
+{
+    m_begun = std::move(handler);
+}
+
+void
+KvClient::OnEnded(EndedHandler handler)
+{
+    m_ended = std::move(handler);
+}
+
+const std::vector<RequestRecord>&
+KvClient::Records() const
+{
+    return m_records;
+}
+
+std::vector<RequestRecord>
+KvClient::TakeRecords()
+{
+    return std::exchange(m_records, {});
+}
+
+std::uint64_t
+KvClient::GetTotal() const
+{
+    const auto* script = m_workload ? m_workload->GetScript() : nullptr;
+    return script ? script->preload + script->requests
+                  : m_workloadConfig.warmup + m_workloadConfig.count;
+}
+
+std::uint64_t
+KvClient::GetMeasuredSoFar() const
+{
+    return m_issued - std::min(m_issued, m_workloadConfig.warmup);
+}
+
+void
+KvClient::Begin(std::function<void()> done)
+{
+    m_done = std::move(done);
+    if (std::exchange(m_hasBegun, true) && m_setup.beginsItself)
+    {
+        return;
+    }
+    m_begin = Now();
+    if (m_workloadConfig.duration > Duration{0})
+    {
+        m_workloadConfig.count = static_cast<std::uint64_t>(WorkloadConfig::MOST_REQUESTS);
+    }
+    else
+    {
+        // A program may ask for many more than it makes before its stop time.
+        m_records.reserve(m_setup.beginsItself ? 0 : GetTotal());
+    }
+    if (m_workload->GetScript())
+    {
+        NextOfScript(0);
+        return;
+    }
+    if (m_workloadConfig.rate > 0)
+    {
+        m_arrivals.emplace(m_workloadConfig,
+                           [random = m_random] { return random->GetValue(0, 1); });
+        IssueAtRate();
+        return;
+    }
+    const auto first = std::min(m_workloadConfig.concurrency, GetTotal());
+    for (std::uint64_t i = 0; i < first; ++i)
+    {
+        Issue(m_issued++, i);
+    }
+}
+
+void
+KvClient::IssueAtRate()
+{
+    const auto number = m_issued++;
+    Issue(number, number);
+    if (m_issued < GetTotal())
+    {
+        const auto when = m_begin + m_arrivals->Next();
+        m_next = ns3::Simulator::Schedule(ToTime(when - Now()), &KvClient::IssueAtRate, this);
+    }
+}
+
+void
+KvClient::Issue(std::uint64_t number, std::uint64_t chain)
+{
+    if (number == m_workloadConfig.warmup && m_workloadConfig.duration > Duration{0})
+    {
+        m_last = ns3::Simulator::Schedule(ToTime(m_workloadConfig.duration),
+                                          [this] { EndAfter(GetMeasuredSoFar()); });
+    }
+    Send(m_workload->Next(), number < m_workloadConfig.warmup, chain);
+}
+
+/// @param chain of a script, or of a closed loop. It keeps to one connection
+void
+KvClient::Send(Operation operation, bool warmup, std::uint64_t chain)
+{
+    if (m_overdue)
+    {
+        return;
+    }
+    if (!warmup && m_load)
+    {
+        std::exchange(m_load, nullptr)();
+    }
+    if (!m_power || !m_runs)
+    {
+        ns3::Simulator::ScheduleNow(&KvClient::GoOn, this, chain);
+        return;
+    }
+    if (m_leases)
+    {
+        m_leases->Attach(operation.request);
+    }
+    RequestRecord record;
+    record.start = Now();
+    record.operation = operation.name;
+    record.client = m_setup.name;
+    record.warmup = warmup;
+    auto call = MakeCall(std::move(operation.request));
+    record.requestBytes = call.bytes;
+    record.method = call.method;
+    record.call = call.body.get();
+    if (m_begun)
+    {
+        m_begun(record);
+    }
+    const auto body = call.body;
+    const bool repeatable = // clientv3/retry.go
+        std::holds_alternative<RangeRequest>(static_cast<const KvCall&>(*body).request);
+    m_connections[chain % m_connections.size()].interceptor->Call(
+        std::move(call), repeatable, [this, record, body, chain](const RpcResult& result) {
+            Ended(record, static_cast<const KvCall&>(*body), result, chain);
+        });
+}
+
+void
+KvClient::Ended(RequestRecord record,
+                const KvCall& call,
+                const RpcResult& result,
+                std::uint64_t chain)
+{
+    record.end = m_abandoned.value_or(Now());
+    record.responseBytes = result.response.bytes;
+    const auto* reply = dynamic_cast<const KvReply*>(result.response.body.get());
+    if (reply != nullptr)
+    {
+        record.member = reply->member;
+        m_workload->OnResponse(call.request, reply->response);
+    }
+    else
+    {
+        record.member = call.sentTo;
+        record.outcome = m_abandoned ? NEVER_COMPLETED
+                         : result.response.error.empty()
+                             ? std::string(GrpcCodeName(result.response.code))
+                             : result.response.error;
+    }
+    NS_LOG_INFO(record.client << ": " << record.operation << " took "
+                              << Milliseconds(record.end - record.start) << " ms, "
+                              << record.outcome << (record.member.empty() ? "" : " via ")
+                              << record.member);
+    const bool counts = !m_overdue || record.start < *m_overdue;
+    if (counts)
+    {
+        m_requestTrace(record);
+    }
+    if (m_ended)
+    {
+        m_ended(record, call.request, reply);
+    }
+    if (!m_power)
+    {
+        record.end = m_powerSince;
+        record.outcome = "the API server lost power";
+    }
+    // The requests that are lost with the power show an outage only if they were overdue.
+    if (counts && (m_power || record.end - record.start >= OVERDUE_AT_LEAST))
+    {
+        m_records.push_back(std::move(record));
+    }
+    if (!m_overdue)
+    {
+        GoOn(chain);
+    }
+}
+
+void
+KvClient::GoOn(std::uint64_t chain)
+{
+    ++m_completed;
+    if (m_workload->GetScript())
+    {
+        if (m_completed < GetTotal())
+        {
+            NextOfScript(chain);
+        }
+        else
+        {
+            Finish();
+        }
+        return;
+    }
+    if (m_workloadConfig.rate == 0 && m_issued < GetTotal())
+    {
+        // A time without power or process must not use up all requests that there are to make.
+        const auto pause = m_power && m_runs ? m_workloadConfig.thinkTime : DOWN_PAUSE;
+        ns3::Simulator::Schedule(ToTime(pause), &KvClient::Issue, this, m_issued++, chain);
+    }
+    else if (m_completed == GetTotal())
+    {
+        Finish();
+    }
+}
+
+/// Makes the preload's requests one by one. After them, starts all chains, or the requests that
+/// have logged times. Later makes the chain's next request.
+void
+KvClient::NextOfScript(std::uint64_t chain)
+{
+    const auto& script = *m_workload->GetScript();
+    if (m_issued < script.preload)
+    {
+        ++m_issued;
+        Send(m_workload->Next(), true, 0);
+        return;
+    }
+    if (m_completed == script.preload)
+    {
+        m_begin = Now();
+        for (std::uint64_t i = 0; i < script.chains; ++i)
+        {
+            IssueOfChain(i);
+        }
+        if (script.chains == 0)
+        {
+            IssueAsLogged();
+        }
+    }
+    else if (script.chains > 0 && m_workload->HasNext(chain))
+    {
+        ns3::Simulator::Schedule(
+            ToTime(m_workloadConfig.thinkTime), &KvClient::IssueOfChain, this, chain);
+    }
+}
+
+void
+KvClient::IssueAsLogged()
+{
+    const auto wait = m_begin + m_workload->NextAt() - Now();
+    if (wait > Duration(0))
+    {
+        m_next = ns3::Simulator::Schedule(ToTime(wait), &KvClient::IssueAsLogged, this);
+        return;
+    }
+    ++m_issued;
+    Send(m_workload->Next(), false, 0);
+    if (m_issued < GetTotal())
+    {
+        m_next = ns3::Simulator::ScheduleNow(&KvClient::IssueAsLogged, this);
+    }
+}
+
+void
+KvClient::IssueOfChain(std::uint64_t chain)
+{
+    ++m_issued;
+    Send(m_workload->NextOf(chain), false, chain);
+}
+
+void
+KvClient::EndAfter(std::uint64_t count)
+{
+    if (count >= m_workloadConfig.count)
+    {
+        return;
+    }
+    m_workloadConfig.count = count;
+    if (m_issued == GetTotal())
+    {
+        m_next.Cancel();
+    }
+    if (m_completed == GetTotal())
+    {
+        Finish();
+    }
+}
+
+void
+KvClient::Abandon(Duration end)
+{
+    m_abandoned = end;
+    EndAfter(GetMeasuredSoFar());
+    EndProcess();
+}
+
+void
+KvClient::Halt()
+{
+    if (m_overdue)
+    {
+        return;
+    }
+    Duration slowest{0};
+    for (const auto& record : m_records)
+    {
+        slowest = record.outcome == "ok" ? std::max(slowest, record.end - record.start) : slowest;
+    }
+    m_overdue = Now() - std::clamp(2 * slowest, OVERDUE_AT_LEAST, OVERDUE_AT_MOST);
+    m_abandoned = Now();
+    m_next.Cancel();
+    m_last.Cancel();
+    EndProcess();
+    Finish();
+}
+
+void
+KvClient::Finish()
+{
+    if (m_done)
+    {
+        m_done();
+    }
+    if (!std::exchange(m_hasFinished, true))
+    {
+        m_finishedTrace();
+    }
+}
+
+} // namespace etcdlab
