@@ -1,7 +1,10 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-only
-# Build the page that has its simulation with it: scenarios/etcdlab.html, one file to open or to hand out, and build/page/, the same
-# for a web server. Installs what is missing (as root, or with sudo).
+# Build the web app in build/page: etcdlab.html is one file to open or to hand out, and index.html is the same for a web server.
+# Installs what is missing (as root, or with sudo).
+#
+# The program and the tests use this etcdlab.html while it is newer than the committed one in scenarios/. Each commit of that adds
+# 3 MB to the repository, so copy it there only when a piece of work is finished.
 #
 # Debian 13 has the compiler, emscripten. Elsewhere a root directory of Debian 13 is made for it below build/.
 set -euo pipefail
@@ -69,7 +72,7 @@ inert() { printf '<script type="text/plain" id="%s">' "$1"; cat; echo "</script>
     zopfli --i3 -c "$page/engine.wasm" | base64 --wrap=0 | inert engine-wasm
     echo "$end"
 } >"$page/whole"
-mv "$page/whole" scenarios/etcdlab.html # nobody sees half of it
+mv "$page/whole" "$page/etcdlab.html" # nobody sees half of it
 rm "$page/begin" "$page/page"
-chown --recursive --no-dereference --reference=. build/{page,web,debian-source} scenarios/etcdlab.html
-ls -l --human-readable scenarios/etcdlab.html
+chown --recursive --no-dereference --reference=. build/{page,web,debian-source}
+ls -l --human-readable "$page/etcdlab.html"

@@ -3,7 +3,7 @@
 # The checksum of what scenarios/etcdlab.html is made of. The page carries it.
 #
 #   scenarios/page-sources.sh           prints it
-#   scenarios/page-sources.sh --check   fails if the page has another one
+#   scenarios/page-sources.sh --check   fails if the committed page has another one
 set -euo pipefail
 cd "$(dirname "$0")/.."
 sum=$(find CMakeLists.txt CMakePresets.json model helper analysis scenarios -type f |
@@ -13,6 +13,6 @@ sum=$(find CMakeLists.txt CMakePresets.json model helper analysis scenarios -typ
 if [[ ${1:-} != --check ]]; then
     echo "$sum"
 elif ! grep -qF "id=\"sources\">$sum" scenarios/etcdlab.html; then
-    echo "scenarios/etcdlab.html was made of other sources than these: scenarios/build-page.sh renews it" >&2
+    echo "scenarios/etcdlab.html is out of date. Run: scenarios/build-page.sh && cp build/page/etcdlab.html scenarios/" >&2
     exit 1
 fi

@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-only
-"""Makes the README's animation of scenarios/etcdlab.html: a write, the leader's crash, the election.
+"""Makes the README's animation of the web app: a write, the leader's crash, the election.
 
 Needs what the page's tests need, and Debian's python3-pil, gifsicle, fonts-urw-base35 and fonts-liberation.
 """

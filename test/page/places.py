@@ -8,8 +8,9 @@ import sys
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 PROGRAM = os.path.abspath(os.environ.get("ETCDLAB", ROOT / "build/release/etcdlab"))
-FILE = ROOT / "scenarios/etcdlab.html"
 SITE = ROOT / "build/page"
+# The one that the program uses (analysis/app/server/built-page.cc).
+FILE = max(ROOT / "scenarios/etcdlab.html", SITE / "etcdlab.html", key=lambda f: f.exists() and f.stat().st_mtime)
 
 
 def serve(test, command):

@@ -8,10 +8,9 @@
 resume=no      # yes: do not repeat what has passed with the same sources
 allowed_skips= # a file of the tests that may be skipped; empty: all may
 
-# The web app is left out, because one of the parts regenerates it.
 sources_checksum() {
-    find . \( -path ./build -o -path ./results -o -path ./.git -o -path ./.cache -o -name __pycache__ \
-        -o -path ./scenarios/etcdlab.html \) -prune -o -type f -print0 | LC_ALL=C sort -z | xargs -0 sha256sum | sha256sum
+    find . \( -path ./build -o -path ./results -o -path ./.git -o -path ./.cache -o -name __pycache__ \) -prune -o -type f -print0 |
+        LC_ALL=C sort -z | xargs -0 sha256sum | sha256sum
 }
 
 has_passed() { grep -qxF "passed $1" "$journal"; }

@@ -82,6 +82,24 @@ TEST_F(ExploreProgram, SavesThePageWithAnyStart)
               std::string::npos);
 }
 
+TEST_F(ExploreProgram, UsesThePageInBuildWhileItIsTheNewerOne)
+{
+    BuildPage();
+    ASSERT_EQ(Shell("mkdir -p share/build/page && "
+                    "sed s/after/built/ share/etcdlab/etcdlab.html >share/build/page/etcdlab.html"),
+              0);
+    for (const auto& [older, text] : {std::pair("etcdlab", "built"), {"build/page", "after"}})
+    {
+        ASSERT_EQ(
+            Shell("touch share/*/etcdlab.html share/build/page/* && touch -d yesterday share/" +
+                  std::string(older) + "/etcdlab.html"),
+            0);
+        EXPECT_EQ(Run("explore --save page.html").code, 0);
+        EXPECT_NE(Contents(m_directory / "page.html").find("<p>" + std::string(text)),
+                  std::string::npos);
+    }
+}
+
 TEST_F(ExploreProgram, SaysWhyItSavesNoPage)
 {
     const auto missing = Run("explore --save page.html");

@@ -16,10 +16,15 @@ namespace etcdlab::app
 namespace
 {
 
+/// In a source tree, what scenarios/build-page.sh has built replaces an older committed file.
 std::filesystem::path
 BuiltPagePath()
 {
-    return ShippedDirectory() / "etcdlab.html";
+    const auto committed = ShippedDirectory() / "etcdlab.html";
+    const auto built = ShippedDirectory().parent_path() / "build/page/etcdlab.html";
+    std::error_code missing; // A missing file has the earliest time.
+    return last_write_time(built, missing) > last_write_time(committed, missing) ? built
+                                                                                 : committed;
 }
 
 /// The text of an element of the page; empty if it has none.
