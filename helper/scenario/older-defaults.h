@@ -7,8 +7,8 @@
 namespace etcdlab
 {
 
-/// The first release that has the current defaults. New files name it in `defaults`.
-inline constexpr char CURRENT_DEFAULTS[] = "0.6.0";
+/// The first release that has the current defaults and labs. New files name it in `defaults`.
+inline constexpr char CURRENT_DEFAULTS[] = "0.7.0";
 
 /// Write into a scenario's document those defaults of its release that have changed since. What
 /// the document gives stays. Mistakes in it stay, too, for the reader to name.

@@ -135,7 +135,7 @@ Describe(Visitor& v, Scenario& c)
             c.defaults,
             {.help = "The etcdlab release whose defaults apply to every key that the scenario "
                      "omits. If empty, the running release is used",
-             .choices = {"", "0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0"}});
+             .choices = {"", "0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"}});
     v.Field("seed",
             c.seed,
             {.help = "Seed of the random number generator. The same scenario and seed give the "

@@ -165,9 +165,13 @@ class CourseOnProgram(OnProgram, Student):
 
     def test_lab_15(self):
         self.open("lab=15-backup")
-        with_backup = self.headline_ms()
+        limited = self.scenario()
+        limited["background"]["backup"]["rate"] = "7Mbps"
+        self.change(self.apply, limited)
+        self.fill(limited_ms=self.headline_ms())
+        self.change(self.press, "#again")
         self.change(self.press, "[data-key='transfer ams-fra']")
-        self.fill(alone_ms=self.headline_ms(), backup_ms=with_backup, full_ms=120, waits_in="queue-towards-ams")
+        self.fill(alone_ms=self.headline_ms(), full_ms=120, waits_in="queue-towards-ams")
         self.change(self.press, "#again")
         self.change(self.find("[data-key='discipline ams-fra'] [value=priority]").click)
         self.assert_all_points()

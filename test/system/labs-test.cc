@@ -355,6 +355,21 @@ TEST_F(LabProgram, GradesDirectoriesAndHandInFilesByTheEditionThatAssignedThem)
     EXPECT_EQ(exitCodes("0.5.0", today), std::pair(4, 4));
 }
 
+/// 0.6.0 asked for the latency behind an overflowing queue, which depends on the version of ns-3.
+TEST_F(LabProgram, GradesLab15AsItWasAssigned)
+{
+    ASSERT_EQ(Run("lab start 15 work").code, 0);
+    auto given = Json::parse(Contents(m_directory / "work/given.json"));
+    given["defaults"] = "0.6.0";
+    Write("work/given.json", given.dump());
+    Write("work/scenario.json", Contents(SOLUTIONS / "15-backup/scenario.json"));
+    Write(
+        "work/answers.json",
+        R"({"alone_ms": 23.2, "backup_ms": 100, "full_ms": 120, "waits_in": "queue-towards-ams"})");
+    const auto graded = Run("lab check 15 work");
+    EXPECT_EQ(graded.code, 0) << graded.out << graded.err;
+}
+
 TEST_F(LabProgram, PrintsCommandsThatWorkFromHere)
 {
     fs::create_directory_symlink(LABS.parent_path(), m_directory / "my own");

@@ -47,7 +47,7 @@ TEST(ScenarioFile, HasOnlyWhatDiffersFromTheDefaults)
         "faults": [{"type": "crash", "target": "leader", "at": "10s"}]})",
                                            "mine.json");
     EXPECT_EQ(ScenarioFileText(scenario, "out.yml"), R"(name: mine
-defaults: "0.6.0"
+defaults: "0.7.0"
 topology:
   type: stacked
   members: [fra, "no", nyc]
