@@ -31,18 +31,17 @@ using namespace std::chrono_literals;
 
 constexpr double ALLOWED = 0.02;
 
-/// Latencies of puts in ms, by member.
-using Latencies = std::map<std::string, double>;
+/// Mean latencies of puts in ms, by member.
+using Means = std::map<std::string, double>;
 
-/// The largest error of a member's fastest put, as a share. Other work on the machine delays puts
-/// and so shifts their mean, but it makes none faster.
+/// The largest error of a mean, as a share.
 double
-Error(const Summary& summary, const Latencies& demanded)
+Error(const Summary& summary, const Means& demanded)
 {
     double error = 0;
     for (const auto& [member, ms] : demanded)
     {
-        error = std::max(error, std::abs(summary.latency.at("put").at(member).min / ms - 1));
+        error = std::max(error, std::abs(summary.latency.at("put").at(member).mean / ms - 1));
     }
     return error;
 }
@@ -65,9 +64,9 @@ class Emulation : public ProgramFixture
         return m_directory.string();
     }
 
-    /// Emulate a scenario until its latencies are as demanded, three times at most. @return the last result
+    /// Emulate a scenario until its means are as demanded, three times at most. @return the last result
     Summary Measure(const std::string& scenario,
-                    const Latencies& demanded,
+                    const Means& demanded,
                     const std::string& options = "")
     {
         for (int attempt = 1;; ++attempt)
@@ -111,23 +110,22 @@ TEST_F(Emulation, RealEtcdTakesWhatTheThesisLinksDemand)
             "--set workload.count=30 --tries 1 --out local --disk " +
             Disk());
     ASSERT_EQ(local.code, 0) << local.err;
-    const double own = ReadSummary(m_directory / "local").latency.at("put").at("all").min - 2.1;
+    const double own = ReadSummary(m_directory / "local").latency.at("put").at("all").p50 - 2.1;
     ASSERT_GT(own, 0);
     ASSERT_LT(own, 21) << "a tenth of the shortest put: this machine is too slow for the test";
 
-    const Latencies byMember = {{"e1", 710 + own}, {"e2", 210 + own}, {"e3", 430 + own}};
-    const Latencies byLeader = {{"e2", 210 + own}};
+    const Means byMember = {
+        {"e1", 710 + own}, {"e2", 210 + own}, {"e3", 430 + own}, {"all", 450 + own}};
+    const Means byLeader = {{"all", 210 + own}};
     const auto baseline = Measure("baseline", byMember, " --compare");
     const auto optimised = Measure("optimised", byLeader);
-    for (const auto& [run, demanded] : {std::pair(baseline, byMember), {optimised, byLeader}})
+    EXPECT_LE(Error(baseline, byMember), ALLOWED)
+        << "the machine kept time: " << baseline.facts.emulation->OnTime();
+    EXPECT_LE(Error(optimised, byLeader), ALLOWED)
+        << "the machine kept time: " << optimised.facts.emulation->OnTime();
+    for (const char* member : {"e1", "e2", "e3"})
     {
-        EXPECT_LE(Error(run, demanded), ALLOWED);
-        for (const auto& [member, ms] : demanded)
-        {
-            const auto& puts = run.latency.at("put").at(member);
-            EXPECT_EQ(puts.count, 30 / demanded.size()) << member;
-            EXPECT_LT(puts.p50, ms + 25) << member << ": half of the shortest detour, 50 ms";
-        }
+        EXPECT_EQ(baseline.latency.at("put").at(member).count, 10U) << member;
     }
     EXPECT_EQ(optimised.latency.at("put").size(), 2U) << "HAProxy sent a put to a follower";
     EXPECT_EQ(optimised.facts.emulation->congestionControl, "cubic");

@@ -106,22 +106,27 @@ TEST(OrdinaryMachines, ComeBackFromAFullStore)
     EXPECT_NEAR(static_cast<double>(run.summary.failed), 4000 - 2000 - 1100, 120);
 }
 
-/// 200 watches of 30 kB fill the link. Both transports say the same of their delay.
-/// With either transport, the seed decides between two delays, of about 240 and 305 ms.
+/**
+ * A third of 200 watches use each member's link of 1 Gbit/s, so 200 puts of 30 kB per second offer it 3.2 Gbit/s, or 3.34 with
+ * the packets' headers. An event that arrives at the time t has then waited t (1 - 1 / 3.34), and the mean is that of the middle of
+ * the run. So the delay grows with the run's length, which an automatic warm-up would leave to the seed.
+ */
 TEST(OrdinaryMachines, DelayWatchesAlikeOverBothTransports)
 {
-    const auto delay = [](const std::string& transport, int seed) {
-        const auto run = RunOf(R"({ "seed": )" + std::to_string(seed) + R"(,
-            "default_link": { "rtt": "0.5ms" }, "leader": "e1", "transport": ")" +
-                               transport + R"(",
-            "workload": { "rate": "200/s", "count": 100, "value_size": "30kB", "watchers": 200, "keys": 1000 } })");
-        return run.summary.watchDelay.at("api").mean;
+    const auto delay = [](const std::string& transport, int warmup) {
+        const auto run = RunChecked(ReadScenarioText(
+            R"({ "default_link": { "rtt": "0.5ms" }, "leader": "e1",
+                 "workload": { "rate": "200/s", "count": 100, "value_size": "30kB", "watchers": 200, "keys": 1000 } })",
+            "x.json",
+            {"transport=" + transport, "workload.warmup=" + std::to_string(warmup)}));
+        const double mean = run.summary.watchDelay.at("api").mean;
+        const double length = 5 * (warmup + 99) + run.Mean("put");
+        EXPECT_NEAR(mean, length / 2 * (1 - 1 / 3.34), 0.05 * mean) << transport << " " << warmup;
+        return mean;
     };
-    const auto exact = delay("tcp", 1);
-    EXPECT_GT(exact, 100);
-    EXPECT_LT(
-        std::min(std::abs(delay("message", 1) - exact), std::abs(delay("message", 2) - exact)),
-        0.05 * exact);
+    const auto exact = delay("tcp", 30);
+    EXPECT_NEAR(delay("message", 30), exact, 0.05 * exact);
+    EXPECT_GT(delay("message", 70), 1.25 * exact);
 }
 
 } // namespace
