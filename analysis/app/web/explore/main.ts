@@ -3,8 +3,8 @@
 import { find } from "../shared/dom";
 import { CompareView } from "./compare/view";
 import { startEngines } from "./engine/engines";
-import type { Task } from "./lessons/lab";
 import { type Course, showLessons } from "./lessons/panel";
+import type { Task } from "./lessons/task";
 import type { Situation } from "./link/situation";
 import { ClusterMap } from "./map/map";
 import { Menu } from "./map/menu";

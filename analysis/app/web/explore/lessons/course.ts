@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The lessons of the course by kind, and the student's progress in them.
 import type { Situation } from "../link/situation";
-import type { Task } from "./lab";
 import { minutesOf } from "./lecture";
 import { LECTURES } from "./lectures";
 import { LESSONS } from "./lessons";
 import { load, save } from "./saved";
 import { STORIES } from "./stories";
+import type { Task } from "./task";
 import type { Topic } from "./topics";
 
 /** The keys that name a lesson in a situation. A topic or a lecture also shows a story, so those come first. */

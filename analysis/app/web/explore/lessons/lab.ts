@@ -7,28 +7,10 @@ import type { Session } from "../core/session";
 import { complain, state } from "../core/state";
 import { type Course, type Kind, linkTo, listOf } from "./course";
 import { heading, nextLink } from "./frame";
-import type { Check, Question, Row } from "./grades";
+import type { Row } from "./grades";
 import { inline, paragraph } from "./prose";
+import type { Task } from "./task";
 import type { Worksheet } from "./worksheet";
-
-export interface Task {
-  name: string;
-  title: string;
-  goal: string;
-  minutes: number;
-  topics: string[];
-  follows: string[];
-  afterwards: string;
-  text: string[];
-  hints: string[];
-  questions: Question[];
-  checks: Check[];
-  may_change: string[];
-  scenario?: string; // of a built-in lab
-  // if `etcdlab lab start --page` made this file
-  hand_in?: { student: string; exam: boolean; seal: string; release: string };
-  marked?: boolean; // false: only the teacher can grade it
-}
 
 const outline = (course: Course, { goal, topics, follows, afterwards }: Task) => {
   const links = (kind: Kind, names: string[]) =>

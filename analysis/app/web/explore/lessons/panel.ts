@@ -12,13 +12,14 @@ import { catalogueView } from "./catalogue";
 import { challengeView, showVerdict } from "./challenge";
 import { type Course, type Entry, entryOf, linkTo, progressOf, saveProgress } from "./course";
 import { heading, nextLink } from "./frame";
-import { labView, type Task } from "./lab";
+import { labView } from "./lab";
 import { lectureView } from "./lecture";
 import { LECTURES } from "./lectures";
 import { LESSONS } from "./lessons";
 import { paragraph } from "./prose";
 import { save } from "./saved";
 import { STORIES } from "./stories";
+import type { Task } from "./task";
 import { topicView } from "./topics";
 import { checkedScenario, Worksheet } from "./worksheet";
 

@@ -6,8 +6,8 @@ import type { Session } from "../core/session";
 import { state } from "../core/state";
 import { type Course, type Entry, keyOf, progressOf, saveProgress } from "./course";
 import { checkRow, type Grade, questionRow, type Result, type Row, resultOf } from "./grades";
-import type { Task } from "./lab";
 import { load, save } from "./saved";
+import type { Task } from "./task";
 
 interface Work {
   edition: string; // the lab that this is the work on
