@@ -2,8 +2,8 @@
 set(ETCDLAB_VERSION 0.6.0)
 
 # Precompiled: what many files include and takes long to parse (a third of the build's time).
-set(ETCDLAB_STANDARD_HEADERS <algorithm> <chrono> <deque> <filesystem> <functional> <map> <memory> <optional> <regex>
-    <set> <sstream> <stdexcept> <string> <unordered_map> <variant> <vector> <nlohmann/json.hpp>)
+set(ETCDLAB_STANDARD_HEADERS <algorithm> <chrono> <deque> <filesystem> <functional> <map> <memory> <optional> <set>
+    <sstream> <stdexcept> <string> <unordered_map> <variant> <vector> <nlohmann/json.hpp>)
 
 # The source folders. Only those in the right column may include ns-3, and three headers of model/base that they use. The tests of
 # the others are linked without it.
@@ -152,6 +152,9 @@ endif()
 
 find_package(CLI11 REQUIRED)
 find_package(SQLite3 REQUIRED)
+if(NOT TARGET SQLite3::SQLite3) # the name that newer versions of CMake ask for
+    add_library(SQLite3::SQLite3 ALIAS SQLite::SQLite3)
+endif()
 find_package(fmt 9 REQUIRED)
 find_library(YAML_LIBRARY yaml REQUIRED)
 find_package(GTest QUIET)
@@ -165,7 +168,7 @@ if(NOT ETCDLAB_SANITIZE)
 endif()
 
 add_library(etcdlab-studies OBJECT ${ETCDLAB_STUDIES})
-target_link_libraries(etcdlab-studies PUBLIC etcdlab-pure SQLite::SQLite3 fmt::fmt ${YAML_LIBRARY})
+target_link_libraries(etcdlab-studies PUBLIC etcdlab-pure SQLite3::SQLite3 fmt::fmt ${YAML_LIBRARY})
 target_compile_options(etcdlab-studies PRIVATE ${ETCDLAB_COMMAND_FLAGS})
 target_precompile_headers(etcdlab-studies PRIVATE ${ETCDLAB_STANDARD_HEADERS} <fmt/core.h>)
 
@@ -182,7 +185,8 @@ target_compile_options(etcdlab PRIVATE ${ETCDLAB_COMMAND_FLAGS})
 target_precompile_headers(etcdlab REUSE_FROM etcdlab-analysis)
 add_dependencies(etcdlab etcdlab-library) # so that `cmake --install` finds all
 
-etcdlab_join_by_folder(etcdlab-studies analysis/report)
+# The two large studies stay groups of their own, which test/sanitizers replaces.
+etcdlab_join_by_folder(etcdlab-studies analysis/output analysis/report analysis/study/advise analysis/study/sweep analysis/study)
 block()
     if(ETCDLAB_UNITY_BYTES) # Asio, Beast and CLI11 take half of the time that an edit may cost
         math(EXPR ETCDLAB_UNITY_BYTES "${ETCDLAB_UNITY_BYTES} / 2")

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "helper/attribute-reference.h"
 
+#include "model/base/regular-expression.h"
 #include "model/client/kv-client.h"
 #include "model/etcd/member/etcd-member.h"
 #include "model/kubernetes/api-server/api-server-application.h"
 #include "model/proxy/tcp-proxy.h"
 #include "model/simulator/clock.h"
-
-#include <regex>
 
 namespace etcdlab
 {
@@ -37,9 +36,9 @@ DefaultCell(const ns3::TypeId::AttributeInformation& attribute)
 std::string
 HelpCell(std::string help)
 {
-    help = std::regex_replace(help, std::regex("If null,"), "If empty,");
-    help = std::regex_replace(help, std::regex(R"(\. If it is omitted or `auto`.*)"), "");
-    return std::regex_replace(help, std::regex("With 0/s,"), "It is a number per second. With 0,");
+    help = RegularExpression("If null,").ReplaceAll(help, "If empty,");
+    help = RegularExpression(R"(\. If it is omitted or `auto`.*)").ReplaceAll(help, "");
+    return RegularExpression("With 0/s,").ReplaceAll(help, "It is a number per second. With 0,");
 }
 
 std::string

@@ -8,6 +8,8 @@ if(ETCDLAB_FAST_COMPILE)
     if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
         # These three parts of -O2 take a quarter of the build time, and save 1 % of a run's instructions.
         target_compile_options(etcdlab-flags INTERFACE -fno-inline-functions -fno-devirtualize-speculatively -fno-schedule-insns2)
+        # GCC collects its garbage from 256 MB on, which every group exceeds. With this it begins at 1 GB.
+        target_compile_options(etcdlab-flags INTERFACE --param=ggc-min-heapsize=524288)
     endif()
 endif()
 

@@ -43,7 +43,7 @@ list(TRANSFORM folders REPLACE "^(model|helper)/" "")
 list(TRANSFORM folders APPEND /*.cc)
 file(GLOB sources CONFIGURE_DEPENDS ${folders})
 etcdlab_test_program(etcdlab-test-pure "${sources}" ${ETCDLAB_PURE_PARTS} etcdlab-studies)
-target_precompile_headers(etcdlab-test-pure PRIVATE ${ETCDLAB_STANDARD_HEADERS} <gtest/gtest.h>)
+target_precompile_headers(etcdlab-test-pure PRIVATE ${ETCDLAB_STANDARD_HEADERS} <regex> <gtest/gtest.h>)
 
 set(folders ${ETCDLAB_SIMULATED_FOLDERS} ${ETCDLAB_ANALYSIS_FOLDERS})
 list(TRANSFORM folders REPLACE "^model/" "")
@@ -51,7 +51,7 @@ list(TRANSFORM folders APPEND /*.cc)
 file(GLOB sources CONFIGURE_DEPENDS ${folders})
 etcdlab_test_program(etcdlab-test-simulated "${sources}" ${ETCDLAB_ALL_PARTS} ${ETCDLAB_ALLOCATOR})
 target_precompile_headers(etcdlab-test-simulated PRIVATE ${PROJECT_SOURCE_DIR}/model/ns3-headers.h
-                          ${ETCDLAB_STANDARD_HEADERS} <gtest/gtest.h>)
+                          ${ETCDLAB_STANDARD_HEADERS} <regex> <gtest/gtest.h>)
 
 # Those in system/ test whole runs, and the command line.
 file(GLOB sources CONFIGURE_DEPENDS system/*-test.cc)
@@ -83,6 +83,7 @@ etcdlab_script_test(Install simulated etcdlab-test-simulated --gtest_filter=Inst
 etcdlab_script_test(EverySourceFileSaysItsLicence quick ${tests}/structure.sh licences)
 etcdlab_script_test(FoldersHaveNoCircles quick ${tests}/structure.sh cycles)
 etcdlab_script_test(AnalysisFollowsItsLayers quick ${tests}/structure.sh layers)
+etcdlab_script_test(LargeTemplatesAreCompiledOnce quick ${tests}/structure.sh templates)
 etcdlab_script_test(PureTestsLinkNoNs3 quick ${tests}/structure.sh no-ns3 $<TARGET_FILE:etcdlab-test-pure>)
 etcdlab_script_test(LinksOfManualsLeadSomewhere quick ${tests}/links.py)
 

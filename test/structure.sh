@@ -3,8 +3,9 @@
 # Checks of the source tree and of what it links.
 #
 #   test/structure.sh licences         every source file names its licence
-#   test/structure.sh cycles           folders include each other in one direction only, also in TypeScript
+#   test/structure.sh cycles           folders include each other in one direction only, and so do the modules of TypeScript
 #   test/structure.sh layers           the includes of analysis/ follow the diagram in docs/developers/architecture.md
+#   test/structure.sh templates        the product compiles std::regex, and nlohmann's parser and serializer, in one place
 #   test/structure.sh no-ns3 PROGRAM   this test program has tests, and links no ns-3
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -24,6 +25,10 @@ case ${1:-} in
             import=${import#*\"}
             echo "${file%/*} $(realpath -m --relative-to=. "${file%/*}/${import%\"}/..")"
         done | sort -u | tsort | grep -x analysis/app/web/shared
+        grep -rHoE 'from "[^"]+"' analysis/app/web --include='*.ts' | while IFS=: read -r file import; do
+            import=${import#*\"}
+            echo "${file%.ts} $(realpath -m --relative-to=. "${file%/*}/${import%\"}")"
+        done | tsort | grep -x analysis/app/web/shared/dom
         ;;
     layers)
         # The diagram has a line for each layer. A folder may include only those of lower lines.
@@ -35,6 +40,11 @@ case ${1:-} in
                 $1 != $2 && !($1 in level && $2 in level && level[$1] < level[$2]) { print $1, "includes", $2; wrong = 1 }
                 END { exit wrong || NR == 0 }' >&2
         ;;
+    templates)
+        found=$(grep -rnE '<regex>|[jJ]son::parse\(|\.dump\(' --include='*.cc' --include='*.h' model helper analysis |
+            grep -vE '^model/base/(json-text|regular-expression)\.cc:' || true)
+        [[ -z $found ]] || fail "These slow down the build. Use model/base/json-text.h or regular-expression.h:"$'\n'"$found"
+        ;;
     no-ns3)
         tests=$("$2" --gtest_list_tests)
         [[ -n $tests ]] || fail "$2 has no tests"
@@ -42,7 +52,7 @@ case ${1:-} in
         [[ $libraries != *libns3* ]] || fail "$2 links ns-3:"$'\n'"$libraries"
         ;;
     *)
-        echo "expected licences, cycles, layers or no-ns3, found \"${1:-}\"" >&2
+        echo "expected licences, cycles, layers, templates or no-ns3, found \"${1:-}\"" >&2
         exit 2
         ;;
 esac

@@ -2,6 +2,7 @@
 #include "analysis/output/html-page.h"
 
 #include "analysis/results/html.h"
+#include "model/base/json-text.h"
 
 namespace etcdlab::output
 {
@@ -30,7 +31,7 @@ std::string
 JsonInPage(const nlohmann::ordered_json& data)
 {
     std::string text;
-    for (const char c : data.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace))
+    for (const char c : EncodeJson(data))
     {
         text += c == '<' ? "\\u003c" : std::string(1, c);
     }

@@ -2,6 +2,7 @@
 #include "analysis/process/tried-run.h"
 
 #include "model/base/errors.h"
+#include "model/base/json-text.h"
 
 namespace etcdlab
 {
@@ -9,9 +10,7 @@ namespace etcdlab
 std::string
 TryRun(const std::function<nlohmann::ordered_json()>& run)
 {
-    const auto text = [](const nlohmann::ordered_json& json) {
-        return json.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
-    };
+    const auto text = [](const nlohmann::ordered_json& json) { return EncodeJson(json); };
     const auto failure = [&](const std::exception& error, bool violated) {
         return text({{"failure", error.what()}, {"violated", violated}});
     };
@@ -36,7 +35,7 @@ ReadTriedRun(const TaskResult& result)
     {
         return {.failure = "the process " + result.failure};
     }
-    auto json = nlohmann::ordered_json::parse(result.output);
+    auto json = DecodeOrderedJson(result.output);
     if (json.contains("failure"))
     {
         return {.failure = json["failure"], .violated = json["violated"]};

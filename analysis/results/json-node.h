@@ -3,6 +3,7 @@
 #pragma once
 
 #include "model/base/file.h"
+#include "model/base/json-text.h"
 #include "model/base/units.h"
 
 #include <nlohmann/json.hpp>
@@ -115,11 +116,9 @@ class JsonNode
     {
         if (!holds)
         {
-            throw FileError(
-                m_origin,
-                (m_where.empty() ? "" : m_where + ": ") + "expected " + what + ", found " +
-                    m_json.dump(-1, ' ', true, nlohmann::ordered_json::error_handler_t::replace)
-                        .substr(0, 40));
+            throw FileError(m_origin,
+                            (m_where.empty() ? "" : m_where + ": ") + "expected " + what +
+                                ", found " + EncodeJson(m_json, {.ascii = true}).substr(0, 40));
         }
     }
 

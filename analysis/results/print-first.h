@@ -2,6 +2,8 @@
 // Prints what was computed before it is written to files.
 #pragma once
 
+#include "model/base/json-text.h"
+
 #include <nlohmann/json.hpp>
 
 #include <csignal>
@@ -32,7 +34,7 @@ PrintThenWrite(const std::function<void()>& print, const std::function<void()>& 
 inline void
 PrintJson(const nlohmann::ordered_json& json)
 {
-    std::cout << json.dump(2, ' ', false, nlohmann::ordered_json::error_handler_t::replace) << "\n";
+    std::cout << EncodeJson(json, {.indent = 2}) << "\n";
 }
 
 } // namespace etcdlab

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/results/replications.h"
 
+#include "model/base/json-text.h"
+
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
@@ -26,7 +28,7 @@ ScenarioButSeed(const fs::path& directory)
     }
     try
     {
-        auto scenario = nlohmann::json::parse(ReadFile(path));
+        auto scenario = DecodeJson(ReadFile(path));
         scenario.erase("seed");
         return scenario;
     }

@@ -4,6 +4,7 @@
 #include "analysis/results/result-tables.h"
 #include "analysis/results/summary.h"
 #include "helper/scenario/document.h"
+#include "model/base/json-text.h"
 #include "model/base/nearest.h"
 #include "model/base/table.h"
 
@@ -120,7 +121,7 @@ FromTable(const FigurePath& path, const std::string& text)
                 return cells.at(condition.first) == condition.second;
             }))
         {
-            const auto value = Json::parse(cells.at(shown), nullptr, false);
+            const auto value = TryDecodeJson(cells.at(shown));
             if (!value.is_number() && path.keys.back() != "count")
             {
                 throw std::runtime_error("expected numbers in " + path.file + ", column " +
@@ -205,7 +206,7 @@ RunFigures::OfFiles(std::map<std::string, std::string> files,
     RunFigures figures;
     if (const auto summary = files.find("summary.json"); summary != files.end())
     {
-        figures.summary = Json::parse(summary->second);
+        figures.summary = DecodeJson(summary->second);
     }
     if (const auto requests = files.find("requests.csv"); requests != files.end())
     {

@@ -3,6 +3,7 @@
 #include "analysis/results/summary-visitor.h"
 
 #include "analysis/results/json-node.h"
+#include "model/base/json-text.h"
 
 namespace etcdlab
 {
@@ -264,7 +265,7 @@ ParseSummary(std::string_view text, const std::filesystem::path& origin)
     OrderedJson json;
     try
     {
-        json = OrderedJson::parse(text);
+        json = DecodeOrderedJson(text);
     }
     catch (const OrderedJson::parse_error& error)
     {

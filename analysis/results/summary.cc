@@ -2,6 +2,7 @@
 #include "analysis/results/summary.h"
 
 #include "analysis/results/summary-visitor.h"
+#include "model/base/json-text.h"
 
 namespace etcdlab
 {
@@ -387,8 +388,7 @@ Describe(SummaryVisitor& v, Summary& s)
 std::string
 SummaryText(const Summary& summary)
 {
-    constexpr auto REPLACE = nlohmann::ordered_json::error_handler_t::replace;
-    return SummaryJson(summary).dump(2, ' ', false, REPLACE) + "\n";
+    return EncodeJson(SummaryJson(summary), {.indent = 2}) + "\n";
 }
 
 std::string

@@ -2,6 +2,7 @@
 #include "analysis/results/targets.h"
 
 #include "analysis/results/text.h"
+#include "model/base/json-text.h"
 
 #include <nlohmann/json.hpp>
 
@@ -29,7 +30,7 @@ TargetsJson(const std::vector<TargetStatus>& targets)
         target["error"] = status.lastError;
         all.push_back(std::move(target));
     }
-    return all.dump(2) + "\n";
+    return EncodeJson(all, {.indent = 2}) + "\n";
 }
 
 std::string

@@ -3,6 +3,7 @@
 // and breaks lines inside values.
 #include "analysis/yaml/scenario-file.h"
 #include "helper/scenario/document-format.h"
+#include "model/base/json-text.h"
 
 #include <algorithm>
 #include <cctype>
@@ -36,8 +37,7 @@ DoubleQuoted(const std::string& text)
         }
         return all;
     }();
-    auto quoted =
-        nlohmann::json(text).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+    auto quoted = EncodeJson(nlohmann::json(text));
     for (const auto& [bytes, point] : escapes)
     {
         for (auto at = quoted.find(bytes); at != std::string::npos; at = quoted.find(bytes, at))
@@ -83,7 +83,7 @@ FlowYaml(const nlohmann::ordered_json& value)
 {
     if (!value.is_structured())
     {
-        return value.is_string() ? YamlScalar(value.get<std::string>()) : value.dump();
+        return value.is_string() ? YamlScalar(value.get<std::string>()) : EncodeJson(value);
     }
     std::string text;
     for (const auto& [key, item] : value.items())
@@ -142,7 +142,7 @@ DocumentText(const nlohmann::ordered_json& document, const std::filesystem::path
 {
     if (!HasYamlExtension(file))
     {
-        return document.dump(2, ' ', false, nlohmann::json::error_handler_t::replace) + "\n";
+        return EncodeJson(document, {.indent = 2}) + "\n";
     }
     return document.is_structured() && !document.empty() ? BlockYaml(document, "")
                                                          : FlowYaml(document) + "\n";

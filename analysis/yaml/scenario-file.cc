@@ -4,6 +4,7 @@
 #include "helper/scenario/read-scenario.h"
 #include "helper/scenario/shipped.h"
 #include "helper/scenario/short-scenario.h"
+#include "model/base/json-text.h"
 
 #include <optional>
 #include <utility>
@@ -44,7 +45,7 @@ class ScenarioShortener
 
     std::optional<Scenario> Read()
     {
-        const auto text = m_document.dump();
+        const auto text = EncodeJson(m_document);
         m_bytesRead += text.size();
         try
         {
@@ -140,7 +141,7 @@ ScenarioFileText(const Scenario& scenario, const std::filesystem::path& file)
 {
     nlohmann::ordered_json document = {
         {"name", scenario.name}, {"description", scenario.description}, {"defaults", ""}};
-    document.update(nlohmann::ordered_json::parse(ShortScenario(scenario)));
+    document.update(DecodeOrderedJson(ShortScenario(scenario)));
     document["defaults"] = scenario.defaults.empty() ? CURRENT_DEFAULTS : scenario.defaults;
     document = ScenarioShortener(std::move(document)).Shorten();
     if (document.contains("default_link"))

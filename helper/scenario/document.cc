@@ -4,6 +4,7 @@
 #include "helper/scenario/document-format.h"
 #include "helper/scenario/shipped.h"
 #include "model/base/file.h"
+#include "model/base/json-text.h"
 #include "model/base/nearest.h"
 #include "model/base/utf8.h"
 
@@ -137,7 +138,7 @@ Quoted(std::string_view text)
     constexpr std::size_t LONGEST = 60;
     const bool cut = text.size() > LONGEST;
     // A cut character leaves bytes that are not UTF-8. The error handler drops them.
-    auto quoted = json(text.substr(0, LONGEST)).dump(-1, ' ', false, json::error_handler_t::ignore);
+    auto quoted = EncodeJson(json(text.substr(0, LONGEST)), {.dropsBytes = true});
     quoted.insert(quoted.size() - 1, cut ? "..." : "");
     return quoted;
 }
@@ -158,7 +159,7 @@ Found(const json& value)
     case json::value_t::object:
         return "an object";
     default:
-        return "the number " + value.dump();
+        return "the number " + EncodeJson(value);
     }
 }
 

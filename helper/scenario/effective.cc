@@ -2,6 +2,7 @@
 // Writes scenarios with every default spelled out.
 #include "helper/scenario/read-scenario.h"
 #include "helper/scenario/read-trace.h"
+#include "model/base/json-text.h"
 #include "model/kubernetes/profile/profile-knobs.h"
 
 #include <nlohmann/json.hpp>
@@ -282,7 +283,7 @@ EffectiveScenario(const Scenario& scenario)
             link.emplace("queue_discipline", DROP_TAIL); // or the link would inherit the other one
         }
     }
-    return all.dump(2, ' ', false, OrderedJson::error_handler_t::replace) + "\n";
+    return EncodeJson(all, {.indent = 2}) + "\n";
 }
 
 } // namespace etcdlab

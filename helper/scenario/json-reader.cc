@@ -4,6 +4,7 @@
 #include "helper/scenario/checks.h"
 #include "helper/scenario/read-profile.h"
 #include "helper/topology/topology.h"
+#include "model/base/json-text.h"
 #include "model/fault/fault-type.h"
 
 #include <algorithm>
@@ -36,7 +37,7 @@ JsonReader::Profile(const char* name,
             m_leaf.document.Fail(Below(givenAt, key),
                                  Mismatch("a string, a number, true, false or null", Found(value)));
         }
-        parameters[key] = value.is_string() ? value.get<std::string>() : value.dump();
+        parameters[key] = value.is_string() ? value.get<std::string>() : EncodeJson(value);
     }
     const auto* j = Take(name);
     const auto at = Below(m_pointer, name);

@@ -6,6 +6,7 @@
 #include "helper/scenario/older-defaults.h"
 #include "helper/scenario/shipped.h"
 #include "helper/scenario/string-settings.h"
+#include "model/base/json-text.h"
 #include "model/base/nearest.h"
 
 #include <algorithm>
@@ -287,7 +288,7 @@ RestoreStringsIn(const Document& document,
         const auto& raw = document.PlaceOf(pointer).raw;
         // A profile's parameter takes any type, so it stays a number unless its spelling would change.
         const bool parameter = keys.size() == 3 && keys[1] == "parameters";
-        if (raw && IsStringSetting(keys) && !(parameter && *raw == value.dump()))
+        if (raw && IsStringSetting(keys) && !(parameter && *raw == EncodeJson(value)))
         {
             value = *raw;
         }

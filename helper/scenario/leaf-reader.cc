@@ -4,6 +4,7 @@
 #include "helper/scenario/read-trace.h"
 #include "model/base/contains.h"
 #include "model/base/cpu-profile.h"
+#include "model/base/json-text.h"
 #include "model/storage/disk-profile.h"
 
 #include <algorithm>
@@ -148,7 +149,7 @@ ReadQuantity(const Document& document,
     const auto example = "\"" + std::string(syntax.example) + "\"";
     if (j.is_number())
     {
-        document.Fail(at, j.dump() + " has no unit: write, for example, " + example);
+        document.Fail(at, EncodeJson(j) + " has no unit: write, for example, " + example);
     }
     if (!j.is_string())
     {
@@ -217,7 +218,7 @@ LeafReader::Read(const json& j, const std::string& at, std::uint64_t& value, con
         const auto example = "\"100" + std::string(knob.unit) + "\"";
         if (j.is_number())
         {
-            document.Fail(at, j.dump() + " has no unit: write, for example, " + example);
+            document.Fail(at, EncodeJson(j) + " has no unit: write, for example, " + example);
         }
         if (!j.is_string())
         {
@@ -266,7 +267,7 @@ LeafReader::Read(const json& j, const std::string& at, double& value, const Knob
         const auto example = "\"100" + std::string(knob.unit) + "\"";
         if (j.is_number())
         {
-            document.Fail(at, j.dump() + " has no unit: write, for example, " + example);
+            document.Fail(at, EncodeJson(j) + " has no unit: write, for example, " + example);
         }
         if (!j.is_string())
         {

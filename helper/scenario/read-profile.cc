@@ -3,6 +3,7 @@
 
 #include "helper/scenario/leaf-reader.h"
 #include "helper/scenario/profile-checks.h"
+#include "model/base/json-text.h"
 #include "model/kubernetes/profile/profile-knobs.h"
 
 #include <algorithm>
@@ -145,7 +146,7 @@ class ProfileReader
 json
 FromText(const std::string& text)
 {
-    auto value = json::parse(text, nullptr, false);
+    auto value = TryDecodeJson(text);
     return value.is_number() || value.is_boolean() || value.is_null() ? value : json(text);
 }
 

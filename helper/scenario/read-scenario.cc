@@ -6,6 +6,7 @@
 #include "helper/scenario/layers.h"
 #include "helper/scenario/older-defaults.h"
 #include "helper/scenario/read-network-files.h"
+#include "model/base/json-text.h"
 
 namespace etcdlab
 {
@@ -31,7 +32,7 @@ AddEtcdOfKubernetes(nlohmann::json& scenario)
 {
     const nlohmann::json::json_pointer kubernetes("/kubernetes/version");
     if (!scenario.contains(kubernetes) ||
-        scenario[kubernetes].dump().find("1.37") == std::string::npos)
+        EncodeJson(scenario[kubernetes]).find("1.37") == std::string::npos)
     {
         return;
     }

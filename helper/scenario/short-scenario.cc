@@ -2,6 +2,7 @@
 #include "helper/scenario/short-scenario.h"
 
 #include "helper/scenario/read-scenario.h"
+#include "model/base/json-text.h"
 
 #include <nlohmann/json.hpp>
 
@@ -19,7 +20,7 @@ using OrderedJson = nlohmann::ordered_json;
 OrderedJson
 SettingsOf(const Scenario& scenario)
 {
-    auto settings = OrderedJson::parse(EffectiveScenario(scenario));
+    auto settings = DecodeOrderedJson(EffectiveScenario(scenario));
     const auto automatic = settings.value("automatic", OrderedJson::object());
     for (const auto& [length, isAutomatic] : automatic.items())
     {
@@ -93,7 +94,7 @@ ShortScenario(const Scenario& scenario)
             }
         }
     }
-    auto text = difference.dump(2);
+    auto text = EncodeJson(difference, {.indent = 2});
     try
     {
         if (EffectiveScenario(ReadScenarioText(text, "scenario")) == effective)

@@ -2,6 +2,7 @@
 // Writes the JSON Schema of workload profiles.
 #include "helper/scenario/read-profile.h"
 #include "helper/schema/schema-writer.h"
+#include "model/base/json-text.h"
 #include "model/kubernetes/profile/profile-knobs.h"
 
 namespace etcdlab
@@ -93,7 +94,7 @@ ProfileSchema()
         SchemaWriter::ParametersSchema("Parameters that a scenario can override. A value that "
                                        "consists only of \"${name}\" is replaced by the parameter");
     schema["required"] = {"phases"};
-    return schema.dump(2) + "\n";
+    return EncodeJson(schema, {.indent = 2}) + "\n";
 }
 
 } // namespace etcdlab

@@ -3,6 +3,7 @@
 
 #include "helper/scenario/leaf-reader.h"
 #include "model/base/contains.h"
+#include "model/base/json-text.h"
 #include "model/etcd/versions.h"
 #include "model/etcd/wire/wire-size.h"
 #include "model/kubernetes/versions.h"
@@ -114,7 +115,8 @@ BoundsText(const OrderedJson& schema)
     {
         return "";
     }
-    return " (" + schema.at("minimum").dump() + " to " + schema.at("maximum").dump() + ")";
+    return " (" + EncodeJson(schema.at("minimum")) + " to " + EncodeJson(schema.at("maximum")) +
+           ")";
 }
 
 /// The name for readers of one JSON type that a schema allows; empty for null.
@@ -188,7 +190,8 @@ KeyRow(const OrderedJson& root,
        const std::string& name,
        const std::string& lead = "")
 {
-    const auto value = schema.contains("default") ? "`" + schema.at("default").dump() + "`" : "";
+    const auto value =
+        schema.contains("default") ? "`" + EncodeJson(schema.at("default")) + "`" : "";
     return "| `" + name + "` | " + TypeText(root, schema) + " | " + value + " | " + lead +
            MarkdownCell(schema.value("description", "")) + ". |\n";
 }
@@ -501,7 +504,7 @@ VersionTable(const std::string& program, const Versions& versions)
 std::string
 ScenarioReference(const std::string& schema)
 {
-    const auto root = OrderedJson::parse(schema);
+    const auto root = DecodeOrderedJson(schema);
     std::string rows;
     std::string sections;
     DescribedObjects described;

@@ -3,6 +3,7 @@
 #include "helper/scenario/leaf-reader.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/schema/schema-writer.h"
+#include "model/base/json-text.h"
 
 namespace etcdlab
 {
@@ -74,7 +75,7 @@ ScenarioSchema()
                        {"disk", PartSchema<DiskConfig>("disk")},
                        {"cpu", PartSchema<CpuConfig>("cpu")},
                        {"link", LinkSchema()}};
-    return schema.dump(2) + "\n";
+    return EncodeJson(schema, {.indent = 2}) + "\n";
 }
 
 } // namespace etcdlab

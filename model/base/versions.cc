@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "model/base/versions.h"
 
+#include "model/base/regular-expression.h"
+
 #include <cstdlib>
 #include <limits>
-#include <regex>
 #include <tuple>
 
 namespace etcdlab
@@ -21,16 +22,15 @@ struct NamedVersion
 std::optional<NamedVersion>
 ParseVersion(std::string_view text)
 {
-    static const std::regex numbers(R"(v?(\d{1,3})\.(\d{1,3})(?:\.(\d{1,3}))?(?!\d))");
-    std::match_results<std::string_view::const_iterator> found;
-    if (!std::regex_search(
-            text.begin(), text.end(), found, numbers, std::regex_constants::match_continuous))
+    static const RegularExpression numbers(R"(^v?(\d{1,3})\.(\d{1,3})(?:\.(\d{1,3}))?(?!\d))");
+    const auto found = numbers.Search(std::string(text));
+    if (!found)
     {
         return {};
     }
-    const auto number = [&found](std::size_t i) { return std::stoi(found[i].str()); };
+    const auto number = [&found](std::size_t i) { return std::stoi(found->at(i)); };
     return NamedVersion{1000 * number(1) + number(2),
-                        found[3].matched ? std::optional(number(3)) : std::nullopt};
+                        found->at(3).empty() ? std::nullopt : std::optional(number(3))};
 }
 
 } // namespace

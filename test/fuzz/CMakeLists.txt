@@ -46,7 +46,7 @@ target_include_directories(etcdlab-readers PUBLIC ${root})
 target_compile_options(etcdlab-readers PUBLIC -O1 -g1 -fsanitize=fuzzer-no-link,address,undefined
                        -fno-sanitize-recover=all)
 target_link_libraries(etcdlab-readers PUBLIC Boost::headers nlohmann_json::nlohmann_json fmt::fmt ${UTF8PROC_LIBRARY} ${YAML_LIBRARY})
-target_precompile_headers(etcdlab-readers PRIVATE <algorithm> <functional> <map> <regex> <sstream> <string> <nlohmann/json.hpp>)
+target_precompile_headers(etcdlab-readers PRIVATE <algorithm> <functional> <map> <sstream> <string> <nlohmann/json.hpp>)
 
 foreach(name scenario yaml setting profile plan sweep-plan rtt-matrix reference replay-log scraped-page summary quantity network-file evidence)
     add_executable(fuzz-${name} fuzz-${name}.cc)

@@ -8,7 +8,7 @@ set(parsers helper/scenario analysis/yaml model/monitoring analysis/real/import 
 etcdlab_take_out(sources other_objects ${core} ${parsers})
 
 add_library(etcdlab-sanitized OBJECT EXCLUDE_FROM_ALL ${sources})
-target_link_libraries(etcdlab-sanitized PUBLIC etcdlab-flags Boost::headers nlohmann_json::nlohmann_json etcdlab-ns3 SQLite::SQLite3
+target_link_libraries(etcdlab-sanitized PUBLIC etcdlab-flags Boost::headers nlohmann_json::nlohmann_json etcdlab-ns3 SQLite3::SQLite3
                       fmt::fmt ${UTF8PROC_LIBRARY} ${YAML_LIBRARY})
 target_compile_options(etcdlab-sanitized PRIVATE -Og -g1)
 etcdlab_sanitize(etcdlab-sanitized PUBLIC address,undefined)

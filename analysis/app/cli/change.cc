@@ -7,6 +7,7 @@
 #include "helper/scenario/document-format.h"
 #include "helper/scenario/layers.h"
 #include "model/base/file.h"
+#include "model/base/json-text.h"
 
 #include <iostream>
 #include <memory>
@@ -57,10 +58,9 @@ ChangeScenarioFile(const ChangeOptions& options)
         std::cout << text;
         return;
     }
-    WriteFileAtomically(options.out,
-                        HasYamlExtension(options.out)
-                            ? DocumentText(nlohmann::ordered_json::parse(text), options.out)
-                            : text);
+    WriteFileAtomically(
+        options.out,
+        HasYamlExtension(options.out) ? DocumentText(DecodeOrderedJson(text), options.out) : text);
 }
 
 } // namespace

@@ -5,6 +5,7 @@
 #include "analysis/study/advise/advise.h"
 #include "analysis/study/simulator/ns3-simulator.h"
 #include "helper/scenario/read-scenario.h"
+#include "model/base/json-text.h"
 
 #include <nlohmann/json.hpp>
 
@@ -50,7 +51,7 @@ CheckedJson(const std::string& file, const Scenario& scenario, bool effective)
                                    {"warnings", WarningsOf(scenario)}};
     if (effective)
     {
-        json["effective"] = nlohmann::ordered_json::parse(EffectiveScenario(scenario));
+        json["effective"] = DecodeOrderedJson(EffectiveScenario(scenario));
     }
     return json;
 }

@@ -5,6 +5,7 @@
 #include "analysis/study/lab/labs.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/scenario/shipped.h"
+#include "model/base/json-text.h"
 #include "model/fault/fault-type.h"
 
 #include <nlohmann/json.hpp>
@@ -114,7 +115,7 @@ AddSettings(const nlohmann::json& root,
 Candidates
 SettingCandidates(const std::string& word)
 {
-    const auto schema = nlohmann::json::parse(ScenarioSchema());
+    const auto schema = DecodeJson(ScenarioSchema());
     Candidates all;
     AddSettings(schema, schema, "", all);
     const bool atValue = word.find('=') != std::string::npos;

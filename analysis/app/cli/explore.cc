@@ -11,13 +11,13 @@
 #include "helper/scenario/read-scenario.h"
 #include "helper/scenario/shipped.h"
 #include "model/base/file.h"
+#include "model/base/regular-expression.h"
 
 #include <cstdlib>
 #include <filesystem>
 #include <iostream>
 #include <memory>
 #include <optional>
-#include <regex>
 #include <tuple>
 #include <unistd.h>
 
@@ -101,7 +101,7 @@ void
 SavePage(const ExploreOptions& options)
 {
     const auto& file = *options.save;
-    if (!std::regex_search(file, std::regex("\\.html?$", std::regex::icase)))
+    if (!RegularExpression("\\.html?$", RegularExpression::Case::IGNORED).Search(file))
     {
         throw InputError("--save " + Quoted(file), "expected an HTML file, such as cluster.html");
     }

@@ -13,6 +13,7 @@
 #include "helper/scenario/document.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/file.h"
+#include "model/base/json-text.h"
 
 #include <cmath>
 #include <fstream>
@@ -166,7 +167,9 @@ SaveImported(const real::ImportedCluster& imported,
     files[scenario.filename()] = [&] { return DocumentText(imported.scenario, scenario); };
     if (!imported.measured.is_null())
     {
-        files[measured.filename()] = [&] { return imported.measured.dump(2) + "\n"; };
+        files[measured.filename()] = [&] {
+            return EncodeJson(imported.measured, {.indent = 2}) + "\n";
+        };
     }
     ReplaceFiles(scenario.parent_path(),
                  {measured.filename().string(), scenario.filename().string()},

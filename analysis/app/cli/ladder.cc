@@ -7,6 +7,7 @@
 #include "analysis/results/summary.h"
 #include "analysis/study/simulator/run-logged.h"
 #include "helper/scenario/read-scenario.h"
+#include "model/base/json-text.h"
 
 #include <iostream>
 #include <memory>
@@ -56,9 +57,8 @@ DrawLadder(const LadderOptions& options)
         {
             WriteFileAtomically(
                 options.trace,
-                output::TraceJson(
-                    scenario.Nodes(), run.result.requests, run.messages, run.syncs, run.work)
-                        .dump() +
+                EncodeJson(output::TraceJson(
+                    scenario.Nodes(), run.result.requests, run.messages, run.syncs, run.work)) +
                     "\n");
         }
         if (!options.netanim.empty())

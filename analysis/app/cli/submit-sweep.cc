@@ -10,9 +10,9 @@
 #include "analysis/study/sweep/same-model.h"
 #include "analysis/study/sweep/shards.h"
 #include "model/base/errors.h"
+#include "model/base/regular-expression.h"
 
 #include <iostream>
-#include <regex>
 #include <set>
 #include <sstream>
 
@@ -64,14 +64,13 @@ void
 CheckArraySize(std::uint64_t highest)
 {
     const auto config = AskSlurm({"scontrol", "show", "config"});
-    std::smatch size;
-    if (std::regex_search(config, size, std::regex("MaxArraySize *= *([0-9]{1,9})")) &&
-        highest >= std::stoull(size[1]))
+    const auto size = RegularExpression("MaxArraySize *= *([0-9]{1,9})").Search(config);
+    if (size && highest >= std::stoull(size->at(1)))
     {
         throw InputError(
             "--shards",
             fmt::format("expected fewer than {}, the MaxArraySize of this Slurm cluster, found {}",
-                        size.str(1),
+                        size->at(1),
                         highest));
     }
 }

@@ -18,6 +18,7 @@
 #include "analysis/results/run-length.h"
 #include "analysis/results/steady-state.h"
 #include "analysis/study/sweep/usual-metrics.h"
+#include "model/base/json-text.h"
 
 #include <algorithm>
 
@@ -129,7 +130,7 @@ SideAnswer(const nlohmann::json& question, PageWatch& watch)
     const auto run = SimulatedSide(question, watch);
     const auto& summary = run.summary;
     const auto subject = study::MainSubject({summary});
-    OrderedJson side = {{"summary", SummaryJson(summary).dump()},
+    OrderedJson side = {{"summary", EncodeJson(SummaryJson(summary))},
                         {"leader", summary.facts.firstLeader.value_or(summary.facts.leader)},
                         {"noun", subject.Noun()},
                         {"has_timeouts", subject.WholeMean(summary) > subject.Mean(summary)},

@@ -20,6 +20,7 @@
 #include "helper/scenario/shipped.h"
 #include "helper/scenario/short-scenario.h"
 #include "model/base/file.h"
+#include "model/base/json-text.h"
 
 #include <map>
 #include <new>
@@ -42,7 +43,7 @@ ExplainAnswer(const nlohmann::json& question, PageWatch&)
     form.leader = scenario.leader.empty() ? scenario.topology.members.front() : scenario.leader;
     return {{"map", output::MapJson(scenario, scenario.leader)},
             {"forms", ExplainJson(scenario, form)},
-            {"settings", OrderedJson::parse(EffectiveScenario(scenario))},
+            {"settings", DecodeOrderedJson(EffectiveScenario(scenario))},
             {"warnings", ScenarioWarnings(scenario)}};
 }
 
@@ -143,7 +144,7 @@ Explorer::Answer(const PageRequest& request, const SendPartial& tell) const
         return request.path.empty() ? PageAnswer{200, "text/html; charset=utf-8", Page()}
                                     : PageAnswer{404, "text/plain", "page not found\n"};
     }
-    const auto question = nlohmann::json::parse(request.body, nullptr, false);
+    const auto question = TryDecodeJson(request.body);
     const bool live =
         question.is_object() && question.value("live", nlohmann::json()) == nlohmann::json(true);
     PageWatch::Tell tellPart;

@@ -7,6 +7,7 @@
 #include "analysis/report/import/import-report.h"
 #include "analysis/study/simulator/watch-silences.h"
 #include "helper/scenario/read-scenario.h"
+#include "model/base/json-text.h"
 
 #include <sstream>
 
@@ -25,7 +26,7 @@ ImportAnswer(const nlohmann::json& question, PageWatch& /*watch*/)
     }
     const auto evidence = reader.Finish(FieldOf(question, "seconds", 0.0));
     const auto imported = real::ImportCluster(evidence, file);
-    const auto scenario = imported.scenario.dump(2);
+    const auto scenario = EncodeJson(imported.scenario, {.indent = 2});
     const auto diagnosis = real::Diagnose(
         evidence, ReadScenarioText(scenario, file), {.watchLinks = study::WatchLinks});
     auto document = report::ImportDocument(evidence, imported, diagnosis, "The cluster");

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/app/server/json-writer.h"
 
+#include "model/base/json-text.h"
+
 #include <cstdlib>
 
 namespace etcdlab::app
@@ -133,7 +135,7 @@ AnswerText(const nlohmann::ordered_json& json)
     }
     if (!json.is_object() || json.empty())
     {
-        return json.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace);
+        return EncodeJson(json);
     }
     std::string text;
     for (const auto& [key, value] : json.items())

@@ -7,6 +7,7 @@
 #include "helper/scenario/leaf-reader.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/contains.h"
+#include "model/base/json-text.h"
 
 #include <algorithm>
 #include <map>
@@ -80,7 +81,9 @@ ValueText(const OrderedJson& value)
 {
     if (!value.is_array())
     {
-        return value.is_string() ? value.get<std::string>() : value.is_null() ? "" : value.dump();
+        return value.is_string() ? value.get<std::string>()
+               : value.is_null() ? ""
+                                 : EncodeJson(value);
     }
     return output::Join(value, ", ", [](const OrderedJson& each) {
         if (!each.is_object())
@@ -112,7 +115,7 @@ class SettingList
                    scenario.links.empty() ? "RTT of all links" : "RTT of all other links",
                    *scenario.defaultLink);
         }
-        const auto all = OrderedJson::parse(EffectiveScenario(scenario));
+        const auto all = DecodeOrderedJson(EffectiveScenario(scenario));
         for (const auto& [key, value] : all.items())
         {
             if (!Contains({"$schema", "name", "description", "defaults", "automatic"}, key) &&
@@ -188,7 +191,7 @@ class SettingList
         OrderedJson setting = {{"path", path}, {"name", path}, {"value", ValueText(value)}};
         if (value.is_structured())
         {
-            setting["json"] = value.dump();
+            setting["json"] = EncodeJson(value);
         }
         if (const auto common = CommonSettings().find(path); common != CommonSettings().end())
         {

@@ -5,6 +5,7 @@
 #include "analysis/process/interruption.h"
 #include "model/base/errors.h"
 #include "model/base/file.h"
+#include "model/base/regular-expression.h"
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
@@ -19,7 +20,6 @@
 #include <netinet/tcp.h>
 #include <poll.h>
 #include <random>
-#include <regex>
 #include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/wait.h>
@@ -161,10 +161,10 @@ Judge(const HttpRequest& request, const std::string& token)
 {
     // Whoever owns a name can direct it to this machine, and his page then has the same origin. Tunnels and
     // containers change ports and addresses.
-    static const std::regex address(R"((localhost|[0-9.]+|\[[0-9a-fA-F:.]+\])(:[0-9]+)?)");
+    static const RegularExpression address(R"((localhost|[0-9.]+|\[[0-9a-fA-F:.]+\])(:[0-9]+)?)");
     const auto host = Words(request[http::field::host]);
     const auto origin = Words(request[http::field::origin]);
-    if (!std::regex_match(host, address) || (!origin.empty() && origin != "http://" + host) ||
+    if (!address.Match(host) || (!origin.empty() && origin != "http://" + host) ||
         !Words(request.target()).starts_with("/" + token + "/"))
     {
         return http::status::forbidden;

@@ -5,6 +5,7 @@
 #include "analysis/app/server/history-json.h"
 #include "analysis/results/load-begin.h"
 #include "analysis/study/simulator/run-logged.h"
+#include "model/base/json-text.h"
 #include "model/simulator/clock.h"
 
 #include <nlohmann/json.hpp>
@@ -112,8 +113,8 @@ nlohmann::ordered_json
 AnimationHistory(const study::LoggedRun& run, const study::RequestFate& request, bool alone)
 {
     using List = nlohmann::ordered_json::array_t;
-    auto history = std::move(
-        nlohmann::ordered_json::parse(AnswerText({{"history", HistoryJson(run)}}))["history"]);
+    auto history =
+        std::move(DecodeOrderedJson(AnswerText({{"history", HistoryJson(run)}}))["history"]);
     const auto until = history["until"];
     auto& requests = history["requests"].get_ref<List&>();
     std::erase_if(requests, [&](auto& each) { return each["end"] < 0 || each["start"] > until; });
@@ -153,7 +154,8 @@ CutAnimation(study::LoggedRun run, Window time, const study::RequestFate& reques
             ThinAnimationStates(run.course.states, request.entry);
         }
         auto film = AnimationHistory(run, request, alone);
-        if (film.dump().size() <= MOST_FILM_BYTES || time.Length() < std::chrono::milliseconds(1))
+        if (EncodeJson(film).size() <= MOST_FILM_BYTES ||
+            time.Length() < std::chrono::milliseconds(1))
         {
             return film;
         }

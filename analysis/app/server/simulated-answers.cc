@@ -19,6 +19,7 @@
 #include "helper/scenario/document.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/scenario/short-scenario.h"
+#include "model/base/json-text.h"
 
 #include <algorithm>
 #include <bit>
@@ -272,8 +273,9 @@ CheckAnswer(const nlohmann::json& question, PageWatch& watch)
     const auto& lab = study::FindLab(labs, name);
     const auto graded =
         study::StudentsLab(lab, FieldOf(question, "student", ""), RunsFor(watch))
-            .Check([&] { return FieldOf(question, "answers", nlohmann::json::object()).dump(); },
-                   [&] { return ScenarioOf(question); });
+            .Check(
+                [&] { return EncodeJson(FieldOf(question, "answers", nlohmann::json::object())); },
+                [&] { return ScenarioOf(question); });
     auto lines = OrderedJson::array();
     for (std::size_t i = 0; i < graded.size(); ++i)
     {

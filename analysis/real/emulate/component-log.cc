@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/real/emulate/component-log.h"
 
+#include "model/base/json-text.h"
+#include "model/base/regular-expression.h"
+
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
 #include <cmath>
-#include <regex>
 #include <sstream>
 
 namespace etcdlab::real
@@ -18,14 +20,16 @@ TermInLog(const ComponentProcess& process,
           Duration renewDeadline)
 {
     // client-go: tools/leaderelection/leaderelection.go and tools/cache/shared_informer.go
-    static const std::regex acquired("^successfully acquired lease", std::regex::icase);
-    static const std::regex synced("^caches are synced", std::regex::icase);
-    static const std::regex failed("^failed to renew lease", std::regex::icase);
+    static const RegularExpression acquired("^successfully acquired lease",
+                                            RegularExpression::Case::IGNORED);
+    static const RegularExpression synced("^caches are synced", RegularExpression::Case::IGNORED);
+    static const RegularExpression failed("^failed to renew lease",
+                                          RegularExpression::Case::IGNORED);
     std::optional<kube::LeaseTerm> term;
     std::istringstream lines(log);
     for (std::string line; std::getline(lines, line);)
     {
-        const auto json = nlohmann::json::parse(line, nullptr, false);
+        const auto json = TryDecodeJson(line);
         if (!json.contains("msg") || !json.contains("ts") || !json.at("ts").is_number())
         {
             continue;
@@ -37,7 +41,7 @@ TermInLog(const ComponentProcess& process,
         {
             break;
         }
-        if (!term && std::regex_search(message, acquired))
+        if (!term && acquired.Search(message))
         {
             term = {process.component, process.node, time};
             if (process.component == kube::KUBE_SCHEDULER) // It lists while it is a standby.
@@ -45,11 +49,11 @@ TermInLog(const ComponentProcess& process,
                 term->working = time;
             }
         }
-        else if (term && !term->working && std::regex_search(message, synced))
+        else if (term && !term->working && synced.Search(message))
         {
             term->working = time;
         }
-        else if (term && std::regex_search(message, failed))
+        else if (term && failed.Search(message))
         {
             term->end = std::max(term->acquired, time - renewDeadline);
             term->renewalFailed = true;

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/real/emulate/member-log.h"
 
+#include "analysis/real/import/line-scan.h"
+#include "model/base/json-text.h"
+#include "model/base/regular-expression.h"
 #include "model/kubernetes/api/object.h"
 
 #include <nlohmann/json.hpp>
@@ -10,8 +13,6 @@
 #include <cstdlib>
 #include <ctime>
 #include <iomanip>
-#include <map>
-#include <regex>
 #include <sstream>
 
 namespace etcdlab::real
@@ -41,15 +42,7 @@ ParseTime(const std::string& text)
 Duration
 GoDuration(const std::string& text)
 {
-    static const std::regex part(R"(([\d.]+)([^\d.]+))");
-    static const std::map<std::string, double> units = {
-        {"ns", 1}, {"µs", 1e3}, {"ms", 1e6}, {"s", 1e9}, {"m", 60e9}, {"h", 3600e9}};
-    double sum = 0;
-    for (std::sregex_iterator each(text.begin(), text.end(), part), end; each != end; ++each)
-    {
-        sum += std::stod(each->str(1)) * units.at(each->str(2));
-    }
-    return Duration(std::llround(sum));
+    return Duration(std::llround(1e9 * scan::SecondsIn(text).value_or(0)));
 }
 
 /// v3rpc/interceptor.go: logGenericRequestStats
@@ -78,7 +71,7 @@ KnownTypes()
 bool
 Says(const AnsweredCall& call, const char* pattern)
 {
-    return std::regex_search(call.content, std::regex(pattern));
+    return RegularExpression(pattern).Search(call.content).has_value();
 }
 
 /// Whether a key names a resource and no object. Who reads it only wants etcd's revision.
@@ -127,7 +120,7 @@ MemberLog::Restart()
 void
 MemberLog::Add(const std::string& line)
 {
-    const auto json = nlohmann::json::parse(line, nullptr, false);
+    const auto json = TryDecodeJson(line);
     if (!json.is_object() || !json.contains("msg") || !json.contains("ts"))
     {
         return;
@@ -144,18 +137,18 @@ MemberLog::Add(const std::string& line)
     const auto level = json.value("level", "");
     if (level == "fatal" || level == "panic" || level == "error")
     {
-        m_error = message + (json.contains("error") ? ": " + json.at("error").dump() : "");
+        m_error = message + (json.contains("error") ? ": " + EncodeJson(json.at("error")) : "");
     }
     // raft/node.go:run
-    static const std::regex news(
+    static const RegularExpression news(
         "raft\\.node: (\\w+) (elected leader|changed leader from \\w+ to|lost "
         "leader) (\\w+) at term (\\d+)");
-    if (std::smatch parts;
-        message.starts_with("raft.node") && std::regex_search(message, parts, news))
+    if (const auto found = message.starts_with("raft.node") ? news.Search(message) : std::nullopt)
     {
+        const auto& parts = *found;
         m_id = parts[1];
         m_news.push_back({ParseTime(json.at("ts").get<std::string>()),
-                          parts[2] == "lost leader" ? "" : parts[3].str(),
+                          parts[2] == "lost leader" ? "" : parts[3],
                           std::stoull(parts[4])});
     }
 }
@@ -166,9 +159,9 @@ EtcdRequestOf(const AnsweredCall& call,
               Duration trip,
               const std::vector<kube::ApiRequest>& asked)
 {
-    static const std::regex firstKey("key: ?\"([^\"]*)\"");
-    std::smatch found;
-    const auto key = std::regex_search(call.content, found, firstKey) ? found[1].str() : "";
+    static const RegularExpression firstKey("key: ?\"([^\"]*)\"");
+    const auto found = firstKey.Search(call.content);
+    const auto key = found ? found->at(1) : "";
     const kube::ResourceType* type = nullptr;
     for (const auto* known : KnownTypes().All())
     {

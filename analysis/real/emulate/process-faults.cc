@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/real/emulate/process-faults.h"
 
+#include "model/base/regular-expression.h"
 #include "model/simulator/clock.h"
 
 #include <ns3/simulator.h>
 
-#include <regex>
 #include <stdexcept>
 #include <thread>
 #include <utility>
@@ -172,13 +172,13 @@ ProcessFaults::Change(const MemberRequest& request, Duration patience)
             }
             const auto etcdctl = m_cluster.Ask(leader, command);
             result = ResultOf(etcdctl);
-            static const std::regex cluster("ETCD_INITIAL_CLUSTER=\"(.*)\"");
-            if (std::smatch found; std::regex_search(etcdctl.output, found, cluster))
+            static const RegularExpression cluster("ETCD_INITIAL_CLUSTER=\"(.*)\"");
+            if (const auto found = cluster.Search(etcdctl.output))
             {
                 ns3::Simulator::ScheduleWithContext(
                     ns3::Simulator::NO_CONTEXT,
                     ToTime(request.startAfter),
-                    [this, name = request.name, existing = found[1].str()] {
+                    [this, name = request.name, existing = found->at(1)] {
                         m_cluster.StartMember(name, existing);
                     });
             }
@@ -289,11 +289,10 @@ ProcessFaults::Compact(Answer done)
             }
             const auto status =
                 m_cluster.Ask(leader, {"get", "/", "--limit=1", "--write-out=fields"});
-            static const std::regex revision("\"Revision\" : (\\d+)");
-            std::smatch found;
-            return std::regex_search(status.output, found, revision)
-                       ? ResultOf(m_cluster.Ask(leader, {"compact", found[1]}))
-                       : ResultOf(status);
+            static const RegularExpression revision("\"Revision\" : (\\d+)");
+            const auto found = revision.Search(status.output);
+            return found ? ResultOf(m_cluster.Ask(leader, {"compact", found->at(1)}))
+                         : ResultOf(status);
         },
         NotingFailure("compact", KeepingError("compact", done)));
 }

@@ -2,6 +2,7 @@
 #include "analysis/real/emulate/real-api-client.h"
 
 #include "analysis/output/text.h"
+#include "model/base/json-text.h"
 #include "model/simulator/clock.h"
 
 #include <boost/asio/io_context.hpp>
@@ -55,7 +56,7 @@ JsonOf(const kube::Object& object)
     {
         metadata["resourceVersion"] = std::to_string(object.resourceVersion);
     }
-    return nlohmann::json{{"metadata", metadata}, {"data", {{"a", value}}}}.dump();
+    return EncodeJson(nlohmann::json{{"metadata", metadata}, {"data", {{"a", value}}}});
 }
 
 /// The text at a place; empty if there is none.
@@ -88,7 +89,7 @@ ObjectIn(const nlohmann::json& json, const kube::ResourceType& type)
 kube::ApiResult
 ApiResultOf(int status, const std::string& body, const kube::ResourceType& type)
 {
-    const auto json = nlohmann::json::parse(body, nullptr, false);
+    const auto json = TryDecodeJson(body);
     kube::ApiResult result;
     result.status = status;
     result.reason = TextAt(json, "/reason");
@@ -291,7 +292,7 @@ RealApiClient::Watch(const kube::ResourceType& type,
 {
     const auto line = [&type, event = handlers.event](const std::string& text) {
         using Kind = kube::WatchEventType;
-        const auto json = nlohmann::json::parse(text, nullptr, false);
+        const auto json = TryDecodeJson(text);
         if (TextAt(json, "/object/kind") == type.kind) // else it is an error, and the watch ends
         {
             const auto kind = TextAt(json, "/type");

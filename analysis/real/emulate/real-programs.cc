@@ -6,8 +6,8 @@
 #include "helper/scenario/read-scenario.h"
 #include "model/base/contains.h"
 #include "model/base/errors.h"
+#include "model/base/regular-expression.h"
 
-#include <regex>
 #include <set>
 
 namespace etcdlab::real
@@ -50,10 +50,10 @@ FindClient()
 void
 FindKubernetes(const std::string& apiServer, RealPrograms& programs)
 {
-    static const std::regex version(R"(Kubernetes v(\d+\.\d+\.\d+\S*))");
+    static const RegularExpression version(R"(Kubernetes v(\d+\.\d+\.\d+\S*))");
     const auto text = VersionOutput(apiServer);
-    std::smatch found;
-    if (!std::regex_search(text, found, version))
+    const auto found = version.Search(text);
+    if (!found)
     {
         throw InputError("--kube-apiserver",
                          "expected the program kube-apiserver, found " +
@@ -63,7 +63,7 @@ FindKubernetes(const std::string& apiServer, RealPrograms& programs)
                                   : "\"" + text.substr(0, text.find('\n')) + "\""));
     }
     programs.apiServer = apiServer;
-    programs.kubernetes = found[1];
+    programs.kubernetes = found->at(1);
     const auto directory = std::filesystem::path(apiServer).parent_path();
     const std::string manager = directory / "kube-controller-manager";
     const std::string scheduler = directory / "kube-scheduler";
@@ -119,10 +119,10 @@ FindPrograms(const std::string& etcd, const std::string& apiServer)
             programs.etcdctl = beside.string();
         }
     }
-    static const std::regex version("etcd Version: (\\d+\\.\\d+)(\\.\\d+\\S*)");
+    static const RegularExpression version("etcd Version: (\\d+\\.\\d+)(\\.\\d+\\S*)");
     const auto text = VersionOutput(programs.etcd);
-    std::smatch found;
-    if (!std::regex_search(text, found, version))
+    const auto found = version.Search(text);
+    if (!found)
     {
         throw InputError("--etcd",
                          "expected etcd 3.4 to 3.7, found " +
@@ -131,9 +131,9 @@ FindPrograms(const std::string& etcd, const std::string& apiServer)
                                         "\"; install etcd with `scenarios/setup.sh --emulation`"
                                   : "\"" + text.substr(0, text.find('\n')) + "\""));
     }
-    programs.version = found[1].str() + found[2].str();
+    programs.version = found->at(1) + found->at(2);
     const auto names = VersionNames(ETCD_VERSIONS);
-    if (!Contains(names, found[1].str()))
+    if (!Contains(names, found->at(1)))
     {
         throw InputError("--etcd", Mismatch("etcd 3.4 to 3.7", programs.version));
     }

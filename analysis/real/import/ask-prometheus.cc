@@ -4,6 +4,7 @@
 #include "analysis/real/import/scraped-page.h"
 #include "helper/scenario/document.h"
 #include "model/base/errors.h"
+#include "model/base/json-text.h"
 
 #include <nlohmann/json.hpp>
 
@@ -15,8 +16,6 @@ namespace etcdlab::real
 
 namespace
 {
-
-using Json = nlohmann::json;
 
 struct Address
 {
@@ -93,7 +92,7 @@ AskPrometheus(const std::string& url, const std::string& match, double time)
         Get(ParseAddress(url),
             "/api/v1/query?time=" + std::to_string(time) + "&query=" + Encoded(query),
             url);
-    const auto json = Json::parse(response.body, nullptr, false);
+    const auto json = TryDecodeJson(response.body);
     if (!response.IsOk() || !json.is_object() || json.value("status", "") != "success")
     {
         throw InputError(

@@ -3,6 +3,7 @@
 #include "analysis/output/text.h"
 #include "analysis/real/import/line-scan.h"
 #include "analysis/real/import/tool-output.h"
+#include "model/base/json-text.h"
 #include "model/base/versions.h"
 
 #include <algorithm>
@@ -143,7 +144,7 @@ JsonNumber(const nlohmann::json& object, const char* key)
         return value.is_number_unsigned() ? value.get<std::uint64_t>() : 0;
     }
     const auto text = value.get<std::string>();
-    const auto decimal = nlohmann::json::parse(text, nullptr, false);
+    const auto decimal = TryDecodeJson(text);
     return decimal.is_number_unsigned() ? decimal.get<std::uint64_t>() : scan::IdIn(text);
 }
 

@@ -6,6 +6,7 @@
 #include "analysis/real/import/imported-links.h"
 #include "analysis/real/import/peer-links.h"
 #include "helper/scenario/older-defaults.h"
+#include "model/base/json-text.h"
 #include "model/etcd/versions.h"
 #include "model/fault/fault-type.h"
 #include "model/storage/sync-times.h"
@@ -294,8 +295,10 @@ class Importer
             m_scenario["member"][key] = value;
             if (!isAssumed)
             {
-                keys.push_back(fmt::format(
-                    "{} {}", key, value.is_string() ? value.get<std::string>() : value.dump()));
+                keys.push_back(
+                    fmt::format("{} {}",
+                                key,
+                                value.is_string() ? value.get<std::string>() : EncodeJson(value)));
             }
         };
         if (settings.heartbeat)

@@ -6,6 +6,7 @@
 #include "analysis/report/advice/verdicts.h"
 #include "analysis/study/advise/kubernetes-outage.h"
 #include "helper/scenario/short-scenario.h"
+#include "model/base/json-text.h"
 
 namespace etcdlab::report
 {
@@ -129,11 +130,11 @@ ScenarioOfCluster(const study::Alternative& cluster)
 {
     if (!cluster.text.empty())
     {
-        return nlohmann::ordered_json::parse(cluster.text);
+        return DecodeOrderedJson(cluster.text);
     }
     auto scenario = cluster.scenario;
     scenario.topology.sites = cluster.ownSites.value_or(scenario.topology.sites);
-    return nlohmann::ordered_json::parse(ShortScenario(scenario));
+    return DecodeOrderedJson(ShortScenario(scenario));
 }
 
 } // namespace

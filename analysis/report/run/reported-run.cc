@@ -10,6 +10,7 @@
 #include "helper/scenario/read-scenario.h"
 #include "helper/scenario/shipped.h"
 #include "model/base/contains.h"
+#include "model/base/json-text.h"
 
 #include <algorithm>
 #include <map>
@@ -29,7 +30,7 @@ ReadTargets(const fs::path& path)
     nlohmann::ordered_json json;
     try
     {
-        json = nlohmann::ordered_json::parse(ReadFile(path));
+        json = DecodeOrderedJson(ReadFile(path));
     }
     catch (const nlohmann::json::exception& error)
     {

@@ -7,6 +7,7 @@
 #include "analysis/report/run/latency-parts.h"
 #include "analysis/report/run/line-parts.h"
 #include "analysis/report/run/outage-words.h"
+#include "model/base/json-text.h"
 #include "model/storage/wal.h"
 
 #include <algorithm>
@@ -218,7 +219,7 @@ MetricsDetail(const Summary& run)
 Section
 RealSystemsDetail(const ReportedRun& run)
 {
-    const auto observed = nlohmann::json::parse(SummaryText(run.summary));
+    const auto observed = DecodeJson(SummaryText(run.summary));
     const Observer observe = [&observed](const Observation&) -> const nlohmann::json& {
         return observed;
     };

@@ -6,6 +6,7 @@
 #include "analysis/study/advise/choose-sites.h"
 #include "helper/topology/topology.h"
 #include "model/base/contains.h"
+#include "model/base/json-text.h"
 
 #include <nlohmann/json.hpp>
 
@@ -233,18 +234,17 @@ ScenarioOf(const RttMatrix& matrix,
         }
     }
     const auto heartbeat = GuideHeartbeat(longest);
-    return nlohmann::ordered_json{{"topology",
-                                   {{"type", places.stacked ? "stacked" : "external"},
-                                    {"members", members},
-                                    {"api_servers", apiServers},
-                                    {"sites", inSites}}},
-                                  {"links", links},
-                                  {"member",
-                                   {{"disk", "ideal"},
-                                    {"cpu", "ideal"}, // the links decide between sites
-                                    {"heartbeat_interval", Format(heartbeat)},
-                                    {"election_timeout", Format(10 * heartbeat)}}}}
-        .dump();
+    return EncodeJson(nlohmann::ordered_json{{"topology",
+                                              {{"type", places.stacked ? "stacked" : "external"},
+                                               {"members", members},
+                                               {"api_servers", apiServers},
+                                               {"sites", inSites}}},
+                                             {"links", links},
+                                             {"member",
+                                              {{"disk", "ideal"},
+                                               {"cpu", "ideal"}, // the links decide between sites
+                                               {"heartbeat_interval", Format(heartbeat)},
+                                               {"election_timeout", Format(10 * heartbeat)}}}});
 }
 
 /// Where the members and the API servers of a cluster stand.

@@ -4,6 +4,7 @@
 #include "analysis/output/text.h"
 #include "analysis/study/advise/rtt-cells.h"
 #include "helper/scenario/document.h"
+#include "model/base/json-text.h"
 
 #include <algorithm>
 #include <set>
@@ -18,7 +19,9 @@ namespace
 std::string
 JsonCell(const nlohmann::json& value)
 {
-    return value.is_string() ? value.get<std::string>() : value.is_primitive() ? value.dump() : "";
+    return value.is_string()      ? value.get<std::string>()
+           : value.is_primitive() ? EncodeJson(value)
+                                  : "";
 }
 
 /// Objects of times, and some site is both a source and a target. No scenario or plan has this shape.

@@ -8,6 +8,7 @@
 #include "helper/scenario/document-format.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/scenario/shipped.h"
+#include "model/base/json-text.h"
 
 #include <algorithm>
 #include <map>
@@ -190,8 +191,8 @@ StarterOfSource(const StarterOptions& options, const std::function<void(const st
     {
         throw InputError("--site", Mismatch("a table of RTTs", "the scenario " + options.source));
     }
-    auto scenario = nlohmann::ordered_json::parse(
-        ScenarioFileText(ReadScenarioText(content, file.string()), "short.json"));
+    auto scenario =
+        DecodeOrderedJson(ScenarioFileText(ReadScenarioText(content, file.string()), "short.json"));
     scenario.erase("name"); // the new file's name takes its place
     return scenario;
 }

@@ -7,10 +7,11 @@
 #include "helper/scenario/read-scenario.h"
 #include "helper/scenario/shipped.h"
 #include "model/base/contains.h"
+#include "model/base/json-text.h"
+#include "model/base/regular-expression.h"
 #include "model/fault/fault-type.h"
 
 #include <algorithm>
-#include <regex>
 
 namespace etcdlab::study
 {
@@ -75,41 +76,43 @@ WhyLoadIsFixed(const Scenario& scenario)
 nlohmann::ordered_json
 FaultJson(const std::string& text)
 {
-    static const std::regex syntax(R"(([^:@]+)(?::(.+))?@([0-9][^+,]*)(?:\+([^,]+))?(?:,(.+))?)");
+    static const RegularExpression syntax(
+        R"(([^:@]+)(?::(.+))?@([0-9][^+,]*)(?:\+([^,]+))?(?:,(.+))?)");
     const auto place = "--fault " + text;
-    std::smatch parts;
-    if (!std::regex_match(text, parts, syntax))
+    const auto match = syntax.Match(text);
+    if (!match)
     {
         throw InputError(
             place,
             "expected TYPE:TARGET@TIME or TYPE:TARGET@TIME+DURATION, as in crash:leader@10s+20s");
     }
-    const auto type = FaultRegistry::All().find(parts.str(1));
+    const auto& parts = *match;
+    const auto type = FaultRegistry::All().find(parts[1]);
     if (type == FaultRegistry::All().end())
     {
-        throw InputError(place, Unknown("fault", parts.str(1), FaultRegistry::Names()));
+        throw InputError(place, Unknown("fault", parts[1], FaultRegistry::Names()));
     }
     const auto has = [&type](std::string_view key) {
         return std::ranges::count(type->second.settings, key, &Setting::name) > 0;
     };
-    nlohmann::ordered_json fault = {{"type", parts.str(1)}, {"at", parts.str(3)}};
-    if (parts[4].matched)
+    nlohmann::ordered_json fault = {{"type", parts[1]}, {"at", parts[3]}};
+    if (!parts[4].empty())
     {
-        fault["for"] = parts.str(4);
+        fault["for"] = parts[4];
     }
-    if (parts[2].matched && has("groups"))
+    if (!parts[2].empty() && has("groups"))
     {
-        fault["groups"].push_back(CommaSeparated(parts.str(2)));
+        fault["groups"].push_back(CommaSeparated(parts[2]));
     }
-    else if (parts[2].matched && has("members"))
+    else if (!parts[2].empty() && has("members"))
     {
-        fault["members"] = CommaSeparated(parts.str(2));
+        fault["members"] = CommaSeparated(parts[2]);
     }
-    else if (parts[2].matched)
+    else if (!parts[2].empty())
     {
-        fault[has("link") ? "link" : "target"] = parts.str(2);
+        fault[has("link") ? "link" : "target"] = parts[2];
     }
-    for (const auto& item : parts[5].matched ? CommaSeparated(parts.str(5)) : SettingList())
+    for (const auto& item : parts[5].empty() ? SettingList() : CommaSeparated(parts[5]))
     {
         const auto equals = item.find('=');
         if (equals == std::string::npos)
@@ -261,14 +264,13 @@ class ShorthandExpander
 
     void AddFaults(const std::vector<std::string>& texts)
     {
-        auto faults = nlohmann::ordered_json::parse(EffectiveScenario(m_scenario)).at("faults");
+        auto faults = DecodeOrderedJson(EffectiveScenario(m_scenario)).at("faults");
         const auto first = faults.size();
         for (const auto& text : texts)
         {
             faults.push_back(FaultJson(text));
         }
-        m_settings.push_back("faults=" +
-                             faults.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
+        m_settings.push_back("faults=" + EncodeJson(faults));
         try
         {
             m_scenario = m_read(m_settings);
@@ -454,8 +456,8 @@ VariantsOf(const ScenarioReader& read,
 nlohmann::ordered_json
 SettingJson(const std::string& value)
 {
-    const auto json = nlohmann::ordered_json::parse(value, nullptr, false);
-    return json.is_discarded() || (json.is_number() && json.dump() != value)
+    const auto json = TryDecodeOrderedJson(value);
+    return json.is_discarded() || (json.is_number() && EncodeJson(json) != value)
                ? nlohmann::ordered_json(value)
                : json;
 }

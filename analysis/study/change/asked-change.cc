@@ -4,6 +4,7 @@
 #include "analysis/output/text.h"
 #include "helper/scenario/document.h"
 #include "model/base/contains.h"
+#include "model/base/json-text.h"
 #include "model/base/table-numbers.h"
 
 #include <algorithm>
@@ -17,8 +18,7 @@ namespace
 std::string
 TypedText(const nlohmann::json& value)
 {
-    return value.is_string() ? value.get<std::string>()
-                             : value.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+    return value.is_string() ? value.get<std::string>() : EncodeJson(value);
 }
 
 Duration

@@ -4,6 +4,7 @@
 #include "analysis/output/text.h"
 #include "analysis/study/change/rules.h"
 #include "model/base/contains.h"
+#include "model/base/json-text.h"
 #include "model/base/units.h"
 
 #include <nlohmann/json.hpp>
@@ -37,7 +38,7 @@ ReadableValue(const nlohmann::json& value, const std::string& indent)
 {
     if (!value.is_structured() || value.empty())
     {
-        return value.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+        return EncodeJson(value);
     }
     const bool object = value.is_object();
     std::multimap<std::ptrdiff_t, std::string> items;

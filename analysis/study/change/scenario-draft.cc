@@ -3,6 +3,7 @@
 
 #include "helper/scenario/read-network-files.h"
 #include "helper/scenario/shipped.h"
+#include "model/base/json-text.h"
 
 #include <algorithm>
 
@@ -103,8 +104,7 @@ ScenarioDraft::Read()
     }
     try
     {
-        m_scenario = ReadScenarioText(
-            written.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace), DRAFT_LABEL);
+        m_scenario = ReadScenarioText(EncodeJson(written), DRAFT_LABEL);
     }
     catch (const InputError& error)
     {

@@ -6,6 +6,7 @@
 #include "analysis/study/change/rules.h"
 #include "helper/scenario/layers.h"
 #include "model/base/contains.h"
+#include "model/base/json-text.h"
 
 #include <algorithm>
 #include <optional>
@@ -158,7 +159,7 @@ EraseRepeatedSettings(ScenarioDraft& draft)
     {
         return;
     }
-    const auto effective = nlohmann::json::parse(EffectiveScenario(draft.Read()));
+    const auto effective = DecodeJson(EffectiveScenario(draft.Read()));
     for (const auto& [name, own] : effective.at("member_overrides").items())
     {
         const bool sameVersion = own.at("version") == effective.at("member").at("version");

@@ -4,6 +4,7 @@
 #include "analysis/closed-form/scenario-form.h"
 #include "analysis/study/batch/batch.h"
 #include "model/base/errors.h"
+#include "model/base/json-text.h"
 
 #include <algorithm>
 #include <stdexcept>
@@ -238,7 +239,7 @@ SimulateClients(const Scenario& scenario,
     {
         tasks.push_back(
             {figures.size(), AtWork(way.scenario), [](ClientFigures& to, const auto& json) {
-                 to.run = ParseSummary(json["summary"].dump(), to.way);
+                 to.run = ParseSummary(EncodeJson(json["summary"]), to.way);
              }});
         if (proxyRestart)
         {

@@ -5,6 +5,7 @@
 #include "analysis/results/replications.h"
 #include "analysis/results/save-run.h"
 #include "helper/scenario/read-scenario.h"
+#include "model/base/json-text.h"
 
 #include <algorithm>
 #include <limits>
@@ -291,7 +292,7 @@ ComparedRuns::RunSeeds(const Simulator& simulator)
             const auto& name = m_inputs[task % count].scenario->name;
             if (run.IsOk())
             {
-                seed.runs.push_back(ParseSummary(run.value.at("summary").dump(), name));
+                seed.runs.push_back(ParseSummary(EncodeJson(run.value.at("summary")), name));
                 m_saveError = run.value.value("unsaved", m_saveError);
             }
             else

@@ -3,6 +3,7 @@
 
 #include "analysis/results/outages.h"
 #include "helper/scenario/read-scenario.h"
+#include "model/base/json-text.h"
 #include "model/base/precondition.h"
 
 #include <algorithm>
@@ -21,7 +22,7 @@ std::string
 SettingCell(const nlohmann::ordered_json& value)
 {
     constexpr std::size_t LONGEST = 200;
-    const auto text = value.is_string() ? value.get<std::string>() : value.dump();
+    const auto text = value.is_string() ? value.get<std::string>() : EncodeJson(value);
     return value.empty() || text.empty()                ? "none"
            : value.is_object() || text.size() > LONGEST ? "set"
                                                         : text;
@@ -320,8 +321,8 @@ DifferentSettings(const std::vector<Side>& sides)
         {
             return {};
         }
-        auto& settings = scenarios.emplace_back(
-            nlohmann::ordered_json::parse(EffectiveScenario(*side.scenario)));
+        auto& settings =
+            scenarios.emplace_back(DecodeOrderedJson(EffectiveScenario(*side.scenario)));
         settings.erase("name");
         settings.erase("description");
     }

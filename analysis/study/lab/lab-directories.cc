@@ -10,6 +10,7 @@
 #include "helper/scenario/older-defaults.h"
 #include "model/base/errors.h"
 #include "model/base/file.h"
+#include "model/base/json-text.h"
 #include "model/base/versions.h"
 
 #include <algorithm>
@@ -47,7 +48,7 @@ AssignLab(const LabOptions& options, const Lab& lab)
         OwnerJson({options.student, options.exam, ChecksumOf(lab, options.student, options.word)});
     if (!options.student.empty() || options.exam)
     {
-        files["student.json"] = owner.dump(2) + "\n";
+        files["student.json"] = EncodeJson(owner, {.indent = 2}) + "\n";
     }
     if (options.page)
     {

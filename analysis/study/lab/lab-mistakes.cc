@@ -6,6 +6,7 @@
 #include "helper/scenario/document.h"
 #include "helper/scenario/layers.h"
 #include "model/base/contains.h"
+#include "model/base/json-text.h"
 
 #include <algorithm>
 
@@ -119,7 +120,7 @@ ValidateLab(const Lab& lab, const std::vector<Lab>& labs)
     };
     among("topics", "topic", TopicNames());
     among("follows", "lab", LabNames(labs));
-    const auto schema = Json::parse(ScenarioSchema());
+    const auto schema = DecodeJson(ScenarioSchema());
     for (const auto& path : lab.mayChange)
     {
         refuse("/may_change", ObjectionToSetting(schema, path));

@@ -5,6 +5,7 @@
 #include "helper/scenario/shipped.h"
 #include "model/base/contains.h"
 #include "model/base/file.h"
+#include "model/base/json-text.h"
 
 #include <algorithm>
 
@@ -173,7 +174,7 @@ ScenarioTask(const Lab& lab, const OrderedJson& given, const LabCommands& comman
                Listed(lab.mayChange, "`", "and") +
                ". Write your changes next to `extends`, as in this example, which does not change "
                "anything yet:\n\n" +
-               "```json\n" + ExampleOfChange(lab, given).dump(2) + "\n```\n";
+               "```json\n" + EncodeJson(ExampleOfChange(lab, given), {.indent = 2}) + "\n```\n";
     }
     return text + "\n`" + commands.run +
            "` runs it. `given.json` lists every key with its value, and `" + commands.program +
@@ -199,7 +200,7 @@ Hints(const std::vector<std::string>& hints)
 nlohmann::ordered_json
 ReadTopics()
 {
-    return nlohmann::ordered_json::parse(ReadFile(ShippedDirectory() / "labs" / "topics.json"));
+    return DecodeOrderedJson(ReadFile(ShippedDirectory() / "labs" / "topics.json"));
 }
 
 std::vector<std::string>
@@ -244,8 +245,9 @@ LabFiles(const Lab& lab,
          const LabCommands& commands)
 {
     std::map<std::string, std::string> files;
-    files["given.json"] = given.dump(2) + "\n";
-    files["scenario.json"] = OrderedJson{{"extends", "given.json"}}.dump(2) + "\n";
+    files["given.json"] = EncodeJson(given, {.indent = 2}) + "\n";
+    files["scenario.json"] =
+        EncodeJson(OrderedJson{{"extends", "given.json"}}, {.indent = 2}) + "\n";
     auto& readme = files["README.md"];
     readme = "# " + lab.title + "\n\n" + Outline(lab) +
              "![The cluster, with its RTTs in ms](picture.svg)\n\n";
@@ -262,7 +264,7 @@ LabFiles(const Lab& lab,
         {
             answers[question.key] = nullptr;
         }
-        files["answers.json"] = answers.dump(2) + "\n";
+        files["answers.json"] = EncodeJson(answers, {.indent = 2}) + "\n";
     }
     readme += ScenarioTask(lab, given, commands);
     readme += "To check your work, run this in the directory where you started the lab: `" +

@@ -4,6 +4,7 @@
 #include "analysis/results/text.h"
 #include "analysis/study/lab/typed-answers.h"
 #include "helper/scenario/document.h"
+#include "model/base/json-text.h"
 
 #include <algorithm>
 #include <cmath>
@@ -202,7 +203,7 @@ DescribeChange(const std::string& path, const Json& given, const Json& handed)
     }
     const auto text = [](const Json& value) {
         const auto plain = value.is_string() ? value.get<std::string>() : std::string();
-        return plain.empty() ? value.dump() : plain;
+        return plain.empty() ? EncodeJson(value) : plain;
     };
     return name + " is " + text(handed) + " instead of " + text(given);
 }

@@ -12,6 +12,7 @@
 #include "helper/scenario/older-defaults.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/scenario/shipped.h"
+#include "model/base/json-text.h"
 #include "model/base/versions.h"
 
 #include <algorithm>
@@ -191,7 +192,7 @@ StudentsLab::StudentsLab(const Lab& lab, const std::string& student, Simulator s
         constexpr std::size_t SEEDS = 1'000'000;
         m_settings.push_back("seed=" + std::to_string(Draw(lab.name, "seed", student, SEEDS)));
     }
-    m_given = Json::parse(EffectiveScenario(Given()));
+    m_given = DecodeJson(EffectiveScenario(Given()));
 }
 
 Scenario
@@ -295,7 +296,7 @@ std::map<std::string, std::string>
 StudentsLab::Files(const LabCommands& commands)
 {
     const auto scenario = Given();
-    auto given = nlohmann::ordered_json::parse(EffectiveScenario(scenario));
+    auto given = DecodeOrderedJson(EffectiveScenario(scenario));
     given.erase("name"); // the new scenario has its own name and description
     given.erase("description");
     if (given["defaults"] == "")
@@ -310,7 +311,7 @@ StudentsLab::Files(const LabCommands& commands)
 std::string
 StudentsLab::ForbiddenIn(const Scenario& scenario) const
 {
-    const auto changes = ForbiddenChanges(m_lab, m_given, Json::parse(EffectiveScenario(scenario)));
+    const auto changes = ForbiddenChanges(m_lab, m_given, DecodeJson(EffectiveScenario(scenario)));
     if (changes.size() > 1)
     {
         return changes.front() + " (the first of " + std::to_string(changes.size()) + " changes)";

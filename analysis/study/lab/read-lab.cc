@@ -4,6 +4,7 @@
 #include "helper/scenario/plan-reader.h"
 #include "model/base/contains.h"
 #include "model/base/from-chars.h"
+#include "model/base/json-text.h"
 
 #include <algorithm>
 #include <cmath>
@@ -101,7 +102,7 @@ ReadMeasurement(const PlanReader& reader)
         for (const auto& [path, value] : reader.Object("settings").Here().items())
         {
             measurement.settings.push_back(
-                path + "=" + (value.is_string() ? value.get<std::string>() : value.dump()));
+                path + "=" + (value.is_string() ? value.get<std::string>() : EncodeJson(value)));
         }
     }
     measurement.at = ReadPlace(reader, "at");

@@ -6,10 +6,11 @@
 #include "analysis/results/name-key.h"
 #include "analysis/study/lab/lab-directories.h"
 #include "helper/scenario/plan-reader.h"
+#include "model/base/json-text.h"
+#include "model/base/regular-expression.h"
 #include "model/base/versions.h"
 
 #include <algorithm>
-#include <regex>
 
 namespace etcdlab::study
 {
@@ -24,19 +25,21 @@ namespace fs = std::filesystem;
 std::map<std::string, fs::path>
 SavedIn(const fs::path& directory)
 {
-    static const std::regex SAVED(R"((.+)\.hand-in(?: ?\((\d{1,4})\))?\.json)", std::regex::icase);
+    static const RegularExpression SAVED(R"((.+)\.hand-in(?: ?\((\d{1,4})\))?\.json)",
+                                         RegularExpression::Case::IGNORED);
     std::map<std::string, int> numbers;
     std::map<std::string, fs::path> files;
     std::error_code unreadable; // then the marks say that answers.json is missing
     for (const auto& entry : fs::directory_iterator(directory, unreadable))
     {
         const auto name = entry.path().filename().string();
-        std::smatch parts;
-        if (name.starts_with('.') || !std::regex_match(name, parts, SAVED))
+        const auto match = SAVED.Match(name);
+        if (name.starts_with('.') || !match)
         {
             continue;
         }
-        const int number = parts[2].matched ? std::stoi(parts[2]) : 0;
+        const auto& parts = *match;
+        const int number = parts[2].empty() ? 0 : std::stoi(parts[2]);
         if (number >= numbers[parts[1]])
         {
             numbers[parts[1]] = number;
@@ -154,7 +157,7 @@ Submission::GivenTo() const
     const auto document = DocumentIn(file);
     const PlanReader owner(document, "");
     const auto text = [&](const std::string& key) {
-        return owner.Has(key) && owner.Get(key).dump() != R"("")" ? owner.Text(key) : "";
+        return owner.Has(key) && EncodeJson(owner.Get(key)) != R"("")" ? owner.Text(key) : "";
     };
     return {text("student"), owner.Has("exam") && owner.Truth("exam"), text("seal")};
 }
@@ -163,7 +166,7 @@ std::string
 Submission::Answers(const Lab& lab) const
 {
     return m_saved.empty() ? ReadInputFile(m_directory / "answers.json")
-                           : SavedPart(m_saved, lab, "answers").dump();
+                           : EncodeJson(SavedPart(m_saved, lab, "answers"));
 }
 
 Scenario

@@ -6,6 +6,7 @@
 #include "helper/scenario/document.h"
 #include "model/base/contains.h"
 #include "model/base/from-chars.h"
+#include "model/base/json-text.h"
 #include "model/base/nearest.h"
 
 #include <algorithm>
@@ -130,7 +131,7 @@ ReadAnswers(const Lab& lab, std::string_view text, const std::string& label)
     for (const auto& [key, value] : document.value.items())
     {
         named.push_back(QuestionOf(key, questions));
-        const auto typed = value.is_string() ? value.get<std::string>() : value.dump();
+        const auto typed = value.is_string() ? value.get<std::string>() : EncodeJson(value);
         if (Contains(questions, named.back()) && !value.is_null() && !Letters(typed).empty())
         {
             answers[named.back()] =

@@ -18,7 +18,7 @@ using namespace std::chrono_literals;
 
 /// The number of requests of all clients, and their rate. Together they give the run's length.
 constexpr std::uint64_t REQUESTS = 800;
-constexpr double RATE = 25;
+constexpr double WORLD_RATE = 25;
 /// Faults start when clients have seen the cluster work, and before they have finished.
 constexpr Duration FIRST_FAULT = 5s;
 constexpr Duration LAST_FAULT = 32s;
@@ -193,7 +193,7 @@ class WorldMaker
         weigh("txn", OneIn(4) ? 0 : 1);
         workload.keys = 5 + Below(10);
         workload.valueSize = ByteSize{OneIn(5) ? 20000U : 100U};
-        workload.rate = RATE / static_cast<double>(clients);
+        workload.rate = WORLD_RATE / static_cast<double>(clients);
         workload.count = REQUESTS / clients;
         workload.warmup = 0;
         workload.watchers = m_scenario.seed % 2 == 0 ? 3 : 0;

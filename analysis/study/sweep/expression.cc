@@ -2,6 +2,7 @@
 #include "analysis/study/sweep/expression.h"
 
 #include "helper/scenario/document.h"
+#include "model/base/json-text.h"
 #include "model/base/units.h"
 
 #include <algorithm>
@@ -125,7 +126,7 @@ Combined(char sign, const PlanValue& a, const PlanValue& b)
     }
     const double other = b.number * second->size;
     const double number = a.number * first->size * (sign == '*' ? other : 1 / other) / result->size;
-    return PlanValue{result->kind, number, nlohmann::json(number).dump()};
+    return PlanValue{result->kind, number, EncodeJson(nlohmann::json(number))};
 }
 
 /// What a product of two values is, if one is plain: the other's kind; a share of a number is a share.
@@ -152,7 +153,7 @@ PlanValue
 Calculate(char sign, const PlanValue& a, const PlanValue& b)
 {
     const auto result = [](Kind kind, double number) {
-        return PlanValue{kind, number, nlohmann::json(number).dump()};
+        return PlanValue{kind, number, EncodeJson(nlohmann::json(number))};
     };
     const auto counts = [](const PlanValue& value) { return value.IsQuantity() || IsPlain(value); };
     if (counts(a) && counts(b))
@@ -345,7 +346,7 @@ class Parser
         {
             return value;
         }
-        const auto number = nlohmann::json::parse(word, nullptr, false);
+        const auto number = TryDecodeJson(word);
         if (!number.is_number())
         {
             m_at = start;

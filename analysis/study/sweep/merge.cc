@@ -10,6 +10,7 @@
 #include "helper/scenario/read-scenario.h"
 #include "model/base/errors.h"
 #include "model/base/file.h"
+#include "model/base/json-text.h"
 
 #include <algorithm>
 #include <map>
@@ -282,8 +283,8 @@ class Merger
             throw InputError(part.string(),
                              fmt::format("its row for point {}, replication {} ({}) differs from "
                                          "the row in {} ({}); nothing was merged",
-                                         row.at("point").dump(),
-                                         row.at("replication").dump(),
+                                         EncodeJson(row.at("point")),
+                                         EncodeJson(row.at("replication")),
                                          NameOf(now),
                                          m_path.string(),
                                          NameOf(earlier)));
@@ -361,7 +362,7 @@ MakeLike(const Database& out, const fs::path& part)
 void
 ForgetFilledCells(const Database& database)
 {
-    const auto metrics = Json::parse(SweepMetadata(database, "metrics"));
+    const auto metrics = DecodeJson(SweepMetadata(database, "metrics"));
     for (const auto& [name, path] : metrics.items())
     {
         database

@@ -3,6 +3,7 @@
 
 #include "analysis/study/sweep/axes.h"
 #include "helper/scenario/setting-step.h"
+#include "model/base/json-text.h"
 #include "model/base/units.h"
 
 #include <algorithm>
@@ -126,13 +127,13 @@ ValueOf(const nlohmann::json& json)
     }
     if (json.is_boolean())
     {
-        return {Kind::TRUTH, json.get<bool>() ? 1.0 : 0.0, json.dump()};
+        return {Kind::TRUTH, json.get<bool>() ? 1.0 : 0.0, EncodeJson(json)};
     }
     if (json.is_number())
     {
-        return {Kind::NUMBER, json.get<double>(), json.dump()};
+        return {Kind::NUMBER, json.get<double>(), EncodeJson(json)};
     }
-    return {Kind::STRUCTURE, 0, json.dump()};
+    return {Kind::STRUCTURE, 0, EncodeJson(json)};
 }
 
 PlanValue

@@ -6,6 +6,7 @@
 #include "analysis/study/sweep/points.h"
 #include "helper/scenario/plan-reader.h"
 #include "model/base/contains.h"
+#include "model/base/json-text.h"
 #include "model/base/units.h"
 
 #include <algorithm>
@@ -219,7 +220,7 @@ DesignText(Json plan)
     {
         plan.erase(key);
     }
-    return plan.dump();
+    return EncodeJson(plan);
 }
 
 } // namespace

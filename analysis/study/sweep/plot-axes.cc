@@ -7,6 +7,7 @@
 #include "helper/scenario/document.h"
 #include "model/base/contains.h"
 #include "model/base/errors.h"
+#include "model/base/json-text.h"
 
 #include <algorithm>
 #include <numeric>
@@ -117,7 +118,7 @@ std::string
 FindValue(const ReportedSweep& sweep, const std::string& name, const std::string& wanted)
 {
     const auto known = ValueTexts(sweep, FindParameter(sweep, name));
-    const auto number = nlohmann::json::parse(wanted, nullptr, false);
+    const auto number = TryDecodeJson(wanted);
     auto cell = Contains(known, wanted)
                     ? wanted
                     : ValueText(number.is_number() ? number : CellOf(ValueOfText(wanted)));

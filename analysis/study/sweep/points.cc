@@ -6,6 +6,7 @@
 #include "analysis/study/sweep/formula.h"
 #include "helper/scenario/document.h"
 #include "model/base/contains.h"
+#include "model/base/json-text.h"
 
 #include <algorithm>
 #include <map>
@@ -208,7 +209,7 @@ class PointMaker
     static std::string FormulaText(const PlanReader& reader, const std::string& key)
     {
         const auto& value = reader.Get(key);
-        return value.is_number() || value.is_boolean() ? value.dump() : reader.Text(key);
+        return value.is_number() || value.is_boolean() ? EncodeJson(value) : reader.Text(key);
     }
 
     void ReadExpressions()
@@ -344,7 +345,7 @@ class PointMaker
         {
             const auto result = values.Calculate(FormulaOf(setting, value));
             return result.kind == PlanValue::Kind::NUMBER || result.kind == PlanValue::Kind::TRUTH
-                       ? nlohmann::json::parse(result.text)
+                       ? DecodeJson(result.text)
                        : nlohmann::json(result.text);
         }
         return value;
@@ -429,8 +430,7 @@ class PointMaker
             return values.Calculate(*setting.formula).text;
         }
         return HasVariable(*setting.value)
-                   ? Calculated(setting.name, nlohmann::json::parse(setting.value->text), values)
-                         .dump()
+                   ? EncodeJson(Calculated(setting.name, DecodeJson(setting.value->text), values))
                    : setting.value->text;
     }
 

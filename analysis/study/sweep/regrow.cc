@@ -9,6 +9,7 @@
 #include "analysis/study/sweep/stored-sweep.h"
 #include "analysis/study/sweep/sweep-tables.h"
 #include "model/base/errors.h"
+#include "model/base/json-text.h"
 
 #include <algorithm>
 
@@ -133,7 +134,7 @@ BringBack(const Database& database, Mover& mover)
     std::vector<Json> back;
     for (auto aside = database.Prepare("SELECT rowid, scenario, run FROM aside"); aside.Step();)
     {
-        if (mover.Move(aside.Value(1), Json::parse(aside.Value(2).get<std::string>())))
+        if (mover.Move(aside.Value(1), DecodeJson(aside.Value(2).get<std::string>())))
         {
             back.push_back(aside.Value(0));
         }
@@ -169,13 +170,9 @@ MoveAll(const Database& database, RunReader& old, const Before& before, Mover& m
         if (!setAside || key.empty())
         {
             return (known ? before.plan.DescribePoint(point) : "point " + std::to_string(point)) +
-                   " with seed " + run["cells"]["seed"].dump();
+                   " with seed " + EncodeJson(run["cells"]["seed"]);
         }
-        aside
-            .Bind({key,
-                   run["cells"]["seed"],
-                   run.dump(-1, ' ', false, Json::error_handler_t::replace)})
-            .Step();
+        aside.Bind({key, run["cells"]["seed"], EncodeJson(run)}).Step();
     }
     return "";
 }
@@ -280,7 +277,7 @@ Regrow(const Database& database,
             BringBack(database, mover);
         }
         database.Execute("DROP TABLE old_runs; DROP TABLE old_kept; DROP TABLE old_empty_cells");
-        SetSweepMetadata(database, "metrics", PathsOf(columns.metrics).dump());
+        SetSweepMetadata(database, "metrics", EncodeJson(PathsOf(columns.metrics)));
     }
     NotePlan(database, plan, scenario);
 }

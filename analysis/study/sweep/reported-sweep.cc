@@ -2,6 +2,7 @@
 #include "analysis/study/sweep/reported-sweep.h"
 
 #include "analysis/results/headline.h"
+#include "model/base/json-text.h"
 
 #include <algorithm>
 #include <cmath>
@@ -230,7 +231,9 @@ ValueText(const Json& value)
 {
     if (!value.is_number_float())
     {
-        return value.is_string() ? value.get<std::string>() : value.is_null() ? "-" : value.dump();
+        return value.is_string() ? value.get<std::string>()
+               : value.is_null() ? "-"
+                                 : EncodeJson(value);
     }
     constexpr int DIGITS =
         12; // enough for different values in a plan, too few to show rounding errors

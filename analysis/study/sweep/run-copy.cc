@@ -7,6 +7,7 @@
 #include "analysis/study/sweep/input-files.h"
 #include "analysis/study/sweep/sweep-tables.h"
 #include "helper/scenario/read-scenario.h"
+#include "model/base/json-text.h"
 
 namespace etcdlab::study
 {
@@ -28,7 +29,7 @@ IdentityOf(const SweepPlan& plan, const std::string& scenario, std::size_t point
     {
         if (scenario.empty())
         {
-            return output::HashOf(Json(settings).dump());
+            return output::HashOf(EncodeJson(Json(settings)));
         }
         auto read = ReadScenarioText(scenario, plan.scenario.string(), settings);
         read.description.clear();

@@ -6,6 +6,7 @@
 #include "analysis/study/sweep/missing-runs.h"
 #include "analysis/study/sweep/sweep-tables.h"
 #include "model/base/errors.h"
+#include "model/base/json-text.h"
 
 #include <algorithm>
 
@@ -44,8 +45,8 @@ DifferenceOf(const SweepPlan& plan, const RunRow& stored, const RunRow& again)
             return fmt::format("{} had {} {}, but now has {}",
                                run,
                                plan.metrics[i].name,
-                               stored.metrics[i].dump(),
-                               cell.dump());
+                               EncodeJson(stored.metrics[i]),
+                               EncodeJson(cell));
         }
     }
     return "";

@@ -7,9 +7,9 @@
 #include "analysis/study/sweep/stored-sweep.h"
 #include "analysis/study/sweep/sweep-tables.h"
 #include "model/base/errors.h"
+#include "model/base/regular-expression.h"
 
 #include <algorithm>
-#include <regex>
 
 namespace etcdlab::study
 {
@@ -130,9 +130,9 @@ class SiblingCopier
 std::vector<std::filesystem::path>
 SiblingFiles(const std::filesystem::path& file)
 {
-    const std::regex number("[0-9]+");
+    const RegularExpression number("[0-9]+");
     const auto pattern = [&number](const std::filesystem::path& path) {
-        return std::regex_replace(path.filename().string(), number, "0");
+        return number.ReplaceAll(path.filename().string(), "0");
     };
     std::vector<std::filesystem::path> siblings;
     std::error_code unreadable;

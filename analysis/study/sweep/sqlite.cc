@@ -2,6 +2,7 @@
 #include "analysis/study/sweep/sqlite.h"
 
 #include "analysis/study/sweep/database-file.h"
+#include "model/base/json-text.h"
 
 #include <fstream>
 #include <sqlite3.h>
@@ -84,7 +85,7 @@ Statement::Bind(const std::vector<nlohmann::json>& values)
         }
         else
         {
-            m_texts[i] = value.is_string() ? value.get<std::string>() : value.dump();
+            m_texts[i] = value.is_string() ? value.get<std::string>() : EncodeJson(value);
             error = sqlite3_bind_text(
                 statement, number, m_texts[i].data(), static_cast<int>(m_texts[i].size()), nullptr);
         }

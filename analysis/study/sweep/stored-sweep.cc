@@ -12,6 +12,7 @@
 #include "model/base/contains.h"
 #include "model/base/errors.h"
 #include "model/base/file.h"
+#include "model/base/json-text.h"
 
 #include <algorithm>
 #include <system_error>
@@ -61,14 +62,14 @@ CsvCell(const Json& value)
 {
     return CsvField(value.is_null()     ? ""
                     : value.is_string() ? SpreadsheetText(value.get<std::string>())
-                                        : value.dump());
+                                        : EncodeJson(value));
 }
 
 /// Read a value from the table `sweep` as JSON. @throws Json::exception
 Json
 FactJson(const Database& database, const std::string& key)
 {
-    return Json::parse(SweepMetadata(database, key));
+    return DecodeJson(SweepMetadata(database, key));
 }
 
 /// Runs that were to supply a newer metric, and failed. @param metrics their paths by name
@@ -249,7 +250,7 @@ AddStoredDesign(const Database& database, ReportedSweep& sweep)
     const auto schedule = StoredSchedule(database, plan);
     sweep.missingRuns = schedule.Known() - schedule.Ended();
     sweep.outdatedRuns = OutdatedRuns(database, plan);
-    const auto json = nlohmann::json::parse(plan.design);
+    const auto json = DecodeJson(plan.design);
     for (const auto& parameter : plan.parameters)
     {
         if (IsSampledIn(json, parameter.name))

@@ -8,6 +8,7 @@
 #include "analysis/study/sweep/run-row.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/errors.h"
+#include "model/base/json-text.h"
 
 namespace etcdlab::study
 {
@@ -141,7 +142,7 @@ StoredMetrics(const Database& database)
     std::vector<SweepMetric> metrics;
     try
     {
-        const auto paths = nlohmann::json::parse(SweepMetadata(database, "metrics"));
+        const auto paths = DecodeJson(SweepMetadata(database, "metrics"));
         for (const auto& column : StoredColumns(database))
         {
             if (paths.contains(column))
@@ -163,7 +164,7 @@ StoredFiles(const Database& database)
     const auto text = SweepMetadata(database, "files");
     try
     {
-        return text.empty() ? InputFiles() : nlohmann::json::parse(text).get<InputFiles>();
+        return text.empty() ? InputFiles() : DecodeJson(text).get<InputFiles>();
     }
     catch (const nlohmann::json::exception& error)
     {
@@ -204,10 +205,10 @@ NotePlan(const Database& database, const SweepPlan& plan, const std::string& sce
             derived.push_back(parameter.column);
         }
     }
-    SetSweepMetadata(database, "derived", derived.dump());
+    SetSweepMetadata(database, "derived", EncodeJson(derived));
     SetSweepMetadata(database, "design", plan.design);
     SetSweepMetadata(
-        database, "files", plan.files.empty() ? "" : nlohmann::json(plan.files).dump());
+        database, "files", plan.files.empty() ? "" : EncodeJson(nlohmann::json(plan.files)));
     SetSweepMetadata(database, "plan", plan.text);
     if (!scenario.empty() && scenario != SweepMetadata(database, "base"))
     {

@@ -13,6 +13,7 @@
 #include "helper/scenario/shipped.h"
 #include "model/base/contains.h"
 #include "model/base/errors.h"
+#include "model/base/json-text.h"
 
 #include <algorithm>
 
@@ -106,7 +107,7 @@ SimulateRun(const Sweep& sweep, RunKey run, const Simulator& simulator)
         TakeMetrics(sweep.plan.metrics, figures, row);
         if (sweep.plan.keepsFigures)
         {
-            row.kept["summary.json"] = figures.summary.dump();
+            row.kept["summary.json"] = EncodeJson(figures.summary);
         }
         for (const auto& name : sweep.plan.keep)
         {
@@ -164,7 +165,7 @@ PortableCommand(const std::filesystem::path& file, nlohmann::json scenario)
     scenario.erase("description");
     scenario.emplace("name", file.stem().string());
     constexpr std::size_t LONGEST = 2000; // every row has it
-    const auto text = scenario.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+    const auto text = EncodeJson(scenario);
     return text.size() > LONGEST ? ""
                                  : "printf %s " + ShellWord(text) + " | etcdlab run /dev/stdin";
 }
@@ -260,7 +261,7 @@ ReadSweepText(const std::string& text, const std::string& label)
                                    : std::next(link); // null removed a link of an extended scenario
         }
     }
-    sweep.scenario = scenario.dump();
+    sweep.scenario = EncodeJson(scenario);
     AddInputFiles(sweep.plan, sweep.scenario);
     sweep.command = PortableCommand(sweep.plan.scenario, scenario);
     CheckMetrics(sweep, text, label);

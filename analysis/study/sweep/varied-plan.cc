@@ -4,6 +4,7 @@
 #include "analysis/study/sweep/usual-metrics.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/contains.h"
+#include "model/base/json-text.h"
 
 #include <algorithm>
 
@@ -50,8 +51,7 @@ VariedSweep(const std::string& file,
     {
         plan["keep"] = keep;
     }
-    auto sweep =
-        ReadSweepText(plan.dump(2, ' ', false, nlohmann::json::error_handler_t::replace), "--vary");
+    auto sweep = ReadSweepText(EncodeJson(plan, {.indent = 2}), "--vary");
     for (std::size_t i = 0; i < variants.size(); ++i)
     {
         // A plan has its own order of settings.
