@@ -138,7 +138,6 @@ class FlagReader
     /// as in a template or in a line that is cut off.
     std::vector<ListedMember> Members()
     {
-        constexpr std::size_t LONGEST_PAIR = 600; // Two DNS names, with 253 characters each.
         const auto before = m_words.Before(*m_flag);
         const auto gap = m_words.GapAfter(*m_flag);
         std::string ends = ", \t\n";
@@ -182,13 +181,23 @@ class FlagReader
         return members;
     }
 
-    /// kubeadm lists on each node only the members that had joined by then, so the longest list counts.
+    /// The last list counts, as in a shell or in systemd.
     bool ReadInitialCluster()
     {
-        auto members = m_value != nullptr ? Members() : std::vector<ListedMember>();
+        const std::string flag = "--initial-cluster";
+        auto& listed = m_settings.initialCluster;
+        const bool appends = m_flag->key.ends_with('+');
+        auto members = m_value != nullptr && !appends ? Members() : std::vector<ListedMember>();
         if (members.empty())
         {
-            return Unread();
+            // A variable may stand for the earlier list. With further members, that is incomplete.
+            const auto value = m_value != nullptr ? m_words.From(*m_value) : "";
+            if (scan::Has(scan::Until(value.substr(0, LONGEST_PAIR), " \t\n"), "://"))
+            {
+                listed.clear();
+                std::erase(m_found, flag);
+            }
+            return Unread(flag);
         }
         const auto* const end = m_words.All().data() + m_words.All().size();
         for (const auto* word = m_value; word < end && m_words.Before(*word).size() < m_endOfList;
@@ -196,11 +205,13 @@ class FlagReader
         {
             word->line->taken = true;
         }
-        if (members.size() >= m_settings.initialCluster.size())
+        const auto name = &ListedMember::name;
+        if (!listed.empty() && !std::ranges::is_permutation(listed, members, {}, name, name))
         {
-            m_settings.initialCluster = std::move(members);
+            ReportReplaced(flag);
         }
-        return Found("--initial-cluster");
+        listed = std::move(members);
+        return Found(flag);
     }
 
     bool ReadImage()
@@ -236,20 +247,21 @@ class FlagReader
         {
             return Set(m_settings.preVote, Truth());
         }
-        return key == "initial-cluster" ? ReadInitialCluster() : ReadImage();
+        return key == "initial-cluster" || key == "initial-cluster+" ? ReadInitialCluster()
+                                                                     : ReadImage();
     }
 
     template <class Type>
     bool Set(std::optional<Type>& setting, const std::optional<Type>& value)
     {
+        const auto flag = "--" + m_flag->key;
         if (!value)
         {
-            return Unread();
+            return Unread(flag);
         }
-        const auto flag = "--" + m_flag->key;
         if (setting && setting != value)
         {
-            m_report.skipped.push_back("an earlier, different value of " + flag);
+            ReportReplaced(flag);
         }
         setting = value;
         return Found(flag);
@@ -264,9 +276,17 @@ class FlagReader
         return true;
     }
 
-    bool Unread()
+    void ReportReplaced(const std::string& flag)
     {
-        const auto flag = "--" + m_flag->key;
+        const auto earlier = "an earlier, different value of " + flag;
+        if (!Contains(m_report.skipped, earlier))
+        {
+            m_report.skipped.push_back(earlier);
+        }
+    }
+
+    bool Unread(const std::string& flag)
+    {
         if ((m_words.IsAssigned(*m_flag) || m_flag->text.starts_with('-')) &&
             !Contains(m_unread, flag))
         {
@@ -275,6 +295,7 @@ class FlagReader
         return false;
     }
 
+    static constexpr std::size_t LONGEST_PAIR = 600; //!< Two DNS names of 253 characters.
     /// More than any cluster has, so that a list of any length is read in linear time.
     static constexpr std::size_t MOST_LISTED = 100;
 

@@ -17,7 +17,9 @@ CodeOf(const InputLine& line)
 {
     auto text = scan::Trimmed(line.text, " \t>");
     text.remove_prefix(text.starts_with("# etcd --") ? 1 : 0); // root's prompt
-    return line.taken || text.starts_with('#') ? "" : text.substr(0, text.find(" #"));
+    // systemd also has comments with ";", and Jinja has "{# #}".
+    const bool isComment = text.starts_with('#') || text.starts_with(';') || text.starts_with("{#");
+    return line.taken || isComment ? "" : text.substr(0, text.find(" #"));
 }
 
 /// Empty for YAML's punctuation, such as "-" and ">-".

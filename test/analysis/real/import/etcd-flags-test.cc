@@ -70,8 +70,32 @@ TEST(InitialCluster, IsNotFilledUpWithOtherMembers)
         "--initial-cluster=a=http://h:1,b=http://h:2,c=http://h:3,d=http://h:4\n";
     EXPECT_EQ(ImportedMembers(one), R"(["a"])");
     EXPECT_TRUE(EvidenceIn(one).assumed.at(0).starts_with("1 member, as in --initial-cluster"));
-    EXPECT_EQ(ImportedMembers(one + four), R"(["a","b","c","d"])");
-    EXPECT_EQ(ImportedMembers(four + one), R"(["a","b","c","d"])");
+    EXPECT_EQ(ImportedMembers(four), R"(["a","b","c","d"])");
+}
+
+TEST(InitialCluster, IsTheLastOneThatIsNoComment)
+{
+    const std::string two = "ETCD_INITIAL_CLUSTER=a=http://h:1,b=http://h:2\n";
+    const std::string one = "ETCD_INITIAL_CLUSTER=a=http://h:1\n";
+    EXPECT_EQ(ImportedMembers(two + one), R"(["a"])");
+    EXPECT_EQ(EvidenceIn(two + one).inputs.at(0).skipped.at(0),
+              "an earlier, different value of --initial-cluster");
+    for (const auto& later :
+         {"#" + one,
+          ";" + one,
+          "{# " + one,
+          std::string(
+              "etcd --initial-cluster $ETCD_INITIAL_CLUSTER --listen-peer-urls http://h:1")})
+    {
+        EXPECT_EQ(ImportedMembers(two + later), R"(["a","b"])") << later;
+    }
+    for (const char* more : {"ETCD_INITIAL_CLUSTER+=\",c=http://h:3\"",
+                             "ETCD_INITIAL_CLUSTER=\"$ETCD_INITIAL_CLUSTER,c=http://h:3\""})
+    {
+        const auto evidence = EvidenceIn("ETCD_PRE_VOTE=true\n" + two + more);
+        EXPECT_TRUE(evidence.settings.initialCluster.empty()) << more;
+        EXPECT_TRUE(evidence.inputs.at(0).skipped.at(0).starts_with("--initial-cluster")) << more;
+    }
 }
 
 TEST(InitialCluster, IsReportedIfMembersAreMissingFromIt)
@@ -118,8 +142,7 @@ TEST(PreVoteFlag, HasEverySpellingThatEtcdTakes)
 TEST(NamedFlags, TakeTheValueOfTheirOwnItem)
 {
     for (const char* text :
-         {"- value: \"250\"\n  name: heartbeat-interval\n- value: \"2500\"\n  name: "
-          "election-timeout",
+         {"- value: 250\n  name: heartbeat-interval\n- value: 2500\n  name: election-timeout",
           "- name: heartbeat-interval\n  value: 250\n- value: 2500\n  name: election-timeout",
           "[{value: '250', name: heartbeat-interval}, {value: '2500', name: election-timeout}]",
           "name: heartbeat-interval\nvalue: 250\nname: election-timeout\nvalue: 2500",
