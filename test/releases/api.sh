@@ -14,7 +14,9 @@ compile() { "${CXX:-c++}" -std=c++20 -fsyntax-only -isystem "$installed" -DNS3_{
 for archive in "$here"/*.tar.gz; do
     tar -xzf "$archive" --one-top-level="$work/$(basename "$archive")"
 done
-compile "$work"/*.tar.gz/api.cc 2>&1 | { ! grep . >&2; } || fail "a release's interface has changed, or has become internal"
+compile -w "$work"/*.tar.gz/api.cc
+unlisted=$(sed -n 's/^#include "\(.*\)"$/\1/p' "$work"/*.tar.gz/api.cc | grep -vxFf "$installed/public-api.txt" || true)
+[[ -z $unlisted ]] || fail "These headers are released, but helper/public-api.txt lacks them:"$'\n'"$unlisted"
 "$here/api.py" check "$source" "$work"/*.tar.gz/api.txt
 
 internal=$(cd "$installed" && find -- * -name '*.h' | grep -vxFf public-api.txt)
