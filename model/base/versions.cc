@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "model/base/versions.h"
 
-#include "model/base/regular-expression.h"
-
 #include <cstdlib>
 #include <limits>
 #include <tuple>
@@ -19,18 +17,36 @@ struct NamedVersion
     std::optional<int> patch;
 };
 
-std::optional<NamedVersion>
-ParseVersion(std::string_view text)
+/// Removes a prefix and a number of up to three digits from a text, if it begins with them.
+std::optional<int>
+TakeVersionNumber(std::string_view& text, std::string_view prefix)
 {
-    static const RegularExpression numbers(R"(^v?(\d{1,3})\.(\d{1,3})(?:\.(\d{1,3}))?(?!\d))");
-    const auto found = numbers.Search(std::string(text));
-    if (!found)
+    constexpr std::size_t MOST_DIGITS = 3;
+    if (!text.starts_with(prefix))
     {
         return {};
     }
-    const auto number = [&found](std::size_t i) { return std::stoi(found->at(i)); };
-    return NamedVersion{1000 * number(1) + number(2),
-                        found->at(3).empty() ? std::nullopt : std::optional(number(3))};
+    const auto rest = text.substr(prefix.size());
+    const auto digits = rest.substr(0, rest.find_first_not_of("0123456789"));
+    if (digits.empty() || digits.size() > MOST_DIGITS)
+    {
+        return {};
+    }
+    text = rest.substr(digits.size());
+    return std::stoi(std::string(digits));
+}
+
+/// Compiling a regular expression for this would take 2 % of a short run.
+std::optional<NamedVersion>
+ParseVersion(std::string_view text)
+{
+    const auto first = TakeVersionNumber(text, text.starts_with('v') ? "v" : "");
+    const auto second = TakeVersionNumber(text, ".");
+    if (!first || !second)
+    {
+        return {};
+    }
+    return NamedVersion{1000 * *first + *second, TakeVersionNumber(text, ".")};
 }
 
 } // namespace
