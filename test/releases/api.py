@@ -43,6 +43,14 @@ def includes():
     return [f'#include "{header}"' for header in headers()]
 
 
+def is_internal(cursor):
+    """Clang attaches no trailing comment to a field that is wrapped over several lines."""
+    end = cursor.extent.end
+    is_wrapped = cursor.kind == CursorKind.FIELD_DECL and end.line > cursor.location.line
+    trailing = Path(end.file.name).read_text(encoding="utf-8").splitlines()[end.line - 1] if is_wrapped else ""
+    return "@internal" in (cursor.raw_comment or trailing)
+
+
 def declarations():
     """Each public declaration with its full name."""
     files = set(headers())
@@ -51,7 +59,7 @@ def declarations():
         for cursor in scope.get_children():
             if cursor.location.file is None or cursor.access_specifier == AccessSpecifier.PRIVATE:
                 continue
-            if os.path.normpath(cursor.location.file.name) not in files or "@internal" in (cursor.raw_comment or ""):
+            if os.path.normpath(cursor.location.file.name) not in files or is_internal(cursor):
                 continue
             name = prefix + (cursor.spelling if cursor.kind == CursorKind.NAMESPACE else plain(cursor.spelling))
             if cursor.kind == CursorKind.NAMESPACE:
