@@ -6,6 +6,7 @@
 #include "model/etcd/kv-messages.h"
 #include "model/etcd/member/restored-snapshot.h"
 #include "model/etcd/store/member-id.h"
+#include "model/raft/quorum-rule.h"
 #include "model/simulator/clock.h"
 
 #include <algorithm>
@@ -81,7 +82,7 @@ EtcdClusterHelper::Install(const Wan& wan, const std::vector<std::string>& membe
         // The initial leader campaigns once it is connected to all members. If that cannot happen,
         // it campaigns after its election timeout, and the others wait only if it can win.
         const bool waits = reached == std::ssize(members) ||
-                           (2 * reached > std::ssize(members) && name != m_leader);
+                           (QuorumRule::IsMet(reached, members.size()) && name != m_leader);
         MemberSetup setup;
         setup.placedLeader = waits ? m_leader : "";
         Add(wan, name, std::move(setup));

@@ -22,6 +22,17 @@ ThrowIf(const std::optional<FaultProblem>& problem)
     }
 }
 
+/// A fault that lists no targets, as users' own do not, acts on the nodes in its `target`: "e1, e2".
+std::vector<std::string>
+TargetsOf(const Struck& struck, const FaultScope& scope)
+{
+    auto named = scope.nodes;
+    std::erase_if(named, [list = ", " + struck.target + ","](const auto& node) {
+        return list.find(", " + node + ",") == std::string::npos;
+    });
+    return struck.targets.empty() ? named : struck.targets;
+}
+
 } // namespace
 
 FaultInjector::FaultInjector(Wan& wan,
@@ -103,7 +114,8 @@ FaultInjector::Strike(std::size_t place)
     const auto fault = m_schedule[place];
     const auto struck = FaultRegistry::Make(fault.type.name)->Strike(fault, m_scope, *m_site);
     const auto number = m_log.size();
-    m_log.push_back({fault.type.name, struck.target, Now(), std::nullopt});
+    m_log.push_back(
+        {fault.type.name, struck.target, Now(), std::nullopt, "", TargetsOf(struck, m_scope)});
     m_places.push_back(place);
     Tell(m_log.back());
     if (struck.ask)

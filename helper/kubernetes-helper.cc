@@ -392,6 +392,7 @@ KubernetesHelper::History() const
 {
     auto history = m_cluster->History();
     history.priorityLevels = m_data.priorityLevels;
+    history.toleration = m_scenario.kubernetes->nodeController.toleration;
     if (m_balancer)
     {
         history.markedDown = m_balancer->MarkedDown();

@@ -84,6 +84,7 @@ etcdlab_script_test(EverySourceFileSaysItsLicence quick ${tests}/structure.sh li
 etcdlab_script_test(FoldersHaveNoCircles quick ${tests}/structure.sh cycles)
 etcdlab_script_test(AnalysisFollowsItsLayers quick ${tests}/structure.sh layers)
 etcdlab_script_test(LargeTemplatesAreCompiledOnce quick ${tests}/structure.sh templates)
+etcdlab_script_test(OnlyBuildersNameFaults quick ${tests}/structure.sh faults)
 etcdlab_script_test(PureTestsLinkNoNs3 quick ${tests}/structure.sh no-ns3 $<TARGET_FILE:etcdlab-test-pure>)
 etcdlab_script_test(LinksOfManualsLeadSomewhere quick ${tests}/links.py)
 
@@ -104,6 +105,7 @@ endforeach()
 
 # Checks of results that share no code with the product.
 etcdlab_script_test(Properties.Results system ${tests}/properties/results.py ${program} --seeds 1-30)
+etcdlab_script_test(Properties.Availability system ${tests}/properties/availability.py ${program} --seeds 1-30)
 etcdlab_script_test(Properties.SteadyState slow ${tests}/properties/steady-state.py ${program} --seeds 1-7)
 
 add_subdirectory(integration)

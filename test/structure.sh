@@ -6,6 +6,7 @@
 #   test/structure.sh cycles           folders include each other in one direction only, and so do the modules of TypeScript
 #   test/structure.sh layers           the includes of analysis/ follow the diagram in docs/developers/architecture.md
 #   test/structure.sh templates        the product compiles std::regex, and nlohmann's parser and serializer, in one place
+#   test/structure.sh faults           only C++ that builds scenarios names a type of fault; the rest asks for its traits
 #   test/structure.sh no-ns3 PROGRAM   this test program has tests, and links no ns-3
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -45,6 +46,16 @@ case ${1:-} in
             grep -vE '^model/base/(json-text|regular-expression)\.cc:' || true)
         [[ -z $found ]] || fail "These slow down the build. Use model/base/json-text.h or regular-expression.h:"$'\n'"$found"
         ;;
+    faults)
+        names=$(cat model/fault/*.cc | tr -d '\n' | grep -oP 'DeclareFault\(\s*"\K[a-z-]+' | paste -sd '|')
+        builders='analysis/study/(change|swarm|advise)/|helper/program/|analysis/study/compare/clients\.cc|helper/scenario/older-defaults\.cc'
+        builders+='|analysis/report/run/next-questions\.cc'
+        # etcdctl has commands of the same names, and an outage has the reason "partition".
+        namesakes='analysis/real/emulate/(process-faults|real-cluster)\.cc|analysis/results/outcomes\.h'
+        found=$(grep -rnE "^[^/*]*\"($names)\"" --include='*.cc' --include='*.h' model helper analysis |
+            grep -vE "^(model/fault/|$builders|$namesakes)" || true)
+        [[ -z $found ]] || fail "These name a fault. Use model/fault/fault-traits.h:"$'\n'"$found"
+        ;;
     no-ns3)
         tests=$("$2" --gtest_list_tests)
         [[ -n $tests ]] || fail "$2 has no tests"
@@ -52,7 +63,7 @@ case ${1:-} in
         [[ $libraries != *libns3* ]] || fail "$2 links ns-3:"$'\n'"$libraries"
         ;;
     *)
-        echo "expected licences, cycles, layers, templates or no-ns3, found \"${1:-}\"" >&2
+        echo "expected licences, cycles, layers, templates, faults or no-ns3, found \"${1:-}\"" >&2
         exit 2
         ;;
 esac

@@ -4,6 +4,7 @@
 #include "analysis/closed-form/message-sizes.h"
 #include "model/base/contains.h"
 #include "model/base/nearest.h"
+#include "model/raft/quorum-rule.h"
 #include "model/storage/sync-times.h"
 #include "model/workload/request-record.h"
 
@@ -196,12 +197,12 @@ class Builder
 
     void ThroughLeader()
     {
-        Quorum(m_input.members.size() / 2, {}); // q - 1 = N/2
+        Quorum(QuorumRule::Others(m_input.members.size()), {});
     }
 
     void ThroughFollower()
     {
-        const std::size_t others = m_input.members.size() / 2;
+        const std::size_t others = QuorumRule::Others(m_input.members.size());
         m_hops.Add(m_write ? "forward" : "read index request",
                    Delay(m_member, m_input.leader, m_sizes.forward));
         m_messageHandling += MessageHandling(m_input.leader) + MessageHandling(m_member);

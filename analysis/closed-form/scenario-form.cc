@@ -5,6 +5,7 @@
 #include "model/base/contains.h"
 #include "model/base/nearest.h"
 #include "model/base/routes.h"
+#include "model/raft/quorum-rule.h"
 #include "model/workload/request-record.h"
 
 #include <algorithm>
@@ -302,7 +303,7 @@ bool
 ClusterCondition::CanLead(const std::string& member) const
 {
     const auto present = Present();
-    return Contains(present, member) && present.size() > voters.size() / 2;
+    return Contains(present, member) && QuorumRule::IsMet(present.size(), voters.size());
 }
 
 ScenarioForm

@@ -19,23 +19,6 @@ ProbeSucceeded(const kube::ApiRequest& probe)
     return probe.status == NOT_FOUND;
 }
 
-Duration
-ProbeThreshold(const std::vector<kube::ApiRequest>& probes)
-{
-    constexpr std::size_t FIRST_PROBES = 9; // A fault that slows most of the run must not raise it.
-    std::vector<Duration> latencies;
-    for (const auto& probe : probes)
-    {
-        if (ProbeSucceeded(probe) && latencies.size() < FIRST_PROBES)
-        {
-            latencies.push_back(probe.end - probe.start);
-        }
-    }
-    std::ranges::sort(latencies);
-    const auto median = latencies.empty() ? Duration{0} : latencies[(latencies.size() - 1) / 2];
-    return std::max<Duration>(std::chrono::seconds(1), 3 * median);
-}
-
 void
 CountFrom(Duration begin, kube::ClusterHistory& history)
 {
@@ -93,12 +76,18 @@ Availability::NodesNotReady() const
 ApiOutages
 FindApiOutages(const std::vector<kube::ApiRequest>& requests, Window probed)
 {
+    return FindApiOutages(requests, probed, DEFAULT_DEADLINE);
+}
+
+ApiOutages
+FindApiOutages(const std::vector<kube::ApiRequest>& requests, Window probed, Duration deadline)
+{
     std::vector<kube::ApiRequest> probes;
     std::ranges::copy_if(requests, std::back_inserter(probes), [](const auto& request) {
         return request.component == kube::PROBE_COMPONENT;
     });
     std::ranges::sort(probes, {}, &kube::ApiRequest::start);
-    ApiOutages outages{ProbeThreshold(probes), {}, {}};
+    ApiOutages outages{deadline, {}, {}};
     std::vector<Duration> successes = {probed.start, probed.end};
     std::vector<Window> bad;
     for (const auto& probe : probes)
@@ -142,7 +131,7 @@ MakeAvailability(const KubernetesResult& result)
     std::vector<Window> disruptions;
     if (result.probed)
     {
-        auto api = FindApiOutages(result.api, {result.begin, result.end});
+        auto api = FindApiOutages(result.api, {result.begin, result.end}, result.deadline);
         std::ranges::transform(api.unavailable, api.unavailable.begin(), inRun);
         std::ranges::transform(api.degraded, api.degraded.begin(), inRun);
         disruptions = api.degraded;
@@ -208,8 +197,7 @@ Describe(SummaryVisitor& v, ApiOutages& o)
 {
     v.Field({"threshold_s",
              "s",
-             "a probe that takes longer counts as stalled: 1 s, or three times the median of the "
-             "first nine"},
+             "the scenario's `deadline`; a probe that takes longer counts as stalled"},
             o.threshold);
     DescribeWindows(v, {"unavailable", "", "periods in which no probe succeeded"}, o.unavailable);
     DescribeWindows(
@@ -245,6 +233,7 @@ Describe(SummaryVisitor& v, Availability& a)
              "",
              "workers that were still Ready at the end, but whose heartbeats failed"},
             h.silentWorkers);
+    v.Field({"toleration_s", "s", "how long pods stay on a NotReady node"}, h.toleration);
     v.Derived({"pods_evicted", "", "number of evicted pods"}, std::uint64_t{h.evictions.size()});
     v.Field({"evictions", "", "pods that were evicted from unreachable nodes"}, h.evictions);
     v.Field(

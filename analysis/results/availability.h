@@ -10,9 +10,7 @@ namespace etcdlab
 /// What the probe saw of the API. A probe is bad if it failed or took longer than the threshold.
 struct ApiOutages
 {
-    /// One second, which is Kubernetes' latency objective for single objects, or three times the
-    /// median latency of the first probes if that is longer.
-    Duration threshold{0};
+    Duration threshold{0};           //!< The deadline.
     std::vector<Window> unavailable; //!< No probe succeeded.
     std::vector<Window> degraded;    //!< Some or all probes were bad. It includes `unavailable`.
 
@@ -38,6 +36,10 @@ struct Availability
 
 /// @param requests those of other components than the probe are ignored
 ApiOutages FindApiOutages(const std::vector<kube::ApiRequest>& requests, Window probed);
+/// The same with another deadline than the default one. @internal
+ApiOutages FindApiOutages(const std::vector<kube::ApiRequest>& requests,
+                          Window probed,
+                          Duration deadline);
 
 Availability MakeAvailability(const KubernetesResult& result);
 

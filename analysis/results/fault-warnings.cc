@@ -2,7 +2,7 @@
 #include "analysis/results/fault-warnings.h"
 
 #include "analysis/results/headline.h"
-#include "analysis/results/load-coverage.h"
+#include "analysis/results/measured-requests.h"
 
 #include <algorithm>
 #include <map>
@@ -13,8 +13,6 @@ namespace etcdlab
 {
 namespace
 {
-
-constexpr int FEWEST_WRITES = 4; // in a failover: an error of a quarter
 
 /// With a count of requests, fast API servers can finish before a fault that would have affected them.
 std::vector<std::string>
@@ -55,77 +53,7 @@ WarmUpsByClient(const std::vector<RequestRecord>& requests)
     return warmUps;
 }
 
-/// The longest part of an outage that has a leader, and in which no write was sent.
-Duration
-LongestPause(const Window& outage, const RunResult& result)
-{
-    const auto leaderless = LeaderlessWindows(result.facts.outcomes.value().reigns, outage);
-    auto last = leaderless.empty() ? outage.start : leaderless.back().end;
-    Duration longest{0};
-    for (const auto& request : result.requests)
-    {
-        if (IsWrite(request) && request.start > last && request.start < outage.end)
-        {
-            longest = std::max(longest, request.start - std::exchange(last, request.start));
-        }
-    }
-    return longest;
-}
-
-/// With random arrivals or operations, a pause between writes can be far longer than their mean interval.
-std::optional<Warning>
-PauseWarning(const RunResult& result)
-{
-    const auto& outcomes = result.facts.outcomes.value();
-    if (outcomes.writes.windows.empty() || !outcomes.WithoutApiServer().empty())
-    {
-        return std::nullopt;
-    }
-    const auto outage = std::ranges::max(outcomes.writes.windows, {}, &Window::Length);
-    const auto pause = LongestPause(outage, result);
-    return pause * FEWEST_WRITES <= outage.Length()
-               ? std::nullopt
-               : std::optional(
-                     Warning{"sparse-requests",
-                             "the outage includes " + SpokenTime(pause) +
-                                 " with a leader in which no write was sent, so it may be "
-                                 "that much too long; raise the request rate"});
-}
-
 } // namespace
-
-std::optional<Warning>
-SparseRequestsWarning(const Scenario& scenario, const RunResult& result)
-{
-    const auto& facts = result.facts;
-    const auto writes = std::ranges::count_if(
-        result.requests, [](const auto& request) { return !request.warmup && IsWrite(request); });
-    const auto thinkTime = ThinkTime(scenario);
-    if (!facts.outcomes || writes < 2 || !(facts.offeredPerSecond || thinkTime))
-    {
-        return std::nullopt;
-    }
-    const auto& failover = facts.outcomes->failover;
-    const auto length = failover ? failover->Length() : facts.outcomes->writes.Longest();
-    const auto interval =
-        thinkTime.value_or(ArrivalWindow(result.requests).Length() / (writes - 1) *
-                           static_cast<std::int64_t>(scenario.workload.burst));
-    // A leadership transfer, whose gap is shorter than one RTT, is no outage worth measuring.
-    if (length <= 2 * UnloadedLatency(result.requests))
-    {
-        return std::nullopt;
-    }
-    if (interval * FEWEST_WRITES <= length)
-    {
-        return thinkTime ? std::nullopt : PauseWarning(result);
-    }
-    return Warning{
-        "sparse-requests",
-        (thinkTime ? "the outage includes up to " + SpokenTime(interval) + " of think time, so it"
-                   : "writes were sent only every " + SpokenTime(interval) + ", so the outage") +
-            " is a rough measure" + (failover ? " of the failover of " + SpokenTime(length) : "") +
-            (thinkTime ? "; lower workload.think_time" : "; raise the request rate")};
-}
 
 std::optional<Warning>
 FaultNotReachedWarning(const Scenario& scenario, const RunResult& result)
@@ -133,12 +61,16 @@ FaultNotReachedWarning(const Scenario& scenario, const RunResult& result)
     const auto& facts = result.facts;
     const std::string raise = scenario.kubernetes ? "; raise kubernetes.duration"
                                                   : "; raise workload.duration or workload.count";
-    const auto begun = static_cast<std::size_t>(std::ranges::count_if(
-        facts.faults, [](const LoggedFault& fault) { return fault.index.has_value(); }));
+    std::size_t begun = 0;
+    std::size_t drawn = 0;
+    for (const auto& fault : facts.faults)
+    {
+        (fault.index ? begun : drawn) += fault.record.start <= facts.simulatedTime ? 1 : 0;
+    }
     if (begun < scenario.faults.size())
     {
         return Warning{"fault-not-reached",
-                       "the run ended before " +
+                       "the load ended before " +
                            SpokenCount(scenario.faults.size() - begun, "fault") +
                            " of the scenario started" + raise};
     }
@@ -149,8 +81,8 @@ FaultNotReachedWarning(const Scenario& scenario, const RunResult& result)
         if (facts.simulatedTime - zero < random->until - random->every)
         {
             return Warning{"fault-not-reached",
-                           "the run ended before random_faults.until, after " +
-                               SpokenCount(facts.faults.size() - begun, "random fault") + raise};
+                           "the load ended before random_faults.until, after " +
+                               SpokenCount(drawn, "random fault") + raise};
         }
     }
     const auto servers = scenario.kubernetes || scenario.HasOwnNetwork()

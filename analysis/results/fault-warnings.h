@@ -10,7 +10,7 @@
 namespace etcdlab
 {
 
-/// Outages are gaps between responses, so their resolution is the interval between requests.
+/// Always empty, because outages do not depend on the request rate.
 std::optional<Warning> SparseRequestsWarning(const Scenario& scenario, const RunResult& result);
 
 /// The run, or an API server's load, ended before a fault.

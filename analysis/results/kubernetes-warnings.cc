@@ -16,9 +16,10 @@ std::string
 WhatIsPending(const KubernetesResult& result)
 {
     const auto& history = result.history;
-    const auto down = result.probed
-                          ? FindApiOutages(result.api, {result.begin, result.end}).unavailable
-                          : std::vector<Window>();
+    const auto down =
+        result.probed
+            ? FindApiOutages(result.api, {result.begin, result.end}, result.deadline).unavailable
+            : std::vector<Window>();
     if (!down.empty() && down.back().end >= result.end)
     {
         return "";

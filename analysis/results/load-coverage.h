@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// Which part of a run the load covers. After an API server's load has ended, a gap between its
-// responses does not show that a new request would have failed.
+// Which part of a run the load covers. This header stays only for programs that include it: outages
+// come from the timelines, which cover the whole run.
 #pragma once
 
 #include "analysis/results/measured-requests.h"
@@ -28,12 +28,10 @@ Coverage CoverageOf(const Scenario& scenario,
                     const RequestList& counted,
                     const Unavailability& outages);
 
-/// Keep the covered parts of the outages, and set `recovered` and `lowerBound`.
-/// @param counted the requests in which they were found
+/// Keep the covered parts of the outages.
 void ClipOutages(Unavailability& outages, const RequestList& counted, const Coverage& coverage);
 
-/// The longest gap between an API server's responses. As with an outage, only its covered part
-/// counts if the rest exceeds the threshold.
+/// The longest gap between an API server's responses.
 Duration LongestCoveredGap(const RequestList& counted,
                            const Coverage& coverage,
                            Duration threshold);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Sums a run up.
 #include "analysis/results/completion-rate.h"
+#include "analysis/results/phases.h"
 #include "analysis/results/summary.h"
 
 #include <algorithm>
@@ -129,6 +130,13 @@ MakeSummary(const RunResult& result, const std::vector<std::string>& quantiles)
     Summary summary;
     summary.facts = result.facts;
     AddRequests(result.requests, quantiles, summary);
+    for (auto& [phase, kinds] : LatenciesByPhase(result))
+    {
+        for (auto& [kind, latencies] : kinds)
+        {
+            summary.phases[phase][kind] = Rounded(MakeStatistics(std::move(latencies), quantiles));
+        }
+    }
     summary.throughputPerSecond = SixDecimals(
         result.throughput ? *result.throughput : CompletionRate(result.requests).perSecond);
     for (const auto& [client, delays] : result.watchDelays)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// Finds what each API server went through, and why its outage was longer than the failover.
+// The outages of a cluster and of its API servers.
 #pragma once
 
 #include "analysis/results/run-result.h"
@@ -7,8 +7,9 @@
 namespace etcdlab
 {
 
-/// Complete a result's outcomes: the short outages, the failover, and the API servers.
-/// @param result with its requests, faults and reigns
+/// Give a result the clients' view, and complete its outcomes: the outages, the failover and the API
+/// servers. The outages come from the timelines, or else from the gaps between successes.
+/// @param result with its requests, faults and reigns, and its timelines if it has any
 void AddOutages(const Scenario& scenario, RunResult& result);
 
 /// Whether the load ended during an outage of one of these API servers.

@@ -15,17 +15,16 @@ Describe(SummaryVisitor& v, Window& w)
 void
 Describe(SummaryVisitor& v, Unavailability& u)
 {
-    v.Field({"threshold_ms",
-             "ms",
-             "a wait up to this length is normal and does not count as an outage"},
-            u.threshold);
+    v.Field({"threshold_ms", "ms", "the scenario's `deadline`"}, u.threshold);
     v.Derived({"longest_ms", "ms", "the longest outage"}, u.Longest());
     v.Derived({"total_ms", "ms", "the total length of all outages"}, u.Total());
-    v.Field({"windows", "", "the [outages](results.md)"}, u.windows);
-    v.Field({"recovered", "", "present and false if no request succeeded after the last outage"},
+    v.Field({"windows", "", "the [outages](results.md#availability)"}, u.windows);
+    v.Field({"recovered", "", "present and false if the last outage did not end"},
             u.recovered,
             OnlyIf(!u.recovered));
-    v.Field({"lower_bound", "", "present and true if the load ended during an outage"},
+    v.Field({"lower_bound",
+             "",
+             "present and true if the load of a run without timelines ended during an outage"},
             u.lowerBound,
             OnlyIf(u.lowerBound));
 }
@@ -54,21 +53,20 @@ Describe(SummaryVisitor& v, Outage& o)
 {
     Describe(v, o.time);
     v.Derived({"length_ms", "ms", "length of the outage"}, o.time.Length());
-    v.Field({"recovered",
+    v.Field({"recovered", "", "false if the outage did not end"}, o.recovered);
+    v.Field({"lower_bound",
              "",
-             "false if neither a success nor the API server's downtime ended the outage"},
-            o.recovered);
-    v.Field(
-        {"lower_bound", "", "present and true if the load ended during this outage or a later one"},
-        o.lowerBound,
-        OnlyIf(o.lowerBound));
+             "present and true if the load of a run without timelines ended during this outage or "
+             "a later one"},
+            o.lowerBound,
+            OnlyIf(o.lowerBound));
     v.Field({"leaderless_ms", "ms", "time during the outage in which the cluster had no leader"},
             o.leaderless);
-    v.Field(
-        {"reason",
-         "",
-         "`no-leader`, `client-timeout`, `etcd-timeout`, `dead-endpoint`, `partition` or `other`"},
-        o.reason);
+    v.Field({"reason",
+             "",
+             "`no-leader`, `dead-endpoint`, `partition` or `other`; before 0.7.0 also "
+             "`client-timeout` and `etcd-timeout`"},
+            o.reason);
 }
 
 void
@@ -78,8 +76,9 @@ Describe(SummaryVisitor& v, ApiServerOutcome& a)
     v.Field({"failed", "", "measured requests of this API server that failed"}, a.failed);
     v.Derived({"longest_outage_ms", "ms", "length of its longest outage; 0 if it had none"},
               a.longestOutage ? a.longestOutage->time.Length() : Duration{0});
-    v.Field({"longest_outage", "", "its longest outage, either of writes or of all requests"},
-            a.longestOutage);
+    v.Field(
+        {"longest_outage", "", "the longest period in which it ran and could not reach the leader"},
+        a.longestOutage);
     v.Field(
         {"total_outage_ms", "ms", "the total length of its outages"}, a.totalOutage, InFile::NEWER);
     v.Field({"down", "", "periods in which it had no power or was restarting, if there were any"},
@@ -169,12 +168,11 @@ Describe(SummaryVisitor& v, Outcomes& o)
              "broken connections"},
             o.ambiguous);
     v.Group({"unavailable"}, InFile::ALWAYS, [&] {
-        v.Field({"all",
+        v.Field({"all", "", "the periods of `writes` in which no read succeeded either"}, o.all);
+        v.Field({"writes",
                  "",
-                 "periods in which no request succeeded, because all were waiting or no API server "
-                 "was running"},
-                o.all);
-        v.Field({"writes", "", "the same periods for writes only"}, o.writes);
+                 "periods in which no leader could commit, or no API server could reach it"},
+                o.writes);
     });
     v.Map("without_answer_ms",
           {"<node>", "", "gaps between responses for this API server"},

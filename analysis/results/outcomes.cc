@@ -43,13 +43,30 @@ Intersection(const std::vector<Window>& one, const std::vector<Window>& other)
 Duration
 TotalLength(const std::vector<Window>& windows)
 {
-    return Unavailability{{}, windows}.Total();
+    Duration total{0};
+    for (const auto& window : windows)
+    {
+        total += window.Length();
+    }
+    return total;
 }
 
 Duration
 LongestLength(const std::vector<Window>& windows)
 {
-    return Unavailability{{}, windows}.Longest();
+    return windows.empty() ? Duration{0} : std::ranges::max(windows, {}, &Window::Length).Length();
+}
+
+Duration
+Unavailability::Longest() const
+{
+    return LongestLength(windows);
+}
+
+Duration
+Unavailability::Total() const
+{
+    return TotalLength(windows);
 }
 
 std::vector<Window>

@@ -39,16 +39,16 @@ std::vector<Window> Intersection(const std::vector<Window>& one, const std::vect
 Duration TotalLength(const std::vector<Window>& windows);
 Duration LongestLength(const std::vector<Window>& windows);
 
-/// The interruptions of some kind of requests.
+/// The outages of a cluster.
 struct Unavailability
 {
-    Duration threshold{0}; //!< what takes no longer is ordinary
+    Duration threshold{0}; //!< The deadline.
     std::vector<Window> windows;
-    bool recovered = true;   //!< False if no request succeeded after the last outage.
+    bool recovered = true;   //!< False if the last outage did not end.
     bool lowerBound = false; //!< The load ended during an outage, which may have lasted longer.
     bool operator==(const Unavailability&) const = default;
 
-    Duration Longest() const; //!< 0 without interruptions
+    Duration Longest() const; //!< 0 without outages
     Duration Total() const;
 
     bool StaysDown() const
@@ -57,40 +57,13 @@ struct Unavailability
     }
 };
 
-/**
- * Find the interruptions: spans, longer than answers ordinarily take, in which requests waited and
- * none was answered. To check it by hand with requests.csv, take all rows of the kind, also those
- * of the warm-up:
- *
- * 1. The threshold is three times the median latency of the "ok" rows, but at least 500 ms. (With
- *    an even number of rows, the median is the lower one of the two in the middle.) It is also at
- *    least one and a half times the quickest "ok" row of any member that has six of them.
- * 2. List `end_ms` of the "ok" rows in ascending order, with the first `start_ms` of all rows
- *    before them and the last `end_ms` of all rows after them. Neighbours further apart than the
- *    threshold bound a gap.
- * 3. A row waited if it failed, or took longer than is ordinary: than the threshold, and more for
- *    large ones and for members that may be far away (docs/reference/results.md says how much).
- * 4. Take the rows that waited in the gap, and began in it or at most three medians before it. From
- *    the first of their starts, but not before the gap, to its end is an interruption if that is
- *    longer than the threshold, and if one of them took longer than is ordinary and was over by the
- *    next answer, or six are of the same client.
- *
- * One connection may hang while others serve. Then single requests wait on, and later ones do not.
- *
- * @param requests in any order
- * @param counts whether a request is of the kind
- */
+/// The times, longer than the default deadline, from the start of a request to the next success.
+/// @param requests in any order
+/// @param counts whether a request is of the kind
 Unavailability FindUnavailability(const std::vector<RequestRecord>& requests,
                                   const std::function<bool(const RequestRecord&)>& counts);
 
-/**
- * FindUnavailability, and also the shorter outages that have a known cause: the gap between responses
- * in which a time without a leader, or a fault, ends. It counts if it is at least half as long as
- * its cause, and if that cause held up a request.
- *
- * @param thinkTime of a closed loop. Requests that hang keep it from sending others, so in a gap that
- *        exceeds the threshold by this time, one that took too long is enough
- */
+/// The same as FindUnavailability. It ignores the other arguments.
 Unavailability FindOutages(const std::vector<RequestRecord>& requests,
                            const std::function<bool(const RequestRecord&)>& counts,
                            const std::vector<Window>& leaderless,
@@ -142,21 +115,22 @@ Duration LeaderlessTime(const std::vector<Reign>& reigns, Window within);
 /// The spans that LeaderlessTime adds up.
 std::vector<Window> LeaderlessWindows(const std::vector<Reign>& reigns, Window within);
 
-/// A time in which an API server waited for writes, or else for reads, and completed none.
+/// A time in which an API server ran, and could not reach the leader.
 struct Outage
 {
     // The values of `reason`.
     static constexpr const char* NO_LEADER = "no-leader";
-    static constexpr const char* CLIENT_TIMEOUT = "client-timeout"; //!< It waited for its deadline.
-    static constexpr const char* ETCD_TIMEOUT = "etcd-timeout";     //!< Or for etcd's.
+    static constexpr const char* CLIENT_TIMEOUT =
+        "client-timeout";                                       //!< Only in results before 0.7.0.
+    static constexpr const char* ETCD_TIMEOUT = "etcd-timeout"; //!< Likewise.
     static constexpr const char* DEAD_ENDPOINT = "dead-endpoint";
     static constexpr const char* PARTITION = "partition";
     static constexpr const char* OTHER = "other";
 
     Window time;
-    bool recovered = true;   //!< False if no request succeeded after it.
+    bool recovered = true;   //!< False if it did not end.
     Duration leaderless{0};  //!< How much of it the cluster had no leader.
-    std::string reason = {}; //!< For the larger part of it.
+    std::string reason = {}; //!< One of the values above.
     bool lowerBound = false; //!< The load ended during this outage or a later one.
     bool operator==(const Outage&) const = default;
 

@@ -2,6 +2,7 @@
 #include "analysis/results/overload.h"
 
 #include "analysis/results/measured-requests.h"
+#include "model/raft/quorum-rule.h"
 
 #include <algorithm>
 #include <cmath>
@@ -223,7 +224,8 @@ LaggingMembers(const RunResult& result)
     std::ranges::transform(facts.members, std::back_inserter(applied), &MemberResult::appliedIndex);
     std::erase(applied, 0); // these have not joined
     std::ranges::sort(applied, std::greater());
-    const auto ofQuorum = static_cast<double>(applied.empty() ? 1 : applied[applied.size() / 2]);
+    const auto ofQuorum =
+        static_cast<double>(applied.empty() ? 1 : applied[QuorumRule::Others(applied.size())]);
     const double seconds = ToSeconds(facts.simulatedTime - result.requests.front().start);
     for (const auto& member : facts.members)
     {

@@ -2,9 +2,11 @@
 // The results of a run as plain data. The simulation fills them; summary.h writes them to files.
 #pragma once
 
+#include "analysis/results/client-view.h"
 #include "analysis/results/line-use.h"
 #include "analysis/results/outcomes.h"
 #include "analysis/results/run-course.h"
+#include "analysis/results/timelines.h"
 #include "analysis/results/traffic.h"
 #include "helper/scenario/scenario.h"
 #include "model/base/units.h"
@@ -170,7 +172,7 @@ struct RunFacts
     std::vector<LinkTraffic> links;    //!< both directions of each link, by `from`, then `to`
     std::optional<Outcomes> outcomes;  //!< older results without faults have none
     std::optional<EmulationFacts> emulation = {}; //!< only of real members
-    std::vector<LoggedFault> faults = {};         //!< as they stood when the load ended, by start
+    std::vector<LoggedFault> faults = {};         //!< by start
     std::string defaults = {}; //!< the release whose defaults the scenario names, if any
     std::optional<UntilFacts> until = {};
     std::optional<double> offeredPerSecond = {}; //!< By all API servers, if there is a rate.
@@ -180,6 +182,10 @@ struct RunFacts
     std::map<std::string, LineUse> lines = {}; //!< Those that carried traffic, by LineUse::Name.
     std::string congestedLine = {};            //!< See CongestedLine.
     std::vector<ExpiredLease> expiredLeases = {};
+    // Results before 0.7.0 lack the rest.
+    std::optional<Duration> loadBegin = {};  //!< The time from which faults count. @internal
+    std::optional<Timelines> timelines = {}; //!< Not of real members or users' networks. @internal
+    std::optional<ClientView> clients = {};  //!< @internal
     bool operator==(const RunFacts&) const = default;
 };
 
@@ -212,6 +218,7 @@ struct KubernetesResult
     Duration end{0};
     /// Whether the probe ran from `begin` to `end`. Its requests are in `api`.
     bool probed = false;
+    Duration deadline = DEFAULT_DEADLINE; //!< The scenario's. @internal
 };
 
 /// The values of a metric, e.g. by node or by member.

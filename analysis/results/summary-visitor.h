@@ -192,5 +192,9 @@ void Describe(SummaryVisitor& v, KubernetesSummary& k);
 void Describe(SummaryVisitor& v, Availability& a);
 void Describe(SummaryVisitor& v, Outcomes& o);
 void Describe(SummaryVisitor& v, Window& w);
+/// @internal
+void Describe(SummaryVisitor& v, Timelines& t);
+/// @internal
+void Describe(SummaryVisitor& v, ClientView& c);
 
 } // namespace etcdlab

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/results/summary.h"
 
+#include "analysis/results/phases.h"
 #include "analysis/results/summary-visitor.h"
 #include "model/base/json-text.h"
 
@@ -206,13 +207,16 @@ Describe(SummaryVisitor& v, LoggedFault& f)
     v.Field(
         {"target", "", "the target, with `leader` resolved to a member; empty if there was none"},
         f.record.target);
+    v.Field({"targets",
+             "",
+             "the affected nodes or proxies; for a partition, the group with the fewest members"},
+            f.record.targets,
+            InFile::NEWER);
     v.Field({"members", "", "the affected members; for a partition, the smallest group"},
             f.members);
     v.Field({"start_ms", "ms", "time at which the fault was injected, from the start of the run"},
             f.record.start);
-    v.Field({"end_ms",
-             "ms",
-             "time at which the fault ended or etcd responded, if that was during the load"},
+    v.Field({"end_ms", "ms", "time at which the fault ended or etcd responded, if it did"},
             f.record.end);
     v.Field({"result", "", "etcd's response, if there was one: `ok` or the error"},
             f.record.result,
@@ -288,6 +292,16 @@ DescribeWaits(SummaryVisitor& v, Summary& s)
            "500 ms and 30 times its `min`"},
           s.latencyWithTimeouts,
           InFile::NEWER);
+    v.Group({"latency_by_phase_ms"}, OnlyIf(!s.phases.empty()), [&] {
+        const ResultKey each{"<kind>",
+                             "",
+                             "latency of the `writes` or `reads` that succeeded in the "
+                             "[phase](results.md#availability) `healthy` or `degraded`"};
+        for (const auto& phase : v.KeysOf("<phase>", s.phases, {HEALTHY_PHASE}))
+        {
+            v.Map(phase, each, s.phases[phase]);
+        }
+    });
     v.Map("watch_delay_ms",
           {"<node>",
            "",
@@ -316,6 +330,9 @@ Describe(SummaryVisitor& v, Summary& s)
             f.transport,
             InFile::NEWER);
     v.Field({"simulated_time_s", "s", "time at which the last request ended"}, f.simulatedTime);
+    v.Field(
+        {"load_start_ms", "ms", "time at which the measured load started; faults count from it"},
+        f.loadBegin);
     v.Field({"leader", "", "the leader at the end of the run; empty if there was none"}, f.leader);
     v.Field({"warnings", "", "[warnings](warnings.md) about the scenario or the result"},
             f.warnings,
@@ -372,8 +389,7 @@ Describe(SummaryVisitor& v, Summary& s)
     });
     v.Field({"faults",
              "",
-             "faults that were injected before the load ended, ordered by start time; absent if "
-             "there were none"},
+             "faults that were injected, ordered by start time; absent if there were none"},
             f.faults,
             OnlyIf(!f.faults.empty()));
     v.Field({"expired_leases",
@@ -381,6 +397,12 @@ Describe(SummaryVisitor& v, Summary& s)
              "etcd leases that expired because they were not renewed; absent if there were none"},
             f.expiredLeases,
             OnlyIf(!f.expiredLeases.empty()));
+    v.Field({"timelines",
+             "",
+             "the [availability](results.md#availability); absent with real etcd and in an ns-3 "
+             "program"},
+            f.timelines);
+    v.Field({"clients", "", "the [clients' view](results.md#availability)"}, f.clients);
     v.Field({"outcomes", "", "outages, leader changes and the results of the consistency checks"},
             f.outcomes);
 }

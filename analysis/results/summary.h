@@ -42,6 +42,8 @@ struct Summary
     Traffic traffic; //!< of the measured load; older results have none
     std::optional<KubernetesSummary> kubernetes;
     std::map<std::string, MetricValues> metrics; //!< by name; only those that the scenario asks for
+    /// See LatenciesByPhase. @internal
+    std::map<std::string, std::map<std::string, LatencyStatistics>> phases;
     bool operator==(const Summary&) const = default;
 };
 

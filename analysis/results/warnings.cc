@@ -6,7 +6,6 @@
 #include "analysis/results/headline.h"
 #include "analysis/results/load-warnings.h"
 #include "analysis/results/measured-requests.h"
-#include "analysis/results/outages.h"
 #include "analysis/results/statistics.h"
 #include "analysis/results/text.h"
 #include "helper/scenario/read-scenario.h"
@@ -32,8 +31,8 @@ constexpr auto WARNING_KINDS = std::to_array<WarningKind>({
      "the run is too short to meet slow fsyncs or packet losses that the scenario describes"},
     {"until-not-met", "the run ended before its `until` was met"},
     {"no-steady-state",
-     "the statistics of a run with faults, Kubernetes, logged requests or a changing network vary "
-     "over time"},
+     "the statistics of a run with Kubernetes, logged requests or a changing network vary over "
+     "time"},
     {"assumed-disk-tail", "the result depends on fsync latencies above the last given percentile"},
     {"loss-limited",
      "the load is close to what TCP can carry over a lossy link, where the model is least "
@@ -58,7 +57,9 @@ constexpr auto WARNING_KINDS = std::to_array<WarningKind>({
      "a member fell ever further behind, so the cluster tolerates one failure fewer"},
     {"unreachable-member",
      "a member serves no clients, because its RTT to the leader reaches etcd's peer dial timeout"},
-    {"fault-not-reached", "the run, or the load of an API server, ended before a fault began"},
+    {"fault-not-reached",
+     "the load, or that of an API server, ended before a fault began, so only the timelines show "
+     "its effect"},
     {"fault-in-warm-up",
      "a fault started during an API server's warm-up, so the statistics omit part of its effect"},
     {"assumed-load-length",
@@ -75,10 +76,12 @@ constexpr auto WARNING_KINDS = std::to_array<WarningKind>({
     {"no-recovery",
      "a sweep's run ended during an outage, so that outage, or its failover time, is only a lower "
      "bound"},
-    {"load-ended", "the load ended during an outage, so the outage's length is only a lower bound"},
+    {"load-ended",
+     "the load of a run without timelines ended during an outage, so the outage's length is only a "
+     "lower bound"},
     {"sparse-requests",
-     "writes were too far apart to measure an outage as short as the failover; the time without a "
-     "leader does not depend on the rate"},
+     "only in results before 0.7.0: writes were too far apart to measure an outage as short as the "
+     "failover"},
     {"few-connections",
      "a proxy balanced fewer connections than there are members, so the effect of a fault depends "
      "on which members they reached"},
@@ -183,11 +186,11 @@ std::optional<Warning>
 PrecisionWarning(const Scenario& scenario, const SteadyState& state, const RunFacts& facts)
 {
     const auto& widest = state.widest;
-    const bool intervalsHideOutage =
-        !state.intervals.latency.empty() && facts.outcomes &&
-        std::max(facts.outcomes->LongestOutage(), LongestDownTime(*facts.outcomes)) >
-            facts.outcomes->all.threshold;
-    if (!scenario.HasSteadyState() && (widest.Factor() > 1 || intervalsHideOutage))
+    if (!facts.faults.empty())
+    {
+        return std::nullopt; // Its latency is reported by phase.
+    }
+    if (!scenario.HasSteadyState() && widest.Factor() > 1)
     {
         return Warning{"no-steady-state",
                        "latency and throughput vary during this run, so their statistics depend on "
@@ -489,7 +492,6 @@ AddSteadyState(const Scenario& scenario, const SteadyState& state, RunResult& re
     for (const auto& warning : {obstacle ? obstacle : PrecisionWarning(scenario, state, facts),
                                 DiskTailWarning(scenario, state),
                                 LossWarning(scenario, result),
-                                SparseRequestsWarning(scenario, result),
                                 FaultInWarmUpWarning(scenario, result),
                                 AssumedLoadLengthWarning(state.stopped),
                                 FewConnectionsWarning(scenario, facts)})

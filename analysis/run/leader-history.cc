@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/run/leader-history.h"
 
+#include "model/raft/quorum-rule.h"
 #include "model/simulator/clock.h"
 
 #include <algorithm>
@@ -80,7 +81,7 @@ LeaderHistory::IsFollowed(const EtcdMember& leader) const
         return info != nullptr && !info->learner && member->GetLeader() == name &&
                !(leader.IsPaused() && member->IsPaused());
     });
-    return 2 * followers > voters;
+    return QuorumRule::IsMet(followers, voters);
 }
 
 std::string
@@ -118,7 +119,8 @@ LeaderHistory::EndOfReign() const
                                 : std::max(member->GetLastHeard(), m_joined.at(member->GetName())));
         }
     }
-    const auto majority = heard.begin() + static_cast<std::ptrdiff_t>(heard.size() / 2);
+    const auto majority =
+        heard.begin() + static_cast<std::ptrdiff_t>(QuorumRule::Others(heard.size()));
     std::nth_element(heard.begin(), majority, heard.end(), std::greater());
     const bool inTouch = Now() - *majority <= 2 * leader.GetConfig().heartbeatInterval;
     return inTouch ? Now() : std::max(*majority, m_reigns.back().time.start);

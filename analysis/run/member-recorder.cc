@@ -236,7 +236,7 @@ MemberRecorder::LookAtFaults(Followed& one)
     const auto members = scenario.AllMembers();
     const bool delaysChange =
         scenario.NetworkChanges() || std::ranges::any_of(scenario.faults, [](const auto& fault) {
-            return fault.type.name == "link-change";
+            return HasEffect(fault.type.name, {FaultEffect::CHANGES_LINKS});
         });
     const auto isTooFar = [&](const std::string& node) {
         return !delaysChange && Contains(members, node) &&

@@ -4,6 +4,7 @@
 #include "analysis/results/completion-rate.h"
 #include "analysis/results/headline.h"
 #include "analysis/results/measured-requests.h"
+#include "analysis/results/summary.h"
 #include "analysis/results/text.h"
 #include "analysis/results/warnings.h"
 #include "model/base/contains.h"
@@ -56,13 +57,21 @@ HasUnexplainedOutage(const Scenario& scenario, const RunResult& result)
         }
     }
     // An outage counts from the start of the first request that it held up. A member that returns
-    // can cause an election, which starts within two timeouts.
+    // can cause an election, which starts within two timeouts. In a backlog, most requests wait as long.
+    std::vector<Duration> latencies;
+    for (const auto& request : result.requests)
+    {
+        latencies.push_back(request.end - request.start);
+    }
+    const double median = MakeStatistics(std::move(latencies)).p50;
     const auto explained = [&](const Window& outage) {
-        return std::ranges::any_of(facts.faults, [&](const LoggedFault& fault) {
-            return fault.record.start < outage.end &&
-                   fault.record.end.value_or(outage.start) + 2 * scenario.member.electionTimeout >=
-                       outage.start;
-        });
+        return Milliseconds(outage.Length()) <= median ||
+               std::ranges::any_of(facts.faults, [&](const LoggedFault& fault) {
+                   return fault.record.start < outage.end &&
+                          fault.record.end.value_or(outage.start) +
+                                  2 * scenario.member.electionTimeout >=
+                              outage.start;
+               });
     };
     const bool failed = std::ranges::any_of(result.requests, [](const auto& request) {
         return !request.warmup && !Succeeded(&request);

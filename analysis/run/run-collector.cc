@@ -7,6 +7,7 @@
 #include "analysis/results/outages.h"
 #include "analysis/run/link-traffic.h"
 #include "analysis/run/logged-faults.h"
+#include "analysis/run/timeline-observer.h"
 #include "helper/scenario/control-plane.h"
 #include "helper/unreachable-members.h"
 #include "model/simulator/clock.h"
@@ -87,6 +88,7 @@ CollectKubernetes(const World& world, RunResult& result)
     all.lostLocks = kubernetes->GetCluster()->LostLocks();
     all.history = kubernetes->History();
     all.end = Now();
+    all.deadline = world.GetScenario().deadline.value_or(DEFAULT_DEADLINE);
     all.probed = ProbesApi(world.GetScenario());
     for (const auto& member : world.GetMembers())
     {
@@ -149,6 +151,7 @@ CollectFacts(const Scenario& scenario, World& world, Duration time)
     facts.accounting = scenario.accounting;
     facts.transport = scenario.transport;
     facts.simulatedTime = time;
+    facts.loadBegin = world.GetLoadBegin();
     facts.defaults = scenario.defaults;
     facts.freeOfCharge = scenario.FreeOfCharge();
     for (const auto& member : world.GetMembers())
@@ -212,6 +215,10 @@ RunCollector::RunCollector(World& world, Options options)
     {
         m_judge.emplace(world);
     }
+    if (options.timelines)
+    {
+        m_timelines = std::make_shared<TimelineObserver>(world);
+    }
     if (scenario.workload.rate > 0 && !scenario.kubernetes)
     {
         m_utilization.emplace(world);
@@ -246,7 +253,6 @@ RunCollector::Collect(RunResult& result)
     {
         result.facts.leader = followed; // a paused former leader also takes itself for one
     }
-    AddOutages(scenario, result);
     result.facts.firstLeader = FirstLeader(result);
     result.metrics = m_metrics.Finish(result.requests);
     const auto& delays = m_world.GetWatchDelays();
@@ -261,6 +267,13 @@ RunCollector::Collect(RunResult& result)
     {
         result.monitoring = {prometheus->GetTargets(), prometheus->GetSeries().OpenMetrics()};
     }
+    if (m_timelines)
+    {
+        result.facts.timelines = m_timelines->Finish();
+        result.facts.faults =
+            LoggedFaults(scenario, m_world.GetFaults()); // with those after the load
+    }
+    AddOutages(scenario, result);
 }
 
 void

@@ -8,11 +8,14 @@
 #include "analysis/run/run-monitors.h"
 #include "analysis/run/run-outcomes.h"
 
+#include <memory>
 #include <optional>
 #include <vector>
 
 namespace etcdlab
 {
+
+class TimelineObserver;
 
 /// Make it before the world runs. The world must outlive its use.
 class RunCollector
@@ -20,8 +23,9 @@ class RunCollector
   public:
     struct Options
     {
-        bool samples = false; //!< Whether to sample the members, for members.csv.
-        bool judges = false;  //!< Whether to record the clients' history for Judge.
+        bool samples = false;   //!< Whether to sample the members, for members.csv.
+        bool judges = false;    //!< Whether to record the clients' history for Judge.
+        bool timelines = false; //!< Whether to record them. Collect then simulates on. @internal
     };
 
     RunCollector(World& world, Options options);
@@ -42,6 +46,7 @@ class RunCollector
     RunOutcomes m_outcomes;
     std::optional<RunJudge> m_judge;
     std::optional<UtilizationMonitor> m_utilization;
+    std::shared_ptr<TimelineObserver> m_timelines; //!< May be null.
     std::vector<LinkLoad> m_warmup;
     std::vector<Warning> m_unreachable;
 };

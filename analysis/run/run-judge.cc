@@ -165,10 +165,10 @@ RunJudge::Complete(Outcomes& outcomes, const check::Judgement& judgement) const
     outcomes.lost = judgement.durability.lost;
     outcomes.duplicated = judgement.durability.duplicated;
     outcomes.memberChanges = MemberChangesOf(m_world.GetFaultLog());
-    const auto restored =
-        std::find_if(outcomes.memberChanges.rbegin(),
-                     outcomes.memberChanges.rend(),
-                     [](const auto& change) { return change.change == "restore-snapshot"; });
+    const auto restored = std::find_if(
+        outcomes.memberChanges.rbegin(), outcomes.memberChanges.rend(), [](const auto& change) {
+            return HasEffect(change.change, {FaultEffect::RESTORES_SNAPSHOT});
+        });
     if (judgement.unseen > 0 && restored != outcomes.memberChanges.rend())
     {
         restored->result += "; watches missed " + std::to_string(judgement.unseen) +

@@ -72,8 +72,6 @@ MakeOutcomes(const std::vector<RequestRecord>& requests,
                    : outcomes.ambiguous);
         }
     }
-    outcomes.all = FindUnavailability(requests, [](const auto&) { return true; });
-    outcomes.writes = FindUnavailability(requests, IsWrite);
     outcomes.silences = FindSilences(requests);
     const Window load{requests.empty() ? end : requests.front().start, end};
     outcomes.elections = elections;

@@ -32,7 +32,8 @@ class RunOutcomes
 /// Order requests by their starts, and number them from 1.
 void NumberRequests(std::vector<RequestRecord>& requests);
 
-/// From what a run has recorded. @param requests by their starts  @param end of the run
+/// From what a run has recorded. AddOutages completes them.
+/// @param requests by their starts  @param end of the run
 Outcomes MakeOutcomes(const std::vector<RequestRecord>& requests,
                       const std::vector<Election>& elections,
                       const std::vector<Reign>& reigns,

@@ -38,8 +38,9 @@ RunAndJudge(World& world, const RunWatch& watch, RunRecorder* recorder, RunResul
 {
     const auto& scenario = world.GetScenario();
     const auto soFar = [&] { return ResultSoFar(world, recorder, result); };
-    const bool hasFaults = !scenario.faults.empty() || scenario.randomFaults;
-    RunCollector collector(world, {.samples = watch.samples, .judges = hasFaults});
+    const bool hasFaults = scenario.HasFaults();
+    RunCollector collector(world,
+                           {.samples = watch.samples, .judges = hasFaults, .timelines = true});
     if (!watch.capture.empty())
     {
         world.GetWan().Capture(watch.capture);

@@ -82,7 +82,7 @@ FaultHelper::Add(const std::string& fault, const ns3::Time& at) const
         const auto type = ParsePolicy("fault", fault);
         const auto& entry = EntryOf("fault", type.name);
         if (entry.Find("link") != nullptr ||
-            Contains({"site-loss", "power-off", "add-member"}, type.name))
+            HasEffect(type.name, {FaultEffect::CUTS_POWER, FaultEffect::ADDS_MEMBER}))
         {
             throw std::invalid_argument(
                 type.name +

@@ -463,7 +463,7 @@ class Checker
     /// the endpoints that it is given.
     void CheckRestart(const FaultConfig& fault, const std::string& at) const
     {
-        if (fault.type.name != "restart-api-server")
+        if (!HasEffect(fault.type.name, {FaultEffect::RESTARTS_API_SERVER}))
         {
             return;
         }
@@ -497,9 +497,10 @@ class Checker
         for (std::size_t i = 0; i < faults.size(); ++i)
         {
             const auto saved = [&](const FaultConfig& other) {
-                return other.type.name == "save-snapshot" && time(other) <= time(faults[i]);
+                return HasEffect(other.type.name, {FaultEffect::SAVES_SNAPSHOT}) &&
+                       time(other) <= time(faults[i]);
             };
-            if (faults[i].type.name == "restore-snapshot" &&
+            if (HasEffect(faults[i].type.name, {FaultEffect::RESTORES_SNAPSHOT}) &&
                 std::none_of(faults.begin(), faults.end(), saved))
             {
                 Fail(Below("/faults", std::to_string(i)),

@@ -18,7 +18,7 @@ AffectedNode(const FaultConfig& fault,
              const TopologyConfig& topology,
              const std::string& leader)
 {
-    if (Contains({"move-leader", "save-snapshot"}, fault.type.name))
+    if (HasEffect(fault.type.name, {FaultEffect::MOVES_LEADER, FaultEffect::SAVES_SNAPSHOT}))
     {
         return ""; // these leave their target intact
     }
@@ -62,8 +62,7 @@ ControlPlaneNodes(const Scenario& scenario, const std::string& leader)
 bool
 ProbesApi(const Scenario& scenario)
 {
-    return scenario.kubernetes &&
-           (!scenario.faults.empty() || scenario.randomFaults || scenario.NetworkChanges());
+    return scenario.kubernetes && (scenario.HasFaults() || scenario.NetworkChanges());
 }
 
 } // namespace etcdlab

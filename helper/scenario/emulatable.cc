@@ -121,18 +121,9 @@ WhyNotEmulated(const Scenario& scenario, bool apiServer)
     {
         faults.push_back(fault.type.name);
     }
-    static const std::vector<std::string> simulated = {"clock-drift",
-                                                       "slow-disk",
-                                                       "stuck-disk",
-                                                       "full-disk",
-                                                       "restart-api-server",
-                                                       "upgrade",
-                                                       "save-snapshot",
-                                                       "restore-snapshot",
-                                                       "force-new-cluster"};
     for (const auto& fault : faults)
     {
-        if (Contains(simulated, fault))
+        if (TraitsOf(fault).isOnlySimulated)
         {
             return "the fault " + fault + " can only be simulated";
         }

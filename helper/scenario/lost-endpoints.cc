@@ -42,12 +42,12 @@ class EndpointHistory
     {
         const auto& type = fault.type.name;
         const auto made = FaultRegistry::Make(type);
-        if (Contains({"crash", "graceful-stop", "site-loss", "power-off"}, type) && !fault.Lasts())
+        if (HasEffect(type, {FaultEffect::STOPS_MEMBER}) && !fault.Lasts())
         {
             const auto down = made->Touches(fault, m_scope);
             m_down.insert(m_down.end(), down.begin(), down.end());
         }
-        if (Contains({"site-loss", "power-off"}, type) && !fault.Lasts())
+        if (HasEffect(type, {FaultEffect::CUTS_POWER}) && !fault.Lasts())
         {
             const auto site = m_scope.sites.find(fault.Target());
             for (const auto& node :
@@ -56,7 +56,7 @@ class EndpointHistory
                 m_known.erase(node); // nobody asks there any more
             }
         }
-        if (type == "restart")
+        if (HasEffect(type, {FaultEffect::RESTARTS_MEMBER}))
         {
             std::erase(m_down, fault.Target());
         }
@@ -67,7 +67,7 @@ class EndpointHistory
                 endpoints = fault.Target().empty() || fault.Target() == node ? *given : endpoints;
             }
         }
-        if (type == "restore-snapshot")
+        if (HasEffect(type, {FaultEffect::RESTORES_SNAPSHOT}))
         {
             NoteOldCluster(fault);
         }

@@ -154,6 +154,16 @@ HasAutomaticLengths(const nlohmann::json& scenario)
     return !release || *release > Release{0, 5, 0};
 }
 
+bool
+HasDefaultLoad(const nlohmann::json& scenario)
+{
+    const auto release = NamedRelease(scenario);
+    const auto workload = scenario.value("workload", nlohmann::json());
+    return (!release || *release > Release{0, 6, 0}) &&
+           std::ranges::none_of(std::array{"rate", "concurrency", "think_time", "count"},
+                                [&workload](const char* key) { return Gives(workload, key); });
+}
+
 std::vector<std::string>
 SettingsOfRelease(const std::string& version)
 {

@@ -21,6 +21,10 @@ void KeepPrivateLinks(Document& document);
 /// Whether a scenario's release chooses the lengths that its workload does not give.
 bool HasAutomaticLengths(const nlohmann::json& scenario);
 
+/// Whether faults would make the load an open loop: the scenario chooses no load, and its defaults
+/// are newer than 0.6.0. @internal
+bool HasDefaultLoad(const nlohmann::json& scenario);
+
 /// The settings with which to read what a release wrote: none if its defaults are today's.
 std::vector<std::string> SettingsOfRelease(const std::string& version);
 

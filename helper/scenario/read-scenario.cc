@@ -43,6 +43,21 @@ AddEtcdOfKubernetes(nlohmann::json& scenario)
     }
 }
 
+/// A closed loop stops sending while its requests hang, so it would hide what faults do to clients.
+void
+UseOpenLoopUnderFaults(Scenario& scenario, const nlohmann::json& document)
+{
+    constexpr double RATE = 10; // per second and API server, which resolves a tenth of a bad second
+    auto& workload = scenario.workload;
+    if (scenario.HasFaults() && !scenario.kubernetes && workload.type.name != "replay" &&
+        HasDefaultLoad(document))
+    {
+        workload.rate = RATE;
+        workload.staggered =
+            workload.staggered || !Gives(document.value("workload", nlohmann::json()), "staggered");
+    }
+}
+
 Scenario
 Read(Document document, const std::string& label, const std::vector<std::string>& settings)
 {
@@ -65,6 +80,7 @@ Read(Document document, const std::string& label, const std::vector<std::string>
     JsonReader reader(leaf, document.value, "", scenario);
     Describe(reader, scenario);
     reader.Finish();
+    UseOpenLoopUnderFaults(scenario, document.value);
     const auto saved = scenario.automatic.value_or(AutomaticConfig());
     scenario.automatic = {automatic.count || saved.count, automatic.warmup || saved.warmup};
     const auto applies = scenario.AutomaticLengths();

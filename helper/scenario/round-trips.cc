@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "helper/scenario/round-trips.h"
 
+#include "model/raft/quorum-rule.h"
+
 #include <algorithm>
 
 namespace etcdlab
@@ -44,7 +46,7 @@ RoundTrips::ToMajority(const std::string& leader) const
         all.push_back(Between(leader, other)); // contains the member itself, with 0
     }
     std::sort(all.begin(), all.end());
-    return all[all.size() / 2];
+    return all[QuorumRule::Others(all.size())];
 }
 
 } // namespace etcdlab

@@ -56,10 +56,15 @@ Scenario::HasOwnNetwork() const
 }
 
 bool
+Scenario::HasFaults() const
+{
+    return !faults.empty() || randomFaults;
+}
+
+bool
 Scenario::HasSteadyState() const
 {
-    return !kubernetes && faults.empty() && !randomFaults && workload.type.name != "replay" &&
-           !NetworkChanges();
+    return !kubernetes && !HasFaults() && workload.type.name != "replay" && !NetworkChanges();
 }
 
 AutomaticConfig

@@ -25,6 +25,10 @@
 namespace etcdlab
 {
 
+/// Kubernetes' objective for API calls on single objects (SIG Scalability's API call latency SLO).
+/// @internal
+inline constexpr Duration DEFAULT_DEADLINE = std::chrono::seconds(1);
+
 /// The name in scenario files.
 constexpr const char*
 NameOf(Accounting accounting)
@@ -63,6 +67,7 @@ struct Scenario
     std::optional<AutomaticConfig> automatic = {}; //!< Likewise. The reader sets it.
     std::map<std::string, InterfaceConfig> interfaces = {}; //!< By node, site or "all".
     std::map<std::string, FlowConfig> background = {};      //!< By the flow's name.
+    std::optional<Duration> deadline = {}; //!< If unset, DEFAULT_DEADLINE. @internal
 
     bool operator==(const Scenario&) const = default;
 
@@ -74,6 +79,8 @@ struct Scenario
     std::vector<std::string> FreeOfCharge() const;
     /// Whether latencies depend on random numbers, or on disks and processors, whose work comes in bursts.
     bool LeavesLatencyToChance() const;
+    /// Whether it has scheduled or random faults. @internal
+    bool HasFaults() const;
     /// Whether its load goes on as it begins: it has no faults, Kubernetes cluster or logged
     /// requests, and its network does not change.
     bool HasSteadyState() const;
@@ -223,6 +230,14 @@ Describe(Visitor& v, Scenario& c)
                c.randomFaults,
                {.help = "Faults to inject at random, in addition to those under faults. If null, "
                         "there are none"});
+    v.Field("deadline",
+            c.deadline,
+            {.help = "A request counts as bad unless it succeeds within this time, by default 1s. "
+                     "It changes only the results. To cancel requests, set client.timeout",
+             .source = "Kubernetes' latency objective for API calls on single objects",
+             .min = 1e3,
+             .max = 86400e9,
+             .unwrittenIfUnset = true});
     v.Policies(
         "metrics",
         c.metrics,

@@ -65,6 +65,11 @@ ShortScenario(const Scenario& scenario)
         plain.automatic.reset();
     }
     auto defaults = SettingsOf(plain);
+    if (scenario.HasFaults() && !scenario.kubernetes && scenario.workload.rate == 0 &&
+        scenario.workload.count == plain.workload.count)
+    {
+        defaults["workload"].erase("concurrency"); // which keeps the closed loop
+    }
     auto linkDefaults = std::exchange(defaults["default_link"], nullptr);
     linkDefaults.erase("delay"); // each link says its own
     auto difference = Difference(SettingsOf(scenario), defaults);

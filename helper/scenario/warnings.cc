@@ -3,6 +3,7 @@
 #include "helper/scenario/lost-endpoints.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/scenario/round-trips.h"
+#include "model/raft/quorum-rule.h"
 #include "model/storage/sync-times.h"
 
 #include <algorithm>
@@ -191,11 +192,11 @@ WarnOfUpgrades(const Scenario& scenario, std::vector<Warning>& warnings)
     std::ranges::stable_sort(faults, {}, &FaultConfig::at);
     for (const auto& fault : faults)
     {
-        if (fault.type.name == "remove-member")
+        if (HasEffect(fault.type.name, {FaultEffect::REMOVES_MEMBER}))
         {
             running.erase(fault.Target());
         }
-        if (fault.type.name != "upgrade")
+        if (!HasEffect(fault.type.name, {FaultEffect::CHANGES_VERSION}))
         {
             continue;
         }
@@ -225,12 +226,18 @@ CodedScenarioWarnings(const Scenario& scenario, bool ofTimeouts)
 {
     std::vector<Warning> warnings;
     const auto& members = scenario.topology.members;
-    if (members.size() % 2 == 0)
+    if (const auto count = members.size();
+        count > 1 && QuorumRule::Tolerated(count) == QuorumRule::Tolerated(count - 1))
     {
+        const auto survive = [](std::size_t voters) {
+            const auto failures = QuorumRule::Tolerated(voters);
+            return std::to_string(voters) + " members survive " +
+                   (failures == 0 ? "no" : std::to_string(failures)) +
+                   (failures > 1 ? " failures" : " failure");
+        };
         warnings.push_back(
             {"even-members",
-             std::to_string(members.size()) + " members tolerate no more failures than " +
-                 std::to_string(members.size() - 1) + ": etcd recommends an odd number"});
+             survive(count) + ", and " + survive(count + 1) + ": etcd recommends an odd number"});
     }
     WarnOfUpgrades(scenario, warnings);
     if (scenario.HasOwnNetwork()) // the others need links, or the same endpoints for all clients

@@ -5,6 +5,8 @@
 #include "model/simulator/clock.h"
 
 #include <algorithm>
+#include <cmath>
+#include <numbers>
 #include <utility>
 
 namespace etcdlab
@@ -94,7 +96,15 @@ KvClient::Begin(std::function<void()> done)
     {
         m_arrivals.emplace(m_workloadConfig,
                            [random = m_random] { return random->GetValue(0, 1); });
-        IssueAtRate();
+        if (!m_workloadConfig.staggered)
+        {
+            IssueAtRate();
+            return;
+        }
+        // Multiples of the golden ratio spread any number of clients evenly over one interval.
+        const double phase = std::fmod(std::numbers::phi * static_cast<double>(m_setup.number), 1);
+        m_begin += Duration(std::llround(phase / m_workloadConfig.rate * 1e9));
+        m_next = ns3::Simulator::Schedule(ToTime(m_begin - Now()), &KvClient::IssueAtRate, this);
         return;
     }
     const auto first = std::min(m_workloadConfig.concurrency, GetTotal());
@@ -139,7 +149,7 @@ KvClient::Send(Operation operation, bool warmup, std::uint64_t chain)
     {
         std::exchange(m_load, nullptr)();
     }
-    if (!m_power || !m_runs)
+    if (!IsRunning())
     {
         ns3::Simulator::ScheduleNow(&KvClient::GoOn, this, chain);
         return;
@@ -240,7 +250,7 @@ KvClient::GoOn(std::uint64_t chain)
     if (m_workloadConfig.rate == 0 && m_issued < GetTotal())
     {
         // A time without power or process must not use up all requests that there are to make.
-        const auto pause = m_power && m_runs ? m_workloadConfig.thinkTime : DOWN_PAUSE;
+        const auto pause = IsRunning() ? m_workloadConfig.thinkTime : DOWN_PAUSE;
         ns3::Simulator::Schedule(ToTime(pause), &KvClient::Issue, this, m_issued++, chain);
     }
     else if (m_completed == GetTotal())

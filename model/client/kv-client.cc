@@ -223,6 +223,23 @@ KvClient::StartProcess(std::vector<Endpoint> endpoints)
     }
 }
 
+bool
+KvClient::IsRunning() const
+{
+    return m_power && m_runs;
+}
+
+std::vector<GrpcChannel*>
+KvClient::GetChannels() const
+{
+    std::vector<GrpcChannel*> channels;
+    for (const auto& connection : m_connections)
+    {
+        channels.push_back(connection.channel.get());
+    }
+    return channels;
+}
+
 std::int64_t
 KvClient::AssignStreams(std::int64_t stream)
 {

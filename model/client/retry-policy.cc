@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "model/client/retry-policy.h"
 
+#include "model/raft/quorum-rule.h"
+
 #include <utility>
 
 namespace etcdlab
@@ -26,7 +28,7 @@ IsSafe(bool repeatable, GrpcCode code, std::string_view error)
 } // namespace
 
 RetryPolicy::RetryPolicy(std::size_t endpoints, std::function<double()> random)
-    : m_quorum(endpoints / 2 + 1),
+    : m_quorum(QuorumRule::Size(endpoints)),
       m_random(std::move(random))
 {
 }

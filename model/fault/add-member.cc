@@ -73,6 +73,8 @@ class AddMemberFault : public MemberChangeFault
     }
 };
 
+const bool addMemberDeclared = DeclareFault(
+    "add-member", {.effects = {FaultEffect::ADDS_MEMBER}, .clause = "% joined", .mark = "added"});
 const bool addMemberRegistered = FaultRegistry::Add(
     "add-member",
     "adds a member listed in topology.joining to the cluster and starts it (etcdctl member add)",

@@ -38,6 +38,12 @@ class ClockDriftFault : public TargetFault
     }
 };
 
+const bool clockDriftDeclared = DeclareFault("clock-drift",
+                                             {.effects = {FaultEffect::HINDERS_MEMBER},
+                                              .clause = "the clock of % drifted",
+                                              .mark = "clock drift",
+                                              .ending = "drift ends",
+                                              .isOnlySimulated = true});
 const bool clockDriftRegistered = FaultRegistry::Add(
     "clock-drift",
     "makes a member's clock, and with it its Raft ticks, run fast or slow",

@@ -8,6 +8,11 @@ namespace etcdlab
 namespace
 {
 
+const bool crashDeclared = DeclareFault("crash",
+                                        {.effects = {FaultEffect::STOPS_MEMBER},
+                                         .clause = "% crashed",
+                                         .mark = "crashed",
+                                         .ending = "restarted"});
 const bool crashRegistered =
     AddProcessFault("crash",
                     "kills a member or a proxy (kill -9); with `for`, it restarts after that time",

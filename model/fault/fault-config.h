@@ -4,6 +4,7 @@
 
 #include "model/base/policy.h"
 #include "model/base/units.h"
+#include "model/fault/fault-traits.h"
 
 #include <optional>
 #include <string>
@@ -20,7 +21,7 @@ inline constexpr double LONGEST_FAULT = 1e15;
 inline bool
 TurnsNodesOff(std::string_view type)
 {
-    return type == "site-loss" || type == "power-off" || type == "reboot";
+    return HasEffect(type, {FaultEffect::STOPS_NODE});
 }
 
 /// One fault: what happens, and when.

@@ -302,15 +302,16 @@ TargetFault::Strike(const FaultConfig& config, const FaultScope& scope, FaultSit
     {
         undos.push_back(StrikeOne(config, process, site));
     }
-    return {Joined(processes), [undos] {
-                for (const auto& undo : undos)
-                {
-                    if (undo)
-                    {
-                        undo();
-                    }
-                }
-            }};
+    const auto heal = [undos] {
+        for (const auto& undo : undos)
+        {
+            if (undo)
+            {
+                undo();
+            }
+        }
+    };
+    return {.target = Joined(processes), .heal = heal, .targets = processes};
 }
 
 std::optional<FaultConfig>

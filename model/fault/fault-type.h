@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The base classes of faults, and functions that several faults use.
 //
-// To add a fault, write one file with a class and its registration, like pause.cc.
+// To add a fault, write one file with its class, its traits (fault-traits.h) and its registration,
+// like slow-disk.cc.
 #pragma once
 
 #include "model/base/registry.h"
@@ -51,6 +52,7 @@ struct Struck
     Undo heal;          //!< empty: there is nothing to heal
     /// Only for changes of members: sends the request, and calls its argument with the answer.
     std::function<void(FaultSite::Answer)> ask = {};
+    std::vector<std::string> targets = {}; //!< See FaultRecord::targets. @internal
 };
 
 /// Random numbers, uniform in [0, 1).

@@ -8,6 +8,12 @@ namespace etcdlab
 namespace
 {
 
+const bool fullDiskDeclared = DeclareFault("full-disk",
+                                           {.effects = {FaultEffect::STOPS_MEMBER},
+                                            .clause = "% ran out of disk space",
+                                            .mark = "disk full",
+                                            .ending = "space freed",
+                                            .isOnlySimulated = true});
 const bool fullDiskRegistered = AddProcessFault(
     "full-disk",
     "fills a member's disk: the member exits at its next WAL write, also after a restart",

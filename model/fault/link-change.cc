@@ -92,6 +92,11 @@ class LinkChangeFault : public FaultType
     }
 };
 
+const bool linkChangeDeclared = DeclareFault("link-change",
+                                             {.effects = {FaultEffect::CHANGES_LINKS},
+                                              .clause = "the link % changed",
+                                              .mark = "link changed",
+                                              .ending = "link restored"});
 const bool linkChangeRegistered = FaultRegistry::Add(
     "link-change",
     "changes the delay, jitter, packet loss or bandwidth of a link, in one or both directions",

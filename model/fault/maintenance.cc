@@ -61,6 +61,11 @@ class OperatorsRequest : public FaultType
     void (FaultSite::*m_ask)(FaultSite::Answer);
 };
 
+const bool defragDeclared = DeclareFault("defrag",
+                                         {.effects = {FaultEffect::HINDERS_MEMBER},
+                                          .clause = "% was defragmented",
+                                          .mark = "defragmenting",
+                                          .ending = "done"});
 const bool defragRegistered = FaultRegistry::Add(
     "defrag",
     "defragments a member (etcdctl defrag), which blocks its client requests while Raft continues",
@@ -75,12 +80,16 @@ const bool defragRegistered = FaultRegistry::Add(
      TargetSetting()},
     [](const Settings&) { return std::make_unique<Defrag>(); });
 
+const bool compactDeclared = DeclareFault(
+    "compact", {.effects = {}, .clause = "the history was compacted", .mark = "compacted"});
 const bool compactRegistered = FaultRegistry::Add(
     "compact",
     "compacts the key history up to the current revision (etcdctl compact)",
     {},
     [](const Settings&) { return std::make_unique<OperatorsRequest>(&FaultSite::Compact); });
 
+const bool disarmAlarmDeclared = DeclareFault(
+    "disarm-alarm", {.effects = {}, .clause = "the alarm was disarmed", .mark = "alarm disarmed"});
 const bool disarmRegistered = FaultRegistry::Add(
     "disarm-alarm",
     "clears the NOSPACE alarm (etcdctl alarm disarm), so puts succeed if the database is below its "

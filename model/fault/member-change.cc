@@ -42,7 +42,8 @@ Duration
 StartDelay(const FaultConfig& config, const FaultScope& scope)
 {
     constexpr Duration ASSUMED_START = std::chrono::seconds(10); // for an operator or a kubelet
-    const bool joinsSingleMember = config.type.name == "add-member" && scope.members.size() == 1 &&
+    const bool joinsSingleMember = HasEffect(config.type.name, {FaultEffect::ADDS_MEMBER}) &&
+                                   scope.members.size() == 1 &&
                                    !config.Find<bool>("learner").value_or(false);
     return config.Find<Duration>("start_after")
         .value_or(joinsSingleMember ? ASSUMED_START : Duration{0});

@@ -122,12 +122,19 @@ class PartitionFault : public FaultType
                 }
             }
         }
-        return {target, [undos] {
-                    for (const auto& undo : undos)
-                    {
-                        undo();
-                    }
-                }};
+        const auto heal = [undos] {
+            for (const auto& undo : undos)
+            {
+                undo();
+            }
+        };
+        const auto countMembers = [members = AllMembers(scope)](const auto& group) {
+            return std::ranges::count_if(
+                group, [&members](const auto& node) { return Contains(members, node); });
+        };
+        return {.target = target,
+                .heal = heal,
+                .targets = *std::ranges::min_element(groups, {}, countMembers)};
     }
 
     /// Cuts off random members: at least one, at most half of them, rounded up.
@@ -202,6 +209,11 @@ class PartitionFault : public FaultType
     }
 };
 
+const bool partitionDeclared = DeclareFault("partition",
+                                            {.effects = {FaultEffect::CUTS_PATHS},
+                                             .clause = "% was cut off by a partition",
+                                             .mark = "partitioned",
+                                             .ending = "reconnected"});
 const bool partitionRegistered = FaultRegistry::Add(
     "partition",
     "partitions the network into groups of nodes, in both directions or in one (one_way)",

@@ -8,6 +8,11 @@ namespace etcdlab
 namespace
 {
 
+const bool pauseDeclared = DeclareFault("pause",
+                                        {.effects = {FaultEffect::PAUSES_MEMBER},
+                                         .clause = "% was paused",
+                                         .mark = "paused",
+                                         .ending = "resumed"});
 const bool pauseRegistered =
     AddProcessFault("pause",
                     "freezes a member (SIGSTOP); with `for`, it resumes after that time",

@@ -56,6 +56,9 @@ class PromoteMemberFault : public MemberChangeFault
     }
 };
 
+const bool promoteMemberDeclared = DeclareFault(
+    "promote-member",
+    {.effects = {FaultEffect::PROMOTES_MEMBER}, .clause = "% was promoted", .mark = "promoted"});
 const bool promoteMemberRegistered = FaultRegistry::Add(
     "promote-member",
     "promotes a learner that has caught up to a voting member (etcdctl member promote)",

@@ -2,6 +2,7 @@
 #include "model/fault/random-faults.h"
 
 #include "model/fault/fault-checks.h"
+#include "model/raft/quorum-rule.h"
 
 #include <algorithm>
 #include <cmath>
@@ -32,7 +33,7 @@ LeavesQuorum(const std::vector<Lasting>& lasting,
     {
         touched.insert(fault.touched.begin(), fault.touched.end());
     }
-    return more.empty() || 2 * touched.size() < members;
+    return more.empty() || touched.size() <= QuorumRule::Tolerated(members);
 }
 
 } // namespace

@@ -149,6 +149,11 @@ class ForceNewClusterFault : public NewClusterFault
     }
 };
 
+const bool saveSnapshotDeclared = DeclareFault("save-snapshot",
+                                               {.effects = {FaultEffect::SAVES_SNAPSHOT},
+                                                .clause = "a snapshot was saved",
+                                                .mark = "snapshot saved",
+                                                .isOnlySimulated = true});
 const bool saveSnapshotRegistered =
     FaultRegistry::Add("save-snapshot",
                        "saves a snapshot of a member (etcdctl snapshot save); the load that this "
@@ -156,6 +161,12 @@ const bool saveSnapshotRegistered =
                        {TargetSetting()},
                        [](const Settings&) { return std::make_unique<SaveSnapshotFault>(); });
 
+const bool restoreSnapshotDeclared =
+    DeclareFault("restore-snapshot",
+                 {.effects = {FaultEffect::RESTORES_SNAPSHOT, FaultEffect::BEGINS_CLUSTER},
+                  .clause = "a snapshot was restored",
+                  .mark = "restored",
+                  .isOnlySimulated = true});
 const bool restoreSnapshotRegistered = FaultRegistry::Add(
     "restore-snapshot",
     "starts a new cluster from the latest snapshot (etcdutl snapshot restore with a new "
@@ -174,6 +185,11 @@ const bool restoreSnapshotRegistered = FaultRegistry::Add(
       Setting::Presence::OPTIONAL}},
     [](const Settings&) { return std::make_unique<RestoreSnapshotFault>(); });
 
+const bool forceNewClusterDeclared = DeclareFault("force-new-cluster",
+                                                  {.effects = {FaultEffect::BEGINS_CLUSTER},
+                                                   .clause = "% was restarted as a new cluster",
+                                                   .mark = "new cluster",
+                                                   .isOnlySimulated = true});
 const bool forceNewClusterRegistered = FaultRegistry::Add(
     "force-new-cluster",
     "restarts a member with --force-new-cluster: it keeps its data, and all other members are "

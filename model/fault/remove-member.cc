@@ -62,6 +62,9 @@ class RemoveMemberFault : public MemberChangeFault
     }
 };
 
+const bool removeMemberDeclared = DeclareFault(
+    "remove-member",
+    {.effects = {FaultEffect::REMOVES_MEMBER}, .clause = "% was removed", .mark = "removed"});
 const bool removeMemberRegistered = FaultRegistry::Add(
     "remove-member",
     "removes a member from the cluster, after which it stops permanently (etcdctl member remove)",

@@ -51,7 +51,7 @@ class RestartApiServer : public FaultType
                     node == nodes.back() ? done : [](const auto&) {});
             }
         };
-        return {Joined(nodes), {}, restart};
+        return {Joined(nodes), {}, restart, nodes};
     }
 
     /// Never at random: which endpoints make sense depends on the changes of members.
@@ -61,6 +61,12 @@ class RestartApiServer : public FaultType
     }
 };
 
+const bool restartApiServerDeclared = DeclareFault("restart-api-server",
+                                                   {.effects = {FaultEffect::RESTARTS_API_SERVER},
+                                                    .clause = "% was restarted",
+                                                    .mark = "restarted",
+                                                    .ending = "started",
+                                                    .isOnlySimulated = true});
 const bool restartApiServerRegistered = FaultRegistry::Add(
     "restart-api-server",
     "restarts an API server, optionally with new endpoints (--etcd-servers); it serves no requests "

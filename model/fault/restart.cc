@@ -24,6 +24,9 @@ class RestartFault : public TargetFault
     }
 };
 
+const bool restartDeclared = DeclareFault(
+    "restart",
+    {.effects = {FaultEffect::RESTARTS_MEMBER}, .clause = "% was restarted", .mark = "restarted"});
 const bool restartRegistered =
     FaultRegistry::Add("restart",
                        "starts a member or a proxy that is down; a running one is killed first",

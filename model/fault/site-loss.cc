@@ -63,7 +63,8 @@ class SiteLossFault : public FaultType
                   FaultSite& site) const override
     {
         const auto target = config.Target();
-        return {target, PowerOff(NodesOfSite(target, scope), target, scope, site)};
+        const auto nodes = NodesOfSite(target, scope);
+        return {.target = target, .heal = PowerOff(nodes, target, scope, site), .targets = nodes};
     }
 
     std::optional<FaultConfig> Draw(const FaultScope& scope,
@@ -96,6 +97,14 @@ class SiteLossFault : public FaultType
     }
 };
 
+const bool siteLossDeclared = DeclareFault("site-loss",
+                                           {.effects = {FaultEffect::STOPS_MEMBER,
+                                                        FaultEffect::STOPS_NODE,
+                                                        FaultEffect::CUTS_POWER,
+                                                        FaultEffect::CUTS_LINKS},
+                                            .clause = "% lost power",
+                                            .mark = "power lost",
+                                            .ending = "power restored"});
 const bool siteLossRegistered = FaultRegistry::Add(
     "site-loss",
     "cuts the power to a site: all its processes die, and its nodes become unreachable",

@@ -8,6 +8,12 @@ namespace etcdlab
 namespace
 {
 
+const bool stuckDiskDeclared = DeclareFault("stuck-disk",
+                                            {.effects = {FaultEffect::HINDERS_MEMBER},
+                                             .clause = "% had a stalled disk",
+                                             .mark = "disk stalled",
+                                             .ending = "disk recovered",
+                                             .isOnlySimulated = true});
 const bool stuckDiskRegistered = AddProcessFault(
     "stuck-disk", "stalls a member's disk, so that no write completes", &FaultSite::StickDisk);
 

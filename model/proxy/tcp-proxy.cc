@@ -172,6 +172,20 @@ TcpProxy::IsRunning() const
     return m_running;
 }
 
+std::map<std::uint64_t, GrpcChannel::Choice>
+TcpProxy::GetRelays() const
+{
+    std::map<std::uint64_t, GrpcChannel::Choice> relays;
+    for (const auto& pair : m_pairs)
+    {
+        if (const auto client = pair->client->GetProgress(); client.isOpen && pair->goal)
+        {
+            relays[client.end] = {&m_setup.targets[*pair->goal], pair->target.get()};
+        }
+    }
+    return relays;
+}
+
 void
 TcpProxy::DoDispose()
 {

@@ -14,6 +14,7 @@
 #include <ns3/traced-callback.h>
 
 #include <list>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -91,6 +92,10 @@ class TcpProxy : public Application
     void Restart();
 
     bool IsRunning() const;
+
+    /// Where it forwards each client's connection, by the StreamProgress::end at which it accepted it.
+    /// @internal
+    std::map<std::uint64_t, GrpcChannel::Choice> GetRelays() const;
 
     /// @return the number of streams used (one per target)
     std::int64_t AssignStreams(std::int64_t stream) override;

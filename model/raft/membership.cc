@@ -2,6 +2,7 @@
 // Changes of members, and snapshots for members that need compacted entries: Raft paper, sections 6
 // and 7; dissertation, 4.1 to 4.3 and chapter 5; etcd 3.4.23 raft/raft.go (applyConfChange,
 // switchToConfig, handleSnapshot, restore) and raft/confchange.
+#include "model/raft/quorum-rule.h"
 #include "model/raft/raft.h"
 
 #include <algorithm>
@@ -59,7 +60,7 @@ Changed(ConfState conf, const ConfChange& change)
 std::size_t
 Raft::Quorum() const
 {
-    return m_conf.voters.size() / 2 + 1;
+    return QuorumRule::Size(m_conf.voters.size());
 }
 
 bool

@@ -84,4 +84,23 @@ ByteStream::BytesReceived() const
     return m_bytesReceived;
 }
 
+StreamProgress
+ByteStream::GetProgress() const
+{
+    return {};
+}
+
+StreamProgress
+ByteStream::ProgressWith(const ByteStream* other) const
+{
+    if (other == nullptr)
+    {
+        return {.isOpen = false};
+    }
+    return {.end = m_identity,
+            .otherEnd = other->m_identity,
+            .sent = {m_bytesSent, other->m_bytesSent},
+            .delivered = {other->m_bytesReceived, m_bytesReceived}};
+}
+
 } // namespace etcdlab

@@ -10,6 +10,7 @@
 #include <ns3/node.h>
 #include <ns3/ptr.h>
 
+#include <array>
 #include <cstdint>
 #include <functional>
 #include <memory>
@@ -140,6 +141,17 @@ enum class StreamEnd
     RESET,  //!< it was torn down: reset by the other side, or given up after retransmissions
 };
 
+/// How far the two directions of a connection have come, for an observer that sees both ends.
+/// @internal
+struct StreamProgress
+{
+    bool isOpen = true;    //!< False once either end has closed it, whether the other knows or not.
+    std::uint64_t end = 0; //!< Identifies this end. It is 0 if the transport reports no progress.
+    std::uint64_t otherEnd = 0;
+    std::array<std::uint64_t, 2> sent = {}; //!< Bytes from this end, and bytes to it.
+    std::array<std::uint64_t, 2> delivered = {};
+};
+
 /// One end of an established (or connecting) stream.
 class ByteStream
 {
@@ -169,7 +181,13 @@ class ByteStream
     std::uint64_t BytesSent() const;     //!< handed to Send
     std::uint64_t BytesReceived() const; //!< handed to OnReceive's handler
 
+    /// A stream on top of another one returns that one's. @internal
+    virtual StreamProgress GetProgress() const;
+
   protected:
+    /// For a transport's GetProgress. @param other nullptr if either end is closed @internal
+    StreamProgress ProgressWith(const ByteStream* other) const;
+
     /// Give what has arrived to the handler, if there is one. The caller keeps this object alive.
     void HandOver(Chunk&& chunk);
 
@@ -178,6 +196,8 @@ class ByteStream
     std::uint64_t m_bytesReceived = 0;
 
   private:
+    static inline std::uint64_t s_ends = 0;
+    std::uint64_t m_identity = ++s_ends;
     ReceiveHandler m_receive;
     ReceiveHandler m_nextReceive; //!< while m_receive runs: what replaces it
     bool m_receiving = false;     //!< m_receive runs

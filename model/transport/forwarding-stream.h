@@ -75,6 +75,11 @@ class ForwardingStream : public ByteStream, public std::enable_shared_from_this<
     }
 
   private:
+    StreamProgress GetProgress() const final
+    {
+        return m_below->GetProgress();
+    }
+
     ByteStreamPtr m_below;
 };
 

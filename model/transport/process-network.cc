@@ -58,6 +58,11 @@ class ProcessNetwork::Stream : public ByteStream, public std::enable_shared_from
     }
 
   private:
+    StreamProgress GetProgress() const override
+    {
+        return m_below->GetProgress();
+    }
+
     void Attach()
     {
         const std::weak_ptr<Stream> weak = weak_from_this();

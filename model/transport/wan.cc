@@ -125,8 +125,15 @@ Wan::Change(const std::string& from, const std::string& to, Cause cause, const L
     auto& link = GetLink(from, to);
     link.SetDelay(direction, now.delay.value_or(link.config.DelayFrom(direction == 0)));
     link.SetJitter(direction, now.jitter.value_or(link.config.jitter));
-    link.SetLoss(direction, now.loss.value_or(link.config.loss).value);
+    const double loss = now.loss.value_or(link.config.loss).value;
+    link.SetLoss(direction, loss);
     link.SetRate(direction, now.rate.value_or(link.config.rate));
+    const bool lostAll = LosesAll(from, to);
+    m_totalLoss[{from, to}] = loss >= 1;
+    if (LosesAll(from, to) != lostAll)
+    {
+        m_pathsChanged();
+    }
 }
 
 void
@@ -141,6 +148,7 @@ Wan::SetDown(const std::string& from, const std::string& to, bool down)
     auto& link = GetLink(from, to);
     link.SetDown(link.ends.first == from ? 0 : 1, down);
     const bool changed = down ? m_down.emplace(from, to).second : m_down.erase({from, to}) > 0;
+    m_pathsChanged();
     if (!changed || !m_convergence)
     {
         return;
@@ -157,6 +165,7 @@ Wan::SetDown(const std::string& from, const std::string& to, bool down)
             m_routes = CurrentRoutes().Avoiding(m_converging.begin()->second);
             m_converging.erase(m_converging.begin());
             FollowRoutes();
+            m_pathsChanged();
             if (m_rerouted)
             {
                 m_rerouted();
@@ -169,6 +178,21 @@ void
 Wan::OnReroute(std::function<void()> handler)
 {
     m_rerouted = std::move(handler);
+}
+
+bool
+Wan::LosesAll(const std::string& from, const std::string& to) const
+{
+    const auto changed = m_totalLoss.find({from, to});
+    return m_down.contains({from, to}) ||
+           (changed == m_totalLoss.end() ? GetLink(from, to).config.loss.value >= 1
+                                         : changed->second);
+}
+
+void
+Wan::OnPathsChanged(std::function<void()> handler)
+{
+    m_pathsChanged = std::move(handler);
 }
 
 std::int64_t

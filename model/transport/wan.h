@@ -199,6 +199,13 @@ class Wan
     /// Set what is called after traffic has been rerouted.
     void OnReroute(std::function<void()> handler);
 
+    /// Whether one direction of a link loses every packet, because it is down or its loss is 100 %.
+    /// @internal
+    bool LosesAll(const std::string& from, const std::string& to) const;
+
+    /// Set what is called when the result of LosesAll or CurrentRoutes may have changed. @internal
+    void OnPathsChanged(std::function<void()> handler);
+
   protected:
     /// Give a name to a node that exists. @throws std::invalid_argument if the name is taken
     void NameNode(const std::string& name, const ns3::Ptr<ns3::Node>& node);
@@ -222,11 +229,13 @@ class Wan
     std::map<Direction, LinesOfLink::Way> m_carriers;
     std::map<Direction, std::map<Cause, LinkChange>> m_changes;
     std::set<Direction> m_down;
+    std::map<Direction, bool> m_totalLoss; //!< Of the directions whose settings have changed.
     std::optional<Duration> m_convergence;
     mutable std::optional<Routes> m_routes;
     /// The links that are down, by the time at which the routes will avoid them.
     std::map<Duration, std::set<NodePair>> m_converging;
     std::function<void()> m_rerouted;
+    std::function<void()> m_pathsChanged = [] {};
 };
 
 } // namespace etcdlab

@@ -32,6 +32,8 @@ struct WorkloadConfig
     std::string valueDistribution = "constant"; //!< around valueSize
     std::uint64_t connections = 1;              //!< to each endpoint
     Duration duration{0}; //!< Of the measured load, instead of `count`; 0: none.
+    bool staggered =
+        false; //!< Whether API servers with a rate send at different instants. @internal
 
     static constexpr double MOST_REQUESTS = 1e8;
     bool operator==(const WorkloadConfig&) const = default;
@@ -79,7 +81,8 @@ Describe(Visitor& v, WorkloadConfig& c)
     v.Field("rate",
             c.rate,
             {.help = "Request rate per API server (open loop). With 0/s, a new request is sent "
-                     "whenever one completes (closed loop)",
+                     "whenever one completes (closed loop). It is 10/s in a run with faults that "
+                     "sets none of rate, concurrency, think_time and count",
              .max = 1e6,
              .unit = "/s"});
     v.Field(
@@ -93,6 +96,11 @@ Describe(Visitor& v, WorkloadConfig& c)
                      "not change",
              .min = 1,
              .max = 1e5});
+    v.Field("staggered",
+            c.staggered,
+            {.help = "Whether the API servers start their requests at different instants if a rate "
+                     "is set. It is true for the default load of a run with faults",
+             .unwrittenIfUnset = true});
     v.Field("connections",
             c.connections,
             {.help = "Number of connections to each endpoint, which concurrent requests share",

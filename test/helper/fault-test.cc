@@ -236,7 +236,7 @@ TEST_F(Fault, CrashedFollowerComesBack)
     EXPECT_NEAR(static_cast<double>(Member(3).GetRevision()),
                 static_cast<double>(Member(1).GetRevision()),
                 1);
-    EXPECT_EQ(Log(), (FaultLog{{"crash", "e3", m_begin + 5s, m_begin + 10s}}));
+    EXPECT_EQ(Log(), (FaultLog{{"crash", "e3", m_begin + 5s, m_begin + 10s, "", {"e3"}}}));
 }
 
 const std::string TWO_SITES = R"(topology.sites={"fra":["e1"],"ams":["e2","e3"]})";
@@ -252,7 +252,7 @@ TEST_F(Fault, ASiteWithoutPowerAnswersNothingUntilItIsBack)
     {
         EXPECT_GT(record.end, m_begin + 15s);
     }
-    EXPECT_EQ(Log(), (FaultLog{{"site-loss", "fra", m_begin + 5s, m_begin + 15s}}));
+    EXPECT_EQ(Log(), (FaultLog{{"site-loss", "fra", m_begin + 5s, m_begin + 15s, "", {"e1"}}}));
     EXPECT_NE(Member(2).GetLeader(), "e1") << "the others are a majority";
     EXPECT_EQ(Member(1).GetLeader(), Member(2).GetLeader());
 

@@ -6,7 +6,7 @@ import random
 import re
 import sys
 from collections import Counter
-from itertools import pairwise, product
+from itertools import combinations, product
 from statistics import fmean, median, quantiles
 
 from harness import Failure, estimates, for_each_seed, half_widths, print_failure, run
@@ -30,42 +30,6 @@ def leaderless(result):
     edges = [first, *(t[key] for t in result.summary["outcomes"]["leaders"] for key in ("start_ms", "end_ms")), last]
     spans = [(max(a, first), min(b, last)) for a, b in zip(edges[::2], edges[1::2])]
     return [(a, b) for a, b in spans if b > a]
-
-
-def stalls(rows):
-    """The long stretches in which requests were waiting or failing, with pauses below 1 s, and none succeeded.
-
-    A few requests that all outlast the next success only hang on a broken connection, and are not a stall.
-    """
-    ends = sorted(r.end for r in rows if r.ok)
-    long = max(2000, 6 * median([r.latency for r in rows if r.ok] or [0]))
-    found = []
-    for a, b in pairwise([0, *ends, max(r.end for r in rows)]):
-        if b - a <= long:
-            continue
-        waiting, stretches = [r for r in rows if a <= r.start < b and (not r.ok or r.latency > 500)], []
-        newest = {r.client: r.start for r in rows if r.ok}
-        stragglers = ends[-1:] == [a] and any(r.end > a and r.start + 500 < newest.get(r.client, 0) for r in rows)
-        few = max(Counter(r.client for r in waiting).values(), default=0) < 6
-        if few and (stragglers or all(r.end > b for r in waiting)):
-            continue
-        for r in waiting:
-            if not stretches or r.start > stretches[-1][1] + 1000:
-                stretches.append([r.start, r.start])
-            stretches[-1][1] = max(stretches[-1][1], min(r.end, b))
-        found += [(start, end) for start, end in stretches if end - start > long]
-    return found
-
-
-def common_stalls(rows):
-    """The stalls while all API servers had a load, without those in which only ones wait that had no success before."""
-    def was_served(client, time):
-        return any(r.client == client and r.ok and time - 500 < r.end <= time + EPSILON for r in rows)
-
-    last_sent = {r.client: r.start for r in rows}
-    during_load = [(a, min(b, *last_sent.values())) for a, b in stalls(rows)]
-    return [(a, b) for a, b in during_load if b - a > 1000 and (len(last_sent) == 1
-            or any(was_served(client, a) for client in {r.client for r in rows if a < r.end and r.start < b}))]
 
 
 def down_times(summary):
@@ -172,41 +136,50 @@ def check_laws(scenario, result):
 
 
 def check_outages(scenario, result):
-    """Reported outages contain no success, and no long stall or wait for a leader goes unreported."""
-    outcomes, writes = result.summary["outcomes"], [r for r in result.rows if r.write]
-    reports = []
-    for key, rows in (("all", result.rows), ("writes", writes)):
-        report = outcomes["unavailable"][key]
-        lengths = [w["end_ms"] - w["start_ms"] for w in report["windows"]]
-        yield from differs(f"unavailable.{key}.total_ms", report["total_ms"], sum(lengths))
-        reports.append((f"unavailable.{key}", rows, report["windows"], report["longest_ms"]))
-        for a, b in common_stalls(rows):
-            if not any(w["start_ms"] <= a + 500 and w["end_ms"] >= b - 500 for w in report["windows"]):
-                yield f"unavailable.{key} omits the stall from {a} to {b} ms"
-    for name in scenario["topology"]["api_servers"]:
-        report, rows = outcomes["api_servers"][name], [r for r in writes if r.client == name]
-        windows = [report["longest_outage"]] if "longest_outage" in report else []
-        reports.append((name, rows, windows, report["longest_outage_ms"]))
-        for w in windows:
-            overlap = sum(max(0, min(b, w["end_ms"]) - max(a, w["start_ms"])) for a, b in leaderless(result))
-            yield from differs(f"leaderless_ms of {name}", w["leaderless_ms"], overlap)
-            later = [r for r in result.rows if r.client == name and r.ok and r.end >= w["end_ms"] - EPSILON]
-            if not any(r.write for r in later) <= w["recovered"] <= bool(later):
-                yield f"recovered of {name} is {w['recovered']}"
-    for name, rows, windows, longest in reports:
-        lengths = [w["end_ms"] - w["start_ms"] for w in windows]
-        yield from differs(f"the longest outage of {name}", longest, max(lengths, default=0))
-        for w in windows:
-            if any(r.ok and w["start_ms"] + EPSILON < r.end < w["end_ms"] - EPSILON for r in rows):
-                yield f"an outage of {name} contains a success: {w}"
-        for a, b in common_stalls(rows):
-            if longest < b - a - 500:
-                yield f"the longest outage of {name} is {longest} ms, but it stalled from {a} to {b} ms"
-        usual = min(r.latency for r in rows if r.ok) if any(r.ok for r in rows) else 0
-        for a, b in leaderless(result):
-            waited = max((min(r.end, b) - max(r.start, a) for r in rows), default=0)
-            if not longest and "overloaded" not in result.warnings and waited > max(100, 3 * usual, (b - a) / 2):
-                yield f"{name} has no outage, but waited {waited:.0f} ms for a leader between {a} and {b} ms"
+    """The totals follow from the periods, and the bad requests from the rows."""
+    summary, rows = result.summary, result.rows
+    for key, report in summary["outcomes"]["unavailable"].items():
+        yield from differs(f"unavailable.{key}.total_ms", report["total_ms"], total(report["windows"]))
+    for key in ("quorum", "commit"):
+        yield from differs(f"no_{key}_ms", summary["timelines"][f"no_{key}_ms"], total(summary["timelines"][key]))
+    if not without_api_server(summary):
+        bad = sum(r.start > summary["load_start_ms"] - EPSILON and (not r.ok or r.latency > 1000) for r in rows)
+        yield from differs("bad_requests", summary["clients"]["bad_requests"], bad)
+
+
+def total(periods):
+    return sum(period["end_ms"] - period["start_ms"] for period in periods)
+
+
+def joined(periods):
+    """The start and end of each run of adjacent periods."""
+    runs = []
+    for period in periods:
+        if runs and runs[-1][1] == period["start_ms"]:
+            runs[-1][1] = period["end_ms"]
+        else:
+            runs.append([period["start_ms"], period["end_ms"]])
+    return runs
+
+
+def timeline_phrases(summary):
+    """Each duration in a finding is that of one stretch of a timeline, or the sum of some of them."""
+    timelines = summary["timelines"]
+    lines = [timelines["quorum"], timelines["commit"]]
+    for own in timelines["api_servers"].values():
+        lines += [[p for p in own if "share" in p], [p for p in own if p["reason"] == "not-running"],
+                  [p for p in own if "share" not in p and p["reason"] != "not-running"]]
+    stretches = [joined(line) for line in lines] + [without_api_server(summary)]
+    lengths = [[b - a for a, b in line] for line in stretches]
+    single = [length for line in lengths for length in line]
+    sums = [sum(some) for line in lengths for n in range(2, len(line) + 1) for some in combinations(line, n)]
+    return {
+        r"(?:(?<=twice)|(?<=times)), for (?:up to )?# in total \(longest #\)": [sums, single],
+        r"no quorum for #": [lengths[0]],
+        r"could not commit writes for #": [lengths[1]],
+        r"(?:the leader|down|running) for (?:up to )?#": [single],
+        r"from # until the end": [[line[-1][0] - summary["load_start_ms"] for line in stretches if line]],
+    }
 
 
 def check_headline(scenario, result):
@@ -215,10 +188,7 @@ def check_headline(scenario, result):
     text = re.sub(r"(?<=\d),(?=\d{3})", "", result.headline.split(" Warning:")[0])
     rows, failed = measured(result.rows), measured(result.rows, ok=False)
     writes, reads = ([r.latency for r in measured(rows, ok=True, write=write)] for write in (True, False))
-    outages = sorted((server["longest_outage_ms"] for server in outcomes["api_servers"].values()), reverse=True)
-    stops, gaps = list(outcomes["unavailable"].values()), [b - a for a, b in leaderless(result)]
-    down = [sum(b - a for a, b in own) for own in down_times(summary)]
-    without = sum(b - a for a, b in without_api_server(summary))
+    clients, phases = summary["clients"], summary.get("latency_by_phase_ms", {})
     throughput, names = summary["throughput_per_s"], list(summary["latency_ms"].get("put", {}))
 
     first_done = min(max(r.start for r in rows if r.client == name) for name in {r.client for r in rows})
@@ -227,68 +197,40 @@ def check_headline(scenario, result):
     def mean(values):
         return [fmean(values)] if values else []
 
-    ended = max((w["end_ms"] for w in (outcomes["unavailable"]["writes"]["windows"] or stops[0]["windows"])), default=0)
-    later = [(n, r) for n, r in enumerate((r for r in result.rows if r.start >= ended), 1) if not r.ok]
-    later_failures = [100 * failures / n for failures, (n, _) in enumerate(later, 1)]
-    phrases = {
-        r"outage, # % of the requests failed for another #": [later_failures, [r.start - ended for _, r in later]],
-        r"outage, # % of the requests failed (?:at least )?until": [later_failures],
-        r"several outages(?:, | each, up to )#": [[s["total_outage_ms"] for s in outcomes["api_servers"].values()]],
-        r"completed no \w+ for (?:up to |at least )?#": [outages[:1]],
+    phrases = timeline_phrases(summary) | {
         r"While all were active, mean latency was #": [mean([r.latency for r in together if r.write or not writes])],
-        r"(?<=server was |rvers were )unavailable for (?:up to |at least )?#": [outages[1:]],
-        r"down for (?:up to )?#": [[max(down)]],
-        r"No API server was running for #": [[without]],
-        r"# other API servers": [range(2, len(outages))],
-        r"unavailable for (?:at least )?#": [outages[:1] + [stop["longest_ms"] for stop in stops]],
-        r"unavailable # times": [[len(stop["windows"]) for stop in stops]],
-        r"for (?:at least )?# in total \(longest outage #\)":
-            [[stop[key] for stop in stops] for key in ("total_ms", "longest_ms")],
-        r"no leader for the last #": [gaps[-1:]],
-        r"no leader for (?:up to )?#": [[max(gaps, default=0)]],
+        r"# requests? did not succeed within # \(# bad": [[clients["bad_requests"]], [1000], [clients["bad_s"]]],
+        r"before any fault, # request": [[clients["bad_while_healthy"]]],
+        r"# while healthy": [[kind["mean"] for kind in phases.get("healthy", {}).values()]],
+        r"# while degraded": [[kind["mean"] for kind in phases.get("degraded", {}).values()]],
         r"All # \w+ succeeded": [[] if failed else [len(rows)]],
         r"All # \w+ failed": [[len(failed)] if len(failed) == len(rows) else []],
         r"# of # \w+ failed": [[len(failed)], [len(rows)]],
         r"each after #": [[median(r.latency for r in failed)] + mean([r.latency for r in failed]) if failed else []],
         r"latency was # for (?:successful )?writes and # for": [mean(writes), mean(reads)],
         r"(?:write latency|successful writes) was #": [mean(writes)],
-        r"latency peaked at #": [[max(writes, default=0), max(writes + reads, default=0)]],
         r"Throughput was #": [[throughput]],
         r"completed # of # \w+ per second": [[throughput], [summary.get("offered_per_s", 0)]],
         r"# % busy": [[100 * summary.get("bottleneck", {}).get("utilization", 0)]],
-        r"# (?:faults were injected|times)": [range(len(summary.get("faults", [])) + 1)],
-        r"a request only every #": [[1000 * len(outages) / summary.get("offered_per_s", 1)]],
+        r"# (?:faults were injected|times)": [range(2 * len(summary.get("faults", [])) + 2)],
         r"group of # nodes": [range(2, len(scenario["links"]) + 2)],
         r"had # leader change": [[sum(e["time_ms"] > result.rows[0].start for e in outcomes["elections"])]],
     } | {rf"# through {name}\b": [mean([r.latency for r in measured(rows, ok=True, write=True, member=name)])]
          for name in names}
-    # These two medians depend on where the run is split, so they are only bounded.
-    rest, within = text, [min(writes + reads, default=0), max(writes + reads, default=0)]
-    phrases["(?:rose|fell) from # to #"] = [within, within]
+    rest = text
     for phrase, meanings in phrases.items():
         pattern = phrase.replace("#", r"\b(\d+(?:\.\d+)?(?: (?:ms|s|min|h)\b)?)")
         for match in re.finditer(pattern, rest):
             for shown, values in zip(match.groups(), meanings):
-                if not any(rounds_to(shown, a, b) for a, b in ([within] if values is within else zip(values, values))):
+                if not any(rounds_to(shown, value, value) for value in values):
                     yield f"'{match[0]}' in the headline, expected {list(values)}"
         rest = re.sub(pattern, "", rest)
     if re.search(r"(?<!/)\b\d", rest):
         yield f"the headline has a number that is not checked: {rest}"
-    subjects = r"[^r]s were unavailable for|completed no \w+|longest outage(?= \d)"
-    durations = re.findall(rf"(?:{subjects})[^.\d]*([\d.]+ (?:ms|s|min|h))\b", text)
-    if outages[0] and "rest of the run" not in text and "overloaded" not in result.warnings:
-        # The API servers recover within a few requests of each other, and the headline may give their common outage.
-        most = max(outages[0], *(stop["longest_ms"] for stop in stops))
-        if not any(rounds_to(shown, 0.9 * outages[0] - 200, most + 200) for shown in durations):
-            yield f"the headline does not name the longest outage, {outages[0]:.0f} ms: {text}"
-    latest = max((fault["start_ms"] for fault in summary.get("faults", [])), default=0)
-    if "s continued" in text and latest < 1000 * summary["simulated_time_s"] - 2000:
-        if not any(r.ok and r.end > latest for r in rows):
-            yield f"no request succeeded after the fault at {latest} ms: {text}"
-    unrecovered = [s for s in outcomes["api_servers"].values() if not s.get("longest_outage", {}).get("recovered", 1)]
-    led = all(end < 1000 * summary["simulated_time_s"] - EPSILON for _, end in leaderless(result))
-    if re.search(r"(unavailable|no \w+) for the rest of the run", text) and not unrecovered and led and not without:
-        yield f"the cluster ended with a leader, and every API server recovered from its longest outage: {text}"
+    if summary["timelines"]["quorum"] and "had no quorum" not in text.split(". ")[0] and not outcomes["lost"]:
+        yield f"the first sentence does not name the lost quorum: {text}"
+    if "there was no outage" in text.lower() and outcomes["unavailable"]["writes"]["windows"]:
+        yield f"the headline denies an outage: {text}"
 
 
 def rounds_to(shown, low, high):

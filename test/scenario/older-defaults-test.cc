@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
+#include "helper/scenario/older-defaults.h"
 #include "helper/scenario/read-scenario.h"
 
 #include <gtest/gtest.h>
@@ -43,7 +44,7 @@ TEST(OlderDefaults, EndWithTheReleaseThatChangedThem)
     EXPECT_EQ(third.links.begin()->second.loss, third.defaultLink->loss);
     EXPECT_EQ(third.FreeOfCharge().size(), 2U);
 
-    auto own = WrittenFor(ETCDLAB_VERSION, CRASH + OWN_LINK);
+    auto own = WrittenFor(CURRENT_DEFAULTS, CRASH + OWN_LINK);
     own.defaults = "";
     EXPECT_EQ(own, WrittenFor("", CRASH + OWN_LINK)) << "each release must know its own name";
 }

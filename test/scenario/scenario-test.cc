@@ -450,7 +450,8 @@ TEST(Warnings, AreGivenOnlyWhereTheyApply)
     using Lines = std::vector<std::string>;
     EXPECT_EQ(warnings(""), Lines{}); // 10 * 100 ms is just 1 s
     EXPECT_EQ(warnings(R"(, "topology": {"members": 4})"),
-              Lines{"4 members tolerate no more failures than 3: etcd recommends an odd number"});
+              Lines{"4 members survive 1 failure, and 5 members survive 2 failures: etcd "
+                    "recommends an odd number"});
     const std::string sites = R"(, "topology": {"sites": {"a": ["api", "e1"], "b": ["e2"]}})";
     EXPECT_EQ(warnings(sites),
               Lines{"e3 is in no site, so default_link connects it to all sites, however far apart "

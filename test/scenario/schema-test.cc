@@ -276,7 +276,7 @@ Complete(const std::vector<std::string>& settings = {})
     auto scenario = json::parse(EffectiveScenario(ReadScenarioText(
         R"({"default_link": {"rtt": "1ms"}, "links": {"api-e1": {"rtt": "2ms"}}, "proxy": {}, "prometheus": {}, "kubernetes": {},
             "background": {"e1": {"from": "api", "to": "e1"}},
-            "member_overrides": {"e1": {}}, "random_faults": {}, "topology": {"joining": ["e4"], "sites": {"fra": ["e1"]}, "workers": {"fra": 2}}, "faults": [
+            "member_overrides": {"e1": {}}, "random_faults": {}, "deadline": "2s", "topology": {"joining": ["e4"], "sites": {"fra": ["e1"]}, "workers": {"fra": 2}}, "faults": [
             {"type": "add-member", "for": "1s", "target": "e4", "learner": true, "start_after": "1s"},
             {"type": "clock-drift", "for": "1s", "target": "e1", "clock_rate": 2},
             {"type": "compact"},
@@ -387,6 +387,7 @@ TEST(Schema, KeysAreThoseOfTheEffectiveScenario)
                 "udp": {"type": "udp", "from": "a", "to": "b", "rate": "1Mbps", "on": "1s", "off": "1s"}}})",
         "x.json");
     walk(walk, json::parse(EffectiveScenario(network)), "");
+    walk(walk, Complete({"workload.staggered=true"}), "");
     for (const auto& [kind, key] : {std::pair{"balancer", "client.balancer="},
                                     {"target policy", "proxy.target_policy="},
                                     {"workload", "workload.type="}})

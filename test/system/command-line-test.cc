@@ -213,8 +213,8 @@ TEST_F(Starter, AFollowersCrashAtTheEndIsNoOutageOfTheCluster)
     for (const std::string at : {"4.5s", "4.85s"})
     {
         const auto text = Output("run", "--set leader=lon --duration 5s --fault crash:nyc@" + at);
-        ExpectPart(text, "nyc crashed, and the API server nyc completed no write");
-        EXPECT_EQ(text.find("  Outage"), std::string::npos) << text;
+        ExpectPart(text, "nyc crashed, and the API server nyc was cut off");
+        EXPECT_EQ(text.find("could not commit"), std::string::npos) << text;
     }
 }
 
@@ -241,9 +241,7 @@ TEST_F(Starter, TheClustersOutageDoesNotGrowIfTheLoadEndsSoonAfterAFault)
 TEST_F(Starter, TheLossOfTheQuorumIsTheHeadline)
 {
     const auto text = Output("run", "--set leader=lon --fault crash:fra@2s --fault crash:lon@12s");
-    ExpectPart(text, "fra and lon crashed, and writes were unavailable for the rest of the run.");
-    // That would explain only the longer outage of the API server fra.
-    EXPECT_EQ(text.find("etcd endpoint"), std::string::npos) << text;
+    ExpectPart(text, "fra and lon crashed, and the cluster had no quorum from 12 s until the end");
 }
 
 TEST_F(Starter, ANodeLosesPowerLikeASite)

@@ -12,7 +12,7 @@ namespace
 
 using ControlPlane = ProgramFixture;
 
-TEST_F(ControlPlane, ResultsBeginWithALostLock)
+TEST_F(ControlPlane, ResultsNameALostLockAfterTheLostQuorum)
 {
     Write("outage.json",
           R"({"extends": "idle-cluster", "transport": "message", "member": {"version": "3.6"},
@@ -20,8 +20,8 @@ TEST_F(ControlPlane, ResultsBeginWithALostLock)
         "faults": [{"type": "crash", "target": "e1", "at": "5s", "for": "20s"}, {"type": "crash", "target": "e2", "at": "5s", "for": "20s"}]})");
     const auto run = Run("run outage.json --out out");
     ASSERT_EQ(run.code, 0) << run.err;
-    EXPECT_TRUE(run.out.starts_with(
-        "e1 and e2 crashed, and the Kubernetes control plane was disrupted for "))
+    EXPECT_TRUE(run.out.starts_with("e1 and e2 crashed, and the cluster had no quorum for 20 "
+                                    "s.\nThe Kubernetes control plane was disrupted for "))
         << run.out;
     const auto locks =
         ReadSummary(m_directory / "out").kubernetes.value_or(KubernetesSummary{}).lostLocks;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Which requests the latency statistics and the headline of a run with faults cover.
+#include "analysis/report/run/findings.h"
 #include "analysis/report/run/run-headline.h"
+#include "analysis/results/phases.h"
 #include "test/system/cases.h"
 
 #include <gtest/gtest.h>
@@ -10,49 +12,61 @@ namespace etcdlab
 namespace
 {
 
-std::string
-HeadlineOfThreeCities(std::vector<std::string> settings)
+FinishedRun
+RunThreeCities(const std::string& fault)
 {
-    settings.insert(settings.end(), {"transport=message", "workload.duration=6s"});
-    const auto run = RunShipped(CASES + "three-cities.json", settings);
-    return report::RunHeadline(run.summary, run.result.requests).Text();
+    return RunShipped(CASES + "three-cities.json",
+                      {"transport=message",
+                       "workload.duration=6s",
+                       "workload.rate=20/s",
+                       "faults=[" + fault + "]"});
 }
 
-TEST(LatencyChange, IsOfTheApiServersThatStillSucceed)
+report::RunFinding
+DegradedLatencyOf(const Summary& run)
 {
-    // The leader's nearest follower is lost, so a commit takes 72 instead of 14 ms.
-    const auto text = HeadlineOfThreeCities(
-        {"workload.rate=20/s", R"(faults=[{"at":"3s","type":"site-loss","target":"fra"}])"});
-    EXPECT_NE(text.find("latency at lon and nyc rose from"), std::string::npos) << text;
+    const auto findings = report::FindingsOf(run);
+    return findings.at(std::ranges::find(findings,
+                                         report::FindingKind::DEGRADED_LATENCY,
+                                         &report::RunFinding::kind) -
+                       findings.begin());
 }
 
-TEST(LatencyChange, IsNoGainIfTheSlowestSiteIsLost)
+TEST(LatencyByPhase, IsOfTheApiServersThatReachTheLeader)
 {
-    const auto text = HeadlineOfThreeCities(
-        {"workload.rate=20/s", R"(faults=[{"at":"3s","type":"site-loss","target":"nyc"}])"});
-    EXPECT_EQ(text.find("latency fell"), std::string::npos) << text;
+    // lon leads. A write takes its API server's RTT to lon, and lon's RTT to its nearest follower.
+    const auto run = RunThreeCities(R"({"at":"3s","type":"site-loss","target":"fra"})").summary;
+    constexpr double DISKS_AND_CPUS = 4; // ms
+    EXPECT_NEAR(PhaseLatency(run, HEALTHY_PHASE, PHASE_WRITES)->mean,
+                (14 + 0 + 72) / 3.0 + 14,
+                DISKS_AND_CPUS);
+    EXPECT_NEAR(
+        PhaseLatency(run, DEGRADED_PHASE, PHASE_WRITES)->mean, (0 + 72) / 2.0 + 72, DISKS_AND_CPUS);
 }
 
-TEST(LatencyChange, IsCalledUnknownIfTheFaultComesFirst)
+TEST(LatencyByPhase, IsNotCalledAGainIfTheSlowestSiteIsLost)
+{
+    const auto run = RunThreeCities(R"({"at":"3s","type":"site-loss","target":"nyc"})");
+    EXPECT_EQ(DegradedLatencyOf(run.summary).subjects, std::vector<std::string>{"nyc"});
+    const auto text = report::RunHeadline(run.summary, run.result.requests).Text();
+    EXPECT_EQ(text.find("while healthy"), std::string::npos) << text;
+}
+
+TEST(LatencyByPhase, HasNoHealthyPhaseIfTheFaultComesFirst)
 {
     for (const std::string at : {"0s", "3s"})
     {
-        const auto text = HeadlineOfThreeCities(
-            {"workload.rate=20/s",
-             R"(faults=[{"type":"slow-disk","target":"nyc","latency":"1ms","at":")" + at + "\"}]"});
-        EXPECT_EQ(text.find("whether latency changed") != std::string::npos, at == "0s") << text;
+        const auto run =
+            RunThreeCities(R"({"type":"slow-disk","target":"nyc","latency":"1ms","at":")" + at +
+                           "\"}")
+                .summary;
+        EXPECT_EQ(run.phases.contains(HEALTHY_PHASE), at == "3s");
+        EXPECT_TRUE(DegradedLatencyOf(run).subjects.empty());
     }
 }
 
 // The 30 requests of a warm-up take 0.5 s in lon, 0.9 s in fra and 2.7 s in nyc. Faults count from
 // the first of these.
-
-TEST(LatencyChange, LeavesOutAnApiServerThatWasStillWarmingUp)
-{
-    const auto text = HeadlineOfThreeCities(
-        {R"(faults=[{"at":"1.5s","type":"slow-disk","target":"fra","latency":"10ms"}])"});
-    EXPECT_NE(text.find("latency at fra and lon rose from"), std::string::npos) << text;
-}
 
 TEST(FaultInWarmUp, HasAWarningThatBothOfItsRemediesRemove)
 {
@@ -60,6 +74,7 @@ TEST(FaultInWarmUp, HasAWarningThatBothOfItsRemediesRemove)
         return RunCase(
             "three-cities.json",
             {"workload.duration=5s",
+             "workload.concurrency=1",
              "workload.warmup=" + warmUp,
              "client.timeout=1s",
              R"(faults=[{"type":"crash","target":"nyc","for":"2s","at":")" + at + "\"}]"});

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Control planes of several nodes under faults, and workers in sites.
 #include "analysis/report/compare/comparison-headline.h"
-#include "analysis/report/run/run-headline.h"
+#include "analysis/report/run/findings.h"
 #include "test/system/runs.h"
 
 #include <gtest/gtest.h>
@@ -75,6 +75,12 @@ ExpectTakeover(const kube::LostLock& gap, double leaseSeconds = 15, double retry
     EXPECT_LE(ToSeconds(gap.end - gap.start), leaseSeconds + 4.4 * retrySeconds);
 }
 
+bool
+HasFinding(const Summary& run, report::FindingKind kind)
+{
+    return std::ranges::count(report::FindingsOf(run), kind, &report::RunFinding::kind) > 0;
+}
+
 TEST(Standbys, TakeOverFromANodeThatLostPower)
 {
     const auto run = RunControlPlaneCase("node-powered-off");
@@ -86,9 +92,7 @@ TEST(Standbys, TakeOverFromANodeThatLostPower)
         ExpectTakeover(gap);
     }
     EXPECT_EQ(AvailabilityIn(run).NodesNotReady(), 0U);
-    EXPECT_TRUE(report::RunHeadline(run.summary, {})
-                    .sentence.starts_with("m1 lost power, and the Kubernetes control plane was "
-                                          "disrupted for "));
+    EXPECT_TRUE(HasFinding(run.summary, report::FindingKind::DISRUPTION));
 }
 
 TEST(Standbys, TakeOverInARollingRestartOfEtcd)
@@ -339,8 +343,7 @@ TEST(Headlines, NameAFullDatabaseThatTheProbeCannotSee)
                       {"member.quota_backend_bytes=300kB",
                        "kubernetes.duration=10m",
                        "kubernetes.api_server.compaction_interval=0s"});
-    const auto why = report::RunHeadline(run.summary, run.result.requests).why;
-    EXPECT_NE(why.find("database space exceeded"), std::string::npos) << why;
+    EXPECT_TRUE(HasFinding(run.summary, report::FindingKind::NO_SPACE));
 }
 
 TEST(Headlines, OfAComparisonAreAboutTheApiRatherThanEtcd)

@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The outages and lost writes that a run with faults reports.
-#include "analysis/report/run/run-headline.h"
-#include "analysis/results/fault-warnings.h"
-#include "analysis/results/outages.h"
 #include "test/system/cases.h"
 
 #include <gtest/gtest.h>
@@ -78,20 +75,6 @@ TEST(PowerLoss, DoesNotEraseTheOutageBeforeIt)
     }
 }
 
-TEST(Outage, IsFoundAlsoIfMostRequestsWaitedForIt)
-{
-    using std::chrono::seconds;
-    std::vector<RequestRecord> requests(100); // one a second, and none is answered from 10 to 100 s
-    for (int i = 0; i < 100; ++i)
-    {
-        requests[i].start = seconds(i);
-        requests[i].end = seconds(i < 10 ? i : 100) + std::chrono::milliseconds(20);
-    }
-    const auto found =
-        FindOutages(requests, [](const auto&) { return true; }, {}, {{seconds(1), seconds(2)}});
-    EXPECT_EQ(found.Longest(), seconds(90) + std::chrono::milliseconds(20));
-}
-
 TEST(Outages, AreThoseOfEachApiServer)
 {
     const auto run = RunCase("one-link-down.json");
@@ -101,39 +84,8 @@ TEST(Outages, AreThoseOfEachApiServer)
     EXPECT_EQ(OutageAt(run, "n2").reason, Outage::NO_LEADER);
 }
 
-TEST(Outages, TellTheFailoverFromTheClientsTimeout)
+TEST(Outages, OnACrashedProxyAreOnADeadEndpoint)
 {
-    const auto run =
-        RunCase("three-regions", {R"(faults=[{"at":"5s","type":"site-loss","target":"us-east"}])"});
-    EXPECT_NEAR(ToSeconds(run.facts.outcomes->failover->Length()), 2, 0.5);
-    for (const auto* server : {"api2", "api3"})
-    {
-        EXPECT_NEAR(ToSeconds(OutageAt(run, server).time.Length()), 10.3, 0.1);
-        EXPECT_EQ(OutageAt(run, server).reason, Outage::CLIENT_TIMEOUT);
-    }
-    EXPECT_FALSE(run.facts.outcomes->apiServers.at("api1").longestOutage) << "it has no power";
-}
-
-TEST(Outages, TellTheFailoverFromEtcdsTimeout)
-{
-    for (const auto* seed : {"seed=1", "seed=2"})
-    {
-        const auto run =
-            RunCase("three-cities.json",
-                    {seed, R"(faults=[{"at":"5s","type":"crash","target":"leader","for":"20s"}])"});
-        EXPECT_LT(run.facts.outcomes->failover->Length(), 2s);
-        EXPECT_NEAR(ToSeconds(OutageAt(run, "nyc").time.Length()), 7.1, 0.15);
-        EXPECT_EQ(OutageAt(run, "nyc").reason, Outage::ETCD_TIMEOUT);
-    }
-}
-
-TEST(Outages, OnAPausedMemberOrACrashedProxyAreOnADeadEndpoint)
-{
-    const auto paused =
-        RunCase("three-sites.json",
-                {"workload.duration=20s",
-                 R"(faults=[{"at":"1s","type":"pause","target":"e3","for":"15s"}])"});
-    EXPECT_EQ(OutageAt(paused, "api").reason, Outage::DEAD_ENDPOINT);
     const auto proxy =
         RunCase("three-sites.json",
                 {"proxy.target_policy=leader",
@@ -141,18 +93,6 @@ TEST(Outages, OnAPausedMemberOrACrashedProxyAreOnADeadEndpoint)
                  "workload.duration=10s",
                  R"(faults=[{"at":"1s","type":"crash","target":"proxy","for":"3s"}])"});
     EXPECT_EQ(OutageAt(proxy, "api").reason, Outage::DEAD_ENDPOINT);
-}
-
-TEST(Outages, HaveTheReasonOfTheFailureThatEndedThem)
-{
-    // Requests at a follower time out in etcd after 7 s. A later one hangs at the lost leader for longer.
-    const auto run = RunCase("three-sites.json",
-                             {"workload.concurrency=4",
-                              "workload.duration=14s",
-                              R"(faults=[{"type":"power-off","target":"e1","at":"1s"}])"});
-    const auto outage = OutageAt(run, "api");
-    EXPECT_NEAR(ToSeconds(outage.time.end - run.facts.faults.at(0).record.start), 7, 0.2);
-    EXPECT_EQ(outage.reason, Outage::ETCD_TIMEOUT);
 }
 
 TEST(Outages, AreDueToAPartitionThatOutlastsATimeoutOrHoldsUpOnlyReads)
@@ -179,31 +119,6 @@ TEST(Outages, OnACrashedMemberAreNotDueToALinkBetweenTheOthers)
     EXPECT_EQ(OutageAt(run, "fra").reason, Outage::DEAD_ENDPOINT);
 }
 
-TEST(Outages, AreRoughIfNoWriteHappenedToBeSentAfterTheElection)
-{
-    // Ten puts a second. The election ends at 2 s, and the outage with the first put after it.
-    const auto warns = [](Duration pause) {
-        RunResult result;
-        for (Duration time = 0s; time < 10s; time += time == 1900ms ? pause : 100ms)
-        {
-            auto& put = result.requests.emplace_back();
-            put.operation = "put";
-            put.start = time;
-            put.end = time + 1ms;
-        }
-        result.facts.offeredPerSecond = 10;
-        auto& outcomes = result.facts.outcomes.emplace();
-        outcomes.reigns = {{"e1", {0s, 1s}}, {"e2", {2s, 10s}}};
-        outcomes.failover = {1s, 2s};
-        outcomes.writes.windows = {{1s, 1901ms + pause}};
-        Scenario scenario;
-        scenario.workload.rate = 10;
-        return SparseRequestsWarning(scenario, result).has_value();
-    };
-    EXPECT_FALSE(warns(400ms)) << "0.3 of 1.3 s";
-    EXPECT_TRUE(warns(500ms)) << "0.4 of 1.4 s";
-}
-
 TEST(Outages, UntilTheKeepaliveLeavesALostMemberAreOnADeadEndpoint)
 {
     // Most requests wait for the new connection, so the median latency is several seconds.
@@ -215,7 +130,6 @@ TEST(Outages, UntilTheKeepaliveLeavesALostMemberAreOnADeadEndpoint)
                               R"(faults=[{"at":"1s","type":"power-off","target":"e1"}])"});
     ASSERT_GT(Puts(run).p50, 4000);
     EXPECT_EQ(OutageAt(run, "api").reason, Outage::DEAD_ENDPOINT);
-    EXPECT_EQ(run.facts.outcomes->writes.threshold, 7s);
     // Of the failures, only those of the last 500 ms before the connection closed did not wait.
     EXPECT_NEAR(run.latencyWithTimeouts.at("put").count, run.ok + run.failed - 10, 1);
 }
@@ -294,50 +208,6 @@ RunOneApiServer(std::vector<std::string> settings)
     return RunShipped(CASES + "three-sites.json", settings);
 }
 
-std::string
-FirstSentence(const FinishedRun& run)
-{
-    return report::RunHeadline(run.summary, run.result.requests).sentence;
-}
-
-TEST(Outages, OfAClosedLoopAreAllItsLongGaps)
-{
-    // One request after another hangs on the lost member, until none is left to send.
-    for (const auto* loop : {"workload.concurrency=2", "workload.concurrency=4"})
-    {
-        const auto run =
-            RunOneApiServer({loop,
-                             "workload.duration=45s",
-                             R"(faults=[{"at":"1s","type":"site-loss","target":"fra"}])"});
-        std::vector<Duration> successes;
-        for (const auto& request : run.result.requests)
-        {
-            successes.push_back(request.outcome == "ok" ? request.end
-                                                        : run.result.requests.front().end);
-        }
-        std::ranges::sort(successes);
-        Duration gaps{0};
-        for (std::size_t i = 1; i < successes.size(); ++i)
-        {
-            gaps += successes[i] - successes[i - 1] > 1s ? successes[i] - successes[i - 1] : 0s;
-        }
-        const auto& writes = run.summary.facts.outcomes->writes;
-        EXPECT_GT(gaps, 8s) << loop;
-        EXPECT_NEAR(ToSeconds(writes.Total()), ToSeconds(gaps), 0.01) << loop;
-        EXPECT_FALSE(writes.lowerBound) << loop;
-    }
-}
-
-TEST(Outages, OfAClosedLoopHoldUpItsWritesAlsoIfAReadWaits)
-{
-    const auto run =
-        RunOneApiServer({"workload.put=1",
-                         "workload.linearizable_range=19",
-                         "workload.duration=8s",
-                         R"(faults=[{"at":"1s","type":"pause","target":"e3","for":"4s"}])"});
-    EXPECT_NEAR(ToSeconds(run.summary.facts.outcomes->writes.Total()), 4, 0.4);
-}
-
 TEST(Outages, IncludeTheTimeInWhichTheOnlyApiServerWasDown)
 {
     const auto writes = [](const std::string& fault) {
@@ -354,37 +224,9 @@ TEST(Outages, IncludeTheTimeInWhichTheOnlyApiServerWasDown)
     const auto restarted = writes(R"("type":"restart-api-server","for":"3s")");
     EXPECT_TRUE(restarted.recovered && !restarted.lowerBound);
     EXPECT_NEAR(ToSeconds(restarted.Total()), 3, 0.3);
-    EXPECT_TRUE(writes(R"("type":"power-off","target":"api","for":"20s")").lowerBound);
-    // This run ends at the moment at which the power returns.
-    EXPECT_TRUE(
-        RunCase(
-            "three-sites.json",
-            {"workload.duration=2s",
-             R"(faults=[{"at":"1s","type":"pause","target":"e3"}, {"at":"1.5s","type":"site-loss","target":"ams","for":"3s"}])"})
-            .facts.outcomes->writes.lowerBound);
-}
-
-TEST(Outages, AreALowerBoundIfALongerLoadWouldEndThem)
-{
-    // The only request hangs until the keepalive closes its connection, after 30 + 10 s.
-    const auto paused = RunOneApiServer(
-        {"workload.duration=3s", R"(faults=[{"at":"1s","type":"pause","target":"e3"}])"});
-    EXPECT_EQ(FirstSentence(paused),
-              "e3 was paused, and writes were unavailable for at least 40 s.");
-    EXPECT_TRUE(Warns(paused.summary, "load-ended"));
-
-    // The quorum is lost for good, or until after the run.
-    const auto crash = [](const std::string& more) {
-        return RunOneApiServer(
-                   {"workload.rate=20/s",
-                    "workload.duration=3s",
-                    R"(faults=[{"at":"1s","type":"crash","target":"e1"}, {"at":"1s","type":"crash","target":"e2")" +
-                        more + "}]"})
-            .summary;
-    };
-    EXPECT_TRUE(crash("").facts.outcomes->writes.StaysDown());
-    EXPECT_FALSE(Warns(crash(""), "load-ended"));
-    EXPECT_TRUE(crash(R"(,"for":"60s")").facts.outcomes->writes.lowerBound);
+    EXPECT_NEAR(
+        ToSeconds(writes(R"("type":"power-off","target":"api","for":"20s")").Total()), 20, 0.3)
+        << "it is followed beyond the load";
 }
 
 TEST(Outages, OfOneApiServerAreNotTheClustersIfTheOthersHadFinished)
@@ -398,45 +240,6 @@ TEST(Outages, OfOneApiServerAreNotTheClustersIfTheOthersHadFinished)
     EXPECT_TRUE(Warns(run, "fault-not-reached"));
 }
 
-TEST(Outages, OfAnApiServerOmitTheTimeInWhichItWasDownAndSaySo)
-{
-    const auto headline = [](const std::string& fault) {
-        const auto run = RunShipped(CASES + "three-cities.json",
-                                    {"transport=message",
-                                     "workload.rate=20/s",
-                                     "workload.duration=15s",
-                                     R"(faults=[{"at":"2s","for":"10s",)" + fault + "}]"});
-        return report::RunHeadline(run.summary, run.result.requests);
-    };
-    const auto reboot = headline(R"("type":"reboot","target":"nyc")");
-    EXPECT_TRUE(reboot.sentence.ends_with(" after it was back.")) << reboot.sentence;
-    EXPECT_NE(reboot.why.find("The API server nyc was down for 10 s."), std::string::npos);
-    // lon leads, and is the fastest. Neither its member nor the others' latency is affected.
-    EXPECT_EQ(headline(R"("type":"restart-api-server","target":"lon")").sentence,
-              "The API server lon was restarted, and writes continued.");
-}
-
-TEST(Outages, OfOneApiServerAreNotTheClustersIfTheOthersWriteRarely)
-{
-    const auto run = RunCase("three-cities.json",
-                             {"workload.rate=10/s",
-                              "workload.duration=30s",
-                              "workload.linearizable_range=19",
-                              R"(faults=[{"at":"1s","type":"pause","target":"nyc","for":"25s"}])"});
-    EXPECT_GT(OutageAt(run, "nyc").time.Length(), 20s);
-    EXPECT_TRUE(run.facts.outcomes->writes.windows.empty());
-}
-
-TEST(Outages, AreNotCausedByConnectionsThatAllTurnToALostFollower)
-{
-    const auto run = RunCase("three-sites.json",
-                             {"workload.rate=20/s",
-                              "workload.duration=8s",
-                              "workload.connections=40",
-                              R"(faults=[{"at":"1s","type":"power-off","target":"e3"}])"});
-    EXPECT_TRUE(run.facts.outcomes->writes.windows.empty());
-}
-
 TEST(Outages, WithoutAKeepaliveEndWhenTcpGivesUp)
 {
     const auto run = RunCase("three-sites.json",
@@ -446,7 +249,7 @@ TEST(Outages, WithoutAKeepaliveEndWhenTcpGivesUp)
                               "client.keepalive_time=0s",
                               R"(faults=[{"at":"1s","type":"power-off","target":"e1"}])"});
     EXPECT_FALSE(Warns(run, "never-completed"));
-    EXPECT_TRUE(run.facts.outcomes->writes.lowerBound);
+    EXPECT_GT(run.facts.outcomes->writes.Total(), 60s);
 }
 
 TEST(Outages, DependOnTheLoadsLengthAndConnectionsWithAWarning)
@@ -508,15 +311,6 @@ TEST(Outages, OfALeaderThatIsPausedWithItsQuorumHaveNoLeader)
     }
 }
 
-TEST(Outages, ThatDelayMostRequestsAreFound)
-{
-    const auto run = RunCase("return-delay.json",
-                             {"workload.rate=20/s",
-                              "workload.count=200",
-                              R"(faults=[{"at":"2s","type":"crash","target":"e1","for":"12s"}])"});
-    EXPECT_GE(run.facts.outcomes->writes.Longest(), 12s);
-}
-
 TEST(Durability, CountsEntriesThatNoLeaderCanCommitAgain)
 {
     // e1 restarts with the last write in its log, but is cut off from e3, which applied it.
@@ -564,62 +358,11 @@ TEST(Outages, EndWithTheElectionIfTheLoadEndsBeforeIt)
                             R"(faults=[{"at":"2s","type":"crash","target":"leader"}])"});
         };
         const auto cut = lasting("2.5s");
-        const auto failover = cut.facts.outcomes->failover.value();
-        EXPECT_EQ(cut.facts.outcomes->writes.windows.at(0).end, failover.end);
-        EXPECT_TRUE(Warns(cut, "load-ended"));
-        EXPECT_FALSE(Warns(lasting("6s"), "load-ended"));
+        EXPECT_NEAR(ToSeconds(cut.facts.outcomes->writes.Total()),
+                    ToSeconds(lasting("6s").facts.outcomes->writes.Total()),
+                    0.01);
+        EXPECT_TRUE(cut.facts.outcomes->writes.recovered);
     }
-}
-
-TEST(Outages, AreRoughIfRequestsAreFarApart)
-{
-    const auto warnsAt = [](const std::string& rate) {
-        return Warns(RunCase("lan",
-                             {"workload.concurrency=1",
-                              "workload.rate=" + rate,
-                              "workload.duration=10s",
-                              R"(faults=[{"at":"2s","type":"crash","target":"leader"}])"}),
-                     "sparse-requests");
-    };
-    EXPECT_TRUE(warnsAt("1/s"));
-    EXPECT_FALSE(warnsAt("10/s")) << "a failover takes at least 0.9 s";
-    const std::string crash = R"(faults=[{"at":"2s","type":"crash","target":"leader"}])";
-    EXPECT_TRUE(Warns(
-        RunCase("three-sites.json", {"workload.think_time=2s", "workload.duration=20s", crash}),
-        "sparse-requests"));
-    EXPECT_TRUE(
-        Warns(RunCase("three-sites.json",
-                      {"workload.rate=10/s", "workload.burst=20", "workload.duration=10s", crash}),
-              "sparse-requests"));
-}
-
-TEST(Outages, OfARollingRestartAreNotReportedAsOne)
-{
-    const auto run = RunShipped(
-        CASES + "three-cities.json",
-        {"transport=message",
-         "leader=lon",
-         "workload.rate=10/s",
-         "workload.duration=30s",
-         R"(faults=[{"at":"2s","type":"crash","target":"fra","for":"5s"}, {"at":"17s","type":"crash","target":"nyc","for":"5s"}])"});
-    const auto sentence = report::RunHeadline(run.summary, run.result.requests).sentence;
-    EXPECT_TRUE(sentence.starts_with("fra and nyc crashed one after another, and the API servers "
-                                     "fra and nyc completed no write for up to"))
-        << sentence;
-    EXPECT_TRUE(sentence.ends_with(", at different times.")) << sentence;
-}
-
-TEST(Outages, OfTwoLeadersNameThemAndTheFailures)
-{
-    const auto run = RunShipped(
-        CASES + "three-cities.json",
-        {"transport=message",
-         "workload.rate=10/s",
-         "workload.duration=16s",
-         R"(faults=[{"at":"1s","type":"crash","target":"leader","for":"3s"}, {"at":"10s","type":"crash","target":"leader"}])"});
-    const auto text = report::BriefRunHeadline(run.summary, run.result.requests).Text();
-    EXPECT_NE(text.find("lon crashed as well."), std::string::npos) << text;
-    EXPECT_NE(text.find(" writes failed"), std::string::npos) << text;
 }
 
 } // namespace

@@ -14,6 +14,7 @@ namespace
 constexpr double LON_PER_S = 1000 / 16.5;
 constexpr double FRA_PER_S = 1000 / 30.5;
 constexpr double NYC_PER_S = 1000 / 88.5;
+constexpr const char* CLOSED_LOOP = "workload.concurrency=1";
 
 TEST(Throughput, OfNearAndDistantApiServersIsNotLoweredByAHarmlessFault)
 {
@@ -22,6 +23,7 @@ TEST(Throughput, OfNearAndDistantApiServersIsNotLoweredByAHarmlessFault)
         const auto run = RunCase(
             "three-cities.json",
             {length,
+             CLOSED_LOOP,
              R"(faults=[{"type":"slow-disk","target":"nyc","at":"1s","for":"1s","latency":"1ms"}])"});
         EXPECT_NEAR(run.throughputPerSecond, LON_PER_S + FRA_PER_S + NYC_PER_S, 3) << length;
         // Each rate is constant, so the interval is within the 5 % of a steady state.
@@ -37,6 +39,7 @@ TEST(Throughput, OfTheOtherApiServersIsNotLoweredByOneThatIsDownInItsWarmUp)
     const auto run =
         RunCase("three-cities.json",
                 {"workload.duration=8s",
+                 CLOSED_LOOP,
                  R"(faults=[{"type":"power-off","target":"nyc","at":"1s","for":"6s"}])"});
     // nyc is down for 6 s, and its 8 s of load begin after that and the rest of its warm-up.
     EXPECT_GT(run.throughputPerSecond, LON_PER_S + FRA_PER_S + NYC_PER_S / 2 - 3);
@@ -48,6 +51,7 @@ TEST(Throughput, IncludesAnApiServerThatNeverFinishesItsWarmUp)
     // The measured load begins when lon has warmed up. nyc would need 13 s for that.
     const auto run = RunCase("three-cities.json",
                              {"workload.warmup=150",
+                              CLOSED_LOOP,
                               "workload.duration=5s",
                               R"(faults=[{"type":"power-off","target":"nyc","at":"4.5s"}])"});
     EXPECT_NEAR(run.throughputPerSecond, LON_PER_S + FRA_PER_S + NYC_PER_S * 4.5 / 5, 3);
@@ -87,9 +91,10 @@ TEST(Throughput, OfAStoppedCountDoesNotDependOnTheEndOfTheSimulation)
 TEST(Throughput, IncludesAStallOfTheLastApiServerAfterTheOthersHaveFinished)
 {
     const auto with = [](const std::string& type) {
-        return RunCase(
-            "three-cities.json",
-            {"workload.duration=3s", R"(faults=[{"target":"nyc","at":"4s","type":)" + type + "}]"});
+        return RunCase("three-cities.json",
+                       {"workload.duration=3s",
+                        CLOSED_LOOP,
+                        R"(faults=[{"target":"nyc","at":"4s","type":)" + type + "}]"});
     };
     // The 30 requests of nyc's warm-up take 72 ms longer each than lon's, so its load ends at 5.16 s.
     const double unharmed = with(R"("slow-disk","latency":"1us")").throughputPerSecond;
@@ -97,7 +102,6 @@ TEST(Throughput, IncludesAStallOfTheLastApiServerAfterTheOthersHaveFinished)
     {
         const auto run = with(type);
         EXPECT_NEAR(unharmed - run.throughputPerSecond, NYC_PER_S * 1.16 / 5.16, 2 / 5.16) << type;
-        EXPECT_TRUE(Warns(run, "no-steady-state")) << type;
     }
 }
 
@@ -117,11 +121,11 @@ TEST(Throughput, OfAnApiServerThatFinishedBeforeItLostPowerHasAWarning)
 
 TEST(Throughput, OfAClosedLoopIncludesTheTimeInWhichItHangs)
 {
-    const auto run =
-        RunCase("three-sites.json",
-                {"workload.duration=8s", R"(faults=[{"type":"pause","target":"e3","at":"2s"}])"});
+    const auto run = RunCase("three-sites.json",
+                             {"workload.duration=8s",
+                              CLOSED_LOOP,
+                              R"(faults=[{"type":"pause","target":"e3","at":"2s"}])"});
     EXPECT_NEAR(run.throughputPerSecond, static_cast<double>(run.ok) / 8, 0.2);
-    EXPECT_TRUE(Warns(run, "no-steady-state"));
 }
 
 TEST(Throughput, IncludesTheRestOfTheDurationIfAllRequestsHangForever)
@@ -153,7 +157,6 @@ TEST(Throughput, IncludesTheEndOfALoadThatStopsWithoutAFailure)
         ASSERT_EQ(run.failed, 0U);
         ASSERT_GT(run.ok, 35U);
         EXPECT_NEAR(run.throughputPerSecond, static_cast<double>(run.ok) / 8, 0.2);
-        EXPECT_TRUE(Warns(run, "no-steady-state"));
     }
 }
 

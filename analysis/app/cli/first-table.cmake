@@ -12,7 +12,7 @@ set(needed
     # The reader of scenarios. It also checks their faults and profiles.
     "helper/scenario/(read-.+|.*document|layers|json-reader|leaf-reader|.*check.*|composed-names)"
     "helper/scenario/(scenario|scenario-network|document-format|string-settings|older-defaults|shipped|round-trips)"
-    "model/fault/(fault-type|fault-checks|random-faults)" "model/kubernetes/(api/resource-type|profile/profile)")
+    "model/fault/(fault-type|fault-traits|fault-checks|random-faults)" "model/kubernetes/(api/resource-type|profile/profile)")
 string(JOIN "|" but csv-rows replay-log recorded-series exponential lognormal pareto
        target-policy/pinned target-policy/round-robin stacked)
 foreach(part PURE SIMULATED)

@@ -3,6 +3,7 @@
 
 #include "analysis/results/outcomes.h"
 #include "model/etcd/proposal.h"
+#include "model/raft/quorum-rule.h"
 
 #include <algorithm>
 #include <map>
@@ -38,7 +39,7 @@ FollowersOfQuorum(const std::vector<LadderMessage>& messages)
             members.insert({message.from, message.to});
         }
     }
-    return members.size() / 2;
+    return QuorumRule::Others(members.size());
 }
 
 /// Goes through a run's messages and keeps those of one request.

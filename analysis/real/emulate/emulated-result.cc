@@ -154,6 +154,7 @@ MakeResult(const Scenario& scenario,
     result.kubernetes = record.kubernetes;
     if (result.kubernetes)
     {
+        result.kubernetes->deadline = scenario.deadline.value_or(DEFAULT_DEADLINE);
         CollectEtcdRequests(scenario, record, cluster, begin, result);
     }
     auto& facts = result.facts;

@@ -4,6 +4,7 @@
 #include "analysis/output/text.h"
 #include "analysis/real/import/http-get.h"
 #include "model/base/errors.h"
+#include "model/raft/quorum-rule.h"
 
 #include <algorithm>
 #include <charconv>
@@ -365,9 +366,8 @@ RealCluster::History(std::chrono::system_clock::time_point begin, Duration end) 
                 std::count_if(follows.begin(), follows.end(), [id = candidate](const auto& each) {
                     return each.second == id;
                 });
-            followed = own == candidate && 2 * static_cast<std::size_t>(votes) > m_members.size()
-                           ? candidate
-                           : followed;
+            followed = own == candidate && QuorumRule::IsMet(votes, m_members.size()) ? candidate
+                                                                                      : followed;
         }
         if (followed != leader)
         {

@@ -62,11 +62,13 @@ Latency(const std::string& operation, const std::string& member, double LatencyS
     };
 }
 
+/// Real members have no timelines, so only the clients' view can be compared.
 std::optional<double>
-LongestInterruption(const Summary& run)
+BadSeconds(const Summary& run)
 {
-    const auto longest = run.facts.outcomes->all.Longest();
-    return longest == Duration(0) ? std::nullopt : std::optional(ToSeconds(longest));
+    return run.facts.clients && !run.facts.faults.empty()
+               ? std::optional(ToSeconds(run.facts.clients->badTime))
+               : std::nullopt;
 }
 
 Read
@@ -201,7 +203,7 @@ PairFigures(const Summary& emulated, const std::vector<Summary>& simulated)
             return std::optional(run.throughputPerSecond);
         });
     }
-    add("longest outage", "s", LongestInterruption);
+    add("bad seconds", "s", BadSeconds);
     return figures;
 }
 

@@ -6,6 +6,7 @@
 #include "analysis/report/warning-words.h"
 #include "analysis/results/mean-interval.h"
 #include "model/base/precondition.h"
+#include "model/raft/quorum-rule.h"
 
 #include <algorithm>
 #include <cmath>
@@ -316,7 +317,8 @@ ThirdSiteJson(const study::RttMatrix& matrix, std::size_t members)
     std::vector<std::string> masters;
     for (const auto& site : matrix.sites)
     {
-        masters.insert(masters.end(), std::max<std::size_t>(1, (members - 1) / 2), site);
+        masters.insert(
+            masters.end(), std::max<std::size_t>(1, QuorumRule::Tolerated(members)), site);
     }
     return {{"table", TableWithWitness(matrix, away)},
             {"api_servers", masters},

@@ -125,8 +125,8 @@ TroublesTable(const std::vector<study::ClientFigures>& figures)
     return ColumnsPart(
         rows,
         1,
-        "late: the share of puts that fail or take more than 1 s during the one-minute fault\n"
-        "s: the longest gap between successful puts of an API server\n"
+        "late: the share of puts that fail or miss the deadline during the one-minute fault\n"
+        "s: the longest time in which an API server could not reach the leader\n"
         "ms: mean put latency in the minute after the leadership transfer was requested");
 }
 

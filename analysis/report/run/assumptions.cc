@@ -86,8 +86,9 @@ AssumedVersions(const Scenario& scenario)
 {
     const auto versions =
         DistinctAmongMembers(scenario, [](const MemberConfig& member) { return member.version; });
-    const bool upgrades = std::ranges::any_of(
-        scenario.faults, [](const FaultConfig& fault) { return fault.type.name == "upgrade"; });
+    const bool upgrades = std::ranges::any_of(scenario.faults, [](const FaultConfig& fault) {
+        return HasEffect(fault.type.name, {FaultEffect::CHANGES_VERSION});
+    });
     return "etcd " + SpokenList(versions) + (upgrades ? " before the upgrade" : "");
 }
 
@@ -143,7 +144,7 @@ AssumedNetwork(const Scenario& scenario)
         }
     }
     const auto cutsLinks = [](const FaultConfig& fault) {
-        return Contains({"link-down", "site-loss", "power-off"}, fault.type.name);
+        return HasEffect(fault.type.name, {FaultEffect::CUTS_LINKS});
     };
     const auto nodes = scenario.NetworkNodes().size();
     const bool reroutes =

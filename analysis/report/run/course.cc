@@ -4,9 +4,12 @@
 #include "analysis/report/run/fault-words.h"
 #include "analysis/report/run/kubernetes-timeline.h"
 #include "analysis/report/run/kubernetes-words.h"
+#include "analysis/report/run/run-clock.h"
 #include "analysis/report/run/run-headline.h"
+#include "analysis/report/run/timeline-picture.h"
 #include "analysis/study/compare/figures.h"
 #include "model/base/contains.h"
+#include "model/fault/fault-traits.h"
 
 #include <algorithm>
 #include <cmath>
@@ -17,11 +20,11 @@ namespace etcdlab::report
 namespace
 {
 
-/// To the microsecond, so that the page stays small.
+/// To the microsecond, so that the page stays small. What was before the load is at its start.
 double
 CourseMs(Duration time)
 {
-    return std::round(Milliseconds(time) * 1000) / 1000;
+    return std::round(Milliseconds(std::max(time, Duration{0})) * 1000) / 1000;
 }
 
 std::size_t
@@ -60,6 +63,12 @@ DotsOf(const std::vector<Window>& requests)
 class CourseLanes
 {
   public:
+    /// @param zero the simulated time at which the axis begins
+    explicit CourseLanes(Duration zero)
+        : m_zero(zero)
+    {
+    }
+
     nlohmann::ordered_json& Lane(std::string_view name)
     {
         const auto found = std::find_if(m_lanes.begin(), m_lanes.end(), [name](const auto& lane) {
@@ -74,15 +83,18 @@ class CourseLanes
 
     void Span(std::string_view lane, Window time, std::string_view is, std::string_view says = "")
     {
-        Lane(lane)["spans"].push_back({{"from", CourseMs(time.start)},
-                                       {"to", CourseMs(time.end)},
-                                       {"is", is},
-                                       {"says", says}});
+        if (time.end >= m_zero)
+        {
+            Lane(lane)["spans"].push_back({{"from", CourseMs(time.start - m_zero)},
+                                           {"to", CourseMs(time.end - m_zero)},
+                                           {"is", is},
+                                           {"says", says}});
+        }
     }
 
     void Mark(std::string_view lane, Duration at, std::string_view is, std::string_view says)
     {
-        Lane(lane)["marks"].push_back({{"at", CourseMs(at)}, {"is", is}, {"says", says}});
+        Lane(lane)["marks"].push_back({{"at", CourseMs(at - m_zero)}, {"is", is}, {"says", says}});
     }
 
     nlohmann::ordered_json Json() const
@@ -91,19 +103,27 @@ class CourseLanes
     }
 
   private:
+    Duration m_zero;
     std::vector<nlohmann::ordered_json> m_lanes;
 };
+
+Duration
+EndOfCourse(const RunFacts& facts)
+{
+    return facts.timelines ? facts.timelines->end : facts.simulatedTime;
+}
 
 /// When a fault healed, or another one started its member again.
 Duration
 EndOfFault(const LoggedFault& fault, const std::string& member, const RunFacts& facts)
 {
-    const std::vector<std::string> starts = {"restart", "force-new-cluster", "restore-snapshot"};
-    auto end = fault.record.end.value_or(facts.simulatedTime);
+    auto end = fault.record.end.value_or(EndOfCourse(facts));
     for (const auto& later : facts.faults)
     {
-        if (WordsOf(fault).state == "away" && later.record.start > fault.record.start &&
-            Contains(starts, later.record.type) && Contains(later.members, member))
+        if (TakesMembersAway(fault) && later.record.start > fault.record.start &&
+            HasEffect(later.record.type,
+                      {FaultEffect::RESTARTS_MEMBER, FaultEffect::BEGINS_CLUSTER}) &&
+            Contains(later.members, member))
         {
             end = std::min(end, later.record.start);
         }
@@ -118,27 +138,44 @@ DrawFault(CourseLanes& lanes,
           const RunFacts& facts)
 {
     const auto& record = fault.record;
-    const auto words = WordsOf(fault);
+    const auto traits = TraitsOf(record.type);
     if (WasRefused(fault))
     {
         lanes.Mark(lane, record.start, "fault", record.type + " refused");
         return;
     }
-    lanes.Mark(lane, record.start, words.state.empty() ? "note" : "fault", words.mark);
-    if (!words.state.empty())
-    {
-        lanes.Span(lane, {record.start, EndOfFault(fault, lane, facts)}, words.state);
-        if (record.end)
-        {
-            lanes.Mark(lane, *record.end, "heals", words.heals);
-        }
-    }
-    else if (record.end && (record.type == "add-member" || record.type == "remove-member"))
+    lanes.Mark(lane, record.start, traits.ending.empty() ? "note" : "fault", traits.mark);
+    if (!traits.ending.empty())
     {
         lanes.Span(lane,
-                   record.type == "add-member" ? Window{Duration{0}, *record.end}
-                                               : Window{*record.end, facts.simulatedTime},
-                   "away");
+                   {record.start, EndOfFault(fault, lane, facts)},
+                   TakesMembersAway(fault) ? "away" : "ails");
+        if (record.end)
+        {
+            lanes.Mark(lane, *record.end, "heals", traits.ending);
+        }
+    }
+    else if (record.end && HasEffect(record.type, {FaultEffect::ADDS_MEMBER}))
+    {
+        lanes.Span(lane, {Duration{0}, *record.end}, "away");
+    }
+    else if (record.end && HasEffect(record.type, {FaultEffect::REMOVES_MEMBER}))
+    {
+        lanes.Span(lane, {*record.end, EndOfCourse(facts)}, "away");
+    }
+}
+
+/// A timeline that is always true gets no lane.
+void
+DrawTimelines(CourseLanes& lanes, const Timelines& timelines)
+{
+    for (const auto& row : TimelineRows(timelines))
+    {
+        for (const auto& period : row.periods)
+        {
+            lanes.Span(
+                row.label, period.time, period.share == 0 ? "away" : "ails", NameOf(period.reason));
+        }
     }
 }
 
@@ -167,7 +204,7 @@ CourseLanesOf(const ReportedRun& run, const std::string& noun)
 {
     constexpr std::size_t MOST_RELEASES = 6;
     const auto& facts = run.summary.facts;
-    CourseLanes lanes;
+    CourseLanes lanes(ClockZero(facts, run.requests));
     for (const auto& member : facts.members)
     {
         lanes.Lane(member.name);
@@ -199,6 +236,7 @@ CourseLanesOf(const ReportedRun& run, const std::string& noun)
     {
         lanes.Mark(member, time.end, "note", "receives " + noun + "s again");
     }
+    DrawTimelines(lanes, facts.timelines.value_or(Timelines()));
     DrawKubernetes(lanes, run.summary);
     return lanes.Json();
 }
@@ -207,24 +245,26 @@ nlohmann::ordered_json
 CourseOfRun(const ReportedRun& run, const std::string& name, const study::Subject& subject)
 {
     const auto noun = subject.Noun();
+    const auto zero = ClockZero(run.summary.facts, run.requests);
     std::vector<Window> answered;
     std::vector<Window> failed;
     for (const auto& request : run.requests)
     {
-        if (request.outcome != "ok" || subject.Has(request.operation))
+        if (request.start >= zero && (request.outcome != "ok" || subject.Has(request.operation)))
         {
-            (request.outcome == "ok" ? answered : failed).push_back({request.start, request.end});
+            (request.outcome == "ok" ? answered : failed)
+                .push_back({request.start - zero, request.end - zero});
         }
     }
     auto outages = nlohmann::ordered_json::array();
     for (const auto& outage : OutagesOf(run.summary).windows)
     {
-        outages.push_back({{"from", CourseMs(outage.start)},
-                           {"to", CourseMs(outage.end)},
+        outages.push_back({{"from", CourseMs(outage.start - zero)},
+                           {"to", CourseMs(outage.end - zero)},
                            {"says", SpokenTime(outage.Length()) + " outage"}});
     }
     return {{"name", name},
-            {"until", CourseMs(run.summary.facts.simulatedTime)},
+            {"until", CourseMs(EndOfCourse(run.summary.facts) - zero)},
             {"every", DotStride(answered.size())},
             {"answered", DotsOf(answered)},
             {"failed", DotsOf(failed)},
@@ -259,9 +299,10 @@ IdleReturnsOf(const ReportedRun& run)
         return returns;
     }
     const auto& requests = run.requests;
-    for (const auto& fault : InjectedFaults(run.summary))
+    const auto faults = EffectiveFaults(run.summary);
+    for (const auto& fault : faults)
     {
-        if (!fault.record.end || WordsOf(fault).state != "away" || fault.members.size() != 1)
+        if (!fault.record.end || !TakesMembersAway(fault) || fault.members.size() != 1)
         {
             continue;
         }
@@ -275,7 +316,9 @@ IdleReturnsOf(const ReportedRun& run)
         });
         if (own != requests.end() && own - next >= ENOUGH_OTHERS &&
             own->start - back >= std::chrono::seconds(1) &&
-            FaultsAround(run.summary, {back, own->start}).size() == 1)
+            std::ranges::count_if(faults, [&](const auto& each) {
+                return IsInEffect(each, {back, own->start});
+            }) == 1)
         {
             returns.push_back({own->member, {back, own->start}});
         }

@@ -5,23 +5,10 @@
 #include "analysis/results/summary.h"
 
 #include <string>
-#include <string_view>
 #include <vector>
 
 namespace etcdlab::report
 {
-
-struct FaultWords
-{
-    std::string_view type;
-    std::string_view clause;     //!< "% crashed": % stands for its target
-    std::string_view mark;       //!< on a chart: "crashed"
-    std::string_view state = {}; //!< while it lasts, "away" or "ails"; empty: it is over at once
-    std::string_view heals = {}; //!< on a chart: "restarted"
-};
-
-/// A type without words of its own is told by its name.
-FaultWords WordsOf(const LoggedFault& fault);
 
 /// Whether etcd refused what the fault asked for.
 bool WasRefused(const LoggedFault& fault);
@@ -29,8 +16,14 @@ bool WasRefused(const LoggedFault& fault);
 /// The faults of a run that found something to strike.
 std::vector<LoggedFault> InjectedFaults(const Summary& run);
 
-/// Those that lasted at some time of this window, or else the last one before it.
-std::vector<LoggedFault> FaultsAround(const Summary& run, Window time);
+/// Those of them that etcd did not refuse.
+std::vector<LoggedFault> EffectiveFaults(const Summary& run);
+
+/// Whether a fault lasted at some moment of this time.
+bool IsInEffect(const LoggedFault& fault, Window time);
+
+/// Whether a fault keeps its members from doing anything.
+bool TakesMembersAway(const LoggedFault& fault);
 
 /// The begin of a sentence: "The leader crashed", "e1 and e2 were stopped one after another", "7 faults were injected". Empty without faults.
 /// @param separator between faults of different types

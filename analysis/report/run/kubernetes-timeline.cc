@@ -5,6 +5,7 @@
 #include "analysis/report/run/fault-words.h"
 #include "analysis/report/run/kubernetes-words.h"
 #include "analysis/results/text.h"
+#include "model/fault/fault-traits.h"
 
 #include <algorithm>
 #include <set>
@@ -15,10 +16,12 @@ namespace etcdlab::report
 namespace
 {
 
-using Timeline = std::vector<KubernetesEvent>;
+using KubernetesEvents = std::vector<KubernetesEvent>;
 
 void
-AddControlPlane(const KubernetesSummary& cluster, const Availability& seen, Timeline& timeline)
+AddControlPlane(const KubernetesSummary& cluster,
+                const Availability& seen,
+                KubernetesEvents& timeline)
 {
     const auto endOf = [&seen](Duration end) {
         return end < seen.end ? std::optional(end) : std::nullopt;
@@ -95,7 +98,7 @@ NodeWaves(const kube::ClusterHistory& history)
 }
 
 void
-AddWorkers(const kube::ClusterHistory& history, Timeline& timeline)
+AddWorkers(const kube::ClusterHistory& history, KubernetesEvents& timeline)
 {
     for (const auto& wave : NodeWaves(history))
     {
@@ -140,7 +143,7 @@ SecondsCell(const std::optional<Duration>& time)
 std::vector<KubernetesEvent>
 KubernetesTimeline(const Summary& run)
 {
-    Timeline timeline;
+    KubernetesEvents timeline;
     if (!run.kubernetes || !run.kubernetes->availability)
     {
         return timeline;
@@ -171,16 +174,15 @@ KubernetesTimelineTable(const Summary& run)
     {
         return {};
     }
-    Timeline timeline;
+    KubernetesEvents timeline;
     const auto begin = KubernetesBegin(run);
     for (const auto& fault : InjectedFaults(run))
     {
         const auto& record = fault.record;
-        const auto end =
-            WordsOf(fault).state.empty() ? record.end.value_or(record.start) : record.end;
+        const auto end = EndOfEffect(record);
         timeline.push_back({"",
                             record.start - begin,
-                            end ? std::optional(*end - begin) : std::nullopt,
+                            end < Duration::max() ? std::optional(end - begin) : std::nullopt,
                             "fault: " + record.type + " " + record.target});
     }
     // An outage begins with the last probe that succeeded, a little before its cause.

@@ -85,10 +85,7 @@ std::string
 DisruptionClause(const Summary& run)
 {
     const auto& seen = AvailabilityOf(run);
-    return InjectedFaults(run).empty() || seen.controllersIdle + seen.schedulerIdle == Duration{0}
-               ? ""
-               : "the Kubernetes control plane was disrupted " +
-                     HowLong(seen.disruptions, seen.end);
+    return "the Kubernetes control plane was disrupted " + HowLong(seen.disruptions, seen.end);
 }
 
 std::string
@@ -96,10 +93,6 @@ LostLeaseClause(const Summary& run, const std::string& component)
 {
     auto gaps = run.kubernetes ? run.kubernetes->lostLocks : std::vector<kube::LostLock>();
     std::erase_if(gaps, [&component](const auto& gap) { return gap.component != component; });
-    if (gaps.empty())
-    {
-        return "";
-    }
     Duration idle{0};
     for (const auto& gap : gaps)
     {
@@ -134,22 +127,10 @@ ApiOutageClause(const Summary& run)
     const auto degraded = partly ? "failed or stalled " + HowLong(api.degraded, seen.end) : "";
     if (api.unavailable.empty())
     {
-        return partly ? "some API requests " + degraded : "";
+        return "some API requests " + degraded;
     }
     return "the API was unavailable " + HowLong(api.unavailable, seen.end) +
            (partly ? " (some requests " + degraded + ")" : "");
-}
-
-std::string
-ApiAvailableClause(const Summary& run)
-{
-    const auto& api = AvailabilityOf(run).api;
-    // The probe only reads.
-    const bool wrote =
-        run.failed == 0 && run.facts.outcomes && run.facts.outcomes->writes.windows.empty();
-    return !api || !api->degraded.empty() ? ""
-           : wrote                        ? "the API stayed available"
-                                          : "the API stayed available for reads";
 }
 
 std::string
@@ -157,10 +138,6 @@ NotReadyClause(const Summary& run)
 {
     const auto& seen = AvailabilityOf(run);
     const auto& outages = seen.history.notReady;
-    if (outages.empty())
-    {
-        return "";
-    }
     std::vector<std::string> sites;
     std::uint64_t open = 0;
     Duration back{0};
@@ -189,7 +166,8 @@ NotReadyClause(const Summary& run)
 std::string
 EvictionsClause(const Summary& run)
 {
-    const auto& history = AvailabilityOf(run).history;
+    const auto& seen = AvailabilityOf(run);
+    const auto& history = seen.history;
     const auto& evictions = history.evictions;
     const std::string throttled =
         history.throttledZones.empty()
@@ -198,7 +176,13 @@ EvictionsClause(const Summary& run)
               "zone's nodes were NotReady";
     if (evictions.empty())
     {
-        return history.notReady.empty() ? "" : "no pod was evicted during the run" + throttled;
+        const bool isTolerated = std::ranges::all_of(history.notReady, [&](const auto& outage) {
+            return outage.end.value_or(seen.end) - outage.start < history.toleration;
+        });
+        return "no pod was evicted during the run" +
+               (isTolerated ? ", because no worker was NotReady for the pods' toleration of " +
+                                  SpokenTime(*history.toleration)
+                            : throttled);
     }
     const auto ready = ReplacementTimes(evictions);
     const auto evicted = fmt::format("{} {} evicted {}",
@@ -215,30 +199,6 @@ EvictionsClause(const Summary& run)
            throttled;
 }
 
-bool
-ProbeMissedWriteOutage(const Summary& run)
-{
-    const auto& api = AvailabilityOf(run).api;
-    return api && run.facts.outcomes &&
-           run.facts.outcomes->writes.Longest() >
-               LongestLength(api->degraded) + kube::PROBE_DEADLINE;
-}
-
-std::string
-WriteErrorSentence(const Summary& run)
-{
-    if (!ProbeMissedWriteOutage(run) || run.failures.empty())
-    {
-        return "";
-    }
-    const auto& [error, count] =
-        *std::ranges::max_element(run.failures, {}, [](const auto& each) { return each.second; });
-    return fmt::format("The probe only reads, so it missed that etcd accepted no writes. The most "
-                       "frequent error, {} times, was \"{}\".",
-                       output::Grouped(std::to_string(count)),
-                       error);
-}
-
 std::string
 MarkedDownSentence(const Summary& run)
 {
@@ -250,7 +210,7 @@ MarkedDownSentence(const Summary& run)
             nodes.push_back(down.node);
         }
     }
-    return nodes.empty() || !ApiOutageClause(run).empty()
+    return nodes.empty() || !AvailabilityOf(run).api.value_or(ApiOutages()).degraded.empty()
                ? ""
                : "The load balancer stopped using " + SpokenList(nodes) +
                      ", because /readyz failed there.";

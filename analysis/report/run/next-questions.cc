@@ -6,7 +6,7 @@
 #include "analysis/report/run/course.h"
 #include "analysis/report/run/fault-words.h"
 #include "analysis/report/run/latency-parts.h"
-#include "analysis/report/run/outage-words.h"
+#include "analysis/report/run/run-clock.h"
 #include "analysis/report/run/run-headline.h"
 #include "analysis/results/load-begin.h"
 #include "analysis/study/sweep/run-row.h"
@@ -94,7 +94,7 @@ class QuestionBuilder
                           : fmt::format("Why did the slowest {} take {}?", noun, SpokenTime(took)),
                       fmt::format("It was sent {}at {}.",
                                   slowest->member.empty() ? "" : "to " + slowest->member + " ",
-                                  SpokenTime(slowest->start))};
+                                  OnTheClock(slowest->start))};
         told.Add(Circumstances(*slowest));
         told.Add(!failed ? ""
                  : slowest->outcome.starts_with("etcdserver: request timed out")
@@ -251,12 +251,9 @@ class QuestionBuilder
                    ? Question{}
                    : NextQuestion{
                          "What happens if the leader crashes?",
-                         fmt::format(
-                             "This was simulated: {} At the end, {} was the leader.",
-                             output::Join(std::vector{tried->sentence,
-                                                      OutageExplanation(tried->summary, true)},
-                                          " "),
-                             next),
+                         fmt::format("This was simulated: {} At the end, {} was the leader.",
+                                     tried->sentence,
+                                     next),
                          tried->command};
     }
 
@@ -302,18 +299,23 @@ class QuestionBuilder
         return m_scenario.faults.empty() && !m_scenario.randomFaults && m_run.summary.failed == 0;
     }
 
+    std::string OnTheClock(Duration time) const
+    {
+        return SpokenTime(time - ClockZero(m_run.summary.facts, m_run.requests));
+    }
+
     /// The faults that lasted while a request waited.
     std::string Circumstances(const RequestRecord& request) const
     {
-        auto faults = FaultsAround(m_run.summary, {request.start, request.end});
+        auto faults = EffectiveFaults(m_run.summary);
         std::erase_if(faults, [&request](const auto& fault) {
-            return fault.record.end && *fault.record.end < request.start;
+            return !IsInEffect(fault, {request.start, request.end});
         });
         constexpr std::ptrdiff_t MOST_FAULTS = 3; // the latest ones
         faults.erase(faults.begin(), faults.end() - std::min(std::ssize(faults), MOST_FAULTS));
         return output::Join(faults, " ", [this](const LoggedFault& fault) {
             return fmt::format(
-                "{} at {}.", FaultsClause(m_run.summary, {fault}), SpokenTime(fault.record.start));
+                "{} at {}.", FaultsClause(m_run.summary, {fault}), OnTheClock(fault.record.start));
         });
     }
 

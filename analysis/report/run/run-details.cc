@@ -6,7 +6,7 @@
 #include "analysis/report/run/kubernetes-timeline.h"
 #include "analysis/report/run/latency-parts.h"
 #include "analysis/report/run/line-parts.h"
-#include "analysis/report/run/outage-words.h"
+#include "analysis/report/run/run-clock.h"
 #include "model/base/json-text.h"
 #include "model/storage/wal.h"
 
@@ -96,11 +96,12 @@ ReleasesDetail(const ReportedRun& run)
                             release.error.empty() ? "ok" : release.error});
         for (const auto& phase : release.phases)
         {
-            phases.push_back({release.release,
-                              phase.name,
-                              ToSeconds(run.Begin() + phase.start),
-                              ToSeconds(phase.end - phase.start),
-                              phase.requests});
+            phases.push_back(
+                {release.release,
+                 phase.name,
+                 ToSeconds(run.Begin() + phase.start - ClockZero(run.summary.facts, run.requests)),
+                 ToSeconds(phase.end - phase.start),
+                 phase.requests});
         }
     }
     auto origins =
@@ -119,25 +120,61 @@ ReleasesDetail(const ReportedRun& run)
              ScreenOnly(TablePart(phases))}};
 }
 
+/// Each API server's requests and longest outage. Empty with only one, or without an outage.
 Section
-LeadersDetail(const RunFacts& facts)
+ApiServersDetail(const ReportedRun& run)
 {
+    const auto& facts = run.summary.facts;
+    const auto servers = facts.outcomes.value_or(Outcomes{}).apiServers;
+    const auto hadOutage = [](const auto& server) {
+        return server.second.longestOutage.has_value();
+    };
+    if (servers.size() < 2 || std::ranges::none_of(servers, hadOutage))
+    {
+        return {};
+    }
+    Rows rows = {{"API server", "succeeded", "failed", "longest outage", "from", "reason"}};
+    for (const auto& [name, server] : servers)
+    {
+        auto& row = rows.emplace_back(
+            std::vector{name, std::to_string(server.ok), std::to_string(server.failed)});
+        if (const auto& outage = server.longestOutage)
+        {
+            row.push_back(outage->StaysDown() ? "until the end"
+                                              : (outage->lowerBound ? "at least " : "") +
+                                                    SpokenTime(outage->time.Length()));
+            row.push_back(
+                output::SecondsText(outage->time.start - ClockZero(facts, run.requests), 1));
+            row.push_back(outage->reason);
+        }
+        row.resize(rows.front().size(), "-");
+    }
+    return {"Outages by API server", "", {ColumnsPart(rows)}};
+}
+
+Section
+LeadersDetail(const ReportedRun& run)
+{
+    const auto& facts = run.summary.facts;
+    const auto seconds = [zero = ClockZero(facts, run.requests)](Duration time) {
+        return ToSeconds(time - zero);
+    };
     const auto outcomes = facts.outcomes.value_or(Outcomes{});
     auto leaders = nlohmann::ordered_json::array({{"leader", "from, s", "to, s"}});
     for (const auto& [leader, time] : outcomes.reigns)
     {
-        leaders.push_back({leader, ToSeconds(time.start), ToSeconds(time.end)});
+        leaders.push_back({leader, seconds(time.start), seconds(time.end)});
     }
     auto faults = nlohmann::ordered_json::array({{"fault", "from, s", "to, s"}});
     for (const auto& fault : facts.faults)
     {
-        const auto& [type, target, start, end, result] = fault.record;
-        auto name = type + " " + (target.empty() ? "(no target)" : target);
-        name += result.empty() ? "" : ": " + result;
+        const auto& record = fault.record;
+        auto name = record.type + " " + (record.target.empty() ? "(no target)" : record.target);
+        name += record.result.empty() ? "" : ": " + record.result;
         faults.push_back(
             {name,
-             ToSeconds(start),
-             end ? nlohmann::ordered_json(ToSeconds(*end)) : nlohmann::ordered_json()});
+             seconds(record.start),
+             record.end ? nlohmann::ordered_json(seconds(*record.end)) : nlohmann::ordered_json()});
     }
     return {facts.faults.empty() ? "Leaders" : "Leaders and faults",
             outcomes.leaderless > Duration{0} ? "no leader for " + SpokenTime(outcomes.leaderless)
@@ -334,8 +371,8 @@ RunDetails(const ReportedRun& run)
     return {AvailabilityDetail(summary),
             ReleasesDetail(run),
             LatencyDetail(run),
-            {"Outages by API server", "", {ApiServerTable(summary)}},
-            LeadersDetail(summary.facts),
+            ApiServersDetail(run),
+            LeadersDetail(run),
             LinesDetail(run),
             MembersDetail(run),
             SitesDetail(summary.traffic),

@@ -11,10 +11,8 @@ namespace etcdlab::report
 {
 
 /**
- * "The leader crashed, and writes were unavailable for 1.6 s." The sentence names the faults, and the
- * first of these that happened: acknowledged writes were lost; nothing succeeded; a lease was lost;
- * releases failed or finished; an outage; failures; a change of latency; elections. Otherwise it
- * gives the mean latency.
+ * "The leader crashed, and the cluster could not commit writes for 1.6 s." The sentence has the first of
+ * the run's findings with its faults, and the others follow. Without findings it gives the mean latency.
  *
  * @param requests those of requests.csv. Without them it says less
  */

@@ -2,23 +2,23 @@
 #include "analysis/report/run/run-text.h"
 
 #include "analysis/output/text.h"
+#include "analysis/report/run/finding-words.h"
 #include "analysis/report/run/kubernetes-timeline.h"
 #include "analysis/report/run/line-parts.h"
-#include "analysis/report/run/outage-words.h"
+#include "analysis/report/run/run-clock.h"
 #include "analysis/report/run/run-headline.h"
+#include "analysis/report/run/timeline-picture.h"
 #include "analysis/report/warning-words.h"
-#include "analysis/results/load-begin.h"
 #include "analysis/results/measured-requests.h"
+#include "analysis/results/phases.h"
 #include "analysis/results/text.h"
 #include "analysis/study/compare/figures.h"
 #include "helper/scenario/older-defaults.h"
 #include "model/base/contains.h"
-#include "model/fault/fault-config.h"
 
 #include <algorithm>
 #include <cmath>
 #include <iterator>
-#include <set>
 #include <utility>
 
 namespace etcdlab::report
@@ -115,6 +115,7 @@ IntervalsText(const Summary& run)
     const auto& facts = run.facts;
     constexpr std::size_t MOST_OPERATIONS = 3;
     if (!facts.intervals || facts.intervals->latency.empty() || facts.bottleneck ||
+        !run.phases.empty() ||
         std::ranges::any_of(facts.warnings,
                             [](const Warning& each) {
                                 return each.code == "no-steady-state" ||
@@ -211,45 +212,6 @@ JointLatencyText(const Summary& run,
                            : "";
 }
 
-std::vector<Field>
-LatencyFields(const Summary& run,
-              const std::vector<RequestRecord>& requests,
-              const study::Subject& subject)
-{
-    const auto label = Capitalized(subject.Noun()) + " latency";
-    const auto operations = OperationsOfSubject(run, subject);
-    if (operations.size() != 1)
-    {
-        return {{label, operations.empty() ? "" : JointLatencyText(run, requests, subject)}};
-    }
-    const auto* succeeded = study::AnsweredLatency(run, operations.front(), ALL_MEMBERS);
-    const auto* whole = study::TimeoutsOf(run, operations.front());
-    return {{label, PercentilesText(succeeded)},
-            {succeeded == nullptr ? label : "", PercentilesText(whole, true)}};
-}
-
-/// "1.619 s between responses (api), 1.7 s between successful writes (api)"
-std::string
-LongestGapText(const Outcomes& outcomes)
-{
-    if (outcomes.silences.empty())
-    {
-        return "";
-    }
-    const auto longest = [&outcomes](Duration Silence::*gap) {
-        return *std::ranges::max_element(
-            outcomes.silences, {}, [gap](const auto& client) { return client.second.*gap; });
-    };
-    const auto any = longest(&Silence::all);
-    const auto writes = longest(&Silence::writes);
-    return fmt::format("{} between responses ({})", Seconds(any.second.all), any.first) +
-           (writes.second.writes > any.second.all
-                ? fmt::format(", {} between successful writes ({})",
-                              Seconds(writes.second.writes),
-                              writes.first)
-                : "");
-}
-
 /// Texts below each other, under one label. Empty ones are left out.
 std::vector<Field>
 UnderLabel(std::string label, const std::vector<std::string>& texts)
@@ -263,6 +225,79 @@ UnderLabel(std::string label, const std::vector<std::string>& texts)
         }
     }
     return fields;
+}
+
+/// "degraded  mean 3.4 ms ..." for each phase in which such requests succeeded.
+std::vector<std::string>
+PhaseTexts(const Summary& run, const study::Subject& subject)
+{
+    const auto* kind = subject.kind == study::Subject::WRITES ? PHASE_WRITES : PHASE_READS;
+    std::vector<std::string> texts;
+    for (const auto* phase : {HEALTHY_PHASE, DEGRADED_PHASE})
+    {
+        if (const auto* latency = PhaseLatency(run, phase, kind))
+        {
+            texts.push_back(fmt::format("{:8}  {}", phase, PercentilesText(latency)));
+        }
+    }
+    return texts;
+}
+
+/// Over the whole run: of the successful requests, and then with those that timed out.
+std::vector<std::string>
+OverallTexts(const Summary& run,
+             const std::vector<RequestRecord>& requests,
+             const study::Subject& subject)
+{
+    const auto operations = OperationsOfSubject(run, subject);
+    if (operations.size() != 1)
+    {
+        return {operations.empty() ? "" : JointLatencyText(run, requests, subject)};
+    }
+    return {PercentilesText(study::AnsweredLatency(run, operations.front(), ALL_MEMBERS)),
+            PercentilesText(study::TimeoutsOf(run, operations.front()), true)};
+}
+
+std::vector<Field>
+LatencyFields(const Summary& run,
+              const std::vector<RequestRecord>& requests,
+              const study::Subject& subject)
+{
+    const auto label = Capitalized(subject.Noun()) + " latency";
+    const auto overall = OverallTexts(run, requests, subject);
+    auto texts = PhaseTexts(run, subject);
+    if (texts.empty())
+    {
+        return UnderLabel(label, overall);
+    }
+    texts.push_back(fmt::format("{:8}  {}", "overall", overall.front()));
+    return UnderLabel(label, texts);
+}
+
+/// "3.2 bad seconds: 96 requests did not succeed within 1 s". Empty if there was no reason to ask.
+std::string
+ClientsText(const RunFacts& facts)
+{
+    const auto clients = facts.clients.value_or(ClientView());
+    if (!facts.clients ||
+        (facts.faults.empty() && !facts.bottleneck && clients.bad == clients.badWhileHealthy))
+    {
+        return "";
+    }
+    return clients.bad == 0 ? "every request succeeded within " + SpokenTime(clients.deadline)
+                            : fmt::format("{}: {} did not succeed within {}",
+                                          BadSecondsText(clients),
+                                          output::Grouped(SpokenCount(clients.bad, "request")),
+                                          SpokenTime(clients.deadline));
+}
+
+std::string
+ToleranceText(const RunFacts& facts)
+{
+    const auto tolerated = facts.timelines ? facts.timelines->toleratedFailures : std::nullopt;
+    return !tolerated || facts.faults.empty() ? ""
+           : *tolerated == 0                  ? "no further failure of a member"
+                             : "the failure of " + SpokenCount(*tolerated, "more member");
 }
 
 std::vector<std::string>
@@ -325,7 +360,7 @@ TrafficText(const Traffic& traffic)
 
 /// "writes: 2 s in 2 outages, from 5 to 6.5 s, 8 to 8.5 s"
 std::string
-OutagesText(const std::string& what, const Unavailability& unavailability)
+OutagesText(const std::string& what, const Unavailability& unavailability, Duration zero)
 {
     const auto& windows = unavailability.windows;
     if (windows.empty())
@@ -337,8 +372,8 @@ OutagesText(const std::string& what, const Unavailability& unavailability)
                 (windows.size() > 1 ? " in " + SpokenCount(windows.size(), "outage") : "");
     for (std::size_t i = 0; i < std::min(MOST_LISTED, windows.size()); ++i)
     {
-        text += (i == 0 ? ", from " : ", ") + TrimmedNumber(ToSeconds(windows[i].start), 3) +
-                " to " + Seconds(windows[i].end);
+        text += (i == 0 ? ", from " : ", ") + TrimmedNumber(ToSeconds(windows[i].start - zero), 3) +
+                " to " + Seconds(windows[i].end - zero);
     }
     return text + (windows.size() > MOST_LISTED ? " and so on"
                    : unavailability.StaysDown() ? ", when the simulation ended"
@@ -347,12 +382,16 @@ OutagesText(const std::string& what, const Unavailability& unavailability)
 
 /// "e1 until 5 s, then e2 (1 change, 1 s without a leader)"
 std::string
-LeadersText(const Summary& run, const Outcomes& outcomes)
+LeadersText(const Summary& run, const Outcomes& outcomes, Duration zero)
 {
     const auto& reigns = outcomes.reigns;
     if (IsSteady(outcomes))
     {
-        return reigns.empty() ? "" : WithSite(reigns.back().leader, run) + " for the whole run";
+        const bool goesOn =
+            run.facts.timelines && run.facts.timelines->end > run.facts.simulatedTime;
+        return reigns.empty() ? ""
+                              : WithSite(reigns.back().leader, run) +
+                                    (goesOn ? " during the load" : " for the whole run");
     }
     std::vector<std::string> leaders;
     const auto first =
@@ -361,7 +400,7 @@ LeadersText(const Summary& run, const Outcomes& outcomes)
     {
         const auto& [leader, time] = reigns[i];
         const bool stays = i > first && i + 1 == reigns.size() && leader == run.facts.leader;
-        leaders.push_back(stays ? "then " + leader : leader + " until " + Seconds(time.end));
+        leaders.push_back(stays ? "then " + leader : leader + " until " + Seconds(time.end - zero));
     }
     return fmt::format("{}{} ({}, {} without a leader)",
                        leaders.empty() ? "none" : output::Join(leaders, ", "),
@@ -391,20 +430,17 @@ std::vector<Field>
 OutcomeFields(const Summary& run, const std::vector<RequestRecord>& requests)
 {
     const auto& outcomes = *run.facts.outcomes;
-    auto fields = UnderLabel(
-        "Outage",
-        {OutagesText("writes", outcomes.writes),
-         outcomes.all == outcomes.writes ? "" : OutagesText("all requests", outcomes.all)});
-    const bool showsTimes =
-        !fields.empty() || !IsSteady(outcomes) || !ApiServerTable(run).IsEmpty();
-    const bool troubled = showsTimes || run.failed > 0 || !run.facts.faults.empty();
-    // With an outage it says nothing more.
-    fields.push_back({"Longest gap",
-                      troubled && outcomes.writes.windows.empty() && outcomes.all.windows.empty()
-                          ? LongestGapText(outcomes)
-                          : ""});
-    fields.push_back({"Failover", FailoverSentence(run)});
-    fields.push_back({"Leader", LeadersText(run, outcomes)});
+    const auto zero = ClockZero(run.facts, requests);
+    // The picture of the timelines shows the outages, if there is one.
+    auto fields = run.facts.timelines
+                      ? std::vector<Field>()
+                      : UnderLabel("Outage",
+                                   {OutagesText("writes", outcomes.writes, zero),
+                                    outcomes.all == outcomes.writes
+                                        ? ""
+                                        : OutagesText("all requests", outcomes.all, zero)});
+    fields.push_back({"Leader", LeadersText(run, outcomes, zero)});
+    fields.push_back({"Tolerates", ToleranceText(run.facts)});
     std::ranges::move(UnderLabel("Membership", MemberChangeTexts(outcomes)),
                       std::back_inserter(fields));
     std::ranges::move(UnderLabel("Stale reads", StaleTexts(outcomes)), std::back_inserter(fields));
@@ -416,45 +452,22 @@ OutcomeFields(const Summary& run, const std::vector<RequestRecord>& requests)
                           ? ""
                           : "The linearizability check reached no verdict for " +
                                 SpokenCount(outcomes.undecided.size(), "key") + "."});
-    const auto clock = LoadBeginText(requests);
-    fields.push_back(
-        {"Simulated time", showsTimes && !clock.empty() ? Capitalized(clock) + "." : ""});
     return fields;
-}
-
-/// Whether an API server sent nothing while a site or a router had no power.
-bool
-AnApiServerLostPower(const Summary& run, const std::vector<RequestRecord>& requests)
-{
-    return std::ranges::any_of(run.facts.faults, [&](const LoggedFault& fault) {
-        const auto& record = fault.record;
-        if (!TurnsNodesOff(record.type) || !run.facts.outcomes)
-        {
-            return false;
-        }
-        std::set<std::string> sending;
-        for (const auto& request : requests)
-        {
-            if (request.start > record.start &&
-                request.start < record.end.value_or(Duration::max()))
-            {
-                sending.insert(request.client);
-            }
-        }
-        return sending.size() < run.facts.outcomes->apiServers.size();
-    });
 }
 
 Part
 ResultsBlock(const Summary& run, const std::vector<RequestRecord>& requests)
 {
-    auto fields = LatencyFields(run, requests, {study::Subject::WRITES});
-    std::ranges::move(LatencyFields(run, requests, {study::Subject::READS}),
-                      std::back_inserter(fields));
+    std::vector<Field> fields = {{"Clients", ClientsText(run.facts)}};
+    for (const auto kind : {study::Subject::WRITES, study::Subject::READS})
+    {
+        std::ranges::move(LatencyFields(run, requests, {kind}), std::back_inserter(fields));
+    }
     fields.push_back({"Throughput", ThroughputText(run)});
     fields.push_back({"",
-                      run.facts.offeredPerSecond && AnApiServerLostPower(run, requests)
-                          ? "An API server without power sends no new requests that could fail."
+                      run.facts.offeredPerSecond && run.facts.clients &&
+                              run.facts.clients->unsentTime > Duration{0}
+                          ? "An API server that is down sends no requests that could fail."
                           : ""});
     fields.push_back({"95 % intervals", IntervalsText(run)});
     fields.push_back({"Failed", FailedText(run)});
@@ -535,21 +548,18 @@ LatencyByMember(const Summary& run)
 Document
 RunDocument(const Summary& run, const std::vector<RequestRecord>& requests)
 {
-    Document document{.headline = BriefRunHeadline(run, requests),
-                      .remarks = {DefaultsLine(run.facts),
-                                  IdealPartsSentence(run.facts.freeOfCharge),
-                                  UntilLine(run.facts),
-                                  FullLoadLine(run, requests)},
-                      .warnings = {WarningLines(run.facts.warnings)},
-                      .parts = {ResultsBlock(run, requests),
-                                Indented(LatencyByMember(run)),
-                                Indented(ApiServerTable(run)),
-                                Indented(BusiestLines(run))}};
-    if (auto timeline = KubernetesTimelineTable(run); !timeline.IsEmpty())
-    {
-        document.parts.insert(document.parts.begin(), Indented(std::move(timeline)));
-    }
-    return document;
+    return {.headline = BriefRunHeadline(run, requests),
+            .remarks = {DefaultsLine(run.facts),
+                        IdealPartsSentence(run.facts.freeOfCharge),
+                        UntilLine(run.facts),
+                        FullLoadLine(run, requests)},
+            .warnings = {WarningLines(run.facts.warnings)},
+            .parts = {TimelinePicture(run.facts.timelines.value_or(Timelines()),
+                                      ClockZero(run.facts, requests)),
+                      Indented(KubernetesTimelineTable(run)),
+                      ResultsBlock(run, requests),
+                      Indented(LatencyByMember(run)),
+                      Indented(BusiestLines(run))}};
 }
 
 } // namespace etcdlab::report

@@ -116,16 +116,15 @@ AfterLoss(const Scenario& scenario,
     {
         throw RunError("no request succeeded after the loss");
     }
-    // Those that the loss has taken may time out long after the load. That wait is no silence.
-    auto requests = result.requests;
-    std::erase_if(requests,
-                  [&](const auto& each) { return each.outcome != "ok" && each.start < over; });
-    auto longest = PERIOD;
-    for (const auto& [client, silence] : FindSilences(requests))
+    Duration longest{0};
+    for (const auto& [name, server] : result.facts.outcomes.value().apiServers)
     {
-        longest = std::max(longest, isElsewhere(client) ? silence.all : PERIOD);
+        if (isElsewhere(name))
+        {
+            longest = std::max(longest, server.longestOutage.value_or(Outage{}).time.Length());
+        }
     }
-    return {{"mean_ms", sum / count}, {"pause_s", ToSeconds(longest - PERIOD)}};
+    return {{"mean_ms", sum / count}, {"pause_s", ToSeconds(longest)}};
 }
 
 nlohmann::ordered_json

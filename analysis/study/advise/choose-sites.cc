@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/advise/choose-sites.h"
 
+#include "model/raft/quorum-rule.h"
+
 #include <algorithm>
 #include <array>
 #include <compare>
@@ -22,7 +24,7 @@ MostAtOneSite(std::size_t sites, const PlacementQuestion& question)
     {
         return question.members;
     }
-    const auto minority = (question.members - 1) / 2;
+    const auto minority = QuorumRule::Tolerated(question.members);
     return std::max(minority, (question.members + sites - 1) / sites);
 }
 
@@ -99,7 +101,7 @@ class SiteSearch
         }
         others.resize(std::max(others.size(), m_question.members), FAR);
         std::sort(others.begin(), others.end());
-        figures.quorum = m_members > 1 ? others[m_question.members / 2 - 1] : 0;
+        figures.quorum = m_members > 1 ? others[QuorumRule::Others(m_question.members) - 1] : 0;
         figures.nearest.assign(m_question.members, 0);
         std::partial_sum(others.begin(),
                          others.begin() + static_cast<std::ptrdiff_t>(m_question.members) - 1,
@@ -141,7 +143,7 @@ class SiteSearch
                 return m_rtt[leader][site];
             });
         *std::find(rtts.begin(), end, m_rtt[leader][leader]) = 0;
-        const auto last = rtts.begin() + m_chosen.size() / 2;
+        const auto last = rtts.begin() + QuorumRule::Others(m_chosen.size());
         std::nth_element(rtts.begin(), last, end);
         return *last;
     }
@@ -152,7 +154,7 @@ class SiteSearch
         {
             return 0; // the same for all
         }
-        const auto minority = (m_question.members - 1) / 2;
+        const auto minority = QuorumRule::Tolerated(m_question.members);
         std::size_t fatal = 0;
         for (std::size_t i = 0; i < m_chosen.size(); ++i)
         {

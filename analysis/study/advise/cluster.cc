@@ -3,6 +3,7 @@
 
 #include "analysis/closed-form/scenario-form.h"
 #include "helper/scenario/round-trips.h"
+#include "model/raft/quorum-rule.h"
 
 #include <algorithm>
 #include <set>
@@ -72,7 +73,7 @@ bool
 TakesQuorum(const Scenario& scenario, const std::string& site)
 {
     const auto& members = scenario.topology.members;
-    return CountOutside(scenario, members, site) < members.size() / 2 + 1;
+    return !QuorumRule::IsMet(CountOutside(scenario, members, site), members.size());
 }
 
 std::string

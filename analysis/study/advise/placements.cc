@@ -7,6 +7,7 @@
 #include "helper/topology/topology.h"
 #include "model/base/contains.h"
 #include "model/base/json-text.h"
+#include "model/raft/quorum-rule.h"
 
 #include <nlohmann/json.hpp>
 
@@ -114,13 +115,13 @@ MastersOf(const std::vector<std::size_t>& apiServers, const std::vector<std::siz
     return masters;
 }
 
-/// Whether more than half of the members stand at sites with API servers.
+/// Whether a quorum of the members is in sites with API servers.
 bool
 MostStandWith(const std::vector<std::size_t>& apiServers, const std::vector<std::size_t>& chosen)
 {
     const auto beside = std::count_if(
         chosen.begin(), chosen.end(), [&](const auto site) { return HasIndex(apiServers, site); });
-    return 2 * static_cast<std::size_t>(beside) > chosen.size();
+    return QuorumRule::IsMet(beside, chosen.size());
 }
 
 /// Out of too many choices, ChooseSites takes the best for API servers that ask all members. Add the
@@ -288,7 +289,7 @@ CountFatalSites(const ChosenSites& members, const std::vector<std::size_t>& serv
     std::set<std::size_t> fatal;
     for (const auto site : members)
     {
-        if (2 * std::count(members.begin(), members.end(), site) >= std::ssize(members))
+        if (!QuorumRule::IsMet(members.size() - std::ranges::count(members, site), members.size()))
         {
             fatal.insert(site);
         }
@@ -324,7 +325,8 @@ SumOfWrites(const RttMatrix& matrix,
             }
         }
         std::sort(toLeader.begin(), toLeader.end());
-        sum += toLeader[members.size() / 2] * std::ssize(servers) * std::ssize(members);
+        sum += toLeader[QuorumRule::Others(members.size())] * std::ssize(servers) *
+               std::ssize(members);
     }
     return sum;
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/advise/spurious-elections.h"
 
+#include "model/raft/quorum-rule.h"
 #include "model/storage/disk.h"
 
 #include <algorithm>
@@ -119,7 +120,7 @@ class Play
             deaf.push_back(m_followers.back().silent);
             longDeaf.push_back(m_followers.back().longSilent);
         }
-        const auto majority = rules.members / 2; // besides the candidate, or the leader
+        const auto majority = QuorumRule::Others(rules.members);
         for (std::size_t i = 0; i < deaf.size(); ++i)
         {
             auto others = deaf;

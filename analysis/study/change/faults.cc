@@ -3,6 +3,7 @@
 #include "analysis/closed-form/explain.h"
 #include "analysis/output/text.h"
 #include "analysis/study/change/rules.h"
+#include "helper/scenario/older-defaults.h"
 #include "model/base/contains.h"
 
 #include <algorithm>
@@ -70,11 +71,30 @@ StartOfFault(const Scenario& scenario, const FaultConfig& fault)
     return {fault.at - warmup, workload.rate > 0 || workload.warmup == 0};
 }
 
+/// The default load depends on faults and on workload.count, but a new fault must not change the past.
+void
+KeepLoad(nlohmann::json& written, const Scenario& scenario)
+{
+    const auto& workload = scenario.workload;
+    if (scenario.kubernetes || workload.type.name == "replay" || !HasDefaultLoad(written))
+    {
+        return;
+    }
+    if (workload.rate == 0)
+    {
+        written["workload"]["concurrency"] = workload.concurrency;
+        return;
+    }
+    written["workload"]["rate"] = FormatNumber(workload.rate, "/s");
+    written["workload"]["staggered"] = workload.staggered;
+}
+
 /// Make the run long enough to show what follows a moment. It never becomes shorter, and what
 /// happens before its former end stays.
 void
 ExtendRunPast(nlohmann::json& written, const Scenario& scenario, Duration moment)
 {
+    KeepLoad(written, scenario);
     constexpr std::chrono::seconds AFTERWARDS{10};
     // These are numbers of requests, of all API servers together.
     constexpr double MOST_AFTERWARDS = 2'000;
@@ -142,19 +162,10 @@ AffectsOnly(const FaultConfig& fault, const std::string& member)
     {
         return groups->size() <= 2 && groups->front() == std::vector{member};
     }
-    return fault.Target() == member && Contains({"crash",
-                                                 "pause",
-                                                 "graceful-stop",
-                                                 "power-off",
-                                                 "reboot",
-                                                 "upgrade",
-                                                 "restart",
-                                                 "slow-disk",
-                                                 "stuck-disk",
-                                                 "full-disk",
-                                                 "defrag",
-                                                 "move-leader"},
-                                                fault.type.name);
+    using enum FaultEffect;
+    return fault.Target() == member &&
+           HasEffect(fault.type.name,
+                     {STOPS_MEMBER, PAUSES_MEMBER, HINDERS_MEMBER, RESTARTS_MEMBER, MOVES_LEADER});
 }
 
 std::size_t
@@ -186,7 +197,7 @@ AppendFault(ScenarioDraft& draft,
     const auto at = change.Time("at");
     const auto type = fault["type"].get<std::string>();
     fault["at"] = Format(at);
-    auto end = type == "move-leader" ? at : Duration::max();
+    auto end = TraitsOf(type).ending.empty() ? at : Duration::max();
     if (change.Has("for"))
     {
         fault["for"] = Format(change.Time("for"));

@@ -202,11 +202,12 @@ class NodeRemover
         {
             const auto& type = m_before.faults[i].type.name;
             if (!FromFault(faults[i], m_before.faults[i], scope) ||
-                (type == "restore-snapshot" && !saved))
+                (HasEffect(type, {FaultEffect::RESTORES_SNAPSHOT}) && !saved))
             {
                 faults[i] = nullptr;
             }
-            saved = saved || (type == "save-snapshot" && !faults[i].is_null());
+            saved =
+                saved || (HasEffect(type, {FaultEffect::SAVES_SNAPSHOT}) && !faults[i].is_null());
         }
         for (auto i = faults.size(); i-- > 0;)
         {

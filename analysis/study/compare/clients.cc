@@ -45,8 +45,6 @@ constexpr double RATE = 10;         // requests per second
 constexpr double TROUBLED_RATE = 5; // likewise
 /// How long requests go on after a trouble is over.
 constexpr Duration RECOVERY = 10s;
-/// What takes longer is late.
-constexpr Duration LATE = 1s;
 
 /// A simulation, and where its figures go.
 struct ClientTask
@@ -93,9 +91,9 @@ InTrouble(const Scenario& scenario, PolicyConfig fault)
     return troubled;
 }
 
-/// The share of late or failed requests among those of the first minute after the warm-up.
+/// The share of bad requests among those of the first minute after the warm-up.
 double
-ShareLate(const std::vector<RequestRecord>& requests)
+ShareLate(const std::vector<RequestRecord>& requests, Duration deadline)
 {
     const auto first = std::find_if(
         requests.begin(), requests.end(), [](const auto& each) { return !each.warmup; });
@@ -105,23 +103,18 @@ ShareLate(const std::vector<RequestRecord>& requests)
          ++each)
     {
         ++all;
-        late += each->outcome != "ok" || each->end - each->start > LATE ? 1 : 0;
+        late += each->outcome != "ok" || each->end - each->start > deadline ? 1 : 0;
     }
     return late / all;
 }
 
-/// @return {"summary", "late", "no_answer_s"}, the last one of puts
+/// @return {"summary", "late", "no_answer_s"}
 nlohmann::ordered_json
 FiguresOfClients(const RunResult& result)
 {
-    Duration longest{0};
-    for (const auto& [client, silence] : result.facts.outcomes->silences)
-    {
-        longest = std::max(longest, silence.writes);
-    }
     return {{"summary", SummaryJson(MakeSummary(result))},
-            {"late", ShareLate(result.requests)},
-            {"no_answer_s", ToSeconds(longest)}};
+            {"late", ShareLate(result.requests, result.facts.clients.value().deadline)},
+            {"no_answer_s", ToSeconds(result.facts.outcomes.value().LongestOutage())}};
 }
 
 TroubledPuts

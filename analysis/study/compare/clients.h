@@ -40,8 +40,8 @@ void CheckClientWays(const Scenario& scenario, const std::string& label);
 /// What a trouble does to puts.
 struct TroubledPuts
 {
-    double late = 0;            //!< the share that takes over a second or fails while it lasts
-    double noAnswerSeconds = 0; //!< the longest time in which an API server had none answered
+    double late = 0;            //!< the share that misses the deadline or fails while it lasts
+    double noAnswerSeconds = 0; //!< the longest outage of any API server
 };
 
 /// How fast puts are after another member was asked to lead.

@@ -162,10 +162,10 @@ CountChanges(const FaultLog& log, std::map<std::string, std::uint64_t>& coverage
     {
         if (FaultRegistry::Make(fault.type)->ChangesMembers())
         {
-            ++coverage[fault.result != "ok"             ? "changes of members refused"
-                       : fault.type == "add-member"     ? "members added"
-                       : fault.type == "promote-member" ? "learners promoted"
-                                                        : "members removed"];
+            ++coverage[fault.result != "ok" ? "changes of members refused"
+                       : HasEffect(fault.type, {FaultEffect::ADDS_MEMBER})     ? "members added"
+                       : HasEffect(fault.type, {FaultEffect::PROMOTES_MEMBER}) ? "learners promoted"
+                                                                               : "members removed"];
         }
     }
 }

@@ -34,7 +34,7 @@ NeedsSamples(const SweepPlan& plan)
            });
 }
 
-/// Whether the run ended without a leader, or before the cluster or an API server recovered.
+/// Whether the load ended without a leader, or the cluster or an API server was down at the end.
 bool
 EndsInOutage(const RunResult& result)
 {

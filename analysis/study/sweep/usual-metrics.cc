@@ -61,7 +61,7 @@ UsualMetrics(const Scenario& scenario)
         metrics["pods_evicted"] = seen + "pods_evicted";
         metrics["nodes_not_ready"] = seen + "nodes_not_ready";
     }
-    else if (!scenario.faults.empty() || scenario.randomFaults)
+    else if (scenario.HasFaults())
     {
         // A closed loop has few failures, however long it waits.
         const bool writes = std::ranges::any_of(made, [](const auto& operation) {

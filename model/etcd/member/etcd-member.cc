@@ -329,6 +329,7 @@ EtcdMember::Restart()
         start();
         return;
     }
+    m_starting = true;
     ns3::Simulator::Schedule(ToTime(started - Now()), start);
 }
 

@@ -185,6 +185,24 @@ class EtcdMember : public Application
 
     bool IsRunning() const;
 
+    /// Whether its process has been started again, and is still reading its WAL. @internal
+    bool IsStarting() const
+    {
+        return m_starting;
+    }
+
+    /// Only after the first start. @internal
+    bool IsDefragmenting() const
+    {
+        return m_server->IsDefragmenting();
+    }
+
+    /// Only after the first start. @internal
+    const PeerStreams& GetPeerStreams() const
+    {
+        return *m_peers;
+    }
+
     /// Run another version from the next start on. See MemberConfig::ChangeVersion.
     void InstallVersion(const std::string& version);
 
@@ -340,6 +358,7 @@ class EtcdMember : public Application
     std::unique_ptr<ProcessNetwork> m_process; //!< the network; stands still while paused
     double m_clockRate = 1;
     Duration m_nextTick{0};
+    bool m_starting = false;
     bool m_stopping = false; //!< StopGracefully has been called
     Timer m_tick{[this] { Tick(); }};
     ns3::EventId m_transfer;

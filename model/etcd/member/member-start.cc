@@ -68,6 +68,7 @@ EtcdMember::StartApplication()
     m_clusters.resize(m_incarnation + 1, GetCluster());
     NS_LOG_INFO(m_setup.name << ": starting");
     m_life = Lifetime();
+    m_starting = false;
     m_awaitsPlacedLeader =
         !m_setup.placedLeader.empty() && m_storage == nullptr; // not after a restart
     m_cpu = std::make_unique<ProcessCpu>(m_setup.cpu ? m_setup.cpu
@@ -247,6 +248,7 @@ EtcdMember::StopApplication()
 {
     m_restoring.Cancel();
     m_start = Lifetime(); // ends a start that is under way
+    m_starting = false;
     if (!IsRunning())
     {
         return;

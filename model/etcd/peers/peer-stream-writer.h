@@ -48,6 +48,12 @@ class PeerStreamWriter
         return m_stream != nullptr;
     }
 
+    /// nullptr unless it is up. @internal
+    const ByteStream* GetStream() const
+    {
+        return m_stream.get();
+    }
+
     /// Add a message to the next flush. It is moved from, unless the stream is not up or its buffer is
     /// full. @return bytes of the message (RaftMessageBytes); nothing if it was not taken
     std::optional<std::uint64_t> Take(raft::Message& message);

@@ -247,6 +247,24 @@ PeerStreams::ActiveSince(raft::NodeId peer) const
     return connection == nullptr ? std::nullopt : connection->activeSince;
 }
 
+std::array<const ByteStream*, 2>
+PeerStreams::ReplicationStreams(raft::NodeId follower) const
+{
+    auto* connection = Find(follower);
+    if (connection == nullptr)
+    {
+        return {};
+    }
+    const auto* appends = connection->WriterOf(PeerStreamType::MSG_APP).GetStream();
+    // A stream that was dialled is up when the follower's response has arrived.
+    const auto* responses = connection->ReaderOf(PeerStreamType::MESSAGE).stream.get();
+    const bool isUp =
+        responses != nullptr && std::ranges::min(responses->GetProgress().delivered) > 0;
+    return {appends != nullptr ? appends
+                               : connection->WriterOf(PeerStreamType::MESSAGE).GetStream(),
+            isUp ? responses : nullptr};
+}
+
 void
 PeerStreams::Dial(Connection& connection, PeerStreamType type)
 {

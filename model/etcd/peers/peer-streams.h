@@ -99,6 +99,10 @@ class PeerStreams
     /// and none was lost since. Nothing if it is not active.
     std::optional<Duration> ActiveSince(raft::NodeId peer) const;
 
+    /// The two streams that a leader needs for a follower's copy of an entry: the one that carries
+    /// the entry, and the one that carries the response. Each is nullptr while it is down. @internal
+    std::array<const ByteStream*, 2> ReplicationStreams(raft::NodeId follower) const;
+
     /// Send messages that are ready at the same moment: each stream flushes once.
     /// They are moved from.
     void Send(std::vector<raft::Message>& messages);

@@ -57,6 +57,12 @@ class BackendWriter
         return m_locked;
     }
 
+    /// @internal
+    bool IsDefragmenting() const
+    {
+        return m_rewrite || (m_locked && m_next == &BackendWriter::Unlock);
+    }
+
     const Backend& GetBackend() const
     {
         return m_backend;

@@ -3,6 +3,7 @@
 
 #include "model/etcd/store/errors.h"
 #include "model/etcd/store/limits.h"
+#include "model/raft/quorum-rule.h"
 #include "model/simulator/clock.h"
 
 #include <algorithm>
@@ -338,7 +339,7 @@ EtcdServer::HasKeptConnection(Duration since) const
     const auto& members = m_members.Members();
     const auto connected = std::count_if(
         members.begin(), members.end(), [&kept](const auto& member) { return kept(member.id); });
-    return static_cast<std::size_t>(connected) > members.size() / 2;
+    return QuorumRule::IsMet(connected, members.size());
 }
 
 void

@@ -180,6 +180,12 @@ class EtcdServer
     /// applied and no read begins. @param takes how long; unset: as long as such a file takes
     void Defragment(std::optional<Duration> takes = {});
 
+    /// @internal
+    bool IsDefragmenting() const
+    {
+        return m_backend.IsDefragmenting();
+    }
+
     const Backend& GetBackend() const
     {
         return m_backend.GetBackend();

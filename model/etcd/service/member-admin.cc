@@ -3,6 +3,7 @@
 
 #include "model/base/varint.h"
 #include "model/etcd/store/member-id.h"
+#include "model/raft/quorum-rule.h"
 #include "model/simulator/clock.h"
 
 #include <algorithm>
@@ -164,13 +165,13 @@ MemberAdmin::CheckAdd(bool learner) const
     const auto voters = m_server.Members().Conf().voters;
     const auto started = Started(voters);
     const bool restoring = started == 1 && voters.size() == 1; // one member may become two
-    if (!learner && !restoring && started < (voters.size() + 1) / 2 + 1)
+    if (!learner && !restoring && !QuorumRule::IsMet(started, voters.size() + 1))
     {
         return NOT_ENOUGH_STARTED;
     }
     // util.go: isConnectedToQuorumAfterAddingNewMemberSince
     const auto needed = m_config.Version().addsWithQuorum
-                            ? std::min((voters.size() + 1) / 2 + 1, voters.size())
+                            ? std::min(QuorumRule::Size(voters.size() + 1), voters.size())
                             : voters.size();
     return ConnectedLongEnough(voters) < needed ? UNHEALTHY : OK;
 }
@@ -187,7 +188,7 @@ MemberAdmin::CheckRemove(raft::NodeId id) const
     const auto voters = m_server.Members().Conf().voters;
     auto others = voters;
     std::erase(others, id);
-    if (others.empty() || Started(others) < others.size() / 2 + 1)
+    if (others.empty() || !QuorumRule::IsMet(Started(others), others.size()))
     {
         return NOT_ENOUGH_STARTED;
     }
@@ -195,7 +196,7 @@ MemberAdmin::CheckRemove(raft::NodeId id) const
     {
         return OK; // one that is down belongs to no quorum anyway
     }
-    return ConnectedLongEnough(voters) - 1 < 1 + (voters.size() - 1) / 2 ? UNHEALTHY : OK;
+    return QuorumRule::IsMet(ConnectedLongEnough(voters) - 1, voters.size() - 1) ? OK : UNHEALTHY;
 }
 
 /// server.go: isLearnerReady, mayPromoteMember; only the leader knows
@@ -210,8 +211,8 @@ MemberAdmin::CheckPromote(raft::NodeId id) const
         return LEARNER_NOT_READY;
     }
     const auto voters = m_server.Members().Conf().voters;
-    const bool enough =
-        Started(voters) + 1 >= (voters.size() + 1) / 2 + 1; // cluster.go: IsReadyToPromoteMember
+    // cluster.go: IsReadyToPromoteMember
+    const bool enough = QuorumRule::IsMet(Started(voters) + 1, voters.size() + 1);
     return m_config.strictReconfigCheck && !enough ? NOT_ENOUGH_STARTED : OK;
 }
 

@@ -302,6 +302,20 @@ ApiServer::EtcdWatches() const
     return count;
 }
 
+std::vector<GrpcChannel*>
+ApiServer::GetChannels() const
+{
+    std::vector<GrpcChannel*> channels;
+    for (const auto* type : m_process ? m_process->built : std::vector<const ResourceType*>())
+    {
+        for (const auto& storage : m_process->resources.at(type).storages)
+        {
+            channels.push_back(&storage->Client().Channel());
+        }
+    }
+    return channels;
+}
+
 std::vector<ResourceStorage*>
 ApiServer::Storages(const ResourceType& type)
 {

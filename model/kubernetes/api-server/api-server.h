@@ -148,6 +148,9 @@ class ApiServer : public ApiBackend
     std::size_t EtcdClients() const;
     std::size_t EtcdWatches() const;
 
+    /// The gRPC channels of its storages. There are none while it is stopped. @internal
+    std::vector<GrpcChannel*> GetChannels() const;
+
     /// All storages of a type, empty if it has none yet. Requests go to the first one.
     std::vector<ResourceStorage*> Storages(const ResourceType& type);
 

@@ -13,6 +13,8 @@
 namespace etcdlab::kube
 {
 
+class ComponentClient;
+
 /// The served types, the objects behind the values in etcd, and the service addresses in use.
 struct ClusterData
 {
@@ -40,6 +42,7 @@ struct ClusterData
     std::uint64_t nextUid = 1;
     ChangeFeed feed;
     std::map<std::string, QueuedRequests> priorityLevels;
+    std::vector<const ComponentClient*> kubelets; //!< The clients of those that run. @internal
 };
 
 } // namespace etcdlab::kube

@@ -50,11 +50,19 @@ ComponentClient::ComponentClient(ApiServer& server, const ComponentOptions& opti
               options.from,
               options.latency.value_or(server.Setup().config.apiServer.componentLatency)}
 {
+    if (options.user == UserKind::KUBELET)
+    {
+        server.Data().kubelets.push_back(this);
+    }
 }
 
 ComponentClient::~ComponentClient()
 {
     m_life.End();
+    if (m_caller.user == UserKind::KUBELET)
+    {
+        std::erase(m_server.Data().kubelets, this);
+    }
 }
 
 const ResourceTypes&

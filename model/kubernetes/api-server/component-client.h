@@ -32,6 +32,18 @@ class ComponentClient : public ApiClient
 
     void Reconnect() override;
 
+    /// @internal
+    const ApiRoute& GetRoute() const
+    {
+        return m_route;
+    }
+
+    /// nullptr until its next request, if the last one has ended. @internal
+    const ApiConnection* GetConnection() const
+    {
+        return m_connection.get();
+    }
+
   private:
     class OpenWatch;
 

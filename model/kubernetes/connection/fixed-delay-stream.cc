@@ -66,6 +66,13 @@ FixedDelayStream::Arrive(Chunk&& chunk)
     HandOver(std::move(chunk));
 }
 
+StreamProgress
+FixedDelayStream::GetProgress() const
+{
+    const auto peer = m_peer.lock();
+    return ProgressWith(!m_ended && peer && !peer->m_ended ? peer.get() : nullptr);
+}
+
 void
 FixedDelayStream::Reset()
 {

@@ -28,6 +28,7 @@ class FixedDelayStream : public ByteStream
     }
 
   private:
+    StreamProgress GetProgress() const override;
     void Arrive(Chunk&& chunk);
     void Reset();
 

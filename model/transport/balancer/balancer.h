@@ -101,6 +101,21 @@ class Balancer
 
     /// Takes the end of every unary call that was sent to an endpoint.
     virtual void OnEnd(const CallEnd& /*end*/) {}
+
+    /// The endpoints over which it would spread writes now, in equal shares. Unlike PickForWrite, it
+    /// changes nothing. @internal
+    virtual std::vector<std::size_t> Choices(const SubConnStates& states) const
+    {
+        std::vector<std::size_t> ready;
+        for (std::size_t i = 0; i < states.size(); ++i)
+        {
+            if (states[i] == SubConnState::READY)
+            {
+                ready.push_back(i);
+            }
+        }
+        return ready;
+    }
 };
 
 struct BalancerRegistry : Registry<Balancer, const BalancerContext&>

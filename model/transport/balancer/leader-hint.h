@@ -57,6 +57,12 @@ class LeaderHint : public Balancer
     std::optional<std::size_t> m_hint;
 
   private:
+    std::vector<std::size_t> Choices(const SubConnStates& states) const override
+    {
+        return m_hint && states[*m_hint] == SubConnState::READY ? std::vector{*m_hint}
+                                                                : Balancer::Choices(states);
+    }
+
     std::unique_ptr<Balancer> m_roundRobin;
     SubConnStates m_states;
 };

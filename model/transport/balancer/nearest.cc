@@ -55,15 +55,14 @@ class Nearest : public Balancer
 
     std::optional<std::size_t> Pick() override
     {
-        std::optional<std::size_t> nearest;
-        for (std::size_t i = 0; i < m_times.size(); ++i)
-        {
-            if (m_times[i] && (!nearest || *m_times[i] < *m_times[*nearest]))
-            {
-                nearest = i;
-            }
-        }
+        const auto nearest = Fastest();
         return nearest ? nearest : m_roundRobin->Pick();
+    }
+
+    std::vector<std::size_t> Choices(const SubConnStates& states) const override
+    {
+        const auto nearest = Fastest();
+        return nearest ? std::vector{*nearest} : Balancer::Choices(states);
     }
 
     void OnEnd(const CallEnd& end) override
@@ -75,6 +74,19 @@ class Nearest : public Balancer
     }
 
   private:
+    std::optional<std::size_t> Fastest() const
+    {
+        std::optional<std::size_t> nearest;
+        for (std::size_t i = 0; i < m_times.size(); ++i)
+        {
+            if (m_times[i] && (!nearest || *m_times[i] < *m_times[*nearest]))
+            {
+                nearest = i;
+            }
+        }
+        return nearest;
+    }
+
     void AskAll()
     {
         for (std::size_t i = 0; i < m_states.size(); ++i)

@@ -34,6 +34,11 @@ class PickFirst : public Balancer
         return m_current;
     }
 
+    std::vector<std::size_t> Choices(const SubConnStates&) const override
+    {
+        return m_current ? std::vector{*m_current} : std::vector<std::size_t>();
+    }
+
   private:
     std::optional<std::size_t> m_current;
 };

@@ -34,6 +34,11 @@ class Pinned : public Balancer
         return m_ready ? std::optional(m_index) : std::nullopt;
     }
 
+    std::vector<std::size_t> Choices(const SubConnStates&) const override
+    {
+        return {m_index};
+    }
+
   private:
     std::size_t m_index = 0;
     bool m_ready = false;

@@ -57,6 +57,17 @@ GrpcChannel::Impl::Report(std::size_t i, const RpcRequest& request, const RpcRes
         end.byLeader = answer->leader == answer->member;
     }
     balancer->OnEnd(end);
+    CheckChoices();
+}
+
+void
+GrpcChannel::Impl::CheckChoices()
+{
+    if (onChoices && balancer->Choices(states) != choices)
+    {
+        choices = balancer->Choices(states);
+        onChoices();
+    }
 }
 
 void
@@ -65,10 +76,11 @@ GrpcChannel::Impl::Ask(std::size_t i,
                        std::function<void(const EndpointStatus&)> done)
 {
     const CallId call = nextCall++;
-    const auto hear = [done, asked = Now()](const RpcResult& result) {
+    const auto hear = [this, done, asked = Now()](const RpcResult& result) {
         const auto* answer = dynamic_cast<const MemberAnswer*>(result.response.body.get());
         done(answer == nullptr ? EndpointStatus{}
                                : EndpointStatus{answer->member, answer->leader, Now() - asked});
+        CheckChoices();
     };
     subConns[i].questions.push_back({options.question, hear, nullptr, call});
     if (states[i] == SubConnState::READY)
@@ -79,6 +91,7 @@ GrpcChannel::Impl::Ask(std::size_t i,
         if (Cancel(call))
         {
             done({});
+            CheckChoices();
         }
     });
 }

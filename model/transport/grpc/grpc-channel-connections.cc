@@ -109,6 +109,10 @@ GrpcChannel::Impl::Change(std::size_t i, SubConnState state)
     {
         states[i] = state;
         balancer->OnChange(states);
+        if (onChoices)
+        {
+            onChoices();
+        }
     }
 }
 
@@ -274,6 +278,10 @@ GrpcChannel::Impl::ForgetConnections()
     }
     draining.clear();
     std::fill(states.begin(), states.end(), SubConnState::FAILED);
+    if (onChoices)
+    {
+        onChoices();
+    }
 }
 
 std::vector<GrpcChannel::SessionPtr>

@@ -112,6 +112,8 @@ struct GrpcChannel::Impl : BalancerChannel, std::enable_shared_from_this<GrpcCha
     bool Cancel(CallId call);
     /// Tell the balancer how a call has ended.
     void Report(std::size_t i, const RpcRequest& request, const RpcResponse& response);
+    /// Call onChoices if the balancer has changed its mind.
+    void CheckChoices();
     /// Drop all connections when the channel closes.
     void ForgetConnections();
     /// All connections. Those that drain are last.
@@ -138,6 +140,8 @@ struct GrpcChannel::Impl : BalancerChannel, std::enable_shared_from_this<GrpcCha
     std::deque<Pending> waiting;
     CallId nextCall = 1;
     std::function<void()> onChange;
+    std::function<void()> onChoices;  //!< may be empty
+    std::vector<std::size_t> choices; //!< the balancer's, when onChoices was last set or called
     GrpcTraffic traffic;
     ns3::Ptr<RandomStream> jitter = ns3::Create<RandomStream>();
     bool closed = false;

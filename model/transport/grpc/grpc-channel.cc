@@ -165,6 +165,34 @@ GrpcChannel::OnChange(std::function<void()> handler)
     m_impl->onChange = std::move(handler);
 }
 
+std::vector<GrpcChannel::Choice>
+GrpcChannel::Choices() const
+{
+    const auto chosen = m_impl->balancer->Choices(m_impl->states);
+    std::vector<Choice> choices;
+    for (std::size_t i = 0; i < m_impl->endpoints.size(); ++i)
+    {
+        const auto& session = m_impl->subConns[i].session;
+        const bool isChosen = std::ranges::count(chosen, i) > 0;
+        if (isChosen && IsReady(i) && session && session->connection->IsOpen())
+        {
+            choices.push_back({&m_impl->endpoints[i], &session->connection->Stream()});
+        }
+        else if (isChosen || chosen.empty())
+        {
+            choices.push_back({&m_impl->endpoints[i], nullptr});
+        }
+    }
+    return choices;
+}
+
+void
+GrpcChannel::OnChoices(std::function<void()> handler)
+{
+    m_impl->onChoices = std::move(handler);
+    m_impl->choices = m_impl->balancer->Choices(m_impl->states);
+}
+
 GrpcChannel::CallId
 GrpcChannel::Call(RpcRequest request, Done done)
 {

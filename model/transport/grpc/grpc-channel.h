@@ -95,6 +95,19 @@ class GrpcChannel
     /// Called whenever a connection has become ready or failed.
     void OnChange(std::function<void()> handler);
 
+    /// An endpoint that the balancer would send writes to. @internal
+    struct Choice
+    {
+        const Endpoint* endpoint;
+        const ByteStream* stream; //!< nullptr unless its connection is ready
+    };
+
+    /// If the balancer has none, these are all endpoints, without streams. @internal
+    std::vector<Choice> Choices() const;
+
+    /// Set what is called when Choices may have changed. It must not use the channel. @internal
+    void OnChoices(std::function<void()> handler);
+
     using CallId = std::uint64_t;
 
     /// Make a call. `done` is called once, always later than this.

@@ -49,6 +49,15 @@ MessageStream::Join(MessageStream& a, MessageStream& b)
     b.m_peer = &a;
 }
 
+StreamProgress
+MessageStream::GetProgress() const
+{
+    const auto isOpen = [](const MessageStream* end) {
+        return end != nullptr && !end->m_dead && !end->m_closing;
+    };
+    return ProgressWith(isOpen(this) && isOpen(m_peer) ? m_peer : nullptr);
+}
+
 void
 MessageStream::OnFirstData(std::function<void()> handler)
 {

@@ -95,6 +95,8 @@ class MessageStream final : public ByteStream, public std::enable_shared_from_th
         std::uint64_t upTo;
     };
 
+    StreamProgress GetProgress() const override;
+
     // Sending.
     void TrySend();
     std::uint64_t Flight() const;

@@ -40,6 +40,8 @@ struct Connection
 
     std::deque<Mark> toServer;
     std::deque<Mark> toClient;
+    std::array<const ByteStream*, 2> ends =
+        {}; //!< The server's and the client's, while they are open.
 };
 
 /// The client's address and port, the server's, and the node if both are on its loopback.
@@ -123,8 +125,10 @@ class TcpStream : public ByteStream, public std::enable_shared_from_this<TcpStre
           m_connection(std::move(connection)),
           m_out(client ? m_connection->toServer : m_connection->toClient),
           m_in(client ? m_connection->toClient : m_connection->toServer),
+          m_side(client ? 1 : 0),
           m_state(std::move(state))
     {
+        m_connection->ends[m_side] = this;
         m_socket->SetRecvCallback(MakeCallback(&TcpStream::HandleReceive, this));
         m_socket->SetCloseCallbacks(MakeCallback(&TcpStream::HandleClose, this),
                                     MakeCallback(&TcpStream::HandleError, this));
@@ -196,6 +200,12 @@ class TcpStream : public ByteStream, public std::enable_shared_from_this<TcpStre
     }
 
   private:
+    StreamProgress GetProgress() const override
+    {
+        const auto& ends = m_connection->ends;
+        return ProgressWith(ends[m_side] == nullptr ? nullptr : ends[1 - m_side]);
+    }
+
     /// Hand queued bytes to the socket's buffer, as many as fit.
     void Flush()
     {
@@ -291,6 +301,7 @@ class TcpStream : public ByteStream, public std::enable_shared_from_this<TcpStre
 
     void DetachSocket()
     {
+        m_connection->ends[m_side] = nullptr;
         m_socket->SetRecvCallback(MakeNullCallback<void, Ptr<Socket>>());
         m_socket->SetSendCallback(MakeNullCallback<void, Ptr<Socket>, std::uint32_t>());
         m_socket->SetCloseCallbacks(MakeNullCallback<void, Ptr<Socket>>(),
@@ -315,6 +326,7 @@ class TcpStream : public ByteStream, public std::enable_shared_from_this<TcpStre
     std::shared_ptr<Connection> m_connection;
     std::deque<Connection::Mark>& m_out;
     std::deque<Connection::Mark>& m_in;
+    std::size_t m_side; //!< in Connection::ends
     std::weak_ptr<TcpNetwork::State> m_state;
     std::uint64_t m_queued = 0; //!< not yet in the socket's buffer
     bool m_waiting = false;     //!< for room in that buffer

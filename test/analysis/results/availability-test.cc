@@ -48,12 +48,11 @@ TEST(ApiOutages, OneFailedServerOfThreeOnlyDegradesTheApi)
     EXPECT_EQ(outages.degraded, (std::vector<Window>{{9s, 18250ms}}));
 }
 
-TEST(ApiOutages, ASteadilySlowApiIsAvailable)
+TEST(ApiOutages, ASteadilySlowApiIsAvailableWithinALongerDeadline)
 {
-    const auto outages = FindApiOutages(
-        Probes([](auto...) { return std::pair<Duration, int>(2s, 404); }), {0s, 30s});
-    EXPECT_EQ(outages.threshold, 6s);
-    EXPECT_TRUE(outages.degraded.empty());
+    const auto probes = Probes([](auto...) { return std::pair<Duration, int>(2s, 404); });
+    EXPECT_FALSE(FindApiOutages(probes, {0s, 30s}).degraded.empty());
+    EXPECT_TRUE(FindApiOutages(probes, {0s, 30s}, 3s).degraded.empty());
 }
 
 TEST(ApiOutages, ASlowdownDoesNotRaiseTheThreshold)

@@ -34,196 +34,67 @@ Any(const RequestRecord&)
 
 TEST(Unavailability, LastsFromTheFirstWhoWaitedToTheNextAnswer)
 {
-    // Latencies of answers: 5, 5, 5, 1500 ms; the lower median is 5, so the threshold is the least one.
     const std::vector<RequestRecord> rows{Row(0ms, 5ms),
                                           Row(10ms, 15ms),
                                           Row(20ms, 1020ms, "etcdserver: request timed out"),
                                           Row(30ms, 1530ms),
                                           Row(1540ms, 1545ms)};
     const auto found = FindUnavailability(rows, Any);
-    EXPECT_EQ(found.threshold, 500ms);
+    EXPECT_EQ(found.threshold, 1s);
     EXPECT_EQ(found.windows, (std::vector<Window>{{20ms, 1530ms}}));
-    EXPECT_EQ(found.Longest(), 1510ms);
-    EXPECT_EQ(found.Total(), 1510ms);
+    EXPECT_TRUE(found.recovered && !found.lowerBound);
+    EXPECT_EQ(FindOutages(rows, Any, {}, {}), found);
 }
 
-TEST(Unavailability, IsNotAPacketThatIsSentAgain)
+TEST(Unavailability, IsLongerThanTheDeadline)
 {
-    // TCP sends again after 200 ms. Here a put's packet is lost, and its answer's.
-    const std::vector<RequestRecord> rows{
-        Row(0ms, 5ms), Row(5ms, 10ms), Row(10ms, 415ms), Row(415ms, 420ms)};
-    EXPECT_TRUE(FindUnavailability(rows, Any).windows.empty());
-}
-
-TEST(Unavailability, IsLongerThanAnswersTake)
-{
-    // Three times 200 ms: a request that takes 600 ms is ordinary, one of 601 ms is not.
-    std::vector<RequestRecord> rows{Row(0ms, 200ms), Row(200ms, 400ms), Row(400ms, 1000ms)};
-    EXPECT_EQ(FindUnavailability(rows, Any).threshold, 600ms);
+    std::vector<RequestRecord> rows{Row(0ms, 200ms), Row(200ms, 1200ms)};
     EXPECT_TRUE(FindUnavailability(rows, Any).windows.empty());
     rows.back().end += 1ms;
-    EXPECT_EQ(FindUnavailability(rows, Any).windows, (std::vector<Window>{{400ms, 1001ms}}));
-}
-
-TEST(Unavailability, IsNotAMemberThatIsFarAway)
-{
-    // One after another through e1 (590 ms) and four others (90 ms): the median is 90 ms, and 590 ms is ordinary for e1.
-    std::vector<RequestRecord> rows;
-    auto now = 0ms;
-    for (int i = 0; i < 30; ++i)
-    {
-        const auto takes = i % 5 == 0 ? 590ms : 90ms;
-        rows.push_back(Row(now, now + takes));
-        rows.back().member = "e" + std::to_string(i % 5 + 1);
-        now += takes;
-    }
-    EXPECT_EQ(FindUnavailability(rows, Any).threshold, 885ms); // 1.5 * 590
-    EXPECT_TRUE(FindUnavailability(rows, Any).windows.empty());
-    rows.push_back(Row(now, now + 886ms));
-    rows.back().member = "e1";
-    EXPECT_EQ(FindUnavailability(rows, Any).windows, (std::vector<Window>{{now, now + 886ms}}));
+    EXPECT_EQ(FindUnavailability(rows, Any).windows, (std::vector<Window>{{200ms, 1201ms}}));
 }
 
 TEST(Unavailability, IsNotAPauseInWhichNobodyAsked)
 {
-    const std::vector<RequestRecord> rows{Row(0ms, 5ms), Row(1000ms, 1005ms), Row(2000ms, 2005ms)};
+    const std::vector<RequestRecord> rows{Row(0ms, 5ms), Row(3s, 3005ms), Row(6s, 6005ms)};
     EXPECT_TRUE(FindUnavailability(rows, Any).windows.empty());
-}
-
-/// A request every 200 ms, by turns through three connections. For 6 s those through the last
-/// `hanging` ones wait 7 s in vain; the others take 5 ms.
-std::vector<RequestRecord>
-WithHangingConnections(int hanging)
-{
-    std::vector<RequestRecord> rows;
-    for (int i = 0; i < 100; ++i)
-    {
-        const Duration start = i * 200ms;
-        const bool hangs = i < 30 && i % 3 >= 3 - hanging;
-        rows.push_back(hangs ? Row(start, start + 7s, "timeout") : Row(start, start + 5ms));
-    }
-    return rows;
 }
 
 TEST(Unavailability, IsNotAConnectionThatHangsWhileOthersServe)
 {
-    EXPECT_TRUE(FindUnavailability(WithHangingConnections(1), Any).windows.empty());
-    EXPECT_TRUE(FindUnavailability(WithHangingConnections(2), Any).windows.empty());
-    EXPECT_EQ(FindUnavailability(WithHangingConnections(3), Any).windows,
-              (std::vector<Window>{{0ms, 6005ms}}));
+    // A request every 200 ms, by turns through three connections. For 6 s those through the last
+    // `hanging` ones wait 7 s in vain; the others take 5 ms.
+    const auto outages = [](int hanging) {
+        std::vector<RequestRecord> rows;
+        for (int i = 0; i < 100; ++i)
+        {
+            const Duration start = i * 200ms;
+            const bool hangs = i < 30 && i % 3 >= 3 - hanging;
+            rows.push_back(hangs ? Row(start, start + 7s, "timeout") : Row(start, start + 5ms));
+        }
+        return FindUnavailability(rows, Any).windows;
+    };
+    EXPECT_TRUE(outages(2).empty());
+    EXPECT_EQ(outages(3), (std::vector<Window>{{0ms, 6005ms}}));
 }
 
-TEST(Unavailability, IsKnownBySixRequestsThatAreLost)
+TEST(Unavailability, IsALowerBoundIfNothingSucceededAgain)
 {
-    // A leader dies at 10 ms. What is sent to it until 900 ms is lost, and fails after 7 s.
-    std::vector<RequestRecord> rows{Row(0ms, 2ms)};
-    for (int i = 1; i <= 6; ++i)
-    {
-        rows.push_back(Row(i * 100ms, i * 100ms + 7s, "timeout"));
-    }
-    rows.push_back(Row(900ms, 902ms));
-    EXPECT_EQ(FindUnavailability(rows, Any).windows, (std::vector<Window>{{100ms, 902ms}}));
-    rows[1].client = "another"; // five and one: each may have connections that hang
-    EXPECT_TRUE(FindUnavailability(rows, Any).windows.empty());
-}
-
-TEST(Unavailability, ReachesToTheEndIfNothingEverWorkedAgain)
-{
-    // One after the other: who waits in vain is the only one who asks.
     const std::vector<RequestRecord> rows{
         Row(0ms, 2ms), Row(5ms, 7005ms, "timeout"), Row(7005ms, 14005ms, "timeout")};
-    EXPECT_EQ(FindUnavailability(rows, Any).windows, (std::vector<Window>{{5ms, 14005ms}}));
-}
-
-TEST(Unavailability, BeginsWithTheFirstRequestIfNoneHadWorked)
-{
-    const std::vector<RequestRecord> rows{Row(100ms, 900ms, "timeout"), Row(901ms, 903ms)};
-    EXPECT_EQ(FindUnavailability(rows, Any).windows, (std::vector<Window>{{100ms, 903ms}}));
+    const auto found = FindUnavailability(rows, Any);
+    EXPECT_EQ(found.windows, (std::vector<Window>{{5ms, 14005ms}}));
+    EXPECT_TRUE(found.lowerBound);
 }
 
 TEST(Unavailability, OfWritesDoesNotEndWithARead)
 {
     const std::vector<RequestRecord> rows{Row(0ms, 2ms),
-                                          Row(5ms, 805ms, "timeout"),
-                                          Row(400ms, 401ms, "ok", "serializable_range"),
-                                          Row(810ms, 812ms)};
-    EXPECT_EQ(FindUnavailability(rows, IsWrite).windows, (std::vector<Window>{{5ms, 812ms}}));
+                                          Row(5ms, 1605ms, "timeout"),
+                                          Row(800ms, 801ms, "ok", "serializable_range"),
+                                          Row(1610ms, 1612ms)};
+    EXPECT_EQ(FindUnavailability(rows, IsWrite).windows, (std::vector<Window>{{5ms, 1612ms}}));
     EXPECT_TRUE(FindUnavailability(rows, Any).windows.empty()) << "the read was answered at once";
-}
-
-TEST(Unavailability, HasThoseWhoAskedJustBeforeIt)
-{
-    // Four clients ask again as soon as they are answered. The leader dies at 24 ms; all four wait since before
-    // the last answer, which came at 23 ms.
-    std::vector<RequestRecord> rows;
-    for (int client = 0; client < 4; ++client)
-    {
-        for (int i = 0; i < 5; ++i)
-        {
-            rows.push_back(Row(i * 4ms + client * 1ms, (i + 1) * 4ms + client * 1ms));
-        }
-        rows.push_back(Row(20ms + client * 1ms, 1300ms + client * 1ms));
-    }
-    EXPECT_EQ(FindUnavailability(rows, Any).windows, (std::vector<Window>{{23ms, 1300ms}}));
-}
-
-TEST(Unavailability, IsNotWhoHungBeforeWhileOthersWereAnswered)
-{
-    // One request is on a broken connection from 10 ms on, and fails at 7010 ms. Others are made every 600 ms.
-    std::vector<RequestRecord> rows{Row(10ms, 7010ms, "transport is closing")};
-    for (int i = 0; i < 20; ++i)
-    {
-        rows.push_back(Row(i * 600ms, i * 600ms + 5ms));
-    }
-    EXPECT_TRUE(FindUnavailability(rows, Any).windows.empty());
-}
-
-/// One after the other, each 105 ms, of 4 kB and through e1. @param last takes the given time
-std::vector<RequestRecord>
-Ending(RequestRecord last, Duration takes)
-{
-    std::vector<RequestRecord> rows;
-    for (int i = 0; i < 20; ++i)
-    {
-        rows.push_back(Row(i * 105ms, (i + 1) * 105ms));
-        rows.back().member = "e1";
-        rows.back().requestBytes = 4'000;
-    }
-    last.start = rows.back().end;
-    last.end = last.start + takes;
-    last.outcome = "ok";
-    last.operation = "put";
-    rows.push_back(last);
-    return rows;
-}
-
-TEST(Unavailability, IsNotALargeRecord)
-{
-    // 975 kB are 14 whole windows of 64 KiB more than 4 kB: 500 + 14 * 315 ms are ordinary.
-    RequestRecord large;
-    large.member = "e1";
-    large.requestBytes = 975'000;
-    EXPECT_TRUE(FindUnavailability(Ending(large, 1664ms), Any).windows.empty());
-    EXPECT_TRUE(FindUnavailability(Ending(large, 4910ms), Any).windows.empty());
-    EXPECT_EQ(FindUnavailability(Ending(large, 4911ms), Any).windows.size(), 1U);
-    std::swap(large.requestBytes, large.responseBytes); // a long list
-    EXPECT_TRUE(FindUnavailability(Ending(large, 4910ms), Any).windows.empty());
-    large.responseBytes = 5'000;
-    EXPECT_EQ(FindUnavailability(Ending(large, 1664ms), Any).windows.size(), 1U);
-}
-
-TEST(Unavailability, IsNotTheOnlyRequestThroughAFarMember)
-{
-    // 750 + 315 ms are ordinary where nothing shows how far away a member is.
-    RequestRecord far;
-    far.member = "e2";
-    EXPECT_TRUE(FindUnavailability(Ending(far, 710ms), Any).windows.empty());
-    EXPECT_TRUE(FindUnavailability(Ending(far, 1065ms), Any).windows.empty());
-    EXPECT_EQ(FindUnavailability(Ending(far, 1066ms), Any).windows.size(), 1U);
-    auto rows = Ending(far, 710ms);
-    rows.push_back(rows.front()); // e2 is near
-    rows.back().member = "e2";
-    EXPECT_EQ(FindUnavailability(rows, Any).windows.size(), 1U);
 }
 
 TEST(Unavailability, OfNoRequestsIsNone)

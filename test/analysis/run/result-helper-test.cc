@@ -169,8 +169,9 @@ TEST_F(OwnFaults, AStopDuringTheFailoverIsWarnedOf)
     FaultHelper(members).CrashLeader(ns3::Seconds(5));
     const auto result = Simulate(members, 5.5);
     EXPECT_TRUE(Warns(result, "load-ended"));
-    EXPECT_EQ(report::RunHeadline(MakeSummary(result), result.requests).sentence,
-              "The leader crashed, and the run ended too early to show the outage.");
+    EXPECT_EQ(
+        report::RunHeadline(MakeSummary(result), result.requests).sentence,
+        "The leader crashed, and the cluster had no leader from 5 s until the end of the run.");
 }
 
 TEST_F(OwnFaults, OneBeforeTheLoadIsNotTakenForHarmless)

@@ -30,8 +30,11 @@ TEST(Struck, TheSummaryHasTheFaultsOfTheLoad)
 {
     const auto run = FourPutsWith("baseline", LEADER_PAUSES);
     const auto start = run.result.requests.at(0).start + std::chrono::milliseconds(950);
-    const std::vector<LoggedFault> expected = {{{"pause", "e2", start, std::nullopt}, 1, {"e2"}}};
-    EXPECT_EQ(ParseSummary(SummaryText(run.summary), "x").facts.faults, expected);
+    const auto faults = ParseSummary(SummaryText(run.summary), "x").facts.faults;
+    ASSERT_EQ(faults.size(), 2U) << "the timelines are observed until the last fault has ended";
+    EXPECT_EQ(faults[0],
+              (LoggedFault{
+                  {"pause", "e2", start, start + std::chrono::seconds(5), "", {"e2"}}, 1, {"e2"}}));
     EXPECT_FALSE(SummaryJson(FourPutsWith("baseline", "faults=[]").summary).contains("faults"));
 }
 

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/report/run/outage-words.h"
 #include "analysis/report/run/run-headline.h"
 #include "test/analysis/report/run/made-run.h"
 
@@ -42,63 +41,50 @@ TEST(RunHeadline, TellsReadsFromWrites)
     EXPECT_EQ(HeadlineOfMade(run).sentence, "Mean read latency was 5.5 ms.");
 }
 
-TEST(RunHeadline, NamesTheFaultThatAnOutageBeganWith)
+TEST(RunHeadline, NamesTheFaultsInEffectWhenAnOutageBegan)
 {
     MadeRun run;
-    run.Strike({"pause", "e3", 1s, 2s}).Strike({"crash", "e1", 5s, {}}).Fail(50, 66, 2s);
-    run.facts.outcomes->acknowledged = 84;
+    run.Strike({"pause", "e3", 1s, 2s})
+        .Strike({"graceful-stop", "e2", 2s, 3s})
+        .Strike({"crash", "e1", 5s, {}});
+    run.Fail(50, 66, 2s).facts.outcomes->acknowledged = 84;
+    run.facts.timelines.emplace().commit = {{{5s, 6600ms}, OutageReason::ELECTION}};
+    const std::string brief =
+        "The leader crashed, and the cluster could not commit writes for 1.6 s.\n"
+        "e3 was paused and e2 was stopped as well. 16 of 100 writes failed, each after 2 s.";
+    EXPECT_EQ(BriefRunHeadline(MakeSummary(run), run.requests).Text(), brief + "\n");
     EXPECT_EQ(HeadlineOfMade(run).Text(),
-              "The leader crashed, and writes were unavailable for 1.6 s.\ne3 was paused as well. "
-              "16 of 100 writes failed, "
-              "each after 2 s. The mean latency of successful writes was 4 ms. No acknowledged "
-              "write was lost.\n");
-    EXPECT_EQ(BriefRunHeadline(MakeSummary(run), run.requests).Text(),
-              "The leader crashed, and writes were unavailable for 1.6 s.\ne3 was paused as well. "
-              "16 of 100 writes failed, each after 2 s.\n");
+              brief + " Mean write latency was 4 ms while healthy and 4 ms while degraded. No "
+                      "acknowledged write was lost.\n");
     run.facts.outcomes->lost = 3;
     EXPECT_EQ(HeadlineOfMade(run).sentence,
-              "e3 was paused, the leader crashed, and 3 acknowledged writes were lost.");
+              "3 faults were injected, and 3 acknowledged writes were lost.");
 }
 
-TEST(RunHeadline, ListsTheOtherFaultsInOneSentence)
+TEST(RunHeadline, GivesTheStartOfAnOutageThatNeverEndedOnTheClockOfTheLoad)
 {
-    MadeRun run;
-    run.Strike({"pause", "e3", 1s, 2s}).Strike({"graceful-stop", "e2", 2s, 3s});
-    run.Strike({"crash", "e1", 5s, {}}).Fail(50, 66, 2s);
-    EXPECT_EQ(BriefRunHeadline(MakeSummary(run), run.requests).why,
-              "e3 was paused and e2 was stopped as well. 16 of 100 writes failed, each after 2 s.");
+    auto run = MadeRun().Strike({"site-loss", "a", 5s, {}}, {"e1", "e2"});
+    run.facts.loadBegin = 2s;
+    auto& timelines = run.facts.timelines.emplace();
+    timelines.quorum = timelines.commit = {{.time = {5s, 10s}, .downAtEnd = true}};
+    EXPECT_EQ(HeadlineOfMade(run).sentence,
+              "a lost power, and the cluster had no quorum from 3 s until the end of the run.");
+    timelines.quorum.insert(timelines.quorum.begin(), {{{2s, 2500ms}}, {{3s, 4s}}});
+    EXPECT_EQ(
+        HeadlineOfMade(run).sentence,
+        "a lost power, and the cluster had no quorum twice, for 1.5 s in total (longest 1 s), and "
+        "again from 3 s until the end of the run.");
 }
 
-TEST(RunHeadline, GivesNoLengthToAnOutageThatNeverEnded)
+TEST(RunHeadline, WithoutTimelinesSaysThatItsOutagesAreGaps)
 {
-    EXPECT_EQ(HeadlineOfMade(
-                  MadeRun().Strike({"site-loss", "fra", 5s, {}}, {"e1", "e2"}).Fail(50, 100, 7s))
-                  .sentence,
-              "fra lost power, and writes were unavailable for the rest of the run.");
-}
-
-TEST(RunHeadline, NamesALostQuorum)
-{
-    const auto namesIt = [](MadeRun run) {
-        run.Fail(50, 80, 2s).facts.outcomes->failover = Window{5s, 8s};
-        return HeadlineOfMade(run).why.find("for a quorum") != std::string::npos;
-    };
-    auto run = MadeRun().Strike({"crash", "e2", 1s, {}});
-    EXPECT_FALSE(namesIt(run));
-    EXPECT_TRUE(namesIt(MadeRun(run).Strike({"crash", "e1", 5s, 7s})));
-    EXPECT_FALSE(namesIt(MadeRun(run).Strike({"crash", "e1", 5s, 5100ms})));
-    EXPECT_FALSE(namesIt(run.Strike({"restart", "e2", 2s, 2s}).Strike({"crash", "e1", 5s, {}})));
-}
-
-TEST(RunHeadline, DoesNotHideEarlierOutagesBehindAShortOneAtTheEnd)
-{
-    const auto sentence =
-        HeadlineOfMade(MadeRun().Strike({"crash", "e1", 1s, {}}).Fail(10, 60, 1s).Fail(95, 100, 1s))
-            .sentence;
     // From 1 to 6 s, and from 9.5 s to the end of the last request at 10.9 s.
-    EXPECT_EQ(sentence,
-              "The leader crashed, and writes were unavailable twice, for 6.4 s in total (longest "
-              "outage 5 s), the last time until the run ended.");
+    const auto headline = HeadlineOfMade(
+        MadeRun().Strike({"crash", "e1", 1s, {}}).Fail(10, 60, 1s).Fail(95, 100, 1s));
+    EXPECT_EQ(headline.sentence,
+              "The leader crashed, and writes were unavailable twice, for at least 6.4 s in total "
+              "(longest 5 s).");
+    EXPECT_NE(headline.why.find("no timelines"), std::string::npos) << headline.why;
 }
 
 TEST(RunHeadline, CountsFailures)
@@ -107,40 +93,12 @@ TEST(RunHeadline, CountsFailures)
     EXPECT_EQ(HeadlineOfMade(MadeRun().Fail(0, 100, 1s)).sentence, "All 100 writes failed.");
 }
 
-TEST(RunHeadline, SaysWhatAFaultDidToLatency)
-{
-    const FaultRecord slow{"slow-disk", "e2", 5s, {}};
-    EXPECT_EQ(HeadlineOfMade(MadeRun().Strike(slow)).sentence,
-              "e2 had a slow disk, and writes continued.");
-    EXPECT_EQ(HeadlineOfMade(MadeRun([](int i) { return i < 50 ? 4 : 30; }).Strike(slow)).sentence,
-              "e2 had a slow disk, and mean write latency rose from 4 ms to 30 ms.");
-    EXPECT_EQ(HeadlineOfMade(MadeRun([](int i) { return i == 60 ? 90 : 4; }).Strike(slow)).sentence,
-              "e2 had a slow disk, and write latency peaked at 90 ms.");
-}
-
-TEST(RunHeadline, SaysThatAQueueGrows)
-{
-    EXPECT_EQ(HeadlineOfMade(MadeRun([](int i) { return 5 + 5 * i; })).sentence,
-              "The cluster was overloaded: write latency kept growing, up to 500 ms.");
-}
-
-TEST(RunHeadline, TakesNoClientThatFinishesLastForAQueue)
-{
-    MadeRun run([](int i) { return i < 34 ? 10 : i < 67 ? 20 : 40; });
-    for (auto& request : run.requests)
-    {
-        request.client = "api" + std::to_string((request.end - request.start) / 10ms);
-    }
-    // (34 x 10 + 33 x 20 + 33 x 40) / 100
-    EXPECT_EQ(HeadlineOfMade(run).sentence, "Mean write latency was 23 ms.");
-}
-
 TEST(RunHeadline, TellsOfNoFaultThatDidNotHappen)
 {
     EXPECT_EQ(HeadlineOfMade(MadeRun().Strike({"crash", "", 5s, {}})).sentence,
               "Mean write latency was 4 ms.");
     EXPECT_EQ(HeadlineOfMade(MadeRun().Strike({"add-member", "e4", 5s, 6s, "unhealthy"})).sentence,
-              "etcd refused add-member of e4, and writes continued.");
+              "etcd refused add-member of e4.");
 }
 
 TEST(RunHeadline, OfReleasesIsWhatBecameOfThem)
@@ -167,44 +125,10 @@ TEST(RunHeadline, KeepsTheSpellingOfAComponentThatLostItsLease)
               "kube-scheduler lost its leader-election lease, so no pod was scheduled for 27 s.");
 }
 
-TEST(RunHeadline, SaysHowLongFailuresWentOnAfterTheOutage)
-{
-    // Ten puts a second for 40 s. None succeeds from 1 to 3 s, and then every second one fails.
-    const auto failingUntil = [](int last) {
-        auto run = MadeRun([](int) { return 4; }, 400).Fail(10, 30, 1s);
-        for (int i = 32; i <= last; i += 2)
-        {
-            run.Fail(i, i + 1, 1ms);
-        }
-        return run;
-    };
-    const auto says = [](const MadeRun& run) {
-        return LaterFailuresSentence(MakeSummary(run), run.requests);
-    };
-    const std::string half = "After the outage, 50 % of the requests failed ";
-    EXPECT_TRUE(HeadlineOfMade(failingUntil(130)).why.starts_with(half + "for another 10 s."));
-    EXPECT_EQ(says(failingUntil(130).Fail(300, 301, 1ms)), half + "for another 10 s.");
-    EXPECT_EQ(says(failingUntil(398)), half + "until the load ended.");
-    EXPECT_EQ(says(failingUntil(398).Strike({"crash", "e2", 20s, {}})),
-              half + "at least until the next fault.");
-    EXPECT_EQ(says(failingUntil(46)), "") << "for less time than the outage";
-}
-
-TEST(RunHeadline, GivesTheTotalOfAnApiServerWithSeveralOutages)
-{
-    MadeRun run;
-    run.facts.outcomes->apiServers = {{"fra", {0, 0, Outage{{1s, 8s}}, 10s}},
-                                      {"lon", {0, 0, Outage{{1s, 3s}}, 2s}}};
-    EXPECT_TRUE(
-        HeadlineOfMade(run).why.starts_with("Another API server was unavailable for 2 s. The API "
-                                            "server fra had several outages, 10 s in total."))
-        << HeadlineOfMade(run).why;
-}
-
 TEST(FaultWords, OfANewTypeAreItsName)
 {
     EXPECT_EQ(HeadlineOfMade(MadeRun().Strike({"flood", "e2", 5s, {}})).sentence,
-              "e2 was affected by flood, and writes continued.");
+              "e2 was affected by flood, and there was no outage.");
 }
 
 TEST(SpokenTime, HasTheDigitsThatOneSays)

@@ -40,7 +40,7 @@ TEST(RunsReport, KeepsNamesAsText)
     const auto page = output::HtmlPage(
         RunsReport({MadeRun().Strike({"crash", name, 5s, {}}).Reported(name)}, {NoWhatIf}));
     EXPECT_EQ(page.find(name), std::string::npos);
-    EXPECT_NE(page.find("<h1>&lt;/script&gt;&lt;b&gt; crashed, and writes continued.</h1>"),
+    EXPECT_NE(page.find("<h1>&lt;/script&gt;&lt;b&gt; crashed, and there was no outage.</h1>"),
               std::string::npos);
 }
 

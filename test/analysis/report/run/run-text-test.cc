@@ -15,6 +15,9 @@ namespace
 
 using namespace std::chrono_literals;
 
+/// Its place among the parts of a document, after the timelines and the table of Kubernetes.
+constexpr std::size_t RESULTS_BLOCK = 2;
+
 Summary
 Answered(std::uint64_t ok)
 {
@@ -35,7 +38,7 @@ Answered(std::uint64_t ok)
 testing::AssertionResult
 HasField(const Document& document, const std::string& label, const std::string& text)
 {
-    const auto& fields = std::get<output::Fields>(document.parts.at(0).content).lines;
+    const auto& fields = std::get<output::Fields>(document.parts.at(RESULTS_BLOCK).content).lines;
     const bool found = std::ranges::any_of(
         fields, [&](const Field& field) { return field.label == label && field.text == text; });
     return found ? testing::AssertionSuccess() : testing::AssertionFailure() << Printed(document);
@@ -55,9 +58,9 @@ TEST(RunText, OfARunWithoutTroubleIsAHeadlineAndABlockOfResults)
 
 TEST(RunText, HasATableOnlyIfMembersDiffer)
 {
-    EXPECT_TRUE(RunDocument(MakeSummary(MadeRun())).parts.at(1).IsEmpty());
+    EXPECT_TRUE(RunDocument(MakeSummary(MadeRun())).parts.at(RESULTS_BLOCK + 1).IsEmpty());
     const MadeRun run([](int i) { return 10 + 10 * (i % 3); }, 99);
-    EXPECT_EQ(Printed(RunDocument(MakeSummary(run)).parts.at(1)),
+    EXPECT_EQ(Printed(RunDocument(MakeSummary(run)).parts.at(RESULTS_BLOCK + 1)),
               "  operation  member  requests  mean ms  p50 ms  p99 ms  max ms\n"
               "  put        all           99    20.00   20.00   30.00   30.00\n"
               "             e1            33    10.00   10.00   10.00   10.00\n"
@@ -97,7 +100,6 @@ TEST(RunText, SaysWhatWentWrong)
     run.failures = {{"etcdserver: request timed out", 10}};
     auto& outcomes = run.facts.outcomes.emplace();
     outcomes.writes.windows = {{5s, 6500ms}, {8s, 8500ms}};
-    outcomes.silences = {{"api", {600ms, 1700ms}}};
     outcomes.reigns = {{"e1", {1s, 5s}}, {"e2", {6s, 100s}}};
     outcomes.leaderChanges = 1;
     outcomes.leaderless = 1s;
@@ -108,15 +110,15 @@ TEST(RunText, SaysWhatWentWrong)
     run.facts.leader = "e2";
     EXPECT_EQ(
         Printed(RunDocument(run)),
-        "Writes were unavailable twice, for 2 s in total (longest outage 1.5 s).\n"
-        "The cluster had 1 leader change.\n"
+        "Writes were unavailable twice, for 2 s in total (longest 1.5 s).\n"
+        "The cluster had no leader for 1 s. The cluster had 1 leader change. This run has no "
+        "timelines, so outages are gaps between successful requests.\n"
         "\n"
         "  Write latency   mean 4.5 ms   p50 4 ms   p99 9 ms   (290 successful requests)\n"
         "  Throughput      2.5/s\n"
         "  Failed          10 of 300 (3.33 %)\n"
         "                  10 x etcdserver: request timed out\n"
         "  Outage          writes: 2 s in 2 outages, from 5 to 6.5 s, 8 to 8.5 s\n"
-        "  Failover        The cluster had no leader for 1 s.\n"
         "  Leader          e1 until 5 s, then e2 (1 change, 1 s without a leader)\n"
         "  Stale reads     20 of 20 serializable reads through e3, by up to 30 s or 150 revisions\n"
         "  Durability      No acknowledged write was lost.\n");
@@ -128,8 +130,27 @@ TEST(RunText, SaysWhatWentWrong)
     EXPECT_EQ(LoadBeginText({first}), "");
     EXPECT_NE(LoadBeginText({first, second}).find(" 2.104 s"), std::string::npos);
     EXPECT_TRUE(HasField(RunDocument(run, {first, second}),
-                         "Simulated time",
-                         Capitalized(LoadBeginText({first, second})) + "."));
+                         "Leader",
+                         "e1 until 2.896 s, then e2 (1 change, 1 s without a leader)"));
+}
+
+TEST(RunText, DrawsTheWorstStateInEachCellOfATimeline)
+{
+    auto run = Answered(300);
+    run.facts.loadBegin = 2s;
+    auto& timelines = run.facts.timelines.emplace();
+    timelines.end = 37s;
+    timelines.commit = {{{7s, 7010ms}, OutageReason::ELECTION}};
+    timelines.apiServers["api"] = {
+        timelines.commit[0],
+        {{7010ms, 12s}, OutageReason::CUT_OFF, 0.5},
+        {.time = {32s, 37s}, .reason = OutageReason::NOT_RUNNING, .downAtEnd = true}};
+    EXPECT_EQ(Printed(RunDocument(run).parts.at(0)),
+              "                  0 s       10        20        30\n"
+              "  Quorum          ███████████████████████████████████\n"
+              "  Commit          █████·█████████████████████████████  none for 10 ms\n"
+              "  API server api  █████·▒▒▒▒████████████████████·····  down at the end, "
+              "unavailable for 10 ms, partly for 5 s\n");
 }
 
 TEST(RunText, SaysWhereMembersStand)

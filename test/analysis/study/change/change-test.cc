@@ -61,9 +61,11 @@ TEST(ScenarioChange, TheTextIsShort)
 
 TEST(ScenarioChange, AStrikeOnlyMakesTheRunLonger)
 {
-    EXPECT_EQ(PartAfter("baseline", "crash member=e2 at=5s", "/workload"), "null");
+    EXPECT_EQ(PartAfter("baseline", "crash member=e2 at=5s", "/workload"), "{'concurrency':1}")
+        << "it stays a closed loop";
     // 210 s, and a put in 450.05 ms.
-    EXPECT_EQ(PartAfter("baseline", "crash member=e2 at=200s", "/workload"), "{'count':467}");
+    EXPECT_EQ(PartAfter("baseline", "crash member=e2 at=200s", "/workload"),
+              "{'concurrency':1,'count':467}");
     EXPECT_EQ(PartAfter("lan", "pause member=e2 at=1h", "/workload"),
               "{'concurrency':16,'count':100000}");
     EXPECT_EQ(PartAfter("idle-cluster", "pause member=e2 at=1h", "/kubernetes/duration"),

@@ -124,8 +124,8 @@ clients        follower paused     leader paused     leader moved    proxy crash
 round-robin   22 % late, 0.4 s  25 % late, 3.5 s  to e1: 450.0 ms                -
 leader proxy                 -                 -                -  1 % late, 1.0 s
 leader-aware                 -                 -                -                -
-late: the share of puts that fail or take more than 1 s during the one-minute fault
-s: the longest gap between successful puts of an API server
+late: the share of puts that fail or miss the deadline during the one-minute fault
+s: the longest time in which an API server could not reach the leader
 ms: mean put latency in the minute after the leadership transfer was requested
 )");
 }

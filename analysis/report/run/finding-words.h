@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// The template of each kind of finding.
+#pragma once
+
+#include "analysis/report/run/findings.h"
+
+#include <string>
+#include <vector>
+
+namespace etcdlab::report
+{
+
+/// "the cluster had no quorum for 20 s" @param requests those of requests.csv. Without them it says less
+std::string FindingClause(const RunFinding& finding,
+                          const Summary& run,
+                          const std::vector<RequestRecord>& requests);
+
+/// The same as a sentence.
+std::string FindingSentence(const RunFinding& finding,
+                            const Summary& run,
+                            const std::vector<RequestRecord>& requests);
+
+/// "3.2 bad seconds"
+std::string BadSecondsText(const ClientView& clients);
+
+} // namespace etcdlab::report

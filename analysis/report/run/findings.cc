@@ -1,0 +1,351 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/report/run/findings.h"
+
+#include "analysis/report/run/fault-words.h"
+#include "analysis/results/outages.h"
+#include "analysis/results/phases.h"
+#include "model/base/contains.h"
+#include "model/fault/fault-traits.h"
+
+#include <algorithm>
+#include <set>
+#include <tuple>
+
+namespace etcdlab::report
+{
+
+namespace
+{
+
+bool
+IsOrderedByDuration(FindingKind kind)
+{
+    return kind >= FindingKind::NO_COMMIT && kind <= FindingKind::LOST_LEASE;
+}
+
+/// What is down at the end is worse than any outage that ends.
+auto
+Severity(const RunFinding& finding)
+{
+    return std::pair(finding.downAtEnd, TotalLength(finding.times));
+}
+
+bool
+MattersMore(const RunFinding& one, const RunFinding& other)
+{
+    return IsOrderedByDuration(one.kind) && IsOrderedByDuration(other.kind)
+               ? Severity(one) > Severity(other)
+               : one.kind < other.kind;
+}
+
+bool
+IsNotRunning(const Period& period)
+{
+    return period.reason == OutageReason::NOT_RUNNING;
+}
+
+/// The outages in which a leader could have committed. Reconnecting after a restart or an election is
+/// part of that event, unless it takes longer than the deadline.
+Timeline
+CutOffOutages(const Timeline& timeline, Duration deadline)
+{
+    const auto local = WindowsOf(JoinedPeriods(
+        timeline, [](const Period& period) { return period.share == 0 && period.IsLocal(); }));
+    const auto whole =
+        WindowsOf(JoinedPeriods(timeline, [](const Period& period) { return period.share == 0; }));
+    auto outages = OwnOutages(timeline);
+    std::erase_if(outages, [&](const Period& outage) {
+        const bool isOnlyLocal = std::ranges::count(local, outage.time) > 0 &&
+                                 std::ranges::count(whole, outage.time) > 0;
+        return !isOnlyLocal && TotalLength(Intersection({outage.time}, local)) <= deadline &&
+               !(outage.downAtEnd && timeline.back().IsLocal());
+    });
+    return outages;
+}
+
+class FindingList
+{
+  public:
+    explicit FindingList(const Summary& run)
+        : m_run(run),
+          m_outcomes(run.facts.outcomes.value_or(Outcomes{})),
+          m_faults(EffectiveFaults(run))
+    {
+    }
+
+    std::vector<RunFinding> Make() &&
+    {
+        if (const auto& timelines = m_run.facts.timelines)
+        {
+            AddCluster(*timelines);
+            AddClients(timelines->apiServers, false);
+            AddClients(timelines->kubelets, true);
+        }
+        else
+        {
+            AddGaps();
+        }
+        if (m_run.kubernetes)
+        {
+            AddKubernetes(*m_run.kubernetes);
+        }
+        AddRefusals();
+        AddTotals();
+        AddDegradedLatency();
+        std::ranges::stable_sort(m_findings, MattersMore);
+        return std::move(m_findings);
+    }
+
+  private:
+    void AddIf(bool happened, FindingKind kind)
+    {
+        if (happened)
+        {
+            m_findings.push_back({.kind = kind, .faults = m_faults});
+        }
+    }
+
+    /// Subjects with the same kind of trouble share a finding.
+    /// @param lead how long before its cause a time may have begun
+    void AddTimed(RunFinding finding, Duration lead = {})
+    {
+        if (finding.times.empty())
+        {
+            return;
+        }
+        const auto key = [](const RunFinding& each) {
+            return std::tuple(each.kind, each.isOfKubelets, each.downAtEnd, each.operation);
+        };
+        auto shared = std::ranges::find(m_findings, key(finding), key);
+        if (shared == m_findings.end())
+        {
+            shared = m_findings.insert(shared, finding);
+        }
+        else
+        {
+            if (!Contains(shared->subjects, finding.subjects.front()))
+            {
+                shared->subjects.push_back(finding.subjects.front());
+            }
+            shared->isLowerBound = shared->isLowerBound || finding.isLowerBound;
+            shared->times = Severity(finding) > Severity(*shared) ? finding.times : shared->times;
+        }
+        std::vector<LoggedFault> faults;
+        std::ranges::copy_if(m_faults, std::back_inserter(faults), [&](const LoggedFault& fault) {
+            return std::ranges::count(shared->faults, fault) > 0 ||
+                   std::ranges::any_of(finding.times, [&](const Window& time) {
+                       return IsInEffect(fault, {time.start, time.start + lead});
+                   });
+        });
+        shared->faults = std::move(faults);
+    }
+
+    void AddPeriods(RunFinding finding, const Timeline& periods)
+    {
+        finding.times = WindowsOf(periods);
+        finding.downAtEnd = IsDownAtEnd(periods);
+        AddTimed(std::move(finding));
+    }
+
+    void AddCluster(const Timelines& timelines)
+    {
+        AddTimed({.kind = FindingKind::TWO_CLUSTERS,
+                  .times = timelines.twoClusters,
+                  .downAtEnd = !timelines.twoClusters.empty() &&
+                               timelines.twoClusters.back().end >= timelines.end});
+        AddPeriods({FindingKind::NO_QUORUM}, timelines.quorum);
+        if (const auto commit = JoinedPeriods(timelines.commit);
+            WindowsOf(commit) != WindowsOf(timelines.quorum))
+        {
+            AddPeriods({FindingKind::NO_COMMIT}, commit);
+        }
+        AddPeriods({FindingKind::NO_SPACE}, CommonPeriods(timelines, [](const Period& period) {
+                       return period.reason == OutageReason::NO_SPACE;
+                   }));
+        const auto withoutAny = CommonPeriods(timelines, IsNotRunning);
+        AddPeriods({FindingKind::NO_API_SERVER}, withoutAny);
+        for (const auto& [name, timeline] : timelines.apiServers)
+        {
+            if (const auto down = JoinedPeriods(timeline, IsNotRunning);
+                WindowsOf(down) != WindowsOf(withoutAny))
+            {
+                AddPeriods({FindingKind::API_SERVER_DOWN, {name}}, down);
+            }
+        }
+        AddIf(!m_faults.empty() && timelines.toleratedFailures == 0U, FindingKind::NO_TOLERANCE);
+    }
+
+    void AddClients(const std::map<std::string, Timeline>& timelines, bool areKubelets)
+    {
+        const auto deadline = m_run.facts.clients.value_or(ClientView()).deadline;
+        for (const auto& [name, timeline] : timelines)
+        {
+            AddPeriods({FindingKind::CUT_OFF, {name}, areKubelets},
+                       CutOffOutages(timeline, deadline));
+
+            const auto partly =
+                JoinedPeriods(timeline, [](const Period& period) { return period.share > 0; });
+            if (IsDownAtEnd(partly) || TotalLength(WindowsOf(partly)) > deadline)
+            {
+                AddPeriods({FindingKind::PARTLY_CUT_OFF, {name}, areKubelets}, partly);
+            }
+        }
+    }
+
+    /// A request may have begun to wait a little before the fault that holds it up.
+    void AddGaps()
+    {
+        const auto& cluster = ClusterOutages(m_outcomes);
+        AddTimed({.kind = FindingKind::GAP,
+                  .times = cluster.windows,
+                  .downAtEnd = cluster.StaysDown(),
+                  .isLowerBound = cluster.lowerBound},
+                 cluster.threshold);
+        if (const auto& failover = m_outcomes.failover)
+        {
+            AddTimed({.kind = FindingKind::NO_LEADER,
+                      .times = {*failover},
+                      .downAtEnd = failover->end >= m_run.facts.simulatedTime},
+                     cluster.threshold);
+        }
+        for (const auto& [name, server] : m_outcomes.apiServers)
+        {
+            const auto own = server.longestOutage.value_or(Outage{});
+            if (!cluster.StaysDown() &&
+                (own.StaysDown() || ExceedsClusterOutage(own.time.Length(), cluster.Longest())))
+            {
+                AddTimed({.kind = FindingKind::API_SERVER_GAP,
+                          .subjects = {name},
+                          .times = {own.time},
+                          .downAtEnd = own.StaysDown(),
+                          .isLowerBound = own.lowerBound},
+                         cluster.threshold);
+            }
+            AddTimed({.kind = FindingKind::API_SERVER_DOWN,
+                      .subjects = {name},
+                      .times = server.down,
+                      .downAtEnd = !server.down.empty() &&
+                                   server.down.back().end >= m_run.facts.simulatedTime});
+        }
+    }
+
+    void AddKubernetes(const KubernetesSummary& cluster)
+    {
+        const auto seen = cluster.availability.value_or(Availability());
+        const auto add =
+            [&](FindingKind kind, std::vector<Window> times, std::vector<std::string> subjects) {
+                if (times.empty())
+                {
+                    return;
+                }
+                const bool downAtEnd = times.back().end >= seen.end;
+                for (auto& time : times)
+                {
+                    time = {seen.begin + time.start, seen.begin + time.end};
+                }
+                m_findings.push_back({.kind = kind,
+                                      .subjects = std::move(subjects),
+                                      .times = std::move(times),
+                                      .downAtEnd = downAtEnd,
+                                      .faults = m_faults});
+            };
+        if (!m_faults.empty() && seen.controllersIdle + seen.schedulerIdle > Duration{0})
+        {
+            add(FindingKind::DISRUPTION, seen.disruptions, {});
+        }
+        for (const auto* component : {kube::KUBE_CONTROLLER_MANAGER, kube::KUBE_SCHEDULER})
+        {
+            std::vector<Window> idle;
+            for (const auto& lost : cluster.lostLocks)
+            {
+                if (lost.component == component)
+                {
+                    idle.push_back({lost.start, lost.end});
+                }
+            }
+            add(FindingKind::LOST_LEASE, std::move(idle), {component});
+        }
+        add(FindingKind::API_OUTAGE, seen.api.value_or(ApiOutages()).degraded, {});
+        AddIf(!cluster.releases.empty(), FindingKind::RELEASES);
+        AddIf(!seen.history.notReady.empty(), FindingKind::NOT_READY);
+        AddIf(!seen.history.notReady.empty() || !seen.history.evictions.empty(),
+              FindingKind::EVICTIONS);
+    }
+
+    void AddRefusals()
+    {
+        for (const auto& fault : InjectedFaults(m_run))
+        {
+            if (const auto& record = fault.record; WasRefused(fault))
+            {
+                AddTimed({.kind = FindingKind::REFUSED,
+                          .subjects = {record.target},
+                          .times = {{record.start, EndOfEffect(record)}},
+                          .operation = record.type});
+            }
+        }
+    }
+
+    void AddTotals()
+    {
+        const auto& facts = m_run.facts;
+        const auto clients = facts.clients.value_or(ClientView());
+        const bool isOverloaded = facts.bottleneck.has_value();
+        const bool gotWorse = clients.bad > clients.badWhileHealthy;
+        const bool mayHaveOutage =
+            m_outcomes.writes.lowerBound ||
+            std::ranges::any_of(m_findings, [](const RunFinding& each) {
+                return each.kind == FindingKind::NO_QUORUM || IsOrderedByDuration(each.kind);
+            });
+        AddIf(m_outcomes.lost > 0, FindingKind::LOST_WRITES);
+        AddIf(isOverloaded, FindingKind::OVERLOAD);
+        AddIf(m_run.ok == 0, FindingKind::NOTHING_SUCCEEDED);
+        AddIf(gotWorse || (isOverloaded && clients.bad > 0), FindingKind::BAD_SECONDS);
+        AddIf(gotWorse && !isOverloaded && clients.badWhileHealthy > 0,
+              FindingKind::TIGHT_DEADLINE);
+        // In a Kubernetes cluster these are the addresses of API servers, which its table shows.
+        AddIf(!facts.expiredLeases.empty() && !m_run.kubernetes, FindingKind::EXPIRED_LEASES);
+        AddIf(m_run.failed > 0 && m_run.ok > 0, FindingKind::FAILED);
+        AddIf(m_faults.empty() && m_outcomes.leaderChanges > 0, FindingKind::ELECTIONS);
+        AddIf(!m_faults.empty() && !mayHaveOutage && m_run.ok > 0 && !isOverloaded,
+              FindingKind::NO_OUTAGE);
+    }
+
+    /// An API server that is down or cut off has no degraded requests, so the mean describes the others.
+    void AddDegradedLatency()
+    {
+        if (!m_run.phases.contains(DEGRADED_PHASE) || m_run.facts.bottleneck)
+        {
+            return;
+        }
+        std::set<std::string> absent;
+        for (const auto& each : m_findings)
+        {
+            const bool isAway = each.kind == FindingKind::CUT_OFF ||
+                                each.kind == FindingKind::PARTLY_CUT_OFF ||
+                                each.kind == FindingKind::API_SERVER_DOWN;
+            if (isAway && !each.isOfKubelets)
+            {
+                absent.insert(each.subjects.begin(), each.subjects.end());
+            }
+        }
+        m_findings.push_back({.kind = FindingKind::DEGRADED_LATENCY,
+                              .subjects = {absent.begin(), absent.end()},
+                              .faults = m_faults});
+    }
+
+    const Summary& m_run;
+    Outcomes m_outcomes;
+    std::vector<LoggedFault> m_faults;
+    std::vector<RunFinding> m_findings;
+};
+
+} // namespace
+
+std::vector<RunFinding>
+FindingsOf(const Summary& run)
+{
+    return FindingList(run).Make();
+}
+
+} // namespace etcdlab::report

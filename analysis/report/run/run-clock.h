@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// The clock of a run's text and report. Its 0 is the start of the measured load, as in a fault's `at`.
+#pragma once
+
+#include "analysis/results/load-begin.h"
+#include "analysis/results/summary.h"
+#include "helper/scenario/scenario.h"
+
+#include <vector>
+
+namespace etcdlab::report
+{
+
+/// The simulated time that is shown as 0. A user's own program schedules its events in simulated time,
+/// so its results keep that clock.
+/// @param requests only needed for results before 0.7.0
+inline Duration
+ClockZero(const RunFacts& facts, const std::vector<RequestRecord>& requests)
+{
+    const auto first = FirstMeasured(requests);
+    return facts.transport == Scenario::OWN_NETWORK
+               ? Duration{0}
+               : facts.loadBegin.value_or(first == requests.end() ? Duration{0} : first->start);
+}
+
+} // namespace etcdlab::report

@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/run/client-state.h"
+
+#include "model/kubernetes/api-server/component-client.h"
+
+#include <utility>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+/// What is left of a member's or an API server's reach behind a connection to it.
+Reach
+Behind(Flow flow, const Reach& target)
+{
+    if (flow == Flow::WORKS)
+    {
+        return target;
+    }
+    const bool isDead = target.share == 0 && target.reason == OutageReason::DEAD_ENDPOINT;
+    return {.share = 0,
+            .reason = isDead || flow == Flow::CLOSED ? OutageReason::DEAD_ENDPOINT
+                                                     : OutageReason::CUT_OFF,
+            .mayRecover = flow != Flow::NO_PATH && (target.share > 0 || target.mayRecover),
+            .isStalled = flow == Flow::STALLED};
+}
+
+} // namespace
+
+ClientState::ClientState(const World& world,
+                         const ClusterState& cluster,
+                         ConnectionState& connections,
+                         std::function<void()> changed)
+    : m_world(world),
+      m_cluster(cluster),
+      m_connections(connections),
+      m_changed(std::move(changed)),
+      m_names(world.GetScenario().ClientNodes())
+{
+}
+
+Reach
+ClientState::Along(const ns3::Node& from, GrpcChannel::Choice choice)
+{
+    const auto& to = *choice.endpoint->node;
+    const auto flow = m_connections.FlowOf(choice.stream, from, to);
+    if (!choice.endpoint->relays)
+    {
+        return Behind(flow, m_cluster.Through(choice.endpoint->name));
+    }
+    const auto relay =
+        m_relays.find(choice.stream == nullptr ? 0 : choice.stream->GetProgress().otherEnd);
+    return Behind(flow,
+                  relay == m_relays.end()
+                      ? Reach{.share = 0, .reason = OutageReason::DEAD_ENDPOINT, .mayRecover = true}
+                      : Along(to, relay->second));
+}
+
+Reach
+ClientState::OverChannels(const ns3::Node& from, const std::vector<GrpcChannel*>& channels)
+{
+    std::vector<Reach> ofChannels;
+    for (auto* channel : channels)
+    {
+        channel->OnChoices(m_changed); // A restart makes new channels.
+        std::vector<Reach> ofChoices;
+        for (const auto& choice : channel->Choices())
+        {
+            ofChoices.push_back(Along(from, choice));
+        }
+        ofChannels.push_back(Reach::MeanOf(ofChoices));
+    }
+    return Reach::MeanOf(ofChannels);
+}
+
+/// The reason for an outage is the first timeline that is false.
+Reach
+ClientState::AfterCluster(Reach own) const
+{
+    const auto writes = m_cluster.Writes();
+    return writes.share < 1 ? writes : own;
+}
+
+void
+ClientState::Update()
+{
+    m_relays.clear();
+    for (const auto& proxy : m_world.GetProxies())
+    {
+        m_relays.merge(proxy->GetRelays());
+    }
+    const auto* kubernetes = m_world.GetKubernetes();
+    for (std::size_t i = 0; i < m_names.size(); ++i)
+    {
+        auto& reach = m_apiServers[m_names[i]] = {0, OutageReason::NOT_RUNNING};
+        if (kubernetes == nullptr)
+        {
+            if (const auto& client = *m_world.GetClients()[i]; client.IsRunning())
+            {
+                reach = AfterCluster(OverChannels(*client.GetNode(), client.GetChannels()));
+            }
+        }
+        else if (const auto& server = *kubernetes->ApiServers()[i]; server.IsRunning())
+        {
+            const auto own = OverChannels(*server.Setup().node, server.GetChannels());
+            // It listens as soon as its storages are connected.
+            const bool isStarting = !server.AcceptsConnections() && own.share > 0;
+            reach =
+                AfterCluster(isStarting ? Reach{0, OutageReason::DEAD_ENDPOINT, true, true} : own);
+        }
+    }
+}
+
+Reach
+ClientState::OfKubelet(const kube::ComponentClient& client)
+{
+    const auto* connection = client.GetConnection();
+    const auto* server = connection == nullptr ? nullptr : connection->GetServer();
+    const auto& from = client.GetRoute().from;
+    const auto& servers = m_world.GetKubernetes()->ApiServers();
+    bool hasPath = !from;
+    for (std::size_t i = 0; i < servers.size(); ++i)
+    {
+        const auto& to = *servers[i]->Setup().node;
+        hasPath = hasPath || m_connections.HasPath(*from, to);
+        if (servers[i].get() == server)
+        {
+            auto reach = m_apiServers.at(m_names[i]);
+            reach.reason = reach.reason == OutageReason::NOT_RUNNING ? OutageReason::DEAD_ENDPOINT
+                                                                     : reach.reason;
+            // Kubelets without a site are not on the network.
+            return Behind(m_connections.FlowOf(connection->GetStream(), from ? *from : to, to),
+                          reach);
+        }
+    }
+    return {0, hasPath ? OutageReason::DEAD_ENDPOINT : OutageReason::CUT_OFF};
+}
+
+ClientState::ByName
+ClientState::Kubelets()
+{
+    std::map<const ns3::Node*, std::vector<Reach>> byNode;
+    for (const auto* client : m_world.GetKubernetes()->ApiServers().front()->Data().kubelets)
+    {
+        byNode[ns3::PeekPointer(client->GetRoute().from)].push_back(OfKubelet(*client));
+    }
+    ByName groups;
+    for (const auto& [node, kubelets] : byNode)
+    {
+        const auto site =
+            node == nullptr ? UNPLACED_KUBELETS
+                            : m_world.GetScenario().topology.SiteOf(m_connections.NodeName(*node));
+        groups[site] = AfterCluster(Reach::MeanOf(kubelets));
+    }
+    return groups;
+}
+
+} // namespace etcdlab

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// How many connections of each API server, and of each group of kubelets, lead to the leader now.
+#pragma once
+
+#include "analysis/run/cluster-state.h"
+
+#include <functional>
+#include <map>
+#include <string>
+
+namespace etcdlab
+{
+
+/// It follows each connection through proxies and load balancers. The arguments must outlive it.
+class ClientState
+{
+  public:
+    using ByName = std::map<std::string, Reach>;
+
+    /// @param changed is called when an API server's balancer or one of its connections has changed
+    ClientState(const World& world,
+                const ClusterState& cluster,
+                ConnectionState& connections,
+                std::function<void()> changed);
+
+    /// Look at the API servers again, after ClusterState::Update.
+    void Update();
+
+    /// As of the last Update.
+    const ByName& ApiServers() const
+    {
+        return m_apiServers;
+    }
+
+    /// By site, with the API servers as of the last Update. A site is missing if none of its kubelets runs.
+    ByName Kubelets();
+
+  private:
+    Reach Along(const ns3::Node& from, GrpcChannel::Choice choice);
+    Reach OverChannels(const ns3::Node& from, const std::vector<GrpcChannel*>& channels);
+    Reach OfKubelet(const kube::ComponentClient& client);
+    Reach AfterCluster(Reach own) const;
+
+    const World& m_world;
+    const ClusterState& m_cluster;
+    ConnectionState& m_connections;
+    std::function<void()> m_changed;
+    std::vector<std::string> m_names;                      //!< Of the API servers.
+    std::map<std::uint64_t, GrpcChannel::Choice> m_relays; //!< Of all proxies.
+    ByName m_apiServers;
+};
+
+} // namespace etcdlab

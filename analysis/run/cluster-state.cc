@@ -1,0 +1,225 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/run/cluster-state.h"
+
+#include "model/raft/quorum-rule.h"
+
+#include <algorithm>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+/// A member that is still starting counts, because the time that this takes depends on the load.
+bool
+IsCapable(const EtcdMember& member)
+{
+    return member.HasStarted() && (member.IsRunning() || member.IsStarting()) &&
+           !member.IsPaused() && !member.GetDisk().IsStuck() && !member.GetDisk().IsFull();
+}
+
+bool
+Follows(const EtcdMember& member, const EtcdMember& leader)
+{
+    return member.IsRunning() && member.GetRaft().GetLeader() == leader.GetMemberId() &&
+           member.GetTerm() == leader.GetTerm();
+}
+
+bool
+NeedsSnapshot(const EtcdMember& member, const EtcdMember& leader)
+{
+    return member.GetRaft().GetLastIndex() + 1 < leader.GetRaft().GetLog().FirstIndex();
+}
+
+} // namespace
+
+Reach
+Reach::MeanOf(const std::vector<Reach>& parts)
+{
+    Reach mean{.share = 0};
+    for (const auto& part : parts)
+    {
+        mean.share += part.share;
+        mean.reason = part.share < 1 ? std::max(mean.reason, part.reason) : mean.reason;
+        mean.mayRecover = mean.mayRecover || part.mayRecover;
+        mean.isStalled = mean.isStalled || part.isStalled;
+    }
+    mean.share /= static_cast<double>(parts.size());
+    return mean;
+}
+
+ClusterState::ClusterState(const World& world, ConnectionState& connections)
+    : m_world(world),
+      m_connections(connections)
+{
+}
+
+bool
+ClusterState::CanTalk(const EtcdMember& a, const EtcdMember& b) const
+{
+    return &a == &b ||
+           (a.GetCluster() == b.GetCluster() && !a.GetMembers().IsRemoved(b.GetMemberId()) &&
+            !b.GetMembers().IsRemoved(a.GetMemberId()) &&
+            m_connections.HasPath(*a.GetNode(), *b.GetNode()));
+}
+
+std::size_t
+ClusterState::VotersReached(const EtcdMember& member, const Members& among) const
+{
+    const auto& conf = member.GetRaft().GetConfState();
+    const auto isReached = [&](const EtcdMember* other) {
+        return conf.IsVoter(other->GetMemberId()) && CanTalk(member, *other);
+    };
+    return isReached(&member) ? std::ranges::count_if(among, isReached) : 0;
+}
+
+bool
+ClusterState::HasQuorum(const Members& among) const
+{
+    return std::ranges::any_of(among, [&](const EtcdMember* member) {
+        return QuorumRule::IsMet(VotersReached(*member, among),
+                                 member->GetRaft().GetConfState().voters.size());
+    });
+}
+
+Flow
+ClusterState::FlowBetween(const EtcdMember& leader, const EtcdMember& member)
+{
+    auto flow = Flow::WORKS;
+    if (&leader != &member)
+    {
+        for (const auto* stream : leader.GetPeerStreams().ReplicationStreams(member.GetMemberId()))
+        {
+            flow =
+                std::max(flow, m_connections.FlowOf(stream, *leader.GetNode(), *member.GetNode()));
+        }
+    }
+    return flow;
+}
+
+/// A leader that is handing over drops all proposals.
+bool
+ClusterState::CanCommit(const EtcdMember& leader)
+{
+    const auto& raft = leader.GetRaft();
+    if (!leader.IsRunning() || !raft.IsLeader() || raft.GetTransferee() != raft::NO_NODE)
+    {
+        return false;
+    }
+    Members following;
+    for (const auto* member : m_capable)
+    {
+        if (Follows(*member, leader) && CanTalk(leader, *member))
+        {
+            const bool works = FlowBetween(leader, *member) == Flow::WORKS;
+            m_waitsForPeers = m_waitsForPeers || !works;
+            following.insert(following.end(), works ? 1 : 0, member);
+        }
+    }
+    return QuorumRule::IsMet(VotersReached(leader, following), raft.GetConfState().voters.size());
+}
+
+Reach
+ClusterState::LookAt(const EtcdMember& member)
+{
+    using enum OutageReason;
+    const auto found = std::ranges::find_if(
+        m_leaders, [&](const EtcdMember* each) { return CanTalk(*each, member); });
+    if (found == m_leaders.end())
+    {
+        return {0, CUT_OFF};
+    }
+    const auto& leader = **found;
+    if (!member.IsReady() || member.IsLearner() || member.IsDefragmenting() ||
+        NeedsSnapshot(member, leader))
+    {
+        return {.share = 0, .reason = DEAD_ENDPOINT, .mayRecover = !member.IsLearner()};
+    }
+    if (FlowBetween(leader, member) != Flow::WORKS)
+    {
+        m_waitsForPeers = true;
+        return {.share = 0, .reason = CUT_OFF, .mayRecover = true};
+    }
+    if (!Follows(member, leader))
+    {
+        return {.share = 0, .reason = ELECTION, .mayRecover = true};
+    }
+    return member.GetAlarms().empty() ? Reach() : Reach{0, NO_SPACE};
+}
+
+void
+ClusterState::Update(bool pathsChanged)
+{
+    m_capable.clear();
+    m_leaders.clear();
+    m_through.clear();
+    m_waitsForPeers = false;
+    for (const auto& member : m_world.GetMembers())
+    {
+        if (IsCapable(*member))
+        {
+            m_capable.push_back(ns3::PeekPointer(member));
+        }
+        for (const auto& other : m_world.GetMembers())
+        {
+            if (pathsChanged && member->IsRunning()) // Any of them may lead when its path is back.
+            {
+                FlowBetween(*member, *other);
+            }
+        }
+    }
+    m_hasQuorum = HasQuorum(m_capable);
+    std::ranges::copy_if(m_capable, std::back_inserter(m_leaders), [this](const auto* member) {
+        return CanCommit(*member);
+    });
+    for (const auto* member : m_capable)
+    {
+        m_through[member->GetName()] = LookAt(*member);
+    }
+}
+
+Reach
+ClusterState::Quorum() const
+{
+    return m_hasQuorum ? Reach() : Reach{0, OutageReason::NO_QUORUM};
+}
+
+Reach
+ClusterState::Commit() const
+{
+    return m_hasQuorum && m_leaders.empty()
+               ? Reach{.share = 0, .reason = OutageReason::ELECTION, .mayRecover = true}
+               : Quorum();
+}
+
+Reach
+ClusterState::Writes() const
+{
+    const auto hasAlarm = [](const EtcdMember* leader) { return !leader->GetAlarms().empty(); };
+    return !m_leaders.empty() && std::ranges::all_of(m_leaders, hasAlarm)
+               ? Reach{0, OutageReason::NO_SPACE}
+               : Commit();
+}
+
+Reach
+ClusterState::Through(const std::string& member) const
+{
+    const auto found = m_through.find(member);
+    return found == m_through.end() ? Reach{0, OutageReason::DEAD_ENDPOINT} : found->second;
+}
+
+std::optional<std::uint64_t>
+ClusterState::ToleratedFailures() const
+{
+    std::optional<std::uint64_t> tolerated;
+    for (auto left = m_capable; !IsSplit() && HasQuorum(left);)
+    {
+        tolerated = tolerated ? *tolerated + 1 : 0;
+        left.erase(std::ranges::max_element(
+            left, {}, [&](const EtcdMember* member) { return VotersReached(*member, left); }));
+    }
+    return tolerated;
+}
+
+} // namespace etcdlab

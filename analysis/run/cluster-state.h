@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// Whether a quorum can communicate, who can commit, and which members would serve a write now.
+#pragma once
+
+#include "analysis/results/timelines.h"
+#include "analysis/run/connection-state.h"
+
+#include <map>
+#include <string>
+#include <vector>
+
+namespace etcdlab
+{
+
+/// The value of a timeline at one moment.
+struct Reach
+{
+    double share = 1;
+    OutageReason reason = OutageReason::NO_QUORUM; //!< It counts only if the share is below 1.
+    bool mayRecover = false; //!< Whether the share can still rise without a change of the faults.
+    bool isStalled = false;  //!< Whether it can rise without an event that observers hear of.
+
+    /// Of connections that have equal weights. @param parts not empty
+    static Reach MeanOf(const std::vector<Reach>& parts);
+};
+
+/// Each member counts the voters of its own configuration and cluster. Both arguments must outlive it.
+class ClusterState
+{
+  public:
+    ClusterState(const World& world, ConnectionState& connections);
+
+    /// Look at the members again. @param pathsChanged whether paths may have changed since the last call
+    void Update(bool pathsChanged);
+
+    Reach Quorum() const;
+    Reach Commit() const;
+    /// Commit, unless an alarm rejects all writes.
+    Reach Writes() const;
+
+    /// What becomes of a write that arrives at this member.
+    Reach Through(const std::string& member) const;
+
+    /// Whether leaders of different clusters can commit.
+    bool IsSplit() const
+    {
+        return m_leaders.size() > 1;
+    }
+
+    /// Whether a leader and a member have a path, but their connections do not work yet.
+    bool WaitsForPeers() const
+    {
+        return m_waitsForPeers;
+    }
+
+    /// How many further members may fail, if the best connected ones fail first. Unset without a quorum.
+    std::optional<std::uint64_t> ToleratedFailures() const;
+
+  private:
+    using Members = std::vector<const EtcdMember*>;
+
+    bool CanTalk(const EtcdMember& a, const EtcdMember& b) const;
+    /// How many voters a member reaches, with itself; 0 if it is no voter.
+    std::size_t VotersReached(const EtcdMember& member, const Members& among) const;
+    bool HasQuorum(const Members& among) const;
+    Flow FlowBetween(const EtcdMember& leader, const EtcdMember& member);
+    bool CanCommit(const EtcdMember& leader);
+    Reach LookAt(const EtcdMember& member);
+
+    const World& m_world;
+    ConnectionState& m_connections;
+    Members m_capable; //!< Their process exists, is not paused, and can write to its disk.
+    Members m_leaders; //!< Those that can commit.
+    std::map<std::string, Reach> m_through;
+    bool m_hasQuorum = false;
+    bool m_waitsForPeers = false;
+};
+
+} // namespace etcdlab

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/run/connection-state.h"
+
+#include <algorithm>
+
+namespace etcdlab
+{
+
+ConnectionState::ConnectionState(World& world)
+    : m_world(world)
+{
+    const auto& wan = world.GetWan();
+    for (const auto& name : wan.Nodes())
+    {
+        m_names[wan.GetNode(name)->GetId()] = name;
+    }
+}
+
+void
+ConnectionState::ForgetPaths()
+{
+    m_paths.clear();
+}
+
+bool
+ConnectionState::Delivers(const std::string& from, const std::string& to) const
+{
+    const auto& wan = m_world.GetWan();
+    const auto path = wan.CurrentRoutes().Path(from, to);
+    const auto* faults = m_world.GetFaults();
+    const auto losesAll = [&wan](const auto& a, const auto& b) { return wan.LosesAll(a, b); };
+    return !path.empty() && std::ranges::adjacent_find(path, losesAll) == path.end() &&
+           (faults == nullptr || !faults->GetHooks()->Links().Cuts(path));
+}
+
+bool
+ConnectionState::HasPath(const ns3::Node& a, const ns3::Node& b)
+{
+    const auto [known, isNew] = m_paths.try_emplace({a.GetId(), b.GetId()});
+    if (isNew)
+    {
+        known->second = Delivers(NodeName(a), NodeName(b)) && Delivers(NodeName(b), NodeName(a));
+    }
+    return known->second;
+}
+
+Flow
+ConnectionState::FlowOf(const ByteStream* stream, const ns3::Node& a, const ns3::Node& b)
+{
+    const auto progress =
+        stream == nullptr ? StreamProgress{.isOpen = false} : stream->GetProgress();
+    m_seesConnections = m_seesConnections && (!progress.isOpen || progress.end != 0);
+    if (!HasPath(a, b))
+    {
+        m_interrupted[progress.end].reset();
+        return Flow::NO_PATH;
+    }
+    if (!progress.isOpen)
+    {
+        return Flow::CLOSED;
+    }
+    const auto found = m_interrupted.find(progress.end);
+    if (found == m_interrupted.end())
+    {
+        return Flow::WORKS;
+    }
+    const auto before = found->second.value_or(progress.delivered);
+    found->second = before;
+    for (const std::size_t direction : {0, 1})
+    {
+        const auto delivered = progress.delivered[direction];
+        if (delivered == before[direction] && delivered < progress.sent[direction])
+        {
+            return Flow::STALLED;
+        }
+    }
+    m_interrupted.erase(found);
+    return Flow::WORKS;
+}
+
+} // namespace etcdlab

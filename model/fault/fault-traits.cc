@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "model/fault/fault-traits.h"
+
+#include <algorithm>
+#include <map>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+std::map<std::string, FaultTraits, std::less<>>&
+DeclaredFaults()
+{
+    static std::map<std::string, FaultTraits, std::less<>> declared;
+    return declared;
+}
+
+} // namespace
+
+bool
+DeclareFault(const std::string& type, FaultTraits traits)
+{
+    return DeclaredFaults().emplace(type, std::move(traits)).second;
+}
+
+FaultTraits
+TraitsOf(std::string_view type)
+{
+    const auto found = DeclaredFaults().find(type);
+    const std::string name(type);
+    return found == DeclaredFaults().end()
+               ? FaultTraits{{}, "% was affected by " + name, name, "ended"}
+               : found->second;
+}
+
+bool
+HasEffect(std::string_view type, std::initializer_list<FaultEffect> effects)
+{
+    const auto own = TraitsOf(type).effects;
+    return std::ranges::find_first_of(own, effects) != own.end();
+}
+
+Duration
+EndOfEffect(const FaultRecord& fault)
+{
+    return fault.end.value_or(TraitsOf(fault.type).ending.empty() ? fault.start : Duration::max());
+}
+
+} // namespace etcdlab
