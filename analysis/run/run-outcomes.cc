@@ -72,6 +72,9 @@ MakeOutcomes(const std::vector<RequestRecord>& requests,
                    : outcomes.ambiguous);
         }
     }
+    // For programs that do not call AddOutages, which replaces these two.
+    outcomes.all = FindUnavailability(requests, [](const auto&) { return true; });
+    outcomes.writes = FindUnavailability(requests, IsWrite);
     outcomes.silences = FindSilences(requests);
     const Window load{requests.empty() ? end : requests.front().start, end};
     outcomes.elections = elections;
