@@ -96,13 +96,18 @@ def check_requests(scenario, result):
             return
 
 
-def check(program, seed):
+def scenario_of(seed):
     rng = random.Random(seed)
     scenario = random_scenario(rng)
     scenario |= {"faults": stopping_faults(rng, scenario), "workload": random_load(rng), "member": {"disk": "ssd"},
                  "transport": "tcp" if seed % 10 == 0 else "message"}
     for link in scenario["links"].values():
         link["rate"] = "1Gbps"  # An overload would fail requests while everything is up.
+    return scenario
+
+
+def check(program, seed):
+    scenario = scenario_of(seed)
     try:
         result = run(program, scenario)
     except Failure as failure:
