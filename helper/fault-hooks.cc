@@ -250,6 +250,22 @@ FaultHooks::Defragment(const std::string& member, std::optional<Duration> takes)
 }
 
 void
+FaultHooks::AfterDefragmenting(const std::string& member, std::function<void()> done)
+{
+    auto* self = Member(member);
+    const auto check = [self, pending = std::make_shared<Undo>(std::move(done))] {
+        if (*pending && !(self->IsRunning() && self->IsDefragmenting()))
+        {
+            std::exchange(*pending, nullptr)();
+        }
+    };
+    self->TraceConnectWithoutContext("Changed", ns3::Callback<void>([check] { check(); }));
+    self->TraceConnectWithoutContext(
+        "Committed", ns3::Callback<void, ns3::Time>([check](const ns3::Time&) { check(); }));
+    check();
+}
+
+void
 FaultHooks::Ask(const Request& request, const Answer& done)
 {
     const auto leader = Leader();

@@ -88,6 +88,8 @@ class FaultHooks : public FaultSite,
     Undo Pause(const std::string& member) override;
     bool MoveLeader(const std::string& to) override;
     void Defragment(const std::string& member, std::optional<Duration> takes) override;
+    /// @internal
+    void AfterDefragmenting(const std::string& member, std::function<void()> done) override;
     void Compact(Answer done) override;
     void DisarmAlarms(Answer done) override;
     Undo SetClockRate(const std::string& member, double rate) override;

@@ -6,7 +6,7 @@
 #   test/structure.sh cycles           folders include each other in one direction only, and so do the modules of TypeScript
 #   test/structure.sh layers           the includes of analysis/ follow the diagram in docs/developers/architecture.md
 #   test/structure.sh templates        the product compiles std::regex, and nlohmann's parser and serializer, in one place
-#   test/structure.sh faults           only C++ that builds scenarios names a type of fault; the rest asks for its traits
+#   test/structure.sh faults           only code that builds scenarios names a type of fault; the rest asks for its traits
 #   test/structure.sh no-ns3 PROGRAM   this test program has tests, and links no ns-3
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -55,6 +55,10 @@ case ${1:-} in
         found=$(grep -rnE "^[^/*]*\"($names)\"" --include='*.cc' --include='*.h' model helper analysis |
             grep -vE "^(model/fault/|$builders|$namesakes)" || true)
         [[ -z $found ]] || fail "These name a fault. Use model/fault/fault-traits.h:"$'\n'"$found"
+        # The web app names a fault in a Change. Stories, built-in scenarios and a button have namesakes.
+        allowed='\bdo: "|\bstrike\(|type Strike =|\b(name|story): "|navigation/examples\.ts|press\("restart"'
+        found=$(grep -rnE "\"($names)\"|^ *($names):" --include='*.ts' analysis/app/web | grep -vE "$allowed" || true)
+        [[ -z $found ]] || fail "These name a fault. Use its effects (shared/run/history.ts):"$'\n'"$found"
         ;;
     no-ns3)
         tests=$("$2" --gtest_list_tests)

@@ -2,6 +2,7 @@
 #include "analysis/results/client-view.h"
 
 #include "analysis/results/measured-requests.h"
+#include "analysis/results/statistics.h"
 #include "analysis/results/summary-visitor.h"
 
 #include <algorithm>
@@ -13,6 +14,9 @@ namespace etcdlab
 namespace
 {
 
+/// Bad time is recorded by the second, or by as many seconds as keep a long run to this many steps.
+constexpr std::int64_t MOST_BAD_STEPS = 200;
+
 /// Adds up the bad requests, which it takes in the order of their starts.
 class BadRequests
 {
@@ -20,6 +24,8 @@ class BadRequests
     BadRequests(const Scenario& scenario, const RunResult& result)
         : m_outcomes(result.facts.outcomes.value()),
           m_begin(result.facts.loadBegin.value_or(Duration{0})),
+          m_step(std::chrono::seconds(1 + (result.facts.simulatedTime - m_begin) /
+                                              std::chrono::seconds(MOST_BAD_STEPS))),
           m_rate(scenario.kubernetes ? 0 : scenario.workload.rate)
     {
         const auto& faults = result.facts.faults;
@@ -48,7 +54,8 @@ class BadRequests
     }
 
     /// @param senders how many there are at least, because one that is down may have sent nothing
-    ClientView Finish(std::size_t senders)
+    /// @param withoutAny when none of them ran
+    ClientView Finish(std::size_t senders, const std::vector<Window>& withoutAny = {})
     {
         for (const auto& [sender, open] : m_open)
         {
@@ -59,8 +66,24 @@ class BadRequests
                 Count(sender, {open->start, open->start + interval});
             }
         }
-        m_view.badTime /=
+        const auto all =
             static_cast<std::int64_t>(std::max({senders, m_open.size(), std::size_t{1}}));
+        for (const auto& time : withoutAny)
+        {
+            Spread(time, all);
+        }
+        auto& periods = m_view.periods;
+        for (const auto& [start, bad] : m_steps)
+        {
+            m_view.badTime += bad;
+            const double share = SixDecimals(ToSeconds(bad) / ToSeconds(all * m_step));
+            if (periods.empty() || periods.back().time.end < start || periods.back().share != share)
+            {
+                periods.push_back({{start, start}, share});
+            }
+            periods.back().time.end += m_step;
+        }
+        m_view.badTime /= all;
         return m_view;
     }
 
@@ -74,15 +97,27 @@ class BadRequests
             const auto down = Intersection({time}, server->second.down);
             time.end = down.empty() ? time.end : down.front().start;
         }
-        m_view.badTime += time.Length();
+        Spread(time, 1);
+    }
+
+    void Spread(Window time, std::int64_t senders)
+    {
+        while (time.start < time.end)
+        {
+            const auto step = time.start - (time.start - m_begin) % m_step;
+            m_steps[step] += senders * (std::min(time.end, step + m_step) - time.start);
+            time.start = step + m_step;
+        }
     }
 
     const Outcomes& m_outcomes;
     Duration m_begin;
+    Duration m_step;
     double m_rate;
     Duration m_healthyUntil{0};
     std::map<std::string_view, std::optional<Window>>
-        m_open; //!< Each sender's last request, if bad.
+        m_open;                           //!< Each sender's last request, if bad.
+    std::map<Duration, Duration> m_steps; //!< The bad time of all senders, by the start of a step.
     ClientView m_view;
 };
 
@@ -125,23 +160,29 @@ ViewOfClients(const Scenario& scenario, const RunResult& result)
         bad.Add(request.client, {request.start, request.end}, Succeeded(&request));
     }
     const auto& outcomes = result.facts.outcomes.value();
-    auto view = bad.Finish(outcomes.apiServers.size());
-
     const auto begin = result.facts.loadBegin.value_or(Duration{0});
     const auto duration = scenario.workload.duration;
     const Window load{begin,
                       duration > Duration{0} ? begin + duration : result.facts.simulatedTime};
-    const auto withoutAny = TotalLength(Intersection({load}, outcomes.WithoutApiServer()));
+    const auto allDown = Intersection({load}, outcomes.WithoutApiServer());
+    const auto withoutAny = TotalLength(allDown);
+    auto view = bad.Finish(outcomes.apiServers.size(), allDown);
     for (const auto& [name, server] : outcomes.apiServers)
     {
         view.unsentTime += (TotalLength(Intersection({load}, server.down)) - withoutAny) /
                            std::ssize(outcomes.apiServers);
     }
-    view.badTime += withoutAny;
     view.bad +=
         static_cast<std::uint64_t>(std::llround(ToSeconds(withoutAny) * scenario.workload.rate *
                                                 static_cast<double>(outcomes.apiServers.size())));
     return view;
+}
+
+void
+Describe(SummaryVisitor& v, BadPeriod& p)
+{
+    Describe(v, p.time);
+    v.Field({"share", "", "fraction of this time that counts as bad seconds"}, p.share);
 }
 
 void
@@ -165,6 +206,12 @@ Describe(SummaryVisitor& v, ClientView& c)
              "s",
              "time in which an API server was down while another one ran, averaged over all"},
             c.unsentTime);
+    v.Field({"bad_periods",
+             "",
+             "when the bad seconds occurred, if there were any; in steps of 1 s, plus 1 s for each "
+             "200 s of the run"},
+            c.periods,
+            OnlyIf(!c.periods.empty()));
 }
 
 } // namespace etcdlab

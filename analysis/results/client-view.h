@@ -6,15 +6,24 @@
 // the only one for slow disks, packet loss and overload, and for real members and users' own networks.
 #pragma once
 
-#include "model/base/units.h"
+#include "analysis/results/outcomes.h"
 
 #include <cstdint>
+#include <vector>
 
 namespace etcdlab
 {
 
 struct RunResult;
 struct Scenario;
+
+/// Whole seconds of the load, and how much of them was bad.
+struct BadPeriod
+{
+    Window time;
+    double share = 0;
+    bool operator==(const BadPeriod&) const = default;
+};
 
 struct ClientView
 {
@@ -27,6 +36,8 @@ struct ClientView
     Duration badTime{0};
     /// The time in which an API server was down while another one ran, as a mean over all of them.
     Duration unsentTime{0};
+    /// When `badTime` occurred: their lengths times their shares add up to it.
+    std::vector<BadPeriod> periods;
     bool operator==(const ClientView&) const = default;
 };
 

@@ -2,6 +2,7 @@
 #include "analysis/results/phases.h"
 
 #include "analysis/results/measured-requests.h"
+#include "model/base/contains.h"
 
 #include <algorithm>
 
@@ -36,6 +37,29 @@ PhaseOf(const RequestRecord& request, const std::vector<Window>& faults, const R
 
 } // namespace
 
+Window
+TimeInEffect(const LoggedFault& fault, const RunFacts& facts)
+{
+    using enum FaultEffect;
+    const auto& record = fault.record;
+    Window time{record.start, EndOfEffect(record)};
+    if (fault.members.size() != 1 || !HasEffect(record.type, {STOPS_MEMBER, PAUSES_MEMBER}) ||
+        HasEffect(record.type, {STOPS_NODE}))
+    {
+        return time;
+    }
+    for (const auto& later : facts.faults)
+    {
+        if (time.start < later.record.start && later.record.start < time.end &&
+            Contains(later.members, fault.members.front()) &&
+            HasEffect(later.record.type, {RESTARTS_MEMBER, BEGINS_CLUSTER}))
+        {
+            time.end = later.record.start;
+        }
+    }
+    return time;
+}
+
 std::map<std::string, std::map<std::string, std::vector<Duration>>>
 LatenciesByPhase(const RunResult& result)
 {
@@ -46,9 +70,9 @@ LatenciesByPhase(const RunResult& result)
         {
             // A single action, such as adding a member, ends the healthy phase, but is no state.
             const auto& record = fault.record;
-            faults.push_back(
-                {record.start,
-                 TraitsOf(record.type).ending.empty() ? record.start : EndOfEffect(record)});
+            faults.push_back(TraitsOf(record.type).ending.empty()
+                                 ? Window{record.start, record.start}
+                                 : TimeInEffect(fault, result.facts));
         }
     }
     faults = JoinedWindows(std::move(faults));

@@ -21,6 +21,10 @@ inline constexpr const char* DEGRADED_PHASE = "degraded";
 inline constexpr const char* PHASE_WRITES = "writes";
 inline constexpr const char* PHASE_READS = "reads";
 
+/// When a fault was in effect. A later fault ends it too, if that starts its member again. The end is
+/// Duration::max() if there was none.
+Window TimeInEffect(const LoggedFault& fault, const RunFacts& facts);
+
 /// Of the measured requests that succeeded: by phase, and then by PHASE_WRITES or PHASE_READS. It is
 /// empty if no fault had a target.
 std::map<std::string, std::map<std::string, std::vector<Duration>>> LatenciesByPhase(

@@ -120,6 +120,25 @@ ClusterState::CanCommit(const EtcdMember& leader)
     return QuorumRule::IsMet(VotersReached(leader, following), raft.GetConfState().voters.size());
 }
 
+/// A member responds to a write only after it has applied all earlier entries.
+bool
+ClusterState::IsCatchingUp(const EtcdMember& member, const EtcdMember& leader)
+{
+    const auto behind = m_behind.find(member.GetName());
+    if (behind == m_behind.end())
+    {
+        return false;
+    }
+    auto& missed = behind->second;
+    missed = missed.value_or(leader.GetRaft().GetLog().GetCommitted());
+    if (member.GetRaft().GetLog().GetCommitted() < *missed && &member != &leader)
+    {
+        return true;
+    }
+    m_behind.erase(behind);
+    return false;
+}
+
 Reach
 ClusterState::LookAt(const EtcdMember& member)
 {
@@ -144,6 +163,11 @@ ClusterState::LookAt(const EtcdMember& member)
     if (!Follows(member, leader))
     {
         return {.share = 0, .reason = ELECTION, .mayRecover = true};
+    }
+    if (IsCatchingUp(member, leader))
+    {
+        m_waitsForPeers = true;
+        return {.share = 0, .reason = DEAD_ENDPOINT, .mayRecover = true};
     }
     return member.GetAlarms().empty() ? Reach() : Reach{0, NO_SPACE};
 }
@@ -173,6 +197,15 @@ ClusterState::Update(bool pathsChanged)
     std::ranges::copy_if(m_capable, std::back_inserter(m_leaders), [this](const auto* member) {
         return CanCommit(*member);
     });
+    for (const auto& member : m_world.GetMembers())
+    {
+        const auto reachesIt = [&](const EtcdMember* leader) { return CanTalk(*leader, *member); };
+        if (!m_leaders.empty() &&
+            (!IsCapable(*member) || std::ranges::none_of(m_leaders, reachesIt)))
+        {
+            m_behind[member->GetName()].reset();
+        }
+    }
     for (const auto* member : m_capable)
     {
         m_through[member->GetName()] = LookAt(*member);

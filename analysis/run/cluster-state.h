@@ -47,7 +47,8 @@ class ClusterState
         return m_leaders.size() > 1;
     }
 
-    /// Whether a leader and a member have a path, but their connections do not work yet.
+    /// Whether a leader and a member have a path, but their connections do not work yet, or the member
+    /// is catching up.
     bool WaitsForPeers() const
     {
         return m_waitsForPeers;
@@ -65,6 +66,7 @@ class ClusterState
     bool HasQuorum(const Members& among) const;
     Flow FlowBetween(const EtcdMember& leader, const EtcdMember& member);
     bool CanCommit(const EtcdMember& leader);
+    bool IsCatchingUp(const EtcdMember& member, const EtcdMember& leader);
     Reach LookAt(const EtcdMember& member);
 
     const World& m_world;
@@ -72,6 +74,9 @@ class ClusterState
     Members m_capable; //!< Their process exists, is not paused, and can write to its disk.
     Members m_leaders; //!< Those that can commit.
     std::map<std::string, Reach> m_through;
+    /// Members that were out while a leader could commit. Once one follows again, it has the commit
+    /// index of that moment, which its log must reach.
+    std::map<std::string, std::optional<raft::Index>> m_behind;
     bool m_hasQuorum = false;
     bool m_waitsForPeers = false;
 };

@@ -6,6 +6,17 @@
 namespace etcdlab
 {
 
+bool
+DropsEveryPacket(World& world, const std::vector<std::string>& path)
+{
+    const auto* faults = world.GetFaults();
+    const auto losesAll = [&wan = world.GetWan()](const auto& a, const auto& b) {
+        return wan.LosesAll(a, b);
+    };
+    return std::ranges::adjacent_find(path, losesAll) != path.end() ||
+           (faults != nullptr && faults->GetHooks()->Links().Cuts(path));
+}
+
 ConnectionState::ConnectionState(World& world)
     : m_world(world)
 {
@@ -25,12 +36,8 @@ ConnectionState::ForgetPaths()
 bool
 ConnectionState::Delivers(const std::string& from, const std::string& to) const
 {
-    const auto& wan = m_world.GetWan();
-    const auto path = wan.CurrentRoutes().Path(from, to);
-    const auto* faults = m_world.GetFaults();
-    const auto losesAll = [&wan](const auto& a, const auto& b) { return wan.LosesAll(a, b); };
-    return !path.empty() && std::ranges::adjacent_find(path, losesAll) == path.end() &&
-           (faults == nullptr || !faults->GetHooks()->Links().Cuts(path));
+    const auto path = m_world.GetWan().CurrentRoutes().Path(from, to);
+    return !path.empty() && !DropsEveryPacket(m_world, path);
 }
 
 bool

@@ -9,6 +9,7 @@
 #include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
 namespace etcdlab
 {
@@ -21,6 +22,9 @@ enum class Flow
     CLOSED,
     NO_PATH,
 };
+
+/// Whether a fault or the state of a link cuts a route now. @param path its nodes, from the sender on
+bool DropsEveryPacket(World& world, const std::vector<std::string>& path);
 
 /// The world must outlive it.
 class ConnectionState

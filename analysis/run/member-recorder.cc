@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/run/member-recorder.h"
 
+#include "analysis/run/connection-state.h"
 #include "helper/unreachable-members.h"
 #include "model/base/contains.h"
 #include "model/etcd/proposal.h"
@@ -68,7 +69,7 @@ MemberRecorder::MemberRecorder(World& world, RunLog& log)
         }
     };
     world.OnFault([lookAgain](const FaultRecord&) { lookAgain(); });
-    world.GetWan().OnReroute(lookAgain);
+    world.GetWan().OnPathsChanged(lookAgain);
 }
 
 void
@@ -113,9 +114,7 @@ MemberRecorder::NameOf(raft::NodeId id) const
 bool
 MemberRecorder::IsCut(const std::string& from, const std::string& to) const
 {
-    const auto* faults = m_world.GetFaults();
-    return faults != nullptr &&
-           faults->GetHooks()->Links().Cuts(m_world.GetWan().CurrentRoutes().Path(from, to));
+    return DropsEveryPacket(m_world, m_world.GetWan().CurrentRoutes().Path(from, to));
 }
 
 void
@@ -249,7 +248,7 @@ MemberRecorder::LookAtFaults(Followed& one)
             standing.apart.push_back(node);
         }
     }
-    if (one.member != nullptr && one.member->HasStarted())
+    if (one.member != nullptr && one.member->HasStarted() && m_world.GetFaults() != nullptr)
     {
         const auto& disk = one.member->GetConfig().disk;
         standing.slow =

@@ -269,7 +269,7 @@ RunCollector::Collect(RunResult& result)
     }
     if (m_timelines)
     {
-        result.facts.timelines = m_timelines->Finish();
+        result.facts.timelines = m_timelines->Finish(result.facts.outcomes->reigns);
         result.facts.faults =
             LoggedFaults(scenario, m_world.GetFaults()); // with those after the load
     }

@@ -18,9 +18,6 @@ namespace
 /// A run without an end is told for so long after the last request began or fault struck. That is
 /// more than the 7 s after which etcd gives a request up (MemberConfig::RequestTimeout).
 constexpr Duration AFTERMATH = std::chrono::seconds(10);
-/// After the client's own timeouts, TCP may be silent for this long (Linux: TCP_RTO_MAX), and gRPC
-/// between two attempts to connect (its maximum backoff).
-constexpr Duration LONGEST_RETRY_PAUSE = std::chrono::seconds(120);
 /// A message counts as lost if it is this late when the log ends (rafthttp: ConnReadTimeout).
 constexpr Duration HOPELESSLY_LATE = std::chrono::seconds(5);
 
@@ -76,7 +73,6 @@ RunRecorder::RunRecorder(World& world, RunLog& log)
         m_window.start = Now() + from;
         RunAt(m_window.start, [this] { OpenWindow(); });
     });
-    WatchWaiting();
 }
 
 RunRecorder::~RunRecorder()
@@ -251,25 +247,6 @@ RunRecorder::DueAt(const LoggedMessage& entry) const
 {
     const auto delay = m_members.GetRoutes().Delay(m_log.nodes[entry.from], m_log.nodes[entry.to]);
     return entry.sent + delay.value_or(Duration{0});
-}
-
-/// Ends a run in which faults have left requests waiting, and nothing is to come that could help.
-void
-RunRecorder::WatchWaiting()
-{
-    const auto& scenario = m_world.GetScenario();
-    const auto& client = scenario.client;
-    const auto patience =
-        client.timeout + client.KeepaliveTime() + client.keepaliveTimeout + LONGEST_RETRY_PAUSE;
-    const auto begin = m_world.GetLoadBegin().value_or(m_world.GetBegin().value_or(Now()));
-    const auto quietSince = std::max({m_lastCause, m_lastEnd, begin + LastFault(scenario)});
-    if (!m_waiting.empty() && !m_world.GetFaultLog().empty() && Now() > quietSince + patience)
-    {
-        throw RunError(std::to_string(m_begun - m_waiting.size()) +
-                       " requests completed, and then none for " + Format(patience) +
-                       " of simulated time: without client.timeout, requests can wait forever");
-    }
-    RunAt(Now() + AFTERMATH, [this] { WatchWaiting(); });
 }
 
 void

@@ -41,7 +41,6 @@ class RunRecorder
     bool Arrives(const LoggedMessage& entry);
     bool KeepsRaft(const LoggedMessage& entry);
     Duration DueAt(const LoggedMessage& entry) const;
-    void WatchWaiting();
     void UpdateMissing();
 
     World& m_world;

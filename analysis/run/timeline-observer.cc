@@ -7,6 +7,7 @@
 #include "model/simulator/clock.h"
 
 #include <algorithm>
+#include <span>
 #include <utility>
 
 namespace etcdlab
@@ -69,13 +70,46 @@ TimelineObserver::Track::ClosePeriod(Duration end)
     last->time.end = end;
 }
 
+/// The period that begins at the end of a silence includes it.
+void
+TimelineObserver::Track::Backdate(Window silence)
+{
+    const auto next = std::ranges::find(
+        m_periods, silence.end, [](const Period& period) { return period.time.start; });
+    if (next == m_periods.end())
+    {
+        return;
+    }
+    for (const auto& earlier : std::span(m_periods.begin(), next))
+    {
+        if (earlier.share == 0)
+        {
+            silence.start = std::max(silence.start, earlier.time.end);
+        }
+    }
+    for (auto& earlier : std::span(m_periods.begin(), next))
+    {
+        earlier.time.end = std::min(earlier.time.end, silence.start);
+    }
+    next->time.start = silence.start;
+    std::erase_if(m_periods, [](const Period& period) {
+        return period.time.end <= period.time.start && !period.downAtEnd;
+    });
+}
+
 Timeline
-TimelineObserver::Track::Finish(Duration end, const FaultLog& faults)
+TimelineObserver::Track::Finish(Duration end,
+                                const FaultLog& faults,
+                                const std::vector<Window>& silences)
 {
     if (m_reach.share < 1)
     {
         ClosePeriod(end);
         m_periods.back().downAtEnd = true;
+    }
+    for (const auto& silence : silences)
+    {
+        Backdate(silence);
     }
     const Period* previous = nullptr;
     for (auto& period : m_periods)
@@ -189,7 +223,12 @@ void
 TimelineObserver::Look()
 {
     m_isDue = false;
-    m_cluster.Update(std::exchange(m_pathsChanged, false));
+    const bool couldCommit = m_cluster.Commit().share > 0;
+    m_cluster.Update(m_pathsChanged);
+    if (!std::exchange(m_pathsChanged, false) && couldCommit && m_cluster.Commit().share == 0)
+    {
+        m_deposed.push_back(Now());
+    }
     m_clients.Update();
     Note(m_quorum, m_cluster.Quorum());
     Note(m_commit, m_cluster.Commit());
@@ -232,8 +271,37 @@ TimelineObserver::PollKubelets()
     RunAt(Now() + kube::PROBE_INTERVAL, m_life.Guard([this] { PollKubelets(); }));
 }
 
+/// A leader with a slow disk or a congested link keeps its paths, so only the election shows that it has
+/// stopped. It has not committed since a quorum last heard it, which is when its reign ends, or since a
+/// fault that came before its next heartbeat.
+std::vector<Window>
+TimelineObserver::Silences(const std::vector<Reign>& reigns) const
+{
+    std::vector<Window> silences;
+    for (const auto deposed : m_deposed)
+    {
+        const auto next = std::ranges::partition_point(
+            reigns, [deposed](const Reign& reign) { return reign.time.start < deposed; });
+        if (next == reigns.begin() || deposed > m_world.GetEnd()) // Reigns end with the load.
+        {
+            continue;
+        }
+        const auto heard = std::prev(next)->time.end;
+        auto start = heard;
+        for (const auto& fault : m_world.GetFaultLog())
+        {
+            if (fault.start <= heard + m_world.GetScenario().member.heartbeatInterval)
+            {
+                start = std::max(start, fault.start);
+            }
+        }
+        silences.push_back({std::min(start, deposed), deposed});
+    }
+    return silences;
+}
+
 std::optional<Timelines>
-TimelineObserver::Finish()
+TimelineObserver::Finish(const std::vector<Reign>& reigns)
 {
     // A run that was abandoned has long been quiet, and has just shut its API servers down.
     if (Now() == m_world.GetEnd())
@@ -259,15 +327,16 @@ TimelineObserver::Finish()
         timelines.end = std::max(timelines.end, fault.end.value_or(fault.start));
     }
     timelines.quorum = m_quorum.Finish(timelines.end, faults);
-    timelines.commit = m_commit.Finish(timelines.end, faults);
+    const auto silences = Silences(reigns);
+    timelines.commit = m_commit.Finish(timelines.end, faults, silences);
     timelines.twoClusters = WindowsOf(m_split.Finish(timelines.end, faults));
     for (auto& [name, track] : m_apiServers)
     {
-        timelines.apiServers[name] = track.Finish(timelines.end, faults);
+        timelines.apiServers[name] = track.Finish(timelines.end, faults, silences);
     }
     for (auto& [site, track] : m_kubelets)
     {
-        timelines.kubelets[site] = track.Finish(timelines.end, faults);
+        timelines.kubelets[site] = track.Finish(timelines.end, faults, silences);
     }
     timelines.toleratedFailures = m_cluster.ToleratedFailures();
     return m_connections.SeesConnections() ? std::optional(timelines) : std::nullopt;

@@ -30,7 +30,7 @@ class TimelineObserver
 
     /// Call it once, after the load. It simulates until the last fault is over and nothing is recovering.
     /// @return nothing if the transport does not show its connections
-    std::optional<Timelines> Finish();
+    std::optional<Timelines> Finish(const std::vector<Reign>& reigns);
 
   private:
     /// Builds one timeline from its values.
@@ -39,10 +39,14 @@ class TimelineObserver
       public:
         /// @return whether the value has changed
         bool Set(const Reach& reach);
-        Timeline Finish(Duration end, const FaultLog& faults);
+        /// @param silences see Silences
+        Timeline Finish(Duration end,
+                        const FaultLog& faults,
+                        const std::vector<Window>& silences = {});
 
       private:
         void ClosePeriod(Duration end);
+        void Backdate(Window silence);
 
         Timeline m_periods;
         Reach m_reach;
@@ -68,6 +72,7 @@ class TimelineObserver
     void Look();
     void LookAtKubelets();
     void PollKubelets();
+    std::vector<Window> Silences(const std::vector<Reign>& reigns) const;
     void Note(Track& track, const Reach& reach);
 
     World& m_world;
@@ -80,6 +85,7 @@ class TimelineObserver
     Track m_split; //!< It is false while two clusters can commit.
     std::map<std::string, Track> m_apiServers;
     std::map<std::string, Track> m_kubelets;
+    std::vector<Duration> m_deposed; //!< When commits stopped, although no fault or path changed.
     Duration m_lastChange{0};
     bool m_hasKubelets = false;
     bool m_pathsChanged = false;

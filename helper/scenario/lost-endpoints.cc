@@ -71,6 +71,7 @@ class EndpointHistory
         {
             NoteOldCluster(fault);
         }
+        m_isNewCluster = m_isNewCluster || HasEffect(type, {FaultEffect::BEGINS_CLUSTER});
         made->Follow(fault, m_scope);
         ++m_struck;
         Note(MomentOf(fault));
@@ -95,11 +96,12 @@ class EndpointHistory
                 until.empty()
                     ? ". Use a fault of type restart-api-server to change the endpoints"
                     : ". Change the endpoints earlier, with a fault of type restart-api-server";
-            warnings.push_back((who.size() == 1 ? "API server " + who[0] + " has"
-                                                : "API servers " + Joined(who) + " have") +
-                               " no running member as an endpoint from " + from +
-                               (until.empty() ? " on" : " to " + until) +
-                               ". Configured endpoints: " + given + help);
+            warnings.push_back(
+                (who.size() == 1 ? "API server " + who[0] + " has"
+                                 : "API servers " + Joined(who) + " have") +
+                " no running member" + (m_isNewCluster ? " of the current cluster" : "") +
+                " as an endpoint from " + from + (until.empty() ? " on" : " to " + until) +
+                ". Configured endpoints: " + given + help);
         }
         return warnings;
     }
@@ -151,7 +153,8 @@ class EndpointHistory
 
     FaultScope m_scope;
     std::size_t m_struck = 0;
-    std::vector<std::string> m_down;                         //!< for good
+    bool m_isNewCluster = false;     //!< If so, members of the old one may still run.
+    std::vector<std::string> m_down; //!< for good
     std::map<std::string, std::vector<std::string>> m_known; //!< members, by API server
     std::map<std::string, std::vector<Loss>> m_losses;       //!< by API server
     std::vector<std::string> m_twoClusters;                  //!< warnings

@@ -39,7 +39,7 @@ class ClockDriftFault : public TargetFault
 };
 
 const bool clockDriftDeclared = DeclareFault("clock-drift",
-                                             {.effects = {FaultEffect::HINDERS_MEMBER},
+                                             {.effects = {},
                                               .clause = "the clock of % drifted",
                                               .mark = "clock drift",
                                               .ending = "drift ends",

@@ -12,7 +12,8 @@ const bool crashDeclared = DeclareFault("crash",
                                         {.effects = {FaultEffect::STOPS_MEMBER},
                                          .clause = "% crashed",
                                          .mark = "crashed",
-                                         .ending = "restarted"});
+                                         .ending = "restarted",
+                                         .narration = {"% crashes."}});
 const bool crashRegistered =
     AddProcessFault("crash",
                     "kills a member or a proxy (kill -9); with `for`, it restarts after that time",

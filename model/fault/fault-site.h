@@ -57,6 +57,10 @@ class FaultSite
     virtual bool MoveLeader(const std::string& to) = 0;
     /// etcdctl defrag. @param takes how long; unset: as long as such a store takes
     virtual void Defragment(const std::string& member, std::optional<Duration> takes) = 0;
+    /// Calls `done` once the member is no longer defragmenting, if the site can tell. @internal
+    virtual void AfterDefragmenting(const std::string& /*member*/, std::function<void()> /*done*/)
+    {
+    }
     /// etcdctl compact, up to the present revision. @param done called once
     virtual void Compact(Answer done) = 0;
     /// etcdctl alarm disarm. @param done called once

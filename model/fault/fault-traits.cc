@@ -2,6 +2,7 @@
 #include "model/fault/fault-traits.h"
 
 #include <algorithm>
+#include <array>
 #include <map>
 
 namespace etcdlab
@@ -18,6 +19,20 @@ DeclaredFaults()
 }
 
 } // namespace
+
+const char*
+NameOf(FaultEffect effect)
+{
+    static constexpr std::array NAMES = {
+        "stops-member",      "shuts-down",          "pauses-member",   "slows-disk",
+        "stalls-disk",       "fills-disk",          "defragments",     "restarts-member",
+        "stops-node",        "cuts-power",          "cuts-links",      "cuts-paths",
+        "changes-links",     "restarts-api-server", "moves-leader",    "adds-member",
+        "promotes-member",   "removes-member",      "changes-version", "saves-snapshot",
+        "restores-snapshot", "begins-cluster"};
+    static_assert(NAMES.size() == static_cast<std::size_t>(FaultEffect::BEGINS_CLUSTER) + 1);
+    return NAMES.at(static_cast<std::size_t>(effect));
+}
 
 bool
 DeclareFault(const std::string& type, FaultTraits traits)

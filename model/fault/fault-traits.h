@@ -18,9 +18,13 @@ namespace etcdlab
 
 enum class FaultEffect
 {
-    STOPS_MEMBER,    //!< Its process, or that of a proxy, is down while the fault lasts.
-    PAUSES_MEMBER,   //!< Its process exists, but does nothing.
-    HINDERS_MEMBER,  //!< It runs, but its disk, its database or its clock is impaired.
+    STOPS_MEMBER,  //!< Its process, or that of a proxy, is down while the fault lasts.
+    SHUTS_DOWN,    //!< It stops gracefully, so a leader first transfers leadership.
+    PAUSES_MEMBER, //!< Its process exists, but does nothing.
+    SLOWS_DISK,
+    STALLS_DISK,
+    FILLS_DISK,      //!< The member stops only at its next write.
+    DEFRAGMENTS,     //!< The member serves no clients, but takes part in Raft.
     RESTARTS_MEMBER, //!< It starts again, whatever kept it down.
     STOPS_NODE,      //!< Everything on a node is down, including its API server.
     CUTS_POWER,
@@ -38,6 +42,9 @@ enum class FaultEffect
     BEGINS_CLUSTER, //!< An operator starts a new cluster with data of the old one.
 };
 
+/// Its name for the web app: "stops-member".
+const char* NameOf(FaultEffect effect);
+
 struct FaultTraits
 {
     std::vector<FaultEffect> effects;
@@ -45,6 +52,9 @@ struct FaultTraits
     std::string mark;   //!< For its start in a chart: "crashed".
     /// For its end in a chart: "restarted". Empty if it is a single action instead of a lasting state.
     std::string ending = {};
+    /// What an animation says at its start and at its end, with % for the target: "% crashes." The web app
+    /// adds what follows from the effects, such as a lost quorum or a member that starts again.
+    std::vector<std::string> narration = {};
     bool isOnlySimulated = false; //!< Whether `emulate` cannot do it to real members.
 };
 

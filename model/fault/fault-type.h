@@ -50,7 +50,8 @@ struct Struck
 {
     std::string target; //!< for people, "leader" resolved; empty: there was nothing to strike
     Undo heal;          //!< empty: there is nothing to heal
-    /// Only for changes of members: sends the request, and calls its argument with the answer.
+    /// For a fault that ends by itself: calls its argument then. A change of members sends its request
+    /// here, and passes the answer.
     std::function<void(FaultSite::Answer)> ask = {};
     std::vector<std::string> targets = {}; //!< See FaultRecord::targets. @internal
 };

@@ -21,6 +21,21 @@ class Defrag : public TargetFault
         return {}; // Raft goes on
     }
 
+    /// Without `for`, it ends when the member has finished.
+    Struck Strike(const FaultConfig& config,
+                  const FaultScope& scope,
+                  FaultSite& site) const override
+    {
+        auto struck = TargetFault::Strike(config, scope, site);
+        if (!config.Lasts() && !struck.target.empty())
+        {
+            struck.ask = [&site, member = struck.target](const FaultSite::Answer& done) {
+                site.AfterDefragmenting(member, [done] { done(""); });
+            };
+        }
+        return struck;
+    }
+
   private:
     Undo StrikeOne(const FaultConfig& config,
                    const std::string& process,
@@ -61,11 +76,15 @@ class OperatorsRequest : public FaultType
     void (FaultSite::*m_ask)(FaultSite::Answer);
 };
 
-const bool defragDeclared = DeclareFault("defrag",
-                                         {.effects = {FaultEffect::HINDERS_MEMBER},
-                                          .clause = "% was defragmented",
-                                          .mark = "defragmenting",
-                                          .ending = "done"});
+const bool defragDeclared =
+    DeclareFault("defrag",
+                 {.effects = {FaultEffect::DEFRAGMENTS},
+                  .clause = "% was defragmented",
+                  .mark = "defragmenting",
+                  .ending = "done",
+                  .narration = {"% starts defragmentation. It serves no clients meanwhile, but "
+                                "still replicates the Raft log.",
+                                "% finishes defragmentation and serves clients again."}});
 const bool defragRegistered = FaultRegistry::Add(
     "defrag",
     "defragments a member (etcdctl defrag), which blocks its client requests while Raft continues",

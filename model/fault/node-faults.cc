@@ -107,14 +107,16 @@ NodeSetting()
             Setting::Presence::NEEDED};
 }
 
-const bool powerOffDeclared = DeclareFault("power-off",
-                                           {.effects = {FaultEffect::STOPS_MEMBER,
-                                                        FaultEffect::STOPS_NODE,
-                                                        FaultEffect::CUTS_POWER,
-                                                        FaultEffect::CUTS_LINKS},
-                                            .clause = "% lost power",
-                                            .mark = "power lost",
-                                            .ending = "power restored"});
+const bool powerOffDeclared =
+    DeclareFault("power-off",
+                 {.effects = {FaultEffect::STOPS_MEMBER,
+                              FaultEffect::STOPS_NODE,
+                              FaultEffect::CUTS_POWER,
+                              FaultEffect::CUTS_LINKS},
+                  .clause = "% lost power",
+                  .mark = "power lost",
+                  .ending = "power restored",
+                  .narration = {"% loses power.", "Power is restored at %."}});
 const bool powerOffRegistered = FaultRegistry::Add(
     "power-off",
     "cuts the power to a node: all its processes die, and it stops responding without closing its "
@@ -122,12 +124,13 @@ const bool powerOffRegistered = FaultRegistry::Add(
     {ForSetting(), NodeSetting()},
     [](const Settings&) { return std::make_unique<NodeFault>(true); });
 
-const bool rebootDeclared =
-    DeclareFault("reboot",
-                 {.effects = {FaultEffect::STOPS_MEMBER, FaultEffect::STOPS_NODE},
-                  .clause = "% was rebooted",
-                  .mark = "shut down",
-                  .ending = "started"});
+const bool rebootDeclared = DeclareFault(
+    "reboot",
+    {.effects = {FaultEffect::STOPS_MEMBER, FaultEffect::SHUTS_DOWN, FaultEffect::STOPS_NODE},
+     .clause = "% was rebooted",
+     .mark = "shut down",
+     .ending = "started",
+     .narration = {"% begins a graceful reboot."}});
 const bool rebootRegistered = FaultRegistry::Add(
     "reboot",
     "shuts a node down gracefully and starts it again: its member transfers leadership, and its "

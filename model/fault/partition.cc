@@ -209,11 +209,13 @@ class PartitionFault : public FaultType
     }
 };
 
-const bool partitionDeclared = DeclareFault("partition",
-                                            {.effects = {FaultEffect::CUTS_PATHS},
-                                             .clause = "% was cut off by a partition",
-                                             .mark = "partitioned",
-                                             .ending = "reconnected"});
+const bool partitionDeclared =
+    DeclareFault("partition",
+                 {.effects = {FaultEffect::CUTS_PATHS},
+                  .clause = "% was cut off by a partition",
+                  .mark = "partitioned",
+                  .ending = "reconnected",
+                  .narration = {"The network is partitioned: %.", "The partition ends."}});
 const bool partitionRegistered = FaultRegistry::Add(
     "partition",
     "partitions the network into groups of nodes, in both directions or in one (one_way)",

@@ -58,7 +58,10 @@ class PromoteMemberFault : public MemberChangeFault
 
 const bool promoteMemberDeclared = DeclareFault(
     "promote-member",
-    {.effects = {FaultEffect::PROMOTES_MEMBER}, .clause = "% was promoted", .mark = "promoted"});
+    {.effects = {FaultEffect::PROMOTES_MEMBER},
+     .clause = "% was promoted",
+     .mark = "promoted",
+     .narration = {"The leader is asked to promote the learner %.", "% is now a voting member."}});
 const bool promoteMemberRegistered = FaultRegistry::Add(
     "promote-member",
     "promotes a learner that has caught up to a voting member (etcdctl member promote)",

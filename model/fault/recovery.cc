@@ -185,11 +185,14 @@ const bool restoreSnapshotRegistered = FaultRegistry::Add(
       Setting::Presence::OPTIONAL}},
     [](const Settings&) { return std::make_unique<RestoreSnapshotFault>(); });
 
-const bool forceNewClusterDeclared = DeclareFault("force-new-cluster",
-                                                  {.effects = {FaultEffect::BEGINS_CLUSTER},
-                                                   .clause = "% was restarted as a new cluster",
-                                                   .mark = "new cluster",
-                                                   .isOnlySimulated = true});
+const bool forceNewClusterDeclared = DeclareFault(
+    "force-new-cluster",
+    {.effects = {FaultEffect::BEGINS_CLUSTER},
+     .clause = "% was restarted as a new cluster",
+     .mark = "new cluster",
+     .narration =
+         {"% starts with --force-new-cluster. It keeps its data and removes all other members."},
+     .isOnlySimulated = true});
 const bool forceNewClusterRegistered = FaultRegistry::Add(
     "force-new-cluster",
     "restarts a member with --force-new-cluster: it keeps its data, and all other members are "

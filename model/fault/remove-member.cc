@@ -64,7 +64,10 @@ class RemoveMemberFault : public MemberChangeFault
 
 const bool removeMemberDeclared = DeclareFault(
     "remove-member",
-    {.effects = {FaultEffect::REMOVES_MEMBER}, .clause = "% was removed", .mark = "removed"});
+    {.effects = {FaultEffect::REMOVES_MEMBER},
+     .clause = "% was removed",
+     .mark = "removed",
+     .narration = {"The leader is asked to remove %.", "% has been removed from the cluster."}});
 const bool removeMemberRegistered = FaultRegistry::Add(
     "remove-member",
     "removes a member from the cluster, after which it stops permanently (etcdctl member remove)",

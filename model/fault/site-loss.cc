@@ -97,14 +97,16 @@ class SiteLossFault : public FaultType
     }
 };
 
-const bool siteLossDeclared = DeclareFault("site-loss",
-                                           {.effects = {FaultEffect::STOPS_MEMBER,
-                                                        FaultEffect::STOPS_NODE,
-                                                        FaultEffect::CUTS_POWER,
-                                                        FaultEffect::CUTS_LINKS},
-                                            .clause = "% lost power",
-                                            .mark = "power lost",
-                                            .ending = "power restored"});
+const bool siteLossDeclared =
+    DeclareFault("site-loss",
+                 {.effects = {FaultEffect::STOPS_MEMBER,
+                              FaultEffect::STOPS_NODE,
+                              FaultEffect::CUTS_POWER,
+                              FaultEffect::CUTS_LINKS},
+                  .clause = "% lost power",
+                  .mark = "power lost",
+                  .ending = "power restored",
+                  .narration = {"% loses power.", "Power is restored at %."}});
 const bool siteLossRegistered = FaultRegistry::Add(
     "site-loss",
     "cuts the power to a site: all its processes die, and its nodes become unreachable",

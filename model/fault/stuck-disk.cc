@@ -8,12 +8,15 @@ namespace etcdlab
 namespace
 {
 
-const bool stuckDiskDeclared = DeclareFault("stuck-disk",
-                                            {.effects = {FaultEffect::HINDERS_MEMBER},
-                                             .clause = "% had a stalled disk",
-                                             .mark = "disk stalled",
-                                             .ending = "disk recovered",
-                                             .isOnlySimulated = true});
+const bool stuckDiskDeclared =
+    DeclareFault("stuck-disk",
+                 {.effects = {FaultEffect::STALLS_DISK},
+                  .clause = "% had a stalled disk",
+                  .mark = "disk stalled",
+                  .ending = "disk recovered",
+                  .narration = {"%'s disk stops responding. % will block on its next write.",
+                                "%'s disk responds again."},
+                  .isOnlySimulated = true});
 const bool stuckDiskRegistered = AddProcessFault(
     "stuck-disk", "stalls a member's disk, so that no write completes", &FaultSite::StickDisk);
 

@@ -34,13 +34,14 @@ class Upgrade : public TargetFault
     }
 };
 
-const bool upgradeDeclared =
-    DeclareFault("upgrade",
-                 {.effects = {FaultEffect::STOPS_MEMBER, FaultEffect::CHANGES_VERSION},
-                  .clause = "% was upgraded",
-                  .mark = "upgraded",
-                  .ending = "restarted",
-                  .isOnlySimulated = true});
+const bool upgradeDeclared = DeclareFault(
+    "upgrade",
+    {.effects = {FaultEffect::STOPS_MEMBER, FaultEffect::SHUTS_DOWN, FaultEffect::CHANGES_VERSION},
+     .clause = "% was upgraded",
+     .mark = "upgraded",
+     .ending = "restarted",
+     .narration = {"% begins a graceful shutdown for its upgrade."},
+     .isOnlySimulated = true});
 const bool upgradeRegistered = FaultRegistry::Add(
     "upgrade",
     "stops a member gracefully and restarts it with another etcd version",

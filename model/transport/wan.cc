@@ -132,7 +132,7 @@ Wan::Change(const std::string& from, const std::string& to, Cause cause, const L
     m_totalLoss[{from, to}] = loss >= 1;
     if (LosesAll(from, to) != lostAll)
     {
-        m_pathsChanged();
+        std::ranges::for_each(m_pathsChanged, [](const auto& handler) { handler(); });
     }
 }
 
@@ -148,7 +148,7 @@ Wan::SetDown(const std::string& from, const std::string& to, bool down)
     auto& link = GetLink(from, to);
     link.SetDown(link.ends.first == from ? 0 : 1, down);
     const bool changed = down ? m_down.emplace(from, to).second : m_down.erase({from, to}) > 0;
-    m_pathsChanged();
+    std::ranges::for_each(m_pathsChanged, [](const auto& handler) { handler(); });
     if (!changed || !m_convergence)
     {
         return;
@@ -165,7 +165,7 @@ Wan::SetDown(const std::string& from, const std::string& to, bool down)
             m_routes = CurrentRoutes().Avoiding(m_converging.begin()->second);
             m_converging.erase(m_converging.begin());
             FollowRoutes();
-            m_pathsChanged();
+            std::ranges::for_each(m_pathsChanged, [](const auto& handler) { handler(); });
             if (m_rerouted)
             {
                 m_rerouted();
@@ -192,7 +192,7 @@ Wan::LosesAll(const std::string& from, const std::string& to) const
 void
 Wan::OnPathsChanged(std::function<void()> handler)
 {
-    m_pathsChanged = std::move(handler);
+    m_pathsChanged.push_back(std::move(handler));
 }
 
 std::int64_t

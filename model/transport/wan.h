@@ -203,7 +203,7 @@ class Wan
     /// @internal
     bool LosesAll(const std::string& from, const std::string& to) const;
 
-    /// Set what is called when the result of LosesAll or CurrentRoutes may have changed. @internal
+    /// Add what is called when the result of LosesAll or CurrentRoutes may have changed. @internal
     void OnPathsChanged(std::function<void()> handler);
 
   protected:
@@ -235,7 +235,7 @@ class Wan
     /// The links that are down, by the time at which the routes will avoid them.
     std::map<Duration, std::set<NodePair>> m_converging;
     std::function<void()> m_rerouted;
-    std::function<void()> m_pathsChanged = [] {};
+    std::vector<std::function<void()>> m_pathsChanged;
 };
 
 } // namespace etcdlab

@@ -98,7 +98,9 @@ class Compare:
         self.compared(self.press, "#gallery [data-key=five-members]")
         self.assertEqual(self.texts("#breakdown .side-A .alarm"), [])
         self.assertEqual(self.texts("#breakdown .side-B .alarm"), ["10 of 20 requests failed (50 %)"])
-        self.assertIn("10 of 20 requests failed", self.find("#breakdown .sheet").get_attribute("aria-label"))
+        self.assertIn("10 of 20 requests failed", self.find("#breakdown .sheet + .sheet").accessible_name)
+        self.assertRegex(self.find("#breakdown .timelines").accessible_name,
+                         "can communicate: always.*can communicate: except from 1 s on")
 
     def test_a_side_goes_to_the_cluster_view_and_comes_back(self):
         self.open("")

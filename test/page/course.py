@@ -144,7 +144,7 @@ class CourseOnProgram(OnProgram, Student):
         self.assertIn("No acknowledged write was lost", results)
         self.fill(term_before=before, term_after=after, votes=2, cut_off_wins="no", fate="overwritten", lost=0,
                   failed=re.search(r"Failed\s+(\d+) of", results)[1],
-                  leaderless_ms=round(1000 * float(re.search(r"no leader\D*([\d.]+) s", self.text("#plot"))[1])))
+                  leaderless_ms=round(1000 * float(re.search(r"([\d.]+) s without a leader", results)[1])))
         self.assert_all_points()
 
     def test_lab_14(self):

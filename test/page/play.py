@@ -104,12 +104,13 @@ class Play:
         self.press("#to-warnings")
         self.assertIn("dial timeout", self.find("#warnings").text)
 
-    def test_the_timeline_shows_the_time_without_a_leader(self):
-        self.assertEqual(self.texts(".leaderless"), [])
-        self.open("lab=13-overwritten-log")
-        seconds = self.state("run.summary.outcomes.leaderless_ms") / 1000
-        self.assertEqual(self.texts(".leaderless"), [f"no leader {seconds:.1f} s"])
-        self.assertIn(f"subtract {self.state('run.history.begin') / 1000:.2f} s", self.text("#clocks"))
+    def test_the_timeline_shows_the_availability_of_the_results(self):
+        self.assertEqual(self.texts(".leaderless, .timelines"), [])
+        self.open("story=no-leader")  # Two of three members are down for 5 s.
+        election = self.state("run.summary.timelines.no_commit_ms") / 1000 - 5
+        self.assertEqual(self.texts(".leaderless"), ["no quorum 5.0 s", f"no leader {election:.1f} s"])
+        self.assertIn("A quorum can communicate: except for 5 s.", self.find(".timelines").accessible_name)
+        self.assert_it_is_accessible()
 
     def test_present_enlarges_the_map(self):
         self.addCleanup(browsers.resize, self.browser, 1440, 900)

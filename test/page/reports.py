@@ -44,18 +44,30 @@ class Reports(Page):
     def test_the_outage_is_enlarged_and_read(self):
         self.report("crash")
         self.press(".views button + button")
-        self.press(".sheet")  # its middle
+        self.press(".sheet[tabindex]")  # its middle
         self.assertRegex(self.text(".reading"), "there is no leader.*outage.*in flight will fail")
-        self.find(".sheet").send_keys("0", Keys.RIGHT * 5)
+        self.find(".sheet[tabindex]").send_keys("0", Keys.RIGHT * 5)
         self.assertRegex(self.text(".reading"), r"e\d is the leader\. The write latency is")
-        self.hand.drag(self.find(".sheet"), 3)
+        self.hand.drag(self.find(".sheet[tabindex]"), 3)
         self.assertEqual(self.texts(".views [aria-pressed=true]"), [])
+
+    def test_the_timelines_of_two_runs_share_an_axis(self):
+        self.etcdlab("run", "lan", "--set", "transport=message", "--duration", "15s", "--out", "quorum",
+                     "--fault", "crash:e1@5s+5s", "--fault", "crash:e2@5s+5s")
+        self.report("crash", "quorum")
+        hints = self.texts(".timelines .gap title")
+        self.assertEqual(hints.count("no quorum, from 5.00 s to 10.00 s"), 3)
+        starts = self.browser.execute_script(
+            "return [...document.querySelectorAll('.timelines .gap')].map((box) => box.getAttribute('x'))")
+        self.assertRegex(hints[0], "^no leader, from 5.00 s")
+        self.assertEqual(len({x for x, hint in zip(starts, hints) if "from 5.00 s" in hint}), 1)
 
     def test_the_election_is_replayed(self):
         self.report("crash")
         self.unfold()
         self.wait(lambda: self.text(".film .says"))
         self.assertEqual(self.texts(".film .node.leader b"), ["e1"])
+        self.assertIn("the loss of the leader, at 5.00 s", self.text(".film > small"))
         self.find(".film input").send_keys(Keys.END)
         winner = json.loads((self.folder / "crash/summary.json").read_bytes())["leader"]
         self.assertEqual(self.texts(".film .node.leader b"), [winner])

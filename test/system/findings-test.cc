@@ -2,6 +2,7 @@
 // The timelines, the clients' view and the findings of runs whose right result follows from their faults.
 #include "analysis/report/run/finding-words.h"
 #include "analysis/results/phases.h"
+#include "analysis/study/compare/comparison.h"
 #include "model/fault/fault-type.h"
 #include "test/system/cases.h"
 
@@ -119,6 +120,68 @@ TEST(Timelines, OfAPausedLeaderDoNotDependOnTheLoad)
         EXPECT_NEAR(partly.share, 2.0 / 3, 0.001) << load[0];
         EXPECT_NEAR(OnLoadClock(external, partly.time.end), 40.5, 0.5) << load[0];
     }
+}
+
+TEST(ClientView, OfAPausedLeaderIsTheSameForStackedAndExternalEtcd)
+{
+    for (const auto* layout : {"stacked", "external"})
+    {
+        const auto run = RunFaults(layout,
+                                   {"workload.rate=33/s", "workload.duration=60s"},
+                                   {FaultOn("pause", "a1", 10, 30)});
+        // A third of the requests for 30 s, and the others during an election of 0.9 to 2 s.
+        const auto& clients = run.facts.clients.value();
+        EXPECT_NEAR(ToSeconds(clients.badTime), 11, 0.4) << layout;
+        EXPECT_NEAR(static_cast<double>(clients.bad) / (60 * 99), 11.0 / 60, 0.4 / 60) << layout;
+        double area = 0;
+        for (const auto& [time, share] : clients.periods)
+        {
+            area += share * ToSeconds(time.Length());
+        }
+        EXPECT_NEAR(area, ToSeconds(clients.badTime), 0.001) << layout;
+        EXPECT_EQ(
+            OnLoadClock(run, std::ranges::max(clients.periods, {}, &BadPeriod::share).time.start),
+            10);
+    }
+}
+
+TEST(Timelines, CountAMemberFromWhenItHasCaughtUp)
+{
+    const auto run =
+        RunFaults("stacked",
+                  {"workload.rate=10/s",
+                   "workload.duration=25s",
+                   "workload.value_size=10kB",
+                   "default_link.rate=8Mbps"},
+                  {R"({"type": "partition", "groups": [["c1"]], "at": "1s", "for": "15s"})"});
+    // c1 has missed 15 s * 20 writes/s * 10 kB, which take 3 s on its link.
+    EXPECT_GT(OnLoadClock(run, run.facts.timelines->apiServers.at("c1").back().time.end), 16 + 3);
+}
+
+TEST(Timelines, OfASlowLeaderCountFromWhenItFellSilent)
+{
+    const auto run =
+        RunFaults("stacked",
+                  {"workload.duration=10s"},
+                  {R"({"type": "slow-disk", "target": "a1", "latency": "5s", "at": "1s"})"});
+    // It blocks on the next write, and the followers time out 0.9 to 2 s later.
+    const auto silent = run.facts.timelines->commit.at(0).time;
+    EXPECT_NEAR(OnLoadClock(run, silent.start), 1.05, 0.05);
+    EXPECT_NEAR(ToSeconds(silent.Length()), 1.45, 0.55);
+    EXPECT_EQ(run.facts.timelines->apiServers.at("b1").at(0).time.start, silent.start);
+}
+
+TEST(Phases, AreDegradedOnlyUntilAFaultWithoutADurationIsOver)
+{
+    const auto degraded = [](const Names& faults) {
+        const auto run = RunFaults("stacked", {"workload.duration=10s"}, faults);
+        const auto* writes = PhaseLatency(run, DEGRADED_PHASE, PHASE_WRITES);
+        return writes == nullptr ? 0 : writes->count;
+    };
+    EXPECT_EQ(degraded({FaultOn("crash", "c1", 1), FaultOn("restart", "c1", 3)}), 40U)
+        << "2 s * 10/s from a1 and b1";
+    EXPECT_LE(degraded({FaultOn("defrag", "c1", 1)}), 1U)
+        << "so small a database takes a millisecond";
 }
 
 TEST(Timelines, OfAOneWayPartitionCountUntilALeaderCanCommit)
@@ -263,6 +326,28 @@ TEST(Findings, CountWhatKubeletsExperienced)
     EXPECT_GE(OnLoadClock(run, kubelets.times.back().end), 70) << "they stay connected to b1";
     EXPECT_TRUE(FindingOf(run, FindingKind::NOT_READY));
     EXPECT_GT(run.facts.clients.value().bad, 0U);
+}
+
+TEST(Findings, OfKubernetesDoNotBlameALaterFault)
+{
+    const auto run = RunFaults("kube",
+                               {"kubernetes.duration=50s"},
+                               {FaultOn("site-loss", "a", 5), FaultOn("defrag", "b1", 45)});
+    EXPECT_EQ(FindingOf(run, FindingKind::LOST_LEASE).value().faults,
+              std::vector{run.facts.faults[0]});
+}
+
+TEST(Findings, OfADeadClusterWinNothingByEvictingNoPods)
+{
+    const auto side = [](const std::string& name) {
+        return study::Side{
+            std::nullopt,
+            {RunFaults(name, {"kubernetes.duration=8m"}, {FaultOn("site-loss", "a", 10)})}};
+    };
+    const std::vector sides = {side("quorum-lost-no-evictions"), side("kube")};
+    EXPECT_EQ(FindingsOf(sides[0].seeds[0]).at(0).kind, FindingKind::NO_QUORUM);
+    EXPECT_FALSE(sides[1].seeds[0].kubernetes->availability->history.evictions.empty());
+    EXPECT_EQ(study::RankSides(sides).best, 1U);
 }
 
 TEST(Findings, ExplainThatNoPodWasEvictedByItsToleration)

@@ -9,6 +9,7 @@
 #include "helper/scenario/layers.h"
 #include "helper/scenario/leaf-reader.h"
 #include "model/base/contains.h"
+#include "model/raft/quorum-rule.h"
 
 #include <algorithm>
 #include <cmath>
@@ -169,6 +170,7 @@ ClusterForPage(const Scenario& scenario)
         {"settings", ClusterSettingsJson(scenario)},
         {"heartbeat_ms", Milliseconds(scenario.member.heartbeatInterval)},
         {"election_ms", Milliseconds(scenario.member.electionTimeout)},
+        {"quorum", QuorumRule::Size(scenario.topology.members.size())},
         {"accounting", NameOf(scenario.accounting)},
         {"endpoints", scenario.Endpoints()},
         {"warnings", ScenarioWarnings(scenario)},

@@ -15,6 +15,7 @@
 #include "analysis/report/run/latency-parts.h"
 #include "analysis/report/run/run-report.h"
 #include "analysis/report/run/run-text.h"
+#include "analysis/report/run/timeline-picture.h"
 #include "analysis/results/run-length.h"
 #include "analysis/results/steady-state.h"
 #include "analysis/study/sweep/usual-metrics.h"
@@ -134,6 +135,7 @@ SideAnswer(const nlohmann::json& question, PageWatch& watch)
                         {"leader", summary.facts.firstLeader.value_or(summary.facts.leader)},
                         {"noun", subject.Noun()},
                         {"has_timeouts", subject.WholeMean(summary) > subject.Mean(summary)},
+                        {"timeline", report::TimelineJson(summary)},
                         {"paths", PathsJson(run, subject)},
                         {"warnings", WarningsJson(summary)}};
     if (const auto mean = subject.WholeMean(summary); mean && summary.ok > 0)

@@ -20,7 +20,7 @@ namespace etcdlab::app
  * | explain | | `map` (film.h), `forms` (ExplainJson), `settings` (EffectiveScenario), `warnings` |
  * | cluster | `conditions` | nodes, links, settings and costs (web/shared/run/cluster.ts) |
  * | change | `changes` (docs/reference/command-line.md) | `scenario`: the text after them |
- * | simulate | | `text` (run-text.h), `summary` (summary.h) |
+ * | simulate | | `text` (run-text.h), `summary` (summary.h), `timeline` (timeline-picture.h) |
  * | history | `from`: ms, 0 if left out | `Told` (web/shared/run/history.ts): `history`, and as "simulate" or `trouble` |
  * | results | | `files`: those that `etcdlab run` writes, by name |
  * | film | `of`: "slowest", "first" or "leader-loss" | a film (film.h) |

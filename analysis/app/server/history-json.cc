@@ -5,11 +5,14 @@
 #include "model/etcd/kv-messages.h"
 #include "model/etcd/proposal.h"
 #include "model/etcd/wire/wire-size.h"
+#include "model/fault/fault-traits.h"
+#include "model/raft/quorum-rule.h"
 
 #include <algorithm>
 #include <array>
 #include <map>
 #include <optional>
+#include <set>
 #include <unordered_map>
 
 namespace etcdlab::app
@@ -267,7 +270,9 @@ WriteRequestFates(JsonWriter& out, const study::LoggedRun& run)
         out.Open('{').Key("id").Value(record.number).Key("client").Value(record.client);
         out.Key("write").Value(IsShownAsWrite(record)).Key("operation").Value(record.operation);
         out.Key("via").Value(record.member).Key("start").Value(record.start - run.course.begin);
-        out.Key("end").Value(record.end - run.course.begin).Key("outcome").Value(record.outcome);
+        out.Key("end").Value(record.end - run.course.begin);
+        out.Key("outcome").Value(record.outcome == NEVER_COMPLETED ? study::OUTCOME_WAITS
+                                                                   : record.outcome);
         if (fate.entry != 0)
         {
             out.Key("entry").Value(fate.entry);
@@ -293,6 +298,37 @@ WriteWalFsyncs(JsonWriter& out, const study::LoggedRun& run)
 }
 
 void
+WriteFaultTraits(JsonWriter& out, const FaultTraits& traits)
+{
+    out.Key("effects").Open('[');
+    for (const auto effect : traits.effects)
+    {
+        out.Value(NameOf(effect));
+    }
+    out.Close(']')
+        .Key("lasts")
+        .Value(!traits.ending.empty())
+        .Key("narration")
+        .Value(traits.narration);
+}
+
+void
+WriteQuorums(JsonWriter& out, const RunCourse& course)
+{
+    std::set<std::string_view> members;
+    for (const auto& state : course.states)
+    {
+        members.insert(state.member);
+    }
+    out.Open('[');
+    for (std::size_t voters = 0; voters <= members.size(); ++voters)
+    {
+        out.Value(std::uint64_t{QuorumRule::Size(voters)});
+    }
+    out.Close(']');
+}
+
+void
 WriteLoggedFaults(JsonWriter& out, const RunCourse& course)
 {
     out.Open('[');
@@ -306,6 +342,7 @@ WriteLoggedFaults(JsonWriter& out, const RunCourse& course)
         }
         out.Key("type").Value(record.type).Key("target").Value(record.target);
         out.Key("members").Value(fault.members).Key("start").Value(record.start - course.begin);
+        WriteFaultTraits(out, TraitsOf(record.type));
         if (record.end)
         {
             out.Key("end").Value(*record.end - course.begin);
@@ -362,6 +399,7 @@ HistoryJson(const study::LoggedRun& run)
     out.Open('{').Key("begin").Value(course.begin).Key("until").Value(course.until - course.begin);
     out.Key("window").Open('[').Value(course.window.start - course.begin);
     out.Value(course.window.end - course.begin).Close(']');
+    WriteQuorums(out.Key("quorums"), course);
     WriteMemberChanges(out.Key("changes"), course);
     WriteHistoryMessages(out.Key("messages"), run);
     WriteRequestFates(out.Key("requests"), run);

@@ -3,6 +3,7 @@
 
 #include "analysis/app/server/cluster-answers.h"
 #include "analysis/app/server/history-json.h"
+#include "analysis/report/run/run-clock.h"
 #include "analysis/results/load-begin.h"
 #include "analysis/study/simulator/run-logged.h"
 #include "model/base/json-text.h"
@@ -321,7 +322,8 @@ AnimationHeading(const AnimationSubject& subject, const RequestRecord& request)
 std::optional<output::Section>
 AnimationOfSubject(const Scenario& scenario,
                    const std::vector<RequestRecord>& requests,
-                   const AnimationSubject& subject)
+                   const AnimationSubject& subject,
+                   Duration clockZero)
 {
     const Window time{std::max(subject.time.start - subject.before, Duration{0}), subject.time.end};
     const auto stop = time.end + AFTER_FILM;
@@ -346,6 +348,7 @@ AnimationOfSubject(const Scenario& scenario,
                                    {"of", subject.election ? "election" : "request"},
                                    {"request", request.record.number},
                                    {"zero", Milliseconds(subject.time.start)},
+                                   {"at", Milliseconds(subject.time.start - clockZero)},
                                    {"cluster", ClusterForPage(scenario)}};
     film.update(CutAnimation(std::move(run), time, request, !subject.election));
     auto detail = AnimationHeading(subject, request.record);
@@ -378,7 +381,8 @@ AnimationDetail(const Scenario& scenario,
         return AnimationOfSubject(scenario,
                                   requests,
                                   chosen ? RequestSubject(*chosen)
-                                         : ElectionOrOrdinary(scenario.member, outcomes, requests));
+                                         : ElectionOrOrdinary(scenario.member, outcomes, requests),
+                                  report::ClockZero(saved.facts, requests));
     }
     catch (const RunError&)
     {

@@ -9,6 +9,7 @@
 #include "analysis/output/text.h"
 #include "analysis/report/advice/advice-json.h"
 #include "analysis/report/run/run-text.h"
+#include "analysis/report/run/timeline-picture.h"
 #include "analysis/results/load-begin.h"
 #include "analysis/results/summary.h"
 #include "analysis/run/run-scenario.h"
@@ -43,7 +44,9 @@ FiguresOf(const RunResult& result, const std::string& instead = "")
     {
         document = {.headline = {instead}, .parts = document.parts};
     }
-    return {{"text", output::TerminalText(document)}, {"summary", SummaryJson(summary)}};
+    return {{"text", output::TerminalText(document)},
+            {"summary", SummaryJson(summary)},
+            {"timeline", report::TimelineJson(summary)}};
 }
 
 OrderedJson

@@ -7,25 +7,17 @@
 #include "analysis/report/run/run-clock.h"
 #include "analysis/report/run/run-headline.h"
 #include "analysis/report/run/timeline-picture.h"
+#include "analysis/results/phases.h"
 #include "analysis/study/compare/figures.h"
-#include "model/base/contains.h"
 #include "model/fault/fault-traits.h"
 
 #include <algorithm>
-#include <cmath>
 
 namespace etcdlab::report
 {
 
 namespace
 {
-
-/// To the microsecond, so that the page stays small. What was before the load is at its start.
-double
-CourseMs(Duration time)
-{
-    return std::round(Milliseconds(std::max(time, Duration{0})) * 1000) / 1000;
-}
 
 std::size_t
 DotStride(std::size_t requests)
@@ -53,7 +45,7 @@ DotsOf(const std::vector<Window>& requests)
         {
             if (each == chosen || (each == slowest && each->Length() > 2 * chosen->Length()))
             {
-                dots.push_back({CourseMs(each->start), CourseMs(each->Length())});
+                dots.push_back({ChartMs(each->start), ChartMs(each->Length())});
             }
         }
     }
@@ -85,8 +77,8 @@ class CourseLanes
     {
         if (time.end >= m_zero)
         {
-            Lane(lane)["spans"].push_back({{"from", CourseMs(time.start - m_zero)},
-                                           {"to", CourseMs(time.end - m_zero)},
+            Lane(lane)["spans"].push_back({{"from", ChartMs(time.start - m_zero)},
+                                           {"to", ChartMs(time.end - m_zero)},
                                            {"is", is},
                                            {"says", says}});
         }
@@ -94,7 +86,7 @@ class CourseLanes
 
     void Mark(std::string_view lane, Duration at, std::string_view is, std::string_view says)
     {
-        Lane(lane)["marks"].push_back({{"at", CourseMs(at - m_zero)}, {"is", is}, {"says", says}});
+        Lane(lane)["marks"].push_back({{"at", ChartMs(at - m_zero)}, {"is", is}, {"says", says}});
     }
 
     nlohmann::ordered_json Json() const
@@ -106,30 +98,6 @@ class CourseLanes
     Duration m_zero;
     std::vector<nlohmann::ordered_json> m_lanes;
 };
-
-Duration
-EndOfCourse(const RunFacts& facts)
-{
-    return facts.timelines ? facts.timelines->end : facts.simulatedTime;
-}
-
-/// When a fault healed, or another one started its member again.
-Duration
-EndOfFault(const LoggedFault& fault, const std::string& member, const RunFacts& facts)
-{
-    auto end = fault.record.end.value_or(EndOfCourse(facts));
-    for (const auto& later : facts.faults)
-    {
-        if (TakesMembersAway(fault) && later.record.start > fault.record.start &&
-            HasEffect(later.record.type,
-                      {FaultEffect::RESTARTS_MEMBER, FaultEffect::BEGINS_CLUSTER}) &&
-            Contains(later.members, member))
-        {
-            end = std::min(end, later.record.start);
-        }
-    }
-    return end;
-}
 
 void
 DrawFault(CourseLanes& lanes,
@@ -148,7 +116,7 @@ DrawFault(CourseLanes& lanes,
     if (!traits.ending.empty())
     {
         lanes.Span(lane,
-                   {record.start, EndOfFault(fault, lane, facts)},
+                   {record.start, std::min(TimeInEffect(fault, facts).end, ClockEnd(facts))},
                    TakesMembersAway(fault) ? "away" : "ails");
         if (record.end)
         {
@@ -161,21 +129,7 @@ DrawFault(CourseLanes& lanes,
     }
     else if (record.end && HasEffect(record.type, {FaultEffect::REMOVES_MEMBER}))
     {
-        lanes.Span(lane, {*record.end, EndOfCourse(facts)}, "away");
-    }
-}
-
-/// A timeline that is always true gets no lane.
-void
-DrawTimelines(CourseLanes& lanes, const Timelines& timelines)
-{
-    for (const auto& row : TimelineRows(timelines))
-    {
-        for (const auto& period : row.periods)
-        {
-            lanes.Span(
-                row.label, period.time, period.share == 0 ? "away" : "ails", NameOf(period.reason));
-        }
+        lanes.Span(lane, {*record.end, ClockEnd(facts)}, "away");
     }
 }
 
@@ -204,7 +158,7 @@ CourseLanesOf(const ReportedRun& run, const std::string& noun)
 {
     constexpr std::size_t MOST_RELEASES = 6;
     const auto& facts = run.summary.facts;
-    CourseLanes lanes(ClockZero(facts, run.requests));
+    CourseLanes lanes(run.Zero());
     for (const auto& member : facts.members)
     {
         lanes.Lane(member.name);
@@ -236,7 +190,6 @@ CourseLanesOf(const ReportedRun& run, const std::string& noun)
     {
         lanes.Mark(member, time.end, "note", "receives " + noun + "s again");
     }
-    DrawTimelines(lanes, facts.timelines.value_or(Timelines()));
     DrawKubernetes(lanes, run.summary);
     return lanes.Json();
 }
@@ -245,7 +198,7 @@ nlohmann::ordered_json
 CourseOfRun(const ReportedRun& run, const std::string& name, const study::Subject& subject)
 {
     const auto noun = subject.Noun();
-    const auto zero = ClockZero(run.summary.facts, run.requests);
+    const auto zero = run.Zero();
     std::vector<Window> answered;
     std::vector<Window> failed;
     for (const auto& request : run.requests)
@@ -257,14 +210,17 @@ CourseOfRun(const ReportedRun& run, const std::string& name, const study::Subjec
         }
     }
     auto outages = nlohmann::ordered_json::array();
-    for (const auto& outage : OutagesOf(run.summary).windows)
+    const auto unavailable = OutagesOf(run.summary);
+    for (const auto& outage : unavailable.windows)
     {
-        outages.push_back({{"from", CourseMs(outage.start - zero)},
-                           {"to", CourseMs(outage.end - zero)},
-                           {"says", SpokenTime(outage.Length()) + " outage"}});
+        const bool ends = unavailable.recovered || outage != unavailable.windows.back();
+        outages.push_back(
+            {{"from", ChartMs(outage.start - zero)},
+             {"to", ChartMs(outage.end - zero)},
+             {"says", ends ? SpokenTime(outage.Length()) + " outage" : "Outage until the end"}});
     }
     return {{"name", name},
-            {"until", CourseMs(EndOfCourse(run.summary.facts) - zero)},
+            {"until", ChartMs(ClockEnd(run.summary.facts) - zero)},
             {"every", DotStride(answered.size())},
             {"answered", DotsOf(answered)},
             {"failed", DotsOf(failed)},
@@ -286,6 +242,19 @@ CoursePart(const NamedRuns& runs, const study::Subject& subject)
         }
     }
     return course.contains("runs") ? Part{output::Picture{std::move(course)}} : Part();
+}
+
+Part
+TimelinesPart(const NamedRuns& runs)
+{
+    nlohmann::ordered_json part = {{"kind", "timelines"}};
+    bool anyDisturbed = false;
+    for (const auto& [name, run] : runs)
+    {
+        part["runs"].push_back(TimelineJson(run->summary, name));
+        anyDisturbed = anyDisturbed || WasDisturbed(run->summary);
+    }
+    return anyDisturbed ? Part{output::Picture{std::move(part)}} : Part();
 }
 
 std::vector<IdleReturn>
@@ -317,7 +286,7 @@ IdleReturnsOf(const ReportedRun& run)
         if (own != requests.end() && own - next >= ENOUGH_OTHERS &&
             own->start - back >= std::chrono::seconds(1) &&
             std::ranges::count_if(faults, [&](const auto& each) {
-                return IsInEffect(each, {back, own->start});
+                return IsInEffect(run.summary, each, {back, own->start});
             }) == 1)
         {
             returns.push_back({own->member, {back, own->start}});

@@ -18,6 +18,9 @@ using NamedRuns = std::vector<std::pair<std::string, const ReportedRun*>>;
 /// @param subject other requests are left out, unless they failed
 Part CoursePart(const NamedRuns& runs, const study::Subject& subject);
 
+/// The pictures of their availability, on one axis. It is empty unless a run was disturbed.
+Part TimelinesPart(const NamedRuns& runs);
+
 /// A time in which a member was back, but only others were asked.
 struct IdleReturn
 {

@@ -2,6 +2,7 @@
 #include "analysis/report/run/fault-words.h"
 
 #include "analysis/output/text.h"
+#include "analysis/results/phases.h"
 #include "model/base/contains.h"
 #include "model/fault/fault-traits.h"
 
@@ -109,6 +110,7 @@ ClauseOfType(const Summary& run, const std::vector<LoggedFault>& faults, bool be
     if (names.size() > 1)
     {
         ReplaceFirst(clause, "% was", "% were");
+        ReplaceFirst(clause, "link %", "links %");
     }
     if (HasEffect(faults.front().record.type, {FaultEffect::RESTARTS_API_SERVER}))
     {
@@ -153,9 +155,9 @@ EffectiveFaults(const Summary& run)
 }
 
 bool
-IsInEffect(const LoggedFault& fault, Window time)
+IsInEffect(const Summary& run, const LoggedFault& fault, Window time)
 {
-    return fault.record.start <= time.end && time.start <= EndOfEffect(fault.record);
+    return fault.record.start <= time.end && time.start <= TimeInEffect(fault, run.facts).end;
 }
 
 bool

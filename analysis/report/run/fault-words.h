@@ -20,7 +20,7 @@ std::vector<LoggedFault> InjectedFaults(const Summary& run);
 std::vector<LoggedFault> EffectiveFaults(const Summary& run);
 
 /// Whether a fault lasted at some moment of this time.
-bool IsInEffect(const LoggedFault& fault, Window time);
+bool IsInEffect(const Summary& run, const LoggedFault& fault, Window time);
 
 /// Whether a fault keeps its members from doing anything.
 bool TakesMembersAway(const LoggedFault& fault);

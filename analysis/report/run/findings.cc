@@ -27,7 +27,7 @@ IsOrderedByDuration(FindingKind kind)
 auto
 Severity(const RunFinding& finding)
 {
-    return std::pair(finding.downAtEnd, TotalLength(finding.times));
+    return std::pair(finding.downAtEnd, finding.weight * ToSeconds(TotalLength(finding.times)));
 }
 
 bool
@@ -61,6 +61,21 @@ CutOffOutages(const Timeline& timeline, Duration deadline)
                !(outage.downAtEnd && timeline.back().IsLocal());
     });
     return outages;
+}
+
+/// The mean share of the connections that did not lead to the leader, while others did.
+double
+PartialLoss(const Timeline& timeline)
+{
+    double lost = 0;
+    double all = 0;
+    for (const auto& period : timeline)
+    {
+        const double seconds = period.share > 0 ? ToSeconds(period.time.Length()) : 0;
+        lost += (1 - period.share) * seconds;
+        all += seconds;
+    }
+    return all > 0 ? lost / all : 1;
 }
 
 class FindingList
@@ -128,13 +143,17 @@ class FindingList
                 shared->subjects.push_back(finding.subjects.front());
             }
             shared->isLowerBound = shared->isLowerBound || finding.isLowerBound;
-            shared->times = Severity(finding) > Severity(*shared) ? finding.times : shared->times;
+            if (TotalLength(finding.times) > TotalLength(shared->times))
+            {
+                shared->times = finding.times;
+                shared->weight = finding.weight;
+            }
         }
         std::vector<LoggedFault> faults;
         std::ranges::copy_if(m_faults, std::back_inserter(faults), [&](const LoggedFault& fault) {
             return std::ranges::count(shared->faults, fault) > 0 ||
                    std::ranges::any_of(finding.times, [&](const Window& time) {
-                       return IsInEffect(fault, {time.start, time.start + lead});
+                       return IsInEffect(m_run, fault, {time.start, time.start + lead});
                    });
         });
         shared->faults = std::move(faults);
@@ -187,7 +206,11 @@ class FindingList
                 JoinedPeriods(timeline, [](const Period& period) { return period.share > 0; });
             if (IsDownAtEnd(partly) || TotalLength(WindowsOf(partly)) > deadline)
             {
-                AddPeriods({FindingKind::PARTLY_CUT_OFF, {name}, areKubelets}, partly);
+                AddPeriods({.kind = FindingKind::PARTLY_CUT_OFF,
+                            .subjects = {name},
+                            .isOfKubelets = areKubelets,
+                            .weight = PartialLoss(timeline)},
+                           partly);
             }
         }
     }
@@ -243,11 +266,17 @@ class FindingList
                 {
                     time = {seen.begin + time.start, seen.begin + time.end};
                 }
+                // Such a time begins with a request, which may precede the fault that holds it up.
+                auto faults = m_faults;
+                std::erase_if(faults, [&](const LoggedFault& fault) {
+                    return std::ranges::none_of(
+                        times, [&](const Window& time) { return IsInEffect(m_run, fault, time); });
+                });
                 m_findings.push_back({.kind = kind,
                                       .subjects = std::move(subjects),
                                       .times = std::move(times),
                                       .downAtEnd = downAtEnd,
-                                      .faults = m_faults});
+                                      .faults = std::move(faults)});
             };
         if (!m_faults.empty() && seen.controllersIdle + seen.schedulerIdle > Duration{0})
         {

@@ -56,7 +56,9 @@ struct RunFinding
     std::vector<Window> times = {}; //!< In simulated time. Of several subjects, the worst one's.
     bool downAtEnd = false;         //!< Whether the last of the times did not end.
     bool isLowerBound = false;      //!< Whether the load ended too early to tell.
-    std::string operation = {};     //!< Of REFUSED.
+    double weight =
+        1; //!< The share of the connections that it affected, which scales its duration.
+    std::string operation = {}; //!< Of REFUSED.
     /// The faults in effect when it began. All of the run's if the model does not record its start.
     std::vector<LoggedFault> faults = {};
 };

@@ -4,8 +4,8 @@
 #include "analysis/output/text.h"
 #include "analysis/report/run/fault-words.h"
 #include "analysis/report/run/kubernetes-words.h"
+#include "analysis/results/phases.h"
 #include "analysis/results/text.h"
-#include "model/fault/fault-traits.h"
 
 #include <algorithm>
 #include <set>
@@ -179,7 +179,7 @@ KubernetesTimelineTable(const Summary& run)
     for (const auto& fault : InjectedFaults(run))
     {
         const auto& record = fault.record;
-        const auto end = EndOfEffect(record);
+        const auto end = TimeInEffect(fault, run.facts).end;
         timeline.push_back({"",
                             record.start - begin,
                             end < Duration::max() ? std::optional(end - begin) : std::nullopt,
@@ -213,7 +213,7 @@ KubernetesTimelineTable(const Summary& run)
 }
 
 Section
-AvailabilityDetail(const Summary& run)
+AvailabilityDetail(const Summary& run, Duration zero)
 {
     const auto history =
         run.kubernetes.value_or(KubernetesSummary()).availability.value_or(Availability()).history;
@@ -230,11 +230,11 @@ AvailabilityDetail(const Summary& run)
         pods.push_back(
             {pod.pod, pod.node, ToSeconds(pod.time), SecondsCell(pod.replaced), pod.newNode});
     }
-    auto leases = nlohmann::ordered_json::array(
-        {{"etcd lease expired at simulated time, s", "keys deleted", "first key"}});
+    auto leases =
+        nlohmann::ordered_json::array({{"etcd lease expired, s", "keys deleted", "first key"}});
     for (const auto& lease : run.facts.expiredLeases)
     {
-        leases.push_back({ToSeconds(lease.time), lease.keys, lease.firstKey});
+        leases.push_back({ToSeconds(lease.time - zero), lease.keys, lease.firstKey});
     }
     return {run.kubernetes ? "Kubernetes outages" : "Expired etcd leases",
             "",

@@ -24,6 +24,7 @@ std::vector<KubernetesEvent> KubernetesTimeline(const Summary& run);
 Part KubernetesTimelineTable(const Summary& run);
 
 /// Tables of all NotReady nodes, evicted pods and expired etcd leases.
-Section AvailabilityDetail(const Summary& run);
+/// @param zero see ClockZero
+Section AvailabilityDetail(const Summary& run, Duration zero);
 
 } // namespace etcdlab::report

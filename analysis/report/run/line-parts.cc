@@ -67,11 +67,13 @@ LineChart(const ReportedRun& run, const std::string& line, Chart chart, Value va
 {
     chart.title += " of " + LineText(line);
     chart.x = "time, s";
+    const auto zero = run.Zero();
     for (const auto& sample : run.lines)
     {
         if (sample.line == line)
         {
-            chart.Series(sample.traffic).points.emplace_back(ToSeconds(sample.time), value(sample));
+            chart.Series(sample.traffic)
+                .points.emplace_back(ToSeconds(sample.time - zero), value(sample));
         }
     }
     return ScreenOnly(ChartPart(chart));
@@ -130,8 +132,9 @@ TraceSentence(const RunFacts& facts)
     std::vector<std::string> values = {
         worst.rtt > Duration{0} ? "RTT reached " + SpokenTime(worst.rtt) : "",
         worst.loss > 0 ? "loss reached " + TrimmedNumber(100 * worst.loss, 2) + " %" : "",
-        worst.bitsPerSecond > 0 ? "the lowest rate was " + Format(DataRate{worst.bitsPerSecond})
-                                : ""};
+        worst.bitsPerSecond > 0
+            ? "the lowest rate above 0 was " + Format(DataRate{worst.bitsPerSecond})
+            : ""};
     std::erase(values, "");
     return values.empty()
                ? ""

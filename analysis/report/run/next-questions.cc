@@ -6,7 +6,6 @@
 #include "analysis/report/run/course.h"
 #include "analysis/report/run/fault-words.h"
 #include "analysis/report/run/latency-parts.h"
-#include "analysis/report/run/run-clock.h"
 #include "analysis/report/run/run-headline.h"
 #include "analysis/results/load-begin.h"
 #include "analysis/study/sweep/run-row.h"
@@ -296,20 +295,20 @@ class QuestionBuilder
 
     bool IsCalm() const
     {
-        return m_scenario.faults.empty() && !m_scenario.randomFaults && m_run.summary.failed == 0;
+        return !m_scenario.HasFaults() && !m_scenario.NetworkChanges() && m_run.summary.failed == 0;
     }
 
     std::string OnTheClock(Duration time) const
     {
-        return SpokenTime(time - ClockZero(m_run.summary.facts, m_run.requests));
+        return SpokenTime(time - m_run.Zero());
     }
 
     /// The faults that lasted while a request waited.
     std::string Circumstances(const RequestRecord& request) const
     {
         auto faults = EffectiveFaults(m_run.summary);
-        std::erase_if(faults, [&request](const auto& fault) {
-            return !IsInEffect(fault, {request.start, request.end});
+        std::erase_if(faults, [&](const auto& fault) {
+            return !IsInEffect(m_run.summary, fault, {request.start, request.end});
         });
         constexpr std::ptrdiff_t MOST_FAULTS = 3; // the latest ones
         faults.erase(faults.begin(), faults.end() - std::min(std::ssize(faults), MOST_FAULTS));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/report/run/reported-run.h"
 
+#include "analysis/report/run/run-clock.h"
 #include "analysis/results/json-node.h"
 #include "analysis/results/load-begin.h"
 #include "analysis/results/replications.h"
@@ -206,6 +207,12 @@ Duration
 ReportedRun::Begin() const
 {
     return requests.empty() ? Duration{0} : requests.front().start;
+}
+
+Duration
+ReportedRun::Zero() const
+{
+    return ClockZero(summary.facts, requests);
 }
 
 ReportedRun

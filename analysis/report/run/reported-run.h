@@ -34,6 +34,9 @@ struct ReportedRun
 
     /// When the first request started. Pods and releases count their time from there.
     Duration Begin() const;
+
+    /// The simulated time that its report shows as 0.
+    Duration Zero() const;
 };
 
 /// @param result a directory, or its summary.json @throws InputError, FileError

@@ -6,6 +6,8 @@
 #include "analysis/results/summary.h"
 #include "helper/scenario/scenario.h"
 
+#include <algorithm>
+#include <cmath>
 #include <vector>
 
 namespace etcdlab::report
@@ -21,6 +23,20 @@ ClockZero(const RunFacts& facts, const std::vector<RequestRecord>& requests)
     return facts.transport == Scenario::OWN_NETWORK
                ? Duration{0}
                : facts.loadBegin.value_or(first == requests.end() ? Duration{0} : first->start);
+}
+
+/// The simulated time at which a chart of the run ends.
+inline Duration
+ClockEnd(const RunFacts& facts)
+{
+    return facts.timelines ? facts.timelines->end : facts.simulatedTime;
+}
+
+/// A time on this clock, to the microsecond, so that a report stays small. What was earlier is at 0.
+inline double
+ChartMs(Duration time)
+{
+    return std::round(Milliseconds(std::max(time, Duration{0})) * 1000) / 1000;
 }
 
 } // namespace etcdlab::report

@@ -6,7 +6,6 @@
 #include "analysis/report/run/kubernetes-timeline.h"
 #include "analysis/report/run/latency-parts.h"
 #include "analysis/report/run/line-parts.h"
-#include "analysis/report/run/run-clock.h"
 #include "model/base/json-text.h"
 #include "model/storage/wal.h"
 
@@ -22,7 +21,7 @@ namespace etcdlab::report
 namespace
 {
 
-constexpr const char* TIME = "simulated time, s";
+constexpr const char* TIME = "time, s";
 
 /// A figure that a chart shows of each member.
 struct MemberFigure
@@ -44,6 +43,7 @@ OverTime(const ReportedRun& run,
     chart.title = title;
     chart.x = TIME;
     chart.y = y;
+    const auto zero = run.Zero();
     std::map<std::string, std::string> atTheEnd;
     for (const auto& figure : figures)
     {
@@ -53,7 +53,7 @@ OverTime(const ReportedRun& run,
             auto& series = chart.Series(sample.member + figure.name);
             series.hue = sample.member;
             last[sample.member] = static_cast<double>(figure.bytes(sample)) / MB;
-            series.points.emplace_back(ToSeconds(sample.time),
+            series.points.emplace_back(ToSeconds(sample.time - zero),
                                        sample.up ? last[sample.member] : GAP);
         }
         for (const auto& [member, bytes] : last)
@@ -96,12 +96,11 @@ ReleasesDetail(const ReportedRun& run)
                             release.error.empty() ? "ok" : release.error});
         for (const auto& phase : release.phases)
         {
-            phases.push_back(
-                {release.release,
-                 phase.name,
-                 ToSeconds(run.Begin() + phase.start - ClockZero(run.summary.facts, run.requests)),
-                 ToSeconds(phase.end - phase.start),
-                 phase.requests});
+            phases.push_back({release.release,
+                              phase.name,
+                              ToSeconds(run.Begin() + phase.start - run.Zero()),
+                              ToSeconds(phase.end - phase.start),
+                              phase.requests});
         }
     }
     auto origins =
@@ -143,8 +142,7 @@ ApiServersDetail(const ReportedRun& run)
             row.push_back(outage->StaysDown() ? "until the end"
                                               : (outage->lowerBound ? "at least " : "") +
                                                     SpokenTime(outage->time.Length()));
-            row.push_back(
-                output::SecondsText(outage->time.start - ClockZero(facts, run.requests), 1));
+            row.push_back(output::SecondsText(outage->time.start - run.Zero(), 1));
             row.push_back(outage->reason);
         }
         row.resize(rows.front().size(), "-");
@@ -156,9 +154,7 @@ Section
 LeadersDetail(const ReportedRun& run)
 {
     const auto& facts = run.summary.facts;
-    const auto seconds = [zero = ClockZero(facts, run.requests)](Duration time) {
-        return ToSeconds(time - zero);
-    };
+    const auto seconds = [zero = run.Zero()](Duration time) { return ToSeconds(time - zero); };
     const auto outcomes = facts.outcomes.value_or(Outcomes{});
     auto leaders = nlohmann::ordered_json::array({{"leader", "from, s", "to, s"}});
     for (const auto& [leader, time] : outcomes.reigns)
@@ -179,7 +175,7 @@ LeadersDetail(const ReportedRun& run)
     return {facts.faults.empty() ? "Leaders" : "Leaders and faults",
             outcomes.leaderless > Duration{0} ? "no leader for " + SpokenTime(outcomes.leaderless)
             : outcomes.leaderChanges == 0 && !outcomes.reigns.empty()
-                ? outcomes.reigns.back().leader + " was the leader for the whole run"
+                ? outcomes.reigns.back().leader + " was the leader during the whole load"
                 : "",
             {TablePart(leaders), TablePart(faults)}};
 }
@@ -341,7 +337,7 @@ PodsOverTime(const ReportedRun& run)
     chart.kind = Chart::Kind::AREAS;
     chart.x = TIME;
     chart.y = "pods";
-    const auto begin = run.Begin();
+    const auto begin = run.Begin() - run.Zero();
     for (std::size_t phase = 0; phase < kube::DISPLAY_PHASES.size(); ++phase)
     {
         if (std::none_of(run.pods.begin(), run.pods.end(), [phase](const auto& row) {
@@ -368,7 +364,7 @@ std::vector<Section>
 RunDetails(const ReportedRun& run)
 {
     const auto& summary = run.summary;
-    return {AvailabilityDetail(summary),
+    return {AvailabilityDetail(summary, run.Zero()),
             ReleasesDetail(run),
             LatencyDetail(run),
             ApiServersDetail(run),

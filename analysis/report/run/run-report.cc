@@ -71,7 +71,8 @@ SingleReport(const ReportedRun& run)
     Document report;
     report.about = name + ", one run";
     report.headline = RunHeadline(run.summary, run.requests);
-    report.parts = {run.requests.empty() ? BarsPart({"ms", "", {BarsByMember(run, name, subject)}})
+    report.parts = {TimelinesPart({{name, &run}}),
+                    run.requests.empty() ? BarsPart({"ms", "", {BarsByMember(run, name, subject)}})
                                          : CoursePart({{name, &run}}, subject)};
     report.warnings = {WarningLines(run.summary.facts.warnings)};
     report.sections = RunDetails(run);
@@ -109,11 +110,11 @@ SeedsChart(const study::Side& side, const study::Criterion& criterion)
          {group}});
 }
 
-/// The paths of a request if the headline is about its latency. Otherwise the runs over time.
-Part
-ComparisonChart(const std::vector<ReportedRun>& runs,
-                const std::vector<study::Side>& sides,
-                const ComparisonAnswer& answer)
+/// The timelines, and then the paths of a request if the headline is about its latency. Otherwise the runs over time.
+std::vector<Part>
+ComparisonCharts(const std::vector<ReportedRun>& runs,
+                 const std::vector<study::Side>& sides,
+                 const ComparisonAnswer& answer)
 {
     constexpr std::size_t MOST_COURSES = 4;
     const bool latency = answer.criterion.kind == study::Criterion::Kind::LATENCY;
@@ -133,15 +134,16 @@ ComparisonChart(const std::vector<ReportedRun>& runs,
         {
             ways.groups.back().mean = mean->mean;
         }
-        if (!latency && !runs[i].requests.empty() && (i < MOST_COURSES || i == answer.best))
+        if (!runs[i].requests.empty() && (i < MOST_COURSES || i == answer.best))
         {
             courses.emplace_back(SideName(sides, i), &runs[i]);
         }
     }
-    return courses.empty() ? BarsPart(ways)
-           : answer.criterion.kind == study::Criterion::Kind::RELEASES
-               ? InstallsPart(courses)
-               : CoursePart(courses, subject);
+    return {TimelinesPart(courses),
+            latency || courses.empty() ? BarsPart(ways)
+            : answer.criterion.kind == study::Criterion::Kind::RELEASES
+                ? InstallsPart(courses)
+                : CoursePart(courses, subject)};
 }
 
 /// Latencies, failures and traffic. With several seeds each figure has its interval beside it, and so has each difference of pairs.
@@ -249,8 +251,8 @@ ComparisonReport(const std::vector<ReportedRun>& runs,
     const bool alone = sides.size() == 1;
     Document report;
     report.headline = answer.headline;
-    report.parts = {alone ? SeedsChart(sides[0], answer.criterion)
-                          : ComparisonChart(runs, sides, answer)};
+    report.parts = alone ? std::vector{SeedsChart(sides[0], answer.criterion)}
+                         : ComparisonCharts(runs, sides, answer);
     report.sections = {SideBySide(sides), ConfidenceText(runs, sides), WhatDiffers(sides)};
     std::vector<std::string> names;
     for (std::size_t i = 0; i < runs.size(); ++i)

@@ -1,29 +1,24 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The timelines of a run as rows, which a terminal and a report draw alike.
+// The picture of a run's availability, for a terminal, reports and the web app.
+//
+// Its rows are fixed: the simulator's state, then the clients' view, then Kubernetes. A run lacks only
+// those that it did not record. All decisions and words are made here, and the browser only draws.
 #pragma once
 
 #include "analysis/report/parts.h"
-#include "analysis/results/timelines.h"
-
-#include <string>
-#include <vector>
+#include "analysis/results/summary.h"
 
 namespace etcdlab::report
 {
 
-struct TimelineRow
-{
-    std::string label; //!< "Quorum", "API server a1"
-    Timeline periods;
-    std::string totals; //!< "cut off for 45 s"
-};
+/// Whether a timeline was ever false, or requests became bad.
+bool WasDisturbed(const Summary& run);
 
-/// The quorum, commits, the API servers and the kubelets. Empty if all were true throughout.
-std::vector<TimelineRow> TimelineRows(const Timelines& timelines);
+/// A bar of characters for each row, if the run was disturbed. A character shows the worst state in its
+/// time, so that no outage is too short to be seen.
+Part TimelinePicture(const Summary& run);
 
-/// A bar of characters for each row. A character shows the worst state in its time, so that no outage is
-/// too short to be seen.
-/// @param zero the simulated time at the left edge
-Part TimelinePicture(const Timelines& timelines, Duration zero);
+/// `Timeline` of web/shared/run/timeline.ts
+nlohmann::ordered_json TimelineJson(const Summary& run, const std::string& name = "");
 
 } // namespace etcdlab::report

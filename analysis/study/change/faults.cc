@@ -163,9 +163,10 @@ AffectsOnly(const FaultConfig& fault, const std::string& member)
         return groups->size() <= 2 && groups->front() == std::vector{member};
     }
     using enum FaultEffect;
-    return fault.Target() == member &&
-           HasEffect(fault.type.name,
-                     {STOPS_MEMBER, PAUSES_MEMBER, HINDERS_MEMBER, RESTARTS_MEMBER, MOVES_LEADER});
+    const auto& type = fault.type.name;
+    const bool lasts = !TraitsOf(type).ending.empty();
+    return fault.Target() == member && !HasEffect(type, {RESTARTS_API_SERVER}) &&
+           (lasts || HasEffect(type, {RESTARTS_MEMBER, MOVES_LEADER}));
 }
 
 std::size_t

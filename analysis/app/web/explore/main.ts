@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Puts the page together.
 import { find } from "../shared/dom";
+import { hatching } from "../shared/look/charts";
 import { CompareView } from "./compare/view";
 import { startEngines } from "./engine/engines";
 import { type Course, showLessons } from "./lessons/panel";
@@ -42,6 +43,7 @@ const session = new Session(ask, (situation, resumes) => complete(withExample(si
 const player = new Player(session);
 const menu = new Menu(find("menu"));
 
+find("screen").before(hatching());
 const tabs = new Tabs(session, player);
 const gallery = new Gallery(session, player);
 showSave(session, ask, menu);

@@ -17,7 +17,8 @@ export interface Film {
   kind: "film";
   of: "request" | "election";
   request: number; // the id of the one that ends the film; 0: none
-  zero: number; // when the request was sent or the leader was lost, in ms since the run began
+  zero: number; // when the request was sent or the leader was lost, in ms of simulated time
+  at: number; // the same on the report's clock
   cluster: Cluster; // without costs
   history: History; // its times count from the film's start
   thinned: boolean; // other requests are left out
@@ -88,9 +89,9 @@ const onKey = (reel: Reel, event: KeyboardEvent) => {
   else reel.toggle();
 };
 
-const noteOf = ({ of, zero, thinned, history: { begin, window, until } }: Film) =>
+const noteOf = ({ of, zero, at, thinned, history: { begin, window, until } }: Film) =>
   [
-    `Times are relative to ${of === "election" ? "the loss of the leader" : "the start of the request"}, ${seconds(zero, 2)} into the run.`,
+    `Times are relative to ${of === "election" ? "the loss of the leader" : "the start of the request"}, at ${seconds(at, 2)}.`,
     begin > zero && "The animation shows only the last part.",
     thinned && "Other requests are not shown.",
     window[1] < until && `After ${ms(begin + window[1] - zero)}, only vote messages are shown.`,

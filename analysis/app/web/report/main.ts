@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Draws a report around its headline, from the data in the page.
 import { installsOf } from "../shared/chart/installs";
-import { find, html, svg, write } from "../shared/dom";
+import { timelinesOf } from "../shared/chart/timelines";
+import { find, html, write } from "../shared/dom";
 import { hatching } from "../shared/look/charts";
 import { showTheme } from "../shared/look/frame";
 import { barsOf } from "./bars";
@@ -31,6 +32,8 @@ const partOf = (part: Part): HTMLElement => {
       return tableOf(part);
     case "course":
       return courseOf(part);
+    case "timelines":
+      return html("figure", { class: "chart" }, timelinesOf(part.runs));
     case "installs":
       return html("figure", { class: "chart" }, ...installsOf(part.runs));
     case "bars":
@@ -114,7 +117,7 @@ document.body.replaceChildren(
     "main",
     {},
     ...headline,
-    svg("svg", { id: "patterns", "aria-hidden": "true" }, hatching()),
+    hatching(),
     ...parts.map((part) => partOf(part)),
     next.length > 0 && questionsOf(next, next_of),
     html("section", { id: "details", "aria-label": "Details" }, ...details.map(detailOf)),

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// What the program writes into a report (output/renderers.cc). Times are ms since the run began. All texts are plain text.
+// What the program writes into a report (output/renderers.cc). Times are ms since the load began. All texts are plain text.
 import type { Install } from "../shared/chart/installs";
+import type { Timeline } from "../shared/run/timeline";
 import type { Film } from "./film";
 
 export interface Report {
@@ -12,7 +13,9 @@ export interface Report {
   foot: string;
 }
 
-export type Part = (Words | Table | Course | Installs | Bars | Lines | Drawing | Film) & { screen_only?: true };
+export type Part = (Words | Table | Timelines | Course | Installs | Bars | Lines | Drawing | Film) & {
+  screen_only?: true;
+};
 
 interface Words {
   kind: "text" | "command";
@@ -25,6 +28,11 @@ export interface Table {
   caption: string; // may be empty; of a searchable table, what its rows are called
   heat?: (number | null)[][]; // for each cell below the first row, how dark it is: 0 to 1
   searchable?: true; // the reader can sort and filter it
+}
+
+interface Timelines {
+  kind: "timelines";
+  runs: Timeline[];
 }
 
 /** Runs over time. Several stand below each other, on the same axes. */

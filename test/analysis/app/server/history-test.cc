@@ -173,7 +173,8 @@ TEST_F(ToldHistory, OfAKilledLeader)
     Tell(faults);
     EXPECT_EQ(Sent(0, 900), (Texts{"write api e1 0 125", "pass e1 e2 125 275 lost"}));
     EXPECT_EQ(m_history["faults"], Tree::parse(R"([{"index": 0, "type": "crash", "target": "e2",
-                               "members": ["e2"], "start": 200}])"));
+                               "members": ["e2"], "start": 200, "effects": ["stops-member"],
+                               "lasts": true, "narration": ["% crashes."]}])"));
     EXPECT_EQ(At("e2", 199.999)["role"], "leader");
     EXPECT_EQ(At("e2", 200)["role"], "follower");
     EXPECT_EQ(At("e2", 200)["up"], false);
@@ -286,7 +287,7 @@ TEST_F(ToldHistory, OfRequestsThatWaitForEver)
     Tell(R"([{"at": "900ms", "type": "crash", "target": "e1"},
              {"at": "900ms", "type": "crash", "target": "e2"},
              {"at": "900ms", "type": "crash", "target": "e3"}])");
-    EXPECT_NE(m_told.value("trouble", "").find("can wait forever"), std::string::npos);
+    EXPECT_EQ(m_told["timeline"]["rows"][0]["periods"][0]["from"], 900);
     EXPECT_EQ(m_history["until"], 19000 + 10000);
     ASSERT_EQ(m_history["requests"].size(), 20U);
     EXPECT_EQ(m_history["requests"][19]["outcome"], "waits");

@@ -66,7 +66,7 @@ TEST(RunsReport, PairsRunsOfTheSameSeeds)
                         MadeRun().Reported("fast", 2)};
     auto report = RunsReport(JoinReplications(runs), {NoWhatIf});
     EXPECT_EQ(report.about, "slow and fast, compared");
-    EXPECT_EQ(output::PartJson(report.parts.at(0))["factor"], "2 times as fast");
+    EXPECT_EQ(output::PartJson(report.parts.back())["factor"], "2 times as fast");
     EXPECT_EQ(output::PartJson(report.sections[0].parts[0])["rows"][1],
               (nlohmann::ordered_json{"put, mean, ms", 8, 0, 4, 0, 4, 0}));
     auto changed = runs;

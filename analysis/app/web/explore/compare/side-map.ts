@@ -31,7 +31,7 @@ const legsOf = (cluster: Cluster, { paths, leader }: Result): Leg[] => {
   const { nodes, links, accounting } = cluster;
   const rtt = (a: string, b: string) => (a === b ? 0 : (links.find(({ ends }) => joins(ends, a, b))?.rtt_ms ?? 0));
   const followers = nodes.filter(({ member, name }) => member && name !== leader).map(({ name }) => name);
-  const quorum = followers.sort((a, b) => rtt(a, leader) - rtt(b, leader)).slice(0, (followers.length + 1) >> 1);
+  const quorum = followers.sort((a, b) => rtt(a, leader) - rtt(b, leader)).slice(0, cluster.quorum - 1);
   const proxy = nodes.find((node) => node.proxy && !node.api)?.name;
   const legs: Leg[] = [];
   let now = 0;

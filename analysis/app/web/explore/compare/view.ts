@@ -2,6 +2,7 @@
 // The Compare view: it follows the situation's pair, simulates it, and shows the result.
 import { timeText } from "../../shared/chart/breakdown";
 import { installsOf } from "../../shared/chart/installs";
+import { timelinesOf } from "../../shared/chart/timelines";
 import { find, html, press, set, write, writeMessage } from "../../shared/dom";
 import { toast } from "../../shared/look/frame";
 import type { Headline } from "../../shared/story/headline";
@@ -188,7 +189,9 @@ export class CompareView {
       const { install } = results[side];
       return install ? { ...install, name: titles[side], failures: failuresOf(results[side]) } : [];
     });
+    const timelines = SIDES.map((side) => ({ ...results[side].timeline, name: titles[side] }));
     find("breakdown").replaceChildren(
+      ...(timelines.some(({ disturbed }) => disturbed) ? [timelinesOf(timelines)] : []),
       ...(installs.length === SIDES.length ? installsOf(installs, least) : latencyBarsOf(titles, setups, results)),
     );
   }

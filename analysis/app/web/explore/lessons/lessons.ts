@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The challenges (`lesson` in links) on the app's first cluster: a question, or a goal that is checked during playback.
+import type { Effect } from "../../shared/run/history";
 import { largestGroup, momentOf, turnsOf } from "../../shared/run/members";
 import { meanOf, type Run, waysAt } from "../../shared/run/run";
 import { isOverwritten } from "../../shared/story/repairs";
@@ -14,8 +15,8 @@ export interface Lesson {
   because: string;
 }
 
-/** Whether the cluster is still the thesis', and has had only faults of one type. */
-const only = (type: string, { cluster, history }: Run) =>
+/** Whether the cluster is still the thesis', and has had only faults with this one effect. */
+const only = (effect: Effect, { cluster, history }: Run) =>
   cluster.links
     .map(({ ends, rtt_ms }) => `${[...ends].sort()} ${rtt_ms}`)
     .sort()
@@ -23,7 +24,7 @@ const only = (type: string, { cluster, history }: Run) =>
   !cluster.proxy &&
   cluster.accounting === "etcd" &&
   cluster.settings["client.balancer"]?.value === "round-robin" &&
-  history.faults.every((fault) => fault.type === type);
+  history.faults.every(({ effects }) => String(effects) === effect);
 
 const meanAt = (run: Run, now: number) => meanOf(waysAt(run, now, "write")) ?? Infinity;
 
@@ -49,7 +50,7 @@ export const LESSONS: Lesson[] = [
     title: "Find a better leader",
     minutes: 3,
     text: "Click a member and choose Make leader. Which leader brings the mean write latency below 410 ms? Do not change anything else.",
-    goal: (run, now) => only("move-leader", run) && meanAt(run, now) < 410,
+    goal: (run, now) => only("moves-leader", run) && meanAt(run, now) < 410,
     because:
       "e3 is in the middle, with an RTT of 160 ms to both other members. With round robin, that matters more than being close to the API server.",
   },
@@ -59,7 +60,7 @@ export const LESSONS: Lesson[] = [
     minutes: 3,
     text: "Crash one member so that the mean write latency drops below 350 ms. Why does it drop, and what does the cluster lose?",
     goal: (run, now) =>
-      only("crash", run) && largestGroup(momentOf(run.lives, now)).length === 2 && meanAt(run, now) < 350,
+      only("stops-member", run) && largestGroup(momentOf(run.lives, now)).length === 2 && meanAt(run, now) < 350,
     because: "Without e1, no write takes the slowest path. However, one more crash would now stop all writes.",
   },
   {
@@ -77,7 +78,7 @@ export const LESSONS: Lesson[] = [
     minutes: 4,
     text: "Crash the leader, then drag the × on the timeline. Find a time at which a write that is in flight takes more than 3 s and still succeeds.",
     goal: (run) =>
-      only("crash", run) &&
+      only("stops-member", run) &&
       run.history.faults.length === 1 &&
       run.history.requests.some(
         ({ start, end, outcome }) => outcome === "ok" && end - start > 3000 && start < run.history.faults[0].start,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The items of a node's menu at a moment. The engine turns each into a change of the scenario.
 import type { Change, Cluster, ClusterNode, Strike } from "../../shared/run/cluster";
+import { type Effect, has } from "../../shared/run/history";
 import { leaderOf, momentOf } from "../../shared/run/members";
 import type { Run } from "../../shared/run/run";
 import { clientsOf } from "../../shared/story/words";
@@ -33,10 +34,10 @@ const ofMember = (run: Run, name: string, now: number, setsLeader: boolean): (Ac
   const moment = momentOf(run.lives, now);
   const [member, at] = [moment.get(name), timeText(run, now)];
   const strike = (says: string, means: string, what: Strike): Action => [says, means, { do: what, member: name, at }];
-  const heal = (says: string, means: string, ...types: string[]): Action | false => {
+  const heal = (says: string, means: string, ...effects: Effect[]): Action | false => {
     const fault = run.history.faults.findLast(
-      ({ type, members, start, end = Infinity }) =>
-        types.includes(type) && members.includes(name) && start <= now && now < end,
+      (each) =>
+        has(each, ...effects) && each.members.includes(name) && each.start <= now && now < (each.end ?? Infinity),
     );
     if (fault?.index === undefined) return false;
     return [
@@ -51,19 +52,18 @@ const ofMember = (run: Run, name: string, now: number, setsLeader: boolean): (Ac
     choices.includes(name) && ["Make leader", "Sets the initial leader.", { do: "set", path: "leader", value: name }];
   if (!member.up)
     return [
-      heal("Restart", "It starts from the data on its disk.", "crash", "graceful-stop", "reboot"),
-      heal("Restore power", "Its node restarts.", "power-off"),
-      heal("Restore power", "Its whole site restarts.", "site-loss"),
+      heal("Restore power", "Everything that lost power with it restarts.", "cuts-power") ||
+        heal("Restart", "It starts from the data on its disk.", "stops-member"),
       setsLeader && makeInitial,
     ];
   const leader = leaderOf(moment);
   return [
     strike("Crash", "Kills the process. Its disk is kept.", "crash"),
-    heal("Resume", "The process continues (SIGCONT).", "pause") ||
+    heal("Resume", "The process continues (SIGCONT).", "pauses-member") ||
       strike("Pause", "Freezes the process (SIGSTOP).", "pause"),
-    heal("Reconnect", "Ends the partition.", "partition") ||
+    heal("Reconnect", "Ends the partition.", "cuts-paths") ||
       (moment.size > 1 && strike("Isolate", "Cuts its links to the other members.", "cut-off")),
-    heal("Restore disk", "Returns to normal fsync latency.", "slow-disk", "stuck-disk") ||
+    heal("Restore disk", "Returns to normal fsync latency.", "slows-disk", "stalls-disk") ||
       strike("Slow disk", "Adds 200 ms to each fsync.", "slow-disk"),
     setsLeader
       ? makeInitial

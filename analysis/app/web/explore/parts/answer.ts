@@ -6,6 +6,7 @@ import { ailmentsOf, whyDown } from "../../shared/map/node";
 import { shortNames } from "../../shared/map/short-names";
 import { latest, momentOf, votersOf } from "../../shared/run/members";
 import { meanOf, type Operation, waysAt } from "../../shared/run/run";
+import { periodsAt } from "../../shared/run/timeline";
 import type { Session } from "../core/session";
 import { type Shown, update, watchCluster } from "../core/state";
 import { headlineAt } from "../../shared/story/headline";
@@ -103,6 +104,8 @@ export const showAnswer = (session: Session): void => {
     ({ run, now, draft, operation, client, situation, steps }) => [
       latest(run.phases, now),
       latest(steps, now),
+      ...periodsAt(run.timeline, "one-cluster", now),
+      ...periodsAt(run.timeline, "api-server", now),
       Math.floor(now / 1000),
       draft,
       operation,

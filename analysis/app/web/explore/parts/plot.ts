@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // A whole run on one axis: a stroke or a dot for each request, and below a lane for each member.
 import { svg } from "../../shared/dom";
-import { hatching, round } from "../../shared/look/charts";
+import { round } from "../../shared/look/charts";
 import { shortNames } from "../../shared/map/short-names";
 import type { History } from "../../shared/run/history";
 import type { Turn } from "../../shared/run/members";
@@ -80,7 +80,6 @@ const dots = (run: Run, xOf: Plot["xOf"], top: number): SVGElement[] => {
     said(xOf((from + to) / 2), top / 2, `outage ${seconds(to - from)}`, "middle"),
   ]);
   return [
-    hatching(),
     svg("path", {
       class: "end dots",
       d: quick.map(({ start, end }) => `M${xOf(end).toFixed(1)} ${y(end - start).toFixed(1)}h0`).join(""),

@@ -5,7 +5,7 @@ import { fileLink, onPicked, textOf } from "../../shared/files";
 import { copyText } from "../../shared/copy-text";
 import type { Setting } from "../../shared/run/cluster";
 import type { Run } from "../../shared/run/run";
-import { capital, seconds } from "../../shared/story/words";
+import { capital } from "../../shared/story/words";
 import type { Session } from "../core/session";
 import { complain, state, watch, watchRun } from "../core/state";
 import { toast } from "../../shared/look/frame";
@@ -38,7 +38,7 @@ const ROUTINE_WARNINGS = [
   "rounded-election-timeout",
 ];
 
-const showResults = ({ summary, cluster, history, text, trouble }: Run) => {
+const showResults = ({ summary, cluster, text, trouble }: Run) => {
   const ofResult = summary?.warnings ?? [];
   const all = new Set([...ofResult.map(({ message }) => message), ...cluster.warnings]);
   write(find("warnings"), [...all].map((message) => `Warning: ${message}.`).join("\n"));
@@ -49,12 +49,6 @@ const showResults = ({ summary, cluster, history, text, trouble }: Run) => {
     `${serious.length > 1 ? `${serious.length} warnings` : "Warning"}: ${serious[0]?.message ?? ""}.`,
   );
   write(find("figures"), text ?? capital(trouble ?? ""));
-  write(
-    find("clocks"),
-    text && history.begin > 0
-      ? `Points in time below count from the start of the simulation. The timeline starts with the measured load, so subtract ${seconds(history.begin, 2)} to find them there.`
-      : "",
-  );
 };
 
 const fieldFor = (session: Session, path: string, { choices }: Setting) => {

@@ -1,52 +1,49 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The timeline: the run's plot, periods without a leader, the playback time, and faults that can be moved or removed.
+// The timeline: the run's plot, its availability, the playback time, and faults that can be moved or removed.
+import { timelinesOf } from "../../shared/chart/timelines";
 import { clamp, find, html, refill, set, write, zoom } from "../../shared/dom";
 import { grab } from "../core/grab";
 import { timeText } from "../map/actions";
 import type { Player } from "../core/player";
-import type { Fault } from "../../shared/run/history";
+import type { Effect, Fault } from "../../shared/run/history";
 import type { Change } from "../../shared/run/cluster";
-import { leaderlessOf, type Run } from "../../shared/run/run";
+import type { Run } from "../../shared/run/run";
+import { REASONS, withoutCommits } from "../../shared/run/timeline";
 import type { Session } from "../core/session";
 import { placed } from "../sites/decisions";
 import { laneName } from "../sites/placement";
-import { state, watchRun } from "../core/state";
+import { state, watch, watchRun } from "../core/state";
 import { long, seconds } from "../../shared/story/words";
 import { type Plot, plotOf } from "./plot";
 
-/** The signs of a fault's start, and of its end if that is the scenario's to choose. */
-const SIGNS: Record<string, [string, string?] | undefined> = {
-  crash: ["×", "↑"],
-  "graceful-stop": ["×", "↑"],
-  upgrade: ["×", "↑"],
-  "site-loss": ["×", "↑"],
-  "power-off": ["×", "↑"],
-  reboot: ["×", "↑"],
-  pause: ["‖", "▸"],
-  partition: ["/", "↔"],
-  "link-down": ["/", "↔"],
-  "slow-disk": ["~", "–"],
-  "stuck-disk": ["~", "–"],
-  "link-change": ["~", "–"],
-  "move-leader": ["★"],
-  "add-member": ["+"],
-  "remove-member": ["−"],
+/** The signs of a fault's start and end, by its first effect. */
+const SIGNS: Partial<Record<Effect, [string, string?]>> = {
+  "stops-member": ["×", "↑"],
+  "pauses-member": ["‖", "▸"],
+  "cuts-paths": ["/", "↔"],
+  "cuts-links": ["/", "↔"],
+  "slows-disk": ["~", "–"],
+  "stalls-disk": ["~", "–"],
+  "changes-links": ["~", "–"],
+  "moves-leader": ["★"],
+  "adds-member": ["+"],
+  "removes-member": ["−"],
 };
 
 const marksOf = (
   session: Session,
   run: Run,
   plot: Plot,
-  { index: fault, type, target, members, start, end }: Fault,
+  { index: fault, type, effects, lasts, target, members, start, end }: Fault,
 ): HTMLElement[] =>
   [start, end].flatMap((t, ends) => {
-    const sign = (SIGNS[type] ?? ["!"])[ends];
+    const sign = (SIGNS[effects[0]] ?? ["!"])[ends];
     if (!sign || t === undefined || t < 0 || t > run.history.until) return [];
     const title = `${ends ? "End" : "Start"} of the fault "${type}" (${target}) at ${seconds(t, 2)}.${fault === undefined ? "" : " Drag to move it, or press to remove it."}`;
     const mark = html(
       "button",
       {
-        class: ends || type === "move-leader" ? "event heals" : "event",
+        class: ends || !lasts ? "event heals" : "event",
         style: `left:${plot.xOf(t)}px;top:${plot.yOf(members[0] ?? target)}px`,
         title,
         "aria-label": title,
@@ -76,19 +73,22 @@ const marksOf = (
     return mark;
   });
 
-/** A band for each period without a leader. A label that would cover the previous one is only read aloud. */
+/** A band for each period without commits. A label that would cover the previous one is only read aloud. */
 const bandsOf = (run: Run, plot: Plot): HTMLElement[] => {
   const half = 3 * 16 * zoom(); // of a label's width
   let free = -Infinity;
-  return leaderlessOf(run).map(([from, to]) => {
-    const [left, right] = [plot.xOf(from), plot.xOf(to)];
-    const middle = clamp(Math.max((left + right) / 2, free + half), half, plot.xOf(run.history.until) - half);
+  const { until } = run.history;
+  const periods = withoutCommits(run.timeline).filter(({ from, to }) => from < until && to > 0);
+  return periods.map(({ from, to, reason = "election", down_at_end }) => {
+    const [left, right] = [plot.xOf(from), plot.xOf(Math.min(to, until))];
+    const says = down_at_end ? REASONS[reason] : `${REASONS[reason]} ${long(to - from)}`;
+    const middle = clamp(Math.max((left + right) / 2, free + half), half, plot.xOf(until) - half);
     const fits = middle >= free + half && middle - half < right;
     if (fits) free = middle + half;
     return html(
       "div",
       { class: "leaderless", style: `left:${left}px;width:${Math.max(2, right - left)}px` },
-      html("span", { class: !fits && "crowded", style: `left:${middle - left}px` }, `no leader ${long(to - from)}`),
+      html("span", { class: !fits && "crowded", style: `left:${middle - left}px` }, says),
     );
   });
 };
@@ -113,6 +113,15 @@ export const showTimeLine = (session: Session, player: Player): void => {
       );
       slider.max = String(NOTCHES);
       slider.oninput = () => player.go((slider.valueAsNumber / NOTCHES) * run.history.until);
+    },
+  );
+  watch(
+    () => [state.run?.timeline],
+    () => {
+      const timeline = state.run?.timeline;
+      find("availability").replaceChildren(
+        ...(timeline?.disturbed ? [html("h2", {}, "Availability"), timelinesOf([timeline])] : []),
+      );
     },
   );
   watchRun(

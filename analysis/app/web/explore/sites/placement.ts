@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // A placement that is looked at: its run, and how its sites are at a moment.
 import type { Change } from "../../shared/run/cluster";
+import { has } from "../../shared/run/history";
 import { latest, leaderOf, momentOf } from "../../shared/run/members";
 import { meanOf, outagesOf, type Run, type TakenWay, waysAt } from "../../shared/run/run";
 import type { Advice, Choice, Leader, Site } from "../../shared/run/advice";
@@ -57,7 +58,7 @@ export interface PowerCut {
 }
 
 export const powerCutOf = (run: Run, { sites }: Choice): PowerCut | undefined => {
-  const fault = run.history.faults.find(({ type }) => type === "site-loss");
+  const fault = run.history.faults.find((each) => has(each, "cuts-power"));
   const site = sites.find(({ in_scenario }) => in_scenario === fault?.target);
   return (
     fault &&
@@ -65,7 +66,7 @@ export const powerCutOf = (run: Run, { sites }: Choice): PowerCut | undefined =>
       site,
       start: fault.start,
       end: fault.end ?? Infinity,
-      answered: outagesOf(run).find(([from]) => from === fault.start)?.[1],
+      answered: outagesOf(run).find(([, to]) => to > fault.start)?.[1],
     }
   );
 };

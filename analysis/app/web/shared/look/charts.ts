@@ -13,9 +13,13 @@ export const round = (value: number): number => {
 /** Fills what has the class `gap`. A document needs it once. */
 export const hatching = (): SVGElement =>
   svg(
-    "pattern",
-    { id: "hatching", width: 7, height: 7, patternUnits: "userSpaceOnUse", patternTransform: "rotate(45)" },
-    svg("path", { d: "M1 0v7" }),
+    "svg",
+    { id: "patterns", "aria-hidden": "true" },
+    svg(
+      "pattern",
+      { id: "hatching", width: 7, height: 7, patternUnits: "userSpaceOnUse", patternTransform: "rotate(45)" },
+      svg("path", { d: "M1 0v7" }),
+    ),
   );
 
 /** The same as DisplayName in analysis/closed-form/explain.h. */

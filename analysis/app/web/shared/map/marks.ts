@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Messages on their way. A colour and a shape for each kind; filled marks bring or ask, hollow ones answer.
 import { clamp, set, svg, write } from "../dom";
-import type { Kind, Message } from "../run/history";
+import { has, type Kind, type Message } from "../run/history";
 import { INSTANT, momentOf } from "../run/members";
 import type { Run } from "../run/run";
 import { ms } from "../story/words";
@@ -70,7 +70,7 @@ const leavesAt = ({ history, cluster }: Run, { from, to, sent, arrives, lost }: 
   const healed =
     !lost &&
     history.faults.some(
-      ({ type, end = Infinity }) => ["partition", "link-down"].includes(type) && sent < end && end < arrives,
+      (fault) => has(fault, "cuts-paths", "cuts-links") && fault.end && sent < fault.end && fault.end < arrives,
     );
   const link = healed && cluster.links.find(({ ends }) => ends.includes(from) && ends.includes(to));
   return link ? Math.max(sent, arrives - link.rtt_ms / 2) : sent;

@@ -2,7 +2,7 @@
 // A node on the map: a member with its timer, an API server, or a proxy.
 import { clamp, html, isNarrow, set, svg, write } from "../dom";
 import type { Cluster, ClusterNode } from "../run/cluster";
-import type { Member } from "../run/history";
+import { type Effect, has, type Member } from "../run/history";
 import { majorityOf, type Moment, votersOf } from "../run/members";
 import type { Run } from "../run/run";
 import { clientsOf, seconds } from "../story/words";
@@ -13,22 +13,21 @@ export interface NodeView {
   draw(run: Run, moment: Moment, now: number): void;
 }
 
-const DOWN_BY: Record<string, string | undefined> = {
-  crash: "crashed",
-  "full-disk": "crashed",
-  "site-loss": "no power",
-  "power-off": "no power",
-  "graceful-stop": "stopped",
-  reboot: "rebooting",
-  upgrade: "stopped",
-};
+/** The first that applies counts. */
+const DOWN_BY: [Effect, string][] = [
+  ["cuts-power", "no power"],
+  ["stops-node", "rebooting"],
+  ["shuts-down", "stopped"],
+  ["stops-member", "crashed"],
+];
 
 /** Why a member is not running. */
-export const whyDown = ({ history }: Run, name: string, now: number): string =>
-  DOWN_BY[
-    history.faults.findLast(({ type, members, start }) => DOWN_BY[type] && members.includes(name) && start <= now)
-      ?.type ?? ""
-  ] ?? "down";
+export const whyDown = ({ history }: Run, name: string, now: number): string => {
+  const fault = history.faults.findLast(
+    (each) => has(each, "stops-member") && each.members.includes(name) && each.start <= now,
+  );
+  return DOWN_BY.find(([effect]) => fault && has(fault, effect))?.[1] ?? "down";
+};
 
 /** What is wrong with a member; empty: nothing. @param down the word to use if it is not running */
 export const ailmentsOf = (moment: Moment, member: Member, down = "down"): string[] => {

@@ -64,6 +64,7 @@ export interface Cluster {
   settings: Record<string, Setting | undefined>;
   heartbeat_ms: number;
   election_ms: number;
+  quorum: number; // of the initial members
   accounting: "etcd" | "thesis";
   endpoints: "all" | "local" | "proxy"; // of API servers
   proxy?: string; // its target policy

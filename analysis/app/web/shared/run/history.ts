@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // What an engine tells of a run: its answer to "history" (explorer.h). Times are ms since the measured load began, as
 // those of faults.
+import type { Timeline } from "./timeline";
 
 export type Kind =
   | "write"
@@ -50,7 +51,7 @@ export interface Member {
   paused: boolean;
   slow: number; // ms that a fault adds to each sync of its disk
   stuck: boolean; // its disk does not answer
-  apart: string[]; // the nodes that a fault cuts it off from, in either direction
+  apart: string[]; // the nodes that it is cut off from, in either direction
   terms: [first: number, term: number][]; // of its log: where the entries of each term begin
   snapshot: number; // the last entry of the last snapshot that a leader sent it; 0: none
   // These four are routine: outside `window` they are told only with a change of another.
@@ -72,15 +73,40 @@ export interface Request {
   entry?: number; // what it became
 }
 
+/** Those of FaultEffect (model/fault/fault-traits.h) that the web app asks for. */
+export type Effect =
+  | "stops-member"
+  | "shuts-down"
+  | "pauses-member"
+  | "slows-disk"
+  | "stalls-disk"
+  | "fills-disk"
+  | "defragments"
+  | "stops-node"
+  | "cuts-power"
+  | "cuts-links"
+  | "cuts-paths"
+  | "changes-links"
+  | "moves-leader"
+  | "adds-member"
+  | "removes-member";
+
 export interface Fault {
   index?: number; // in the scenario's `faults`; random ones have none
-  type: string;
+  type: string; // only for people
+  effects: Effect[];
+  lasts: boolean; // otherwise it is a single action
+  narration: [start?: string, end?: string]; // with % for the target
   target: string; // for people; empty: there was nothing to strike
   members: string[]; // whom it struck; of a partition, the members of its smallest group
   start: number;
   end?: number;
   result?: string; // of a change of members: "ok", or etcd's error
 }
+
+/** Whether a fault has any of these effects. */
+export const has = (fault: Fault, ...effects: Effect[]): boolean =>
+  effects.some((each) => fault.effects.includes(each));
 
 export interface History {
   begin: number; // the simulated time, in ms, that is 0 here
@@ -90,6 +116,7 @@ export interface History {
    * elections and snapshots.
    */
   window: [from: number, to: number];
+  quorums: number[]; // how many voters must agree, by the number of voters
   /** By time, from the start of the run. A member's first change has all fields. */
   changes: [t: number, member: string, change: Partial<Member>][];
   messages: Message[]; // by `sent`
@@ -106,11 +133,12 @@ type LineSample = [t: number, utilization: number, packets: number, queue_ms: nu
 export interface Told {
   history: History;
   text?: string; // as `etcdlab run` prints it
+  timeline?: Timeline;
   // summary.json
   summary?: {
     latency_ms?: Record<string, Record<string, { mean: number } | undefined> | undefined>;
     warnings?: { code: string; message: string }[];
-    outcomes?: { leaders?: { start_ms: number; end_ms: number }[] }; // in simulated time
+    outcomes?: { unavailable: { writes: { windows: { start_ms: number; end_ms: number }[] } } }; // in simulated time
     congested_line?: string;
   };
   /** Of the lines between sites, by direction ("fra->ams") and class of traffic. */

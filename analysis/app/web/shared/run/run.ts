@@ -150,33 +150,8 @@ export const meanOf = (ways: TakenWay[]): number | undefined => {
   return used > 0 ? sum(ways.map(({ share, ms }) => share * ms)) / used : undefined;
 };
 
-/** Each time from when nobody leads a majority to the first write that is answered under the next leader. */
-export const outagesOf = ({ phases, history: { requests, until } }: Course): [from: number, to: number][] =>
-  phases
-    .filter(({ condition }, i) => condition === undefined && phases[i - 1]?.condition !== undefined)
-    .map(({ t }) => {
-      const led = phases.find((phase) => phase.t > t && phase.condition !== undefined)?.t ?? until;
-      return [
-        t,
-        Math.min(
-          until,
-          ...requests
-            .filter(({ write, outcome, end }) => write && outcome === "ok" && end >= led)
-            .map(({ end }) => end),
-        ),
-      ];
-    });
-
-/**
- * The periods in which no leader has a quorum. They add up to `leaderless_ms` of the results, apart from the warm-up.
- * A run without results has only the members' roles to go by.
- */
-export const leaderlessOf = ({ summary, phases, history: { begin, until } }: Course): [from: number, to: number][] => {
-  const led =
-    summary?.outcomes?.leaders?.map(({ start_ms, end_ms }) => [start_ms - begin, end_ms - begin]) ??
-    phases.filter(({ condition }) => condition !== undefined).map(({ t, to }) => [t, to]);
-  const ROUNDING = 0.01; // ms
-  return [...led, [until]]
-    .map(([start], i): [number, number] => [Math.max(0, led[i - 1]?.[1] ?? 0), Math.min(start, until)])
-    .filter(([from, to]) => to - from > ROUNDING);
-};
+/** The outages of the results: no API server could reach a leader that commits. */
+export const outagesOf = ({ summary, history: { begin, until } }: Told): [from: number, to: number][] =>
+  (summary?.outcomes?.unavailable.writes.windows ?? [])
+    .map(({ start_ms, end_ms }): [number, number] => [Math.max(0, start_ms - begin), Math.min(end_ms - begin, until)])
+    .filter(([from, to]) => from < to);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The narration of faults: their start, their immediate effect, and their end.
-import type { Fault } from "../run/history";
+import { type Fault, has } from "../run/history";
 import { INSTANT, largestGroup, leaderOf, majorityOf, momentOf, reachOf, turnsOf, votersOf } from "../run/members";
 import { type Run, waysAt } from "../run/run";
 import type { Step } from "./step";
@@ -34,14 +34,14 @@ const slowDisk = (run: Run, { start, members: [name] }: Fault): string => {
 };
 
 /** The first write that a member with a slow disk is asked for. */
-const slowWrite = (run: Run, { type, start, end = Infinity, members: [name] }: Fault): Step[] => {
+const slowWrite = (run: Run, { effects, start, end = Infinity, members: [name] }: Fault): Step[] => {
   const write = run.history.requests.find(
     (each) => each.write && each.via === name && each.outcome === "ok" && each.start > start && each.end < end,
   );
   const before = waysAt(run, start - INSTANT, "write").find(
     ({ member, client }) => member === name && client === write?.client,
   );
-  if (type !== "slow-disk" || !write || !before || start === 0) return [];
+  if (!effects.includes("slows-disk") || !write || !before || start === 0) return [];
   return [
     {
       t: write.start,
@@ -51,11 +51,11 @@ const slowWrite = (run: Run, { type, start, end = Infinity, members: [name] }: F
   ];
 };
 
-const partition = (run: Run, { start, members, target }: Fault): string => {
+const partition = (run: Run, { start, members }: Fault): string | undefined => {
   const moment = momentOf(run.lives, start);
   const apart = moment.get(members[0])?.apart ?? [];
   const others = apart.filter((name) => moment.has(name));
-  if (others.length === 0) return `The network is partitioned: ${target}.`;
+  if (others.length === 0) return undefined;
   const asked = clientsOf(run.cluster).some((client) => !apart.includes(client)) ? ", but not from the API server" : "";
   return `${list(members)} ${members.length === 1 ? "is" : "are"} isolated from ${list(others)}${asked}. ${consequence(run, start)}`;
 };
@@ -71,7 +71,7 @@ const givesUp = (run: Run, fault: Fault): Step[] => {
   const [t, leader] = [fault.start + run.cluster.election_ms, handsOver(run, fault)];
   const stays =
     leader && run.lives.get(leader)?.every((turn) => turn.t < fault.start || turn.t > t || turn.is.role === "leader");
-  return fault.type === "move-leader" && stays
+  return has(fault, "moves-leader") && stays
     ? [
         {
           t,
@@ -88,72 +88,32 @@ const handOver = (run: Run, { start, target }: Fault): string => {
   return `${leader} starts to transfer leadership to ${target}. It rejects writes during the transfer.`;
 };
 
-/** The sentences for a fault's start and end. Members that start again have theirs from `starts`. */
-const sentences = (run: Run, fault: Fault): [start: string, end?: string] => {
-  const { type, target, start, members, result } = fault;
-  const follows = members.length > 0 ? consequence(run, start) : "";
-  const answer = (done: string) => (result === "ok" ? done : result && `etcd rejects the request: "${result}".`);
-  const learns = run.lives.get(target)?.find(({ t, is }) => t >= start && is.seat !== "none")?.is.seat === "learner";
-  switch (type) {
-    case "crash":
-      return members.length > 0
-        ? [`${target} crashes. ${follows}`]
-        : [`The ${target} crashes.`, `The ${target} restarts.`];
-    case "site-loss":
-    case "power-off":
-      return [`${target} loses power. ${follows}`, `Power is restored at ${target}.`];
-    case "pause":
-      return [
-        `${target}'s process is paused. ${follows}`,
-        `${target} resumes and processes the messages that have queued up.`,
-      ];
-    case "partition":
-      return [partition(run, fault), `The partition ends, and ${list(members) || "every node"} can be reached again.`];
-    case "slow-disk":
-      return [slowDisk(run, fault), `${target}'s disk returns to its normal speed.`];
-    case "stuck-disk":
-      return [
-        `${target}'s disk stops responding. ${target} will block on its next write.`,
-        `${target}'s disk responds again.`,
-      ];
-    case "full-disk":
-      return [
-        `${target}'s disk is full. ${target} will crash on its next write.`,
-        `${target}'s disk has free space again.`,
-      ];
-    case "move-leader":
-      return [handOver(run, fault)];
-    case "upgrade":
-    case "graceful-stop":
-    case "reboot":
-      return [
-        `${target} begins a graceful ${type === "reboot" ? "reboot" : "shutdown"}.${leaderOf(momentOf(run.lives, start - INSTANT)) === target ? " As the leader, it first tries to transfer leadership." : ""}`,
-      ];
-    case "link-down":
-      return [`The link ${target} goes down.`, `The link ${target} is up again.`];
-    case "link-change":
-      return [`The settings of the link ${target} change.`, `The link ${target} returns to its previous settings.`];
-    case "defrag":
-      return [
-        `${target} starts defragmentation. It serves no clients meanwhile, but still replicates the Raft log.`,
-        `${target} finishes defragmentation and serves clients again.`,
-      ];
-    case "add-member":
-      return [
-        `The leader is asked to add ${target}.`,
-        answer(
-          `${target} has been added to the cluster${learns ? " as a learner, which receives the Raft log but does not vote" : ""}.`,
-        ),
-      ];
-    case "promote-member":
-      return [`The leader is asked to promote the learner ${target}.`, answer(`${target} is now a voting member.`)];
-    case "remove-member":
-      return [`The leader is asked to remove ${target}.`, answer(`${target} has been removed from the cluster.`)];
-    case "force-new-cluster":
-      return [`${target} starts with --force-new-cluster. It keeps its data and removes all other members.`];
-    default:
-      return [`The fault "${type}" is injected: ${target}.`];
-  }
+const narrationOf = ({ narration, target }: Fault) => narration.map((sentence) => sentence?.split("%").join(target));
+
+/** A fault's own words, and what its effects mean at that moment. */
+const startOf = (run: Run, fault: Fault): string => {
+  const { type, target, start, members } = fault;
+  const [says = `The fault "${type}" is injected: ${target}.`] = narrationOf(fault);
+  if (has(fault, "cuts-paths")) return partition(run, fault) ?? says;
+  if (has(fault, "slows-disk")) return slowDisk(run, fault);
+  if (has(fault, "moves-leader")) return handOver(run, fault);
+  if (has(fault, "shuts-down") && leaderOf(momentOf(run.lives, start - INSTANT)) === target)
+    return `${says} As the leader, it first tries to transfer leadership.`;
+  const isSudden = has(fault, "stops-member", "pauses-member") && !has(fault, "shuts-down", "fills-disk");
+  return isSudden && members.length > 0 ? `${says} ${consequence(run, start)}` : says;
+};
+
+/** Members that start again have their sentence from `starts`. */
+const endOf = (run: Run, fault: Fault, end: number): string | undefined => {
+  const { target, members, result, lasts } = fault;
+  const [[, says], member] = [narrationOf(fault), momentOf(run.lives, end).get(members[0] ?? target)];
+  if (result && result !== "ok") return `etcd rejects the request: "${result}".`;
+  if (has(fault, "stops-member")) return says ?? (member ? undefined : `${target} restarts.`);
+  if (lasts && members.length === 1 && !member?.up) return undefined;
+  if (has(fault, "cuts-paths")) return `${says} ${list(members) || "Every node"} can be reached again.`;
+  return has(fault, "adds-member") && member?.seat === "learner"
+    ? `${says} As a learner, it receives the Raft log but does not vote.`
+    : says;
 };
 
 const starts = (run: Run): Step[] =>
@@ -172,13 +132,10 @@ export const faults = (run: Run): Step[] => [
   ...run.history.faults
     .filter(({ target }) => target !== "")
     .flatMap((fault) => {
-      const [start, end] = sentences(run, fault);
-      const dead =
-        ["pause", "partition", "slow-disk", "stuck-disk"].includes(fault.type) &&
-        fault.members.length === 1 &&
-        !momentOf(run.lives, fault.end ?? 0).get(fault.members[0])?.up;
-      const ends = end && fault.end !== undefined && !dead ? [{ t: fault.end, says: end }] : [];
-      return [{ t: fault.start, says: start.trim() }, ...slowWrite(run, fault), ...givesUp(run, fault), ...ends];
+      const { start, end } = fault;
+      const says = end !== undefined && endOf(run, fault, end);
+      const ends = says ? [{ t: end, says }] : [];
+      return [{ t: start, says: startOf(run, fault) }, ...slowWrite(run, fault), ...givesUp(run, fault), ...ends];
     }),
   ...starts(run),
 ];

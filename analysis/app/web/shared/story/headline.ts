@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The headline for a moment of a run, and its explanation.
+import { has } from "../run/history";
 import {
   largestGroup,
   latest,
@@ -10,20 +11,35 @@ import {
   namesOf,
   reachOf,
   votersOf,
+  works,
 } from "../run/members";
 import { lineStateAt } from "../run/lines";
 import { meanOf, type Operation, type Run, type TakenWay } from "../run/run";
+import { type Period, periodsAt } from "../run/timeline";
 import { handsOver } from "./faults";
 import { capital, count, list, ms } from "./words";
 
 export type Headline = [answer: string, why: string];
 
-const withoutLeader = (moment: Moment, what: string): Headline => {
+/** Why no API server gets through to a leader that can commit. Reads ignore the NOSPACE alarm. */
+const unreached = (periods: (Period | undefined)[], operation: Operation, leader: string): Headline | undefined => {
+  const reasons = periods.map((period) => period?.share === 0 && period.reason);
+  if (reasons.length === 0 || reasons.includes(false)) return undefined;
+  if (reasons.includes("no-space"))
+    return operation === "write" ? ["Writes are rejected.", "etcd has raised the NOSPACE alarm."] : undefined;
+  const why = reasons.every((reason) => reason === "not-running") ? "is running" : "can reach it";
+  return [`${capital(operation)}s are unavailable.`, `The leader ${leader} can commit, but no API server ${why}.`];
+};
+
+const withoutLeader = (moment: Moment, what: string, stopped?: Period): Headline => {
   const [group, majority, voters] = [largestGroup(moment), majorityOf(moment), votersOf(moment).length];
-  if (group.length < majority) {
+  // A run has no timelines until it has finished.
+  if (stopped ? stopped.reason === "no-quorum" : group.length < majority) {
+    const working = namesOf(moment, (member) => member.seat === "voter" && works(member)).length;
     const left =
-      ["none is available", "no member can reach another"][group.length] ??
-      `only ${count(group.length)} can reach each other`;
+      working < majority
+        ? (["none is working", "only one is working"][working] ?? `only ${count(working)} are working`)
+        : `${group.length < 2 ? "no two" : `only ${count(group.length)}`} can reach each other`;
     return [
       `${what} are unavailable.`,
       voters === 1
@@ -31,6 +47,7 @@ const withoutLeader = (moment: Moment, what: string): Headline => {
         : `A quorum needs ${count(majority)} of ${count(voters)} members, but ${left}.`,
     ];
   }
+  if (group.length < majority) return [`${what} wait for a leader.`, "The members that a quorum needs are starting."];
   const [former] = namesOf(moment, ({ role }) => role === "leader");
   const now = former ? `The leader ${former} has lost its quorum.` : "There is no leader.";
   const then =
@@ -62,20 +79,27 @@ export const headlineAt = (run: Run, t: number, operation: Operation, ways: Take
   const answer = latency(mean);
   if (run.trouble && run.history.requests.length === 0)
     return ["The cluster never becomes ready.", `${capital(run.trouble)}.`];
+  if (periodsAt(run.timeline, "one-cluster", t)[0])
+    return ["Two separate clusters commit writes.", "Their data diverge. The map and the bars follow the new cluster."];
   if (operation === "read" && readsAreLocal(run)) {
     return [
       mean === undefined ? "Reads need no leader." : answer,
       "The reads are serializable: a member responds from its local data, which may be stale.",
     ];
   }
-  if (leader === undefined) return withoutLeader(moment, what);
+  const [stopped] = periodsAt(run.timeline, "commit", t);
+  if (leader === undefined) return withoutLeader(moment, what, stopped);
   const begun = run.history.faults.filter(({ start }) => start <= t);
   const heir = begun.findLast(
     (fault) =>
-      fault.type === "move-leader" && t < fault.start + run.cluster.election_ms && handsOver(run, fault) === leader,
+      has(fault, "moves-leader") && t < fault.start + run.cluster.election_ms && handsOver(run, fault) === leader,
   );
   if (heir && operation === "write")
     return ["Writes are rejected.", `${leader} accepts no writes while it transfers leadership to ${heir.target}.`];
+  if (stopped && !heir)
+    return [`${what} wait for a leader.`, `${leader} has the role of the leader, but cannot commit at the moment.`];
+  const outage = !stopped && unreached(periodsAt(run.timeline, "api-server", t), operation, leader);
+  if (outage) return outage;
   if (mean === undefined)
     return [
       `${what} get no response.`,
@@ -95,7 +119,7 @@ export const headlineAt = (run: Run, t: number, operation: Operation, ways: Take
       answer,
       `This applies to ${what.toLowerCase()} through ${list(reach)}. Those sent to ${list(inVain)} are delayed and may fail.`,
     ];
-  const defrag = begun.find(({ type, end = Infinity }) => type === "defrag" && t < end);
+  const defrag = begun.find((fault) => has(fault, "defragments") && t < (fault.end ?? Infinity));
   if (defrag) {
     const others = meanOf(ways.filter(({ member }) => member !== defrag.target));
     return [

@@ -60,6 +60,9 @@ export const storyOf = (run: Run): Step[] => {
   const trouble = Math.min(...events.map(({ t }) => t));
   const first = firstRequests(run, trouble);
   const last = first.at(-1);
-  const rest = last?.end === undefined ? [] : afterwards(run, last, events.length === 0).filter(({ t }) => t < trouble);
+  const rest =
+    last?.end === undefined
+      ? []
+      : afterwards(run, last, events.length === 0 && !run.timeline?.disturbed).filter(({ t }) => t < trouble);
   return inOrder([opening(run), ...first, ...rest, ...events]);
 };

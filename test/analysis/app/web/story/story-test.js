@@ -7,7 +7,8 @@ import { actionsFor } from "../../../../../analysis/app/web/explore/map/actions"
 import { distance, placesOf } from "../../../../../analysis/app/web/shared/map/places";
 import { shortNames } from "../../../../../analysis/app/web/shared/map/short-names";
 import { momentOf } from "../../../../../analysis/app/web/shared/run/members";
-import { leaderlessOf, waysAt } from "../../../../../analysis/app/web/shared/run/run";
+import { outagesOf, waysAt } from "../../../../../analysis/app/web/shared/run/run";
+import { withoutCommits } from "../../../../../analysis/app/web/shared/run/timeline";
 import { headlineAt } from "../../../../../analysis/app/web/shared/story/headline";
 import { storyOf } from "../../../../../analysis/app/web/shared/story/story";
 import { plain, runOf, set } from "./program";
@@ -140,7 +141,7 @@ test("the headline is that of the moment", async () => {
   );
   assert.equal(
     headline(run, 6000),
-    "Writes are unavailable. A quorum needs two of three members, but no member can reach another.",
+    "Writes are unavailable. A quorum needs two of three members, but only one is working.",
   );
   assert.match(headline(run, 7800), /^Writes wait for a leader. There is no leader. e1 and e3 form a quorum/);
 });
@@ -180,15 +181,45 @@ test("a member that cannot connect to the leader gets no requests", async () => 
   assert.deepEqual(momentOf(run.lives, 0).get("e1").apart, ["e2"]);
 });
 
-test("the periods without a leader are those of the results", async () => {
-  assert.deepEqual(leaderlessOf(await runOf([])), []);
+test("outages are those of the results, on the clock of the faults", async () => {
+  assert.deepEqual(outagesOf(await runOf([])), []);
   const run = await runOf([
     { do: "crash", member: "e2", at: "2.8s" },
     { do: "crash", member: "e1", at: "12s" },
   ]);
-  const [first, second, ...more] = leaderlessOf(run);
-  assert.deepEqual([Math.round(first[0]), second[1], more], [2800, run.history.until, []]);
-  assert.ok(Math.abs(first[1] - first[0] + second[1] - second[0] - run.summary.outcomes.leaderless_ms) < 0.01);
+  assert.deepEqual(
+    withoutCommits(run.timeline).map(({ from, reason, down_at_end }) => [from, reason, down_at_end]),
+    [
+      [2800, "election", false],
+      [12000, "no-quorum", true],
+    ],
+  );
+  assert.deepEqual(
+    outagesOf(run).map(([from]) => Math.round(from)),
+    [2800, 12000],
+  );
+});
+
+const underFaults = (...faults) =>
+  runOf([], JSON.stringify({ extends: "leader-crash", transport: "message", workload: { count: 200 }, faults }));
+
+test("the headline follows the timelines, whatever caused an outage", async () => {
+  const lossy = (...links) =>
+    underFaults(...links.map((link) => ({ type: "link-change", link, loss: "100%", at: "1s", for: "2s" })));
+  assert.match(headline(await lossy("e1-e2", "e1-e3", "e2-e3"), 1100), /^Writes are unavailable. A quorum needs/);
+  assert.match(
+    headline(await lossy("api-e1", "api-e2", "api-e3"), 1100),
+    /e1 can commit, but no API server can reach it/,
+  );
+});
+
+test("a fault is told in the words that it declares", async () => {
+  const run = await underFaults(
+    { type: "defrag", target: "e2", at: "1s" },
+    { type: "full-disk", target: "e3", at: "2s" },
+  );
+  assertTells(run, "e2 starts defragmentation", "e2 finishes", "e3's disk is full. e3 will crash on its next write.$");
+  assert.doesNotMatch(headline(run, 1500), /defragmentation/);
 });
 
 test("Make leader sets the initial leader in a lab that grades it", async () => {

@@ -2,6 +2,7 @@
 // What the engine returns for the requests of Compare (explorer.h).
 import type { Install } from "../../../shared/chart/installs";
 import type { Cluster } from "../../../shared/run/cluster";
+import type { Timeline } from "../../../shared/run/timeline";
 
 export interface NamedSetting {
   path: string; // as `--set` takes it
@@ -43,6 +44,7 @@ export interface Result {
   noun: "write" | "read" | "request"; // what the latencies are of
   mean_ms?: number; // with the requests that timed out
   has_timeouts: boolean;
+  timeline: Timeline;
   paths: Path[];
   install?: Install;
   warnings: Warning[];
