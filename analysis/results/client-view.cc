@@ -41,6 +41,7 @@ class BadRequests
         {
             return;
         }
+        m_view.end = time.start;
         auto& open = m_open[sender];
         if (open)
         {
@@ -189,6 +190,9 @@ void
 Describe(SummaryVisitor& v, ClientView& c)
 {
     v.Field({"deadline_ms", "ms", "the scenario's `deadline`"}, c.deadline);
+    v.Field({"end_ms", "ms", "when the last request was sent, if one was measured"},
+            c.end,
+            OnlyIf(c.end > Duration{0}));
     v.Field({"bad_requests",
              "",
              "requests that did not succeed within the deadline, including those that were due "

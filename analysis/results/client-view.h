@@ -28,6 +28,8 @@ struct BadPeriod
 struct ClientView
 {
     Duration deadline{0};
+    Duration end{
+        0}; //!< When the last request was sent. The view shows nothing of the time after it.
     std::uint64_t bad = 0; //!< Requests since the start of the measured load.
     /// Those of them whose deadline passed before the first fault, on a network that does not change.
     std::uint64_t badWhileHealthy = 0;

@@ -153,8 +153,8 @@ Describe(SummaryVisitor& v, Timelines& t)
               TotalLength(WindowsOf(t.commit)));
     v.Field({"tolerated_failures",
              "",
-             "how many further members may fail at the end; absent without a quorum, and with two "
-             "clusters"},
+             "how many further members may fail at the end; absent unless exactly one leader can "
+             "commit then"},
             t.toleratedFailures);
     v.Field({"quorum", "", "periods in which no quorum could communicate"}, t.quorum);
     v.Field({"commit", "", "periods in which no leader could commit"}, t.commit);

@@ -59,7 +59,7 @@ struct Timelines
     std::map<std::string, Timeline> apiServers;
     std::map<std::string, Timeline> kubelets; //!< By site, or UNPLACED_KUBELETS.
     std::vector<Window> twoClusters;          //!< When leaders of different clusters could commit.
-    /// How many further members may fail at the end. It is unset if there is no quorum then.
+    /// How many further members may fail at the end. It is unset unless one leader can commit then.
     std::optional<std::uint64_t> toleratedFailures;
     bool operator==(const Timelines&) const = default;
 };

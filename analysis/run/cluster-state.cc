@@ -112,7 +112,8 @@ ClusterState::CanCommit(const EtcdMember& leader)
     {
         if (Follows(*member, leader) && CanTalk(leader, *member))
         {
-            const bool works = FlowBetween(leader, *member) == Flow::WORKS;
+            const bool works =
+                FlowBetween(leader, *member) == Flow::WORKS && !IsCatchingUp(*member, leader);
             m_waitsForPeers = m_waitsForPeers || !works;
             following.insert(following.end(), works ? 1 : 0, member);
         }
@@ -120,7 +121,7 @@ ClusterState::CanCommit(const EtcdMember& leader)
     return QuorumRule::IsMet(VotersReached(leader, following), raft.GetConfState().voters.size());
 }
 
-/// A member responds to a write only after it has applied all earlier entries.
+/// A member acknowledges an entry, or responds to a write, only once it has all earlier entries.
 bool
 ClusterState::IsCatchingUp(const EtcdMember& member, const EtcdMember& leader)
 {
@@ -246,7 +247,7 @@ std::optional<std::uint64_t>
 ClusterState::ToleratedFailures() const
 {
     std::optional<std::uint64_t> tolerated;
-    for (auto left = m_capable; !IsSplit() && HasQuorum(left);)
+    for (auto left = m_capable; m_leaders.size() == 1 && HasQuorum(left);)
     {
         tolerated = tolerated ? *tolerated + 1 : 0;
         left.erase(std::ranges::max_element(

@@ -54,7 +54,8 @@ class ClusterState
         return m_waitsForPeers;
     }
 
-    /// How many further members may fail, if the best connected ones fail first. Unset without a quorum.
+    /// How many further members may fail, if the best connected ones fail first. Unset unless exactly
+    /// one leader can commit.
     std::optional<std::uint64_t> ToleratedFailures() const;
 
   private:

@@ -122,7 +122,8 @@ LeaderHistory::EndOfReign() const
     const auto majority =
         heard.begin() + static_cast<std::ptrdiff_t>(QuorumRule::Others(heard.size()));
     std::nth_element(heard.begin(), majority, heard.end(), std::greater());
-    const bool inTouch = Now() - *majority <= 2 * leader.GetConfig().heartbeatInterval;
+    const bool inTouch =
+        Now() - *majority <= SILENT_HEARTBEATS * leader.GetConfig().heartbeatInterval;
     return inTouch ? Now() : std::max(*majority, m_reigns.back().time.start);
 }
 

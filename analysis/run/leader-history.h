@@ -14,6 +14,10 @@
 namespace etcdlab
 {
 
+/// A leader is silent if no quorum has heard it for more heartbeats than this. One may be late.
+/// @internal
+inline constexpr int SILENT_HEARTBEATS = 2;
+
 /// Listens to what each member learns about its leader. Make it before the world runs. The world must
 /// outlive it.
 class LeaderHistory
@@ -45,8 +49,8 @@ class LeaderHistory
     std::vector<Election> m_elections;
     std::vector<Reign> m_reigns;
     std::map<std::string, Duration> m_joined; //!< When each member did.
-    std::string m_leader; //!< that a majority follows now; empty: none
-    Lifetime m_life;      //!< tells members' callbacks that this object still exists
+    std::string m_leader;                     //!< that a majority follows now; empty: none
+    Lifetime m_life; //!< tells members' callbacks that this object still exists
 };
 
 } // namespace etcdlab

@@ -3,11 +3,11 @@
 
 #include "analysis/results/fault-table.h"
 #include "analysis/results/statistics.h"
+#include "analysis/run/leader-history.h"
 #include "helper/scenario/control-plane.h"
 #include "model/simulator/clock.h"
 
 #include <algorithm>
-#include <span>
 #include <utility>
 
 namespace etcdlab
@@ -36,90 +36,77 @@ FaultAt(Duration time, const FaultLog& faults)
     return started ? started : ended;
 }
 
+/// Partial periods are merged, because the 70 connections of an API server recover one by one.
+void
+AppendPeriod(Timeline& periods, const Period& next)
+{
+    auto* last = periods.empty() ? nullptr : &periods.back();
+    if (last == nullptr || last->time.end < next.time.start || last->reason != next.reason ||
+        (last->share > 0) != (next.share > 0))
+    {
+        periods.push_back(next);
+        return;
+    }
+    last->time.end = next.time.end;
+    last->downAtEnd = next.downAtEnd;
+    last->share +=
+        ToSeconds(next.time.Length()) / ToSeconds(last->time.Length()) * (next.share - last->share);
+}
+
 } // namespace
 
 bool
 TimelineObserver::Track::Set(const Reach& reach)
 {
-    if (reach.share == m_reach.share && (reach.share == 1 || reach.reason == m_reach.reason))
+    const auto& last = m_values.rbegin()->second;
+    if (reach.share == last.share && (reach.share == 1 || reach.reason == last.reason))
     {
         return false;
     }
-    if (m_reach.share < 1 && Now() > m_since)
-    {
-        ClosePeriod(Now());
-    }
-    m_reach = reach;
-    m_since = Now();
+    m_values[Now()] = reach;
     return true;
 }
 
-/// Partial periods are merged, because the 70 connections of an API server recover one by one.
 void
-TimelineObserver::Track::ClosePeriod(Duration end)
+TimelineObserver::Track::MarkSilent(Window time)
 {
-    auto* last = m_periods.empty() ? nullptr : &m_periods.back();
-    if (last == nullptr || last->time.end < m_since || last->reason != m_reach.reason ||
-        (last->share > 0) != (m_reach.share > 0))
+    const auto splitAt = [this](Duration at) {
+        return m_values.emplace(at, std::prev(m_values.upper_bound(at))->second).first;
+    };
+    for (auto each = splitAt(time.start), end = splitAt(time.end); each != end; ++each)
     {
-        m_periods.push_back({{m_since, end}, m_reach.reason, m_reach.share});
-        return;
-    }
-    const double weight = ToSeconds(end - m_since) / ToSeconds(end - last->time.start);
-    last->share += weight * (m_reach.share - last->share);
-    last->time.end = end;
-}
-
-/// The period that begins at the end of a silence includes it.
-void
-TimelineObserver::Track::Backdate(Window silence)
-{
-    const auto next = std::ranges::find(
-        m_periods, silence.end, [](const Period& period) { return period.time.start; });
-    if (next == m_periods.end())
-    {
-        return;
-    }
-    for (const auto& earlier : std::span(m_periods.begin(), next))
-    {
-        if (earlier.share == 0)
+        if (each->second.share > 0)
         {
-            silence.start = std::max(silence.start, earlier.time.end);
+            each->second = {0, OutageReason::ELECTION};
         }
     }
-    for (auto& earlier : std::span(m_periods.begin(), next))
-    {
-        earlier.time.end = std::min(earlier.time.end, silence.start);
-    }
-    next->time.start = silence.start;
-    std::erase_if(m_periods, [](const Period& period) {
-        return period.time.end <= period.time.start && !period.downAtEnd;
-    });
 }
 
 Timeline
-TimelineObserver::Track::Finish(Duration end,
-                                const FaultLog& faults,
-                                const std::vector<Window>& silences)
+TimelineObserver::Track::Finish(Duration end, const FaultLog& faults) const
 {
-    if (m_reach.share < 1)
+    Timeline periods;
+    for (auto next = m_values.begin(); next != m_values.end();)
     {
-        ClosePeriod(end);
-        m_periods.back().downAtEnd = true;
-    }
-    for (const auto& silence : silences)
-    {
-        Backdate(silence);
+        const auto& [since, reach] = *next++;
+        if (const bool isLast = next == m_values.end(); reach.share < 1)
+        {
+            AppendPeriod(periods,
+                         {.time = {since, isLast ? end : next->first},
+                          .reason = reach.reason,
+                          .share = reach.share,
+                          .downAtEnd = isLast});
+        }
     }
     const Period* previous = nullptr;
-    for (auto& period : m_periods)
+    for (auto& period : periods)
     {
         const bool continues = previous != nullptr && previous->time.end == period.time.start;
         period.cause = continues ? previous->cause : FaultAt(period.time.start, faults);
         period.share = SixDecimals(period.share);
         previous = &period;
     }
-    return m_periods;
+    return periods;
 }
 
 TimelineObserver::TimelineObserver(World& world)
@@ -223,12 +210,7 @@ void
 TimelineObserver::Look()
 {
     m_isDue = false;
-    const bool couldCommit = m_cluster.Commit().share > 0;
-    m_cluster.Update(m_pathsChanged);
-    if (!std::exchange(m_pathsChanged, false) && couldCommit && m_cluster.Commit().share == 0)
-    {
-        m_deposed.push_back(Now());
-    }
+    m_cluster.Update(std::exchange(m_pathsChanged, false));
     m_clients.Update();
     Note(m_quorum, m_cluster.Quorum());
     Note(m_commit, m_cluster.Commit());
@@ -275,11 +257,13 @@ TimelineObserver::PollKubelets()
 /// stopped. It has not committed since a quorum last heard it, which is when its reign ends, or since a
 /// fault that came before its next heartbeat.
 std::vector<Window>
-TimelineObserver::Silences(const std::vector<Reign>& reigns) const
+TimelineObserver::Silences(const Timeline& commit, const std::vector<Reign>& reigns) const
 {
+    const auto heartbeat = m_world.GetScenario().member.heartbeatInterval;
     std::vector<Window> silences;
-    for (const auto deposed : m_deposed)
+    for (const auto& outage : JoinedPeriods(commit))
     {
+        const auto deposed = outage.time.start;
         const auto next = std::ranges::partition_point(
             reigns, [deposed](const Reign& reign) { return reign.time.start < deposed; });
         if (next == reigns.begin() || deposed > m_world.GetEnd()) // Reigns end with the load.
@@ -287,15 +271,18 @@ TimelineObserver::Silences(const std::vector<Reign>& reigns) const
             continue;
         }
         const auto heard = std::prev(next)->time.end;
-        auto start = heard;
+        auto start = std::max(heard, m_world.GetBegin().value());
         for (const auto& fault : m_world.GetFaultLog())
         {
-            if (fault.start <= heard + m_world.GetScenario().member.heartbeatInterval)
+            if (fault.start <= heard + heartbeat)
             {
                 start = std::max(start, fault.start);
             }
         }
-        silences.push_back({std::min(start, deposed), deposed});
+        if (deposed > heard + SILENT_HEARTBEATS * heartbeat)
+        {
+            silences.push_back({start, deposed});
+        }
     }
     return silences;
 }
@@ -327,16 +314,26 @@ TimelineObserver::Finish(const std::vector<Reign>& reigns)
         timelines.end = std::max(timelines.end, fault.end.value_or(fault.start));
     }
     timelines.quorum = m_quorum.Finish(timelines.end, faults);
-    const auto silences = Silences(reigns);
-    timelines.commit = m_commit.Finish(timelines.end, faults, silences);
+    for (const auto& silence : Silences(m_commit.Finish(timelines.end, faults), reigns))
+    {
+        m_commit.MarkSilent(silence);
+        for (auto* tracks : {&m_apiServers, &m_kubelets})
+        {
+            for (auto& [name, track] : *tracks)
+            {
+                track.MarkSilent(silence);
+            }
+        }
+    }
+    timelines.commit = m_commit.Finish(timelines.end, faults);
     timelines.twoClusters = WindowsOf(m_split.Finish(timelines.end, faults));
     for (auto& [name, track] : m_apiServers)
     {
-        timelines.apiServers[name] = track.Finish(timelines.end, faults, silences);
+        timelines.apiServers[name] = track.Finish(timelines.end, faults);
     }
     for (auto& [site, track] : m_kubelets)
     {
-        timelines.kubelets[site] = track.Finish(timelines.end, faults, silences);
+        timelines.kubelets[site] = track.Finish(timelines.end, faults);
     }
     timelines.toleratedFailures = m_cluster.ToleratedFailures();
     return m_connections.SeesConnections() ? std::optional(timelines) : std::nullopt;

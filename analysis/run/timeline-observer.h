@@ -39,18 +39,12 @@ class TimelineObserver
       public:
         /// @return whether the value has changed
         bool Set(const Reach& reach);
-        /// @param silences see Silences
-        Timeline Finish(Duration end,
-                        const FaultLog& faults,
-                        const std::vector<Window>& silences = {});
+        /// The leader turned out to have been silent in this time, which an election ended.
+        void MarkSilent(Window time);
+        Timeline Finish(Duration end, const FaultLog& faults) const;
 
       private:
-        void ClosePeriod(Duration end);
-        void Backdate(Window silence);
-
-        Timeline m_periods;
-        Reach m_reach;
-        Duration m_since{0};
+        std::map<Duration, Reach> m_values = {{Duration{0}, {}}}; //!< Each holds until the next.
     };
 
     /// What the timelines depend on in a member, apart from what only faults change.
@@ -72,7 +66,7 @@ class TimelineObserver
     void Look();
     void LookAtKubelets();
     void PollKubelets();
-    std::vector<Window> Silences(const std::vector<Reign>& reigns) const;
+    std::vector<Window> Silences(const Timeline& commit, const std::vector<Reign>& reigns) const;
     void Note(Track& track, const Reach& reach);
 
     World& m_world;
@@ -85,7 +79,6 @@ class TimelineObserver
     Track m_split; //!< It is false while two clusters can commit.
     std::map<std::string, Track> m_apiServers;
     std::map<std::string, Track> m_kubelets;
-    std::vector<Duration> m_deposed; //!< When commits stopped, although no fault or path changed.
     Duration m_lastChange{0};
     bool m_hasKubelets = false;
     bool m_pathsChanged = false;

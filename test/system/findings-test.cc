@@ -158,17 +158,33 @@ TEST(Timelines, CountAMemberFromWhenItHasCaughtUp)
     EXPECT_GT(OnLoadClock(run, run.facts.timelines->apiServers.at("c1").back().time.end), 16 + 3);
 }
 
+TEST(Timelines, CountNoCommitsWhileTheOnlyFollowerCatchesUp)
+{
+    const auto run = RunFaults("stacked",
+                               {"workload.rate=10/s",
+                                "workload.duration=25s",
+                                "workload.value_size=10kB",
+                                "default_link.rate=8Mbps"},
+                               {FaultOn("crash", "c1", 1, 15), FaultOn("crash", "b1", 16)});
+    EXPECT_GT(NoCommitSeconds(run), 3) << "as above";
+}
+
 TEST(Timelines, OfASlowLeaderCountFromWhenItFellSilent)
 {
-    const auto run =
-        RunFaults("stacked",
-                  {"workload.duration=10s"},
-                  {R"({"type": "slow-disk", "target": "a1", "latency": "5s", "at": "1s"})"});
-    // It blocks on the next write, and the followers time out 0.9 to 2 s later.
-    const auto silent = run.facts.timelines->commit.at(0).time;
-    EXPECT_NEAR(OnLoadClock(run, silent.start), 1.05, 0.05);
-    EXPECT_NEAR(ToSeconds(silent.Length()), 1.45, 0.55);
-    EXPECT_EQ(run.facts.timelines->apiServers.at("b1").at(0).time.start, silent.start);
+    const std::string slow =
+        R"({"type": "slow-disk", "target": "a1", "latency": "5s", "at": "1200ms"})";
+    for (const auto& faults : {Names{slow}, Names{slow, FaultOn("crash", "a1", 2)}})
+    {
+        const auto run = RunFaults("stacked", {"workload.duration=10s"}, faults);
+        // It blocks on the next write, and the followers time out 0.9 to 2 s later.
+        const auto silent = run.facts.timelines->commit.at(0).time;
+        EXPECT_NEAR(OnLoadClock(run, silent.start), 1.25, 0.05);
+        EXPECT_NEAR(ToSeconds(silent.Length()), 1.45, 0.55);
+        for (const auto& [name, timeline] : run.facts.timelines->apiServers)
+        {
+            EXPECT_EQ(timeline.at(0).time.start, silent.start) << name;
+        }
+    }
 }
 
 TEST(Phases, AreDegradedOnlyUntilAFaultWithoutADurationIsOver)

@@ -215,7 +215,10 @@ FindingClause(const RunFinding& finding,
     case FindingKind::ELECTIONS:
         return "the cluster had " + SpokenCount(facts.outcomes->leaderChanges, "leader change");
     case FindingKind::NO_OUTAGE:
-        return "there was no outage";
+        // Timelines do not show a cluster that is too slow to be of use.
+        return facts.timelines && facts.clients->bad > facts.clients->badWhileHealthy
+                   ? "the leader kept its quorum"
+                   : "there was no outage";
     case FindingKind::DEGRADED_LATENCY:
         return DegradedLatencyClause(finding, run);
     case FindingKind::NO_TOLERANCE:

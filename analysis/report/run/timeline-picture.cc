@@ -37,10 +37,11 @@ struct TimelineRow
     };
 
     Kind kind;
-    std::string label;  //!< For a terminal: "Commit".
-    std::string title;  //!< Where there is room: "A leader can commit".
-    Timeline periods;   //!< Only the kinds up to KUBELETS have reasons.
-    std::string totals; //!< "except for 45 s"
+    std::string label;              //!< For a terminal: "Commit".
+    std::string title;              //!< Where there is room: "A leader can commit".
+    Timeline periods;               //!< Only the kinds up to KUBELETS have reasons.
+    std::string totals;             //!< "except for 45 s"
+    Duration end = Duration::max(); //!< Requests end with the load.
 };
 
 /// "cut off for 45 s", or "cut off for 2 s and from 30 s on". Empty if no period passes the filter.
@@ -122,9 +123,11 @@ TimelineRow
 RequestsRow(const ClientView& clients)
 {
     Timeline periods;
+    auto end = clients.end;
     for (const auto& bad : clients.periods)
     {
         periods.push_back({.time = bad.time, .share = 1 - bad.share});
+        end = std::max(end, bad.time.end);
     }
     return {TimelineRow::REQUESTS,
             "Bad requests",
@@ -133,7 +136,8 @@ RequestsRow(const ClientView& clients)
             (periods.empty() ? "none" : BadSecondsText(clients)) +
                 (clients.unsentTime > Duration{0}
                      ? ", " + SpokenTime(clients.unsentTime) + " of the load not sent"
-                     : "")};
+                     : ""),
+            end};
 }
 
 TimelineRow
@@ -193,6 +197,10 @@ CellLength(Duration span)
 const char*
 CellOf(const TimelineRow& row, Window time)
 {
+    if (time.start >= row.end)
+    {
+        return " ";
+    }
     double share = 1;
     for (const auto& period : row.periods)
     {
@@ -203,7 +211,7 @@ CellOf(const TimelineRow& row, Window time)
     }
     if (row.kind == TimelineRow::REQUESTS)
     {
-        static constexpr std::array HEIGHTS = {" ", "▁", "▂", "▃", "▄", "▅", "▆", "▇"};
+        static constexpr std::array HEIGHTS = {"_", "▁", "▂", "▃", "▄", "▅", "▆", "▇"};
         return HEIGHTS.at(
             static_cast<std::size_t>(std::ceil(std::min(1 - share, 1.0) * (HEIGHTS.size() - 1))));
     }
@@ -296,6 +304,7 @@ TimelineJson(const Summary& run, const std::string& name)
         }
         json["rows"].push_back({{"kind", KINDS.at(row.kind)},
                                 {"title", row.title},
+                                {"until", ChartMs(std::min(row.end, end) - zero)},
                                 {"totals", row.totals.empty() ? "always" : row.totals},
                                 {"periods", periods}});
     }

@@ -145,14 +145,14 @@ TEST(RunText, DrawsTheWorstStateInEachCellOfATimeline)
         timelines.commit[0],
         {{7010ms, 12s}, OutageReason::CUT_OFF, 0.5},
         {.time = {32s, 37s}, .reason = OutageReason::NOT_RUNNING, .downAtEnd = true}};
-    run.facts.clients = {.badTime = 3s, .periods = {{{7s, 8s}, 1}, {{8s, 12s}, 0.5}}};
+    run.facts.clients = {.end = 32s, .badTime = 3s, .periods = {{{7s, 8s}, 1}, {{8s, 12s}, 0.5}}};
     EXPECT_EQ(Printed(RunDocument(run).parts.at(0)),
               "                  0 s       10        20        30\n"
               "  Quorum          ███████████████████████████████████\n"
               "  Commit          █████·█████████████████████████████  except for 10 ms\n"
               "  API server api  █████·▒▒▒▒████████████████████·····  down from 30 s on, "
               "unavailable for 10 ms, partly for 5 s\n"
-              "  Bad requests         ▇▄▄▄▄                           3 bad seconds\n");
+              "  Bad requests    _____▇▄▄▄▄____________________       3 bad seconds\n");
 }
 
 TEST(RunText, SaysWhereMembersStand)

@@ -30,7 +30,7 @@ const strokes = ({ requests, until }: History, xOf: Plot["xOf"], top: number): S
       ) || 1000;
   const y = (waited: number) => (top - Math.min(1, waited / most) * (top - 4)).toFixed(1);
   const x = (t: number) => xOf(Math.min(t, until)).toFixed(1);
-  const paths = { rise: "", end: "", failed: "" };
+  const paths = { failed: "", rise: "", end: "" };
   for (const { start, end, outcome } of shown) {
     const tip = `M${x(end)} ${y(end - start)}`;
     paths[outcome === "ok" ? "rise" : "failed"] +=

@@ -41,8 +41,11 @@ const periodOf = (period: Period, { kind }: TimelineRow, x: Scale, y: number): S
 
 const barOf = (row: TimelineRow, { until, leaders }: Timeline, x: Scale, y: number): SVGElement[] => {
   const periods = row.periods.flatMap((period) => periodOf(period, row, x, y));
-  if (row.kind === "requests")
-    return [svg("path", { class: "ground", d: `M${x(0)} ${y + LINE}H${x(until)}` }), ...periods];
+  if (row.kind === "requests") {
+    const ground = svg("path", { class: "ground", d: `M${x(0)} ${y + LINE}H${x(row.until)}` });
+    const after = fits("no load", { from: row.until, to: until }, x) ? "no load" : "";
+    return [ground, label(x(row.until) + 5, y + LINE / 2, after), ...periods];
+  }
   const names = (row.kind === "commit" ? leaders : [])
     .filter((reign) => fits(reign.says, reign, x))
     .map(({ from, says }) => label(x(from) + 5, y + LINE / 2, says, "strong inverse"));

@@ -16,6 +16,7 @@ export interface Period extends Span {
 export interface TimelineRow {
   kind: "quorum" | "commit" | "api-server" | "kubelets" | "one-cluster" | "requests" | "controllers";
   title: string;
+  until: number; // Requests end with the load.
   totals: string;
   periods: Period[];
 }
