@@ -3,6 +3,7 @@
 
 #include "model/kubernetes/api-server/component-client.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace etcdlab
@@ -59,20 +60,50 @@ ClientState::Along(const ns3::Node& from, GrpcChannel::Choice choice)
 }
 
 Reach
+ClientState::OfChannel(const ns3::Node& from, GrpcChannel& channel)
+{
+    if (const auto known = m_known.find(&channel);
+        known != m_known.end() && !known->second.isStalled)
+    {
+        return known->second;
+    }
+    channel.OnChoices(m_life.Guard([this, &channel, &from] {
+        m_steady.erase(&from);
+        m_known.erase(&channel);
+        m_changed();
+    }));
+    std::vector<Reach> ofChoices;
+    for (const auto& choice : channel.Choices())
+    {
+        ofChoices.push_back(Along(from, choice));
+    }
+    return m_known[&channel] = Reach::MeanOf(ofChoices);
+}
+
+Reach
 ClientState::OverChannels(const ns3::Node& from, const std::vector<GrpcChannel*>& channels)
 {
-    std::vector<Reach> ofChannels;
-    for (auto* channel : channels)
-    {
-        channel->OnChoices(m_changed); // A restart makes new channels.
-        std::vector<Reach> ofChoices;
-        for (const auto& choice : channel->Choices())
-        {
-            ofChoices.push_back(Along(from, choice));
-        }
-        ofChannels.push_back(Reach::MeanOf(ofChoices));
-    }
+    std::vector<Reach> ofChannels(channels.size());
+    std::ranges::transform(
+        channels, ofChannels.begin(), [&](auto* channel) { return OfChannel(from, *channel); });
     return Reach::MeanOf(ofChannels);
+}
+
+Reach
+ClientState::OfApiServer(const kube::ApiServer& server)
+{
+    const auto& node = *server.Setup().node;
+    const auto own = m_steady.contains(&node) ? Reach() : OverChannels(node, server.GetChannels());
+    if (!server.AcceptsConnections() &&
+        own.share > 0) // It listens as soon as its storages are connected.
+    {
+        return {0, OutageReason::DEAD_ENDPOINT, true, true};
+    }
+    if (own.share == 1)
+    {
+        m_steady.insert(&node);
+    }
+    return own;
 }
 
 /// The reason for an outage is the first timeline that is false.
@@ -84,8 +115,13 @@ ClientState::AfterCluster(Reach own) const
 }
 
 void
-ClientState::Update()
+ClientState::Update(bool allChanged)
 {
+    if (allChanged || !m_world.GetProxies().empty()) // A channel does not see its proxy reconnect.
+    {
+        m_known.clear();
+        m_steady.clear();
+    }
     m_relays.clear();
     for (const auto& proxy : m_world.GetProxies())
     {
@@ -104,11 +140,7 @@ ClientState::Update()
         }
         else if (const auto& server = *kubernetes->ApiServers()[i]; server.IsRunning())
         {
-            const auto own = OverChannels(*server.Setup().node, server.GetChannels());
-            // It listens as soon as its storages are connected.
-            const bool isStarting = !server.AcceptsConnections() && own.share > 0;
-            reach =
-                AfterCluster(isStarting ? Reach{0, OutageReason::DEAD_ENDPOINT, true, true} : own);
+            reach = AfterCluster(OfApiServer(server));
         }
     }
 }

@@ -3,10 +3,13 @@
 #pragma once
 
 #include "analysis/run/cluster-state.h"
+#include "model/base/lifetime.h"
 
 #include <functional>
 #include <map>
+#include <set>
 #include <string>
+#include <unordered_map>
 
 namespace etcdlab
 {
@@ -24,7 +27,8 @@ class ClientState
                 std::function<void()> changed);
 
     /// Look at the API servers again, after ClusterState::Update.
-    void Update();
+    /// @param allChanged whether a member or a path has changed, which may affect every channel
+    void Update(bool allChanged);
 
     /// As of the last Update.
     const ByName& ApiServers() const
@@ -37,7 +41,9 @@ class ClientState
 
   private:
     Reach Along(const ns3::Node& from, GrpcChannel::Choice choice);
+    Reach OfChannel(const ns3::Node& from, GrpcChannel& channel);
     Reach OverChannels(const ns3::Node& from, const std::vector<GrpcChannel*>& channels);
+    Reach OfApiServer(const kube::ApiServer& server);
     Reach OfKubelet(const kube::ComponentClient& client);
     Reach AfterCluster(Reach own) const;
 
@@ -48,6 +54,12 @@ class ClientState
     std::vector<std::string> m_names;                      //!< Of the API servers.
     std::map<std::uint64_t, GrpcChannel::Choice> m_relays; //!< Of all proxies.
     ByName m_apiServers;
+    /// The channels that have not changed since their last look. A Kubernetes API server has about 70,
+    /// which reconnect one by one.
+    std::unordered_map<const GrpcChannel*, Reach> m_known;
+    std::set<const ns3::Node*>
+        m_steady; //!< Kubernetes API servers whose channels all work, and are known.
+    Lifetime m_life;
 };
 
 } // namespace etcdlab

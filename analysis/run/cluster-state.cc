@@ -4,6 +4,7 @@
 #include "model/raft/quorum-rule.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace etcdlab
 {
@@ -173,12 +174,12 @@ ClusterState::LookAt(const EtcdMember& member)
     return member.GetAlarms().empty() ? Reach() : Reach{0, NO_SPACE};
 }
 
-void
+bool
 ClusterState::Update(bool pathsChanged)
 {
     m_capable.clear();
     m_leaders.clear();
-    m_through.clear();
+    const auto before = std::exchange(m_through, {});
     m_waitsForPeers = false;
     for (const auto& member : m_world.GetMembers())
     {
@@ -211,6 +212,7 @@ ClusterState::Update(bool pathsChanged)
     {
         m_through[member->GetName()] = LookAt(*member);
     }
+    return m_through != before;
 }
 
 Reach

@@ -19,6 +19,7 @@ struct Reach
     OutageReason reason = OutageReason::NO_QUORUM; //!< It counts only if the share is below 1.
     bool mayRecover = false; //!< Whether the share can still rise without a change of the faults.
     bool isStalled = false;  //!< Whether it can rise without an event that observers hear of.
+    bool operator==(const Reach&) const = default;
 
     /// Of connections that have equal weights. @param parts not empty
     static Reach MeanOf(const std::vector<Reach>& parts);
@@ -31,7 +32,8 @@ class ClusterState
     ClusterState(const World& world, ConnectionState& connections);
 
     /// Look at the members again. @param pathsChanged whether paths may have changed since the last call
-    void Update(bool pathsChanged);
+    /// @return whether a result of Through has changed
+    bool Update(bool pathsChanged);
 
     Reach Quorum() const;
     Reach Commit() const;

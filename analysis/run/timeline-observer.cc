@@ -210,8 +210,8 @@ void
 TimelineObserver::Look()
 {
     m_isDue = false;
-    m_cluster.Update(std::exchange(m_pathsChanged, false));
-    m_clients.Update();
+    const bool pathsChanged = std::exchange(m_pathsChanged, false);
+    m_clients.Update(m_cluster.Update(pathsChanged) || pathsChanged);
     Note(m_quorum, m_cluster.Quorum());
     Note(m_commit, m_cluster.Commit());
     Note(m_split, {.share = m_cluster.IsSplit() ? 0.0 : 1.0});
@@ -226,7 +226,7 @@ TimelineObserver::Look()
                                               m_life.Guard([this] { LookSoon(); }));
         }
     }
-    if (m_hasKubelets)
+    if (m_hasKubelets && (pathsChanged || m_lastChange == Now()))
     {
         LookAtKubelets();
     }
