@@ -57,8 +57,8 @@ class ClientState
     /// The channels that have not changed since their last look. A Kubernetes API server has about 70,
     /// which reconnect one by one.
     std::unordered_map<const GrpcChannel*, Reach> m_known;
-    std::set<const ns3::Node*>
-        m_steady; //!< Kubernetes API servers whose channels all work, and are known.
+    /// Kubernetes API servers whose channels all work, and have not changed.
+    std::set<const ns3::Node*> m_steady;
     Lifetime m_life;
 };
 

@@ -251,6 +251,10 @@ TimelinesPart(const NamedRuns& runs)
     bool anyDisturbed = false;
     for (const auto& [name, run] : runs)
     {
+        if (!run->summary.facts.clients) // A result before 0.7.0 would look undisturbed.
+        {
+            return {};
+        }
         part["runs"].push_back(TimelineJson(run->summary, name));
         anyDisturbed = anyDisturbed || WasDisturbed(run->summary);
     }
