@@ -94,8 +94,9 @@ struct Document
     static constexpr std::size_t MOST_QUESTIONS = 3;
 
     Headline headline = {};
-    std::vector<std::string> remarks = {};  //!< Lines that the headline must not be read without.
-    std::vector<std::string> warnings = {}; //!< Like remarks, but a terminal highlights them.
+    std::vector<std::string> remarks = {}; //!< Lines that the headline must not be read without.
+    std::vector<std::string> warnings =
+        {}; //!< They follow the parts, and a terminal highlights them.
     std::vector<Part> parts = {};
     std::vector<Section> sections = {};
     std::string foot = {};

@@ -24,8 +24,14 @@ constexpr std::size_t MARKS = 7;
 
 /// "links_api_e1_rtt_ms" as "links api e1 rtt" and " (ms)".
 std::pair<std::string, std::string>
-NameAndUnit(std::string column)
+NameAndUnit(const SweepPlot& figure, std::string column)
 {
+    if (const auto known = figure.labels.find(column); known != figure.labels.end())
+    {
+        const auto& [label, unit] = known->second;
+        return {label,
+                unit.empty() ? "" : fmt::format(" ({}{})", unit.starts_with('/') ? "1" : "", unit)};
+    }
     static const std::array<std::pair<std::string, std::string>, 5> UNITS = {
         {{"_per_s", "1/s"}, {"_bytes", "bytes"}, {"_bps", "bit/s"}, {"_ms", "ms"}, {"_s", "s"}}};
     std::string unit;
@@ -49,10 +55,10 @@ YLabel(const SweepPlot& figure, const std::string& metric)
     {
         return choice.yLabel.empty() ? "CDF" : choice.yLabel;
     }
-    const auto [name, unit] = NameAndUnit(metric);
+    const auto [name, unit] = NameAndUnit(figure, metric);
     return !choice.baseline
                ? name + unit
-               : name + ", " + figure.comparison + (choice.baseline->isRatio ? "" : unit);
+               : name + ",\n" + figure.comparison + (choice.baseline->isRatio ? "" : unit);
 }
 
 /// The value at which a variant equals the baseline.
@@ -62,67 +68,149 @@ NoEffect(const PlotBaseline& baseline)
     return baseline.isRatio ? 1 : 0;
 }
 
-/// The columns and the style with which the script draws a series.
-std::string
-UsingClause(const SweepPlot& figure, const std::string& series)
+/// The colour and the dash of a line. Of two factors, the one with more values gets the colour.
+std::pair<std::size_t, std::size_t>
+LookOf(const SweepPlot& figure, std::size_t line)
 {
-    const auto of = [&series](const std::vector<int>& columns) {
+    std::array<std::vector<std::string>, 2> values;
+    std::array<std::size_t, 2> own = {};
+    for (const auto& name : figure.lines)
+    {
+        const auto& factors = std::ranges::find(figure.rows, name, &PlotRow::line)->factors;
+        for (std::size_t i = 0; factors.size() == values.size() && i < values.size(); ++i)
+        {
+            const auto place = static_cast<std::size_t>(
+                std::ranges::find(values.at(i), factors[i]) - values.at(i).begin());
+            values.at(i).resize(std::max(values.at(i).size(), place + 1), factors[i]);
+            own.at(i) = name == figure.lines[line] ? place : own.at(i);
+        }
+    }
+    const std::size_t coloured = values[1].size() > values[0].size() ? 1 : 0;
+    const bool fits = !values[0].empty() && values.at(coloured).size() <= COLOURS.size() &&
+                      values.at(1 - coloured).size() <= DASHES;
+    return fits ? std::pair(own.at(coloured), own.at(1 - coloured))
+                : std::pair(line % COLOURS.size(), line % DASHES);
+}
+
+/// What `plot` draws of a line in a panel. The error bars are separate, so that the key shows the line's own dash.
+std::string
+PlotClauses(const SweepPlot& figure,
+            const std::string& panel,
+            std::size_t line,
+            const std::string& file)
+{
+    const auto of = [series =
+                         SeriesOf(panel, figure.lines[line])](const std::vector<int>& columns) {
         return Join(
             columns, ":", [&](int column) { return fmt::format("(of({}, {}))", series, column); });
     };
+    const auto [colour, dash] = LookOf(figure, line);
+    const auto data = GnuplotFile(file) + " skip 1 using ";
+    const auto titled =
+        fmt::format("lc rgb '{}' title {}", COLOURS.at(colour), GnuplotString(figure.lines[line]));
     if (!figure.choice.cdf.empty())
     {
-        return of({10, 4}) + " with steps lw 1.5";
-    }
-    return (figure.choice.along.empty() ? of({10, 4, 5, 6}) + " with y"
-                                        : of({10, 4, 11, 12, 5, 6}) + " with xy") +
-           (figure.joined ? "errorlines" : "errorbars");
-}
-
-/// Ranges that hold a metric's rows of all panels.
-std::string
-CommonRanges(const SweepPlot& figure, const std::string& metric)
-{
-    std::vector<double> xs;
-    std::vector<double> ys;
-    if (figure.choice.baseline && (figure.choice.baseline->isRatio || !figure.choice.logY))
-    {
-        ys.push_back(NoEffect(*figure.choice.baseline));
-    }
-    for (const auto& row : figure.rows)
-    {
-        const double x = figure.words.empty() ? std::stod(row.x) : 1;
-        xs.insert(xs.end(), {x - row.xHalfWidth, x + row.xHalfWidth});
-        for (const double y : {row.low, row.mean, row.high})
-        {
-            if (row.metric == metric && std::isfinite(y) && (y > 0 || !figure.choice.logY))
-            {
-                ys.push_back(y);
-            }
-        }
+        return fmt::format("{}{} with steps lw 1.5 dt {} {}", data, of({10, 4}), dash + 1, titled);
     }
     if (!figure.words.empty())
     {
-        xs.push_back(static_cast<double>(figure.words.size()));
+        constexpr double GROUP_WIDTH = 0.8;
+        const double width = GROUP_WIDTH / static_cast<double>(figure.lines.size());
+        const auto x = fmt::format("{}({} {:+.4f})",
+                                   data,
+                                   of({10}),
+                                   (static_cast<double>(line) + 0.5) * width - GROUP_WIDTH / 2);
+        return fmt::format("{0}:{1}:({2:.4f}) with boxes fill solid {3:.2f} {4}, \\\n     {0}:{5} "
+                           "with yerrorbars ps 0 lc rgb '#000000' notitle",
+                           x,
+                           of({4}),
+                           0.9 * width,
+                           0.9 / static_cast<double>(dash + 1),
+                           titled,
+                           of({4, 5, 6}));
     }
-    const auto range =
-        [](const char* axis, const std::vector<double>& values, bool logarithmic) -> std::string {
-        const auto [least, most] = std::minmax_element(values.begin(), values.end());
-        if (values.empty() || *least == *most || (logarithmic && *least <= 0))
-        {
-            return "set autoscale " + std::string(axis) + "\n";
-        }
-        // Only powers of ten are labelled on a logarithmic axis.
-        const double margin = 0.03 * (*most - *least);
-        return fmt::format(
-            "set {}range [{}:{}]\n",
-            axis,
-            TrimmedNumber(
-                logarithmic ? std::pow(10, std::floor(std::log10(*least))) : *least - margin, 9),
-            TrimmedNumber(logarithmic ? std::pow(10, std::ceil(std::log10(*most))) : *most + margin,
-                          9));
+    return fmt::format("{0}{1} with {2}points dt {3} pt {4} ps 0.4 {5}, \\\n     {0}{6}errorbars "
+                       "ps 0 lc rgb '{7}' notitle",
+                       data,
+                       of({10, 4}),
+                       figure.joined ? "lines" : "",
+                       dash + 1,
+                       line % MARKS + 4,
+                       titled,
+                       figure.choice.along.empty() ? of({10, 4, 5, 6}) + " with y"
+                                                   : of({10, 4, 11, 12, 5, 6}) + " with xy",
+                       COLOURS.at(colour));
+}
+
+/// A range with a small margin. Less than three decades of a logarithmic axis get labels between the powers of ten.
+std::string
+AxisRange(const char* axis, std::vector<double> values, bool logarithmic)
+{
+    constexpr double MARGIN = 0.03;
+    std::erase_if(values, [logarithmic](double value) {
+        return !std::isfinite(value) || (logarithmic && value <= 0);
+    });
+    if (values.empty() || std::ranges::min(values) == std::ranges::max(values))
+    {
+        return fmt::format("set autoscale {}\n", axis);
+    }
+    const auto [least, most] = std::ranges::minmax(values);
+    const double margin = logarithmic ? std::pow(most / least, MARGIN) : MARGIN * (most - least);
+    const auto range = [axis](double low, double high) {
+        return fmt::format("set {}range [{:.9g}:{:.9g}]\n", axis, low, high);
     };
-    return range("x", xs, figure.choice.logX) + range("y", ys, figure.choice.logY);
+    if (!logarithmic)
+    {
+        return range(least == 0 ? 0 : least - margin, most + margin);
+    }
+    std::vector<double> tics;
+    for (auto power = static_cast<int>(std::floor(std::log10(least)));
+         std::pow(10, power) <= most * margin;
+         ++power)
+    {
+        for (const double step :
+             most < 1000 * least ? std::vector{1.0, 2.0, 5.0} : std::vector{1.0})
+        {
+            tics.push_back(step * std::pow(10, power));
+        }
+    }
+    const auto tic = [](double value) {
+        return fmt::format("'{:g}' {:.9g}", std::stod(fmt::format("{:.3g}", value)), value);
+    };
+    return range(least / margin, most * margin) +
+           fmt::format(
+               "set {}tics ({})\n",
+               axis,
+               Join(most < 5 * least ? std::vector{least, std::sqrt(least * most), most} : tics,
+                    ", ",
+                    tic));
+}
+
+/// Ranges that hold a metric's rows of all panels, or with `ownScales` those of one. A single linear scale
+/// is left to gnuplot, so that an edited script still fits when the sweep grows.
+std::string
+PanelRanges(const SweepPlot& figure, const std::string& panel, const std::string& metric)
+{
+    const auto& choice = figure.choice;
+    const bool hasBars = !figure.words.empty();
+    std::vector<double> xs;
+    std::vector<double> ys(choice.baseline ? 1 : 0,
+                           NoEffect(choice.baseline.value_or(PlotBaseline())));
+    for (const auto& row : figure.rows)
+    {
+        if (row.metric == metric && (!choice.ownScales || row.panel == panel))
+        {
+            const double x = hasBars ? 1 : std::stod(row.x);
+            xs.insert(xs.end(), {x - row.xHalfWidth, x, x + row.xHalfWidth});
+            ys.insert(ys.end(), {row.low, row.mean, row.high});
+            ys.insert(
+                ys.end(), hasBars ? 1 : 0, choice.logY ? row.mean / 2 : 0); // the foot of a bar
+        }
+    }
+    const bool isShared = !choice.ownScales && figure.panels.size() > 1;
+    const auto x = isShared || choice.logX ? AxisRange("x", xs, choice.logX) : "";
+    return (hasBars ? fmt::format("set xrange [0.5:{}.5]\n", figure.words.size()) : x) +
+           (isShared || choice.logY || hasBars ? AxisRange("y", ys, choice.logY) : "");
 }
 
 /// The linear axis of a numeric parameter ends with its values, and a few counts get no fractions.
@@ -202,7 +290,6 @@ GnuplotScript(const SweepPlot& figure, const std::string& name, const std::strin
         "set datafile missing NaN\n"
         "set tics nomirror\n"
         "set border 3\n"
-        "set errorbars dashtype 1\n"
         "set grid ytics linecolor '#dddddd'\n"
         "{}{}set offsets {}\n",
         number(choice.width / 10),
@@ -211,10 +298,11 @@ GnuplotScript(const SweepPlot& figure, const std::string& name, const std::strin
         choice.logX ? "set logscale x\n" : "",
         choice.logY ? "set logscale y\n" : "",
         // A margin would extend the axis of a measured value below zero, and a logarithmic one by decades.
-        choice.along.empty() && choice.cdf.empty() && !choice.logX && !choice.logY
+        choice.along.empty() && choice.cdf.empty() && !choice.logX && !choice.logY &&
+                figure.words.empty()
             ? "graph 0.03, graph 0.03, graph 0.05, graph 0"
             : "0, 0, 0, 0");
-    const auto [xName, xUnit] = NameAndUnit(choice.x);
+    const auto [xName, xUnit] = NameAndUnit(figure, choice.x);
     text +=
         "set xlabel " + GnuplotString(choice.xLabel.empty() ? xName + xUnit : choice.xLabel) + "\n";
     if (!figure.caveats.empty())
@@ -244,11 +332,11 @@ GnuplotScript(const SweepPlot& figure, const std::string& name, const std::strin
         "samplen 2.5\n{}",
         layout.rows,
         layout.columns,
-        share(11, choice.width),
+        share(choice.baseline ? 14 : 11, choice.width),
         share(choice.width - 4, choice.width),
         share(layout.bottom, layout.height),
         share(layout.height - layout.top, layout.height),
-        share(12, choice.width),
+        share(choice.baseline ? 15 : 12, choice.width),
         share(13, layout.height),
         layout.keyColumns,
         figure.lines.size() == 1 ? "unset key\n" : "");
@@ -257,20 +345,13 @@ GnuplotScript(const SweepPlot& figure, const std::string& name, const std::strin
         text += panel.empty() ? "" : "set title " + GnuplotString(panel) + " offset 0,-0.7\n";
         const auto& metric = std::ranges::find(figure.rows, panel, &PlotRow::panel)->metric;
         text += "set ylabel " + GnuplotString(YLabel(figure, metric)) + "\n";
-        text += choice.ownScales || figure.panels.size() == 1 ? "" : CommonRanges(figure, metric);
+        text += PanelRanges(figure, panel, metric);
         text += choice.cdf.empty() || choice.logY ? "" : "set yrange [0:1.02]\n";
         text += "plot";
         for (std::size_t i = 0; i < figure.lines.size(); ++i)
         {
-            text +=
-                fmt::format("{}{} skip 1 using {} lc rgb '{}' dt {}{} title {}",
-                            i == 0 ? " " : ", \\\n     ",
-                            GnuplotFile(data.empty() ? name + ".csv" : data),
-                            UsingClause(figure, SeriesOf(panel, figure.lines[i])),
-                            COLOURS[i % COLOURS.size()],
-                            i % DASHES + 1,
-                            choice.cdf.empty() ? fmt::format(" pt {} ps 0.4", i % MARKS + 4) : "",
-                            GnuplotString(figure.lines[i]));
+            text += (i == 0 ? " " : ", \\\n     ") +
+                    PlotClauses(figure, panel, i, data.empty() ? name + ".csv" : data);
         }
         if (choice.baseline)
         {

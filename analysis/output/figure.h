@@ -6,6 +6,7 @@
 
 #include <cstdint>
 #include <filesystem>
+#include <map>
 #include <optional>
 #include <string>
 #include <utility>
@@ -60,6 +61,7 @@ struct PlotRow
     std::size_t order = 0;                  //!< Along its line.
     double xHalfWidth = 0;                  //!< Of the interval of a metric on the x axis.
     nlohmann::ordered_json parameters = {}; //!< The values that select the row, by column.
+    std::vector<std::string> factors = {};  //!< The parts of `line`.
 };
 
 struct SweepPlot
@@ -68,12 +70,14 @@ struct SweepPlot
     std::vector<PlotRow> rows; //!< by panel, line and x, each in the order of its values
     std::vector<std::string> panels;
     std::vector<std::string> lines;
-    std::vector<std::string> words; //!< the values of x, if they are no numbers
+    std::vector<std::string> words; //!< the values of x, if they are categories, which get bars
     bool joined = true;             //!< whether lines join the points: not those that were drawn
     std::string comparison = {};    //!< With a baseline: "direct / proxy".
     std::string summary = {}; //!< Sentences that explain a comparison, a CDF or a metric as x.
     std::vector<std::string> warnings = {}; //!< About what the rows omit.
     std::vector<std::string> caveats = {};  //!< Short ones that are printed in the figure.
+    /// Labels and units by column. Other columns are labelled with their names.
+    std::map<std::string, std::pair<std::string, std::string>> labels = {};
 };
 
 /// The number by which a script finds the rows of a line in a panel. It stays when a sweep grows.

@@ -63,9 +63,9 @@ class TextWriter
         const auto prose = [this](const std::string& text) { return Prose(text); };
         std::vector<std::string> blocks = {
             (m_markdown && !sentence.empty() ? "# " : "") + Styled(Prose(sentence), ANSI_BOLD) +
-                Prose(why) + Join(document.remarks, "", prose) +
-                Styled(Wrapped(Join(document.warnings, "", Lines), m_style.width, 2), ANSI_YELLOW),
-            PartsText(document.parts)};
+                Prose(why) + Join(document.remarks, "", prose),
+            PartsText(document.parts),
+            Styled(Wrapped(Join(document.warnings, "", Lines), m_style.width, 2), ANSI_YELLOW)};
         for (const auto& section : document.sections)
         {
             const auto title = m_markdown ? (section.subsection ? "### " : "## ") + section.title
@@ -200,6 +200,10 @@ DocumentJson(const Document& document)
                                    {"details", none},
                                    {"foot", document.foot},
                                    {"parts", PartsJson(document.parts)}};
+    if (const auto warnings = TextPart(Join(document.warnings, "\n")); !warnings.IsEmpty())
+    {
+        json["parts"].push_back(PartJson(warnings));
+    }
     for (const auto& [question, answer, command] : document.next)
     {
         if (json["next"].size() < Document::MOST_QUESTIONS)
@@ -238,7 +242,6 @@ HtmlPage(const Document& document)
 {
     auto headline = document.headline;
     headline.Add(Join(document.remarks, " "));
-    headline.Add(Join(document.warnings, " "));
     return PageFrame(
         "etcdlab: " + headline.sentence,
         ReportStyle(),

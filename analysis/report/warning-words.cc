@@ -10,41 +10,64 @@
 namespace etcdlab::report
 {
 
-std::string
-WarningLines(const std::vector<Warning>& warnings, const std::string& of)
+bool
+IsShown(std::string_view code, MetricGroups shown)
 {
-    return output::Join(warnings, "\n", [&](const Warning& warning) {
-        const bool isTold =
-            KindOfWarning(warning.code).ofScenario || (of.empty() && warning.code == "overloaded");
-        return isTold ? ""
-                      : fmt::format("Warning{}: {} [{}].",
-                                    of.empty() ? "" : " for " + of,
-                                    warning.message,
-                                    warning.code);
-    });
+    const auto kind = KindOfWarning(code);
+    return !kind.ofScenario && (kind.affects & shown) != 0;
 }
 
 std::string
-WarningLinesOfSeeds(const std::vector<Summary>& seeds, const std::string& of)
+WarningLines(const std::vector<Warning>& warnings, MetricGroups shown)
 {
-    std::string lines;
+    return output::Join(warnings, "\n", [shown](const Warning& warning) {
+        return IsShown(warning.code, shown) && warning.code != "overloaded"
+                   ? fmt::format("Warning: {} [{}].", warning.message, warning.code)
+                   : "";
+    });
+}
+
+std::vector<std::string>
+WarningLinesOfVariants(const std::vector<study::Contender>& all,
+                       const std::vector<study::MetricInfo>& shown)
+{
+    MetricGroups groups = metric_group::SAFETY; // no row means that nothing was lost
+    for (const auto& metric : shown)
+    {
+        groups |= metric.group;
+    }
+    std::vector<std::string> lines;
     for (const auto& kind : WarningKinds())
     {
-        const auto count = std::ranges::count_if(seeds, [&kind](const Summary& run) {
-            return std::ranges::count(run.facts.warnings, kind.code, &Warning::code) > 0;
-        });
-        // Several seeds show how much a run without a steady state varies.
-        if (count > 0 && !kind.ofScenario && kind.code != "no-steady-state")
+        std::vector<std::string> names;
+        std::vector<std::string> messages;
+        for (const auto& variant : all)
         {
-            lines += fmt::format("Warning for {}, {} of {} seeds: {} [{}].\n",
-                                 of,
-                                 count,
-                                 seeds.size(),
-                                 kind.meaning,
-                                 kind.code);
+            for (const auto& [replication, run] : variant.runs)
+            {
+                const auto& warnings = run.facts.warnings;
+                if (const auto found = std::ranges::find(warnings, kind.code, &Warning::code);
+                    found != warnings.end())
+                {
+                    names.push_back(variant.name);
+                    messages.push_back(found->message);
+                    break;
+                }
+            }
+        }
+        if (!names.empty() && IsShown(kind.code, groups) && kind.code != "overloaded")
+        {
+            const bool isCommon = std::ranges::count(messages, messages.front()) == std::ssize(all);
+            const auto others =
+                names.size() > 1 ? ", and similarly for " + SpokenCount(names.size() - 1, "other")
+                                 : "";
+            lines.push_back(fmt::format("Warning{}: {} [{}].",
+                                        isCommon ? "" : " for " + names.front() + others,
+                                        messages.front(),
+                                        kind.code));
         }
     }
-    return seeds.size() == 1 ? WarningLines(seeds.front().facts.warnings, of) : lines;
+    return lines;
 }
 
 std::string

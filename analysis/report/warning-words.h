@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// Warnings, as the lines below a headline.
+// Warnings, as the lines below the results.
 #pragma once
 
 #include "analysis/report/parts.h"
 #include "analysis/results/summary.h"
+#include "analysis/study/metrics/verdict.h"
 
 #include <string>
 #include <vector>
@@ -11,12 +12,17 @@
 namespace etcdlab::report
 {
 
-/// The warnings about a result, without those about its scenario: commands print these before the run.
-/// @param of names the run among several; empty: it is alone, and its headline names an overload
-std::string WarningLines(const std::vector<Warning>& warnings, const std::string& of = "");
+/// Whether a warning about a result affects one of the metrics that are shown. Commands print those about
+/// a scenario before the run.
+bool IsShown(std::string_view code, MetricGroups shown);
 
-/// Of several seeds: each kind of warning once, with the number of seeds that have it.
-std::string WarningLinesOfSeeds(const std::vector<Summary>& seeds, const std::string& of);
+/// Of a single result, whose headline names an overload.
+std::string WarningLines(const std::vector<Warning>& warnings,
+                         MetricGroups shown = metric_group::ALL);
+
+/// Each kind of warning once, with the variants that have it. Their table shows an overload.
+std::vector<std::string> WarningLinesOfVariants(const std::vector<study::Contender>& all,
+                                                const std::vector<study::MetricInfo>& shown);
 
 /// "disk and CPU time are zero in this scenario". Empty if both take time.
 /// @param freeOfCharge as in RunFacts

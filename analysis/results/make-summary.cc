@@ -122,6 +122,30 @@ AddRequests(const std::vector<RequestRecord>& requests,
     AddLatencies(std::move(waits), quantiles, summary);
 }
 
+void
+AddPhases(const RunResult& result, const std::vector<std::string>& quantiles, Summary& summary)
+{
+    for (const auto& [phase, kinds] : RequestsByPhase(result))
+    {
+        for (const auto& [kind, requests] : kinds)
+        {
+            std::vector<Duration> latencies;
+            for (const auto* request : requests)
+            {
+                if (Succeeded(request))
+                {
+                    latencies.push_back(request->end - request->start);
+                }
+            }
+            if (const auto ok = latencies.size(); ok > 0)
+            {
+                summary.phases[phase][kind] = {
+                    Rounded(MakeStatistics(std::move(latencies), quantiles)), requests.size() - ok};
+            }
+        }
+    }
+}
+
 } // namespace
 
 Summary
@@ -130,13 +154,7 @@ MakeSummary(const RunResult& result, const std::vector<std::string>& quantiles)
     Summary summary;
     summary.facts = result.facts;
     AddRequests(result.requests, quantiles, summary);
-    for (auto& [phase, kinds] : LatenciesByPhase(result))
-    {
-        for (auto& [kind, latencies] : kinds)
-        {
-            summary.phases[phase][kind] = Rounded(MakeStatistics(std::move(latencies), quantiles));
-        }
-    }
+    AddPhases(result, quantiles, summary);
     summary.throughputPerSecond = SixDecimals(
         result.throughput ? *result.throughput : CompletionRate(result.requests).perSecond);
     for (const auto& [client, delays] : result.watchDelays)

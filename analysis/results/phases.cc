@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/results/phases.h"
 
-#include "analysis/results/measured-requests.h"
 #include "model/base/contains.h"
 
 #include <algorithm>
@@ -12,30 +11,90 @@ namespace etcdlab
 namespace
 {
 
-/// @param faults when they were in effect, in the order of their starts
-/// @return nullptr if the request belongs to neither phase
-const char*
-PhaseOf(const RequestRecord& request, const std::vector<Window>& faults, const RunFacts& facts)
+class PhaseClock
 {
-    if (request.end < faults.front().start)
+  public:
+    explicit PhaseClock(const RunFacts& facts)
+        : m_timelines(facts.timelines)
     {
-        return HEALTHY_PHASE;
+        bool hasAction = false;
+        Duration last{0};
+        for (const auto& fault : facts.faults)
+        {
+            const auto& record = fault.record;
+            if (record.target.empty())
+            {
+                continue;
+            }
+            m_healthyUntil = std::min(m_healthyUntil, record.start);
+            last = std::max(last, record.end.value_or(record.start));
+            if (TraitsOf(record.type).ending.empty())
+            {
+                hasAction = true;
+            }
+            else
+            {
+                m_inEffect.push_back(TimeInEffect(fault, facts));
+            }
+        }
+        m_inEffect = JoinedWindows(std::move(m_inEffect));
+        m_changedFrom = hasAction ? last : Duration::max();
     }
-    const bool isUnderFault = std::ranges::any_of(faults, [&request](const Window& fault) {
-        return fault.start <= request.start && request.start < fault.end;
-    });
-    if (!isUnderFault || !facts.timelines)
+
+    /// nullptr if the request belongs to no phase.
+    const char* PhaseOf(const RequestRecord& request) const
     {
-        return nullptr;
+        if (request.end < m_healthyUntil)
+        {
+            return HEALTHY_PHASE;
+        }
+        if (!ReachesLeader(request))
+        {
+            return nullptr;
+        }
+        if (std::ranges::any_of(m_inEffect, [&request](const Window& fault) {
+                return fault.start <= request.start && request.start < fault.end;
+            }))
+        {
+            return DEGRADED_PHASE;
+        }
+        return request.start >= m_changedFrom ? CHANGED_PHASE : nullptr;
     }
-    const auto own = facts.timelines->apiServers.find(request.client);
-    return own == facts.timelines->apiServers.end() ||
-                   IsTrueThroughout(own->second, {request.start, request.end})
-               ? DEGRADED_PHASE
-               : nullptr;
-}
+
+  private:
+    bool ReachesLeader(const RequestRecord& request) const
+    {
+        if (!m_timelines)
+        {
+            return false;
+        }
+        const auto own = m_timelines->apiServers.find(request.client);
+        return own == m_timelines->apiServers.end() ||
+               IsTrueThroughout(own->second, {request.start, request.end});
+    }
+
+    const std::optional<Timelines>& m_timelines;
+    Duration m_healthyUntil = Duration::max();
+    std::vector<Window> m_inEffect;
+    Duration m_changedFrom{0};
+};
 
 } // namespace
+
+bool
+IsRead(const RequestRecord& request)
+{
+    const auto& operation = request.operation;
+    return operation.ends_with("izable_range") || operation.starts_with("Range-") ||
+           operation == "get" || operation == "list";
+}
+
+bool
+HadFaults(const RunFacts& facts)
+{
+    return std::ranges::any_of(
+        facts.faults, [](const LoggedFault& fault) { return !fault.record.target.empty(); });
+}
 
 Window
 TimeInEffect(const LoggedFault& fault, const RunFacts& facts)
@@ -60,41 +119,33 @@ TimeInEffect(const LoggedFault& fault, const RunFacts& facts)
     return time;
 }
 
-std::map<std::string, std::map<std::string, std::vector<Duration>>>
-LatenciesByPhase(const RunResult& result)
+std::map<std::string, std::map<std::string, RequestList>>
+RequestsByPhase(const RunResult& result)
 {
-    std::vector<Window> faults;
-    for (const auto& fault : result.facts.faults)
-    {
-        if (!fault.record.target.empty())
-        {
-            // A single action, such as adding a member, ends the healthy phase, but is no state.
-            const auto& record = fault.record;
-            faults.push_back(TraitsOf(record.type).ending.empty()
-                                 ? Window{record.start, record.start}
-                                 : TimeInEffect(fault, result.facts));
-        }
-    }
-    faults = JoinedWindows(std::move(faults));
-    std::map<std::string, std::map<std::string, std::vector<Duration>>> latencies;
+    const PhaseClock clock(result.facts);
+    std::map<std::string, std::map<std::string, RequestList>> phases;
     for (const auto& request : result.requests)
     {
-        const bool counts = !faults.empty() && !request.warmup && Succeeded(&request);
-        if (const auto* phase = counts ? PhaseOf(request, faults, result.facts) : nullptr)
+        if (const auto* phase = request.warmup ? nullptr : clock.PhaseOf(request))
         {
-            latencies[phase][IsWrite(request) ? PHASE_WRITES : PHASE_READS].push_back(
-                request.end - request.start);
+            auto& kinds = phases[phase];
+            kinds[PHASE_ALL].push_back(&request);
+            if (const bool isWrite = IsWrite(request); isWrite || IsRead(request))
+            {
+                kinds[isWrite ? PHASE_WRITES : PHASE_READS].push_back(&request);
+            }
         }
     }
-    return latencies;
+    return phases;
 }
 
 const LatencyStatistics*
 PhaseLatency(const Summary& run, const char* phase, const char* kind)
 {
     const auto kinds = run.phases.find(phase);
-    return kinds != run.phases.end() && kinds->second.contains(kind) ? &kinds->second.at(kind)
-                                                                     : nullptr;
+    return kinds != run.phases.end() && kinds->second.contains(kind)
+               ? &kinds->second.at(kind).latency
+               : nullptr;
 }
 
 } // namespace etcdlab

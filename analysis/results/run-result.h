@@ -3,6 +3,7 @@
 #pragma once
 
 #include "analysis/results/client-view.h"
+#include "analysis/results/conditions.h"
 #include "analysis/results/line-use.h"
 #include "analysis/results/outcomes.h"
 #include "analysis/results/run-course.h"
@@ -134,6 +135,8 @@ struct Intervals
 {
     Bounds throughput;
     std::map<std::string, LatencyBounds> latency; //!< By operation, over all members.
+    /// As in Summary::phases. @internal
+    std::map<std::string, std::map<std::string, LatencyBounds>> phases = {};
     bool operator==(const Intervals&) const = default;
 };
 
@@ -144,7 +147,7 @@ struct Utilization
     static constexpr const char* DISK = "disk";
     static constexpr const char* LINK = "link";
     static constexpr const char* LINE = "line";
-    static constexpr const char* WINDOW = "window"; //!< Of flow control: without place and share.
+    static constexpr const char* WINDOW = "window";   //!< Of flow control: without place and share.
     static constexpr const char* NETWORK = "network"; //!< Likewise, of a user's ns-3 program.
 
     std::string resource;
@@ -156,8 +159,8 @@ struct Utilization
 /// Facts about the whole run.
 struct RunFacts
 {
-    std::string scenario; //!< its name
-    std::string version;  //!< etcdlab's
+    std::string scenario;    //!< its name
+    std::string version;     //!< etcdlab's
     std::string commit = {}; //!< see BuildCommit
     std::uint64_t seed = 0;
     Accounting accounting = Accounting::ETCD;
@@ -176,8 +179,8 @@ struct RunFacts
     std::string defaults = {}; //!< the release whose defaults the scenario names, if any
     std::optional<UntilFacts> until = {};
     std::optional<double> offeredPerSecond = {}; //!< By all API servers, if there is a rate.
-    std::optional<Intervals> intervals = {};    //!< Older results have none.
-    std::optional<Utilization> bottleneck = {}; //!< Only if the cluster was overloaded.
+    std::optional<Intervals> intervals = {};     //!< Older results have none.
+    std::optional<Utilization> bottleneck = {};  //!< Only if the cluster was overloaded.
     std::vector<Warning> warnings = {};
     std::map<std::string, LineUse> lines = {}; //!< Those that carried traffic, by LineUse::Name.
     std::string congestedLine = {};            //!< See CongestedLine.
@@ -186,6 +189,7 @@ struct RunFacts
     std::optional<Duration> loadBegin = {};  //!< The time from which faults count. @internal
     std::optional<Timelines> timelines = {}; //!< Not of real members or users' networks. @internal
     std::optional<ClientView> clients = {};  //!< @internal
+    std::optional<Conditions> conditions = {}; //!< @internal
     bool operator==(const RunFacts&) const = default;
 };
 

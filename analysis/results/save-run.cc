@@ -2,6 +2,7 @@
 #include "analysis/results/save-run.h"
 
 #include "analysis/results/summary.h"
+#include "analysis/results/warnings.h"
 #include "helper/scenario/read-scenario.h"
 
 #include <iostream>
@@ -39,9 +40,9 @@ PrintWarnings(const std::vector<Scenario>& scenarios, bool ofTimeouts)
     std::set<std::string> said;
     for (const auto& scenario : scenarios)
     {
-        for (const auto& warning : ScenarioWarnings(scenario, ofTimeouts))
+        for (const auto& [code, warning] : CodedScenarioWarnings(scenario, ofTimeouts))
         {
-            if (said.insert(warning).second)
+            if (KindOfWarning(code).affects != metric_group::NONE && said.insert(warning).second)
             {
                 std::cerr << "etcdlab: warning: " << warning << "\n";
             }

@@ -27,7 +27,7 @@ void SaveRuns(const std::filesystem::path& parent, const UnsavedRuns& runs);
 std::filesystem::path ResultDirectory(const Scenario& scenario,
                                       const std::filesystem::path& parent = "results");
 
-/// Print the scenarios' warnings on standard error, each once. See ScenarioWarnings.
+/// Print those of the scenarios' warnings that affect a result on standard error, each once. See ScenarioWarnings.
 void PrintWarnings(const std::vector<Scenario>& scenarios, bool ofTimeouts = true);
 
 } // namespace etcdlab

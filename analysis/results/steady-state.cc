@@ -4,6 +4,7 @@
 #include "analysis/results/completion-rate.h"
 #include "analysis/results/ending-early.h"
 #include "analysis/results/measured-requests.h"
+#include "analysis/results/phases.h"
 #include "analysis/results/series.h"
 #include "analysis/results/statistics.h"
 #include "model/storage/sync-times.h"
@@ -24,7 +25,8 @@ constexpr double NARROWEST = 0.005;
 /// Batch means miss slow changes, and a run that ends once its interval is narrow enough favours
 /// those that are too narrow by chance. So intervals are stated this much wider, up to their limits.
 constexpr double WIDER = 2;
-/// A short run may stay in one rhythm, in which its p90 and p99 are equal. They are taken to differ by this share.
+/// A short run may stay in one rhythm, in which its p90 and p99 are equal. They are taken to differ by this share
+/// of the range between its fastest request and its p99.
 constexpr double FLATTEST_TAIL = 0.1;
 /// Requests in flight depend on each other. A run replaces them at least so often.
 constexpr double TURNOVERS = 20;
@@ -86,6 +88,7 @@ class Analysis
         {
             MeasureLatency(std::string(operation));
         }
+        MeasurePhases();
         return m_state;
     }
 
@@ -117,10 +120,15 @@ class Analysis
         return series;
     }
 
+    double Capped(double share) const
+    {
+        return std::isfinite(share) || m_random ? std::min(1.0, share) : 0;
+    }
+
     /// Notes how precise a statistic is. @return its half-width as a share, at most 1
     double Note(const std::string& statistic, double share, double within)
     {
-        share = std::isfinite(share) || m_random ? std::min(1.0, share) : 0;
+        share = Capped(share);
         if (const Imprecision own{statistic, share, within}; own.Factor() > m_state.widest.Factor())
         {
             m_state.widest = own;
@@ -286,21 +294,74 @@ class Analysis
         return series.HalfWidth(weights) / m_state.throughput;
     }
 
-    /// In a mix, chance also decides how many requests of an operation each client makes.
-    double SpreadOfShares(const Series& series) const
+    /// Half of the mean's interval, as a share. In a mix, chance also decides how many requests of a kind each
+    /// client makes. @param all the requests from which the series was drawn
+    static double SpreadOfMean(const Series& series, const Series& all)
     {
         const double mean = series.Mean();
         double variance = 0;
-        for (std::size_t i = 0; i < m_clients.size(); ++i)
+        for (std::size_t i = 0; i < series.clients.size(); ++i)
         {
             if (const Series own{{series.clients[i]}}; own.Size() > 0)
             {
                 const auto count = static_cast<double>(own.Size());
-                variance += count * (1 - count / static_cast<double>(m_clients[i].size())) *
+                variance += count * (1 - count / static_cast<double>(all.clients[i].size())) *
                             std::pow(own.Mean() - mean, 2);
             }
         }
-        return 2 * std::sqrt(variance) / static_cast<double>(series.Size());
+        const double ofShares = 2 * std::sqrt(variance) / static_cast<double>(series.Size());
+        return mean > 0 ? std::hypot(series.HalfWidth(), ofShares) / mean : 0;
+    }
+
+    bool TailVaries() const
+    {
+        return m_random || m_state.turnoverFactor > 0 || !m_scenario.HasSteadyState();
+    }
+
+    LatencyBounds BoundsOf(const Series& series, double ofMean) const
+    {
+        const double mean = series.Mean();
+        const auto sorted = series.Sorted();
+        const double p99 = QuantileOfNumbers(sorted, 0.99);
+        LatencyBounds bounds{Around(mean, Widened("mean", Capped(ofMean), MEAN_WITHIN)),
+                             Around(p99, Widened("p99", NARROWEST, P99_WITHIN))};
+        if (p99 > 0 && TailVaries())
+        {
+            const auto found = series.QuantileBounds(0.99);
+            // Requests in flight are slow together. With k independent ones above it, the p99 of an
+            // exponential tail is known to about its distance from the p90, divided by the root of k.
+            const double inFlight = std::max(1.0, m_state.throughput * mean / 1000);
+            const double above =
+                std::max(1.0, 0.01 * static_cast<double>(sorted.size()) / inFlight);
+            const double tail = std::max(FLATTEST_TAIL * (p99 - sorted.front()),
+                                         p99 - QuantileOfNumbers(sorted, 0.9));
+            const double least = tail / p99 / std::sqrt(above);
+            bounds.p99 = {
+                Around(p99, Widened("p99", 1 - found.low / p99, P99_WITHIN, least)).low,
+                Around(p99, Widened("p99", found.high / p99 - 1, P99_WITHIN, least)).high};
+        }
+        return bounds;
+    }
+
+    void MeasurePhases()
+    {
+        const auto among = [this](const RequestList& requests) {
+            return Latencies([&requests](const auto* request) {
+                return Succeeded(request) && std::ranges::binary_search(requests, request);
+            });
+        };
+        for (const auto& [phase, kinds] : RequestsByPhase(m_result))
+        {
+            const auto all = among(kinds.at(PHASE_ALL));
+            for (const auto& [kind, requests] : kinds)
+            {
+                if (const auto series = among(requests); series.Size() > 0)
+                {
+                    m_state.intervals.phases[phase][kind] =
+                        BoundsOf(series, SpreadOfMean(series, all));
+                }
+            }
+        }
     }
 
     void MeasureLatency(const std::string& operation)
@@ -308,42 +369,24 @@ class Analysis
         const auto series = Latencies([&](const auto* request) {
             return Succeeded(request) && request->operation == operation;
         });
-        const double mean = series.Mean();
-        const auto sorted = series.Sorted();
-        const auto spreadOf = [&](double share, const Bounds& bounds) {
-            const double quantile = QuantileOfNumbers(sorted, share);
+        const auto spreadOf = [&series](double share) {
+            const auto bounds = series.QuantileBounds(share);
+            const double quantile = QuantileOfNumbers(series.Sorted(), share);
             return quantile > 0 ? std::max(quantile - bounds.low, bounds.high - quantile) / quantile
                                 : 0;
         };
-        const double ofMean =
-            mean > 0 ? std::hypot(series.HalfWidth(), SpreadOfShares(series)) / mean : 0;
-        auto& bounds = m_state.intervals.latency[operation];
-        bounds.mean = Around(
-            mean, Widened("mean", Note(operation + " mean", ofMean, MEAN_WITHIN), MEAN_WITHIN));
-
-        const double p99 = QuantileOfNumbers(sorted, 0.99);
-        bounds.p99 = Around(p99, Widened("p99", NARROWEST, P99_WITHIN));
-        if (p99 > 0 && (m_random || m_state.turnoverFactor > 0 || !m_scenario.HasSteadyState()))
+        const double ofMean = SpreadOfMean(series, Latencies([](const auto*) { return true; }));
+        m_state.intervals.latency[operation] = BoundsOf(series, ofMean);
+        Note(operation + " mean", ofMean, MEAN_WITHIN);
+        if (TailVaries())
         {
-            const auto found = series.QuantileBounds(0.99);
-            Note(operation + " p99", spreadOf(0.99, found), P99_WITHIN);
-            // Requests in flight are slow together. With k independent ones above it, the p99 of an
-            // exponential tail is known to about its distance from the p90, divided by the root of k.
-            const double inFlight = std::max(1.0, m_state.throughput * mean / 1000);
-            const double above =
-                std::max(1.0, 0.01 * static_cast<double>(sorted.size()) / inFlight);
-            const double least = std::max(FLATTEST_TAIL, 1 - QuantileOfNumbers(sorted, 0.9) / p99) /
-                                 std::sqrt(above);
-            bounds.p99 = {
-                Around(p99, Widened("p99", 1 - found.low / p99, P99_WITHIN, least)).low,
-                Around(p99, Widened("p99", found.high / p99 - 1, P99_WITHIN, least)).high};
+            Note(operation + " p99", spreadOf(0.99), P99_WITHIN);
         }
-
         if (const auto& until = m_scenario.until; until && m_random)
         {
             const auto share = QuantileShare(until->metric);
             const Imprecision own{operation + " " + until->metric,
-                                  share ? spreadOf(*share, series.QuantileBounds(*share)) : ofMean,
+                                  share ? spreadOf(*share) : ofMean,
                                   until->within.value};
             m_state.ofUntil = own.Factor() > m_state.ofUntil.Factor() ? own : m_state.ofUntil;
         }

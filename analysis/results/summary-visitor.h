@@ -195,6 +195,8 @@ void Describe(SummaryVisitor& v, Window& w);
 /// @internal
 void Describe(SummaryVisitor& v, Timelines& t);
 /// @internal
+void Describe(SummaryVisitor& v, Conditions& c);
+/// @internal
 void Describe(SummaryVisitor& v, ClientView& c);
 
 } // namespace etcdlab

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/results/summary.h"
 
+#include "analysis/results/downtime.h"
 #include "analysis/results/phases.h"
 #include "analysis/results/summary-visitor.h"
 #include "model/base/json-text.h"
@@ -27,6 +28,13 @@ Describe(SummaryVisitor& v, LatencyStatistics& s)
                     s.quantiles[name]);
         }
     }
+}
+
+void
+Describe(SummaryVisitor& v, PhaseStatistics& p)
+{
+    Describe(v, p.latency);
+    v.Field({"failed", "", "requests of the phase that failed"}, p.failed);
 }
 
 void
@@ -82,6 +90,12 @@ Describe(SummaryVisitor& v, Intervals& i)
     v.Map("latency_ms",
           {"<operation>", "", "intervals for this operation over all members"},
           i.latency);
+    v.Group({"latency_by_phase_ms"}, OnlyIf(!i.phases.empty()), [&] {
+        for (const auto& phase : v.KeysOf("<phase>", i.phases, {HEALTHY_PHASE}))
+        {
+            v.Map(phase, {"<kind>", "", "intervals for these requests"}, i.phases[phase]);
+        }
+    });
 }
 
 void
@@ -254,6 +268,9 @@ DescribeRequests(SummaryVisitor& v, Summary& s)
         v.Field({"failed", "", "measured requests that failed"}, s.failed);
         v.Field({"warmup", "", "warm-up requests"}, s.warmup);
         v.Field({"warmup_failed", "", "warm-up requests that failed"}, s.warmupFailed);
+        v.Derived({"failed_percent", "%", "share of the measured requests that failed"},
+                  SixDecimals(100 * static_cast<double>(s.failed) /
+                              std::max(1.0, static_cast<double>(s.ok + s.failed))));
     });
     v.Map("failures", {"<outcome>", "", "measured requests with this error"}, s.failures);
     v.Field({"throughput_per_s",
@@ -293,10 +310,11 @@ DescribeWaits(SummaryVisitor& v, Summary& s)
           s.latencyWithTimeouts,
           InFile::NEWER);
     v.Group({"latency_by_phase_ms"}, OnlyIf(!s.phases.empty()), [&] {
-        const ResultKey each{"<kind>",
-                             "",
-                             "latency of the `writes` or `reads` that succeeded in the "
-                             "[phase](results.md#availability) `healthy` or `degraded`"};
+        const ResultKey each{
+            "<kind>",
+            "",
+            "latency of the `writes`, `reads` or `all` requests that succeeded in the "
+            "[phase](results.md#availability) `healthy`, `degraded` or `changed`"};
         for (const auto& phase : v.KeysOf("<phase>", s.phases, {HEALTHY_PHASE}))
         {
             v.Map(phase, each, s.phases[phase]);
@@ -337,6 +355,8 @@ Describe(SummaryVisitor& v, Summary& s)
     v.Field({"warnings", "", "[warnings](warnings.md) about the scenario or the result"},
             f.warnings,
             InFile::NEWER);
+    v.Field({"conditions", "", "what a [comparison](metrics.md) needs to know of the scenario"},
+            f.conditions);
     DescribeRequests(v, s);
     v.Field({"intervals", "", "confidence intervals of the statistics"}, f.intervals);
     v.Field({"bottleneck", "", "the limiting resource; present only if the cluster was overloaded"},
@@ -402,6 +422,14 @@ Describe(SummaryVisitor& v, Summary& s)
              "the [availability](results.md#availability); absent with real etcd and in an ns-3 "
              "program"},
             f.timelines);
+    const auto pods = LongestPodDowntime(s);
+    auto downtime = pods.value_or(Period()).time.Length();
+    v.Field({"pod_downtime_s",
+             "s",
+             "the longest time from a pod's node going down until it was back or the pod was "
+             "replaced; present only with timelines and pods"},
+            downtime,
+            pods ? InFile::DERIVED : InFile::NOT);
     v.Field({"clients", "", "the [clients' view](results.md#availability)"}, f.clients);
     v.Field({"outcomes", "", "outages, leader changes and the results of the consistency checks"},
             f.outcomes);

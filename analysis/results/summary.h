@@ -19,6 +19,14 @@
 namespace etcdlab
 {
 
+/// The requests of one kind in one phase. @internal
+struct PhaseStatistics
+{
+    LatencyStatistics latency; //!< Of those that succeeded.
+    std::uint64_t failed = 0;
+    bool operator==(const PhaseStatistics&) const = default;
+};
+
 /// The content of summary.json. Latencies and throughput are already rounded to six decimals.
 struct Summary
 {
@@ -42,8 +50,8 @@ struct Summary
     Traffic traffic; //!< of the measured load; older results have none
     std::optional<KubernetesSummary> kubernetes;
     std::map<std::string, MetricValues> metrics; //!< by name; only those that the scenario asks for
-    /// See LatenciesByPhase. @internal
-    std::map<std::string, std::map<std::string, LatencyStatistics>> phases;
+    /// See RequestsByPhase. A kind without a successful request is left out. @internal
+    std::map<std::string, std::map<std::string, PhaseStatistics>> phases;
     bool operator==(const Summary&) const = default;
 };
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/results/timelines.h"
 
+#include "analysis/results/downtime.h"
 #include "analysis/results/summary-visitor.h"
 
 #include <algorithm>
@@ -151,6 +152,15 @@ Describe(SummaryVisitor& v, Timelines& t)
               TotalLength(WindowsOf(t.quorum)));
     v.Derived({"no_commit_ms", "ms", "total time in which no leader could commit; likewise"},
               TotalLength(WindowsOf(t.commit)));
+    v.Derived({"cut_off_ms",
+               "ms",
+               "total time in which a running API server could not reach a leader that commits, as "
+               "the mean over them and their connections; likewise"},
+              WeightedLength(MeanOfApiServers(t)));
+    v.Derived({"api_servers_lost", "", "number of API servers that were down at some time"},
+              ApiServersLost(t));
+    v.Derived({"split_brains", "", "number of periods in `two_clusters`"},
+              std::uint64_t{t.twoClusters.size()});
     v.Field({"tolerated_failures",
              "",
              "how many further members may fail at the end; absent unless exactly one leader can "

@@ -13,116 +13,12 @@
 #include "model/transport/tcp-config.h"
 
 #include <algorithm>
-#include <array>
 #include <cmath>
 
 namespace etcdlab
 {
 namespace
 {
-
-constexpr auto WARNING_KINDS = std::to_array<WarningKind>({
-    {"overloaded",
-     "the cluster completed less than it was offered, so latency grows with the length of the run"},
-    {"start-up", "the measured requests include the start-up transient"},
-    {"drift", "latency was still changing at the end of the run"},
-    {"too-short", "the run is too short for its mean, p99 or throughput"},
-    {"rare-events",
-     "the run is too short to meet slow fsyncs or packet losses that the scenario describes"},
-    {"until-not-met", "the run ended before its `until` was met"},
-    {"no-steady-state",
-     "the statistics of a run with Kubernetes, logged requests or a changing network vary over "
-     "time"},
-    {"assumed-disk-tail", "the result depends on fsync latencies above the last given percentile"},
-    {"loss-limited",
-     "the load is close to what TCP can carry over a lossy link, where the model is least "
-     "accurate"},
-    {"large-cluster",
-     "more than five members are under a heavy write load, where the model is not validated"},
-    {"needs-packets",
-     "a line was congested or dropped packets, which the transport `message` models less "
-     "accurately than `tcp`"},
-    {"default-queue",
-     "the result depends on the length of a queue that the scenario does not specify"},
-    {"deep-queue-loss",
-     "a deep queue dropped packets of the cluster, after which the model overestimates latency"},
-    {"background-unused",
-     "a background flow started after the run ended, or met none of the cluster's traffic"},
-    {"ideal-resources", "a capacity is only an upper bound, because disks or CPUs cost no time"},
-    {"elected-leader", "a capacity holds only for the member that happened to be elected"},
-    {"flat-curve",
-     "a capacity is imprecise, because p99 varies between seeds or rises only slowly near its "
-     "target"},
-    {"lagging-member",
-     "a member fell ever further behind, so the cluster tolerates one failure fewer"},
-    {"unreachable-member",
-     "a member serves no clients, because its RTT to the leader reaches etcd's peer dial timeout"},
-    {"fault-not-reached",
-     "the load, or that of an API server, ended before a fault began, so only the timelines show "
-     "its effect"},
-    {"fault-in-warm-up",
-     "a fault started during an API server's warm-up, so the statistics omit part of its effect"},
-    {"assumed-load-length",
-     "a closed loop stopped before `workload.count`, so the throughput is averaged over an "
-     "estimated time"},
-    {"fault-without-effect",
-     "a fault of an ns-3 program was over before the load began, or affected no application"},
-    {"failed-requests",
-     "requests of a sweep's run failed, and `latency_ms` omits them; `latency_with_timeouts_ms` "
-     "includes timeouts"},
-    {"api-server-down",
-     "an API server of a sweep's run was down and sent no requests, which can make latencies and "
-     "failures look better"},
-    {"no-recovery",
-     "a sweep's run ended during an outage, so that outage, or its failover time, is only a lower "
-     "bound"},
-    {"load-ended",
-     "the load of a run without timelines ended during an outage, so the outage's length is only a "
-     "lower bound"},
-    {"sparse-requests",
-     "only in results before 0.7.0: writes were too far apart to measure an outage as short as the "
-     "failover"},
-    {"few-connections",
-     "a proxy balanced fewer connections than there are members, so the effect of a fault depends "
-     "on which members they reached"},
-    {"never-completed", "some requests would have waited for ever"},
-    {"release-failed", "a Helm release failed, so the run has no install time"},
-    {"ended-too-early",
-     "the run ended before a standby took over, workers became NotReady, or their pods were "
-     "evicted"},
-    {"api-server-restarts",
-     "an API server failed its liveness probe, and a real one could take longer to return"},
-    {"no-deadline",
-     "background requests of an API server waited for more than a minute, and count as successful"},
-    {"no-pods", "workers became NotReady, but had no pods that could be evicted"},
-    {"api-server-saturated", "an API server's CPU was nearly always busy"},
-    {"k3s-exits", "k3s exits as a whole when it loses a lease, which is not simulated"},
-    {"undecided", "the linearizability check gave up on some keys"},
-    {"even-members",
-     "an even number of members tolerates no more failures than one member fewer",
-     true},
-    {"node-without-site",
-     "a member or an API server is in no site and has no link of its own",
-     true},
-    {"assumed-disk-median",
-     "a disk is described only by its tail, so all its fsyncs are slow",
-     true},
-    {"short-election-timeout", "the election timeout is below 10 RTTs", true},
-    {"rounded-election-timeout",
-     "the election timeout is not a multiple of the heartbeat interval",
-     true},
-    {"no-stable-leader", "no member reaches a quorum within the election timeout", true},
-    {"unsafe-accounting",
-     "the thesis' model of a forwarded write is unsafe with packet loss",
-     true},
-    {"unsupported-upgrade", "etcd does not support an upgrade from the members' version", true},
-    {"unused-nodes", "`kubernetes.nodes` is set, but `topology.workers` replaces it", true},
-    {"unused-proxy", "no client uses the proxy", true},
-    {"leader-not-a-target", "the leader is not among the proxy's targets", true},
-    {"lost-endpoints",
-     "an API server is left without a running member, or with members of two clusters",
-     true},
-});
 
 std::string
 PercentText(double share)
@@ -421,19 +317,6 @@ AddOutcomeWarnings(const Scenario& scenario,
 
 } // namespace
 
-std::span<const WarningKind>
-WarningKinds()
-{
-    return WARNING_KINDS;
-}
-
-WarningKind
-KindOfWarning(std::string_view code)
-{
-    const auto found = std::ranges::find(WarningKinds(), code, &WarningKind::code);
-    return found == WarningKinds().end() ? WarningKind{code, ""} : *found;
-}
-
 std::string
 BottleneckText(const Utilization& bottleneck, const std::string& leader)
 {
@@ -468,6 +351,7 @@ AddSteadyState(const Scenario& scenario, const SteadyState& state, RunResult& re
     auto& facts = result.facts;
     result.throughput = state.throughput;
     facts.intervals = state.intervals;
+    facts.conditions = ConditionsOf(scenario);
     if (!scenario.kubernetes && scenario.workload.type.name != "replay" &&
         scenario.workload.rate > 0)
     {

@@ -2,6 +2,7 @@
 // The warnings about a result, and what their codes mean.
 #pragma once
 
+#include "analysis/results/metric-group.h"
 #include "analysis/results/steady-state.h"
 
 #include <span>
@@ -16,6 +17,8 @@ struct WarningKind
     std::string_view code;
     std::string_view meaning;
     bool ofScenario = false; //!< Whether it is known before a run, so that commands print it first.
+    /// It is printed only next to one of these metrics. With none, it is only recorded. @internal
+    MetricGroups affects = metric_group::ALL;
 };
 
 /// All that this release has. docs/reference/warnings.md lists them, too.
@@ -27,7 +30,7 @@ WarningKind KindOfWarning(std::string_view code);
 /// "the leader's CPU (e1, 99 % busy)"
 std::string BottleneckText(const Utilization& bottleneck, const std::string& leader);
 
-/// Give a result its throughput, intervals, bottleneck and warnings, and correct `until.met`.
+/// Give a result its throughput, intervals, conditions, bottleneck and warnings, and correct `until.met`.
 void AddSteadyState(const Scenario& scenario, const SteadyState& state, RunResult& result);
 
 } // namespace etcdlab

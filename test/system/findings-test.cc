@@ -363,7 +363,7 @@ TEST(Findings, OfADeadClusterWinNothingByEvictingNoPods)
     const std::vector sides = {side("quorum-lost-no-evictions"), side("kube")};
     EXPECT_EQ(FindingsOf(sides[0].seeds[0]).at(0).kind, FindingKind::NO_QUORUM);
     EXPECT_FALSE(sides[1].seeds[0].kubernetes->availability->history.evictions.empty());
-    EXPECT_EQ(study::RankSides(sides).best, 1U);
+    EXPECT_EQ(study::Unbeaten(study::ContendersOf(sides)), std::vector<std::size_t>{1});
 }
 
 TEST(Findings, ExplainThatNoPodWasEvictedByItsToleration)

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Control planes of several nodes under faults, and workers in sites.
-#include "analysis/report/compare/comparison-headline.h"
 #include "analysis/report/run/findings.h"
+#include "analysis/report/verdict-words.h"
+#include "analysis/study/compare/comparison.h"
 #include "test/system/runs.h"
 
 #include <gtest/gtest.h>
@@ -354,15 +355,11 @@ TEST(Headlines, OfAComparisonAreAboutTheApiRatherThanEtcd)
         const auto run = RunThreeSites(
             R"({"at": "3s", "type": "power-off", "target": "e1"})",
             {"kubernetes.load_balancer.type=" + type, "leader=e3", "kubernetes.components=false"});
-        sides.push_back({std::nullopt, {run.summary}, type});
+        sides.push_back({std::nullopt, {run.summary}});
     }
-    const auto headline = report::AnswerComparison(sides).headline;
-    EXPECT_TRUE(headline.sentence.starts_with(
-        "With virtual-ip, the control plane's total disruption is 3."))
-        << headline.sentence;
-    EXPECT_NE(headline.why.find("With health-checks, the API's total outage is zero."),
-              std::string::npos)
-        << headline.why;
+    const auto answer = report::AnswerComparison(study::ContendersOf(sides));
+    EXPECT_EQ(answer.unbeaten, std::vector<std::size_t>{1});
+    EXPECT_EQ(answer.metric.value().name, "disrupted_s") << answer.headline.sentence;
 }
 
 TEST(Workers, SeparateEventsDoNotReachEtcd)

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Runs with faults: they judge themselves, and say what became of requests.
-#include "analysis/report/compare/comparison-headline.h"
-#include "analysis/report/compare/paired-comparison.h"
 #include "analysis/report/run/run-text.h"
 #include "analysis/results/run-figures.h"
+#include "analysis/study/compare/comparison.h"
 #include "analysis/study/simulator/ns3-simulator.h"
 #include "analysis/study/swarm/random-world.h"
 #include "test/analysis/printed.h"
@@ -237,14 +236,10 @@ RunsWith(const std::string& name, const std::string& fault)
 
 TEST(Outcomes, OfOneSideThatFailsAreADifference)
 {
-    const auto text = Printed(report::CompareReplications(
-        {RunsWith("calm", R"("type": "crash", "target": "e2")"),
-         RunsWith("rough", R"("type": "partition", "groups": [["e1"]])")}));
-    EXPECT_NE(text.find("\nfailed requests: 0 of 800 with calm, "), std::string::npos) << text;
-    EXPECT_NE(text.find("\nleader changes: 1.00 +- 0.00 less with calm than with rough.\n"),
-              std::string::npos)
-        << text;
-    EXPECT_EQ(text.find("no difference"), std::string::npos) << text;
+    const auto all = study::ContendersOf(
+        {{{}, RunsWith("calm", R"("type": "crash", "target": "e2")")},
+         {{}, RunsWith("rough", R"("type": "partition", "groups": [["e1"]])")}});
+    EXPECT_EQ(study::VerdictOf(all[0].runs, all[1].runs).kind, study::Verdict::WORSE);
 }
 
 TEST(Outcomes, SurviveTheWayThroughAFile)

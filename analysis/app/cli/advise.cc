@@ -31,6 +31,7 @@ struct AdviseCommandOptions : study::AdviseOptions
 {
     std::string output; //!< A file for the best choice's scenario; empty: none.
     bool json = false;
+    bool details = false;
     bool asksForTimers = false;
     study::TimersOptions timers;
     std::string picture; //!< Files for the timers' trade-off, without an extension; empty: none.
@@ -109,7 +110,8 @@ PrintAdvice(const study::Advice& advice,
     }
     const auto all =
         matrix ? CountPlacements(*matrix, options.placement) : advice.alternatives.count;
-    auto document = report::AdviceDocument(advice, options.question, all);
+    auto document = report::AdviceDocument(
+        advice, options.question, all, options.details || options.question.all);
     if (auto& sentence = document.headline.sentence; early)
     {
         sentence = report::AfterEarlyAnswer(sentence, *early, advice.choices.front());
@@ -262,6 +264,7 @@ AddAdviseCommand(CLI::App& app)
     AddProxyRestartOption(*command, options->proxyRestart);
     command->add_option("-o,--out", options->output, "Save the best choice as a scenario")
         ->type_name("FILE");
+    AddDetailsOption(*command, options->details);
     AddJsonOption(*command, options->json);
     AddSetOption(*command, options->settings);
     AddJobsOption(*command, options->jobs);

@@ -151,6 +151,19 @@ AddSetOption(CLI::App& command, std::vector<std::string>& settings)
 }
 
 void
+AddDetailsOption(CLI::App& command, bool& details)
+{
+    command.add_flag("--details", details, "Print all tables, not only the summary");
+}
+
+void
+AddByOption(CLI::App& command, std::string& metric)
+{
+    command.add_option("--by", metric, "Rank by this metric alone; see `etcdlab list metrics`")
+        ->type_name("METRIC");
+}
+
+void
 AddJsonOption(CLI::App& command, bool& json)
 {
     command.add_flag("--json", json, "Print the result as JSON");

@@ -97,6 +97,8 @@ void AddSetOption(CLI::App& command, std::vector<std::string>& settings);
 /// Add the flag --json. A command that has it prints its results with PrintJson, and nothing else on
 /// standard output. Warnings and errors stay on standard error.
 void AddJsonOption(CLI::App& command, bool& json);
+void AddDetailsOption(CLI::App& command, bool& details);
+void AddByOption(CLI::App& command, std::string& metric);
 
 /// Add the option --proxy-restart, which commands that compare clients have.
 void AddProxyRestartOption(CLI::App& command, Duration& restart);

@@ -23,6 +23,8 @@ namespace
 struct CompareCommandOptions : study::CompareOptions
 {
     bool json = false;
+    bool details = false;
+    std::string by;
     bool clients = false;
     Duration proxyRestart = study::PROXY_RESTART;
 };
@@ -30,14 +32,15 @@ struct CompareCommandOptions : study::CompareOptions
 void
 CompareRuns(const CompareCommandOptions& options)
 {
+    const auto by = options.by.empty() ? study::DecidingMetric() : study::MetricNamed(options.by);
     study::ComparedRuns runs(options);
     PrintWarnings(runs.Scenarios());
     const auto comparison = runs.Run(study::Ns3Simulator());
     const auto print = [&] {
         if (!comparison.sides.empty())
         {
-            options.json ? PrintJson(report::ComparisonJson(comparison))
-                         : Print(report::ComparisonDocument(comparison));
+            options.json ? PrintJson(report::ComparisonJson(comparison, by))
+                         : Print(report::ComparisonDocument(comparison, by, options.details));
         }
     };
     PrintThenWrite(print, [&] { runs.Finish(); });
@@ -100,11 +103,12 @@ AddCompareCommand(CLI::App& app)
          {{"Three members against five", "etcdlab compare lan --vary topology.members=3,5"},
           {"Two scenarios, with confidence intervals from ten seeds",
            "etcdlab compare baseline optimised --replications 10"},
+          {"Two faults", "etcdlab compare lan --vary fault=crash:leader@5s,pause:leader@5s"},
           {"Results that you already have", "etcdlab compare results/baseline results/optimised"},
           {"Round robin, a leader proxy and leader-aware clients",
            "etcdlab compare three-regions --clients"}},
-         "Single runs also differ at random. Use --replications to find out whether a small "
-         "difference is real.",
+         "A variant wins only if it is better in some primary metric and worse in none. Otherwise "
+         "the summary states the trade-off. More --replications resolve smaller differences.",
          SCENARIO_FORMAT});
     command
         ->add_option("scenarios",
@@ -126,12 +130,15 @@ AddCompareCommand(CLI::App& app)
                                           options->replications,
                                           "Runs of each scenario, with consecutive seeds [1]")
                              ->check(CLI::Range(1, 10'000));
+    AddByOption(*command, options->by);
+    AddDetailsOption(*command, options->details);
     command
         ->add_flag("--clients",
                    options->clients,
                    "Compare how API servers reach etcd: round robin, a leader proxy, leader-aware "
                    "clients, the nearest member")
         ->excludes(out)
+        ->excludes("--by")
         ->excludes(replications);
     AddProxyRestartOption(*command, options->proxyRestart);
     AddJobsOption(*command, options->jobs);

@@ -3,6 +3,7 @@
 #include "analysis/app/cli/commands.h"
 #include "analysis/metric/metric.h"
 #include "analysis/output/text.h"
+#include "analysis/study/metrics/metric-table.h"
 #include "helper/scenario/plan-reader.h"
 #include "helper/scenario/shipped.h"
 #include "helper/topology/topology.h"
@@ -18,6 +19,7 @@
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
+#include <array>
 #include <functional>
 #include <iostream>
 #include <memory>
@@ -109,6 +111,49 @@ Sections()
             SectionOf<MetricRegistry>("metrics", "additional metrics of a run (metrics)")};
 }
 
+nlohmann::ordered_json
+MetricTableJson()
+{
+    nlohmann::ordered_json table;
+    for (const auto& metric : study::MetricTable())
+    {
+        table.push_back({{"name", metric.name},
+                         {"label", metric.label},
+                         {"unit", metric.unit},
+                         {"path", metric.path},
+                         {"better", metric.moreIsBetter ? "more" : "less"},
+                         {"primary", metric.use == study::MetricUse::PRIMARY},
+                         {"least_amount", metric.least.amount},
+                         {"least_share", metric.least.share}});
+    }
+    return table;
+}
+
+output::Part
+MetricTablePart()
+{
+    constexpr std::array SCOPES = {"always",
+                                   "with faults",
+                                   "without faults",
+                                   "without timelines",
+                                   "mixed load",
+                                   "at full load"};
+    output::Rows rows = {{"name", "label", "better", "primary", "matters above"}};
+    for (const auto& metric : study::MetricTable())
+    {
+        const auto& [amount, share] = metric.least;
+        rows.push_back({metric.name,
+                        metric.label,
+                        metric.moreIsBetter ? "more" : "less",
+                        metric.use == study::MetricUse::PRIMARY
+                            ? SCOPES.at(static_cast<std::size_t>(metric.scope))
+                            : "-",
+                        (amount > 0 ? fmt::format("{} {}, ", amount, metric.unit) : "") +
+                            (share > 0 ? ThreeDigits(100 * share) + " %" : "0")});
+    }
+    return output::Indented(output::ColumnsPart(rows, rows[0].size()));
+}
+
 struct ListOptions
 {
     std::string kind; //!< empty: all
@@ -127,6 +172,10 @@ ListAsJson(const std::vector<Section>& sections)
             list.push_back({{"name", name}, {"summary", summary}});
         }
     }
+    if (json.contains("metrics"))
+    {
+        json["result_metrics"] = MetricTableJson();
+    }
     PrintJson(json);
 }
 
@@ -144,6 +193,11 @@ List(const ListOptions& options)
     }
     for (const auto& section : sections)
     {
+        if (section.name == "metrics")
+        {
+            std::cout << "metrics of a result (--by, plot, a plan's metrics)\n";
+            Print({.parts = {MetricTablePart()}});
+        }
         const auto entries = section.entries();
         std::size_t width = 14;
         for (const auto& [name, summary] : entries)
@@ -172,7 +226,7 @@ AddListCommand(CLI::App& app)
                                 "List the built-in scenarios, plans, disks, faults and more",
                                 {{"", "etcdlab list scenarios"},
                                  {"", "etcdlab list faults"},
-                                 {"", "etcdlab list disks"}}});
+                                 {"", "etcdlab list metrics"}}});
     std::vector<std::string> names;
     for (const auto& section : Sections())
     {

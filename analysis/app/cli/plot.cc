@@ -4,7 +4,9 @@
 #include "analysis/output/figure.h"
 #include "analysis/output/text.h"
 #include "analysis/report/sweep/sweep-headline.h"
+#include "analysis/report/sweep/sweep-verdict.h"
 #include "analysis/results/print-first.h"
+#include "analysis/study/sweep/plot-axes.h"
 #include "analysis/study/sweep/store.h"
 #include "analysis/study/sweep/stored-sweep.h"
 #include "analysis/study/sweep/sweep-plot.h"
@@ -69,7 +71,9 @@ ChoiceOf(const PlotOptions& options)
 void
 Plot(const PlotOptions& options)
 {
-    const auto sweep = study::ReadReportedSweep(options.sweep);
+    const auto choice = ChoiceOf(options);
+    const auto sweep = study::WithColumnsFor(
+        study::InWrittenOrder(study::ReadReportedSweep(options.sweep)), choice);
     std::vector<std::string> warnings;
     const auto warn = [&warnings](const std::string& text) {
         if (!text.empty())
@@ -78,7 +82,6 @@ Plot(const PlotOptions& options)
         }
     };
     warn(report::UnfinishedCaveat(sweep)); // also if there is nothing to draw
-    const auto choice = ChoiceOf(options);
     const auto shown = study::SelectPoints(sweep, choice);
     std::ranges::for_each(report::FailureCaveats(shown), warn);
     const auto database = study::OpenSweep(options.sweep);
@@ -104,6 +107,13 @@ Plot(const PlotOptions& options)
     TryPlace(stem.string() + ".pdf", MissingDirectories::MADE);
     const auto drawn = output::DrawPlot(figure, stem);
     std::cerr << drawn.warnings;
+    if (const auto verdict =
+            choice.baseline ? report::SweepVerdict(
+                                  shown, study::FindParameter(shown, choice.baseline->parameter))
+                            : std::nullopt)
+    {
+        Print({.headline = *verdict});
+    }
     std::cout << output::Wrapped(figure.summary, StyleOf(STDOUT_FILENO).width)
               << (figure.summary.empty() ? "" : "\n\n") << drawn.files;
 }
@@ -140,7 +150,11 @@ AddPlotCommand(CLI::App& app)
                                "the most values]")
                   ->type_name("COLUMN");
     auto* y =
-        command->add_option("--y", choice.metrics, "The metrics, with a panel for each [the first]")
+        command
+            ->add_option(
+                "--y",
+                choice.metrics,
+                "Columns or names from `etcdlab list metrics`, with a panel for each [the first]")
             ->type_name("COLUMN...");
     command
         ->add_option("--along",

@@ -29,6 +29,7 @@ struct RunOptions
     std::string directory;
     std::string capture;
     bool json = false;
+    bool details = false;
 };
 
 /// Run a scenario. If a promise is broken there are no results; then save the evidence, and the
@@ -67,19 +68,19 @@ RunOrKeepEvidence(const Scenario& scenario,
 }
 
 void
-PrintRunAnswer(const RunResult& result, const Summary& summary, bool json)
+PrintRunAnswer(const RunResult& result, const Summary& summary, const RunOptions& options)
 {
-    if (json)
+    if (options.json)
     {
         PrintJson(SummaryJson(summary));
         return;
     }
-    auto document = report::RunDocument(summary, result.requests);
-    if (summary.kubernetes)
+    auto document = report::RunDocument(summary, result.requests, options.details);
+    if (summary.kubernetes && options.details)
     {
         document.Add({output::PreformattedPart(ReleasesText(*summary.kubernetes))});
     }
-    if (result.monitoring)
+    if (result.monitoring && options.details)
     {
         document.Add({output::PreformattedPart("Prometheus targets at the end of the run:\n" +
                                                TargetsTable(result.monitoring->targets))});
@@ -118,7 +119,7 @@ Run(const RunOptions& options, const Scenario& scenario)
     const auto result =
         RunOrKeepEvidence(scenario, directory, {.capture = options.capture, .samples = true});
     const auto summary = MakeSummary(result);
-    PrintThenWrite([&] { PrintRunAnswer(result, summary, options.json); },
+    PrintThenWrite([&] { PrintRunAnswer(result, summary, options); },
                    [&] { SaveRun(directory, scenario, result); });
     if (!options.json)
     {
@@ -162,6 +163,7 @@ AddRunCommand(CLI::App& app)
                      options->capture,
                      "Capture the packets of each link in this directory, for Wireshark")
         ->type_name("DIR");
+    AddDetailsOption(*command, options->details);
     AddJsonOption(*command, options->json);
     command->callback([options] {
         const auto scenario = ReadWithOptions(options->file, options->settings, options->shorthand);

@@ -34,7 +34,7 @@ constexpr std::string_view SWEEP_PLAN_FORMAT =
     - grid:
         topology.members: [3, 5]
         default_link.rtt: {from: 1ms, to: 100ms, count: 5, scale: log}
-  metrics: {p99_ms: /latency_ms/put/all/p99}
+  metrics: [write_mean_ms, write_p99_ms]
   replications: 3
 )";
 
@@ -46,6 +46,8 @@ struct SweepOrVaryOptions : SweepCommandOptions
     study::Shorthand shorthand;
     std::uint64_t replications = 1;
     std::vector<std::string> keep;
+    std::string by;
+    bool details = false;
 };
 
 study::Sweep
@@ -67,6 +69,11 @@ void
 RunSweepCommand(const SweepOrVaryOptions& options)
 {
     auto sweep = SweepOf(options);
+    if (!options.by.empty() &&
+        std::ranges::count(sweep.plan.metrics, options.by, &study::SweepMetric::name) == 0)
+    {
+        study::MetricNamed(options.by); // refuses an unknown name before the runs
+    }
     PrintWarnings({sweep.ScenarioOf({0, 0})});
     if (options.dryRun)
     {
@@ -82,17 +89,25 @@ RunSweepCommand(const SweepOrVaryOptions& options)
     }
     const auto finished = ExecuteSweep(options, std::move(sweep));
     const auto& plan = finished.sweep.plan;
-    auto document = report::SweepTable(plan, finished.rows);
-    const auto reported = study::ReadReportedSweep(finished.file);
-    document.headline = report::SweepHeadline(reported);
-    document.warnings = report::SweepWarnings(reported);
+    auto reported = study::ReadReportedSweep(finished.file);
+    const auto by = options.by.empty() ? std::nullopt
+                                       : std::optional(study::EnsureColumn(reported, options.by));
+    const bool showsColumns = options.vary.empty() || options.details;
+    auto document = showsColumns ? report::SweepTable(plan, finished.rows)
+                                 : report::VariedSweepTable(plan,
+                                                            finished.rows,
+                                                            reported,
+                                                            by ? study::ColumnMetric(reported, *by)
+                                                               : study::DecidingMetric());
+    document.headline = report::SweepHeadline(reported, by);
+    document.warnings = showsColumns ? report::SweepWarnings(reported) : document.warnings;
     document.parts.insert(document.parts.begin(), output::TextPart(plan.description));
     const auto simulated = finished.counts.ended - finished.counts.earlier;
     document.foot =
         fmt::format("{} runs, {} of them already in the file.{}\nResults: {} (table `runs`)",
                     finished.rows.size(),
                     finished.rows.size() - simulated,
-                    report::IntervalsLegend(reported),
+                    showsColumns ? report::IntervalsLegend(reported) : "",
                     finished.file);
     Print(document);
     if (!options.allowFailed)
@@ -182,6 +197,8 @@ AddSweepCommand(CLI::App& app)
                       options->keep,
                       "With --vary: also store this result file of each run, such as requests")
             ->type_name("NAME"));
+    AddByOption(*command, options->by);
+    AddDetailsOption(*command, options->details);
     AddSweepOptions(*command, *options);
     command->add_flag("--allow-failed", options->allowFailed, "Exit with 0 even if runs failed");
     Choices(

@@ -9,13 +9,17 @@
 #include "analysis/closed-form/explain.h"
 #include "analysis/output/renderers.h"
 #include "analysis/output/text.h"
-#include "analysis/report/compare/comparison-headline.h"
 #include "analysis/report/compare/thesis-measurements.h"
+#include "analysis/report/metric-words.h"
 #include "analysis/report/run/installs.h"
 #include "analysis/report/run/latency-parts.h"
 #include "analysis/report/run/run-report.h"
 #include "analysis/report/run/run-text.h"
 #include "analysis/report/run/timeline-picture.h"
+#include "analysis/report/variant-table.h"
+#include "analysis/report/verdict-words.h"
+#include "analysis/report/warning-words.h"
+#include "analysis/results/phases.h"
 #include "analysis/results/run-length.h"
 #include "analysis/results/steady-state.h"
 #include "analysis/study/sweep/usual-metrics.h"
@@ -108,6 +112,37 @@ WarningsJson(const Summary& run)
     return warnings;
 }
 
+/// "A" or "B" if one is clearly better, and otherwise empty.
+std::string
+WinnerOf(study::Verdict::Kind kind)
+{
+    return kind == study::Verdict::BETTER ? "B" : kind == study::Verdict::WORSE ? "A" : "";
+}
+
+/// Why the value of a column cannot be compared, if it cannot.
+std::string
+TroubleWith(const study::Runs& runs, const study::MetricInfo& metric)
+{
+    for (const auto& [code, message] : runs.begin()->second.facts.warnings)
+    {
+        if (report::IsShown(code, metric_group::OTHER)) // it affects every metric
+        {
+            return message;
+        }
+    }
+    const auto readings = study::ReadingsIn(runs, metric);
+    if (std::ranges::count(readings, study::Unbounded::NO, &study::Reading::unbounded) <
+        std::ssize(readings))
+    {
+        return metric.clause + " " + report::MetricValue(metric, runs) +
+               ", so the value depends on the length of the run";
+    }
+    return !readings.empty() &&
+                   study::ContrastOf(runs, runs, metric).outcome == study::Contrast::NOT_COMPARABLE
+               ? "requests failed, and the latency covers only the successful ones"
+               : "";
+}
+
 } // namespace
 
 OrderedJson
@@ -118,6 +153,17 @@ SetupAnswer(const nlohmann::json& question, PageWatch&)
                          {"settings", NamedSettings(scenario)},
                          {"metrics", study::UsualMetrics(scenario)},
                          {"assumed", report::AssumptionsLine(scenario)}};
+    for (const auto& [column, path] : setup["metrics"].get<std::map<std::string, std::string>>())
+    {
+        const auto metric = study::MetricAtPath(path, column);
+        const bool isTime = (metric.group & (metric_group::LATENCY | metric_group::INSTALL)) != 0;
+        setup["labels"][column] = {{"name", metric.label},
+                                   {"unit", metric.unit},
+                                   {"wins",
+                                    isTime                ? "is faster"
+                                    : metric.moreIsBetter ? "is higher"
+                                                          : "is lower"}};
+    }
     if (const auto measured = report::MeasuredMs(scenario))
     {
         setup["measured_ms"] = *measured;
@@ -152,29 +198,42 @@ SideAnswer(const nlohmann::json& question, PageWatch& watch)
 OrderedJson
 VerdictAnswer(const nlohmann::json& question, PageWatch&)
 {
-    using Doubt = report::ComparisonAnswer::Doubt;
-    std::vector<study::Side> sides;
+    const auto path = FieldOf(question, "by", "");
+    const auto by = path.empty() ? study::DecidingMetric() : study::MetricAtPath(path, path);
+    std::vector<study::Contender> all;
     for (const auto& side : AskedSides(question, 2, 2))
     {
-        const auto scenario = WrittenScenarioOf(side);
-        sides.push_back(
-            {scenario, {ParseSummary(FieldOf(side, "summary", ""), "summary")}, scenario.name});
+        const std::string name = all.empty() ? "A" : "B";
+        auto& runs = all.emplace_back(study::Contender{name, "in " + name, {}}).runs;
+        auto summaries = FieldOf(side, "summaries", std::vector<std::string>());
+        summaries.resize(std::max<std::size_t>(1, summaries.size()), FieldOf(side, "summary", ""));
+        for (const auto& text : summaries)
+        {
+            runs.emplace(
+                runs.size(),
+                study::ReadingsOf(ParseSummary(text, "summary"),
+                                  by ? std::vector{*by} : std::vector<study::MetricInfo>()));
+        }
     }
-    const auto answer = report::AnswerComparison(sides);
-    const auto ranking = study::RankSides(sides);
-    const bool isSpeed =
-        ranking.criteria.size() == 1 && std::ranges::all_of(sides, [&](const study::Side& side) {
-            const auto& run = side.seeds.front();
-            return !run.facts.bottleneck && answer.criterion.figure(run);
-        });
+    const auto answer = report::AnswerComparison(all);
+    const auto verdict = study::VerdictOf(all[0].runs, all[1].runs);
+    const auto metrics = report::ShownMetrics(all, {}, false);
+    const auto lead = answer.metric.value_or(study::MetricInfo()).name;
+    const bool isPlain = std::ranges::all_of(all, [](const study::Contender& each) {
+        const auto& facts = each.runs.begin()->second.facts;
+        return !HadFaults(facts) && !facts.bottleneck;
+    });
     return {{"sentence", answer.headline.sentence},
             {"why", answer.headline.why},
-            {"only_speed", isSpeed},
-            {"clear", ranking.decisive.has_value()},
-            {"doubt",
-             answer.doubt == Doubt::ELECTION ? "election"
-             : answer.doubt == Doubt::CHANCE ? "chance"
-                                             : ""}};
+            {"verdict", NameOf(verdict.kind)},
+            {"winner", WinnerOf(study::VerdictOf(all[0].runs, all[1].runs, by).kind)},
+            {"table", output::PartJson(report::VariantTable(all, metrics))["rows"]},
+            {"warnings", report::WarningLinesOfVariants(all, metrics)},
+            {"only_speed",
+             isPlain && !WinnerOf(verdict.kind).empty() &&
+                 (lead == "write_mean_ms" || lead == "install_s")},
+            {"clear", verdict.kind != study::Verdict::NO_DIFFERENCE},
+            {"doubt", answer.needsSeeds ? "chance" : ""}};
 }
 
 OrderedJson
@@ -184,20 +243,32 @@ PointAnswer(const nlohmann::json& question, PageWatch& watch)
     const auto result = RunScenario(scenario, {.look = watch.Look()});
     const auto summary = MakeSummary(result);
     CheckSucceeded(summary);
-    const auto json = SummaryJson(summary);
-    const auto paths = study::UsualMetrics(scenario);
-    auto metrics = OrderedJson::object();
-    for (const auto& [name, path] : paths.items())
+    std::vector<study::MetricInfo> columns;
+    for (const auto& [column, path] :
+         study::UsualMetrics(scenario).get<std::map<std::string, std::string>>())
     {
-        const OrderedJson::json_pointer pointer(path.get<std::string>());
-        if (json.contains(pointer) && json.at(pointer).is_number())
-        {
-            metrics[name] = json.at(pointer);
-        }
+        columns.push_back(study::MetricAtPath(path, column));
     }
+    const study::Runs runs = {{0, study::ReadingsOf(summary, columns)}};
     const bool isBurst =
         scenario.HasSteadyState() && AnalyzeSteadyState(scenario, result).turnoverFactor > 1;
-    return {{"metrics", metrics}, {"warnings", WarningsJson(summary)}, {"is_burst", isBurst}};
+    OrderedJson point = {{"warnings", WarningsJson(summary)},
+                         {"is_burst", isBurst},
+                         {"summary", EncodeJson(SummaryJson(summary))}};
+    for (const auto& metric : columns)
+    {
+        for (const auto& reading : study::ReadingsIn(runs, metric))
+        {
+            point["metrics"][metric.name] = reading.value;
+        }
+        const auto& warnings = summary.facts.warnings;
+        const auto doubt = std::ranges::find_if(warnings, [&metric](const Warning& each) {
+            return report::IsShown(each.code, metric.group);
+        });
+        point["troubles"][metric.name] = TroubleWith(runs, metric);
+        point["doubts"][metric.name] = doubt == warnings.end() ? "" : doubt->message;
+    }
+    return point;
 }
 
 OrderedJson

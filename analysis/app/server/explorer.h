@@ -28,7 +28,7 @@ namespace etcdlab::app
  * | setup | `settings`, as for `--set` | `Setup` (web/explore/compare/pair/answers.ts) |
  * | side | `settings` | `Result` (likewise) |
  * | point | `settings` | `Point` (likewise) |
- * | verdict | no `scenario`, but two `sides`, each with `scenario`, `settings` and its Result's `summary` | `Verdict` (likewise) |
+ * | verdict | no `scenario`, but two `sides`, each with its `summary` or the `summaries` of several seeds; `by`: a metric's path | `Verdict` (likewise) |
  * | report | no `scenario`, but one or two `sides`, each with `scenario` and `settings` | `html` |
  * | import | no `scenario`, but `inputs`, each with `name` and `text`, and `seconds` | `Imported` (web/explore/navigation/evidence.ts) |
  * | lab | `lab`: its name | `Task` (web/explore/lessons/lab.ts), and `scenario` |

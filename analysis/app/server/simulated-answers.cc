@@ -12,6 +12,7 @@
 #include "analysis/report/run/timeline-picture.h"
 #include "analysis/results/load-begin.h"
 #include "analysis/results/summary.h"
+#include "analysis/results/warnings.h"
 #include "analysis/run/run-scenario.h"
 #include "analysis/study/advise/alternatives.h"
 #include "analysis/study/advise/choice-trials.h"
@@ -44,7 +45,17 @@ FiguresOf(const RunResult& result, const std::string& instead = "")
     {
         document = {.headline = {instead}, .parts = document.parts};
     }
-    return {{"text", output::TerminalText(document)},
+    // The Cluster view is about availability. Its runs are too short for precise statistics.
+    auto warnings = OrderedJson::array();
+    for (const auto& [code, message] : summary.facts.warnings)
+    {
+        if ((KindOfWarning(code).affects & metric_group::AVAILABILITY) != 0)
+        {
+            warnings.push_back(message);
+        }
+    }
+    return {{"cautions", warnings},
+            {"text", output::TerminalText(document)},
             {"summary", SummaryJson(summary)},
             {"timeline", report::TimelineJson(summary)}};
 }

@@ -67,9 +67,10 @@ set_target_properties(yaml PROPERTIES UNITY_BUILD OFF) # its private header has 
 
 # Of what people do with results, the page needs this. Where it begins to need more, the linker names that.
 set(studies ${ETCDLAB_STUDIES} ${ETCDLAB_ANALYSIS})
-string(JOIN "|" needed "(advice|advise|change|import|lab|ladder|yaml|app/server)/.*" report/run/.* batch/task
-       "compare/(clients|figures|comparison|comparison-headline|paired-comparison|thesis-measurements)"
-       "output/(charts|document|html-page|renderers|wrapping)" report-assets warning-words run-logged watch-silences
+string(JOIN "|" needed "(advice|advise|change|import|lab|ladder|metrics|yaml|app/server)/.*" report/run/.* batch/task
+       "compare/(clients|figures|comparison|comparison-report|thesis-measurements)"
+       "output/(charts|document|html-page|renderers|wrapping)" report-assets "(metric|verdict|warning)-words"
+       variant-table run-logged watch-silences
        "sweep/(expression|formula|plan-value|usual-metrics)")
 list(FILTER studies INCLUDE REGEX "/(${needed})\\.cc$")
 string(JOIN "|" unused page-server built-page starter             # they serve, or read files

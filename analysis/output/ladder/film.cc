@@ -69,8 +69,10 @@ FilmJson(const Scenario& scenario, const RunFacts& facts, const Ladder& ladder)
         add(reign.time.end, "", reign.leader + " is no longer the leader");
     }
     film["events"] = events;
-    film["clock"] = "Times are relative to " + TrimmedNumber(ToSeconds(ladder.request.start), 3) +
-                    " s of simulated time";
+    film["clock"] =
+        "Times are relative to " +
+        TrimmedNumber(ToSeconds(ladder.request.start - facts.loadBegin.value_or(Duration{0})), 3) +
+        " s after the start of the load";
     return film;
 }
 

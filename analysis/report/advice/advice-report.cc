@@ -91,7 +91,8 @@ LossesTable(const std::vector<study::Choice>& choices, const study::AdviceQuesti
 std::string
 MethodText(const std::vector<study::Choice>& choices,
            const study::AdviceQuestion& question,
-           std::size_t all)
+           std::size_t all,
+           bool details)
 {
     auto text = output::Join(choices, "", [](const study::Choice& choice) {
         return choice.failure.empty()
@@ -99,6 +100,14 @@ MethodText(const std::vector<study::Choice>& choices,
                    : fmt::format("Not evaluated: {}: {}\n", choice.name, choice.failure);
     });
     const auto simulated = std::ranges::count_if(choices, &study::Choice::simulated);
+    text += simulated == std::ssize(choices)
+                ? ""
+                : "~ marks an estimate from the formula, which was not simulated.\n";
+    if (!details)
+    {
+        return text + "--details adds the other choices' losses, the client balancers and the "
+                      "commands to run.\n";
+    }
     text += fmt::format(
         "Simulated: {} of {} choices (those that survive the most losses and are fastest by "
         "the closed-form formula), with up to {} per leader and {} per loss.\n",
@@ -106,9 +115,6 @@ MethodText(const std::vector<study::Choice>& choices,
         all,
         SpokenCount(question.replications, "run"),
         SpokenCount(study::LOSSES_SIMULATED, "run"));
-    text += simulated == std::ssize(choices)
-                ? ""
-                : "~ marks a value that comes from the formula and was not simulated.\n";
     return text + (question.all
                        ? ""
                        : "--all simulates every choice with its losses, and the effect of a "
@@ -146,29 +152,35 @@ VersionText(const study::Advice& advice, const study::AdviceQuestion& question)
 Document
 ChoicesDocument(const std::vector<study::Choice>& choices,
                 const study::AdviceQuestion& question,
-                std::size_t all)
+                std::size_t all,
+                bool details)
 {
     Document document;
     if (!choices.empty() && choices.front().failure.empty())
     {
         document.headline = {AdviceAnswer(choices.front(), question)};
-        document.remarks = {AdviceRemarks(choices, question)};
-        document.parts = {ChoicesTable(choices, question), LossesTable(choices, question)};
+        document.parts = {ChoicesTable(choices, question),
+                          LossesTable(details ? choices : std::vector{choices.front()}, question),
+                          TextPart(AdviceRemarks(choices, question))};
     }
-    document.Add({TextPart(MethodText(choices, question, all))});
+    document.Add({TextPart(MethodText(choices, question, all, details))});
     return document;
 }
 
 Document
-AdviceDocument(const study::Advice& advice, const study::AdviceQuestion& question, std::size_t all)
+AdviceDocument(const study::Advice& advice,
+               const study::AdviceQuestion& question,
+               std::size_t all,
+               bool details)
 {
-    auto document = ChoicesDocument(advice.choices, question, all);
+    auto document = ChoicesDocument(advice.choices, question, all, details);
     const auto& best = advice.choices.front();
-    if (!advice.clients.empty())
+    if (details && !advice.clients.empty())
     {
         document.Add(ClientWaysParts(best.name, advice.clients));
     }
-    document.Add({TextPart(VersionText(advice, question)), TextPart(AdviceCommands(best))});
+    document.Add(
+        {TextPart(VersionText(advice, question)), TextPart(details ? AdviceCommands(best) : "")});
     document.warnings = {advice.warning.empty() ? "" : "Warning: " + advice.warning};
     return document;
 }

@@ -11,23 +11,26 @@ namespace etcdlab::report
 {
 
 /**
- * What to build and why, most important first: an answer to quote, what else to know, then a table
- * of the choices and one of what those survive whose losses were simulated.
+ * What to build and why, most important first: an answer to quote, the ranking, what the best choice
+ * survives, and what else to know.
  *
  * Choices share their seeds. Two are told apart if the 95 % interval (Student's t) of their
  * differences, seed by seed, does not contain 0. One seed says nothing about differences.
  *
  * @param choices ranked
  * @param all the number of choices before the shortlist
+ * @param details whether to add the losses of the other choices, and the method
  */
 Document ChoicesDocument(const std::vector<study::Choice>& choices,
                          const study::AdviceQuestion& question,
-                         std::size_t all);
+                         std::size_t all,
+                         bool details = true);
 
-/// The same, and then the best choice's clients, what to type, and a warning if there is one.
+/// The same with a warning, if there is one. The details add the best choice's clients, and what to type.
 Document AdviceDocument(const study::Advice& advice,
                         const study::AdviceQuestion& question,
-                        std::size_t all);
+                        std::size_t all,
+                        bool details);
 
 /// The first sentence for those who have read the answer by formula: it says whether that holds.
 /// @param answer the sentence by the simulation, which found `best`

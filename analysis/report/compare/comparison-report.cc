@@ -2,13 +2,12 @@
 #include "analysis/report/compare/comparison-report.h"
 
 #include "analysis/output/text.h"
-#include "analysis/report/compare/comparison-headline.h"
-#include "analysis/report/compare/paired-comparison.h"
+#include "analysis/report/variant-table.h"
+#include "analysis/report/verdict-words.h"
 #include "analysis/report/warning-words.h"
-#include "model/base/precondition.h"
+#include "analysis/study/compare/figures.h"
 
 #include <algorithm>
-#include <map>
 #include <utility>
 
 namespace etcdlab::report
@@ -16,247 +15,106 @@ namespace etcdlab::report
 namespace
 {
 
-std::vector<Field>
-SingleRunFields(const std::vector<Summary>& runs)
+/// Lines about missing seeds. Neighbours with the same reason share a line.
+std::string
+MissingLines(const std::vector<study::MissingSeed>& missing)
 {
-    std::vector<Field> rows;
-    for (std::size_t i = 0; i < runs.size(); ++i)
+    std::string lines;
+    for (std::size_t i = 0, end = 0; i < missing.size(); i = end)
     {
-        const Summary& run = runs[i];
-        rows.push_back({RunLabel(i) + " " + run.facts.scenario,
-                        fmt::format("{}, seed {}: {} succeeded, {} failed, throughput {}/s",
-                                    SettingText(run.facts),
-                                    run.facts.seed,
-                                    run.ok,
-                                    run.failed,
-                                    FixedNumber(run.throughputPerSecond, 2))});
-        if (run.failed > 0)
+        const auto [first, why] = missing[i];
+        for (end = i + 1;
+             end < missing.size() && missing[end] == study::MissingSeed{first + (end - i), why};)
         {
-            rows.push_back({"", "errors: " + FailuresText(run)});
+            ++end;
         }
+        lines += (end == i + 1 ? "missing: seed " : "missing: seeds ") + std::to_string(first) +
+                 (end == i + 1 ? "" : " to " + std::to_string(missing[end - 1].seed)) + ": " + why +
+                 "\n";
     }
-    return rows;
+    return lines;
 }
 
-/// Append each run's mean and p99, and how many times longer the first one takes.
-/// @param latencyOf gives a run's statistics; nullptr if it has none
-void
-AddLatencyCells(std::vector<std::string>& row,
-                const std::vector<Summary>& runs,
-                const auto& latencyOf)
+/// Of each side's first seed: its requests, and their latency by operation and member.
+std::vector<Part>
+FirstSeedParts(const std::vector<study::Side>& sides, const std::vector<study::Contender>& all)
 {
-    const LatencyStatistics* base = latencyOf(runs[0]);
-    for (std::size_t i = 0; i < runs.size(); ++i)
+    std::vector<Summary> runs;
+    std::vector<Field> fields;
+    Rows rows = {{"mean latency, ms", "member"}};
+    for (std::size_t i = 0; i < sides.size(); ++i)
     {
-        const LatencyStatistics* own = latencyOf(runs[i]);
-        row.push_back(own != nullptr ? FixedNumber(own->mean, 2) : "-");
-        row.push_back(own != nullptr ? FixedNumber(own->p99, 2) : "-");
-        if (i > 0)
-        {
-            const bool both = base != nullptr && own != nullptr && own->mean > 0;
-            row.push_back(both ? FixedNumber(base->mean / own->mean, 2) : "-");
-        }
+        const auto& run = runs.emplace_back(sides[i].seeds.front());
+        fields.push_back({all[i].name,
+                          fmt::format("seed {}, first leader {}: {} succeeded, {} failed",
+                                      run.facts.seed,
+                                      run.facts.firstLeader.value_or(run.facts.leader),
+                                      run.ok,
+                                      run.failed)});
+        fields.push_back({"", FailuresText(run)});
+        rows[0].push_back(all[i].name);
     }
-}
-
-Rows
-LatencyRows(const std::vector<Summary>& runs)
-{
-    Rows rows = {{"latency in ms", "member"}};
-    for (std::size_t i = 0; i < runs.size(); ++i)
-    {
-        rows[0].push_back(RunLabel(i) + " mean");
-        rows[0].push_back(RunLabel(i) + " p99");
-        if (i > 0)
-        {
-            rows[0].push_back(RunLabel(0) + "/" + RunLabel(i));
-        }
-    }
-    for (const std::string& operation : study::OperationsOf(runs))
+    for (const auto& operation : study::OperationsOf(runs))
     {
         auto name = operation; // in its first row only
-        for (const std::string& member : study::MembersOf(runs, operation))
+        for (const auto& member : study::MembersOf(runs, operation))
         {
-            rows.push_back({std::exchange(name, ""), member});
-            AddLatencyCells(rows.back(), runs, [&](const Summary& run) {
-                return study::AnsweredLatency(run, operation, member);
-            });
-        }
-        if (study::HasTimeouts(runs, operation))
-        {
-            rows.push_back({name, "all, with timeouts"});
-            AddLatencyCells(rows.back(), runs, [&](const Summary& run) {
-                const auto* whole = study::TimeoutsOf(run, operation);
-                return whole != nullptr ? whole
-                                        : study::AnsweredLatency(run, operation, ALL_MEMBERS);
-            });
-        }
-    }
-    return rows;
-}
-
-Rows
-MetricsTable(const std::vector<Summary>& summaries)
-{
-    std::map<std::pair<std::string, std::string>, std::vector<std::string>> figures;
-    Rows rows = {{"metric", "label"}};
-    for (std::size_t i = 0; i < summaries.size(); ++i)
-    {
-        rows[0].push_back(RunLabel(i));
-        for (const auto& [metric, values] : summaries[i].metrics)
-        {
-            for (const auto& [of, value] : values)
+            auto& row = rows.emplace_back(std::vector{std::exchange(name, ""), member});
+            for (const auto& run : runs)
             {
-                auto& figure = figures[{metric, of}];
-                figure.resize(summaries.size(), "-");
-                figure[i] = TrimmedNumber(value, 4);
+                const auto* latency = study::AnsweredLatency(run, operation, member);
+                row.push_back(latency != nullptr ? FixedNumber(latency->mean, 2) : "-");
             }
         }
     }
-    for (const auto& [name, figure] : figures)
-    {
-        auto& row = rows.emplace_back(std::vector{name.first, name.second});
-        row.insert(row.end(), figure.begin(), figure.end());
-    }
-    return rows;
-}
-
-/// By side, then by seed.
-std::vector<std::vector<Summary>>
-SeedsOf(const study::Comparison& comparison)
-{
-    std::vector<std::vector<Summary>> runs;
-    std::ranges::transform(comparison.sides, std::back_inserter(runs), &study::Side::seeds);
-    return runs;
-}
-
-/// Of sides with one seed each. Empty if they have several.
-std::vector<Summary>
-SingleRunsOf(const study::Comparison& comparison)
-{
-    std::vector<Summary> runs;
-    for (const auto& side : comparison.sides)
-    {
-        if (side.seeds.size() == 1)
-        {
-            runs.push_back(side.seeds.front());
-        }
-    }
-    return runs;
-}
-
-bool
-HasLastingOutage(const study::Comparison& comparison)
-{
-    const auto staysDown = [](const Summary& run) {
-        return run.facts.outcomes && run.facts.outcomes->writes.StaysDown();
-    };
-    return std::ranges::any_of(comparison.sides, [&](const auto& side) {
-        return std::ranges::any_of(side.seeds, staysDown);
-    });
+    return {FieldsPart(fields), Indented(ColumnsPart(rows, 2))};
 }
 
 } // namespace
 
-Document
-ComparisonDocument(const study::Comparison& comparison)
-{
-    const auto singles = SingleRunsOf(comparison);
-    std::vector<std::string> warnings;
-    for (std::size_t i = 0; i < comparison.sides.size(); ++i)
-    {
-        warnings.push_back(
-            WarningLinesOfSeeds(comparison.sides[i].seeds, SideName(comparison.sides, i)));
-    }
-    auto parts = singles.empty() ? CompareReplications(SeedsOf(comparison), comparison.missing)
-                                 : CompareSummaries(singles);
-    if (!singles.empty() && !comparison.missing.empty())
-    {
-        parts.insert(parts.begin(), TextPart(PartialLines({singles.front()}, comparison.missing)));
-    }
-    if (HasLastingOutage(comparison))
-    {
-        parts.push_back(TextPart("The length of an outage that never ends depends on when its "
-                                 "simulation ended, so it cannot be compared."));
-    }
-    return {.headline = AnswerComparison(comparison.sides).headline,
-            .warnings = warnings,
-            .parts = parts};
-}
-
-nlohmann::ordered_json
-ComparisonJson(const study::Comparison& comparison)
-{
-    const auto singles = SingleRunsOf(comparison);
-    auto json = singles.empty() ? ReplicationsJson(SeedsOf(comparison), comparison.missing)
-                                : nlohmann::ordered_json();
-    for (const auto& run : singles)
-    {
-        json["runs"].push_back(SummaryJson(run));
-    }
-    for (std::size_t i = 0; !singles.empty() && i < comparison.missing.size(); ++i)
-    {
-        const auto& [seed, why] = comparison.missing[i];
-        json["missing"].push_back({{"seed", seed}, {"why", why}});
-    }
-    json["answer"] = AnswerComparison(comparison.sides).headline.sentence;
-    json["factors"] = FactorsJson(comparison.sides);
-    return json;
-}
-
-std::vector<Part>
-CompareSummaries(const std::vector<Summary>& summaries)
-{
-    Precondition(!summaries.empty(), "a comparison has a run");
-    return {
-        FieldsPart(SingleRunFields(summaries)),
-        ColumnsPart(LatencyRows(summaries), 2),
-        ColumnsPart(EventTable(summaries)),
-        ColumnsPart(MetricsTable(summaries), 2),
-        TextPart(summaries.size() < 2 ? ""
-                 : summaries.front().facts.transport == Scenario::OWN_NETWORK
-                     ? "Differences between single runs can be noise. Try other values of --RngRun."
-                     : "Differences between single runs can be noise. Add "
-                       "--replications 10 to get confidence intervals.")};
-}
-
 Rows
-EventTable(const std::vector<Summary>& runs)
+SettingRows(const std::vector<study::Side>& sides, const std::vector<study::Contender>& all)
 {
-    Rows rows = {{"other metrics"}};
-    for (std::size_t i = 0; i < runs.size(); ++i)
-    {
-        rows[0].push_back(RunLabel(i));
-    }
-    for (const auto& figure : study::EventFiguresOf(runs))
-    {
-        auto& row = rows.emplace_back(std::vector{EventLabel(figure.name)});
-        for (const auto& run : runs)
-        {
-            const auto value = figure.of(run);
-            row.push_back(value ? TrimmedNumber(*value, 3) : "-");
-        }
-    }
-    return rows.size() > 1 ? rows : Rows{};
+    auto rows = study::DifferentSettings(sides);
+    rows.emplace(rows.begin(), 1, "setting");
+    std::ranges::transform(all, std::back_inserter(rows[0]), &study::Contender::name);
+    return rows;
 }
 
-nlohmann::ordered_json
-FactorsJson(const std::vector<study::Side>& sides)
+Document
+ComparisonDocument(const study::Comparison& comparison,
+                   const study::DecidingMetric& by,
+                   bool details)
 {
-    const auto speed = study::RankSides(sides).criteria.back();
-    auto factors = nlohmann::ordered_json::array();
-    for (std::size_t i = 1; i < sides.size(); ++i)
+    const auto& [sides, missing] = comparison;
+    const auto all = study::ContendersOf(sides);
+    const auto answer = AnswerComparison(all, by);
+    const auto metrics = ShownMetrics(all, by, details);
+    const auto seeds = sides.front().seeds.size();
+    Document document{.headline = answer.headline,
+                      .warnings = WarningLinesOfVariants(all, metrics),
+                      .parts = {VariantTable(all, metrics, by)}};
+    if (!missing.empty())
     {
-        const auto ratio = study::RatioOf(sides[0].seeds, sides[i].seeds, speed.figure);
-        const nlohmann::ordered_json unknown;
-        factors.push_back(
-            {{"scenario", sides[i].seeds.front().facts.scenario},
-             {"of", speed.kind == study::Criterion::Kind::RELEASES ? "releases" : speed.noun + "s"},
-             {"factor", ratio ? nlohmann::ordered_json(ratio->mean) : unknown},
-             {"half_width",
-              ratio && ratio->count > 1 ? nlohmann::ordered_json(ratio->halfWidth) : unknown}});
+        document.remarks = {fmt::format("PARTIAL: these are the results of {} of the {} seeds.",
+                                        seeds,
+                                        seeds + missing.size()),
+                            MissingLines(missing)};
     }
-    return factors;
+    if (details)
+    {
+        document.Add(FirstSeedParts(sides, all));
+        document.Add({Indented(ColumnsPart(SettingRows(sides, all)))});
+    }
+    if (answer.needsSeeds)
+    {
+        document.foot =
+            sides.front().seeds.front().facts.transport == Scenario::OWN_NETWORK
+                ? "To resolve more, try other values of --RngRun."
+                : fmt::format("To resolve more, compare the scenarios with --replications {}.",
+                              std::max<std::size_t>(10, 4 * seeds));
+    }
+    return document;
 }
 
 } // namespace etcdlab::report

@@ -38,18 +38,21 @@ HelmStepOf(const kube::PhaseResult& phase)
     return step == HELM_STEPS.end() ? "" : std::string(step->second);
 }
 
+bool
+IsHelm(const kube::ReleaseResult& release)
+{
+    return std::ranges::none_of(release.phases,
+                                [](const auto& phase) { return HelmStepOf(phase).empty(); });
+}
+
 nlohmann::ordered_json
-ReleaseJson(const kube::ReleaseResult& release, bool isHelm)
+ReleaseJson(const kube::ReleaseResult& release)
 {
     auto phases = nlohmann::ordered_json::array();
-    for (const auto& phase : release.phases)
+    for (const auto& [name, time] : StepsOf(release))
     {
-        const auto name = isHelm ? HelmStepOf(phase) : phase.name;
-        if (phases.empty() || phases.back()["name"] != name)
-        {
-            phases.push_back({{"name", name}, {"from", Milliseconds(phase.start)}});
-        }
-        phases.back()["to"] = Milliseconds(std::max(phase.start, phase.end));
+        phases.push_back(
+            {{"name", name}, {"from", Milliseconds(time.start)}, {"to", Milliseconds(time.end)}});
     }
     return {{"name", release.release},
             {"end", Milliseconds(release.end)},
@@ -97,19 +100,34 @@ GrowthJson(const ReportedRun& run, Duration end)
 
 } // namespace
 
+std::vector<std::pair<std::string, Window>>
+StepsOf(const kube::ReleaseResult& release)
+{
+    const bool isHelm = IsHelm(release);
+    std::vector<std::pair<std::string, Window>> steps;
+    for (const auto& phase : release.phases)
+    {
+        const auto name = isHelm ? HelmStepOf(phase) : phase.name;
+        if (steps.empty() || steps.back().first != name)
+        {
+            steps.emplace_back(name,
+                               Window{steps.empty() ? release.start : steps.back().second.end});
+        }
+        steps.back().second.end = std::max(phase.start, phase.end);
+    }
+    return steps;
+}
+
 nlohmann::ordered_json
 InstallJson(const ReportedRun& run, const std::string& name)
 {
     const auto& cluster = run.summary.kubernetes.value();
-    const bool isHelm = std::ranges::all_of(cluster.releases, [](const auto& release) {
-        return std::ranges::none_of(release.phases,
-                                    [](const auto& phase) { return HelmStepOf(phase).empty(); });
-    });
-    nlohmann::ordered_json install = {{"name", name}, {"helm", isHelm}};
+    nlohmann::ordered_json install = {{"name", name},
+                                      {"helm", std::ranges::all_of(cluster.releases, IsHelm)}};
     Duration end{0};
     for (const auto& release : cluster.releases)
     {
-        install["releases"].push_back(ReleaseJson(release, isHelm));
+        install["releases"].push_back(ReleaseJson(release));
         end = std::max(end, release.end);
     }
     install["growth"] = GrowthJson(run, end);

@@ -7,6 +7,9 @@
 namespace etcdlab::report
 {
 
+/// The phases that charts and text show, without gaps. Those of Helm are joined into the steps of `helm install`.
+std::vector<std::pair<std::string, Window>> StepsOf(const kube::ReleaseResult& release);
+
 /// An `Install` of app/web/shared/chart/installs.ts. The run must have releases.
 nlohmann::ordered_json InstallJson(const ReportedRun& run, const std::string& name);
 

@@ -5,6 +5,7 @@
 #include "analysis/output/text.h"
 #include "analysis/report/run/course.h"
 #include "analysis/report/run/fault-words.h"
+#include "analysis/report/run/installs.h"
 #include "analysis/report/run/latency-parts.h"
 #include "analysis/report/run/run-headline.h"
 #include "analysis/results/load-begin.h"
@@ -42,7 +43,7 @@ class QuestionBuilder
         {
             return {};
         }
-        auto last = *std::max_element(
+        const auto& last = *std::max_element(
             cluster->releases.begin(), cluster->releases.end(), [](const auto& a, const auto& b) {
                 return std::pair(!a.error.empty(), a.end) < std::pair(!b.error.empty(), b.end);
             });
@@ -50,14 +51,12 @@ class QuestionBuilder
         {
             return {{"Why did " + last.release + " fail?", last.error}};
         }
-        std::stable_sort(last.phases.begin(), last.phases.end(), [](const auto& a, const auto& b) {
-            return a.end - a.start > b.end - b.start;
-        });
+        auto steps = StepsOf(last);
+        std::ranges::stable_sort(steps, {}, [](const auto& step) { return -step.second.Length(); });
         std::vector<std::string> phases;
-        for (std::size_t i = 0; i < std::min<std::size_t>(3, last.phases.size()); ++i)
+        for (std::size_t i = 0; i < std::min<std::size_t>(3, steps.size()); ++i)
         {
-            phases.push_back(last.phases[i].name + " (" +
-                             SpokenTime(last.phases[i].end - last.phases[i].start) + ")");
+            phases.push_back(steps[i].first + " (" + SpokenTime(steps[i].second.Length()) + ")");
         }
         return {{"Why did " + last.release + " take " + SpokenTime(last.end - last.start) + "?",
                  fmt::format("Its longest {} {}.",

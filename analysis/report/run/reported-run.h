@@ -5,6 +5,7 @@
 #include "analysis/report/parts.h"
 #include "analysis/results/reference.h"
 #include "analysis/study/compare/comparison.h"
+#include "analysis/study/compare/figures.h"
 
 #include <filesystem>
 #include <optional>

@@ -2,15 +2,18 @@
 #include "analysis/report/run/run-report.h"
 
 #include "analysis/output/text.h"
-#include "analysis/report/compare/comparison-headline.h"
-#include "analysis/report/compare/paired-comparison.h"
+#include "analysis/report/compare/comparison-report.h"
 #include "analysis/report/run/course.h"
 #include "analysis/report/run/installs.h"
 #include "analysis/report/run/latency-parts.h"
 #include "analysis/report/run/run-details.h"
 #include "analysis/report/run/run-headline.h"
 #include "analysis/report/run/run-text.h"
+#include "analysis/report/variant-table.h"
+#include "analysis/report/verdict-words.h"
 #include "analysis/report/warning-words.h"
+#include "analysis/results/mean-interval.h"
+#include "analysis/results/phases.h"
 #include "helper/scenario/older-defaults.h"
 #include "model/base/precondition.h"
 
@@ -39,7 +42,7 @@ AssumedSentences(const study::Side& side)
 
 /// "etcdlab 0.5.0, seed 1. Simulated, not measured." What is not true of all runs names its run.
 std::string
-FootOf(const std::vector<study::Side>& sides)
+FootOf(const std::vector<study::Side>& sides, const std::vector<study::Contender>& all)
 {
     std::vector<std::string> origins;
     std::string named;
@@ -58,7 +61,7 @@ FootOf(const std::vector<study::Side>& sides)
                       ? ""
                       : " The scenario uses the defaults of etcdlab " + facts.defaults + ".";
         origin = output::Join(std::vector{origin, AssumedSentences(sides[i])}, " ");
-        named += (i > 0 ? " " : "") + SideName(sides, i) + ": " + origin;
+        named += (i > 0 ? " " : "") + all[i].name + ": " + origin;
     }
     return origins == std::vector(origins.size(), origins.front()) ? origins.front() : named;
 }
@@ -83,123 +86,101 @@ SingleReport(const ReportedRun& run)
 
 /// A bar for each seed.
 Part
-SeedsChart(const study::Side& side, const study::Criterion& criterion)
+SeedsChart(const study::Contender& side, const study::MetricInfo& metric)
 {
     constexpr std::size_t MOST_BARS = 10;
-    const auto mean = study::MeanOf(side.seeds, criterion.figure);
-    BarGroup group{side.seeds.front().facts.scenario, ""};
-    if (mean)
+    BarGroup group{metric.label, ""};
+    std::vector<double> values;
+    for (const auto& [replication, run] : side.runs)
     {
-        group.bars.push_back({"mean", mean->mean, mean->halfWidth});
-    }
-    for (const auto& run : side.seeds)
-    {
-        if (const auto value = criterion.figure(run); value && group.bars.size() <= MOST_BARS)
+        if (const auto found = run.byPath.find(metric.path); found != run.byPath.end())
         {
-            group.bars.push_back({"seed " + std::to_string(run.facts.seed), *value});
+            group.bars.push_back({"seed " + std::to_string(run.facts.seed),
+                                  values.emplace_back(found->second.value)});
         }
     }
-    const auto* unit = criterion.kind == study::Criterion::Kind::LOST ||
-                               criterion.kind == study::Criterion::Kind::KUBERNETES_COUNT
-                           ? ""
-                       : criterion.kind == study::Criterion::Kind::FAILED ? "%"
-                                                                          : "ms";
+    group.bars.resize(std::min(values.size(), MOST_BARS));
+    if (const auto mean = IntervalOfMean(values, study::CONFIDENCE_LEVEL); mean.count > 1)
+    {
+        group.bars.insert(group.bars.begin(), {"mean", mean.mean, mean.halfWidth});
+    }
     return BarsPart(
-        {unit,
+        {metric.unit,
          "The chart shows the mean with its 95 % confidence interval, and the first seeds.",
          {group}});
 }
 
-/// The timelines, and then the paths of a request if the headline is about its latency. Otherwise the runs over time.
-std::vector<Part>
-ComparisonCharts(const std::vector<ReportedRun>& runs,
-                 const std::vector<study::Side>& sides,
-                 const ComparisonAnswer& answer)
+/// The latency through each member, and the factor between two sides that clearly differ.
+Part
+PathBars(const std::vector<ReportedRun>& runs,
+         const std::vector<study::Contender>& all,
+         const study::Subject& subject)
 {
-    constexpr std::size_t MOST_COURSES = 4;
-    const bool latency = answer.criterion.kind == study::Criterion::Kind::LATENCY;
-    const auto subject = answer.criterion.subject;
-    Bars ways{"ms", ""};
-    if (latency && runs.size() == 2)
+    const auto metric = study::MetricNamed(subject.Noun() + "_mean_ms");
+    Bars bars{"ms", ""};
+    if (const auto contrast = study::ContrastOf(all.front().runs, all.back().runs, metric);
+        all.size() == 2 && contrast.IsClear() && contrast.ratio.count > 0)
     {
-        ways.factor = answer.factor;
-        ways.shortFactor = answer.shortFactor;
+        const double ratio = contrast.ratio.estimate;
+        bars.shortFactor = ThreeDigits(std::max(ratio, 1 / ratio)) + " times";
+        bars.factor = bars.shortFactor + (ratio < 1 ? " as fast" : " as long");
     }
-    NamedRuns courses;
     for (std::size_t i = 0; i < runs.size(); ++i)
     {
-        ways.groups.push_back(BarsByMember(runs[i], SideName(sides, i), subject));
-        if (const auto mean = study::MeanOf(sides[i].seeds, answer.criterion.figure);
-            mean && latency)
+        auto& group = bars.groups.emplace_back(BarsByMember(runs[i], all[i].name, subject));
+        std::vector<double> means;
+        std::ranges::transform(study::ReadingsIn(all[i].runs, metric),
+                               std::back_inserter(means),
+                               &study::Reading::value);
+        group.mean =
+            means.empty() ? group.mean : IntervalOfMean(means, study::CONFIDENCE_LEVEL).mean;
+    }
+    return BarsPart(bars);
+}
+
+/// The timelines, and then the installs, the runs over time if they had faults, or else the paths of a request.
+std::vector<Part>
+ComparisonCharts(const std::vector<ReportedRun>& runs,
+                 const std::vector<study::Contender>& all,
+                 const ComparisonAnswer& answer)
+{
+    NamedRuns courses;
+    std::vector<Summary> summaries;
+    for (std::size_t i = 0; i < runs.size(); ++i)
+    {
+        summaries.push_back(runs[i].summary);
+        if (!runs[i].requests.empty() && (i < MOST_SIDE_BY_SIDE || i == answer.unbeaten.front()))
         {
-            ways.groups.back().mean = mean->mean;
-        }
-        if (!runs[i].requests.empty() && (i < MOST_COURSES || i == answer.best))
-        {
-            courses.emplace_back(SideName(sides, i), &runs[i]);
+            courses.emplace_back(all[i].name, &runs[i]);
         }
     }
+    const auto subject = answer.metric && answer.metric->name.starts_with("read_")
+                             ? study::Subject{study::Subject::READS}
+                             : study::MainSubject(summaries);
+    if (!courses.empty() && std::ranges::all_of(summaries, [](const Summary& run) {
+            return run.kubernetes && !run.kubernetes->releases.empty();
+        }))
+    {
+        return {TimelinesPart(courses), InstallsPart(courses)};
+    }
+    const bool isEventful = std::ranges::any_of(
+        summaries, [](const Summary& run) { return run.failed > 0 || HadFaults(run.facts); });
     return {TimelinesPart(courses),
-            latency || courses.empty() ? BarsPart(ways)
-            : answer.criterion.kind == study::Criterion::Kind::RELEASES
-                ? InstallsPart(courses)
-                : CoursePart(courses, subject)};
-}
-
-/// Latencies, failures and traffic. With several seeds each figure has its interval beside it, and so has each difference of pairs.
-Section
-SideBySide(const std::vector<study::Side>& sides)
-{
-    const bool intervals = sides.front().seeds.size() > 1;
-    std::vector<std::vector<Summary>> seeds;
-    auto rows = nlohmann::ordered_json::array({nlohmann::ordered_json::array({"metric"})});
-    const auto add = [&](const nlohmann::ordered_json& value, const nlohmann::ordered_json& half) {
-        rows.back().push_back(value);
-        if (intervals)
-        {
-            rows.back().push_back(half);
-        }
-    };
-    for (std::size_t i = 0; i < sides.size(); ++i)
-    {
-        seeds.push_back(sides[i].seeds);
-        add(SideName(sides, i), "±");
-    }
-    for (std::size_t i = 1; i < sides.size(); ++i)
-    {
-        add(sides.size() == 2 ? "difference" : "first minus " + SideName(sides, i), "±");
-    }
-    auto all = ReplicationsJson(seeds, {});
-    for (auto& figure : all["figures"])
-    {
-        const std::string about = figure["about"];
-        const std::string name = figure["figure"];
-        rows.push_back(nlohmann::ordered_json::array(
-            {about == EACH_RUN ? EventLabel(name) : (about + ", ").append(name).append(", ms")}));
-        for (const auto* list : {"values", "first_minus_this"})
-        {
-            for (auto& value : figure[list])
-            {
-                add(value["mean"], value["half_width"]);
-            }
-        }
-    }
-    return {sides.size() > 1 ? "Side by side" : "Means over all seeds",
-            "latency, failures and traffic",
-            {TablePart(rows)}};
+            isEventful && !courses.empty() ? CoursePart(courses, subject)
+                                           : PathBars(runs, all, subject)};
 }
 
 Section
-ConfidenceText(const std::vector<ReportedRun>& runs, const std::vector<study::Side>& sides)
+ConfidenceText(const std::vector<ReportedRun>& runs, const std::vector<study::Contender>& all)
 {
-    const auto seeds = sides.front().seeds.size();
+    const auto seeds = all.front().runs.size();
     std::string command = "etcdlab compare";
     bool runsAgain = true;
     for (std::size_t i = 0; i < runs.size(); ++i)
     {
         command += " " + runs[i].source;
         const auto& facts = runs[i].summary.facts;
-        runsAgain = runsAgain && runs[i].scenario && SideName(sides, i) == facts.scenario &&
+        runsAgain = runsAgain && runs[i].scenario && all[i].name == facts.scenario &&
                     facts.seed == runs[0].summary.facts.seed;
     }
     return {
@@ -210,24 +191,11 @@ ConfidenceText(const std::vector<ReportedRun>& runs, const std::vector<study::Si
                                     "times as many seeds halve their width, or better. Charts of "
                                     "requests and their paths show seed {}.",
                                     runs[0].summary.facts.seed)
-                      : "Differences between single runs can be noise. Run several seeds to "
-                        "get a confidence interval for each metric."),
+                      : "The verdict rests on the intervals of single runs. Several seeds resolve "
+                        "smaller differences."),
          CommandPart(runsAgain
                          ? fmt::format("{} --replications {}", command, seeds > 1 ? 4 * seeds : 10)
                          : "")}};
-}
-
-Section
-WhatDiffers(const std::vector<study::Side>& sides)
-{
-    auto rows = study::DifferentSettings(sides);
-    const auto gist = rows.size() == 1 ? rows[0][0] : SpokenCount(rows.size(), "setting");
-    rows.emplace(rows.begin(), 1, "setting");
-    for (std::size_t i = 0; i < sides.size(); ++i)
-    {
-        rows[0].push_back(SideName(sides, i));
-    }
-    return {"Settings that differ", gist, {TablePart(rows)}};
 }
 
 /// A run's own report as one detail. Paper has only its words.
@@ -246,19 +214,28 @@ Folded(const std::string& title, const Document& report)
 Document
 ComparisonReport(const std::vector<ReportedRun>& runs,
                  const std::vector<study::Side>& sides,
+                 const std::vector<study::Contender>& all,
                  const ComparisonAnswer& answer)
 {
     const bool alone = sides.size() == 1;
+    const auto settings = SettingRows(sides, all);
     Document report;
     report.headline = answer.headline;
-    report.parts = alone ? std::vector{SeedsChart(sides[0], answer.criterion)}
-                         : ComparisonCharts(runs, sides, answer);
-    report.sections = {SideBySide(sides), ConfidenceText(runs, sides), WhatDiffers(sides)};
+    report.warnings = WarningLinesOfVariants(all, ShownMetrics(all, {}, false));
+    report.parts = alone && answer.metric ? std::vector{SeedsChart(all[0], *answer.metric)}
+                                          : ComparisonCharts(runs, all, answer);
+    report.sections = {
+        {alone ? "Means over all seeds" : "Side by side",
+         "availability, latency and traffic",
+         {VariantTable(all, ShownMetrics(all, {}, true))}},
+        ConfidenceText(runs, all),
+        {"Settings that differ",
+         settings.size() == 2 ? settings[1][0] : SpokenCount(settings.size() - 1, "setting"),
+         {TablePart(settings)}}};
     std::vector<std::string> names;
     for (std::size_t i = 0; i < runs.size(); ++i)
     {
-        names.push_back(SideName(sides, i));
-        report.warnings.push_back(WarningLinesOfSeeds(sides[i].seeds, names.back()));
+        names.push_back(all[i].name);
         report.sections.push_back(
             Folded(alone ? "Seed " + std::to_string(runs[i].summary.facts.seed) : names.back(),
                    SingleReport(runs[i])));
@@ -275,13 +252,15 @@ RunsReport(const std::vector<ReportedRun>& runs, const study::Simulator& simulat
 {
     Precondition(!runs.empty(), "a report has a run");
     const auto sides = SidesOf(runs);
-    const auto answer = AnswerComparison(sides);
+    const auto all = study::ContendersOf(sides);
+    const auto answer = AnswerComparison(all);
+    const auto best = answer.unbeaten.front();
     auto report = sides.size() == 1 && sides[0].seeds.size() == 1
                       ? SingleReport(runs[0])
-                      : ComparisonReport(runs, sides, answer);
-    report.next = NextQuestions(runs[answer.best], simulator);
-    report.nextOf = runs.size() > 1 ? SideName(sides, answer.best) : "";
-    report.foot = FootOf(sides);
+                      : ComparisonReport(runs, sides, all, answer);
+    report.next = NextQuestions(runs[best], simulator);
+    report.nextOf = runs.size() > 1 ? all[best].name : "";
+    report.foot = FootOf(sides, all);
     return report;
 }
 

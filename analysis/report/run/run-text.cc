@@ -108,34 +108,39 @@ ShownNumber(double value)
     return output::Grouped(ThreeDigits(value));
 }
 
-/// "mean 54.2 to 55.8 ms, p99 88 to 93.1 ms; throughput 1,490 to 1,510/s"
-std::string
-IntervalsText(const Summary& run)
+/// "writes: mean 54.2 to 55.8 ms, p99 88 to 93.1 ms", and the same for reads and the throughput.
+std::vector<std::string>
+IntervalTexts(const Summary& run)
 {
     const auto& facts = run.facts;
-    constexpr std::size_t MOST_OPERATIONS = 3;
-    if (!facts.intervals || facts.intervals->latency.empty() || facts.bottleneck ||
-        !run.phases.empty() ||
-        std::ranges::any_of(facts.warnings,
-                            [](const Warning& each) {
-                                return each.code == "no-steady-state" ||
-                                       each.code == "never-completed";
-                            }) ||
-        facts.intervals->latency.size() > MOST_OPERATIONS)
+    if (!facts.intervals || !facts.intervals->phases.contains(HEALTHY_PHASE) || facts.bottleneck ||
+        HadFaults(facts) || std::ranges::any_of(facts.warnings, [](const Warning& each) {
+            return each.code == "no-steady-state" || each.code == "never-completed";
+        }))
     {
-        return "";
+        return {};
     }
     const auto span = [](const Bounds& bounds) {
         return output::SpanText(ShownNumber(bounds.low), ShownNumber(bounds.high));
     };
-    const bool named = run.latency.size() > 1;
-    const auto latencies = output::Join(facts.intervals->latency, "; ", [&](const auto& operation) {
-        return fmt::format("{}mean {} ms, p99 {} ms",
-                           named ? operation.first + " " : "",
-                           span(operation.second.mean),
-                           span(operation.second.p99));
-    });
-    return fmt::format("{}; throughput {}/s", latencies, span(facts.intervals->throughput));
+    const auto& kinds = facts.intervals->phases.at(HEALTHY_PHASE);
+    const bool named = kinds.contains(PHASE_WRITES) && kinds.contains(PHASE_READS);
+    std::vector<std::string> texts;
+    for (const std::string kind : {PHASE_WRITES, PHASE_READS})
+    {
+        if (const auto found = kinds.find(kind); found != kinds.end())
+        {
+            texts.push_back(fmt::format("{}mean {} ms, p99 {} ms",
+                                        named ? kind + ": " : "",
+                                        span(found->second.mean),
+                                        span(found->second.p99)));
+        }
+    }
+    if (!texts.empty())
+    {
+        texts.back() += fmt::format("; throughput {}/s", span(facts.intervals->throughput));
+    }
+    return texts;
 }
 
 /// "380/s of 500/s offered"
@@ -233,7 +238,7 @@ PhaseTexts(const Summary& run, const study::Subject& subject)
 {
     const auto* kind = subject.kind == study::Subject::WRITES ? PHASE_WRITES : PHASE_READS;
     std::vector<std::string> texts;
-    for (const auto* phase : {HEALTHY_PHASE, DEGRADED_PHASE})
+    for (const auto* phase : {HEALTHY_PHASE, DEGRADED_PHASE, CHANGED_PHASE})
     {
         if (const auto* latency = PhaseLatency(run, phase, kind))
         {
@@ -261,16 +266,18 @@ OverallTexts(const Summary& run,
 std::vector<Field>
 LatencyFields(const Summary& run,
               const std::vector<RequestRecord>& requests,
-              const study::Subject& subject)
+              const study::Subject& subject,
+              bool details)
 {
     const auto label = Capitalized(subject.Noun()) + " latency";
     const auto overall = OverallTexts(run, requests, subject);
     auto texts = PhaseTexts(run, subject);
-    if (texts.empty())
+    if (texts.empty() || !HadFaults(run.facts))
     {
         return UnderLabel(label, overall);
     }
-    texts.push_back(fmt::format("{:8}  {}", "overall", overall.front()));
+    texts.push_back(
+        details || !run.facts.timelines ? fmt::format("{:8}  {}", "overall", overall.front()) : "");
     return UnderLabel(label, texts);
 }
 
@@ -455,32 +462,45 @@ OutcomeFields(const Summary& run, const std::vector<RequestRecord>& requests)
     return fields;
 }
 
+/// The picture shows the bad seconds, and throughput under faults mostly measures the run's length. So a
+/// summary with a picture leaves both out.
 Part
-ResultsBlock(const Summary& run, const std::vector<RequestRecord>& requests)
+ResultsBlock(const Summary& run, const std::vector<RequestRecord>& requests, bool details)
 {
-    std::vector<Field> fields = {{"Clients", ClientsText(run.facts)}};
-    for (const auto kind : {study::Subject::WRITES, study::Subject::READS})
+    const bool showsLoad = details || !WasDisturbed(run) || run.facts.bottleneck;
+    std::vector<Field> fields = {{"Clients", showsLoad ? ClientsText(run.facts) : ""}};
+    const auto add = [&fields](const std::vector<Field>& more) {
+        fields.insert(fields.end(), more.begin(), more.end());
+    };
+    add(LatencyFields(run, requests, {study::Subject::WRITES}, details));
+    add(LatencyFields(run, requests, {study::Subject::READS}, details));
+    if (showsLoad)
     {
-        std::ranges::move(LatencyFields(run, requests, {kind}), std::back_inserter(fields));
+        const bool hasUnsent = run.facts.offeredPerSecond && run.facts.clients &&
+                               run.facts.clients->unsentTime > Duration{0};
+        add(UnderLabel(
+            "Throughput",
+            {ThroughputText(run),
+             hasUnsent ? "An API server that is down sends no requests that could fail." : ""}));
     }
-    fields.push_back({"Throughput", ThroughputText(run)});
-    fields.push_back({"",
-                      run.facts.offeredPerSecond && run.facts.clients &&
-                              run.facts.clients->unsentTime > Duration{0}
-                          ? "An API server that is down sends no requests that could fail."
-                          : ""});
-    fields.push_back({"95 % intervals", IntervalsText(run)});
+    add(UnderLabel("95 % intervals", IntervalTexts(run)));
     fields.push_back({"Failed", FailedText(run)});
     for (const auto& [outcome, count] : run.failures)
     {
-        fields.push_back({"", fmt::format("{} x {}", count, outcome)});
+        fields.push_back({"", showsLoad ? fmt::format("{} x {}", count, outcome) : ""});
     }
     if (run.facts.outcomes)
     {
-        std::ranges::move(OutcomeFields(run, requests), std::back_inserter(fields));
+        add(OutcomeFields(run, requests));
     }
-    fields.push_back({"Endpoint", OnlyEndpointText(run)});
-    fields.push_back({"Traffic", TrafficText(run.traffic)});
+    for (const auto& [metric, values] : run.metrics)
+    {
+        fields.push_back({metric, output::Join(values, "   ", [](const auto& each) {
+                              return each.first + " " + ShownNumber(each.second);
+                          })});
+    }
+    fields.push_back({"Endpoint", details ? OnlyEndpointText(run) : ""});
+    fields.push_back({"Traffic", showsLoad ? TrafficText(run.traffic) : ""});
     fields.push_back({"Background", BackgroundText(run.facts)});
     return FieldsPart(std::move(fields));
 }
@@ -546,19 +566,25 @@ LatencyByMember(const Summary& run)
 } // namespace
 
 Document
-RunDocument(const Summary& run, const std::vector<RequestRecord>& requests)
+RunDocument(const Summary& run, const std::vector<RequestRecord>& requests, bool details)
 {
-    return {.headline = BriefRunHeadline(run, requests),
-            .remarks = {DefaultsLine(run.facts),
-                        IdealPartsSentence(run.facts.freeOfCharge),
-                        UntilLine(run.facts),
-                        FullLoadLine(run, requests)},
-            .warnings = {WarningLines(run.facts.warnings)},
-            .parts = {TimelinePicture(run),
-                      Indented(KubernetesTimelineTable(run)),
-                      ResultsBlock(run, requests),
+    const auto hidden = details || !WasDisturbed(run)
+                            ? metric_group::NONE
+                            : metric_group::THROUGHPUT | metric_group::OVERALL_LATENCY;
+    Document document{.headline = BriefRunHeadline(run, requests),
+                      .remarks = {DefaultsLine(run.facts),
+                                  IdealPartsSentence(run.facts.freeOfCharge),
+                                  UntilLine(run.facts),
+                                  FullLoadLine(run, requests)},
+                      .warnings = {WarningLines(run.facts.warnings, ~hidden)},
+                      .parts = {TimelinePicture(run), ResultsBlock(run, requests, details)}};
+    if (details)
+    {
+        document.Add({Indented(KubernetesTimelineTable(run)),
                       Indented(LatencyByMember(run)),
-                      Indented(BusiestLines(run))}};
+                      Indented(BusiestLines(run))});
+    }
+    return document;
 }
 
 } // namespace etcdlab::report

@@ -117,8 +117,8 @@ PointBars(const study::SweepView& view)
 {
     const auto first = study::ParametersByShare(view).front();
     const bool all = view.sweep.points.size() <= MOST_BARS_OF_POINTS;
-    Bars bars{study::MetricWords(view).unit,
-              view.sweep.metrics[view.metric] + " by " + study::ParameterName(view.sweep, first) +
+    Bars bars{view.info.unit,
+              view.info.label + " by " + study::ParameterName(view.sweep, first) +
                   (all ? "." : ": the minimum and the maximum.")};
     for (const auto& [choice, points] :
          study::PointsBy(view, study::OtherParameters(view, {first})))
@@ -251,8 +251,8 @@ SweepChart(const study::SweepView& view)
         return PointBars(view);
     }
     auto chart = numbers.empty() ? SeedsChart(view) : ChartOverNumber(view, numbers.front());
-    chart.y = view.sweep.metrics[view.metric];
-    chart.title = chart.y + " by " + chart.x;
+    chart.y = view.info.AxisLabel();
+    chart.title = view.info.label + " by " + chart.x;
     std::erase_if(chart.series, [](const auto& series) { return series.points.empty(); });
     for (auto& series : chart.series)
     {

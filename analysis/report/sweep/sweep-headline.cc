@@ -2,9 +2,14 @@
 #include "analysis/report/sweep/sweep-headline.h"
 
 #include "analysis/output/text.h"
+#include "analysis/report/metric-words.h"
+#include "analysis/report/sweep/sweep-verdict.h"
+#include "analysis/report/variant-table.h"
+#include "analysis/report/warning-words.h"
 #include "analysis/results/run-figures.h"
 #include "analysis/results/statistics.h"
 #include "analysis/results/warnings.h"
+#include "analysis/study/sweep/plot-axes.h"
 #include "analysis/study/sweep/sweep-view.h"
 #include "model/base/contains.h"
 
@@ -36,34 +41,12 @@ DecidingParameter(const study::SweepView& view)
     return order[0];
 }
 
-/// Whether every point with the metric has an interval, and they all share a value.
-bool
-AllIntervalsOverlap(const study::SweepView& view)
-{
-    double low = -HUGE_VAL;
-    double high = HUGE_VAL;
-    for (const auto& point : view.sweep.points)
-    {
-        const auto mean = view.At(&point);
-        if (mean.count == 1)
-        {
-            return false;
-        }
-        if (mean.count > 1)
-        {
-            low = std::max(low, mean.mean - mean.halfWidth);
-            high = std::min(high, mean.mean + mean.halfWidth);
-        }
-    }
-    return low <= high;
-}
-
 /// "Mean write latency is 120 to 710 ms"
 std::string
 MetricRange(const study::SweepView& view)
 {
-    const study::MetricWords words(view);
-    return words.subject + " " + words.Span(view.At(view.least).mean, view.At(view.most).mean);
+    return MetricSentence(view.info,
+                          AmountSpan(view.info, view.At(view.least).mean, view.At(view.most).mean));
 }
 
 Headline
@@ -74,72 +57,9 @@ OnePointHeadline(const study::SweepView& view)
     {
         return {MetricRange(view) + ".", "This is the result of a single run."};
     }
-    return {
-        fmt::format("{} ± {}.", MetricRange(view), study::MetricWords(view).Amount(mean.halfWidth)),
-        "This is the mean over " + SpokenCount(mean.count, "seed") +
-            ", with its 95 % confidence interval."};
-}
-
-/// Empty unless one variant is never beaten, and beats the worst one somewhere.
-std::optional<Headline>
-WinnerHeadline(const study::SweepView& view, const study::VariantContest& contest)
-{
-    const auto& best = contest.variants.front();
-    const auto& worst = contest.variants.back();
-    std::multimap<double, const study::ReportedPoint*> wins; // by factor
-    for (std::size_t i = 0; i < contest.cases; ++i)
-    {
-        if (study::IsClearlyLess(view, best.points[i], worst.points[i]))
-        {
-            wins.emplace(view.At(worst.points[i]).mean / view.At(best.points[i]).mean,
-                         best.points[i]);
-        }
-    }
-    if (best.unbeaten < contest.cases || wins.empty())
-    {
-        return {};
-    }
-    const auto least = ThreeDigits(wins.begin()->first);
-    const auto most = ThreeDigits(wins.rbegin()->first);
-    const auto ties = contest.cases - wins.size();
-    const auto from = ties > 0 ? "up to " : least == most ? "" : least + " to ";
-    // A name of several words speaks for itself; "e1" does not.
-    const auto winner = best.name.find(' ') != std::string::npos
-                            ? best.name
-                            : study::ChoiceText(view, *best.points[0], {contest.parameter});
-    Headline headline{fmt::format("With {}, {} are {}{} times as fast as with {}.",
-                                  winner,
-                                  study::MetricWords(view).requests,
-                                  from,
-                                  most,
-                                  worst.name)};
-    if (!from.empty())
-    {
-        headline.Add("The factor is largest at " +
-                     study::ChoiceText(view,
-                                       *wins.rbegin()->second,
-                                       study::OtherParameters(view, {contest.parameter})) +
-                     ".");
-    }
-    headline.Add(
-        ties == 0
-            ? ""
-            : fmt::format("The two tie in {} of {}.", ties, SpokenCount(contest.cases, "case")));
-    std::vector<std::string> equals;
-    for (const auto& variant : contest.variants)
-    {
-        if (&variant != &best && variant.unbeaten == contest.cases)
-        {
-            equals.push_back(variant.name);
-        }
-    }
-    headline.Add(equals.empty() ? ""
-                                : fmt::format("{} are as fast with {} as with {}.",
-                                              Capitalized(study::MetricWords(view).requests),
-                                              SpokenList(equals),
-                                              best.name));
-    headline.Add(MetricRange(view) + ".");
-    return headline;
+    return {MetricSentence(view.info, AmountText(view.info, mean.mean, mean.halfWidth)) + ".",
+            "This is the mean over " + SpokenCount(mean.count, "seed") +
+                ", with its 95 % confidence interval."};
 }
 
 /// "a and b", if more than half of the variance goes with these two, and far less with any other.
@@ -192,55 +112,29 @@ RangeHeadline(const study::SweepView& view)
     return headline;
 }
 
-Headline
-RankingHeadline(const study::SweepView& view)
-{
-    const auto deciding = DecidingParameter(view);
-    for (const auto& contest : study::VariantContests(view))
-    {
-        const auto winner = WinnerHeadline(view, contest);
-        if (winner && !study::MetricWords(view).requests.empty() &&
-            (!deciding || *deciding == contest.parameter))
-        {
-            return *winner;
-        }
-    }
-    return RangeHeadline(view);
-}
-
 /// @param points how many have the metric
 Headline
 MetricHeadline(const study::SweepView& view, std::size_t points)
 {
-    const study::MetricWords words(view);
     if (points == 1)
     {
         return OnePointHeadline(view);
     }
-    if (words.Amount(view.At(view.least).mean) == words.Amount(view.At(view.most).mean))
+    if (AmountText(view.info, view.At(view.least).mean) ==
+        AmountText(view.info, view.At(view.most).mean))
     {
         return {fmt::format("{} at each of {}.", MetricRange(view), SpokenCount(points, "point"))};
     }
-    const bool overlap = AllIntervalsOverlap(view);
-    if (overlap && std::ranges::none_of(view.sweep.points, [&](const auto& point) {
-            return study::IsLessInPairs(view, view.least, &point);
-        }))
-    {
-        return {MetricRange(view) + ", and the confidence intervals of all points overlap.",
-                "More replications may show a difference."};
-    }
-    auto headline = RankingHeadline(view);
-    if (overlap)
-    {
-        headline.Add("The intervals overlap, but runs that are paired by replication show a "
-                     "difference (see plot --difference-from).");
-    }
-    else if (view.At(view.least).count == 1 || view.At(view.most).count == 1)
+    const auto outcome = study::OutcomeOfExtremes(view);
+    auto headline =
+        outcome == study::Contrast::SAME || outcome == study::Contrast::UNRESOLVED
+            ? Headline{MetricRange(view) + ", without a clear difference between the points."}
+            : RangeHeadline(view);
+    if (view.At(view.least).count == 1 || view.At(view.most).count == 1)
     {
         headline.sentence.insert(headline.sentence.size() - 1, " (one seed)");
-        headline.Add("With one seed, differences may be noise. For confidence intervals, add -n 5 "
-                     "to --vary, or \"replications: 5\" to a plan.");
     }
+    headline.Add(outcome == study::Contrast::UNRESOLVED ? "More replications may show one." : "");
     return headline;
 }
 
@@ -295,19 +189,50 @@ SurvivorsSentence(const study::SweepView& view)
                                       view.sweep.metrics[view.metric]);
 }
 
-/// An API server's outage that hardly differs between points does not lead, but may be the longest.
-std::string
-LongestOutageSentence(const study::SweepView& leading)
+/// The range of a metric over all points, after what limits its meaning.
+std::vector<std::string>
+RangeSentences(const study::SweepView& view)
 {
-    const auto& paths = leading.sweep.paths;
-    const auto metric = static_cast<std::size_t>(
-        std::ranges::find(paths, "/outcomes/longest_outage_ms") - paths.begin());
-    if (metric == paths.size() || metric == leading.metric)
+    const auto& sweep = view.sweep;
+    const auto overloaded = sweep.warnings.find("overloaded");
+    const auto has = [&](const auto& point) { return !point.metrics[view.metric].empty(); };
+    const auto points = static_cast<std::size_t>(std::ranges::count_if(sweep.points, has));
+    const auto found = MetricHeadline(view, points);
+    return {
+        overloaded == sweep.warnings.end()
+            ? ""
+            : fmt::format(
+                  "The cluster was overloaded in {} of {}, whose latencies depend on their length.",
+                  overloaded->second,
+                  SpokenCount(TallyOfSweep(sweep).runs, "run")),
+        SurvivorsSentence(view),
+        found.sentence,
+        found.why,
+        points < sweep.points.size()
+            ? "The metric is missing at " + SpokenCount(sweep.points.size() - points, "point") + "."
+            : ""};
+}
+
+/// A verdict on a few variants stands alone. The range leads if the parameter is a scale, or if the plan
+/// measures something that no verdict covers.
+std::vector<std::string>
+ResultSentences(const study::SweepView& view, const study::DecidingMetric& by)
+{
+    const auto& sweep = view.sweep;
+    const auto parameter = study::VariantParameter(sweep);
+    const bool isScale = parameter && study::IsNumericParameter(sweep, *parameter) &&
+                         study::DistinctValues(sweep, *parameter).size() > MOST_SIDE_BY_SIDE;
+    const auto verdict = parameter && (!isScale || study::IndependentParameters(sweep).size() == 1)
+                             ? SweepVerdict(sweep, *parameter, by)
+                             : std::nullopt;
+    auto sentences = verdict && !isScale && (by || view.info.group != metric_group::OTHER)
+                         ? std::vector<std::string>()
+                         : RangeSentences(view);
+    if (verdict)
     {
-        return "";
+        sentences.insert(sentences.end(), {verdict->sentence, verdict->why});
     }
-    const auto view = study::ViewOfMetric(leading.sweep, metric);
-    return view.most != nullptr && view.At(view.most).mean > 0 ? MetricRange(view) + "." : "";
+    return sentences;
 }
 
 } // namespace
@@ -371,42 +296,19 @@ IntervalsLegend(const study::ReportedSweep& sweep)
 }
 
 Headline
-SweepHeadline(const study::ReportedSweep& sweep)
+SweepHeadline(const study::ReportedSweep& sweep, std::optional<std::size_t> by)
 {
     auto sentences = SweepCaveats(sweep);
-    if (const auto overloaded = sweep.warnings.find("overloaded");
-        overloaded != sweep.warnings.end())
+    if (const auto view = by ? study::ViewOfMetric(sweep, *by) : study::LeadingView(sweep);
+        view && view->least != nullptr)
     {
-        sentences.push_back(fmt::format(
-            "The cluster was overloaded in {} of {}, whose latencies depend on their length.",
-            overloaded->second,
-            SpokenCount(TallyOfSweep(sweep).runs, "run")));
+        std::ranges::move(ResultSentences(*view, by ? view->info : study::DecidingMetric()),
+                          std::back_inserter(sentences));
+        std::erase(sentences, "");
     }
-    if (const auto stuck = sweep.warnings.find("no-recovery"); stuck != sweep.warnings.end())
+    else if (by)
     {
-        sentences.push_back(fmt::format(
-            "The cluster or an API server had not recovered at the end of {} of {}, "
-            "so their outages, and possibly their failover times, are only lower bounds.",
-            stuck->second,
-            SpokenCount(TallyOfSweep(sweep).runs, "run")));
-    }
-    if (const auto view = study::LeadingView(sweep))
-    {
-        if (const auto survivors = SurvivorsSentence(*view); !survivors.empty())
-        {
-            sentences.push_back(survivors);
-        }
-        const auto has = [&](const auto& point) { return !point.metrics[view->metric].empty(); };
-        const auto points = static_cast<std::size_t>(std::ranges::count_if(sweep.points, has));
-        const auto found = MetricHeadline(*view, points);
-        sentences.push_back(found.sentence);
-        sentences.push_back(found.why);
-        sentences.push_back(LongestOutageSentence(*view));
-        if (points < sweep.points.size())
-        {
-            sentences.push_back("The metric is missing at " +
-                                SpokenCount(sweep.points.size() - points, "point") + ".");
-        }
+        sentences.push_back("No run has the metric " + sweep.metrics[*by] + ".");
     }
     else if (sentences.empty())
     {
@@ -423,25 +325,15 @@ SweepHeadline(const study::ReportedSweep& sweep)
 std::vector<Warning>
 WarningsOfRuns(const study::ReportedSweep& sweep, const std::vector<std::string>& metrics)
 {
-    const auto measures = [&sweep](const char* part) {
-        return std::ranges::any_of(sweep.paths, [part](const std::string& path) {
-            return path.find(part) != std::string::npos;
-        });
-    };
-    const auto applies = [&measures](const std::string& code) {
-        return code == "failed-requests"       ? measures("/latency_ms/")
-               : code == "assumed-load-length" ? measures("/throughput")
-               : code == "sparse-requests"
-                   ? measures("/unavailable/") || measures("/longest_outage")
-                   : true;
-    };
+    const auto shown = study::GroupsOfColumns(sweep, metrics);
     const auto ofAll = " of " + SpokenCount(TallyOfSweep(sweep).runs, "run");
     std::vector<Warning> warnings;
     for (const auto& [code, runs] : sweep.warnings)
     {
-        if (const auto kind = KindOfWarning(code); !kind.ofScenario && applies(code))
+        if (IsShown(code, shown))
         {
-            warnings.push_back({code, fmt::format("{}{}: {}", runs, ofAll, kind.meaning)});
+            warnings.push_back(
+                {code, fmt::format("{}{}: {}", runs, ofAll, KindOfWarning(code).meaning)});
         }
     }
     for (std::size_t metric = 0; metric < sweep.paths.size(); ++metric)

@@ -21,11 +21,11 @@ std::vector<std::string> SweepCaveats(const study::ReportedSweep& sweep);
 /// A sentence that explains "+-", after a space. Empty if no point has an interval.
 std::string IntervalsLegend(const study::ReportedSweep& sweep);
 
-/// The caveats come first, followed by what the runs found.
-Headline SweepHeadline(const study::ReportedSweep& sweep);
+/// The caveats come first, followed by what the runs found. @param by the column that decides alone
+Headline SweepHeadline(const study::ReportedSweep& sweep, std::optional<std::size_t> by = {});
 
 /// Each kind of warning about the results of its runs, with the number of runs that have it.
-/// @param metrics those whose percentiles matter; empty: all
+/// @param metrics the columns that are shown; empty: all
 std::vector<Warning> WarningsOfRuns(const study::ReportedSweep& sweep,
                                     const std::vector<std::string>& metrics = {});
 

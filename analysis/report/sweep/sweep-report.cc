@@ -2,6 +2,7 @@
 #include "analysis/report/sweep/sweep-report.h"
 
 #include "analysis/output/text.h"
+#include "analysis/report/metric-words.h"
 #include "analysis/report/sweep/sweep-charts.h"
 #include "analysis/report/sweep/sweep-headline.h"
 #include "analysis/study/sweep/run-row.h"
@@ -33,42 +34,10 @@ FailedRunsQuestion(const study::ReportedSweep& sweep)
 NextQuestion
 ExtremePointQuestion(const study::SweepView& view, const study::ReportedPoint* point)
 {
-    const study::MetricWords words(view);
-    const bool least = point == view.least;
-    return {words.requests.empty()
-                ? "Where is " + view.sweep.metrics[view.metric] + (least ? " lowest?" : " highest?")
-                : "Where are " + words.requests + (least ? " fastest?" : " slowest?"),
-            words.subject + " " + words.Amount(view.At(point).mean) + " at " +
+    return {"Where is " + view.info.name + (point == view.least ? " lowest?" : " highest?"),
+            MetricSentence(view.info, AmountText(view.info, view.At(point).mean)) + " at " +
                 study::ChoiceText(view, *point, study::OtherParameters(view, {})) + ".",
             point->command};
-}
-
-/// Empty unless the best variant of a latency depends on the other parameters.
-std::optional<NextQuestion>
-BestVariantQuestion(const study::SweepView& view, const std::string& file)
-{
-    for (const auto& contest : study::VariantContests(view))
-    {
-        std::vector<std::string> counts;
-        bool always = false;
-        for (const auto& variant : contest.variants)
-        {
-            always = always || variant.unbeaten == contest.cases;
-            counts.push_back(variant.name + " in " +
-                             (variant.unbeaten == 0 ? "none" : std::to_string(variant.unbeaten)));
-        }
-        if (!always && !study::MetricWords(view).requests.empty())
-        {
-            return NextQuestion{"Which " + study::ParameterName(view.sweep, contest.parameter) +
-                                    " is best?",
-                                fmt::format("It depends on the other parameters. Out of {}, the "
-                                            "fastest (including ties) is {}.",
-                                            SpokenCount(contest.cases, "case"),
-                                            SpokenList(counts)),
-                                "etcdlab export csv " + ShellWord(file)};
-        }
-    }
-    return {};
 }
 
 NextQuestion
@@ -87,11 +56,10 @@ SweepNoiseQuestion(const study::SweepView& view, const std::string& file)
                 "A single run per point cannot show that. Set \"replications\": 10 in the plan "
                 "and repeat the command, which adds the missing runs."};
     }
-    const study::MetricWords words(view);
     return {question,
             fmt::format("The widest 95 % confidence interval is {} ± {} ({}).",
-                        words.Amount(widest.mean),
-                        words.Amount(widest.halfWidth),
+                        AmountText(view.info, widest.mean),
+                        AmountText(view.info, widest.halfWidth),
                         SpokenCount(widest.count, "seed")),
             "etcdlab export csv " + ShellWord(file)};
 }
@@ -101,11 +69,10 @@ AddMetricQuestions(const study::SweepView& view,
                    const std::string& file,
                    std::vector<NextQuestion>& next)
 {
-    if (!view.free.empty() && study::IsClearlyLess(view, view.least, view.most))
+    if (!view.free.empty() && study::Contrast{.outcome = study::OutcomeOfExtremes(view)}.IsClear())
     {
         next.push_back(ExtremePointQuestion(view, view.least));
-        next.push_back(
-            BestVariantQuestion(view, file).value_or(ExtremePointQuestion(view, view.most)));
+        next.push_back(ExtremePointQuestion(view, view.most));
     }
     next.push_back(SweepNoiseQuestion(view, file));
 }
@@ -114,13 +81,12 @@ AddMetricQuestions(const study::SweepView& view,
 Section
 MetricDetail(const study::SweepView& view, bool leads)
 {
-    const study::MetricWords words(view);
     const auto at = [&](const study::ReportedPoint* point) {
-        return words.Amount(view.At(point).mean) + " at " +
+        return AmountText(view.info, view.At(point).mean) + " at " +
                study::ChoiceText(view, *point, study::OtherParameters(view, {}));
     };
     Section detail{view.sweep.metrics[view.metric],
-                   words.Span(view.At(view.least).mean, view.At(view.most).mean),
+                   AmountSpan(view.info, view.At(view.least).mean, view.At(view.most).mean),
                    {}};
     detail.parts.push_back(
         TextPart(view.free.empty() || view.least == view.most

@@ -2,8 +2,9 @@
 #include "analysis/report/sweep/sweep-table.h"
 
 #include "analysis/output/text.h"
+#include "analysis/report/variant-table.h"
+#include "analysis/report/warning-words.h"
 #include "analysis/results/mean-interval.h"
-#include "analysis/results/warnings.h"
 
 #include <algorithm>
 #include <cmath>
@@ -157,17 +158,21 @@ MetricText(std::vector<Json> values)
            share;
 }
 
-/// The codes of a point's warnings, without those about its scenario.
+/// The codes of a point's warnings, as far as they affect a column.
 std::string
-WarningsCell(const std::vector<const study::RunRow*>& rows)
+WarningsCell(const study::SweepPlan& plan, const std::vector<const study::RunRow*>& rows)
 {
+    MetricGroups shown = metric_group::NONE;
+    for (const auto& metric : plan.metrics)
+    {
+        shown |= study::MetricAtPath(metric.path.text, metric.name).group;
+    }
     std::set<std::string> codes;
     for (const auto* row : rows)
     {
-        std::ranges::copy_if(
-            study::WarningCodesIn(row->warnings),
-            std::inserter(codes, codes.end()),
-            [](const std::string& code) { return !KindOfWarning(code).ofScenario; });
+        std::ranges::copy_if(study::WarningCodesIn(row->warnings),
+                             std::inserter(codes, codes.end()),
+                             [shown](const std::string& code) { return IsShown(code, shown); });
     }
     return output::Join(codes, ",");
 }
@@ -189,7 +194,7 @@ MeansTable(const study::SweepPlan& plan, const OkRows& done)
         }
     }
     const bool warns = std::ranges::any_of(
-        done, [](const auto& point) { return !WarningsCell(point.second).empty(); });
+        done, [&plan](const auto& point) { return !WarningsCell(plan, point.second).empty(); });
     if (warns)
     {
         table.front().emplace_back("warnings");
@@ -222,7 +227,7 @@ MeansTable(const study::SweepPlan& plan, const OkRows& done)
         }
         if (warns)
         {
-            line.push_back(WarningsCell(rows));
+            line.push_back(WarningsCell(plan, rows));
         }
     }
     return ColumnsPart(table,
@@ -248,6 +253,31 @@ SweepTable(const study::SweepPlan& plan, const std::vector<study::RunRow>& rows)
     }
     Document document{.parts = {MeansTable(plan, done), TextPart(Quantiles(plan, rows))}};
     document.Add(Lacking(plan, rows));
+    document.Add(Failures(plan, rows));
+    return document;
+}
+
+Document
+VariedSweepTable(const study::SweepPlan& plan,
+                 const std::vector<study::RunRow>& rows,
+                 const study::ReportedSweep& stored,
+                 const study::DecidingMetric& by)
+{
+    const auto sweep = study::InWrittenOrder(stored);
+    std::vector<const study::ReportedPoint*> points;
+    std::ranges::transform(
+        sweep.points, std::back_inserter(points), [](const auto& each) { return &each; });
+    points.resize(std::min(points.size(), MOST_ROWS));
+    Document document;
+    if (const auto all = study::ContendersAt(sweep, points, study::IndependentParameters(sweep));
+        !all.empty())
+    {
+        const auto metrics = ShownMetrics(all, by, false);
+        const auto more = sweep.points.size() - points.size();
+        document.parts = {VariantTable(all, metrics, by),
+                          TextPart(more > 0 ? fmt::format("... and {} more points", more) : "")};
+        document.warnings = WarningLinesOfVariants(all, metrics);
+    }
     document.Add(Failures(plan, rows));
     return document;
 }

@@ -6,6 +6,7 @@
 #include "analysis/study/sweep/plan.h"
 #include "analysis/study/sweep/run-row.h"
 #include "analysis/study/sweep/sobol-indices.h"
+#include "analysis/study/sweep/sweep-metrics.h"
 
 #include <string>
 #include <vector>
@@ -18,6 +19,12 @@ namespace etcdlab::report
 /// the first. With more than 60 points, only the first ones are shown.
 Document SweepTable(const study::SweepPlan& plan, const std::vector<study::RunRow>& rows);
 
+/// For --vary, where the user chose no columns: the table and the warnings of `compare`, and the errors.
+Document VariedSweepTable(const study::SweepPlan& plan,
+                          const std::vector<study::RunRow>& rows,
+                          const study::ReportedSweep& stored,
+                          const study::DecidingMetric& by);
+
 /// An estimate of the time and space for a sweep.
 struct SweepEstimate
 {
@@ -26,7 +33,7 @@ struct SweepEstimate
     std::uint64_t most = 0;   //!< …and as late as possible
     double secondsEach = 0;   //!< of the run that was timed
     std::size_t jobs = 1;
-    std::size_t bytesEach = 0; //!< of a row in the file
+    std::size_t bytesEach = 0;       //!< of a row in the file
     std::string otherTransport = {}; //!< that the run was timed with, too; empty: none
     double otherSecondsEach = 0;
 };

@@ -12,6 +12,7 @@
 #include "model/fault/fault-type.h"
 
 #include <algorithm>
+#include <set>
 
 namespace etcdlab::study
 {
@@ -25,6 +26,8 @@ constexpr std::chrono::seconds AFTER_THE_LAST_FAULT{15};
 
 /// Larger sweeps need a plan, which is checked without simulating and can be sharded.
 constexpr std::size_t MOST_VARIANTS = 1000;
+
+constexpr const char* NO_FAULT = "none";
 
 constexpr const char* PLACEMENT_HINT = "Describe the other cluster with `etcdlab init --rtt "
                                        "A-B=TIME ... -o other.yaml`, and compare the two files";
@@ -334,6 +337,63 @@ CheckVariant(const Scenario& base,
     }
 }
 
+/// Joins the items of a list again that belong to one fault: its targets before the time, and its keys after it.
+SettingList
+WholeFaults(const SettingList& items)
+{
+    const auto has = [](const std::string& text, char c) {
+        return text.find(c) != std::string::npos;
+    };
+    SettingList faults;
+    for (const auto& item : items)
+    {
+        if (!faults.empty() && faults.back() != NO_FAULT &&
+            (!has(faults.back(), '@') || (has(item, '=') && !has(item, '@'))))
+        {
+            faults.back() += "," + item;
+        }
+        else
+        {
+            faults.push_back(item);
+        }
+    }
+    return faults;
+}
+
+/// Each of several faults gets the load and the length of the one that needs the longest run.
+SettingList
+WithVariedFault(const ScenarioReader& read,
+                const Variant& variant,
+                const Shorthand& shorthand,
+                const std::set<std::string>& faults)
+{
+    const auto with = [&](const std::string& fault) {
+        auto own = shorthand;
+        own.faults.insert(own.faults.end(), fault == NO_FAULT ? 0 : 1, fault);
+        return WithShorthand(read, variant.settings, own);
+    };
+    const auto longest = std::ranges::max(faults, {}, [&](const auto& fault) {
+        return std::pair(fault != NO_FAULT, LastFault(read(with(fault))));
+    });
+    auto settings = with(longest);
+    if (const auto scenario = read(settings); WhyLoadIsFixed(scenario).empty())
+    {
+        // A run without faults has other defaults.
+        const auto& load = scenario.workload;
+        settings.push_back("workload.rate=" + FormatNumber(load.rate, "/s"));
+        settings.push_back(fmt::format("workload.staggered={}", load.staggered));
+        settings.push_back(load.duration > Duration{0}
+                               ? "workload.duration=" + Format(load.duration)
+                               : fmt::format("workload.count={}", load.count));
+    }
+    std::erase_if(settings,
+                  [](const std::string& setting) { return setting.starts_with("faults="); });
+    settings.push_back(
+        "faults=" +
+        EncodeJson(DecodeOrderedJson(EffectiveScenario(read(with(variant.fault)))).at("faults")));
+    return settings;
+}
+
 /// The variants with each value of one more key.
 std::vector<Variant>
 Multiplied(const std::vector<Variant>& variants, const std::string& vary)
@@ -341,12 +401,17 @@ Multiplied(const std::vector<Variant>& variants, const std::string& vary)
     const auto option = "--vary " + vary;
     const auto equals = vary.find('=');
     const auto key = vary.substr(0, equals);
-    const auto values =
+    const auto items =
         equals == std::string::npos ? SettingList() : CommaSeparated(vary.substr(equals + 1));
+    const auto values = key == VARIED_FAULT ? WholeFaults(items) : items;
     if (key.empty() || values.size() < 2 || Contains(values, ""))
     {
-        throw InputError(option,
-                         "expected a key and at least two values, as in topology.members=3,5");
+        throw InputError(
+            option,
+            key == VARIED_FAULT
+                ? "expected at least two faults, as in "
+                  "fault=crash:leader@10s,pause:leader@10s+5s,none"
+                : "expected a key and at least two values, as in topology.members=3,5");
     }
     if (variants.size() * values.size() > MOST_VARIANTS)
     {
@@ -369,7 +434,14 @@ Multiplied(const std::vector<Variant>& variants, const std::string& vary)
         {
             all.push_back(variant);
             all.back().values.emplace_back(key, value);
-            all.back().settings.push_back(fmt::format("{}={}", key, value));
+            if (key == VARIED_FAULT)
+            {
+                all.back().fault = value;
+            }
+            else
+            {
+                all.back().settings.push_back(fmt::format("{}={}", key, value));
+            }
         }
     }
     return all;
@@ -417,6 +489,8 @@ VariantsOf(const ScenarioReader& read,
     }
     const auto base = vary.empty() ? Scenario() : ReadBeforeShorthand(read, settings, shorthand);
     std::map<std::string, std::string> seen; // the variants, by their effective scenarios
+    std::set<std::string> faults;
+    std::ranges::transform(variants, std::inserter(faults, faults.end()), &Variant::fault);
     for (auto& variant : variants)
     {
         const auto name = variant.Name();
@@ -443,12 +517,16 @@ VariantsOf(const ScenarioReader& read,
             {
                 CheckVariant(base, varied, key, "--vary " + name);
             }
-            if (const auto [other, added] = seen.emplace(EffectiveScenario(varied), name); !added)
+            if (const auto [other, added] =
+                    seen.emplace(EffectiveScenario(varied) + variant.fault, name);
+                !added)
             {
                 throw InputError("--vary " + name, "gives the same scenario as " + other->second);
             }
         }
-        variant.settings = WithShorthand(read, variant.settings, shorthand);
+        variant.settings = variant.fault.empty()
+                               ? WithShorthand(read, variant.settings, shorthand)
+                               : WithVariedFault(read, variant, shorthand, faults);
     }
     return variants;
 }

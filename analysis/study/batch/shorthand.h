@@ -37,11 +37,16 @@ std::vector<std::string> WithShorthand(const ScenarioReader& read,
                                        std::vector<std::string> settings,
                                        const Shorthand& shorthand);
 
+/// The key of --vary whose values are faults, as --fault takes them, or "none".
+inline constexpr const char* VARIED_FAULT = "fault";
+
 /// One combination of the values of --vary.
 struct Variant
 {
     std::vector<std::pair<std::string, std::string>> values; //!< Keys and their values.
     std::vector<std::string> settings; //!< All of them, including the shorthand's.
+    std::string fault =
+        {}; //!< The value of VARIED_FAULT, if any. `faults` is then the last setting.
 
     /// "topology.members=5 member.disk=hdd"
     std::string Name() const;

@@ -43,7 +43,7 @@ VariedInputs(const std::string& path, const CompareOptions& options)
         inputs.push_back({.path = path,
                           .scenario = scenario,
                           .directory = ResultDirectory(scenario, options.directory),
-                          .variant = options.inputs.size() == 1 ? variant.Name() : ""});
+                          .variant = options.inputs.size() == 1 ? variant : Variant()});
     }
     return inputs;
 }

@@ -33,7 +33,7 @@ struct CompareInput
     std::optional<Scenario> scenario; //!< To be run; empty: the result exists.
     std::filesystem::path directory;  //!< Of the result.
     Summary result = {};              //!< If it exists.
-    std::string variant = {};         //!< See Side.
+    Variant variant = {};             //!< See Side.
 };
 
 /// Call Run, show its result, and then call Finish: a full disk must not cost the answer.

@@ -2,54 +2,15 @@
 #include "analysis/study/compare/figures.h"
 
 #include "analysis/closed-form/closed-form.h"
+#include "analysis/results/phases.h"
 
 #include <algorithm>
-#include <cmath>
-#include <iterator>
 
 namespace etcdlab::study
 {
 
 namespace
 {
-
-using Replications = std::vector<Summary>;
-
-/// Values by seed; nothing if a run has none.
-std::optional<std::vector<double>>
-ValuesOf(const Replications& runs, const RunFigure& figure)
-{
-    std::vector<double> values;
-    for (const Summary& run : runs)
-    {
-        const auto value = figure(run);
-        if (!value)
-        {
-            return {};
-        }
-        values.push_back(*value);
-    }
-    return values;
-}
-
-std::optional<MeanInterval>
-OfPairs(const Replications& one,
-        const Replications& other,
-        const RunFigure& figure,
-        double (*combine)(double, double))
-{
-    const auto a = ValuesOf(one, figure);
-    const auto b = ValuesOf(other, figure);
-    if (!a || !b)
-    {
-        return {};
-    }
-    std::vector<double> combined;
-    std::transform(a->begin(), a->end(), b->begin(), std::back_inserter(combined), combine);
-    const bool finite = std::all_of(
-        combined.begin(), combined.end(), [](double value) { return std::isfinite(value); });
-    return finite ? std::optional(IntervalOfMean(combined, COMPARISON_CONFIDENCE)) : std::nullopt;
-}
 
 std::optional<double>
 JointMean(const std::vector<LatencyStatistics>& parts)
@@ -84,87 +45,6 @@ Names(const std::vector<std::string>& order, const std::vector<std::string>& occ
     return names;
 }
 
-constexpr double MEGABYTE = 1e6;
-
-/// A figure of the outcomes, which 0.1.0 wrote only for runs with faults.
-RunFigure
-OfOutcomes(double (*figure)(const Outcomes&))
-{
-    return [figure](const Summary& run) {
-        return run.facts.outcomes ? std::optional(figure(*run.facts.outcomes)) : std::nullopt;
-    };
-}
-
-/// A figure that 0.1.0 never wrote.
-RunFigure
-AfterFirstRelease(const RunFigure& figure)
-{
-    return [figure](const Summary& run) {
-        return run.facts.version == "0.1.0" ? std::nullopt : figure(run);
-    };
-}
-
-double
-StaleSeconds(const Outcomes& outcomes)
-{
-    const auto& reads = outcomes.serializable;
-    const auto all = reads.find(ALL_MEMBERS);
-    return all == reads.end() ? 0 : ToSeconds(all->second.oldest);
-}
-
-double
-PeerMegabytes(const Summary& run)
-{
-    double bytes = 0;
-    for (const auto& peer : run.facts.peers)
-    {
-        bytes += static_cast<double>(peer.wireBytes);
-    }
-    return bytes / MEGABYTE;
-}
-
-double
-ClientMegabytes(const Summary& run)
-{
-    double bytes = 0;
-    for (const auto& member : run.facts.members)
-    {
-        bytes += static_cast<double>(member.clientReceivedWireBytes + member.clientSentWireBytes);
-    }
-    return bytes / MEGABYTE;
-}
-
-const std::vector<EventFigure>&
-EventFigures()
-{
-    static const std::vector<EventFigure> figures = {
-        {"failed requests", [](const Summary& run) { return static_cast<double>(run.failed); }},
-        {"writes interrupted, s",
-         OfOutcomes([](const Outcomes& o) { return ToSeconds(o.writes.Total()); }),
-         true},
-        {"longest interruption of writes, s",
-         OfOutcomes([](const Outcomes& o) { return ToSeconds(o.writes.Longest()); })},
-        {"all requests interrupted, s",
-         OfOutcomes([](const Outcomes& o) { return ToSeconds(o.all.Total()); })},
-        {"changes of the leader",
-         AfterFirstRelease(
-             OfOutcomes([](const Outcomes& o) { return static_cast<double>(o.leaderChanges); })),
-         true},
-        {"without a leader, s",
-         OfOutcomes([](const Outcomes& o) { return ToSeconds(o.leaderless); }),
-         true},
-        {"age of serializable reads, up to s", OfOutcomes(StaleSeconds), true},
-        {"traffic between members, MB", PeerMegabytes},
-        {"traffic with clients, MB", ClientMegabytes},
-        {"bytes between sites per request", AfterFirstRelease([](const Summary& run) {
-             return static_cast<double>(run.traffic.bytesBetweenSitesPerRequest);
-         })},
-        {"price per million requests, $", AfterFirstRelease([](const Summary& run) {
-             return run.traffic.pricePerMillionRequests;
-         })}};
-    return figures;
-}
-
 } // namespace
 
 std::string
@@ -178,9 +58,7 @@ Subject::Has(const std::string& operation) const
 {
     RequestRecord request;
     request.operation = operation;
-    const bool reads = operation.ends_with("izable_range") || operation.starts_with("Range-") ||
-                       operation == "get" || operation == "list";
-    return kind == WRITES ? IsWrite(request) : kind == REQUESTS || reads;
+    return kind == WRITES ? IsWrite(request) : kind == REQUESTS || IsRead(request);
 }
 
 std::optional<double>
@@ -264,14 +142,6 @@ TimeoutsOf(const Summary& run, const std::string& operation)
     return more ? &whole->second : nullptr;
 }
 
-std::optional<double>
-MeanWithTimeouts(const Summary& run, const std::string& operation)
-{
-    const auto* whole = TimeoutsOf(run, operation);
-    whole = whole != nullptr ? whole : AnsweredLatency(run, operation, ALL_MEMBERS);
-    return whole == nullptr ? std::nullopt : std::optional(whole->mean);
-}
-
 std::vector<std::string>
 OperationsOf(const std::vector<Summary>& summaries)
 {
@@ -327,49 +197,6 @@ ReleasesNoun(const KubernetesSummary& cluster)
         }
     }
     return "the workload";
-}
-
-std::optional<MeanInterval>
-MeanOf(const Replications& runs, const RunFigure& figure)
-{
-    const auto values = ValuesOf(runs, figure);
-    return values ? std::optional(IntervalOfMean(*values, COMPARISON_CONFIDENCE)) : std::nullopt;
-}
-
-std::optional<MeanInterval>
-DifferenceOf(const Replications& one, const Replications& other, const RunFigure& figure)
-{
-    return OfPairs(one, other, figure, [](double a, double b) { return a - b; });
-}
-
-std::optional<MeanInterval>
-RatioOf(const Replications& one, const Replications& other, const RunFigure& figure)
-{
-    return OfPairs(one, other, figure, [](double a, double b) { return a / b; });
-}
-
-std::vector<EventFigure>
-EventFiguresOf(const std::vector<Summary>& runs)
-{
-    std::vector<EventFigure> occurring;
-    for (const auto& figure : EventFigures())
-    {
-        if (std::any_of(runs.begin(), runs.end(), [&figure](const Summary& run) {
-                return figure.of(run).value_or(0) != 0;
-            }))
-        {
-            occurring.push_back(figure);
-        }
-    }
-    return occurring;
-}
-
-bool
-HasTimeouts(const std::vector<Summary>& runs, const std::string& operation)
-{
-    return std::any_of(runs.begin(), runs.end(), [&operation](const Summary& run) {
-        return TimeoutsOf(run, operation) != nullptr;
-    });
 }
 
 } // namespace etcdlab::study

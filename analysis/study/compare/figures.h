@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The figures by which runs are compared, and their means over several seeds.
+// The latencies in a summary, by the kind of request, by operation and by member.
 #pragma once
 
-#include "analysis/results/mean-interval.h"
 #include "analysis/results/summary.h"
 
-#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -51,12 +49,6 @@ const LatencyStatistics* AnsweredLatency(const Summary& run,
 /// The latencies of an operation with the requests that timed out. nullptr if none did.
 const LatencyStatistics* TimeoutsOf(const Summary& run, const std::string& operation);
 
-/// Whether requests of an operation timed out in any run.
-bool HasTimeouts(const std::vector<Summary>& runs, const std::string& operation);
-
-/// The mean latency of an operation in ms, with requests that timed out. Empty without such requests.
-std::optional<double> MeanWithTimeouts(const Summary& run, const std::string& operation);
-
 /// All operations in the results, those of OperationNames() first.
 std::vector<std::string> OperationsOf(const std::vector<Summary>& summaries);
 
@@ -66,35 +58,5 @@ std::vector<std::string> MembersOf(const std::vector<Summary>& summaries,
 
 /// What a run's releases do: "the install", or "the work" if no phase speaks of one.
 std::string ReleasesNoun(const KubernetesSummary& cluster);
-
-/// The confidence level of a comparison's intervals.
-inline constexpr double COMPARISON_CONFIDENCE = 0.95;
-
-/// A figure of a run; nothing if the run does not have it.
-using RunFigure = std::function<std::optional<double>(const Summary&)>;
-
-/// The mean over the seeds. Like the next two nothing if a run lacks the figure.
-std::optional<MeanInterval> MeanOf(const std::vector<Summary>& runs, const RunFigure& figure);
-
-/// The mean difference between pairs.
-std::optional<MeanInterval> DifferenceOf(const std::vector<Summary>& one,
-                                         const std::vector<Summary>& other,
-                                         const RunFigure& figure);
-
-/// The mean ratio of pairs. Nothing also if `other` has a 0.
-std::optional<MeanInterval> RatioOf(const std::vector<Summary>& one,
-                                    const std::vector<Summary>& other,
-                                    const RunFigure& figure);
-
-/// What happened in a run besides its latencies: failures, outages, leader changes, traffic.
-struct EventFigure
-{
-    std::string name;       //!< with its unit: "writes interrupted, s"
-    RunFigure of;           //!< nothing if the results lack it
-    bool isTrouble = false; //!< whether a difference is worth a sentence
-};
-
-/// The figures that are known, and not 0, in one of these runs.
-std::vector<EventFigure> EventFiguresOf(const std::vector<Summary>& runs);
 
 } // namespace etcdlab::study

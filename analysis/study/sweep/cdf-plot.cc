@@ -140,6 +140,7 @@ RequestSamples(const ReportedSweep& sweep,
         if (operations.size() != 1 && all.operations.size() > 1)
         {
             sample.row.line += (sample.row.line.empty() ? "" : ", ") + sample.operation;
+            sample.row.factors.push_back(sample.operation);
         }
     }
     return all.samples;

@@ -2,6 +2,7 @@
 #include "analysis/study/sweep/plan.h"
 
 #include "analysis/output/text.h"
+#include "analysis/study/metrics/metric-table.h"
 #include "analysis/study/sweep/columns.h"
 #include "analysis/study/sweep/points.h"
 #include "helper/scenario/plan-reader.h"
@@ -58,12 +59,43 @@ WrittenParameters(const ParsedDocument& plan)
     return names;
 }
 
+/// @throws std::invalid_argument
+FigurePath
+PathOfMetric(const std::string& nameOrPath)
+try
+{
+    return FigurePath(nameOrPath.find('/') == std::string::npos ? MetricNamed(nameOrPath).path
+                                                                : nameOrPath);
+}
+catch (const InputError& error)
+{
+    throw std::invalid_argument(error.what());
+}
+
+/// Columns with their paths: from a list of metrics, or from an object that names the columns.
 std::vector<SweepMetric>
-ReadMetrics(const PlanReader& reader, const std::vector<std::string>& names)
+WrittenMetrics(const PlanReader& root, const ParsedDocument& plan)
 {
     std::vector<SweepMetric> metrics;
-    auto taken = RunColumns();
-    for (const auto& name : names)
+    if (const auto& list = root.Get("metrics"); list.is_array())
+    {
+        for (const auto& each : list)
+        {
+            try
+            {
+                const auto name = each.is_string() ? each.get<std::string>() : EncodeJson(each);
+                metrics.push_back({ColumnName(name, PlanValue::Kind::NUMBER),
+                                   FigurePath(MetricNamed(name).path)});
+            }
+            catch (const InputError& error)
+            {
+                plan.document.Fail(Below("/metrics", std::to_string(metrics.size())), error.what());
+            }
+        }
+        return metrics;
+    }
+    const auto reader = root.Object("metrics");
+    for (const auto& name : WrittenKeys(plan, "/metrics"))
     {
         if (name != ColumnName(name, PlanValue::Kind::NUMBER))
         {
@@ -73,18 +105,30 @@ ReadMetrics(const PlanReader& reader, const std::vector<std::string>& names)
         {
             reader.Fail(name, Quoted(name) + " is a column that every table has");
         }
+        metrics.push_back({name, reader.Quantity(name, PathOfMetric)});
+    }
+    return metrics;
+}
+
+std::vector<SweepMetric>
+ReadMetrics(const PlanReader& root, const ParsedDocument& plan)
+{
+    const auto written = WrittenMetrics(root, plan);
+    std::vector<SweepMetric> metrics;
+    auto taken = RunColumns();
+    for (const auto& [name, path, counts] : written)
+    {
         const auto column = TakeColumn(name, taken);
-        const auto path =
-            reader.Quantity(name, [](const std::string& text) { return FigurePath(text); });
         metrics.push_back({column, path});
-        if (!path.Quantile().empty() && !reader.Has(column + COUNTS))
+        if (!path.Quantile().empty() &&
+            std::ranges::count(written, column + COUNTS, &SweepMetric::name) == 0)
         {
             metrics.push_back({TakeColumn(column + COUNTS, taken), path.Count(), true});
         }
     }
     if (metrics.empty())
     {
-        reader.Fail("", Mismatch("at least one metric", "none"));
+        root.Fail("metrics", Mismatch("at least one metric", "none"));
     }
     return metrics;
 }
@@ -261,8 +305,7 @@ ReadSweepPlan(std::string_view text, const std::string& label)
     plan.scenario = root.ScenarioFile("scenario");
     // A sweep's file keeps the text without its name, so the text itself must show its format.
     plan.text = (written.isYaml && !IsYaml(text) ? "---\n" : "") + std::string(text);
-    const auto metrics = (root.Get("metrics"), root.Object("metrics"));
-    plan.metrics = ReadMetrics(metrics, WrittenKeys(written, "/metrics"));
+    plan.metrics = ReadMetrics(root, written);
     plan.keep = root.Has("keep") ? ReadKept(root) : std::vector<std::string>{};
     plan.keepsFigures =
         !root.Has("keep") || (!plan.keep.empty() && !Contains(plan.keep, "summary.json"));
@@ -279,6 +322,16 @@ ReadSweepPlan(std::string_view text, const std::string& label)
     }
     plan.design = DesignText(document.value);
     return plan;
+}
+
+std::vector<std::string>
+WrittenVariants(const SweepPlan& plan, const std::string& variable)
+{
+    const auto written = ParsePlan(plan.text, "plan");
+    const auto found = std::ranges::find_if(written.keyOrder, [&variable](const auto& object) {
+        return object.first.ends_with(Below("/variants", variable));
+    });
+    return found == written.keyOrder.end() ? std::vector<std::string>() : found->second;
 }
 
 std::string

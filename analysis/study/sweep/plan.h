@@ -114,7 +114,7 @@ struct SweepPlan
  *       ],
  *       "derived": { "links.api-e3.rtt": "2 * $far" },
  *       "where": "links.api-e1.rtt <= $far",
- *       "metrics": { "put_mean_ms": "/latency_ms/put/all/mean", "put_p95_ms": "/latency_ms/put/all/p95" },
+ *       "metrics": { "put_mean_ms": "write_mean_ms", "put_p95_ms": "/latency_ms/put/all/p95" },
  *       "keep": ["requests"],
  *       "replications": 200,
  *       "until": { "metric": "put_mean_ms", "within": "2%", "confidence": 0.95, "at_least": 20 },
@@ -132,6 +132,9 @@ struct SweepPlan
  * @throws InputError
  */
 SweepPlan ReadSweepPlan(std::string_view text, const std::string& label);
+
+/// The labels of a `variants` axis in the order of the plan's text. Its points are in alphabetical order.
+std::vector<std::string> WrittenVariants(const SweepPlan& plan, const std::string& variable);
 
 /// Read `replications` and `until` into a plan that has its metrics. @throws InputError
 void ReadReplications(const PlanReader& root, SweepPlan& plan);

@@ -56,7 +56,9 @@ ValueWords(const ReportedSweep& sweep, const ReportedPoint& point, std::size_t p
         {
             return name + " " + value;
         }
-        return value == "true" ? name : value == "false" ? "no " + name : value;
+        return value == "true" || value == "{}"      ? name
+               : value == "false" || value == "null" ? "no " + name
+                                                     : value;
     }
     const auto unit = value.find_last_of("0123456789") + 1;
     if (unit == value.size())
@@ -206,6 +208,10 @@ RowOfPoint(const ReportedSweep& sweep, const ReportedPoint& point, const PlotAxe
                         .line = ChoiceWords(sweep, point, axes.lines),
                         .x = axes.x ? ValueText(point.values[*axes.x]) : "",
                         .parameters = nlohmann::ordered_json::object()};
+    for (const auto parameter : axes.lines)
+    {
+        row.factors.push_back(ValueWords(sweep, point, parameter));
+    }
     for (std::size_t i = 0; i < sweep.parameters.size(); ++i)
     {
         if (axes.x || std::ranges::count(axes.panels, i) + std::ranges::count(axes.lines, i) > 0)

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "analysis/output/figure.h"
-#include "analysis/study/sweep/paired-interval.h"
+#include "analysis/study/metrics/paired-interval.h"
 #include "analysis/study/sweep/reported-sweep.h"
 
 namespace etcdlab::study

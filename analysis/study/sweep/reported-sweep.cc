@@ -117,6 +117,18 @@ PairsOf(const ReportedPoint& variant, const ReportedPoint& baseline, std::size_t
     return pairs;
 }
 
+ReportedSweep
+InWrittenOrder(ReportedSweep sweep)
+{
+    for (const auto& axis : sweep.variants)
+    {
+        std::ranges::stable_sort(sweep.points, {}, [&axis](const ReportedPoint& point) {
+            return std::ranges::find(axis.second, ValueText(point.values[axis.first]));
+        });
+    }
+    return sweep;
+}
+
 MeanInterval
 MetricAt(const ReportedPoint& point, std::size_t metric)
 {

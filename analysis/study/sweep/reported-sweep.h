@@ -3,12 +3,14 @@
 #pragma once
 
 #include "analysis/results/mean-interval.h"
+#include "analysis/results/summary.h"
 #include "analysis/study/batch/task.h"
-#include "analysis/study/sweep/paired-interval.h"
+#include "analysis/study/metrics/paired-interval.h"
 
 #include <nlohmann/json.hpp>
 
 #include <cstddef>
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -64,10 +66,17 @@ struct ReportedSweep
     std::map<std::string, std::size_t> warnings = {}; //!< By code, how many runs have it.
     std::uint64_t missingRuns = 0;  //!< Of the plan. A stopping rule may ask for more later.
     std::uint64_t outdatedRuns = 0; //!< They lack a metric that was added to the plan later.
+    std::map<std::size_t, std::vector<std::string>> variants =
+        {}; //!< By parameter: see WrittenVariants.
+    /// Reads the summaries that a point's successful runs kept, by replication. It may be unset.
+    std::function<std::map<std::uint64_t, Summary>(const ReportedPoint&)> summariesAt = {};
 };
 
 /// What the file has, such as "2 of 4 points", if it lacks some of its plan; otherwise empty.
 std::string UnfinishedText(const ReportedSweep& sweep);
+
+/// Sort the points so that variants appear in the order in which the plan lists them.
+ReportedSweep InWrittenOrder(ReportedSweep sweep);
 
 /// The mean of a metric at a point, with its 95 % interval. If no run has the metric, count is 0.
 MeanInterval MetricAt(const ReportedPoint& point, std::size_t metric);

@@ -203,6 +203,26 @@ ReadPoints(const Database& database, const fs::path& path)
     return sweep;
 }
 
+/// Call `take` with the replication and the file of each of a point's successful runs that kept it.
+void
+ReadKeptFile(const Database& database,
+             std::size_t point,
+             const std::string& file,
+             const std::function<void(std::uint64_t, const std::string&)>& take)
+{
+    if (!database.HasTable("kept"))
+    {
+        return; // written by 0.1.0
+    }
+    auto query = database.Prepare(
+        "SELECT replication, content FROM kept JOIN runs USING (point, replication) "
+        "WHERE point = ? AND file = ? AND status = 'ok'");
+    for (query.Bind({point, file}); query.Step();)
+    {
+        take(query.Value(0).get<std::uint64_t>(), query.Value(1).get<std::string>());
+    }
+}
+
 } // namespace
 
 std::optional<SweepPlan>
@@ -257,6 +277,10 @@ AddStoredDesign(const Database& database, ReportedSweep& sweep)
         {
             sweep.sampled.insert(sweep.names.size());
         }
+        if (parameter.name.starts_with('$') && !plan.text.empty())
+        {
+            sweep.variants[sweep.names.size()] = WrittenVariants(plan, parameter.name);
+        }
         sweep.names.push_back(parameter.name.substr(parameter.name.starts_with('$') ? 1 : 0));
     }
     const auto ruled = static_cast<std::size_t>(
@@ -283,16 +307,9 @@ ReadKeptRequests(const Database& database,
                  std::size_t point,
                  const std::function<void(const std::vector<RequestRecord>&)>& take)
 {
-    if (!database.HasTable("kept"))
-    {
-        return; // written by 0.1.0
-    }
-    auto query = database.Prepare("SELECT content FROM kept JOIN runs USING (point, replication) "
-                                  "WHERE point = ? AND file = 'requests.csv' AND status = 'ok'");
-    for (query.Bind({point}); query.Step();)
-    {
-        take(ParseRequests(query.Value(0).get<std::string>(), "requests.csv"));
-    }
+    ReadKeptFile(database, point, "requests.csv", [&take](auto, const auto& text) {
+        take(ParseRequests(text, "requests.csv"));
+    });
 }
 
 std::vector<RunRow>
@@ -370,7 +387,8 @@ OpenSweep(const fs::path& path)
 ReportedSweep
 ReadReportedSweep(const fs::path& path)
 {
-    const auto database = OpenSweep(path);
+    const auto opened = std::make_shared<Database>(OpenSweep(path));
+    const auto& database = *opened;
     try
     {
         auto sweep = ReadPoints(database, path);
@@ -381,6 +399,16 @@ ReadReportedSweep(const fs::path& path)
         }
         sweep.version = SweepMetadata(database, "version");
         AddStoredDesign(database, sweep);
+        sweep.summariesAt = [path, opened](const ReportedPoint& point) {
+            std::map<std::uint64_t, Summary> runs;
+            ReadKeptFile(*opened,
+                         point.number.value_or(0),
+                         "summary.json",
+                         [&](auto replication, const auto& text) {
+                             runs[replication] = ParseSummary(text, path);
+                         });
+            return runs;
+        };
         return sweep;
     }
     catch (const Json::exception& error)

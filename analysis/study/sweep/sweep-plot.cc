@@ -3,6 +3,7 @@
 
 #include "analysis/output/text.h"
 #include "analysis/results/headline.h"
+#include "analysis/results/warnings.h"
 #include "analysis/study/sweep/plot-axes.h"
 #include "analysis/study/sweep/plot-baseline.h"
 #include "analysis/study/sweep/sweep-view.h"
@@ -147,7 +148,6 @@ AddOmissions(const ReportedSweep& all, const ReportedSweep& shown, output::Sweep
     }
     std::size_t runs = 0;
     std::size_t failed = 0;
-    auto warned = shown.warnings;
     std::map<std::string, std::size_t> lacking;
     for (const auto& point : shown.points)
     {
@@ -168,20 +168,20 @@ AddOmissions(const ReportedSweep& all, const ReportedSweep& shown, output::Sweep
     {
         figure.caveats.push_back(fmt::format("{}{} failed", failed, ofAll));
     }
-    const auto isLatency = [&shown](const std::string& metric) {
-        return shown.paths.at(FindMetric(shown, metric)).starts_with("/latency_ms/");
-    };
-    if (warned.contains("failed-requests") && std::ranges::any_of(figure.choice.metrics, isLatency))
+    static const std::map<std::string, std::string> STAMPS = {
+        {"failed-requests", "latency omits failed requests"},
+        {"no-recovery", "an outage did not end"},
+        {"no-new-leader", "no leader at the end"},
+        {"api-server-down", "an API server stopped sending"}};
+    auto columns = figure.choice.metrics;
+    columns.push_back(figure.choice.x);
+    for (const auto& [code, count] : shown.warnings)
     {
-        figure.caveats.emplace_back("latency of successful requests only");
-    }
-    if (const auto unrecovered = warned["no-recovery"]; unrecovered > 0)
-    {
-        figure.caveats.push_back(fmt::format("{}{} ended during an outage", unrecovered, ofAll));
-    }
-    if (const auto down = warned["api-server-down"]; down > 0)
-    {
-        figure.caveats.push_back(fmt::format("an API server stopped sending in {}{}", down, ofAll));
+        if (STAMPS.contains(code) && !figure.choice.metrics.empty() &&
+            (KindOfWarning(code).affects & GroupsOfColumns(shown, columns)) != 0)
+        {
+            figure.caveats.push_back(fmt::format("{} in {}{}", STAMPS.at(code), count, ofAll));
+        }
     }
     for (const auto& [name, count] : lacking)
     {
@@ -261,6 +261,22 @@ SelectsOperation(const ReportedSweep& sweep,
 } // namespace
 
 ReportedSweep
+WithColumnsFor(ReportedSweep sweep, const output::PlotChoice& choice)
+{
+    auto names = choice.metrics;
+    names.push_back(IsLatencyCdf(sweep, choice) ? "" : choice.cdf);
+    names.push_back(Contains(MetricTableNames(), choice.x) && !Contains(sweep.parameters, choice.x)
+                        ? choice.x
+                        : "");
+    std::erase(names, "");
+    for (const auto& name : names)
+    {
+        EnsureColumn(sweep, name);
+    }
+    return sweep;
+}
+
+ReportedSweep
 SelectPoints(ReportedSweep sweep, const output::PlotChoice& choice)
 {
     std::map<std::size_t, std::set<std::string>> wanted;
@@ -331,6 +347,13 @@ MakePlot(const ReportedSweep& all, output::PlotChoice choice, const KeptRequests
                 : "expected runs with numbers in the column " + figure.choice.metrics.front() +
                       (figure.choice.along.empty() ? "" : " and in " + figure.choice.x) +
                       ", found none");
+    }
+    for (std::size_t column = 0; column < sweep.metrics.size(); ++column)
+    {
+        if (const auto metric = ColumnMetric(sweep, column); metric.label != metric.name)
+        {
+            figure.labels[metric.name] = {metric.label, metric.unit};
+        }
     }
     AddOmissions(all, sweep, figure);
     WarnOfLogScale(figure);

@@ -7,6 +7,9 @@
 namespace etcdlab::study
 {
 
+/// Add the metrics of the table that the figure names and the plan did not. @throws InputError
+ReportedSweep WithColumnsFor(ReportedSweep sweep, const output::PlotChoice& choice);
+
 /// The points that `choice.only` selects, with their own warnings and number of violations. Several
 /// values of one parameter are alternatives. @throws InputError
 ReportedSweep SelectPoints(ReportedSweep sweep, const output::PlotChoice& choice);

@@ -4,82 +4,14 @@
 #include "analysis/output/text.h"
 
 #include <algorithm>
-#include <cmath>
-#include <sstream>
 
 namespace etcdlab::study
 {
 
-namespace
-{
-
-VariantContest
-ContestOf(const SweepView& view, std::size_t parameter)
-{
-    VariantContest contest{parameter};
-    for (const auto& [choice, points] : PointsBy(view, {parameter}))
-    {
-        contest.variants.push_back({ParameterValue(*points.front(), parameter)});
-    }
-    for (const auto& group : PointsBy(view, OtherParameters(view, {parameter})))
-    {
-        std::map<std::string, const ReportedPoint*> results;
-        for (const auto* point : group.second)
-        {
-            if (view.At(point).mean > 0)
-            {
-                results.emplace(ParameterValue(*point, parameter), point);
-            }
-        }
-        if (results.size() < contest.variants.size())
-        {
-            continue;
-        }
-        ++contest.cases;
-        for (auto& variant : contest.variants)
-        {
-            const auto* point = variant.points.emplace_back(results.at(variant.name));
-            const auto wins = [&](const auto& other) {
-                return IsClearlyLess(view, other.second, point);
-            };
-            variant.unbeaten += std::ranges::none_of(results, wins) ? 1 : 0;
-            variant.sum += view.At(point).mean;
-        }
-    }
-    std::ranges::stable_sort(contest.variants, {}, &VariantContest::Variant::sum);
-    return contest;
-}
-
-/// @param statistic as in summary.json: "mean", "p99"
-void
-SayLatency(const std::string& noun, const std::string& statistic, MetricWords& words)
-{
-    const auto nouns = noun + "s";
-    if (statistic == "mean")
-    {
-        words.subject = "Mean " + noun + " latency is";
-        words.requests = nouns;
-    }
-    else if (statistic == "min" || statistic == "max")
-    {
-        const std::string which = statistic == "min" ? "the fastest " : "the slowest ";
-        words.subject = (statistic == "min" ? "Minimum " : "Maximum ") + noun + " latency is";
-        words.requests = which + nouns;
-    }
-    else
-    {
-        words.subject = fmt::format("The {} {} latency is", statistic, noun);
-        words.requests = nouns + " (" + statistic + ")";
-    }
-    words.unit = "ms";
-}
-
-} // namespace
-
 SweepView
 ViewOfMetric(const ReportedSweep& sweep, std::size_t metric)
 {
-    SweepView view{sweep, metric, FreeParameters(sweep), {}};
+    SweepView view{sweep, metric, ColumnMetric(sweep, metric), FreeParameters(sweep), {}};
     for (const auto parameter : sweep.sampled) // no draw follows from another
     {
         if (std::ranges::count(view.free, parameter) == 0 &&
@@ -114,10 +46,7 @@ LeadingView(const ReportedSweep& sweep)
     for (std::size_t metric = 0; metric < sweep.metrics.size(); ++metric)
     {
         auto view = ViewOfMetric(sweep, metric);
-        // As in a comparison, one API server's outage only leads if it differs by a fifth.
-        if (view.least != view.most &&
-            (sweep.paths.empty() || sweep.paths[metric] != "/outcomes/longest_outage_ms" ||
-             view.At(view.least).mean < 0.8 * view.At(view.most).mean))
+        if (view.least != view.most && OutcomeOfExtremes(view) != Contrast::SAME)
         {
             return view;
         }
@@ -201,98 +130,16 @@ PointsBy(const SweepView& view, const std::vector<std::size_t>& parameters)
     return groups;
 }
 
-std::vector<VariantContest>
-VariantContests(const SweepView& view)
+Contrast::Outcome
+OutcomeOfExtremes(const SweepView& view)
 {
-    constexpr std::size_t MOST_VARIANTS = 25; // each meets each, and a sentence may name them all
-    const auto numbers = NumericParameters(view);
-    std::vector<VariantContest> contests;
-    for (const auto parameter : ParametersByShare(view))
-    {
-        if (std::ranges::count(numbers, parameter) == 0 &&
-            DistinctValues(view.sweep, parameter).size() <= MOST_VARIANTS)
-        {
-            contests.push_back(ContestOf(view, parameter));
-        }
-    }
-    std::erase_if(contests, [](const auto& contest) { return contest.cases == 0; });
-    return contests;
-}
-
-bool
-IsLessInPairs(const SweepView& view, const ReportedPoint* a, const ReportedPoint* b)
-{
-    std::vector<double> differences;
-    for (const auto& [atA, atB] : PairsOf(*a, *b, view.metric))
-    {
-        differences.push_back(atB - atA);
-    }
-    if (a == b || differences.size() < 2)
-    {
-        return false;
-    }
     const auto points = static_cast<double>(view.sweep.points.size());
-    const auto difference = IntervalOfMean(differences, 1 - 0.05 / (points * (points - 1) / 2));
-    return difference.mean > difference.halfWidth;
-}
-
-bool
-IsClearlyLess(const SweepView& view, const ReportedPoint* a, const ReportedPoint* b)
-{
-    constexpr double TIE = 0.01; // a factor with three digits shows no less
-    const auto half = [](const MeanInterval& mean) { return mean.count > 1 ? mean.halfWidth : 0; };
-    const auto low = view.At(a);
-    const auto high = view.At(b);
-    const double gap = high.mean - low.mean;
-    return gap > TIE * std::abs(low.mean) &&
-           (gap > half(low) + half(high) || IsLessInPairs(view, a, b));
-}
-
-MetricWords::MetricWords(const SweepView& view)
-    : subject(view.sweep.metrics[view.metric] + " is")
-{
-    static const std::map<std::string, std::string> NOUNS = {
-        {"put", "write"},
-        {"linearizable_range", "read"},
-        {"serializable_range", "serializable read"}};
-    static const std::map<std::string, std::pair<std::string, std::string>> FIGURES = {
-        {"/throughput_per_s", {"Throughput is", "requests/s"}},
-        {"/requests/failed", {"The number of failed requests is", ""}},
-        {"/outcomes/failover_ms", {"Failover time is", "ms"}},
-        {"/outcomes/longest_outage_ms", {"The longest outage of any API server is", "ms"}},
-        {"/outcomes/unavailable/writes/total_ms", {"The total cluster-wide write outage is", "ms"}},
-        {"/outcomes/unavailable/all/total_ms", {"The total cluster-wide outage is", "ms"}},
-        {"/outcomes/unavailable/writes/longest_ms", {"The longest write outage is", "ms"}},
-        {"/outcomes/unavailable/all/longest_ms", {"The longest outage is", "ms"}}};
-    const auto path = view.sweep.paths.empty() ? "" : view.sweep.paths[view.metric];
-    std::vector<std::string> keys;
-    std::istringstream text(path);
-    for (std::string key; std::getline(text, key, '/');)
-    {
-        keys.push_back(key);
-    }
-    if (const auto figure = FIGURES.find(path); figure != FIGURES.end())
-    {
-        std::tie(subject, unit) = figure->second;
-    }
-    else if (path.starts_with("/latency_ms/") && keys.size() == 5 && keys[3] == "all" &&
-             keys[4] != "count" && !keys[4].empty())
-    {
-        SayLatency(
-            NOUNS.contains(keys[2]) ? NOUNS.at(keys[2]) : keys[2] + " request", keys[4], *this);
-    }
-}
-
-std::string
-MetricWords::Amount(double value) const
-{
-    return ThreeDigits(value) + (unit.empty() ? "" : " " + unit);
-}
-
-std::string
-MetricWords::Span(double least, double most) const
-{
-    return (Amount(least) == Amount(most) ? "" : ThreeDigits(least) + " to ") + Amount(most);
+    const double pairs = std::max(1.0, points * (points - 1) / 2);
+    return ContrastOf(RunsAt(view.sweep, *view.least),
+                      RunsAt(view.sweep, *view.most),
+                      view.info,
+                      1 - (1 - CONFIDENCE_LEVEL) / pairs)
+        .outcome;
 }
 
 } // namespace etcdlab::study

@@ -34,7 +34,7 @@ NeedsSamples(const SweepPlan& plan)
            });
 }
 
-/// Whether the load ended without a leader, or the cluster or an API server was down at the end.
+/// Whether the cluster or an API server was down at the end.
 bool
 EndsInOutage(const RunResult& result)
 {
@@ -42,10 +42,8 @@ EndsInOutage(const RunResult& result)
     const auto waits = [](const auto& server) {
         return !server.second.longestOutage.value_or(Outage{}).recovered;
     };
-    return outcomes &&
-           (!outcomes->writes.recovered ||
-            (!result.kubernetes && std::ranges::any_of(outcomes->apiServers, waits)) ||
-            (outcomes->failover && outcomes->failover->end >= result.facts.simulatedTime));
+    return outcomes && (!outcomes->writes.recovered ||
+                        (!result.kubernetes && std::ranges::any_of(outcomes->apiServers, waits)));
 }
 
 /// Each run reads its files again, so an edit would otherwise reach only the later runs.
@@ -97,9 +95,16 @@ SimulateRun(const Sweep& sweep, RunKey run, const Simulator& simulator)
         {
             codes.emplace_back("api-server-down");
         }
-        if (EndsInOutage(result))
+        const auto failover = result.facts.outcomes.value_or(Outcomes()).failover;
+        const bool lacksLeader = (failover && failover->end >= result.facts.simulatedTime) ||
+                                 IsDownAtEnd(result.facts.timelines.value_or(Timelines()).commit);
+        if (lacksLeader || EndsInOutage(result))
         {
             codes.emplace_back("no-recovery");
+        }
+        if (lacksLeader)
+        {
+            codes.emplace_back("no-new-leader");
         }
         row.warnings = output::Join(codes, ",");
         const auto files = ResultFiles(result);

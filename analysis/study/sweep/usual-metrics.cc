@@ -2,7 +2,8 @@
 #include "analysis/study/sweep/usual-metrics.h"
 
 #include "analysis/closed-form/explain.h"
-#include "analysis/results/outcomes.h"
+#include "analysis/results/phases.h"
+#include "analysis/study/metrics/metric-table.h"
 #include "helper/scenario/control-plane.h"
 #include "model/base/errors.h"
 #include "model/etcd/wire/replay-log.h"
@@ -51,36 +52,35 @@ nlohmann::ordered_json
 UsualMetrics(const Scenario& scenario)
 {
     const auto made = MeasuredOperations(scenario);
+    const auto makes = [&](bool (*isOfKind)(const RequestRecord&)) {
+        return scenario.kubernetes || std::ranges::any_of(made, [isOfKind](const auto& operation) {
+                   RequestRecord request;
+                   request.operation = operation;
+                   return isOfKind(request);
+               });
+    };
     nlohmann::ordered_json metrics;
-    // The first metric that varies makes the headline, and latency leaves out failed requests.
+    const auto add = [&metrics](bool applies, const std::vector<std::string>& names) {
+        for (const auto& name : applies ? names : std::vector<std::string>())
+        {
+            metrics[name] = MetricNamed(name).path;
+        }
+    };
+    const bool hasFaults = scenario.HasFaults();
     if (ProbesApi(scenario) && !scenario.kubernetes.value().profile)
     {
-        const std::string seen = "/kubernetes/availability/";
-        metrics["disrupted_s"] = seen + "disrupted/total_s";
-        metrics["api_outage_s"] = seen + "api/unavailable/total_s";
-        metrics["pods_evicted"] = seen + "pods_evicted";
-        metrics["nodes_not_ready"] = seen + "nodes_not_ready";
+        add(true, {"disrupted_s", "api_outage_s", "pods_evicted", "nodes_not_ready"});
     }
-    else if (scenario.HasFaults())
+    else if (hasFaults)
     {
-        // A closed loop has few failures, however long it waits.
-        const bool writes = std::ranges::any_of(made, [](const auto& operation) {
-            RequestRecord request;
-            request.operation = operation;
-            return IsWrite(request);
-        });
-        if (scenario.ClientNodes().size() > 1)
-        {
-            metrics["longest_outage_ms"] = "/outcomes/longest_outage_ms";
-        }
+        add(scenario.ClientNodes().size() > 1, {"longest_outage_ms"});
         metrics["outage_ms"] =
-            writes ? "/outcomes/unavailable/writes/total_ms" : "/outcomes/unavailable/all/total_ms";
-        metrics["failed"] = "/requests/failed";
-        metrics["failover_ms"] = "/outcomes/failover_ms";
+            makes(IsWrite) ? MetricNamed("outage_ms").path : "/outcomes/unavailable/all/total_ms";
+        add(true, {"failed", "failover_ms"});
     }
     if (scenario.kubernetes && scenario.kubernetes->profile)
     {
-        metrics["install_s"] = "/kubernetes/wall_s";
+        add(true, {"install_s"});
     }
     // Most of what a Kubernetes cluster writes are updates of leases and statuses.
     else if (const auto operations =
@@ -92,8 +92,12 @@ UsualMetrics(const Scenario& scenario)
             metrics[statistic + "_ms"] = "/latency_ms/" + operations.front() + "/all/" + statistic;
         }
     }
-    metrics["throughput_per_s"] = "/throughput_per_s";
-    metrics["failed"] = "/requests/failed";
+    add(true, {"throughput_per_s", "failed"});
+    // The columns above were released in this order.
+    add(hasFaults, {"no_quorum_ms", "no_commit_ms", "cut_off_ms", "bad_s"});
+    add(hasFaults && makes(IsWrite), {"degraded_write_mean_ms"});
+    add(hasFaults && makes(IsRead), {"degraded_read_mean_ms"});
+    add(makes(IsWrite) && makes(IsRead), {"read_mean_ms", "read_p99_ms", "request_mean_ms"});
     return metrics;
 }
 

@@ -9,7 +9,7 @@
 namespace etcdlab::study
 {
 
-/// Paths into summary.json, by the name of their column. The most telling one comes first.
+/// Paths into summary.json, by the name of their column.
 nlohmann::ordered_json UsualMetrics(const Scenario& scenario);
 
 } // namespace etcdlab::study

@@ -25,6 +25,8 @@ VariedSweep(const std::string& file,
     const auto first = ReadScenarioFile(file, variants.front().settings);
     auto common = nlohmann::ordered_json::object();
     auto points = nlohmann::ordered_json::array();
+    auto faults = nlohmann::ordered_json::object();
+    auto metrics = nlohmann::ordered_json::object();
     for (const auto& variant : variants)
     {
         auto point = nlohmann::ordered_json::object();
@@ -37,14 +39,29 @@ VariedSweep(const std::string& file,
             {
                 continue; // it becomes the plan's first seed
             }
-            (isCommon ? common : point)[setting.substr(0, equals)] =
+            const bool isFault = !variant.fault.empty() && &setting == &variant.settings.back();
+            (isFault    ? faults[variant.fault]
+             : isCommon ? common
+                        : point)[setting.substr(0, equals)] =
                 SettingJson(setting.substr(equals + 1));
         }
-        points.push_back(point);
+        if (!point.empty() && std::count(points.begin(), points.end(), point) == 0)
+        {
+            points.push_back(point);
+        }
+        const auto own = UsualMetrics(ReadScenarioFile(file, variant.settings));
+        metrics.insert(own.begin(), own.end());
     }
     nlohmann::ordered_json plan = {{"scenario", file}, {"settings", common}};
-    plan["axes"][0]["list"] = points;
-    plan["metrics"] = UsualMetrics(first);
+    if (!points.empty())
+    {
+        plan["axes"].emplace_back()["list"] = points;
+    }
+    if (!faults.empty())
+    {
+        plan["axes"].emplace_back()["variants"][std::string("$") + VARIED_FAULT] = faults;
+    }
+    plan["metrics"] = metrics;
     plan["replications"] = replications;
     plan["seed"] = first.seed;
     if (!keep.empty())
@@ -52,10 +69,15 @@ VariedSweep(const std::string& file,
         plan["keep"] = keep;
     }
     auto sweep = ReadSweepText(EncodeJson(plan, {.indent = 2}), "--vary");
-    for (std::size_t i = 0; i < variants.size(); ++i)
+    std::vector<Scenario> planned;
+    for (std::size_t point = 0; point < sweep.plan.points.size(); ++point)
+    {
+        planned.push_back(sweep.ScenarioOf({point, 0}));
+    }
+    for (const auto& variant : variants)
     {
         // A plan has its own order of settings.
-        if (sweep.ScenarioOf({i, 0}) != ReadScenarioFile(file, variants[i].settings))
+        if (std::ranges::count(planned, ReadScenarioFile(file, variant.settings)) == 0)
         {
             throw InputError("--vary",
                              "a sweep cannot apply settings that depend on their order: put them "

@@ -12,8 +12,7 @@
 namespace etcdlab::study
 {
 
-/// A sweep with a point for each variant. Its metrics are the latency of the scenario's main
-/// operation, or the install time of its Helm releases.
+/// A sweep with a point for each variant. Its columns are their UsualMetrics.
 /// @param file of the scenario, or the name of a built-in one  @throws InputError
 Sweep VariedSweep(const std::string& file,
                   const std::vector<Variant>& variants,

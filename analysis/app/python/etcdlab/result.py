@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """One run, and its results."""
+import contextlib
 import functools
 import io
 import json
@@ -17,6 +18,16 @@ from .program import EtcdlabError, EtcdlabWarning, Scenario, as_json, call, scen
 TEXT_COLUMNS = dict.fromkeys(["operation", "client", "member", "leader", "outcome"], str)
 
 
+@functools.cache
+def _metric_table() -> list[dict[str, Any]]:
+    return list(json.loads(call(["list", "metrics", "--json"]))["result_metrics"])
+
+
+def metrics() -> pandas.DataFrame:
+    """The table of metrics by name, with their labels, units and paths."""
+    return pandas.DataFrame(_metric_table()).set_index("name")
+
+
 class Result(Mapping[str, Any]):
     """A run's summary.json, as in `result["latency_ms"]["put"]["all"]["mean"]`, and its tables."""
 
@@ -32,6 +43,18 @@ class Result(Mapping[str, Any]):
     def requests(self) -> pandas.DataFrame:
         """One row per request, including warm-up requests."""
         return self.table("requests")
+
+    @functools.cached_property
+    def metrics(self) -> dict[str, float]:
+        """Those of `etcdlab.metrics()` that the run has, as in `result.metrics["write_mean_ms"]`."""
+        found = {}
+        for metric in _metric_table():
+            value: Any = self.summary
+            with contextlib.suppress(KeyError):
+                for key in metric["path"].split("/")[1:]:
+                    value = value[key]
+                found[metric["name"]] = value
+        return found
 
     def table(self, name: str) -> pandas.DataFrame:
         """Any table of the run: "members", "pods", …"""

@@ -19,7 +19,7 @@ from .program import EtcdlabError, EtcdlabWarning, Scenario, as_json, call, scen
 from .result import Result
 
 Metric = str | Callable[[Result], Any]
-"""The path of a metric, as in plans, or a function of a run's result."""
+"""The name or the path of a metric, as in plans, or a function of a run's result."""
 
 
 def _opened(file: str | os.PathLike[str]) -> "contextlib.closing[sqlite3.Connection]":

@@ -7,7 +7,7 @@ import { crossoversOf, pointOf } from "../../../../analysis/app/web/explore/comp
 import { curvesCsv, shellWord } from "../../../../analysis/app/web/explore/compare/vary/exports";
 import { quantityOf, stopsOf } from "../../../../analysis/app/web/explore/compare/vary/range";
 import { lengthsOf } from "../../../../analysis/app/web/explore/compare/vary/sweep";
-import { metricOf, sweepHeadline } from "../../../../analysis/app/web/explore/compare/vary/wording";
+import { sweepHeadline } from "../../../../analysis/app/web/explore/compare/vary/wording";
 
 const STOPS = [0, 100, 200, 300];
 const RANGE = { setting: { name: "RTT", path: "rtt" }, metric: "mean_ms", unit: "ms", stops: STOPS, values: STOPS };
@@ -19,8 +19,13 @@ const curve = (...stops) =>
     const runs = [seeds].flat().map((run) => (typeof run === "number" ? { metrics: { mean_ms: run } } : run));
     return pointOf(STOPS[i], runs, "mean_ms");
   });
+/** In place of the engine: a side wins where its whole band is lower. */
+const judged = (A, B) => {
+  const against = (own, other) => own.map((point, i) => ({ ...point, wins: point.high < other[i].low }));
+  return { A: against(A, B), B: against(B, A) };
+};
 const headline = (A, B) =>
-  sweepHeadline(RANGE, METRIC, { A, B: B ?? A }, B && { A: "A", B: "B" })
+  sweepHeadline(RANGE, METRIC, judged(A, B ?? A), B && { A: "A", B: "B" })
     .join(" ")
     .replaceAll("\u00a0", " ");
 
@@ -40,7 +45,7 @@ test("a range has both ends and round values between them", () => {
 test("two lines cross where they are equal", () => {
   // 100 + x/10 = x at 111.1
   const [A, B] = [curve(100, 110, 120, 130), curve(0, 100, 200, 300)];
-  const [crossover, ...more] = crossoversOf({ A, B });
+  const [crossover, ...more] = crossoversOf(judged(A, B));
   assert.deepEqual(
     [crossover.x.toFixed(1), crossover.y.toFixed(1), crossover.before, more],
     ["111.1", "111.1", "B", []],
@@ -50,28 +55,26 @@ test("two lines cross where they are equal", () => {
 
 test("noise is neither a crossover nor a trend", () => {
   const [A, B] = [curve([9, 11], [9, 12], [9, 11], [8, 11]), curve([10, 10], [10, 10], [10, 10.5], [10, 10])];
-  assert.deepEqual(crossoversOf({ A, B }), []);
+  assert.deepEqual(crossoversOf(judged(A, B)), []);
   assert.match(headline(A, B), /^There is no clear difference/);
   assert.match(headline(A), /does not clearly depend/);
 });
 
-test("a side does not win where its requests or runs fail, or where it is overloaded", () => {
+test("a side does not win where its requests or runs fail", () => {
   const A = curve(50, 50, 50, 50);
   for (const run of [
-    { metrics: { mean_ms: 10, failed: 3 } },
+    { metrics: { mean_ms: 10 }, troubles: { mean_ms: "requests failed" } },
     { error: "the release failed" },
     { metrics: { mean_ms: 10 }, is_burst: true },
-    { metrics: { mean_ms: 10 }, warnings: [{ code: "overloaded" }] },
-    { metrics: { mean_ms: 10 }, warnings: [{ code: "unreachable-member", message: "e1 serves no clients" }] },
   ]) {
     const B = curve(60, 60, 60, [10, run]);
-    assert.deepEqual(crossoversOf({ A, B }), []);
+    assert.deepEqual(crossoversOf(judged(A, B)), []);
     assert.match(headline(A, B), /^A is faster at all 3 values that can be compared. One value is marked with a cross/);
   }
 });
 
 test("a warning about a usable value is reported", () => {
-  const drifting = { metrics: { mean_ms: 60 }, warnings: [{ code: "drift", message: "latency rose" }] };
+  const drifting = { metrics: { mean_ms: 60 }, doubts: { mean_ms: "latency rose" } };
   assert.match(
     headline(curve(50, 50, 50, 50), curve(60, 60, 60, drifting)),
     /Some runs have a warning: latency rose.$/,
@@ -88,18 +91,9 @@ test("the short run of the opening comparison is kept only while distances vary"
 });
 
 test("values that cannot be used do not count as equal", () => {
-  const [A, failing] = [curve(50, 50, 50, 50), { metrics: { mean_ms: 90, failed: 3 } }];
+  const [A, failing] = [curve(50, 50, 50, 50), { metrics: { mean_ms: 90 }, troubles: { mean_ms: "requests failed" } }];
   assert.match(headline(A, curve(failing, failing, failing, failing)), /^Mean latency cannot be compared/);
   assert.match(headline(A, curve(50, failing, failing, failing)), /difference .* at the 1 of 4 values/);
-});
-
-test("the side with the higher throughput is named", () => {
-  const [curves, names] = [
-    { A: curve(1, 1, 1, 1), B: curve(2, 2, 2, 2) },
-    { A: "A", B: "B" },
-  ];
-  const [sentence] = sweepHeadline(RANGE, metricOf("throughput_per_s", ""), curves, names);
-  assert.equal(sentence, "B has the higher throughput over the whole range.");
 });
 
 test("a block that one side lacks is one difference", () => {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/report/compare/comparison-report.h"
-#include "analysis/study/compare/figures.h"
+#include "helper/scenario/read-scenario.h"
 #include "test/analysis/printed.h"
-#include "test/analysis/seed-scenario.h"
+#include "test/analysis/report/run/made-run.h"
 
 #include <gtest/gtest.h>
 
@@ -11,137 +11,120 @@ namespace etcdlab::study
 namespace
 {
 
-using test::Ms;
+using namespace std::chrono_literals;
 
-Summary
-MakeRun(const std::string& scenario,
-        std::map<std::string, std::map<std::string, LatencyStatistics>> latency)
+/// @param means of each seed, in ms
+Side
+SideTaking(const std::string& name,
+           const std::vector<int>& means,
+           const std::vector<std::string>& settings = {})
 {
-    Summary s;
-    s.facts.scenario = scenario;
-    s.facts.seed = 1;
-    s.facts.leader = "e2";
-    s.facts.members = {{.name = "e1"}, {.name = "e2"}};
-    s.ok = 300;
-    s.throughputPerSecond = 2.2222;
-    s.latency = std::move(latency);
-    return s;
+    Side side{
+        ReadScenarioText(
+            R"({"default_link": {"rtt": "1ms"}, "leader": "e1", "workload": {"rate": "10/s"}})",
+            name,
+            settings),
+        {}};
+    for (const int ms : means)
+    {
+        side.seeds.push_back(
+            MadeRun([ms](int) { return ms; }).Reported(name, side.seeds.size() + 1).summary);
+    }
+    return side;
 }
 
-LatencyStatistics
-Mean(double mean, double p99)
+std::string
+SentenceOfSides(const std::vector<Side>& sides)
 {
-    LatencyStatistics s;
-    s.count = 1;
-    s.mean = mean;
-    s.p99 = p99;
-    return s;
+    return report::ComparisonDocument({sides}).headline.sentence;
 }
 
-/// The last line: one run of each tells nothing about differences.
-const std::string SINGLE =
-    "\nDifferences between single runs can be noise. Add --replications 10 to get confidence "
-    "intervals.\n";
-
-TEST(Comparison, RunsSideBySide)
+TEST(Comparison, NamesTheWinnerByTheOneSettingThatDiffers)
 {
-    const Summary first =
-        MakeRun("baseline",
-                {{"put", {{"all", Mean(450, 710)}, {"e1", Mean(710, 710)}, {"e2", Mean(210, 210)}}},
-                 {"linearizable_range", {{"all", Mean(450, 710)}}}});
-    const Summary second =
-        MakeRun("optimised", {{"put", {{"all", Mean(210, 215.5)}, {"e2", Mean(210, 215.5)}}}});
-    EXPECT_EQ(Printed(report::CompareSummaries({first, second})),
-              "  [1] baseline    leader e2, seed 1: 300 succeeded, 0 failed, throughput 2.22/s\n"
-              "  [2] optimised   leader e2, seed 1: 300 succeeded, 0 failed, throughput 2.22/s\n"
-              "\n"
-              "latency in ms       member  [1] mean  [1] p99  [2] mean  [2] p99  [1]/[2]\n"
-              "put                 all       450.00   710.00    210.00   215.50     2.14\n"
-              "                    e1        710.00   710.00         -        -        -\n"
-              "                    e2        210.00   210.00    210.00   215.50     1.00\n"
-              "linearizable_range  all       450.00   710.00         -        -        -\n" +
-                  SINGLE);
+    const auto plain = SideTaking("a", {450});
+    const auto proxy = SideTaking("b", {210}, {"proxy={}"});
+    const std::string gain = ", writes are faster: mean write latency is 210 ms instead of 450 ms.";
+    EXPECT_EQ(SentenceOfSides({plain, proxy}), "With the proxy" + gain);
+    EXPECT_EQ(SentenceOfSides({proxy, plain}), "With the proxy" + gain);
+    EXPECT_EQ(SentenceOfSides({plain, SideTaking("a", {210}, {"member.disk=nvme"})}),
+              "With member.disk nvme" + gain);
+    EXPECT_EQ(SentenceOfSides({plain, SideTaking("b", {210}, {"member.disk=nvme", "proxy={}"})}),
+              "With b" + gain);
+    EXPECT_EQ(SentenceOfSides({plain, proxy, SideTaking("c", {300})}),
+              "The variant b beats all others.");
 }
 
-TEST(Comparison, ARunThatFailedSaysWhy)
+// Student's t with two degrees of freedom is 4.303 at 97.5 %, and 10 * 4.303 / sqrt(3) = 24.84.
+TEST(Comparison, ShowsMeansWithTheirIntervals)
 {
-    Summary first = MakeRun("baseline", {{"put", {{"all", Mean(450, 710)}}}});
-    first.failed = 4;
-    first.failures = {{"etcdserver: request timed out", 3}, {"unavailable", 1}};
-    const Summary second = MakeRun("optimised", {{"put", {{"all", Mean(210, 215.5)}}}});
-    EXPECT_EQ(Printed(report::CompareSummaries({first, second})),
-              "  [1] baseline    leader e2, seed 1: 300 succeeded, 4 failed, throughput 2.22/s\n"
-              "                  errors: 3 x etcdserver: request timed out, 1 x unavailable\n"
-              "  [2] optimised   leader e2, seed 1: 300 succeeded, 0 failed, throughput 2.22/s\n"
-              "\n"
-              "latency in ms  member  [1] mean  [1] p99  [2] mean  [2] p99  [1]/[2]\n"
-              "put            all       450.00   710.00    210.00   215.50     2.14\n"
-              "\n"
-              "other metrics    [1]  [2]\n"
-              "failed requests    4    0\n" +
-                  SINGLE);
+    EXPECT_EQ(Printed(report::ComparisonDocument(
+                          {{SideTaking("a", {190, 200, 210}), SideTaking("b", {100, 100, 100})}})
+                          .parts),
+              "                                a       b  change\n"
+              "  Mean write latency  200 ± 25 ms  100 ms   -50 %  better\n"
+              "  p99 write latency   200 ± 25 ms  100 ms   -50 %  better\n"
+              "  Means over 3 seeds, with 95 % confidence intervals.\n");
 }
 
-TEST(Comparison, ThreeRunsAreAllComparedWithTheFirst)
+TEST(Comparison, KeepsTheReleasedKeysOfItsJson)
 {
-    const auto run = [](double mean) {
-        return MakeRun("x", {{"put", {{"all", Mean(mean, mean)}}}});
-    };
-    const std::string text = Printed(report::CompareSummaries({run(400), run(200), run(100)}));
-    EXPECT_NE(text.find("[1]/[2]  [3] mean  [3] p99  [1]/[3]\n"), std::string::npos) << text;
-    EXPECT_NE(text.find("2.00    100.00   100.00     4.00\n"), std::string::npos) << text;
+    Comparison comparison{{SideTaking("a", {190, 200, 210}), SideTaking("b", {100, 100, 100})}};
+    for (auto& run : comparison.sides[1].seeds)
+    {
+        run.facts.outcomes->writes.windows = {{1s, 2500ms}};
+    }
+    const auto json = report::ComparisonJson(comparison);
+    EXPECT_EQ(json.at("scenarios").dump(), R"(["a","b"])");
+    EXPECT_EQ(json.at("seeds").dump(), "[1,2,3]");
+    EXPECT_EQ(json.at("missing").dump(), "[]");
+    EXPECT_EQ(json.at("figures").at(4).dump(),
+              R"({"about":"each run","figure":"writes interrupted, s","values":)"
+              R"([{"mean":0.0,"half_width":0.0},{"mean":1.5,"half_width":0.0}],)"
+              R"("first_minus_this":[{"mean":-1.5,"half_width":0.0}]})");
+    // The ratios are 1.9, 2 and 2.1.
+    EXPECT_NEAR(json.at("factors")[0].at("factor").get<double>(), 2, 1e-9);
+    EXPECT_NEAR(json.at("factors")[0].at("half_width").get<double>(), 0.2484, 1e-4);
+    const auto single = report::ComparisonJson({{SideTaking("a", {2}), SideTaking("b", {1})}});
+    EXPECT_EQ(single.at("runs").size(), 2U);
+    EXPECT_EQ(single.at("factors").dump(),
+              R"([{"scenario":"b","of":"writes","factor":2.0,"half_width":null}])");
 }
 
-TEST(Comparison, RequestsThatTimedOutHaveARowOfTheirOwn)
+TEST(Comparison, SaysWhenItIsPartOfWhatWasAskedFor)
 {
-    auto first = MakeRun("a", {{"put", {{"all", Mean(5, 6)}}}});
-    first.latencyWithTimeouts["put"] = first.latency["put"]["all"];
-    auto second = first;
-    second.latencyWithTimeouts["put"] = Mean(1000, 7000);
-    second.latencyWithTimeouts["put"].count = 2;
-    const auto text = Printed(report::CompareSummaries({first, second}));
-    EXPECT_NE(
-        text.find("put            all                     5.00     6.00      5.00     6.00     "
-                  "1.00\n"
-                  "               all, with timeouts      5.00     6.00   1000.00  7000.00     "
-                  "0.01\n"),
-        std::string::npos)
-        << text;
+    const Comparison comparison{
+        {SideTaking("a", {10}), SideTaking("b", {8})},
+        {{2, "b: the process took too long"}, {3, "interrupted"}, {4, "interrupted"}}};
+    EXPECT_EQ(report::ComparisonDocument(comparison).remarks,
+              (std::vector<std::string>{"PARTIAL: these are the results of 1 of the 4 seeds.",
+                                        "missing: seed 2: b: the process took too long\nmissing: "
+                                        "seeds 3 to 4: interrupted\n"}));
+    EXPECT_EQ(report::ComparisonJson(comparison).at("missing").at(0).at("seed"), 2);
 }
 
-TEST(Comparison, WhatHappenedIsSetSideBySide)
+TEST(Comparison, WarnsOnceAndOnlyOfMetricsThatItShows)
 {
-    auto calm = MakeRun("calm", {});
-    calm.facts.version = "0.4.0";
-    auto rough = calm;
-    rough.facts.members[0].clientSentWireBytes = 2'500'000;
-    auto& outcomes = rough.facts.outcomes.emplace();
-    outcomes.writes.windows = {{Ms(1000), Ms(2500)}, {Ms(5000), Ms(5200)}};
-    outcomes.leaderChanges = 2;
-    outcomes.leaderless = Ms(900);
-    auto old = calm;
-    old.facts.version = "0.1.0";
-    old.facts.outcomes.reset();
-    EXPECT_EQ(report::EventTable({old, rough}).at(1).at(1), "-")
-        << "without faults it wrote no outcomes";
-    old.facts.outcomes.emplace();
-    EXPECT_EQ(report::EventTable({old, rough}).at(1).at(1), "0");
-    EXPECT_EQ(report::EventTable({old, rough}).at(3).at(1), "-")
-        << "it counted no changes of the leader";
-    calm.facts.outcomes.emplace();
-    EXPECT_EQ(report::EventTable({calm, rough}),
-              (std::vector<std::vector<std::string>>{{"other metrics", "[1]", "[2]"},
-                                                     {"total write outage, s", "0", "1.7"},
-                                                     {"longest write outage, s", "0", "1.5"},
-                                                     {"leader changes", "0", "2"},
-                                                     {"time without a leader, s", "0", "0.9"},
-                                                     {"traffic with clients, MB", "0", "2.5"}}));
-    EXPECT_TRUE(report::EventTable({calm, calm}).empty());
+    Comparison comparison{{SideTaking("a", {10}), SideTaking("b", {8})}};
+    for (auto& side : comparison.sides)
+    {
+        side.seeds[0].facts.warnings = {
+            {"drift", "latency rose"}, {"no-steady-state", ""}, {"assumed-load-length", ""}};
+    }
+    EXPECT_EQ(report::ComparisonDocument(comparison).warnings,
+              std::vector<std::string>{"Warning: latency rose [drift]."});
+    EXPECT_EQ(report::ComparisonDocument(comparison, {}, true).warnings.size(), 2U)
+        << "the details have the throughput";
 }
 
-TEST(Comparison, OfNothingIsRefused)
+TEST(Comparison, OfAnOlderResultNamesTheReleases)
 {
-    EXPECT_THROW(Printed(report::CompareSummaries({})), std::logic_error);
+    auto old = SideTaking("old", {10});
+    old.seeds[0].facts.version = "0.5.0";
+    old.seeds[0].phases.clear();
+    const auto headline = report::ComparisonDocument({{old, SideTaking("new", {20})}}).headline;
+    EXPECT_TRUE(headline.sentence.ends_with("10 ms instead of 20 ms.")) << headline.sentence;
+    EXPECT_NE(headline.why.find("different releases of etcdlab (0.5.0 with old"), std::string::npos)
+        << headline.why;
 }
 
 } // namespace

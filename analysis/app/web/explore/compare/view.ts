@@ -11,7 +11,7 @@ import { state, watch } from "../core/state";
 import type { Ask } from "../engine/engines";
 import type { Pair } from "../link/situation";
 import type { Menu } from "../map/menu";
-import type { Result, Setup } from "./pair/answers";
+import type { Result, Setup, Verdict } from "./pair/answers";
 import { settingOf } from "./pair/differences";
 import { Edits, type Model } from "./pair/edits";
 import { latencyBarsOf } from "./latency-bars";
@@ -84,6 +84,7 @@ export class CompareView {
         { id: "result", class: "card" },
         html("div", { id: "tools" }, panes, this.workloads, this.models),
         html("div", { id: "breakdown" }),
+        html("div", { id: "metrics", class: "numbers", tabindex: 0, role: "group", "aria-label": "Metrics" }),
         this.vary.element,
         html("ul", { id: "cautions" }),
         html("p", { id: "note" }),
@@ -119,7 +120,7 @@ export class CompareView {
       if (signal.aborted) return;
       this.say(["These scenarios could not be compared.", (error as Error).message]);
       find("breakdown").replaceChildren();
-      find("cautions").replaceChildren();
+      this.showMetrics();
       this.vary.element.hidden = true;
     }
     if (!signal.aborted) set(this.root, { "data-stale": false, "aria-busy": false });
@@ -137,14 +138,17 @@ export class CompareView {
     this.drawMaps();
     this.showSwitches(setups);
     const results = await bothAwaited((side) => named(side, this.simulations.result(pair, side, signal)));
-    const verdict = await this.simulations.verdict(pair, results, signal);
+    const verdict = await this.simulations.verdict(
+      both((side) => [results[side].summary]),
+      signal,
+    );
     this.drawMaps = () => this.panel.show(pair, setups, results, varied);
     this.drawMaps();
     this.models.hidden = !SIDES.some((side) => forwards(results[side]) || setups[side].cluster.accounting === "thesis");
     this.vary.element.hidden = !pair.vary;
     find("breakdown").hidden = Boolean(pair.vary);
     write(find("note"), noteOf(setups, Boolean(results.A.install), !pair.vary));
-    this.showWarnings(pair.vary ? undefined : results);
+    this.showMetrics(pair.vary ? undefined : verdict);
     set(this.root, { "data-stale": false });
     if (pair.vary)
       return this.vary.run(titles, setups, (headline) => this.say(mismatchOf(results) ?? headline), signal);
@@ -196,16 +200,21 @@ export class CompareView {
     );
   }
 
-  private showWarnings(results?: Both<Result>) {
-    const sides = new Map<string, string[]>();
-    // That warning is about latency and throughput, which the chart of installs does not show.
-    for (const side of SIDES)
-      for (const { code, message } of results?.[side].warnings ?? [])
-        if (code !== "no-steady-state" || !results?.[side].install)
-          sides.set(message, [...(sides.get(message) ?? []), side]);
-    find("cautions").replaceChildren(
-      ...[...sides].map(([message, names]) => html("li", {}, `Warning for ${names.join(" and ")}: ${message}.`)),
+  /** The bars alone explain a verdict that is only about speed. */
+  private showMetrics(verdict?: Verdict) {
+    const [head = [], ...rows] = verdict?.only_speed ? [] : (verdict?.table ?? []);
+    find("metrics").hidden = rows.length === 0;
+    find("metrics").replaceChildren(
+      html(
+        "table",
+        {},
+        html("tr", {}, ...head.map((name) => (name ? html("th", { scope: "col" }, name) : html("td")))),
+        ...rows.map(([label, ...cells]) =>
+          html("tr", {}, html("th", { scope: "row" }, label), ...cells.map((cell) => html("td", {}, cell))),
+        ),
+      ),
     );
+    find("cautions").replaceChildren(...(verdict?.warnings ?? []).map((warning) => html("li", {}, warning)));
   }
 
   private say([sentence, why]: Headline) {

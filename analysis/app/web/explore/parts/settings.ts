@@ -25,28 +25,14 @@ const LABELS = {
   seed: "Seed",
 };
 
-/** Warnings that most short runs have. They concern tuning or the precision of statistics, and not what is shown. */
-const ROUTINE_WARNINGS = [
-  "too-short",
-  "start-up",
-  "rare-events",
-  "no-steady-state",
-  "assumed-disk-tail",
-  "undecided",
-  "even-members",
-  "short-election-timeout",
-  "rounded-election-timeout",
-];
-
-const showResults = ({ summary, cluster, text, trouble }: Run) => {
+const showResults = ({ summary, cluster, text, trouble, cautions = [] }: Run) => {
   const ofResult = summary?.warnings ?? [];
   const all = new Set([...ofResult.map(({ message }) => message), ...cluster.warnings]);
   write(find("warnings"), [...all].map((message) => `Warning: ${message}.`).join("\n"));
-  const serious = ofResult.filter(({ code }) => !ROUTINE_WARNINGS.includes(code));
-  find("to-warnings").hidden = serious.length === 0;
+  find("to-warnings").hidden = cautions.length === 0;
   write(
     find("to-warnings"),
-    `${serious.length > 1 ? `${serious.length} warnings` : "Warning"}: ${serious[0]?.message ?? ""}.`,
+    `${cautions.length > 1 ? `${cautions.length} warnings` : "Warning"}: ${cautions[0] ?? ""}.`,
   );
   write(find("figures"), text ?? capital(trouble ?? ""));
 };

@@ -3,6 +3,7 @@
 import type { Install } from "../../../shared/chart/installs";
 import type { Cluster } from "../../../shared/run/cluster";
 import type { Timeline } from "../../../shared/run/timeline";
+import type { SideName } from "../../link/situation";
 
 export interface NamedSetting {
   path: string; // as `--set` takes it
@@ -20,13 +21,16 @@ export interface Setup {
   cluster: Cluster;
   settings: NamedSetting[];
   metrics: Record<string, string>; // the columns of `sweep --vary`, with their paths in summary.json
+  labels: Record<string, Metric>; // by column
   assumed: string;
   measured_ms?: number; // the mean write latency or install time of a real system with this setup
 }
 
-export interface Warning {
-  code: string;
-  message: string;
+/** From the engine's table of metrics. */
+export interface Metric {
+  name: string;
+  unit: string;
+  wins: string; // what is said of the better side
 }
 
 /** The requests through one member. */
@@ -47,21 +51,24 @@ export interface Result {
   timeline: Timeline;
   paths: Path[];
   install?: Install;
-  warnings: Warning[];
 }
 
 /** The answer of `etcdlab compare`. */
 export interface Verdict {
   sentence: string;
   why: string;
-  only_speed: boolean; // both sides have a latency or install time, and no failure, outage or overload
-  clear: boolean; // whether they differ
-  doubt: "" | "election" | "chance";
+  verdict: "better" | "worse" | "trade-off" | "no difference" | "different loads"; // of B against A
+  winner: SideName | ""; // by the metric of the request, if it names one
+  only_speed: boolean; // a side wins by its write latency or install time, and neither has faults or is overloaded
+  table: string[][] | null;
+  warnings: string[];
 }
 
-/** One run of a sweep. */
+/** One run of a sweep. The records are by column. */
 export interface Point {
+  summary: string;
   metrics: Record<string, number | undefined>;
-  warnings: Warning[];
+  troubles: Record<string, string>; // why the value cannot be compared; empty: it can
+  doubts: Record<string, string>; // a warning that affects it; empty: there is none
   is_burst: boolean; // so many of its requests were in flight at once that it shows only the start-up
 }

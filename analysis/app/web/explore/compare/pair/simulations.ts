@@ -28,9 +28,9 @@ export class Simulations {
     return this.once("side", askedSide(pair, side), signal);
   }
 
-  verdict(pair: Pair, results: Both<Result>, signal: AbortSignal): Promise<Verdict> {
-    const sides = SIDES.map((side) => ({ ...askedSide(pair, side), summary: results[side].summary }));
-    return this.once("verdict", { sides }, signal);
+  /** @param summaries by seed  @param by the path of a metric */
+  verdict(summaries: Both<string[]>, signal: AbortSignal, by = ""): Promise<Verdict> {
+    return this.once("verdict", { sides: SIDES.map((side) => ({ summaries: summaries[side] })), by }, signal);
   }
 
   point(scenario: string, settings: string[], signal: AbortSignal): Promise<Point> {

@@ -39,15 +39,9 @@ export const failuresOf = ({ summary }: Result): string => {
   return `${some} of ${all} requests failed (${figure((100 * failed) / (ok + failed))}\u00a0%)`;
 };
 
-const DOUBTS = {
-  election: "The two runs elected different leaders, which alone can cause this. Click a member to fix the leader.",
-  chance: "The confidence intervals overlap, so this may be noise. Vary a setting to see five seeds.",
-};
-
-const reasonOf = (setups: Both<Setup>, results: Both<Result>, speeds: Both<number>, verdict: Verdict) => {
+const reasonOf = (setups: Both<Setup>, results: Both<Result>, speeds: Both<number>) => {
   const measured = both((side) => setups[side].measured_ms);
   const [thesis, proxy] = [usesThesis(setups), onlyAddsProxy(setups)];
-  if (verdict.doubt) return DOUBTS[verdict.doubt];
   if (results.A.install && proxy && measured.A && measured.B) {
     const values = `The thesis measured ${measuredText(measured.A)} and ${measuredText(measured.B)} for two concurrent installs.`;
     return thesis
@@ -61,7 +55,6 @@ const reasonOf = (setups: Both<Setup>, results: Both<Result>, speeds: Both<numbe
         : "";
     return `That model omits the leader’s wait for a quorum when a follower forwards a write.${real}`;
   }
-  if (!verdict.clear) return "The difference is less than 1 %.";
   const members = results.A.paths.length;
   if (proxy && speeds.B < speeds.A && results.A.noun === "write" && members > 1)
     return `Round robin sends ${count(members - 1)} of ${count(members)} writes to a follower, which must forward ${members > 2 ? "them" : "it"} to the leader. The proxy sends every write straight to the leader.`;
@@ -89,13 +82,13 @@ export const headlineOf = (setups: Both<Setup>, results: Both<Result>, verdict: 
       : "the workload’s duration";
   const [a, b] = SIDES.map((side) => timeText(speeds[side]).replace(" ", "\u00a0"));
   const thesis = usesThesis(setups);
-  const claim =
-    a === b
-      ? `${metric} is ${a} in both A and B.`
-      : onlyAddsProxy(setups) && verdict.clear && !verdict.doubt
-        ? `the ${thesis ? "" : "leader "}proxy ${speeds.B < speeds.A ? "cuts" : "raises"} ${metric} from ${a} to ${b}.`
-        : `${metric} is ${a} in A and ${b} in B.`;
-  return [thesis ? `In the thesis’ model, ${claim}` : capital(claim), reasonOf(setups, results, speeds, verdict)];
+  const claim = onlyAddsProxy(setups)
+    ? `the ${thesis ? "" : "leader "}proxy ${speeds.B < speeds.A ? "cuts" : "raises"} ${metric} from ${a} to ${b}.`
+    : `${metric} is ${a} in A and ${b} in B.`;
+  return [
+    thesis ? `In the thesis’ model, ${claim}` : capital(claim),
+    `${reasonOf(setups, results, speeds)} ${A.install ? "" : verdict.why}`.trim(),
+  ];
 };
 
 /** Where the setup and its measurements come from, and what the results assume. */

@@ -6,10 +6,11 @@ import { NARROW, type Picture } from "../../../shared/chart/sheet";
 import { label, Row, shortened, widthOf } from "../../../shared/chart/words";
 import { svg } from "../../../shared/dom";
 import type { SideName } from "../../link/situation";
+import type { Metric } from "../pair/answers";
 import { type Both, otherOf } from "../pair/pairs";
 import { type CurvePoint, crossoversOf } from "./curves";
 import type { Range } from "./range";
-import { amountOf, betterOf, crossoverText, type Metric, withUnit } from "./wording";
+import { amountOf, crossoverText, withUnit } from "./wording";
 
 export interface Curves {
   range: Range;
@@ -60,7 +61,7 @@ const crossoverMarks = ({ range, metric, curves }: Curves, x: Scale, y: Scale) =
       crossovers.length === 1 && widthOf(text) + 8 < room
         ? [label(at + offset, ground - 13, text, `strong halo sided side-${side}`, offset < 0 ? "end" : "start")]
         : [];
-    const [before, after] = [crossover.before, otherOf(crossover.before)].map((side) => betterOf(metric, side));
+    const [before, after] = [crossover.before, otherOf(crossover.before)];
     return [
       svg("path", { class: "crossover", d: `M${at} ${ground}V${top - 4}` }),
       svg("circle", { class: "meeting", cx: at, cy: y(crossover.y), r: 5.5 }),

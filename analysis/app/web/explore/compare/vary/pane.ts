@@ -9,8 +9,8 @@ import { standaloneSvg } from "../../../shared/look/snapshot";
 import type { Headline } from "../../../shared/story/headline";
 import { complain } from "../../core/state";
 import type { Pair, Varied } from "../../link/situation";
-import type { Setup } from "../pair/answers";
-import { differencesOf, settingOf } from "../pair/differences";
+import type { Setup, Verdict } from "../pair/answers";
+import { differencesOf, readable, settingOf } from "../pair/differences";
 import type { Edits } from "../pair/edits";
 import { type Both, both, SIDES } from "../pair/pairs";
 import type { Simulations } from "../pair/simulations";
@@ -20,7 +20,7 @@ import { pointOf } from "./curves";
 import { commandOf, curvesCsv, tableOf } from "./exports";
 import { metricsOf, quantityOf, type Range, rangeOf, variablesOf } from "./range";
 import { type Samples, SEEDS, sweep } from "./sweep";
-import { metricOf, sweepHeadline } from "./wording";
+import { sweepHeadline } from "./wording";
 
 /** While runs arrive, the chart is drawn at most this often, in ms. */
 const BETWEEN_DRAWINGS = 150;
@@ -42,7 +42,7 @@ export class VaryPane {
   private readonly progress = html("p", { id: "swept" });
   private readonly files = html("p");
   private readonly commands = html("pre", { id: "command" });
-  private readonly table = html("div", { tabindex: 0, role: "group", "aria-label": "Values" });
+  private readonly table = html("div", { class: "numbers", tabindex: 0, role: "group", "aria-label": "Values" });
   readonly element = html(
     "div",
     { id: "vary", hidden: true },
@@ -89,7 +89,7 @@ export class VaryPane {
     this.setting.replaceChildren(group("Common settings", true), group("Other settings"));
     this.setting.value = range.setting.path;
     this.metric.replaceChildren(
-      ...metricsOf(setups).map((value) => html("option", { value }, metricOf(value, setups.A.metrics[value]).name)),
+      ...metricsOf(setups).map((value) => html("option", { value }, setups.A.labels[value].name)),
     );
     this.metric.value = range.metric;
     this.numbers.hidden = Boolean(range.setting.choices);
@@ -113,7 +113,7 @@ export class VaryPane {
     const { pair, range } = this.asked;
     const isSame = differencesOf(setups).length === 0;
     const sides = isSame ? SIDES.slice(0, 1) : SIDES;
-    const metric = metricOf(range.metric, setups.A.metrics[range.metric]);
+    const metric = setups.A.labels[range.metric];
     const isUntitled = SIDES.every((side) => !pair[side].title);
     const names =
       isUntitled && onlyAddsProxy(setups) ? { A: "round robin", B: "the leader proxy" } : both((side) => side);
@@ -131,17 +131,24 @@ export class VaryPane {
     const commands = sides.map((side) => commandOf(range, side, setups[side]));
     write(this.commands, commands.join("\n"));
     let drawn = 0;
-    const draw = (samples: Samples, done: number) => {
+    const draw = (samples: Samples, verdicts: (Verdict | undefined)[], done: number) => {
       if (done < 1 && performance.now() - drawn < BETWEEN_DRAWINGS) return;
       drawn = performance.now();
-      const curves = both((side) => range.stops.map((x, i) => pointOf(x, samples[side][i], range.metric)));
+      const curves = both((side) =>
+        range.stops.map((x, i) => pointOf(x, samples[side][i], range.metric, verdicts[i]?.winner === side)),
+      );
       this.shown = { range, metric, curves, titles, sides };
       const seeds = Math.min(...SIDES.flatMap((side) => curves[side].map(({ runs }) => runs)));
       const [sentence, why] =
         seeds > 0 ? sweepHeadline(range, metric, curves, isSame ? undefined : names) : ["Simulating the curves…", ""];
+      // The curves show one metric, which may hide that another one points the other way.
+      const hidden = verdicts.findIndex((each) => each?.verdict === "trade-off");
+      const tradeOffs = verdicts.filter((each) => each?.verdict === "trade-off").length;
       const caveats = [
         constant && `${constant} does not have this setting, so its value is the same at every point.`,
         why,
+        hidden >= 0 &&
+          `Other metrics disagree at ${tradeOffs} of ${verdicts.length} values, such as ${readable(range.values[hidden])}. ${verdicts[hidden]?.sentence}`,
         usesThesis(setups) && "The curves use the thesis’ model.",
         seeds > 0 && done < 1 && "This result is preliminary.",
       ];

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Simulates each side at each value with several seeds, in the background.
 import type { Pair } from "../../link/situation";
-import type { NamedSetting, Setup } from "../pair/answers";
+import type { NamedSetting, Setup, Verdict } from "../pair/answers";
 import { settingOf } from "../pair/differences";
 import { type Both, both, SHORT_RUN, SIDES } from "../pair/pairs";
 import type { Simulations } from "../pair/simulations";
@@ -29,18 +29,29 @@ export type Samples = Both<(Sample | undefined)[][]>;
 /**
  * The first seed of every value comes first, so that the whole curve appears early. A side without the setting stays as
  * it is. Runs that would be the same are simulated once.
- * @param arrived called at the start and after each run, with the share of the runs that have ended
+ * @param arrived called at the start and after each run, with each stop's verdict and the share of the runs that have ended
  */
 export const sweep = async (
   simulations: Simulations,
   pair: Pair,
   setups: Both<Setup>,
-  { setting, values }: Range,
-  arrived: (samples: Samples, done: number) => void,
+  { setting, values, metric }: Range,
+  arrived: (samples: Samples, verdicts: (Verdict | undefined)[], done: number) => void,
   signal: AbortSignal,
 ): Promise<void> => {
   const samples: Samples = both(() => values.map(() => []));
-  const jobs = new Map<string, { scenario: string; settings: string[]; takers: ((sample: Sample) => void)[] }>();
+  const verdicts: (Verdict | undefined)[] = values.map(() => undefined);
+  // The first seed gives a preliminary verdict, and all of them the final one.
+  const compare = async (stop: number, seeds: number) => {
+    const summaries = both((side) => samples[side][stop].slice(0, seeds).flatMap((sample) => sample?.summary ?? []));
+    if (SIDES.some((side) => summaries[side].length < seeds)) return;
+    const verdict = await simulations.verdict(summaries, signal, setups.A.metrics[metric]);
+    if (seeds === SEEDS || !verdicts[stop]) verdicts[stop] = verdict;
+  };
+  const jobs = new Map<
+    string,
+    { scenario: string; settings: string[]; takers: ((sample: Sample) => Promise<void>)[] }
+  >();
   for (let seed = 0; seed < SEEDS; ++seed) {
     for (const [stop, value] of values.entries()) {
       for (const side of SIDES) {
@@ -50,8 +61,10 @@ export const sweep = async (
         const { scenario } = pair[side];
         const job = jobs.get(scenario + settings) ?? { scenario, settings, takers: [] };
         jobs.set(scenario + settings, job);
-        job.takers.push((sample) => {
+        job.takers.push(async (sample) => {
           samples[side][stop][seed] = sample;
+          if (seed === 0) await compare(stop, 1);
+          await compare(stop, SEEDS);
         });
       }
     }
@@ -64,10 +77,10 @@ export const sweep = async (
         .point(job.scenario, job.settings, signal)
         .catch((error) => ({ error: error.message }));
       signal.throwIfAborted();
-      for (const take of job.takers) take(sample);
-      arrived(samples, ++ended / jobs.size);
+      for (const take of job.takers) await take(sample);
+      arrived(samples, verdicts, ++ended / jobs.size);
     }
   };
-  arrived(samples, 0);
+  arrived(samples, verdicts, 0);
   await Promise.all(Array.from({ length: Math.min(MOST_AT_ONCE, navigator.hardwareConcurrency || 2) }, work));
 };

@@ -1,46 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The headline of a sweep, and the names of its metrics.
+// The headline of a sweep.
 import type { Headline } from "../../../shared/story/headline";
 import { capital, list } from "../../../shared/story/words";
 import type { SideName } from "../../link/situation";
+import type { Metric } from "../pair/answers";
 import { type Both, otherOf, SIDES } from "../pair/pairs";
-import { type Crossover, type CurvePoint, crossoversOf, lowerOf } from "./curves";
+import { type Crossover, type CurvePoint, crossoversOf, winnerOf } from "./curves";
 import type { Range } from "./range";
-
-export interface Metric {
-  name: string;
-  unit: string;
-  wins: string; // what is said of the better side
-  moreIsBetter?: true;
-}
-
-/** @param path in summary.json */
-export const metricOf = (column: string, path: string): Metric => {
-  const [, group, operation, , statistic] = path.split("/");
-  if (group === "latency_ms") {
-    const noun =
-      operation === "put"
-        ? "write"
-        : operation === "Txn-update"
-          ? "update"
-          : operation.endsWith("izable_range")
-            ? "read"
-            : operation;
-    return { name: `${statistic === "mean" ? "Mean" : statistic} ${noun} latency`, unit: "ms", wins: "is faster" };
-  }
-  const known: Record<string, Metric> = {
-    install_s: { name: "Install time", unit: "s", wins: "is faster" },
-    longest_outage_ms: { name: "Longest outage of an API server", unit: "ms", wins: "has the shorter outage" },
-    outage_ms: { name: "Total outage", unit: "ms", wins: "has the shorter outage" },
-    failover_ms: { name: "Failover time", unit: "ms", wins: "fails over faster" },
-    failed: { name: "Failed requests", unit: "", wins: "has fewer failures" },
-    throughput_per_s: { name: "Throughput", unit: "/s", wins: "has the higher throughput", moreIsBetter: true },
-  };
-  return known[column] ?? { name: column, unit: "", wins: "is lower" };
-};
-
-export const betterOf = ({ moreIsBetter }: Metric, lower: SideName): SideName =>
-  moreIsBetter ? otherOf(lower) : lower;
 
 export const withUnit = (value: number | string, unit: string): string =>
   `${value}${unit && !unit.startsWith("/") ? "\u00a0" : ""}${unit}`;
@@ -86,26 +52,26 @@ const ofOneCurve = (range: Range, { name, unit }: Metric, points: CurvePoint[]):
 };
 
 const ofTwoCurves = (range: Range, metric: Metric, curves: Both<CurvePoint[]>, names: Both<string>): Headline => {
-  const lower = curves.A.map((point, i) => lowerOf(point, curves.B[i]));
+  const better = curves.A.map((point, i) => winnerOf(point, curves.B[i]));
   const at = (i: number) => (range.setting.choices ? range.values[i] : withUnit(range.stops[i], range.unit));
-  const where = (side?: SideName) => lower.flatMap((each, i) => (each === side ? i : []));
-  const wins = (side: SideName) => `${names[betterOf(metric, side)]} ${metric.wins}`;
-  const sound = lower.filter((_, i) =>
+  const where = (side?: SideName) => better.flatMap((each, i) => (each === side ? i : []));
+  const wins = (side: SideName) => `${names[side]} ${metric.wins}`;
+  const sound = better.filter((_, i) =>
     SIDES.every((side) => curves[side][i].y !== undefined && !curves[side][i].trouble),
   );
   if (sound.length === 0) return [`${metric.name} cannot be compared between A and B.`, ""];
   const winners = SIDES.filter((side) => where(side).length > 0);
   if (winners.length === 0)
     return [
-      `There is no clear difference between A and B${sound.length < lower.length ? ` at the ${sound.length} of ${lower.length} values that can be compared` : ""}.`,
-      "They are equal, or the seeds disagree about which is better.",
+      `There is no clear difference between A and B${sound.length < better.length ? ` at the ${sound.length} of ${better.length} values that can be compared` : ""}.`,
+      "They are equal, or differ by less than chance can explain.",
     ];
   if (winners.length === 1 && where().length === 0)
     return [
       `${wins(winners[0])} ${range.setting.choices ? "with every choice" : "over the whole range"}.`,
       range.setting.choices
         ? ""
-        : `The curves do not cross as ${subjectOf(range)} goes from ${at(0)} to ${at(lower.length - 1)}.`,
+        : `The curves do not cross as ${subjectOf(range)} goes from ${at(0)} to ${at(better.length - 1)}.`,
     ];
   const ties = sound.filter((side) => !side).length;
   if (winners.length === 1 && ties === 0)
@@ -113,14 +79,14 @@ const ofTwoCurves = (range: Range, metric: Metric, curves: Both<CurvePoint[]>, n
       `${wins(winners[0])} at ${sound.length === 1 ? "the only value" : `all ${sound.length} values`} that can be compared.`,
       "",
     ];
-  const unclear = ties > 1 ? `At ${ties} of the ${lower.length} values, neither is clearly better.` : "";
+  const unclear = ties > 1 ? `At ${ties} of the ${better.length} values, neither is clearly better.` : "";
   if (range.setting.choices)
     return [winners.map((side) => `${capital(wins(side))} with ${list(where(side).map(at))}.`).join(" "), unclear];
   const crossovers = crossoversOf(curves);
   if (crossovers.length === 0) {
     const stops = where(winners[0]);
     return [
-      `${wins(winners[0])} at ${stops.length} of ${lower.length} values, and the curves do not clearly cross.`,
+      `${wins(winners[0])} at ${stops.length} of ${better.length} values, and the curves do not clearly cross.`,
       `These values lie between ${at(stops[0])} and ${at(stops[stops.length - 1])}.${ties > 0 ? ` At ${ties} more, neither is clearly better.` : ""}`,
     ];
   }

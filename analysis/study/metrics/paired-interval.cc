@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/study/sweep/paired-interval.h"
+#include "analysis/study/metrics/paired-interval.h"
 
 #include "analysis/results/mean-interval.h"
 
@@ -14,7 +14,10 @@ namespace
 
 /// The mean of ofVariant * variant + ofBaseline * baseline. With one pair, its interval has no width.
 MeanInterval
-WeightedMean(const ResultPairs& pairs, double ofVariant, double ofBaseline)
+WeightedMean(const ResultPairs& pairs,
+             double ofVariant,
+             double ofBaseline,
+             double confidence = CONFIDENCE_LEVEL)
 {
     std::vector<double> values;
     values.reserve(pairs.size());
@@ -22,7 +25,7 @@ WeightedMean(const ResultPairs& pairs, double ofVariant, double ofBaseline)
     {
         values.push_back(ofVariant * variant + ofBaseline * baseline);
     }
-    auto mean = IntervalOfMean(values, 0.95);
+    auto mean = IntervalOfMean(values, confidence);
     mean.halfWidth = mean.count > 1 ? mean.halfWidth : 0;
     return mean;
 }
@@ -30,9 +33,9 @@ WeightedMean(const ResultPairs& pairs, double ofVariant, double ofBaseline)
 } // namespace
 
 PairedInterval
-PairedDifference(const ResultPairs& pairs)
+PairedDifference(const ResultPairs& pairs, double confidence)
 {
-    const auto [count, mean, halfWidth] = WeightedMean(pairs, 1, -1);
+    const auto [count, mean, halfWidth] = WeightedMean(pairs, 1, -1, confidence);
     return {count, mean, mean - halfWidth, mean + halfWidth};
 }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The difference and the ratio between the means of two variants, with 95 % confidence intervals.
+// The difference and the ratio between the means of two variants, with confidence intervals.
 //
 // Runs are paired by replication. With common random numbers, a pair shares its seed, and the noise
 // that its runs have in common cancels out. The intervals also hold for independent seeds.
@@ -11,6 +11,8 @@
 
 namespace etcdlab::study
 {
+
+inline constexpr double CONFIDENCE_LEVEL = 0.95;
 
 /// The results of a variant and of the baseline in one replication.
 using ResultPairs = std::vector<std::pair<double, double>>;
@@ -25,7 +27,7 @@ struct PairedInterval
 };
 
 /// Variant minus baseline, with Student's t interval.
-PairedInterval PairedDifference(const ResultPairs& pairs);
+PairedInterval PairedDifference(const ResultPairs& pairs, double confidence = CONFIDENCE_LEVEL);
 
 /// The ratio of the means, with Fieller's interval (Fieller 1954, "Some problems in interval
 /// estimation"). It is unbounded if the interval of the baseline's mean contains zero. If that mean

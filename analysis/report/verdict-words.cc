@@ -1,0 +1,352 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/report/verdict-words.h"
+
+#include "analysis/output/text.h"
+#include "analysis/report/metric-words.h"
+
+#include <algorithm>
+#include <cmath>
+#include <set>
+#include <utility>
+
+namespace etcdlab::report
+{
+
+namespace
+{
+
+using study::Contender;
+using study::Contrast;
+
+/// Describes one variant against another.
+class PairWords
+{
+  public:
+    PairWords(const std::vector<Contender>& all,
+              std::size_t baseline,
+              std::size_t variant,
+              const study::DecidingMetric& by)
+        : m_all(all),
+          m_baseline(all[baseline]),
+          m_variant(all[variant]),
+          m_verdict(study::VerdictOf(m_baseline.runs, m_variant.runs, by)),
+          m_primary(by ? study::VerdictOf(m_baseline.runs, m_variant.runs) : m_verdict),
+          m_with(m_variant.mark + (all.size() > 2 ? " rather than " + m_baseline.name : ""))
+    {
+    }
+
+    ComparisonAnswer Answer()
+    {
+        switch (m_verdict.kind)
+        {
+        case study::Verdict::BETTER:
+        case study::Verdict::WORSE:
+            SayWinner();
+            break;
+        case study::Verdict::TRADE_OFF:
+            SayTradeOff();
+            break;
+        case study::Verdict::NO_DIFFERENCE:
+            SayTie();
+            break;
+        case study::Verdict::DIFFERENT_LOADS:
+            m_answer.brief = "the loads differ, so there is no verdict";
+            m_answer.headline = {Capitalized(m_answer.brief) + "."};
+            Add(Capitalized(m_with) + ", {}.",
+                FirstThat([](const Contrast& each) { return each.tendency != Contrast::SAME; }));
+            break;
+        }
+        AddFurtherDifferences();
+        return m_answer;
+    }
+
+  private:
+    /// Among the primary metrics that have not been named.
+    template <class Holds>
+    const Contrast* FirstThat(Holds holds) const
+    {
+        const auto found = std::ranges::find_if(m_primary.contrasts, [&](const Contrast& each) {
+            return !m_named.contains(each.metric->path) && holds(each);
+        });
+        return found == m_primary.contrasts.end() ? nullptr : &*found;
+    }
+
+    /// "mean write latency is 210 ms instead of 450 ms"
+    std::string Clause(const Contrast& contrast)
+    {
+        const auto& metric = *contrast.metric;
+        m_named.insert(metric.path);
+        m_answer.metric = m_answer.metric.value_or(metric);
+        m_answer.needsSeeds |= contrast.outcome == Contrast::UNRESOLVED;
+        return fmt::format("{} {} instead of {}",
+                           AsShownWith(metric, m_all).clause,
+                           MetricValue(metric, m_variant.runs),
+                           MetricValue(metric, m_baseline.runs));
+    }
+
+    /// @param sentence its last {} is the clause. Names before it may contain braces too
+    void Add(std::string sentence, const Contrast* contrast)
+    {
+        if (contrast != nullptr)
+        {
+            m_answer.headline.Add(sentence.replace(sentence.rfind("{}"), 2, Clause(*contrast)));
+        }
+    }
+
+    void SayWinner()
+    {
+        const auto& first = *std::ranges::find_if(m_verdict.contrasts, &Contrast::IsClear);
+        m_answer.brief = m_variant.mark + ", " + first.metric->advantage;
+        m_answer.headline = {fmt::format(
+            "{}, {}: {}.", Capitalized(m_with), first.metric->advantage, Clause(first))};
+        Add("However, {}.",
+            FirstThat([](const Contrast& each) { return each.outcome == Contrast::WORSE; }));
+        Add("Against that, {}, which may be chance.", FirstThat([](const Contrast& each) {
+                return each.outcome == Contrast::UNRESOLVED && each.tendency == Contrast::WORSE;
+            }));
+    }
+
+    void SayTradeOff()
+    {
+        const auto& gain = *m_verdict.First(Contrast::BETTER);
+        const auto& loss = *m_verdict.First(Contrast::WORSE);
+        m_answer.brief = fmt::format("it is a trade-off: {}, {}, and {}, {}",
+                                     m_variant.mark,
+                                     gain.metric->advantage,
+                                     m_baseline.mark,
+                                     loss.metric->advantage);
+        const auto first = Clause(*std::min(&gain, &loss));
+        m_answer.headline = {fmt::format(
+            "Trade-off: {}, {}, but {}.", m_with, first, Clause(*std::max(&gain, &loss)))};
+    }
+
+    void SayTie()
+    {
+        const auto& contrasts = m_verdict.contrasts;
+        const auto names = m_baseline.name + " and " + m_variant.name;
+        const auto open = std::ranges::find_if(
+            contrasts, [](const Contrast& each) { return each.tendency != Contrast::SAME; });
+        const auto seeds = m_variant.runs.size();
+        m_answer.brief = "there is no clear difference";
+        if (open != contrasts.end())
+        {
+            m_answer.headline = {fmt::format("Unresolved: {}, {}, but with {} that may be chance.",
+                                             m_with,
+                                             Clause(*open),
+                                             SpokenCount(seeds, "seed"))};
+        }
+        else if (std::ranges::count(contrasts, Contrast::NOT_COMPARABLE, &Contrast::outcome) ==
+                 std::ssize(contrasts))
+        {
+            m_answer.brief = "the variants cannot be compared";
+            m_answer.headline = {fmt::format("The results of {} cannot be compared by {}.",
+                                             names,
+                                             contrasts.size() == 1 ? contrasts[0].metric->name
+                                                                   : "any primary metric")};
+        }
+        else
+        {
+            m_answer.headline = {
+                fmt::format("There is no clear difference between {}{}.",
+                            names,
+                            contrasts.size() == 1 ? " in " + contrasts[0].metric->name : "")};
+        }
+    }
+
+    /// The first metric of the table need not be the one that differs most.
+    void AddFurtherDifferences()
+    {
+        const auto size = [](const Contrast& each) {
+            const double factor =
+                each.ratio.count > 0 ? std::abs(std::log(each.ratio.estimate)) : HUGE_VAL;
+            return each.IsClear() ? factor : 0;
+        };
+        double named = 0;
+        for (const auto& each : m_primary.contrasts)
+        {
+            named = std::max(named, m_named.contains(each.metric->path) ? size(each) : 0);
+        }
+        Add(m_named.empty() ? Capitalized(m_with) + ", {}." : "Also, {}.",
+            FirstThat([&](const Contrast& each) { return size(each) > named + std::log(2); }));
+        const auto all = study::MetricNamed("request_mean_ms");
+        if (const auto mixed = study::ContrastOf(m_baseline.runs, m_variant.runs, all);
+            mixed.IsClear() && m_answer.metric && m_answer.metric->group == all.group &&
+            !m_named.contains(all.path) && study::IsInScope(all, RunsOfAll(m_all)))
+        {
+            Add("Over reads and writes together, {}.", &mixed);
+        }
+        // A failure that both sides share is no difference, but may matter more than any.
+        const auto isUnbounded = [](const study::Runs& runs, const Contrast& each) {
+            const auto readings = study::ReadingsIn(runs, *each.metric);
+            return !readings.empty() &&
+                   std::ranges::count(readings, study::Unbounded::NO, &study::Reading::unbounded) ==
+                       0;
+        };
+        if (const auto* shared = FirstThat([&](const Contrast& each) {
+                return each.tendency == Contrast::SAME && isUnbounded(m_baseline.runs, each) &&
+                       isUnbounded(m_variant.runs, each);
+            }))
+        {
+            m_answer.headline.Add(fmt::format("In both, {} {}.",
+                                              shared->metric->clause,
+                                              MetricValue(*shared->metric, m_variant.runs)));
+        }
+    }
+
+    const std::vector<Contender>& m_all;
+    const Contender& m_baseline;
+    const Contender& m_variant;
+    study::Verdict m_verdict;
+    study::Verdict m_primary; //!< The same, unless the user named a metric.
+    std::string m_with;
+    std::set<std::string> m_named; //!< The paths of the metrics that the headline has so far.
+    ComparisonAnswer m_answer;
+};
+
+ComparisonAnswer
+AnswerOfPair(const std::vector<Contender>& all,
+             std::size_t first,
+             std::size_t second,
+             const study::DecidingMetric& by)
+{
+    if (study::VerdictOf(all[first].runs, all[second].runs, by).kind == study::Verdict::WORSE)
+    {
+        std::swap(first, second);
+    }
+    return PairWords(all, first, second, by).Answer();
+}
+
+ComparisonAnswer
+AnswerOfOne(const std::vector<Contender>& all, const study::DecidingMetric& by)
+{
+    const auto& runs = all.front().runs;
+    for (const auto& metric : by ? std::vector{*by} : study::MetricTable())
+    {
+        if (by || (metric.use == study::MetricUse::PRIMARY && !metric.moreIsBetter &&
+                   study::IsInScope(metric, {&runs}) &&
+                   std::ranges::any_of(study::ReadingsIn(runs, metric), [](const auto& each) {
+                       return each.value + each.severity > 0;
+                   })))
+        {
+            return {.headline = {fmt::format("Over {}, {} {}.",
+                                             SpokenCount(runs.size(), "seed"),
+                                             AsShownWith(metric, all).clause,
+                                             MetricValue(metric, runs))},
+                    .metric = metric};
+        }
+    }
+    return {{"These results have no primary metric."}};
+}
+
+/// It names the unbeaten variants, and then describes the first pair that explains why.
+ComparisonAnswer
+AnswerOfMany(const std::vector<Contender>& all,
+             const std::vector<std::size_t>& unbeaten,
+             const study::DecidingMetric& by)
+{
+    const auto best = unbeaten.front();
+    std::map<study::Verdict::Kind, std::vector<std::size_t>> others;
+    for (std::size_t i = 0; i < all.size(); ++i)
+    {
+        others[study::VerdictOf(all[i].runs, all[best].runs, by).kind].push_back(i);
+    }
+    if (others.contains(study::Verdict::DIFFERENT_LOADS))
+    {
+        return AnswerOfPair(all, best, others[study::Verdict::DIFFERENT_LOADS].back(), by);
+    }
+    const auto& beaten = others[study::Verdict::BETTER];
+    const auto& rivals = others[study::Verdict::TRADE_OFF];
+    const auto rival = std::ranges::find_first_of(rivals, unbeaten);
+    const auto last = best + 1 < all.size() ? all.size() - 1 : 0;
+    const auto other = beaten.empty() ? last : beaten.front();
+    auto answer = AnswerOfPair(all, best, rival == rivals.end() ? other : *rival, by);
+    const auto in = by ? " in " + by->name : "";
+    std::vector<std::string> names;
+    std::ranges::transform(
+        unbeaten, std::back_inserter(names), [&all](auto i) { return all[i].name; });
+    if (beaten.size() + 1 == all.size())
+    {
+        answer.brief = fmt::format("the variant {} beats all others{}", names.front(), in);
+    }
+    else
+    {
+        answer.brief = names.size() == all.size() ? "no variant clearly beats another" + in
+                                                  : fmt::format("only {} {} unbeaten{}",
+                                                                SpokenList(names),
+                                                                names.size() == 1 ? "is" : "are",
+                                                                in);
+    }
+    const auto pair = std::exchange(answer.headline, {Capitalized(answer.brief) + "."});
+    answer.headline.Add(pair.sentence);
+    answer.headline.Add(rival == rivals.end() || beaten.empty()
+                            ? pair.why
+                            : AnswerOfPair(all, best, other, by).headline.sentence);
+    return answer;
+}
+
+/// "e1 with a, e2 with b", or only "e1" and false if all have the same.
+template <class TextOf>
+std::pair<std::string, bool>
+OfEachVariant(const std::vector<Contender>& all, TextOf textOf)
+{
+    std::set<std::string> seen;
+    const auto list = output::Join(all, "; ", [&](const Contender& each) {
+        const std::string text = textOf(each.runs.begin()->second);
+        return seen.insert(text).second ? text + " " + each.mark : "";
+    });
+    return {seen.size() > 1 ? list : *seen.begin(), seen.size() > 1};
+}
+
+/// What else differs between the variants, and may explain their results.
+void
+AddConfounders(const std::vector<Contender>& all, ComparisonAnswer& answer)
+{
+    bool byChance = false;
+    const auto path = answer.metric.value_or(study::MetricNamed("write_mean_ms")).path;
+    const auto [leaders, leadersDiffer] = OfEachVariant(all, [&](const study::RunReadings& run) {
+        const auto reading = run.byPath.contains(path) ? run.byPath.at(path) : study::Reading();
+        byChance |= reading.hasRandomLeader;
+        return reading.leaders.empty() ? "none" : reading.leaders.back();
+    });
+    if (byChance && all.front().runs.size() == 1)
+    {
+        answer.headline.Add(leadersDiffer ? "The runs elected different leaders (" + leaders + ")."
+                                          : "This holds for the leader " + leaders +
+                                                ", which was elected by chance.");
+    }
+    if (const auto [versions, differ] =
+            OfEachVariant(all, [](const auto& run) { return run.facts.version; });
+        differ)
+    {
+        answer.headline.Add("The results are from different releases of etcdlab (" + versions +
+                            "), whose models and definitions differ.");
+    }
+    const auto [servers, serversDiffer] = OfEachVariant(all, [](const study::RunReadings& run) {
+        return run.facts.offeredPerSecond
+                   ? ThreeDigits(*run.facts.offeredPerSecond) + "/s"
+                   : SpokenCount(run.facts.outcomes.value_or(Outcomes()).silences.size(),
+                                 "API server");
+    });
+    if (serversDiffer && study::HaveSameLoad(all.front().runs, all.back().runs) &&
+        all.front().runs.begin()->second.facts.conditions)
+    {
+        answer.headline.Add("Each API server has the same load, so the totals differ (" + servers +
+                            ").");
+    }
+}
+
+} // namespace
+
+ComparisonAnswer
+AnswerComparison(const std::vector<Contender>& all, const study::DecidingMetric& by)
+{
+    const auto unbeaten = study::Unbeaten(all, by);
+    auto answer = all.size() == 1   ? AnswerOfOne(all, by)
+                  : all.size() == 2 ? AnswerOfPair(all, 0, 1, by)
+                                    : AnswerOfMany(all, unbeaten, by);
+    answer.unbeaten = unbeaten;
+    AddConfounders(all, answer);
+    return answer;
+}
+
+} // namespace etcdlab::report

@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/results/downtime.h"
+
+#include <algorithm>
+#include <set>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+bool
+IsNotRunning(const Period& period)
+{
+    return period.reason == OutageReason::NOT_RUNNING;
+}
+
+double
+MeanShareAt(const Timelines& timelines, Duration time)
+{
+    double sum = 0;
+    double running = 0;
+    for (const auto& [name, timeline] : timelines.apiServers)
+    {
+        const auto period = std::ranges::partition_point(timeline, [time](const Period& each) {
+            return each.time.end <= time && !each.downAtEnd;
+        });
+        const bool isTrue = period == timeline.end() || period->time.start > time;
+        sum += isTrue ? 1 : period->share;
+        running += isTrue || !IsNotRunning(*period) ? 1 : 0;
+    }
+    return running > 0 ? sum / running : 0;
+}
+
+/// When the last pod that was evicted in a period ran again. It is unset while any pod still waits.
+std::optional<Duration>
+LastReplacement(const Availability& seen, const Period& down)
+{
+    std::optional<Duration> last;
+    for (const auto& eviction : seen.history.evictions)
+    {
+        if (const auto time = seen.begin + eviction.time;
+            down.time.start <= time && time <= down.time.end)
+        {
+            if (!eviction.replaced || seen.history.strandedPods > 0)
+            {
+                return std::nullopt;
+            }
+            last = std::max(last.value_or(time), seen.begin + *eviction.replaced);
+        }
+    }
+    return last;
+}
+
+} // namespace
+
+Timeline
+MeanOfApiServers(const Timelines& timelines)
+{
+    std::set<Duration> changes;
+    for (const auto& [name, timeline] : timelines.apiServers)
+    {
+        for (const auto& period : timeline)
+        {
+            changes.insert(
+                {period.time.start, period.downAtEnd ? period.time.start : period.time.end});
+        }
+    }
+    Timeline mean;
+    for (auto next = changes.begin(); next != changes.end();)
+    {
+        const auto start = *next++;
+        const bool isLast = next == changes.end();
+        if (const double share = MeanShareAt(timelines, start); share < 1)
+        {
+            mean.push_back({.time = {start, isLast ? timelines.end : *next},
+                            .share = share,
+                            .downAtEnd = isLast});
+        }
+    }
+    return mean;
+}
+
+Duration
+WeightedLength(const Timeline& timeline)
+{
+    Duration total{0};
+    for (const auto& period : timeline)
+    {
+        total += std::chrono::round<Duration>((1 - period.share) * period.time.Length());
+    }
+    return total;
+}
+
+std::uint64_t
+ApiServersLost(const Timelines& timelines)
+{
+    return std::ranges::count_if(timelines.apiServers, [](const auto& server) {
+        return std::ranges::any_of(server.second, IsNotRunning);
+    });
+}
+
+std::optional<Period>
+LongestPodDowntime(const Summary& run)
+{
+    const auto& cluster = run.kubernetes;
+    if (!run.facts.timelines || !cluster || !cluster->availability || cluster->pods.empty())
+    {
+        return std::nullopt;
+    }
+    Period longest;
+    for (const auto& [site, timeline] : run.facts.timelines->kubelets)
+    {
+        for (auto down : JoinedPeriods(timeline, IsNotRunning))
+        {
+            if (const auto replaced = LastReplacement(*cluster->availability, down))
+            {
+                down.time.end = *replaced;
+                down.downAtEnd = false;
+            }
+            longest = std::ranges::max(longest, down, {}, [](const Period& period) {
+                return std::pair(period.downAtEnd, period.time.Length());
+            });
+        }
+    }
+    return longest;
+}
+
+} // namespace etcdlab

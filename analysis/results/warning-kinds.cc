@@ -1,0 +1,198 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// The table of warnings: each one's code, the metrics that it affects, and its meaning.
+#include "analysis/results/warnings.h"
+
+#include <algorithm>
+#include <array>
+
+namespace etcdlab
+{
+namespace
+{
+
+constexpr WarningKind
+OfResult(std::string_view code, MetricGroups affects, std::string_view meaning)
+{
+    return {code, meaning, false, affects};
+}
+
+constexpr WarningKind
+OfScenario(std::string_view code, MetricGroups affects, std::string_view meaning)
+{
+    return {code, meaning, true, affects};
+}
+
+} // namespace
+
+std::span<const WarningKind>
+WarningKinds()
+{
+    using namespace metric_group;
+    static constexpr auto KINDS = std::to_array<WarningKind>({
+        OfResult("overloaded",
+                 SPEED | CLIENTS,
+                 "the cluster completed less than it was offered, so latency grows with the length "
+                 "of the run"),
+        OfResult("start-up", SPEED, "the measured requests include the start-up transient"),
+        OfResult("drift", SPEED, "latency was still changing at the end of the run"),
+        OfResult("too-short", SPEED, "the run is too short for its mean, p99 or throughput"),
+        OfResult("rare-events",
+                 SPEED,
+                 "the run is too short to meet slow fsyncs or packet losses that the scenario "
+                 "describes"),
+        OfResult("until-not-met", SPEED, "the run ended before its `until` was met"),
+        OfResult("no-steady-state",
+                 NONE,
+                 "the statistics of a run with Kubernetes, logged requests or a changing network "
+                 "vary over time"),
+        OfResult("assumed-disk-tail",
+                 LATENCY,
+                 "the result depends on fsync latencies above the last given percentile"),
+        OfResult("loss-limited",
+                 SPEED | AVAILABILITY,
+                 "the load is close to what TCP can carry over a lossy link, where the model is "
+                 "least accurate"),
+        OfResult("large-cluster",
+                 SPEED,
+                 "more than five members are under a heavy write load, where the model is not "
+                 "validated"),
+        OfResult("needs-packets",
+                 SPEED | AVAILABILITY,
+                 "a line was congested or dropped packets, which the transport `message` models "
+                 "less accurately than `tcp`"),
+        OfResult("default-queue",
+                 SPEED | AVAILABILITY,
+                 "the result depends on the length of a queue that the scenario does not specify"),
+        OfResult("deep-queue-loss",
+                 SPEED,
+                 "a deep queue dropped packets of the cluster, after which the model overestimates "
+                 "latency"),
+        OfResult(
+            "background-unused",
+            ALL,
+            "a background flow started after the run ended, or met none of the cluster's traffic"),
+        OfResult("ideal-resources",
+                 SPEED,
+                 "a capacity is only an upper bound, because disks or CPUs cost no time"),
+        OfResult("elected-leader",
+                 SPEED,
+                 "a capacity holds only for the member that happened to be elected"),
+        OfResult("flat-curve",
+                 SPEED,
+                 "a capacity is imprecise, because p99 varies between seeds or rises only slowly "
+                 "near its target"),
+        OfResult("lagging-member",
+                 ALL,
+                 "a member fell ever further behind, so the cluster tolerates one failure fewer"),
+        OfResult("unreachable-member",
+                 ALL,
+                 "a member serves no clients, because its RTT to the leader reaches etcd's peer "
+                 "dial timeout"),
+        OfResult("fault-not-reached",
+                 CLIENTS | LATENCY | THROUGHPUT,
+                 "the load, or that of an API server, ended before a fault began, so only the "
+                 "timelines show its effect"),
+        OfResult("fault-in-warm-up",
+                 CLIENTS | LATENCY | THROUGHPUT,
+                 "a fault started during an API server's warm-up, so the statistics omit part of "
+                 "its effect"),
+        OfResult("assumed-load-length",
+                 THROUGHPUT,
+                 "a closed loop stopped before `workload.count`, so the throughput is averaged "
+                 "over an estimated time"),
+        OfResult("fault-without-effect",
+                 ALL,
+                 "a fault of an ns-3 program was over before the load began, or affected no "
+                 "application"),
+        OfResult("failed-requests",
+                 OVERALL_LATENCY,
+                 "requests of a sweep's run failed, and `latency_ms` omits them; "
+                 "`latency_with_timeouts_ms` includes timeouts"),
+        OfResult("api-server-down",
+                 OVERALL_LATENCY,
+                 "an API server of a sweep's run was down and sent no requests, which can make "
+                 "latencies and failures look better"),
+        OfResult(
+            "no-recovery",
+            OUTAGES | CLIENTS | KUBERNETES,
+            "a sweep's run ended during an outage, whose length is therefore only a lower bound"),
+        OfResult(
+            "no-new-leader",
+            TIMELINES,
+            "a sweep's run ended without a leader, so its failover time is only a lower bound"),
+        OfResult("load-ended",
+                 OUTAGES | CLIENTS,
+                 "the load of a run without timelines ended during an outage, so the outage's "
+                 "length is only a lower bound"),
+        OfResult("sparse-requests",
+                 OUTAGES,
+                 "only in results before 0.7.0: writes were too far apart to measure an outage as "
+                 "short as the failover"),
+        OfResult("few-connections",
+                 AVAILABILITY,
+                 "a proxy balanced fewer connections than there are members, so the effect of a "
+                 "fault depends on which members they reached"),
+        OfResult("never-completed", NONE, "some requests would have waited for ever"),
+        OfResult(
+            "release-failed", INSTALL, "a Helm release failed, so the run has no install time"),
+        OfResult("ended-too-early",
+                 KUBERNETES,
+                 "the run ended before a standby took over, workers became NotReady, or their pods "
+                 "were evicted"),
+        OfResult(
+            "api-server-restarts",
+            KUBERNETES,
+            "an API server failed its liveness probe, and a real one could take longer to return"),
+        OfResult("no-deadline",
+                 OVERALL_LATENCY,
+                 "background requests of an API server waited for more than a minute, and count as "
+                 "successful"),
+        OfResult("no-pods",
+                 KUBERNETES,
+                 "workers became NotReady, but had no pods that could be evicted"),
+        OfResult("api-server-saturated", SPEED, "an API server's CPU was nearly always busy"),
+        OfResult("k3s-exits",
+                 KUBERNETES,
+                 "k3s exits as a whole when it loses a lease, which is not simulated"),
+        OfResult("undecided", SAFETY, "the linearizability check gave up on some keys"),
+        OfScenario("even-members",
+                   NONE,
+                   "an even number of members tolerates no more failures than one member fewer"),
+        OfScenario("node-without-site",
+                   ALL,
+                   "a member or an API server is in no site and has no link of its own"),
+        OfScenario("assumed-disk-median",
+                   SPEED,
+                   "a disk is described only by its tail, so all its fsyncs are slow"),
+        OfScenario("short-election-timeout", NONE, "the election timeout is below 10 RTTs"),
+        OfScenario("rounded-election-timeout",
+                   NONE,
+                   "the election timeout is not a multiple of the heartbeat interval"),
+        OfScenario(
+            "no-stable-leader", ALL, "no member reaches a quorum within the election timeout"),
+        OfScenario("unsafe-accounting",
+                   ALL,
+                   "the thesis' model of a forwarded write is unsafe with packet loss"),
+        OfScenario("unsupported-upgrade",
+                   ALL,
+                   "etcd does not support an upgrade from the members' version"),
+        OfScenario(
+            "unused-nodes", ALL, "`kubernetes.nodes` is set, but `topology.workers` replaces it"),
+        OfScenario("unused-proxy", ALL, "no client uses the proxy"),
+        OfScenario("leader-not-a-target", ALL, "the leader is not among the proxy's targets"),
+        OfScenario(
+            "lost-endpoints",
+            AVAILABILITY,
+            "an API server is left without a running member, or with members of two clusters"),
+    });
+    return KINDS;
+}
+
+WarningKind
+KindOfWarning(std::string_view code)
+{
+    const auto found = std::ranges::find(WarningKinds(), code, &WarningKind::code);
+    return found == WarningKinds().end() ? WarningKind{code, ""} : *found;
+}
+
+} // namespace etcdlab

@@ -1,0 +1,394 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/study/metrics/readings.h"
+
+#include "analysis/results/downtime.h"
+#include "analysis/results/phases.h"
+#include "analysis/results/steady-state.h"
+#include "helper/scenario/document.h"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+namespace etcdlab::study
+{
+
+namespace
+{
+
+/// Clients retry at times that vary by this share (gRPC's connection backoff protocol: JITTER).
+constexpr double RETRY_JITTER = 0.2;
+/// Requests count as bad for good if this share of them is, in the last quarter of the time since the
+/// last fault began. Both are our own conventions.
+constexpr double STILL_BAD = 0.05;
+constexpr int LAST_PART = 4;
+
+/// Results before 0.7.0 have no phases. Without faults, an operation that is alone in its kind is one.
+void
+AddHealthyPhase(Summary& run)
+{
+    std::map<std::string, std::vector<std::string>> operations;
+    for (const auto& [operation, byMember] : run.latency)
+    {
+        RequestRecord request;
+        request.operation = operation;
+        if (IsWrite(request) || IsRead(request))
+        {
+            operations[IsWrite(request) ? PHASE_WRITES : PHASE_READS].push_back(operation);
+        }
+    }
+    for (const auto& [kind, names] : operations)
+    {
+        if (names.size() == 1)
+        {
+            run.phases[HEALTHY_PHASE][kind] = {run.latency[names[0]][ALL_MEMBERS], run.failed};
+            if (auto& known = run.facts.intervals; known && known->latency.contains(names[0]))
+            {
+                known->phases[HEALTHY_PHASE][kind] = known->latency.at(names[0]);
+            }
+        }
+    }
+}
+
+bool
+IsDisturbed(const RunFacts& facts)
+{
+    // Results before 0.5.0 do not list their faults, but only runs with faults were checked.
+    return HadFaults(facts) || (facts.clients ? facts.clients->bad > facts.clients->badWhileHealthy
+                                              : facts.outcomes && !facts.outcomes->verdict.empty());
+}
+
+class MetricReader
+{
+  public:
+    explicit MetricReader(const Summary& run)
+        : m_run(run),
+          m_json(SummaryJson(run)),
+          m_conditions(run.facts.conditions.value_or(Conditions())),
+          m_timelines(run.facts.timelines.value_or(Timelines())),
+          m_outcomes(run.facts.outcomes.value_or(Outcomes())),
+          m_zero(run.facts.loadBegin.value_or(Duration{0})),
+          m_lastFault(run.facts.faults.empty() ? m_zero : run.facts.faults.back().record.start)
+    {
+    }
+
+    std::optional<Reading> Read(const MetricInfo& metric) const
+    {
+        const auto value = At(metric.path);
+        if (!value && metric.source == MetricSource::LATENCY)
+        {
+            return HealthyInstead(metric.path);
+        }
+        if (!value)
+        {
+            const bool failed = metric.source == MetricSource::INSTALL && m_run.kubernetes &&
+                                !m_run.kubernetes->releases.empty();
+            return failed ? std::optional(Reading{.unbounded = Unbounded::FAILED, .severity = 1})
+                          : std::nullopt;
+        }
+        switch (metric.source)
+        {
+        case MetricSource::EXACT:
+            break;
+        case MetricSource::QUORUM:
+            return WithEnd({*value}, m_timelines.quorum);
+        case MetricSource::COMMIT:
+            return WithEnd(Recovery(metric, *value, 0), m_timelines.commit);
+        case MetricSource::CUT_OFF:
+            return WithEnd(Recovery(metric, *value), MeanOfApiServers(m_timelines));
+        case MetricSource::OUTAGE:
+            return WithEnd(Recovery(metric, *value), LastWriteOutage());
+        case MetricSource::BAD_SECONDS:
+            return BadSeconds(Recovery(metric, *value));
+        case MetricSource::FAILED_SHARE:
+            return FailedShare(*value);
+        case MetricSource::DISRUPTION:
+            return WithEnd(Recovery(metric, *value), LastDisruption(*value));
+        case MetricSource::PODS:
+            return WithEnd(Recovery(metric, *value), {LongestPodDowntime(m_run).value()});
+        case MetricSource::INSTALL:
+            return Pace({*value, MEAN_WITHIN * *value, MEAN_WITHIN * *value});
+        case MetricSource::LATENCY:
+            return Latency(metric.path, *value);
+        case MetricSource::THROUGHPUT:
+            return Throughput(metric.path, *value);
+        }
+        return Reading{*value};
+    }
+
+  private:
+    std::optional<double> At(const std::string& path) const
+    {
+        const nlohmann::ordered_json::json_pointer pointer(path.starts_with('/') ? path : "");
+        return m_json.contains(pointer) && m_json.at(pointer).is_number()
+                   ? std::optional(m_json.at(pointer).get<double>())
+                   : std::nullopt;
+    }
+
+    /// With the run's own interval. Without one, it is as wide as that of a run without a warning can be.
+    Reading WithInterval(const std::string& path, double value) const
+    {
+        const double widest = (path.ends_with("/mean") ? MEAN_WITHIN : P99_WITHIN) * value;
+        return {value,
+                value - At("/intervals" + path + "/low").value_or(value - widest),
+                At("/intervals" + path + "/high").value_or(value + widest) - value};
+    }
+
+    /// It depends on the leaders up to a time. A transfer is much faster than an election timeout, and is no chance.
+    Reading WithLeaders(Reading reading, Duration until, double effect) const
+    {
+        reading.leaders = {m_run.facts.firstLeader.value_or(m_run.facts.leader)};
+        reading.hasRandomLeader = m_conditions.leaderElected;
+        reading.leaderEffect = effect;
+        const auto& reigns = m_outcomes.reigns;
+        for (std::size_t i = 1; i < reigns.size(); ++i)
+        {
+            if (const auto start = reigns[i].time.start; m_zero < start && start <= until)
+            {
+                reading.leaders.push_back(reigns[i].leader);
+                reading.hasRandomLeader |=
+                    2 * (start - reigns[i - 1].time.end) > m_conditions.electionTimeout;
+            }
+        }
+        return reading;
+    }
+
+    /// Another leader changes at most the RTT to the leader, and that to its quorum.
+    double LeaderEffectMs() const
+    {
+        return m_conditions.longestRtt ? 2 * Milliseconds(*m_conditions.longestRtt) : HUGE_VAL;
+    }
+
+    /// Each election waits for between one and two election timeouts, so it is within one of any other.
+    /// Each side of a comparison bears half of that.
+    Reading Recovery(const MetricInfo& metric, double value, double jitter = RETRY_JITTER) const
+    {
+        const auto& won = m_outcomes.elections;
+        const auto first = std::ranges::upper_bound(won, m_zero, {}, &Election::time);
+        const auto terms = won.empty() ? 0
+                                       : std::ranges::max(won, {}, &Election::term).term -
+                                             std::prev(first, first == won.begin() ? 0 : 1)->term;
+        const double seconds =
+            static_cast<double>(terms) * ToSeconds(m_conditions.electionTimeout) / 2;
+        const double margin =
+            std::min(value, (metric.unit == "ms" ? 1000 : 1) * seconds + jitter * value);
+        return WithLeaders({value, margin, margin}, m_lastFault, HUGE_VAL);
+    }
+
+    Reading WithEnd(Reading reading, const Timeline& timeline) const
+    {
+        if (IsDownAtEnd(timeline))
+        {
+            reading.unbounded = Unbounded::DOWN_AT_END;
+            reading.severity = 1 - timeline.back().share;
+            const auto asBad = JoinedPeriods(timeline, [&](const Period& period) {
+                return period.share <= timeline.back().share;
+            });
+            reading.since = std::max(0.0, ToSeconds(asBad.back().time.start - m_zero));
+        }
+        return reading;
+    }
+
+    Timeline LastWriteOutage() const
+    {
+        const auto& writes = m_outcomes.writes;
+        return writes.windows.empty()
+                   ? Timeline()
+                   : Timeline{{.time = writes.windows.back(), .downAtEnd = !writes.recovered}};
+    }
+
+    /// A part of the disruption, such as the API's outage, lasts to the end if it fills most of the last one.
+    Timeline LastDisruption(double seconds) const
+    {
+        const auto& seen = m_run.kubernetes.value().availability.value();
+        const auto last = seen.disruptions.empty() ? Window() : seen.disruptions.back();
+        return {
+            {.time = {seen.begin + last.start, seen.begin + last.end},
+             .downAtEnd =
+                 last.end + kube::PROBE_INTERVAL * std::ssize(m_timelines.apiServers) >= seen.end &&
+                 2 * seconds > ToSeconds(last.Length())}};
+    }
+
+    Reading BadSeconds(Reading reading) const
+    {
+        const auto& clients = m_run.facts.clients.value();
+        reading.basis = ToSeconds(clients.deadline);
+        const Window last{clients.end - (clients.end - m_lastFault) / LAST_PART, clients.end};
+        if (clients.periods.empty() || last.Length() <= Duration{0} || !IsStillDisturbed(clients))
+        {
+            return reading;
+        }
+        const auto& faults = m_run.facts.faults;
+        const auto since = std::max(
+            clients.periods.front().time.start,
+            faults.empty() || clients.badWhileHealthy > 0 ? m_zero : faults.front().record.start);
+        double share = 0;
+        for (const auto& period : clients.periods)
+        {
+            share += period.share * ToSeconds(TotalLength(Intersection({period.time}, {last}))) /
+                     ToSeconds(last.Length());
+        }
+        return WithEnd(
+            reading,
+            {{.time = {since, clients.end}, .share = 1 - share, .downAtEnd = share > STILL_BAD}});
+    }
+
+    /// Whether the cause of bad requests remains at the end of the load.
+    bool IsStillDisturbed(const ClientView& clients) const
+    {
+        return clients.badWhileHealthy > 0 || IsDownAtEnd(MeanOfApiServers(m_timelines)) ||
+               std::ranges::any_of(m_run.facts.faults, [this](const LoggedFault& fault) {
+                   return TimeInEffect(fault, m_run.facts).end == Duration::max();
+               });
+    }
+
+    /// Two standard deviations of a Poisson count.
+    Reading FailedShare(double percent) const
+    {
+        const double margin =
+            2 * percent / std::sqrt(std::max(1.0, static_cast<double>(m_run.failed)));
+        return WithLeaders({percent, margin, margin}, m_zero, HUGE_VAL);
+    }
+
+    /// @param path /latency_by_phase_ms/PHASE/KIND/STATISTIC or /latency_ms/OPERATION/all/STATISTIC
+    Reading Latency(const std::string& path, double value) const
+    {
+        const auto keys = Keys(path);
+        const auto parent = path.substr(0, path.rfind('/'));
+        const auto failed = At(parent + "/failed");
+        auto reading = WithLeaders(
+            WithInterval(failed ? path : "/latency_ms/" + keys[1] + "/" + keys[3], value),
+            keys[1] == HEALTHY_PHASE && HadFaults(m_run.facts) ? m_zero : Duration::max(),
+            LeaderEffectMs());
+        reading.failedShare = failed ? *failed / (*failed + At(parent + "/count").value())
+                                     : At("/requests/failed_percent").value() / 100;
+        if (m_run.facts.bottleneck)
+        {
+            reading.unbounded = Unbounded::OVERLOADED;
+            reading.severity = 1;
+        }
+        return reading;
+    }
+
+    /// Without faults, a run is healthy in every phase.
+    std::optional<Reading> HealthyInstead(const std::string& path) const
+    {
+        const auto keys = Keys(path);
+        const auto healthy = "/" + keys[0] + "/" + HEALTHY_PHASE + "/" + keys[2] + "/" + keys[3];
+        const auto value = At(healthy);
+        if (!value || HadFaults(m_run.facts))
+        {
+            return std::nullopt;
+        }
+        auto reading = Latency(healthy, *value);
+        reading.standsIn = true;
+        return reading;
+    }
+
+    Reading Throughput(const std::string& path, double value) const
+    {
+        auto reading = Pace(WithInterval(path, value));
+        // More API servers have more requests in flight. Results before 0.6.0 list only their silences.
+        reading.basis =
+            m_conditions.isClosedLoop ? static_cast<double>(m_outcomes.silences.size()) : 0;
+        return reading;
+    }
+
+    /// For a value that changes in proportion to the mean latency.
+    Reading Pace(const Reading& reading) const
+    {
+        const double mean = At("/latency_by_phase_ms/healthy/all/mean").value_or(0);
+        return WithLeaders(reading,
+                           Duration::max(),
+                           mean > 0 ? reading.value * LeaderEffectMs() / mean : HUGE_VAL);
+    }
+
+    const Summary& m_run;
+    nlohmann::ordered_json m_json;
+    Conditions m_conditions;
+    Timelines m_timelines;
+    Outcomes m_outcomes;
+    Duration m_zero;
+    Duration m_lastFault;
+};
+
+} // namespace
+
+RunReadings
+ReadingsOf(Summary run, const std::vector<MetricInfo>& further)
+{
+    if (run.phases.empty() && !IsDisturbed(run.facts))
+    {
+        AddHealthyPhase(run);
+    }
+    RunReadings readings{.facts = run.facts};
+    for (const auto& [metric, values] : run.metrics)
+    {
+        for (const auto& [key, value] : values)
+        {
+            readings.registered.push_back(RegisteredMetric(metric, key));
+        }
+    }
+    const MetricReader reader(run);
+    for (const auto* metrics : {&MetricTable(), &std::as_const(readings.registered), &further})
+    {
+        for (const auto& metric : *metrics)
+        {
+            if (auto reading = reader.Read(metric))
+            {
+                readings.byPath[metric.path] = std::move(*reading);
+            }
+        }
+    }
+    return readings;
+}
+
+std::vector<Reading>
+ReadingsIn(const Runs& runs, const MetricInfo& metric)
+{
+    std::vector<Reading> readings;
+    for (const auto& [replication, run] : runs)
+    {
+        if (const auto found = run.byPath.find(metric.path); found != run.byPath.end())
+        {
+            readings.push_back(found->second);
+        }
+    }
+    return readings;
+}
+
+bool
+IsInScope(const MetricInfo& metric, const std::vector<const Runs*>& variants)
+{
+    const auto any = [&variants](bool (*holds)(const RunFacts&)) {
+        return std::ranges::any_of(variants, [holds](const Runs* runs) {
+            return std::ranges::any_of(
+                *runs, [holds](const auto& run) { return holds(run.second.facts); });
+        });
+    };
+    const auto has = [&variants](const MetricInfo& other) {
+        return std::ranges::any_of(
+            variants, [&other](const Runs* runs) { return !ReadingsIn(*runs, other).empty(); });
+    };
+    switch (metric.scope)
+    {
+    case MetricScope::ANY:
+        break;
+    case MetricScope::FAULTS:
+        return any(IsDisturbed);
+    case MetricScope::NO_FAULTS:
+        return !any(IsDisturbed);
+    case MetricScope::NO_TIMELINES:
+        return any([](const RunFacts& facts) { return !facts.timelines; });
+    case MetricScope::MIXED_LOAD:
+        return !any(IsDisturbed) && has(MetricNamed("write_mean_ms")) &&
+               has(MetricNamed("read_mean_ms"));
+    case MetricScope::FULL_LOAD:
+        return !any(IsDisturbed) && any([](const RunFacts& facts) {
+            return facts.bottleneck || (facts.conditions && facts.conditions->isClosedLoop);
+        });
+    }
+    return true;
+}
+
+} // namespace etcdlab::study

@@ -1,0 +1,254 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/study/metrics/verdict.h"
+
+#include "analysis/output/text.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <numeric>
+
+namespace etcdlab::study
+{
+
+namespace
+{
+
+// Our own conventions.
+
+/// Latency describes only the requests that succeeded, so it is not compared if more than this share failed.
+constexpr double MOST_FAILED = 0.01;
+/// What matters between values that never end: in the share that is affected, and in their start in seconds.
+constexpr MetricThreshold LEAST_SEVERITY{0.1, 0.2};
+constexpr MetricThreshold LEAST_START{2, 0.2};
+
+/// The readings of both sides, in each replication in which both have the metric.
+struct ReadingPairs
+{
+    std::vector<std::pair<const Reading*, const Reading*>> all; //!< The variant's comes first.
+
+    ReadingPairs(const Runs& baseline, const Runs& variant, const std::string& path)
+    {
+        for (const auto& [replication, run] : variant)
+        {
+            if (const auto other = baseline.find(replication); other != baseline.end() &&
+                                                               run.byPath.contains(path) &&
+                                                               other->second.byPath.contains(path))
+            {
+                all.emplace_back(&run.byPath.at(path), &other->second.byPath.at(path));
+            }
+        }
+        std::erase_if(
+            all, [](const auto& pair) { return pair.first->standsIn && pair.second->standsIn; });
+    }
+
+    ResultPairs Of(double Reading::*field) const
+    {
+        ResultPairs pairs;
+        for (const auto& [variant, baseline] : all)
+        {
+            pairs.emplace_back(variant->*field, baseline->*field);
+        }
+        return pairs;
+    }
+
+    double LargerMean(double Reading::*field) const
+    {
+        std::pair<double, double> sums;
+        for (const auto& [variant, baseline] : Of(field))
+        {
+            sums = {sums.first + std::abs(variant), sums.second + std::abs(baseline)};
+        }
+        return std::max(sums.first, sums.second) / static_cast<double>(all.size());
+    }
+
+    bool AreAll(Unbounded kind) const
+    {
+        return std::ranges::all_of(all, [kind](const auto& pair) {
+            return pair.first->unbounded == kind && pair.second->unbounded == kind;
+        });
+    }
+
+    bool Differ(double Reading::*field) const
+    {
+        return std::ranges::any_of(Of(field),
+                                   [](const auto& pair) { return pair.first != pair.second; });
+    }
+
+    /// Of a single pair to which chance gave different leaders: what the less sensitive side could gain or
+    /// lose with those of the other.
+    double LeaderMargin() const
+    {
+        const auto& [variant, baseline] = all.front();
+        return all.size() == 1 && variant->leaders != baseline->leaders &&
+                       (variant->hasRandomLeader || baseline->hasRandomLeader)
+                   ? std::min(variant->leaderEffect, baseline->leaderEffect)
+                   : 0;
+    }
+};
+
+Contrast
+ContrastIn(const ReadingPairs& pairs,
+           double Reading::*field,
+           MetricThreshold threshold,
+           bool moreIsBetter,
+           double confidence)
+{
+    auto difference = PairedDifference(pairs.Of(field), confidence);
+    if (const double leaders = pairs.LeaderMargin();
+        difference.count == 1 && difference.estimate != 0 &&
+        (field == &Reading::value || std::isinf(leaders)))
+    {
+        const auto& [variant, baseline] = pairs.all.front();
+        difference.low -= variant->below + baseline->above + leaders;
+        difference.high += variant->above + baseline->below + leaders;
+    }
+    const double least = std::max(threshold.amount, threshold.share * pairs.LargerMean(field));
+    Contrast contrast{.outcome = Contrast::UNRESOLVED, .difference = difference};
+    if (std::abs(difference.estimate) > least)
+    {
+        contrast.tendency =
+            (difference.estimate > 0) == moreIsBetter ? Contrast::BETTER : Contrast::WORSE;
+        contrast.outcome =
+            difference.low > 0 || difference.high < 0 ? contrast.tendency : contrast.outcome;
+    }
+    else if (-least <= difference.low && difference.high <= least)
+    {
+        contrast.outcome = Contrast::SAME;
+    }
+    return contrast;
+}
+
+} // namespace
+
+Contrast
+ContrastOf(const Runs& baseline, const Runs& variant, const MetricInfo& metric, double confidence)
+{
+    const ReadingPairs pairs(baseline, variant, metric.path);
+    if (pairs.all.empty() || pairs.Differ(&Reading::basis) || pairs.AreAll(Unbounded::OVERLOADED) ||
+        pairs.AreAll(Unbounded::FAILED))
+    {
+        return {&metric};
+    }
+    if (!pairs.AreAll(Unbounded::NO))
+    {
+        if (const auto severity =
+                ContrastIn(pairs, &Reading::severity, LEAST_SEVERITY, false, confidence);
+            severity.tendency != Contrast::SAME)
+        {
+            return {&metric, severity.outcome, severity.tendency};
+        }
+        if (pairs.AreAll(Unbounded::DOWN_AT_END))
+        {
+            const auto start = ContrastIn(pairs, &Reading::since, LEAST_START, true, confidence);
+            return {&metric, start.outcome, start.tendency};
+        }
+    }
+    if (pairs.LargerMean(&Reading::failedShare) > MOST_FAILED)
+    {
+        return {&metric};
+    }
+    auto contrast =
+        ContrastIn(pairs, &Reading::value, metric.least, metric.moreIsBetter, confidence);
+    contrast.metric = &metric;
+    contrast.ratio = PairedRatio(pairs.Of(&Reading::value));
+    return contrast;
+}
+
+const Contrast*
+Verdict::First(Contrast::Outcome outcome) const
+{
+    const auto found = std::ranges::find(contrasts, outcome, &Contrast::outcome);
+    return found == contrasts.end() ? nullptr : &*found;
+}
+
+Verdict
+VerdictOf(const Runs& baseline, const Runs& variant, const DecidingMetric& by)
+{
+    std::vector<const MetricInfo*> metrics;
+    for (const auto& metric : MetricTable())
+    {
+        if (metric.use == MetricUse::PRIMARY && IsInScope(metric, {&baseline, &variant}))
+        {
+            metrics.push_back(&metric);
+        }
+    }
+    metrics = by ? std::vector{&*by} : metrics;
+    // A metric that is equal in every pair cannot be called different by mistake.
+    const auto tests = std::ranges::count_if(metrics, [&](const MetricInfo* metric) {
+        return ReadingPairs(baseline, variant, metric->path).Differ(&Reading::value);
+    });
+    const double confidence =
+        1 - (1 - CONFIDENCE_LEVEL) / std::max(1.0, static_cast<double>(tests));
+    Verdict verdict;
+    for (const auto* metric : metrics)
+    {
+        verdict.contrasts.push_back(ContrastOf(baseline, variant, *metric, confidence));
+    }
+    const bool gains = verdict.First(Contrast::BETTER) != nullptr;
+    if (!by && !HaveSameLoad(baseline, variant))
+    {
+        verdict.kind = Verdict::DIFFERENT_LOADS;
+    }
+    else if (verdict.First(Contrast::WORSE) != nullptr)
+    {
+        verdict.kind = gains ? Verdict::TRADE_OFF : Verdict::WORSE;
+    }
+    else if (gains)
+    {
+        verdict.kind = Verdict::BETTER;
+    }
+    return verdict;
+}
+
+bool
+HaveSameLoad(const Runs& one, const Runs& other)
+{
+    const auto& a = one.begin()->second.facts;
+    const auto& b = other.begin()->second.facts;
+    return a.conditions && b.conditions &&
+                   !(a.offeredPerSecond && a.offeredPerSecond == b.offeredPerSecond)
+               ? a.conditions->load == b.conditions->load
+               : a.offeredPerSecond == b.offeredPerSecond;
+}
+
+Contender
+ContenderWith(const std::vector<std::pair<std::string, std::string>>& settings)
+{
+    using Setting = std::pair<std::string, std::string>;
+    const auto name = output::Join(
+        settings, " ", [](const Setting& each) { return each.first + "=" + each.second; });
+    return {name,
+            "with " + name,
+            {},
+            output::Join(settings, ", ", &Setting::first),
+            output::Join(settings, ", ", &Setting::second)};
+}
+
+std::vector<std::size_t>
+Unbeaten(const std::vector<Contender>& all, const DecidingMetric& by)
+{
+    std::vector<std::size_t> everyone(all.size());
+    std::iota(everyone.begin(), everyone.end(), 0);
+    auto unbeaten = everyone;
+    std::erase_if(unbeaten, [&](std::size_t i) {
+        return std::ranges::any_of(all, [&](const Contender& other) {
+            return VerdictOf(all[i].runs, other.runs, by).kind == Verdict::BETTER;
+        });
+    });
+    return unbeaten.empty() ? everyone : unbeaten;
+}
+
+std::string
+NameOf(Contrast::Outcome outcome)
+{
+    return std::array{"better", "worse", "same", "unresolved", "not comparable"}.at(outcome);
+}
+
+std::string
+NameOf(Verdict::Kind kind)
+{
+    return std::array{"better", "worse", "trade-off", "no difference", "different loads"}.at(kind);
+}
+
+} // namespace etcdlab::study

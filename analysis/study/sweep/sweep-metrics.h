@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// The points of a sweep in terms of the table of metrics, so that they are compared as `compare` does it.
+#pragma once
+
+#include "analysis/study/metrics/verdict.h"
+#include "analysis/study/sweep/reported-sweep.h"
+
+namespace etcdlab::study
+{
+
+MetricInfo ColumnMetric(const ReportedSweep& sweep, std::size_t column);
+
+/// For warnings. @param names empty: all columns. Others are those of parameters, or of single requests' latency
+MetricGroups GroupsOfColumns(const ReportedSweep& sweep,
+                             const std::vector<std::string>& names = {});
+
+/// The column with this name. A metric of the table is added from the summaries that the runs kept.
+/// @throws InputError with the most similar name
+std::size_t EnsureColumn(ReportedSweep& sweep, const std::string& name);
+
+/// Its columns, and all metrics of the summaries that its runs kept.
+Runs RunsAt(const ReportedSweep& sweep, const ReportedPoint& point);
+
+/// The free parameters, without those that change together with an earlier one.
+std::vector<std::size_t> IndependentParameters(const ReportedSweep& sweep);
+
+/// The parameter whose values are the variants of a verdict: the others are the conditions under which
+/// they are compared. A design comes before a fault or a load, a category before a number, and few values before many.
+std::optional<std::size_t> VariantParameter(const ReportedSweep& sweep);
+
+/// Points that are named after some of their parameters. Those without a result are left out.
+std::vector<Contender> ContendersAt(const ReportedSweep& sweep,
+                                    const std::vector<const ReportedPoint*>& points,
+                                    const std::vector<std::size_t>& parameters);
+
+} // namespace etcdlab::study

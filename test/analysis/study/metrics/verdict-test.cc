@@ -1,0 +1,165 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/results/downtime.h"
+#include "analysis/study/metrics/verdict.h"
+#include "analysis/study/sweep/possible-figures.h"
+
+#include <gtest/gtest.h>
+
+#include <set>
+
+namespace etcdlab::study
+{
+namespace
+{
+
+using namespace std::chrono_literals;
+
+/// @param metrics by name, the readings of each seed
+Runs
+RunsReading(const std::map<std::string, std::vector<Reading>>& metrics)
+{
+    Runs runs;
+    for (const auto& [name, readings] : metrics)
+    {
+        for (std::size_t seed = 0; seed < readings.size(); ++seed)
+        {
+            runs[seed].byPath[MetricNamed(name).path] = readings[seed];
+        }
+    }
+    return runs;
+}
+
+Contrast::Outcome
+OutcomeOfReadings(const std::vector<Reading>& baseline,
+                  const std::vector<Reading>& variant,
+                  const std::string& name = "write_mean_ms")
+{
+    return ContrastOf(
+               RunsReading({{name, baseline}}), RunsReading({{name, variant}}), MetricNamed(name))
+        .outcome;
+}
+
+TEST(MetricTable, HasUniqueNamesShortLabelsAndPathsThatSummariesHave)
+{
+    PossibleMetrics possible(0, {});
+    std::set<std::string> names;
+    for (const auto& metric : MetricTable())
+    {
+        EXPECT_TRUE(names.insert(metric.name).second) << metric.name;
+        EXPECT_LE(metric.label.size(), 30U) << metric.name;
+        EXPECT_EQ(possible.Objection(FigurePath(metric.path)), "") << metric.name;
+    }
+    EXPECT_EQ(MetricNamed("p99_ms").name, "write_p99_ms");
+    EXPECT_EQ(MetricNamed("disk.e1").path, "/metrics/disk/e1");
+    EXPECT_THROW(MetricNamed("write_mean"), InputError);
+}
+
+TEST(Contrast, OfOneSeedAddsTheIntervalsOfBothRuns)
+{
+    EXPECT_EQ(OutcomeOfReadings({{21, 3, 3}}, {{15, 4, 2.9}}), Contrast::BETTER);
+    EXPECT_EQ(OutcomeOfReadings({{21, 3, 3}}, {{15, 4, 3.1}}), Contrast::UNRESOLVED);
+    EXPECT_EQ(OutcomeOfReadings({{15, 4, 2.9}}, {{21, 3, 3}}), Contrast::WORSE);
+    // Up to 2 % of 101 does not matter.
+    EXPECT_EQ(OutcomeOfReadings({{100, 0.5, 0.5}}, {{101, 0.5, 0.5}}), Contrast::SAME);
+    EXPECT_EQ(OutcomeOfReadings({{100, 0.6, 0.6}}, {{101, 0.5, 0.5}}), Contrast::UNRESOLVED);
+}
+
+TEST(Contrast, OfSeveralSeedsPairsThem)
+{
+    // The differences are 10 +- 4.303 / sqrt(3), although the values overlap.
+    EXPECT_EQ(OutcomeOfReadings({{100}, {200}, {300}}, {{109}, {210}, {311}}), Contrast::WORSE);
+    EXPECT_EQ(OutcomeOfReadings({{100}, {200}, {300}}, {{311}, {210}, {109}}),
+              Contrast::UNRESOLVED);
+}
+
+TEST(Contrast, NeedsTheSameMetricOnBothSides)
+{
+    EXPECT_EQ(OutcomeOfReadings({{100}}, {}), Contrast::NOT_COMPARABLE);
+    EXPECT_EQ(OutcomeOfReadings({{100}}, {{.value = 50, .failedShare = 0.009}}), Contrast::BETTER);
+    EXPECT_EQ(OutcomeOfReadings({{100}}, {{.value = 50, .failedShare = 0.011}}),
+              Contrast::NOT_COMPARABLE);
+    EXPECT_EQ(OutcomeOfReadings({{.value = 9, .basis = 1}}, {{.value = 1, .basis = 5}}, "bad_s"),
+              Contrast::NOT_COMPARABLE);
+}
+
+TEST(Contrast, RanksWhatNeverEndsByItsShareAndThenByItsStart)
+{
+    const auto down = [](double length, double share, double since) {
+        return std::vector<Reading>{{.value = length,
+                                     .unbounded = Unbounded::DOWN_AT_END,
+                                     .severity = share,
+                                     .since = since}};
+    };
+    EXPECT_EQ(OutcomeOfReadings({{90'000}}, down(1000, 1, 10), "cut_off_ms"), Contrast::WORSE);
+    EXPECT_EQ(OutcomeOfReadings(down(1000, 1, 10), down(90'000, 1, 10), "cut_off_ms"),
+              Contrast::SAME);
+    EXPECT_EQ(OutcomeOfReadings(down(1000, 1, 10), down(90'000, 1, 20), "cut_off_ms"),
+              Contrast::BETTER);
+    EXPECT_EQ(OutcomeOfReadings(down(1000, 1, 20), down(90'000, 0.5, 10), "cut_off_ms"),
+              Contrast::BETTER);
+    const Reading overloaded{.value = 5, .unbounded = Unbounded::OVERLOADED, .severity = 1};
+    EXPECT_EQ(OutcomeOfReadings({{100}}, {overloaded}), Contrast::WORSE);
+    EXPECT_EQ(OutcomeOfReadings({overloaded}, {overloaded}), Contrast::NOT_COMPARABLE);
+}
+
+TEST(Contrast, OfOneSeedAllowsForLeadersThatChanceChose)
+{
+    const auto led = [](double ms, const char* leader, double effect) {
+        return std::vector<Reading>{
+            {.value = ms, .leaders = {leader}, .hasRandomLeader = true, .leaderEffect = effect}};
+    };
+    EXPECT_EQ(OutcomeOfReadings(led(52, "a", 130), led(91, "c", 130)), Contrast::UNRESOLVED);
+    EXPECT_EQ(OutcomeOfReadings(led(52, "a", 130), led(91, "a", 130)), Contrast::WORSE);
+    EXPECT_EQ(OutcomeOfReadings(led(5, "a", 2), led(91, "c", 130)), Contrast::WORSE);
+}
+
+TEST(Verdict, IsDominance)
+{
+    const auto variant = [](double write, double read) {
+        return Contender{
+            "",
+            "",
+            RunsReading({{"write_mean_ms", {{write, 1, 1}}}, {"read_mean_ms", {{read, 1, 1}}}})};
+    };
+    const std::vector all = {
+        variant(134, 31), variant(122, 60), variant(140, 30), variant(134, 60)};
+    EXPECT_EQ(VerdictOf(all[0].runs, all[1].runs).kind, Verdict::TRADE_OFF);
+    EXPECT_EQ(VerdictOf(all[0].runs, all[2].runs).kind, Verdict::WORSE) << "reads are unresolved";
+    EXPECT_EQ(VerdictOf(all[3].runs, all[1].runs).kind, Verdict::BETTER);
+    EXPECT_EQ(Unbeaten(all), (std::vector<std::size_t>{0, 1}));
+    EXPECT_EQ(Unbeaten(all, MetricNamed("read_mean_ms")), (std::vector<std::size_t>{0, 2}));
+    auto busier = all[3].runs;
+    busier[0].facts.offeredPerSecond = 100;
+    EXPECT_EQ(VerdictOf(all[0].runs, busier).kind, Verdict::DIFFERENT_LOADS);
+}
+
+TEST(Verdict, HoldsForAllMetricsTogether)
+{
+    // The differences 2, 3 and 4 have t = 5.2. That exceeds 4.303 for 95 %, but not 6.205 for 97.5 %.
+    const std::vector<Reading> base = {{10}, {10}, {10}};
+    const std::vector<Reading> slow = {{12}, {13}, {14}};
+    const auto baseline = RunsReading({{"write_mean_ms", base}, {"read_mean_ms", base}});
+    EXPECT_EQ(
+        VerdictOf(baseline, RunsReading({{"write_mean_ms", slow}, {"read_mean_ms", base}})).kind,
+        Verdict::WORSE);
+    EXPECT_EQ(
+        VerdictOf(baseline, RunsReading({{"write_mean_ms", slow}, {"read_mean_ms", slow}})).kind,
+        Verdict::NO_DIFFERENCE);
+}
+
+TEST(TimeCutOff, IsTheMeanOverTheApiServersThatRun)
+{
+    Timelines timelines;
+    timelines.end = 60s;
+    timelines.apiServers["a"] = {
+        {.time = {10s, 60s}, .reason = OutageReason::NOT_RUNNING, .downAtEnd = true}};
+    timelines.apiServers["b"] = {{{6s, 14s}, OutageReason::CUT_OFF, 0.5},
+                                 {{20s, 23s}, OutageReason::NOT_RUNNING}};
+    // A quarter of 4 s, half of 4 s, and 3 s in which none runs.
+    EXPECT_EQ(WeightedLength(MeanOfApiServers(timelines)), 6s);
+    EXPECT_FALSE(IsDownAtEnd(MeanOfApiServers(timelines)));
+    EXPECT_EQ(ApiServersLost(timelines), 2U);
+}
+
+} // namespace
+} // namespace etcdlab::study
