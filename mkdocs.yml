@@ -63,6 +63,7 @@ nav:
       - guides/disks-and-cpu.md
       - guides/shared-lines.md
       - guides/load-balancing.md
+      - guides/reads.md
       - guides/why-elections.md
       - guides/import-a-cluster.md
       - guides/kubernetes-and-helm.md
@@ -82,6 +83,7 @@ nav:
       - reference/plans.md
       - reference/labs.md
       - reference/results.md
+      - reference/metrics.md
       - reference/result-keys.md
       - reference/warnings.md
       - reference/ns3-attributes.md
