@@ -45,7 +45,7 @@ add() {
             --docs) need mkdocs mkdocs-material ;;
             --screenshots) need python3-pil gifsicle fonts-urw-base35 fonts-liberation && add --browser ;;
             --prometheus) need prometheus ;;
-            --page) # Emscripten brings Node.js; git says where the source is, which the page names; Zopfli keeps it below 5 MB
+            --page) # Emscripten brings Node.js; git says where the source is, which the page names; Zopfli keeps it small
                 need emscripten cmake ninja-build bzip2 git libboost-dev nlohmann-json3-dev libfmt-dev esbuild zopfli ;;
             --tests)
                 add --{quick-tests,default-tests,emulation,wheel,image-tests,integration,browser,mutants,slurm,kubernetes,fuzz,ns3-module} ;;

@@ -169,7 +169,7 @@ AxisRange(const char* axis, std::vector<double> values, bool logarithmic)
          ++power)
     {
         for (const double step :
-             most < 1000 * least ? std::vector{1.0, 2.0, 5.0} : std::vector{1.0})
+             most < 1000 * least ? std::vector{1.0, 2.0, 3.0, 5.0} : std::vector{1.0})
         {
             tics.push_back(step * std::pow(10, power));
         }
@@ -213,7 +213,7 @@ PanelRanges(const SweepPlot& figure, const std::string& panel, const std::string
            (isShared || choice.logY || hasBars ? AxisRange("y", ys, choice.logY) : "");
 }
 
-/// The linear axis of a numeric parameter ends with its values, and a few counts get no fractions.
+/// The linear axis of a numeric parameter ends with its values, and a few counts are its only ticks.
 std::string
 ParameterTics(const SweepPlot& figure)
 {
@@ -230,7 +230,10 @@ ParameterTics(const SweepPlot& figure)
     constexpr double FEW = 10;
     const bool isFewCounts = *xs.rbegin() - *xs.begin() <= FEW &&
                              std::ranges::all_of(xs, [](double x) { return x == std::floor(x); });
-    return std::string("set autoscale xfix\n") + (isFewCounts ? "set xtics 1\n" : "");
+    return std::string("set autoscale xfix\n") +
+           (isFewCounts ? "set xtics (" +
+                              Join(xs, ", ", [](double x) { return TrimmedNumber(x, 0); }) + ")\n"
+                        : "");
 }
 
 /// The figure's measures, in millimetres.
@@ -290,6 +293,7 @@ GnuplotScript(const SweepPlot& figure, const std::string& name, const std::strin
         "set datafile missing NaN\n"
         "set tics nomirror\n"
         "set border 3\n"
+        "set pointintervalbox 0.001\n" // otherwise error bars blank a disc around each point
         "set grid ytics linecolor '#dddddd'\n"
         "{}{}set offsets {}\n",
         number(choice.width / 10),

@@ -27,12 +27,13 @@ DiffersAmong(const study::MetricInfo& metric, const std::vector<study::Contender
     });
 }
 
-/// "+61 %", "16.4 x"
+/// "+61 %", "16.4 x". Small counts speak for themselves.
 std::string
 ChangeText(const study::Contrast& contrast)
 {
     const double ratio = contrast.ratio.estimate;
-    if (contrast.ratio.count == 0 || std::abs(ratio - 1) < 0.0005)
+    if (contrast.ratio.count == 0 || contrast.metric->least.share == 0 ||
+        std::abs(ratio - 1) < 0.0005)
     {
         return "";
     }
@@ -92,7 +93,9 @@ MetricsAsRows(const std::vector<study::Contender>& all,
             else
             {
                 row.back() += std::array{" +", " -", "  ", " ?", " !"}.at(
-                    outcome.value_or(study::Contrast::SAME));
+                    outcome && !study::ReadingsIn(runs, metrics[i]).empty()
+                        ? *outcome
+                        : study::Contrast::SAME);
             }
         }
     }
@@ -113,7 +116,8 @@ VariantsAsRows(const std::vector<study::Contender>& all,
     });
     for (const auto& metric : metrics)
     {
-        rows[0].push_back(metric.name);
+        rows[0].push_back(metric.name +
+                          (AsShownWith(metric, all).label == metric.label ? "" : " (healthy)"));
         for (std::size_t i = 0; i < all.size(); ++i)
         {
             rows[i + 1].push_back(MetricCell(metric, all[i].runs));

@@ -31,7 +31,10 @@ class PairWords
           m_variant(all[variant]),
           m_verdict(study::VerdictOf(m_baseline.runs, m_variant.runs, by)),
           m_primary(by ? study::VerdictOf(m_baseline.runs, m_variant.runs) : m_verdict),
-          m_with(m_variant.mark + (all.size() > 2 ? " rather than " + m_baseline.name : ""))
+          m_with(m_variant.mark +
+                 (all.size() > 2 ? " rather than " + (m_baseline.keys.empty() ? m_baseline.name
+                                                                              : m_baseline.values)
+                                 : ""))
     {
     }
 
@@ -57,6 +60,7 @@ class PairWords
             break;
         }
         AddFurtherDifferences();
+        AddSharedFailure();
         return m_answer;
     }
 
@@ -101,9 +105,13 @@ class PairWords
             "{}, {}: {}.", Capitalized(m_with), first.metric->advantage, Clause(first))};
         Add("However, {}.",
             FirstThat([](const Contrast& each) { return each.outcome == Contrast::WORSE; }));
-        Add("Against that, {}, which may be chance.", FirstThat([](const Contrast& each) {
+        if (const auto* doubt = FirstThat([](const Contrast& each) {
                 return each.outcome == Contrast::UNRESOLVED && each.tendency == Contrast::WORSE;
-            }));
+            }))
+        {
+            Add("Against that, {}, which may be chance.", doubt);
+            m_answer.brief += ", although " + doubt->metric->name + " may be worse";
+        }
     }
 
     void SayTradeOff()
@@ -130,6 +138,8 @@ class PairWords
         m_answer.brief = "there is no clear difference";
         if (open != contrasts.end())
         {
+            m_answer.brief =
+                "a difference in " + open->metric->name + " is unresolved, and needs more seeds";
             m_answer.headline = {fmt::format("Unresolved: {}, {}, but with {} that may be chance.",
                                              m_with,
                                              Clause(*open),
@@ -175,7 +185,11 @@ class PairWords
         {
             Add("Over reads and writes together, {}.", &mixed);
         }
-        // A failure that both sides share is no difference, but may matter more than any.
+    }
+
+    /// A failure that both sides share is no difference, but may matter more than any.
+    void AddSharedFailure()
+    {
         const auto isUnbounded = [](const study::Runs& runs, const Contrast& each) {
             const auto readings = study::ReadingsIn(runs, *each.metric);
             return !readings.empty() &&
@@ -187,9 +201,14 @@ class PairWords
                        isUnbounded(m_variant.runs, each);
             }))
         {
-            m_answer.headline.Add(fmt::format("In both, {} {}.",
-                                              shared->metric->clause,
-                                              MetricValue(*shared->metric, m_variant.runs)));
+            auto sentence = fmt::format("In both, {} {}.",
+                                        shared->metric->clause,
+                                        MetricValue(*shared->metric, m_variant.runs));
+            if (m_verdict.kind == study::Verdict::NO_DIFFERENCE)
+            {
+                std::swap(sentence, m_answer.headline.sentence);
+            }
+            m_answer.headline.Add(sentence);
         }
     }
 
@@ -228,7 +247,7 @@ AnswerOfOne(const std::vector<Contender>& all, const study::DecidingMetric& by)
                        return each.value + each.severity > 0;
                    })))
         {
-            return {.headline = {fmt::format("Over {}, {} {}.",
+            return {.headline = {fmt::format("On average over {}, {} {}.",
                                              SpokenCount(runs.size(), "seed"),
                                              AsShownWith(metric, all).clause,
                                              MetricValue(metric, runs))},
@@ -258,25 +277,25 @@ AnswerOfMany(const std::vector<Contender>& all,
     const auto& rivals = others[study::Verdict::TRADE_OFF];
     const auto rival = std::ranges::find_first_of(rivals, unbeaten);
     const auto last = best + 1 < all.size() ? all.size() - 1 : 0;
-    const auto other = beaten.empty() ? last : beaten.front();
+    auto other = beaten.empty() ? last : beaten.front(); // the runner-up
+    for (const auto i : beaten)
+    {
+        other = study::VerdictOf(all[other].runs, all[i].runs, by).kind == study::Verdict::BETTER
+                    ? i
+                    : other;
+    }
     auto answer = AnswerOfPair(all, best, rival == rivals.end() ? other : *rival, by);
     const auto in = by ? " in " + by->name : "";
     std::vector<std::string> names;
     std::ranges::transform(
         unbeaten, std::back_inserter(names), [&all](auto i) { return all[i].name; });
-    if (beaten.size() + 1 == all.size())
-    {
-        answer.brief = fmt::format("the variant {} beats all others{}", names.front(), in);
-    }
-    else
-    {
-        answer.brief = names.size() == all.size() ? "no variant clearly beats another" + in
-                                                  : fmt::format("only {} {} unbeaten{}",
-                                                                SpokenList(names),
-                                                                names.size() == 1 ? "is" : "are",
-                                                                in);
-    }
-    const auto pair = std::exchange(answer.headline, {Capitalized(answer.brief) + "."});
+    const auto ranking =
+        names.size() == all.size()
+            ? "no variant clearly beats another" + in
+            : fmt::format(
+                  "only {} {} unbeaten{}", SpokenList(names), names.size() == 1 ? "is" : "are", in);
+    answer.brief = ranking + " (" + answer.brief + ")";
+    const auto pair = std::exchange(answer.headline, {Capitalized(ranking) + "."});
     answer.headline.Add(pair.sentence);
     answer.headline.Add(rival == rivals.end() || beaten.empty()
                             ? pair.why
@@ -302,13 +321,19 @@ void
 AddConfounders(const std::vector<Contender>& all, ComparisonAnswer& answer)
 {
     bool byChance = false;
-    const auto path = answer.metric.value_or(study::MetricNamed("write_mean_ms")).path;
+    const auto metric = answer.metric.value_or(study::MetricNamed("write_mean_ms"));
+    const auto& path = metric.path;
     const auto [leaders, leadersDiffer] = OfEachVariant(all, [&](const study::RunReadings& run) {
         const auto reading = run.byPath.contains(path) ? run.byPath.at(path) : study::Reading();
         byChance |= reading.hasRandomLeader;
         return reading.leaders.empty() ? "none" : reading.leaders.back();
     });
-    if (byChance && all.front().runs.size() == 1)
+    const auto hasOneLeader = [&metric](const Contender& each) {
+        const auto readings = study::ReadingsIn(each.runs, metric);
+        return std::ranges::adjacent_find(
+                   readings, std::not_equal_to(), &study::Reading::leaders) == readings.end();
+    };
+    if (byChance && std::ranges::all_of(all, hasOneLeader))
     {
         answer.headline.Add(leadersDiffer ? "The runs elected different leaders (" + leaders + ")."
                                           : "This holds for the leader " + leaders +

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <set>
+#include <utility>
 
 namespace etcdlab
 {
@@ -91,6 +92,22 @@ WeightedLength(const Timeline& timeline)
         total += std::chrono::round<Duration>((1 - period.share) * period.time.Length());
     }
     return total;
+}
+
+Duration
+OutageAfterLoad(const RunFacts& facts)
+{
+    Timeline rest;
+    auto time = facts.clients.value_or(ClientView()).end;
+    for (auto period : MeanOfApiServers(facts.timelines.value_or(Timelines())))
+    {
+        if (period.time.start <= time && (time < period.time.end || period.downAtEnd))
+        {
+            period.time.start = std::exchange(time, period.time.end);
+            rest.push_back(period);
+        }
+    }
+    return IsDownAtEnd(rest) ? Duration{0} : WeightedLength(rest);
 }
 
 std::uint64_t

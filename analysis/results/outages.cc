@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/results/outages.h"
 
+#include "analysis/results/downtime.h"
 #include "analysis/results/measured-requests.h"
 #include "analysis/results/request-gaps.h"
 #include "model/base/contains.h"
@@ -167,6 +168,12 @@ AddOutages(const Scenario& scenario, RunResult& result)
     if (facts.timelines)
     {
         TakeFromTimelines(*facts.timelines, result.requests, deadline, outcomes);
+        if (OutageAfterLoad(facts) > deadline)
+        {
+            facts.warnings.push_back({"load-ended",
+                                      "the load ended during an outage, so the bad seconds are "
+                                      "only a lower bound; raise the load's duration or count"});
+        }
         return;
     }
     TakeFromGaps(result.requests, deadline, outcomes);

@@ -70,7 +70,7 @@ class PhaseClock
         }
         const auto own = m_timelines->apiServers.find(request.client);
         return own == m_timelines->apiServers.end() ||
-               IsTrueThroughout(own->second, {request.start, request.end});
+               IsTrueThroughout(own->second, {request.start, request.end + Duration{1}});
     }
 
     const std::optional<Timelines>& m_timelines;

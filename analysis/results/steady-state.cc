@@ -295,8 +295,8 @@ class Analysis
     }
 
     /// Half of the mean's interval, as a share. In a mix, chance also decides how many requests of a kind each
-    /// client makes. @param all the requests from which the series was drawn
-    static double SpreadOfMean(const Series& series, const Series& all)
+    /// client makes. @param all the requests from which the series was drawn; nullptr if their number is random too
+    static double SpreadOfMean(const Series& series, const Series* all)
     {
         const double mean = series.Mean();
         double variance = 0;
@@ -305,8 +305,9 @@ class Analysis
             if (const Series own{{series.clients[i]}}; own.Size() > 0)
             {
                 const auto count = static_cast<double>(own.Size());
-                variance += count * (1 - count / static_cast<double>(all.clients[i].size())) *
-                            std::pow(own.Mean() - mean, 2);
+                const double drawn =
+                    all == nullptr ? 0 : count / static_cast<double>(all->clients[i].size());
+                variance += count * (1 - drawn) * std::pow(own.Mean() - mean, 2);
             }
         }
         const double ofShares = 2 * std::sqrt(variance) / static_cast<double>(series.Size());
@@ -350,6 +351,7 @@ class Analysis
                 return Succeeded(request) && std::ranges::binary_search(requests, request);
             });
         };
+        const bool isCut = HadFaults(m_result.facts) && m_scenario.workload.arrivals != "even";
         for (const auto& [phase, kinds] : RequestsByPhase(m_result))
         {
             const auto all = among(kinds.at(PHASE_ALL));
@@ -358,7 +360,7 @@ class Analysis
                 if (const auto series = among(requests); series.Size() > 0)
                 {
                     m_state.intervals.phases[phase][kind] =
-                        BoundsOf(series, SpreadOfMean(series, all));
+                        BoundsOf(series, SpreadOfMean(series, isCut ? nullptr : &all));
                 }
             }
         }
@@ -375,7 +377,8 @@ class Analysis
             return quantile > 0 ? std::max(quantile - bounds.low, bounds.high - quantile) / quantile
                                 : 0;
         };
-        const double ofMean = SpreadOfMean(series, Latencies([](const auto*) { return true; }));
+        const auto all = Latencies([](const auto*) { return true; });
+        const double ofMean = SpreadOfMean(series, &all);
         m_state.intervals.latency[operation] = BoundsOf(series, ofMean);
         Note(operation + " mean", ofMean, MEAN_WITHIN);
         if (TailVaries())

@@ -122,8 +122,8 @@ WarningKinds()
             "a sweep's run ended without a leader, so its failover time is only a lower bound"),
         OfResult("load-ended",
                  OUTAGES | CLIENTS,
-                 "the load of a run without timelines ended during an outage, so the outage's "
-                 "length is only a lower bound"),
+                 "the load ended during an outage, so bad seconds, and without timelines the "
+                 "outage's length, are only lower bounds"),
         OfResult("sparse-requests",
                  OUTAGES,
                  "only in results before 0.7.0: writes were too far apart to measure an outage as "
@@ -182,7 +182,7 @@ WarningKinds()
         OfScenario("leader-not-a-target", ALL, "the leader is not among the proxy's targets"),
         OfScenario(
             "lost-endpoints",
-            AVAILABILITY,
+            NONE,
             "an API server is left without a running member, or with members of two clusters"),
     });
     return KINDS;

@@ -81,7 +81,7 @@ def recomputed(directory, rate):
             bad += (min([until] + [s for s, _ in down[client] if s >= start]) - start) / len(down)
         following[client] = start
         phase = ("" if all(end < f["start_ms"] for f in faults)
-                 else None if any(p["start_ms"] < end and start < p["end_ms"] for p in outages[client])
+                 else None if any(p["start_ms"] <= end and start < p["end_ms"] for p in outages[client])
                  else "degraded_" if any(s <= start < e for s, e in effects)
                  else "changed_" if start >= changed else None)
         if phase is not None and ok and row["warmup"] == "0":
@@ -113,9 +113,10 @@ def against_requests(verdict, sides, table):
         if abs(b - a - contrast.get("difference", b - a)) > 1e-3:
             yield f"recomputed: {name} is {a:.6g} and {b:.6g}, but {contrast}"
         loss = (b - a) * {"better": 1, "worse": -1}.get(verdict["verdict"], 0) * (-1) ** (metric["better"] == "more")
-        # What lasts to the end has no interval, so it gets the 20 % that matter between such values.
-        end = contrast.get("low" if b > a else "high", 0.2 * max(a, b))
-        margin = inf if end is None or contrast == {"outcome": "unresolved"} else end - contrast.get("difference", 0)
+        if "difference" not in contrast:
+            continue  # It lasts to the end, so its length only measures the run.
+        end = contrast["low" if b > a else "high"]
+        margin = inf if end is None else end - contrast["difference"]
         if loss > max(abs(margin), metric["least_amount"], metric["least_share"] * max(a, b)) + 1e-5:
             yield f"dominance: {verdict['verdict']}, but {name} is {a:.6g} and {b:.6g}: {contrast}"
 

@@ -90,7 +90,7 @@ class Specimen:
             with self.subTest(result.name):
                 self.etcdlab("report", result)
                 self.etcdlab("run", result / "scenario.json", "--out", "again")
-                shown = self.etcdlab("compare", result, "again")
+                shown = self.etcdlab("compare", result, "again", "--details")
                 for latency in json.loads((result / "summary.json").read_text())["latency_ms"].values():
                     self.assertIn(f"{latency['all']['mean']:.2f}", shown)
         self.assertIn("etcd_server_has_leader", self.etcdlab("export", "prometheus", "results/prometheus"))

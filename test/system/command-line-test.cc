@@ -164,8 +164,7 @@ TEST_F(CommandLine, VaryNeedsNoSecondFile)
     const std::string options =
         " a.yaml --vary default_link.rtt=10ms,30ms --rate 20/s --duration 2s";
     const auto compared = Run("compare" + options).out;
-    EXPECT_TRUE(compared.starts_with("With default_link.rtt=30ms, writes take 3 times as long."))
-        << compared;
+    EXPECT_TRUE(compared.starts_with("With default_link.rtt=10ms, writes are faster")) << compared;
     const auto summary =
         nlohmann::json::parse(Contents(m_directory / "results/a-rtt=30ms/summary.json"));
     EXPECT_NEAR(summary["latency_ms"]["put"]["all"]["mean"].get<double>(), 60, 0.1);
@@ -258,18 +257,19 @@ TEST_F(Starter, AnElectionTimeoutIsComparedByItsOutage)
 {
     const std::string options =
         "--set leader=lon --vary member.election_timeout=1s,5s --fault crash:leader@3s+10s";
-    const auto compared = Output("compare", options);
-    ExpectPart(compared, "With member.election_timeout=5s, writes are unavailable for ");
-    ExpectPart(compared, "In both cases, the worst-affected API server is unavailable for ");
-    ExpectPart(Output("sweep", options), "the maximum is at member.election_timeout=5s");
+    for (const auto* command : {"compare", "sweep"})
+    {
+        ExpectPart(Output(command, options),
+                   "With member.election_timeout=1s, the cluster is more available");
+    }
 }
 
 TEST_F(Starter, ASweepLeadsWithAnApiServersOutageIfThatDiffers)
 {
     const auto text = Output(
         "sweep", "--set leader=lon --vary client.endpoints=local,all --fault crash:leader@3s+10s");
-    ExpectPart(text, "The longest outage of any API server is");
-    ExpectPart(text, "the maximum is at client.endpoints=local");
+    ExpectPart(text,
+               "Trade-off: with client.endpoints=all, the average API server is cut off for 1.");
 }
 
 TEST_F(Starter, TheRateOptionServesSettingsThatNeedARate)
@@ -286,9 +286,9 @@ TEST_F(Starter, AComparisonAddsUpTheOutagesOfAnApiServer)
                              "crash:fra@1s+4s --fault crash:fra@11s+4s");
     std::smatch total;
     ASSERT_TRUE(std::regex_search(
-        text, total, std::regex(R"(API server is unavailable for ([\d.]+) s in total)")))
+        text, total, std::regex(R"(API server is cut off for ([\d.]+) s instead)")))
         << text;
-    EXPECT_GT(std::stod(total[1]), 8);
+    EXPECT_GT(std::stod(total[1]), 8.0 / 3);
 }
 
 TEST_F(Starter, AComparisonOfKubernetesClustersLeadsWithALostQuorum)
@@ -297,17 +297,16 @@ TEST_F(Starter, AComparisonOfKubernetesClustersLeadsWithALostQuorum)
         Run("compare cluster.yaml --set transport=message --set kubernetes.nodes=1 --duration 20s "
             "--vary leader=lon,fra --fault crash:fra@2s --fault crash:nyc@2s")
             .out;
-    EXPECT_TRUE(text.starts_with("In both cases, writes are unavailable for the rest of the run."))
+    EXPECT_TRUE(
+        text.starts_with("In both, the time without a quorum is the whole time from 2 s on."))
         << text;
-    ExpectPart(text, "total disruption is at least");
 }
 
-TEST_F(Starter, LoadsOfDifferentLengthsAreNamedAsACause)
+TEST_F(Starter, LoadsOfDifferentLengthsMakeNoDifference)
 {
-    const std::string caveat = "The loads differ in length";
-    const std::string options = "--set transport=message --fault crash:lon@1s ";
-    ExpectPart(Output("compare", options + "--vary workload.count=50,200"), caveat);
-    EXPECT_EQ(Output("compare", options + "--vary leader=lon,nyc").find(caveat), std::string::npos);
+    ExpectPart(Output("compare",
+                      "--set transport=message --fault crash:lon@1s --vary workload.count=50,200"),
+               "There is no clear difference");
 }
 
 TEST_F(Starter, LeadersThatDifferByChanceAreNamedAsACause)

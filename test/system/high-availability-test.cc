@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Control planes of several nodes under faults, and workers in sites.
 #include "analysis/report/run/findings.h"
-#include "analysis/report/verdict-words.h"
 #include "analysis/study/compare/comparison.h"
 #include "test/system/runs.h"
 
@@ -357,9 +356,10 @@ TEST(Headlines, OfAComparisonAreAboutTheApiRatherThanEtcd)
             {"kubernetes.load_balancer.type=" + type, "leader=e3", "kubernetes.components=false"});
         sides.push_back({std::nullopt, {run.summary}});
     }
-    const auto answer = report::AnswerComparison(study::ContendersOf(sides));
-    EXPECT_EQ(answer.unbeaten, std::vector<std::size_t>{1});
-    EXPECT_EQ(answer.metric.value().name, "disrupted_s") << answer.headline.sentence;
+    const auto all = study::ContendersOf(sides);
+    const auto verdict = study::VerdictOf(all[0].runs, all[1].runs);
+    ASSERT_NE(verdict.First(study::Contrast::BETTER), nullptr);
+    EXPECT_EQ(verdict.First(study::Contrast::BETTER)->metric->name, "disrupted_s");
 }
 
 TEST(Workers, SeparateEventsDoNotReachEtcd)

@@ -44,7 +44,7 @@ TEST(Outcomes, OfALeadersCrashAreAnElectionAndATimeWithoutWrites)
     ASSERT_EQ(outcomes.elections.size(), 2U);
     EXPECT_EQ(outcomes.elections[0].leader, "e1");
     EXPECT_NE(outcomes.elections[1].leader, "e1");
-    EXPECT_EQ(report::SettingText(run.summary.facts), "leader e1") << "as the scenario says";
+    EXPECT_EQ(run.summary.facts.firstLeader, "e1") << "as the scenario says";
     EXPECT_GT(outcomes.elections[1].term, outcomes.elections[0].term);
     // A follower stands 1 to 2 s after the last heartbeat, which was up to 100 ms before the crash.
     EXPECT_GT(outcomes.leaderless, 900ms);

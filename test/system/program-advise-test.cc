@@ -118,7 +118,7 @@ TEST_F(Program, AdviseSaysWhichRegionsCannotBeCompared)
 // the leader and twice that through the other.
 TEST_F(Program, AdviseAnswersByFormulaAndSimulatesTheBestThree)
 {
-    const auto run = Run("advise regions");
+    const auto run = Run("advise regions --details");
     ASSERT_EQ(run.code, 0) << run.err;
     EXPECT_EQ(run.out.find("The best choice is frankfurt, amsterdam, london: mean put latency is "
                            "12.3 ms, and writes continue when any one site is lost.\nThe "
@@ -190,8 +190,8 @@ TEST_F(Program, AdviseSaysThatNothingSurvivesWithTwoSites)
 TEST_F(Program, AdviseTellsWitnessesFromMasters)
 {
     Write("witness.csv", ",dc1,dc2,witness\ndc1,,2,40\ndc2,2,,42\nwitness,40,42,\n");
-    const std::string advise =
-        "advise witness.csv --api-server dc1 --api-server dc2 -n 1 --set workload.count=30";
+    const std::string advise = "advise --details witness.csv --api-server dc1 --api-server dc2 -n "
+                               "1 --set workload.count=30";
     const auto run = Run(advise);
     ASSERT_EQ(run.code, 0) << run.err;
     EXPECT_EQ(run.out.find("The best choice is dc1, dc2, witness: mean put latency is 3.0 ms with "
@@ -335,7 +335,8 @@ TEST_F(Program, AdviseSaysWhatThePageIsTold)
     auto printed = json::parse(Run("advise rtt.csv --json --with b --price-per-gb 0.02").out);
     printed.erase("clients");
     etcdlab::app::PageWatch watch({}, std::chrono::hours(1));
-    const json asked = {{"table", table}, {"with", "b"}, {"price_per_gb", 0.02}, {"simulate", true}};
+    const json asked = {
+        {"table", table}, {"with", "b"}, {"price_per_gb", 0.02}, {"simulate", true}};
     EXPECT_EQ(json(etcdlab::app::AdviseAnswer(asked, watch)), printed);
 }
 

@@ -22,8 +22,7 @@ TEST_F(Program, CompareRunsScenariosAndReadsResults)
     ASSERT_EQ(Run("run SCENARIOS/baseline.json -o results/kept --set workload.count=30").code, 0);
     const auto run = Run("compare results/kept SCENARIOS/optimised.json --set workload.count=30");
     ASSERT_EQ(run.code, 0) << run.err;
-    EXPECT_NE(run.out.find("450.03   710.03    210.02   210.02     2.14"), std::string::npos)
-        << run.out;
+    EXPECT_NE(run.out.find("210 ms instead of 450 ms"), std::string::npos) << run.out;
     EXPECT_TRUE(fs::exists(m_directory / "results" / "optimised" / "summary.json"));
 }
 
@@ -69,11 +68,9 @@ TEST_F(Program, CompareTellsDifferencesOverSeveralSeeds)
     const auto run = Run(
         "compare SCENARIOS/optimised.json SCENARIOS/optimised-nagle.json --replications 3" + few);
     ASSERT_EQ(run.code, 0) << run.err;
-    EXPECT_NE(run.out.find("seeds 1 to 3;"), std::string::npos) << run.out;
+    EXPECT_NE(run.out.find("Means over 3 seeds"), std::string::npos) << run.out;
     // A request that waits for the acknowledgement of gRPC's own frame: a round trip to the leader.
-    EXPECT_NE(run.out.find("put: mean latency is 49.95 +- 0.00 ms lower with optimised than"),
-              std::string::npos)
-        << run.out;
+    EXPECT_NE(run.out.find("210 ms instead of 260 ms"), std::string::npos) << run.out;
     EXPECT_TRUE(fs::exists(m_directory / "results" / "optimised" / "summary.json"));
     ASSERT_EQ(Run("run SCENARIOS/optimised.json --set seed=3 --out third" + few).code, 0);
     EXPECT_EQ(Contents(m_directory / "results/optimised/seed-3/requests.csv"),
@@ -111,7 +108,7 @@ TEST_F(Program, CompareSaysThatTwoScenariosAreTheSame)
 {
     Write("copy.json", R"({"extends": "leader-crash"})");
     const auto text = Run("compare leader-crash copy.json --set transport=message").out;
-    EXPECT_TRUE(text.starts_with("leader-crash and copy are the same scenario.")) << text;
+    EXPECT_TRUE(text.starts_with("There is no clear difference")) << text;
 }
 
 TEST_F(Program, APlanIsNotTakenForAScenario)
@@ -131,9 +128,9 @@ TEST_F(Program, CompareKeepsWhatEndedAndSaysThatItIsAPart)
           "$!; wait");
     const auto cut = Contents(m_directory / "cut");
     EXPECT_NE(cut.find("\nPARTIAL: "), std::string::npos) << cut;
-    EXPECT_NE(cut.find("of the 10000 seeds 1 to 10000;"), std::string::npos) << cut;
+    EXPECT_NE(cut.find("of the 10000 seeds."), std::string::npos) << cut;
     EXPECT_NE(cut.find(" to 10000: interrupted\n"), std::string::npos) << cut;
-    EXPECT_NE(cut.find(" ms lower with optimised than"), std::string::npos) << cut;
+    EXPECT_NE(cut.find("210 ms instead of 450 ms"), std::string::npos) << cut;
     EXPECT_NE(Contents(m_directory / "why")
                   .find(" of 10000 seeds have a result. The first without one is seed "),
               std::string::npos);
@@ -155,11 +152,12 @@ TEST_F(Program, CompareKeepsWhatEndedAndSaysThatItIsAPart)
 
 TEST_F(Program, CompareSaysEachWarningOnce)
 {
-    const std::string few = " --set workload.count=3 --set workload.warmup=0";
+    const std::string few =
+        " --set workload.count=3 --set workload.warmup=0 --set 'member.disk.sync_times=p99 5ms'";
     const auto run = Run("compare SCENARIOS/baseline.json SCENARIOS/optimised.json" + few);
     EXPECT_EQ(run.code, 0);
     EXPECT_EQ(run.err, Run("run SCENARIOS/baseline.json" + few).err);
-    EXPECT_NE(run.err.find("warning: the election timeout"), std::string::npos) << run.err;
+    EXPECT_NE(run.err.find("warning: "), std::string::npos) << run.err;
 }
 
 TEST_F(Program, CompareSetsTheWaysOfClientsSideBySide)

@@ -63,7 +63,7 @@ TEST_F(Program, LadderShowsAPutThroughAFollower)
     const auto beyond = Run("ladder SCENARIOS/baseline.json --request 7 --set workload.count=6 "
                             "--set workload.warmup=0");
     EXPECT_EQ(beyond.code, 2);
-    EXPECT_NE(beyond.err.find("\n--request: there is no request 7: the run has 6 requests\n"),
+    EXPECT_NE(beyond.err.find("--request: there is no request 7: the run has 6 requests\n"),
               std::string::npos)
         << beyond.err;
     EXPECT_EQ(Run("ladder SCENARIOS/baseline.json --request 0").code, 2);

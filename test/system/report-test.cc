@@ -18,7 +18,8 @@ TEST_F(ReportProgram, ShowsDifferencesOfPairsAndTheRestOfTheFirstSeed)
     const auto compared =
         Run("compare " + two + " --replications 3 --set workload.count=30 --json");
     auto json = nlohmann::json::parse(compared.out);
-    const std::string answer = "With the proxy, writes are 2.14 times as fast.";
+    const std::string answer =
+        "With the proxy, writes are faster: mean write latency is 210 ms instead of 450 ms.";
     EXPECT_EQ(json["answer"], answer);
     EXPECT_NEAR(json["factors"][0]["factor"].get<double>(), 450.0 / 210, 0.001);
     EXPECT_LT(json["factors"][0]["half_width"].get<double>(), 0.001);

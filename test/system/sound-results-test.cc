@@ -169,7 +169,7 @@ TEST_F(SoundProgram, APlanMayHaveAMetricCalledWarnings)
     const auto sweep = [this](const std::string& members) {
         Write(
             "plan.json",
-            R"({"scenario": "lan", "settings": {"transport": "message", "workload.count": 20}, "metrics": {"warnings": "/requests/failed"}, "axes": [{"grid": {"topology.members": )" +
+            R"({"scenario": "lan", "settings": {"transport": "message", "workload.count": 20}, "metrics": {"warnings": "write_mean_ms"}, "axes": [{"grid": {"topology.members": )" +
                 members + "}}]}");
         return Run("sweep plan.json -o a.db").out;
     };

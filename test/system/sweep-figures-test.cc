@@ -93,16 +93,17 @@ TEST_F(SweepFigures, AFailoverThatOutlastsItsRunIsALowerBound)
     const auto swept =
         Run("sweep lan --set transport=message --set client.timeout=500ms --rate 5/s "
             "--duration 4s --fault crash:leader@1s --set topology.members=5 "
-            "--vary member.election_timeout=500ms,8s -n 2");
-    EXPECT_TRUE(swept.out.find("had not recovered at the end of 2 of 4 runs") != std::string::npos)
+            "--vary member.election_timeout=500ms,8s -n 2 --details");
+    EXPECT_TRUE(swept.out.find("2 of 4 runs: a sweep's run ended without a leader") !=
+                std::string::npos)
         << swept.out;
-    EXPECT_NE(Run("plot results/lan.db --cdf failover_ms").err.find("[no-recovery]"),
+    EXPECT_NE(Run("plot results/lan.db --cdf failover_ms").err.find("[no-new-leader]"),
               std::string::npos);
-    EXPECT_EQ(Shell("pdftotext results/lan.pdf - | grep -q '2 of 4 runs ended during an outage'"),
+    EXPECT_EQ(Shell("pdftotext results/lan.pdf - | grep -q 'no leader at the end in 2 of 4 runs'"),
               0);
-    EXPECT_NE(Run("plot results/lan.db --y mean_ms").err.find("[failed-requests]"),
+    EXPECT_NE(Run("plot results/lan.db --y mean_ms failover_ms").err.find("[failed-requests]"),
               std::string::npos);
-    EXPECT_EQ(Shell("pdftotext results/lan.pdf - | grep -q '^2 of 4 runs ended'"), 0)
+    EXPECT_EQ(Shell("pdftotext results/lan.pdf - | grep -q '^no leader at'"), 0)
         << "each caveat has its own line, so that none is cut off";
 }
 
@@ -128,7 +129,7 @@ TEST_F(SweepFigures, AFigureUsesNoForeignScriptAndOverwritesNoForeignData)
     EXPECT_EQ(Shell("grep -q runs-figure.csv runs.gp && test -s runs.pdf"), 0);
     EXPECT_EQ(Contents(m_directory / "runs.csv"), "mine");
     ASSERT_EQ(Run("plot results/plan.db -o g").code, 0);
-    ASSERT_EQ(Shell("sed -i \"s/ylabel 'a'/ylabel 'edited'/\" g.gp"), 0);
+    ASSERT_EQ(Shell("sed -i \"s/ylabel '.*'/ylabel 'edited'/\" g.gp"), 0);
     const auto drawsEdit = [&](const std::string& metric) {
         EXPECT_EQ(Run("plot results/plan.db -o g --y " + metric).code, 0);
         return Shell("pdftotext g.pdf - | grep -q edited") == 0;
@@ -148,7 +149,7 @@ TEST_F(SweepFigures, AVariedReplayHasLatenciesAndTakesASeed)
           "0,Txn,Txn-create,pods,x,700,100,1\n");
     Write("r.yaml", "default_link: {rtt: 1ms}\nworkload: {type: replay, log: log.csv}");
     const auto swept = Run("sweep r.yaml --vary topology.members=3,5 --set seed=77");
-    EXPECT_NE(swept.out.find("Mean Txn-create request latency"), std::string::npos) << swept.err;
+    EXPECT_NE(swept.out.find("Mean write latency"), std::string::npos) << swept.err;
     EXPECT_EQ(swept.out.find("+-"), std::string::npos);
     EXPECT_NE(Run("export csv results/r.db").out.find("\n0,0,77,"), std::string::npos);
     EXPECT_NE(Run("sweep r.yaml -n 6").err.find(R"(edit "replications")"), std::string::npos);

@@ -6,6 +6,7 @@
 #include "analysis/report/compare/clients-report.h"
 #include "analysis/report/compare/comparison-report.h"
 #include "analysis/report/compare/measured-report.h"
+#include "analysis/report/run/run-text.h"
 #include "analysis/results/save-run.h"
 #include "analysis/run/run-scenario.h"
 #include "analysis/study/simulator/ns3-simulator.h"
@@ -29,6 +30,22 @@ struct CompareCommandOptions : study::CompareOptions
     Duration proxyRestart = study::PROXY_RESTART;
 };
 
+/// Those of the first side, and of the first one that assumes something else.
+std::vector<output::Field>
+AssumedFields(const std::vector<Scenario>& scenarios)
+{
+    const auto first = report::AssumptionsLine(scenarios.front());
+    const auto other = std::ranges::find_if(scenarios, [&first](const Scenario& each) {
+        return report::AssumptionsLine(each) != first;
+    });
+    if (other == scenarios.end())
+    {
+        return {{"Assumed", first}};
+    }
+    return {{"Assumed", "in " + scenarios.front().name + ", " + first},
+            {"Assumed", "in " + other->name + ", " + report::AssumptionsLine(*other)}};
+}
+
 void
 CompareRuns(const CompareCommandOptions& options)
 {
@@ -44,6 +61,10 @@ CompareRuns(const CompareCommandOptions& options)
         }
     };
     PrintThenWrite(print, [&] { runs.Finish(); });
+    if (!options.json && !runs.Scenarios().empty())
+    {
+        PrintNext({}, AssumedFields(runs.Scenarios()));
+    }
     std::ranges::for_each(runs.IgnoredSeeds(), PrintWarning);
 }
 

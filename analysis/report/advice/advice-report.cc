@@ -161,7 +161,7 @@ ChoicesDocument(const std::vector<study::Choice>& choices,
         document.headline = {AdviceAnswer(choices.front(), question)};
         document.parts = {ChoicesTable(choices, question),
                           LossesTable(details ? choices : std::vector{choices.front()}, question),
-                          TextPart(AdviceRemarks(choices, question))};
+                          TextPart(AdviceRemarks(choices, question, details))};
     }
     document.Add({TextPart(MethodText(choices, question, all, details))});
     return document;
@@ -179,8 +179,8 @@ AdviceDocument(const study::Advice& advice,
     {
         document.Add(ClientWaysParts(best.name, advice.clients));
     }
-    document.Add(
-        {TextPart(VersionText(advice, question)), TextPart(details ? AdviceCommands(best) : "")});
+    document.Add({TextPart(details ? VersionText(advice, question) : ""),
+                  TextPart(details ? AdviceCommands(best) : "")});
     document.warnings = {advice.warning.empty() ? "" : "Warning: " + advice.warning};
     return document;
 }

@@ -248,7 +248,7 @@ LeaderText(const study::Choice& best)
 }
 
 std::string
-TimersText(const study::Choice& best)
+TimersText(const study::Choice& best, bool details)
 {
     const auto& timers = best.timers;
     std::string text = fmt::format("Timeouts: --heartbeat-interval {} --election-timeout {}",
@@ -256,8 +256,10 @@ TimersText(const study::Choice& best)
                                    TrimmedNumber(Milliseconds(timers.election), 0));
     text += (AreDefaults(timers) ? " (etcd's defaults) suit " : " suit ") +
             LongestPathText(timers) +
-            ". etcd's tuning guide recommends one RTT for the heartbeat interval and ten for the "
-            "election timeout, where that is more than the defaults.\n";
+            (!details ? ".\n"
+                      : ". etcd's tuning guide recommends one RTT for the heartbeat interval and "
+                        "ten for the "
+                        "election timeout, where that is more than the defaults.\n");
     if (const auto limits = LimitsPassedBy(best); !limits.empty())
     {
         text += "A published limit is exceeded: " + limits.front().says + "\n";
@@ -340,14 +342,17 @@ AdviceAnswer(const study::Choice& best, const study::AdviceQuestion& question)
 }
 
 std::string
-AdviceRemarks(const std::vector<study::Choice>& choices, const study::AdviceQuestion& question)
+AdviceRemarks(const std::vector<study::Choice>& choices,
+              const study::AdviceQuestion& question,
+              bool details)
 {
     Precondition(!choices.empty() && choices.front().failure.empty(), "there is a best choice");
     const auto& best = choices.front();
     const auto kubernetes = KubernetesRemark(best, question.unit);
-    return RecoverySteps(best, question) + NewClusterRecovery(best) +
+    return RecoverySteps(best, question) + (details ? NewClusterRecovery(best) : "") +
            (kubernetes.empty() ? "" : kubernetes + "\n") + Ties(choices, question) +
-           ApiServersText(best, question) + FreeText(best) + LeaderText(best) + TimersText(best);
+           ApiServersText(best, question) + FreeText(best) + (details ? LeaderText(best) : "") +
+           TimersText(best, details);
 }
 
 } // namespace etcdlab::report

@@ -34,6 +34,7 @@ std::string AdviceAnswer(const study::Choice& best, const study::AdviceQuestion&
 /// lines, or nothing if it has nothing to say of this cluster. @param choices ranked; the first has
 /// not failed
 std::string AdviceRemarks(const std::vector<study::Choice>& choices,
-                          const study::AdviceQuestion& question);
+                          const study::AdviceQuestion& question,
+                          bool details);
 
 } // namespace etcdlab::report

@@ -138,7 +138,8 @@ IntervalTexts(const Summary& run)
     }
     if (!texts.empty())
     {
-        texts.back() += fmt::format("; throughput {}/s", span(facts.intervals->throughput));
+        (named ? texts.emplace_back() : texts.back().append("; ")) +=
+            fmt::format("throughput {}/s", span(facts.intervals->throughput));
     }
     return texts;
 }
@@ -462,13 +463,12 @@ OutcomeFields(const Summary& run, const std::vector<RequestRecord>& requests)
     return fields;
 }
 
-/// The picture shows the bad seconds, and throughput under faults mostly measures the run's length. So a
-/// summary with a picture leaves both out.
+/// Throughput under faults mostly measures the run's length, so a summary with timelines leaves it out.
 Part
 ResultsBlock(const Summary& run, const std::vector<RequestRecord>& requests, bool details)
 {
     const bool showsLoad = details || !WasDisturbed(run) || run.facts.bottleneck;
-    std::vector<Field> fields = {{"Clients", showsLoad ? ClientsText(run.facts) : ""}};
+    std::vector<Field> fields = {{"Clients", ClientsText(run.facts)}};
     const auto add = [&fields](const std::vector<Field>& more) {
         fields.insert(fields.end(), more.begin(), more.end());
     };
@@ -484,7 +484,7 @@ ResultsBlock(const Summary& run, const std::vector<RequestRecord>& requests, boo
              hasUnsent ? "An API server that is down sends no requests that could fail." : ""}));
     }
     add(UnderLabel("95 % intervals", IntervalTexts(run)));
-    fields.push_back({"Failed", FailedText(run)});
+    fields.push_back({"Failed", run.kubernetes && !showsLoad ? "" : FailedText(run)});
     for (const auto& [outcome, count] : run.failures)
     {
         fields.push_back({"", showsLoad ? fmt::format("{} x {}", count, outcome) : ""});
@@ -571,20 +571,17 @@ RunDocument(const Summary& run, const std::vector<RequestRecord>& requests, bool
     const auto hidden = details || !WasDisturbed(run)
                             ? metric_group::NONE
                             : metric_group::THROUGHPUT | metric_group::OVERALL_LATENCY;
-    Document document{.headline = BriefRunHeadline(run, requests),
-                      .remarks = {DefaultsLine(run.facts),
-                                  IdealPartsSentence(run.facts.freeOfCharge),
-                                  UntilLine(run.facts),
-                                  FullLoadLine(run, requests)},
-                      .warnings = {WarningLines(run.facts.warnings, ~hidden)},
-                      .parts = {TimelinePicture(run), ResultsBlock(run, requests, details)}};
-    if (details)
-    {
-        document.Add({Indented(KubernetesTimelineTable(run)),
-                      Indented(LatencyByMember(run)),
-                      Indented(BusiestLines(run))});
-    }
-    return document;
+    return {.headline = BriefRunHeadline(run, requests),
+            .remarks = {DefaultsLine(run.facts),
+                        IdealPartsSentence(run.facts.freeOfCharge),
+                        UntilLine(run.facts),
+                        FullLoadLine(run, requests)},
+            .warnings = {WarningLines(run.facts.warnings, ~hidden)},
+            .parts = {TimelinePicture(run),
+                      details ? Indented(KubernetesTimelineTable(run)) : Part(),
+                      ResultsBlock(run, requests, details),
+                      details ? Indented(LatencyByMember(run)) : Part(),
+                      details ? Indented(BusiestLines(run)) : Part()}};
 }
 
 } // namespace etcdlab::report

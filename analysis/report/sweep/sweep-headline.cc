@@ -125,7 +125,7 @@ MetricHeadline(const study::SweepView& view, std::size_t points)
     {
         return {fmt::format("{} at each of {}.", MetricRange(view), SpokenCount(points, "point"))};
     }
-    const auto outcome = study::OutcomeOfExtremes(view);
+    const auto outcome = study::ContrastOfExtremes(view).outcome;
     auto headline =
         outcome == study::Contrast::SAME || outcome == study::Contrast::UNRESOLVED
             ? Headline{MetricRange(view) + ", without a clear difference between the points."}
@@ -213,7 +213,7 @@ RangeSentences(const study::SweepView& view)
             : ""};
 }
 
-/// A verdict on a few variants stands alone. The range leads if the parameter is a scale, or if the plan
+/// A verdict on a few variants comes first. The range leads if the parameter is a scale, or if the plan
 /// measures something that no verdict covers.
 std::vector<std::string>
 ResultSentences(const study::SweepView& view, const study::DecidingMetric& by)
@@ -225,9 +225,15 @@ ResultSentences(const study::SweepView& view, const study::DecidingMetric& by)
     const auto verdict = parameter && (!isScale || study::IndependentParameters(sweep).size() == 1)
                              ? SweepVerdict(sweep, *parameter, by)
                              : std::nullopt;
-    auto sentences = verdict && !isScale && (by || view.info.group != metric_group::OTHER)
-                         ? std::vector<std::string>()
-                         : RangeSentences(view);
+    if (verdict && !isScale && (by || view.info.group != metric_group::OTHER))
+    {
+        const auto extremes = study::ContrastOfExtremes(view);
+        const bool addsRange = study::IndependentParameters(sweep).size() > 1 &&
+                               extremes.IsClear() && extremes.difference.count > 0;
+        return {verdict->sentence,
+                verdict->why + (addsRange ? "\n" + RangeHeadline(view).sentence : "")};
+    }
+    auto sentences = RangeSentences(view);
     if (verdict)
     {
         sentences.insert(sentences.end(), {verdict->sentence, verdict->why});

@@ -69,7 +69,7 @@ AddMetricQuestions(const study::SweepView& view,
                    const std::string& file,
                    std::vector<NextQuestion>& next)
 {
-    if (!view.free.empty() && study::Contrast{.outcome = study::OutcomeOfExtremes(view)}.IsClear())
+    if (!view.free.empty() && study::ContrastOfExtremes(view).IsClear())
     {
         next.push_back(ExtremePointQuestion(view, view.least));
         next.push_back(ExtremePointQuestion(view, view.most));

@@ -8,7 +8,6 @@
 #include "analysis/study/sweep/sweep-view.h"
 
 #include <algorithm>
-#include <array>
 #include <utility>
 
 namespace etcdlab::report
@@ -164,15 +163,14 @@ class SweepCases
         const auto& last = m_cases.back();
         if (counts.size() == 1)
         {
+            const auto& example = last.answer.headline.sentence;
             return {fmt::format("{}{}, {}.",
                                 last.rest.empty() ? "At every " + m_axis : "In every case",
                                 m_isComplete ? "" : " that has results",
                                 last.answer.brief),
-                    fmt::format("At {}: {}",
-                                Place(last, last),
-                                output::Join(std::array{last.answer.headline.sentence,
-                                                        last.answer.headline.why},
-                                             " "))};
+                    fmt::format(
+                        "{} (at {}).", example.substr(0, example.size() - 1), Place(last, last)),
+                    last.answer.headline.why};
         }
         if (stretches.size() > MOST_STRETCHES)
         {

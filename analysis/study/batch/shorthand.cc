@@ -3,6 +3,7 @@
 
 #include "analysis/output/text.h"
 #include "analysis/results/fault-table.h"
+#include "helper/scenario/control-plane.h"
 #include "helper/scenario/document.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/scenario/shipped.h"
@@ -360,7 +361,7 @@ WholeFaults(const SettingList& items)
     return faults;
 }
 
-/// Each of several faults gets the load and the length of the one that needs the longest run.
+/// Each of several faults gets the load, the length and the lease holder of the one that needs the longest run.
 SettingList
 WithVariedFault(const ScenarioReader& read,
                 const Variant& variant,
@@ -385,6 +386,11 @@ WithVariedFault(const ScenarioReader& read,
         settings.push_back(load.duration > Duration{0}
                                ? "workload.duration=" + Format(load.duration)
                                : fmt::format("workload.count={}", load.count));
+    }
+    else if (scenario.kubernetes)
+    {
+        settings.push_back("kubernetes.leader_election.holder=" +
+                           ControlPlaneNodes(scenario, scenario.leader).front());
     }
     std::erase_if(settings,
                   [](const std::string& setting) { return setting.starts_with("faults="); });

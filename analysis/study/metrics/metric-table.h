@@ -59,7 +59,7 @@ struct MetricInfo
     std::string label; //!< For tables and axes, where it may have 30 characters.
     std::string unit = {};
     std::string path = {};      //!< A FigurePath.
-    std::string clause = {};    //!< A sentence up to the value: "the quorum is lost for".
+    std::string clause = {};    //!< A sentence up to the value: "a pod is down for".
     std::string advantage = {}; //!< What it means to be better in it: "writes are faster".
     MetricGroups group = metric_group::OTHER;
     MetricSource source = MetricSource::EXACT;

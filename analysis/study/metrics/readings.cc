@@ -22,6 +22,10 @@ constexpr double RETRY_JITTER = 0.2;
 /// last fault began. Both are our own conventions.
 constexpr double STILL_BAD = 0.05;
 constexpr int LAST_PART = 4;
+/// With so many requests, the slowest one exceeds the true p99 in 97.5 % of the runs: 0.99^368 < 0.025.
+constexpr double BOUNDS_P99 = 368;
+/// A run's own interval needs a request for each of its batches.
+constexpr double BOUNDS_MEAN = 20;
 
 /// Results before 0.7.0 have no phases. Without faults, an operation that is alone in its kind is one.
 void
@@ -56,6 +60,13 @@ IsDisturbed(const RunFacts& facts)
     // Results before 0.5.0 do not list their faults, but only runs with faults were checked.
     return HadFaults(facts) || (facts.clients ? facts.clients->bad > facts.clients->badWhileHealthy
                                               : facts.outcomes && !facts.outcomes->verdict.empty());
+}
+
+/// Two standard deviations of a value that is proportional to a Poisson count.
+double
+CountingError(double value, std::uint64_t count)
+{
+    return 2 * value / std::sqrt(std::max(1.0, static_cast<double>(count)));
 }
 
 class MetricReader
@@ -160,7 +171,7 @@ class MetricReader
     }
 
     /// Each election waits for between one and two election timeouts, so it is within one of any other.
-    /// Each side of a comparison bears half of that.
+    /// Each side of a comparison bears half of that. Without a fault, the number of outages is random too.
     Reading Recovery(const MetricInfo& metric, double value, double jitter = RETRY_JITTER) const
     {
         const auto& won = m_outcomes.elections;
@@ -169,10 +180,14 @@ class MetricReader
                                        : std::ranges::max(won, {}, &Election::term).term -
                                              std::prev(first, first == won.begin() ? 0 : 1)->term;
         const double seconds =
-            static_cast<double>(terms) * ToSeconds(m_conditions.electionTimeout) / 2;
+            std::min(static_cast<double>(terms) * ToSeconds(m_conditions.electionTimeout) / 2,
+                     ToSeconds(m_outcomes.leaderless + WeightedLength(m_timelines.commit)));
         const double margin =
-            std::min(value, (metric.unit == "ms" ? 1000 : 1) * seconds + jitter * value);
-        return WithLeaders({value, margin, margin}, m_lastFault, HUGE_VAL);
+            (metric.unit == "ms" ? 1000 : 1) * seconds + jitter * value +
+            (HadFaults(m_run.facts) ? 0 : CountingError(value, m_timelines.commit.size()));
+        return WithLeaders({value, std::min(value, margin), margin},
+                           m_lastFault,
+                           IsDownAtEnd(m_timelines.quorum) ? 0 : HUGE_VAL);
     }
 
     Reading WithEnd(Reading reading, const Timeline& timeline) const
@@ -209,44 +224,52 @@ class MetricReader
                  2 * seconds > ToSeconds(last.Length())}};
     }
 
+    /// They never end if an API server stays cut off, or if requests are still bad while their cause remains.
     Reading BadSeconds(Reading reading) const
     {
         const auto& clients = m_run.facts.clients.value();
         reading.basis = ToSeconds(clients.deadline);
-        const Window last{clients.end - (clients.end - m_lastFault) / LAST_PART, clients.end};
-        if (clients.periods.empty() || last.Length() <= Duration{0} || !IsStillDisturbed(clients))
+        reading.below += CountingError(reading.value, clients.bad);
+        reading.above += CountingError(reading.value, clients.bad);
+        const double unseen = ToSeconds(OutageAfterLoad(m_run.facts));
+        reading.above += unseen;
+        if (clients.periods.empty() || unseen > 0)
         {
             return reading;
         }
-        const auto& faults = m_run.facts.faults;
-        const auto since = std::max(
-            clients.periods.front().time.start,
-            faults.empty() || clients.badWhileHealthy > 0 ? m_zero : faults.front().record.start);
-        double share = 0;
+        reading = WithEnd(reading, MeanOfApiServers(m_timelines));
+        const bool causeRemains =
+            clients.badWhileHealthy > 0 ||
+            std::ranges::any_of(m_run.facts.faults, [this](const LoggedFault& fault) {
+                return TimeInEffect(fault, m_run.facts).end == Duration::max();
+            });
+        if (const double excess = FinalBadShare(clients) - reading.severity;
+            causeRemains && excess > STILL_BAD)
+        {
+            const auto cause =
+                clients.badWhileHealthy > 0 ? m_zero : m_run.facts.faults.front().record.start;
+            reading.unbounded = Unbounded::DOWN_AT_END;
+            reading.since = ToSeconds(std::max(clients.periods.front().time.start, cause) - m_zero);
+            reading.severity += excess;
+            reading.severityMargin = excess * reading.above / reading.value;
+        }
+        return reading;
+    }
+
+    double FinalBadShare(const ClientView& clients) const
+    {
+        const Window last{clients.end - (clients.end - m_lastFault) / LAST_PART, clients.end};
+        double seconds = 0;
         for (const auto& period : clients.periods)
         {
-            share += period.share * ToSeconds(TotalLength(Intersection({period.time}, {last}))) /
-                     ToSeconds(last.Length());
+            seconds += period.share * ToSeconds(TotalLength(Intersection({period.time}, {last})));
         }
-        return WithEnd(
-            reading,
-            {{.time = {since, clients.end}, .share = 1 - share, .downAtEnd = share > STILL_BAD}});
+        return last.Length() > Duration{0} ? seconds / ToSeconds(last.Length()) : 0;
     }
 
-    /// Whether the cause of bad requests remains at the end of the load.
-    bool IsStillDisturbed(const ClientView& clients) const
-    {
-        return clients.badWhileHealthy > 0 || IsDownAtEnd(MeanOfApiServers(m_timelines)) ||
-               std::ranges::any_of(m_run.facts.faults, [this](const LoggedFault& fault) {
-                   return TimeInEffect(fault, m_run.facts).end == Duration::max();
-               });
-    }
-
-    /// Two standard deviations of a Poisson count.
     Reading FailedShare(double percent) const
     {
-        const double margin =
-            2 * percent / std::sqrt(std::max(1.0, static_cast<double>(m_run.failed)));
+        const double margin = CountingError(percent, m_run.failed);
         return WithLeaders({percent, margin, margin}, m_zero, HUGE_VAL);
     }
 
@@ -262,6 +285,13 @@ class MetricReader
             LeaderEffectMs());
         reading.failedShare = failed ? *failed / (*failed + At(parent + "/count").value())
                                      : At("/requests/failed_percent").value() / 100;
+        // Too few requests may have missed the slow ones: the fewer, the more.
+        const double count = At(parent + "/count").value();
+        if (const double needed = keys[3] == "p99" ? BOUNDS_P99 : BOUNDS_MEAN; count < needed)
+        {
+            reading.above +=
+                (count > 1 ? value - At(parent + "/min").value() : value) * (needed / count - 1);
+        }
         if (m_run.facts.bottleneck)
         {
             reading.unbounded = Unbounded::OVERLOADED;

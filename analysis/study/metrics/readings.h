@@ -29,8 +29,9 @@ struct Reading
     double above = 0;
 
     Unbounded unbounded = Unbounded::NO;
-    double severity = 0; //!< If it is unbounded: the share that is affected.
-    double since = 0;    //!< If it is down at the end: from when, in seconds of the load.
+    double severity = 0;       //!< If it is unbounded: the share that is affected.
+    double severityMargin = 0; //!< Like `below` and `above`.
+    double since = 0;          //!< If it is down at the end: from when, in seconds of the load.
 
     bool standsIn =
         false; //!< It is the healthy latency of a run without faults, in place of a later phase's.

@@ -75,15 +75,33 @@ struct ReadingPairs
                                    [](const auto& pair) { return pair.first != pair.second; });
     }
 
-    /// Of a single pair to which chance gave different leaders: what the less sensitive side could gain or
-    /// lose with those of the other.
-    double LeaderMargin() const
+    /// The range that covers every pair's difference with its runs' own margins. If chance gave them different
+    /// leaders, these include what the less sensitive run could gain or lose with those of the other.
+    /// @return nothing if there are no margins
+    std::optional<Bounds> OwnBounds(double Reading::*field) const
     {
-        const auto& [variant, baseline] = all.front();
-        return all.size() == 1 && variant->leaders != baseline->leaders &&
-                       (variant->hasRandomLeader || baseline->hasRandomLeader)
-                   ? std::min(variant->leaderEffect, baseline->leaderEffect)
-                   : 0;
+        Bounds bounds{HUGE_VAL, -HUGE_VAL};
+        for (const auto& [variant, baseline] : all)
+        {
+            const double leaders = variant->leaders != baseline->leaders &&
+                                           (variant->hasRandomLeader || baseline->hasRandomLeader)
+                                       ? std::min(variant->leaderEffect, baseline->leaderEffect)
+                                       : 0;
+            const double other = field == &Reading::severity
+                                     ? variant->severityMargin + baseline->severityMargin
+                                     : 0;
+            const bool isValue = field == &Reading::value || std::isinf(leaders);
+            const double below = isValue ? variant->below + baseline->above + leaders : other;
+            const double above = isValue ? variant->above + baseline->below + leaders : other;
+            if (below + above == 0)
+            {
+                return std::nullopt;
+            }
+            const double difference = variant->*field - baseline->*field;
+            bounds = {std::min(bounds.low, difference - below),
+                      std::max(bounds.high, difference + above)};
+        }
+        return bounds;
     }
 };
 
@@ -95,13 +113,10 @@ ContrastIn(const ReadingPairs& pairs,
            double confidence)
 {
     auto difference = PairedDifference(pairs.Of(field), confidence);
-    if (const double leaders = pairs.LeaderMargin();
-        difference.count == 1 && difference.estimate != 0 &&
-        (field == &Reading::value || std::isinf(leaders)))
+    if (const auto own = pairs.OwnBounds(field); own && pairs.Differ(field))
     {
-        const auto& [variant, baseline] = pairs.all.front();
-        difference.low -= variant->below + baseline->above + leaders;
-        difference.high += variant->above + baseline->below + leaders;
+        difference.low = difference.count == 1 ? own->low : std::max(difference.low, own->low);
+        difference.high = difference.count == 1 ? own->high : std::min(difference.high, own->high);
     }
     const double least = std::max(threshold.amount, threshold.share * pairs.LargerMean(field));
     Contrast contrast{.outcome = Contrast::UNRESOLVED, .difference = difference};

@@ -39,7 +39,8 @@ struct Contrast
     }
 };
 
-/// With several pairs, the interval is Student's t. With one, it is the sum of the runs' own.
+/// With one pair, the interval is the sum of the runs' own. With several, it is Student's t, but no wider than
+/// the range of the pairs' own, so that two seeds never show less than each of them does.
 Contrast ContrastOf(const Runs& baseline,
                     const Runs& variant,
                     const MetricInfo& metric,

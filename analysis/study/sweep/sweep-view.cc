@@ -46,7 +46,7 @@ LeadingView(const ReportedSweep& sweep)
     for (std::size_t metric = 0; metric < sweep.metrics.size(); ++metric)
     {
         auto view = ViewOfMetric(sweep, metric);
-        if (view.least != view.most && OutcomeOfExtremes(view) != Contrast::SAME)
+        if (view.least != view.most && ContrastOfExtremes(view).outcome != Contrast::SAME)
         {
             return view;
         }
@@ -130,16 +130,15 @@ PointsBy(const SweepView& view, const std::vector<std::size_t>& parameters)
     return groups;
 }
 
-Contrast::Outcome
-OutcomeOfExtremes(const SweepView& view)
+Contrast
+ContrastOfExtremes(const SweepView& view)
 {
     const auto points = static_cast<double>(view.sweep.points.size());
     const double pairs = std::max(1.0, points * (points - 1) / 2);
     return ContrastOf(RunsAt(view.sweep, *view.least),
                       RunsAt(view.sweep, *view.most),
                       view.info,
-                      1 - (1 - CONFIDENCE_LEVEL) / pairs)
-        .outcome;
+                      1 - (1 - CONFIDENCE_LEVEL) / pairs);
 }
 
 } // namespace etcdlab::study

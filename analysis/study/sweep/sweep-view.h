@@ -57,6 +57,6 @@ std::vector<std::pair<std::string, std::vector<const ReportedPoint*>>> PointsBy(
     const SweepView& view, const std::vector<std::size_t>& parameters);
 
 /// The highest point against the lowest. The confidence applies to all pairs of points together (Bonferroni).
-Contrast::Outcome OutcomeOfExtremes(const SweepView& view);
+Contrast ContrastOfExtremes(const SweepView& view);
 
 } // namespace etcdlab::study

@@ -101,8 +101,6 @@ TEST(Renderers, WrapProseButNotTablesAndCommands)
 at 20 s.
 It was in a far
 region.
-Warning: the run is
-  short.
 
 the first column  second
 e1                     7
@@ -114,6 +112,9 @@ five.
 - one two three four
   five
     typed as it is here
+
+Warning: the run is
+  short.
 
 Simulated, not
 measured.
@@ -149,15 +150,16 @@ TEST(Renderers, ColourByStructureAndLineByLine)
                             .parts = {ColumnsPart({{"a", "b"}, {"1", "2"}})}};
     EXPECT_EQ(TerminalText(document, {.width = 8, .colour = true}),
               "\033[1mOne two\033[0m\n\033[1mthree.\033[0m\nWhy.\nWarning.\n"
-              "\033[33mCareful.\033[0m\n\n\033[1ma  b\033[0m\n1  2\n");
+              "\n\033[1ma  b\033[0m\n1  2\n\n\033[33mCareful.\033[0m\n");
     EXPECT_EQ(TerminalText(document).find('\033'), std::string::npos);
 }
 
 TEST(Renderers, ShowWarningsInEveryFormat)
 {
     const Document document{.headline = {"Slow.", "Why."}, .warnings = {"Careful."}};
-    EXPECT_EQ(MarkdownText(document), "# Slow.\nWhy.\nCareful.\n");
-    EXPECT_NE(HtmlPage(document).find(">Why. Careful.</p>"), std::string::npos);
+    EXPECT_EQ(MarkdownText(document), "# Slow.\nWhy.\n\nCareful.\n");
+    EXPECT_NE(HtmlPage(document).find(">Why.</p>"), std::string::npos);
+    EXPECT_NE(HtmlPage(document).find(R"("text":"Careful.")"), std::string::npos);
 }
 
 TEST(Renderers, LeaveOutWhatIsEmpty)

@@ -136,7 +136,8 @@ TEST(Summary, TextIsDocumentedAndStable)
     "ok": 4,
     "failed": 1,
     "warmup": 1,
-    "warmup_failed": 0
+    "warmup_failed": 0,
+    "failed_percent": 20.0
   },
   "failures": {
     "etcdserver: request timed out": 1
@@ -211,6 +212,40 @@ TEST(Summary, TextIsDocumentedAndStable)
       "p99": 500.0,
       "min": 500.0,
       "max": 500.0
+    }
+  },
+  "latency_by_phase_ms": {
+    "healthy": {
+      "all": {
+        "count": 4,
+        "mean": 367.75,
+        "p50": 355.5,
+        "p90": 535.0,
+        "p99": 548.5,
+        "min": 210.0,
+        "max": 550.0,
+        "failed": 1
+      },
+      "reads": {
+        "count": 1,
+        "mean": 500.0,
+        "p50": 500.0,
+        "p90": 500.0,
+        "p99": 500.0,
+        "min": 500.0,
+        "max": 500.0,
+        "failed": 0
+      },
+      "writes": {
+        "count": 3,
+        "mean": 323.666667,
+        "p50": 211.0,
+        "p90": 482.2,
+        "p99": 543.22,
+        "min": 210.0,
+        "max": 550.0,
+        "failed": 1
+      }
     }
   },
   "members": {

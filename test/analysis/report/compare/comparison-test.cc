@@ -50,8 +50,7 @@ TEST(Comparison, NamesTheWinnerByTheOneSettingThatDiffers)
               "With member.disk nvme" + gain);
     EXPECT_EQ(SentenceOfSides({plain, SideTaking("b", {210}, {"member.disk=nvme", "proxy={}"})}),
               "With b" + gain);
-    EXPECT_EQ(SentenceOfSides({plain, proxy, SideTaking("c", {300})}),
-              "The variant b beats all others.");
+    EXPECT_EQ(SentenceOfSides({plain, proxy, SideTaking("c", {300})}), "Only b is unbeaten.");
 }
 
 // Student's t with two degrees of freedom is 4.303 at 97.5 %, and 10 * 4.303 / sqrt(3) = 24.84.

@@ -67,8 +67,10 @@ TEST(RunsReport, PairsRunsOfTheSameSeeds)
     auto report = RunsReport(JoinReplications(runs), {NoWhatIf});
     EXPECT_EQ(report.about, "slow and fast, compared");
     EXPECT_EQ(output::PartJson(report.parts.back())["factor"], "2 times as fast");
-    EXPECT_EQ(output::PartJson(report.sections[0].parts[0])["rows"][1],
-              (nlohmann::ordered_json{"put, mean, ms", 8, 0, 4, 0, 4, 0}));
+    EXPECT_NE(output::PartJson(report.sections[0].parts[0])
+                  .dump()
+                  .find(R"(["Mean write latency","8 ms","4 ms","-50 %","better"])"),
+              std::string::npos);
     auto changed = runs;
     changed[2].scenario.emplace();
     EXPECT_EQ(JoinReplications(changed).size(), 4U);

@@ -25,10 +25,6 @@ RouteSweep(const std::vector<std::vector<double>>& runs)
     return sweep;
 }
 
-const std::string ONE_SEED =
-    " With one seed, differences may be noise. For confidence intervals, add "
-    "-n 5 to --vary, or \"replications: 5\" to a plan.\n";
-
 std::string
 RouteSentence(const std::vector<std::vector<double>>& runs)
 {
@@ -39,20 +35,16 @@ TEST(SweepHeadline, SaysTheRangeAndWhatDecides)
 {
     EXPECT_EQ(report::SweepHeadline(RouteSweep({{120}, {130}, {700}, {710}})).Text(),
               "Mean write latency is 120 to 710 ms, depending mostly on rtt (one seed).\n"
-              "The minimum is at rtt=1, route=proxy; the maximum is at rtt=2, route=direct." +
-                  ONE_SEED);
+              "The minimum is at rtt=1, route=proxy; the maximum is at rtt=2, route=direct.\n");
 }
 
-TEST(SweepHeadline, GivesTheLongestOutageAlsoIfItDoesNotVary)
+TEST(SweepHeadline, LeadsWithTheFirstMetricThatVaries)
 {
     ReportedSweep sweep{"timers", {"timeout"}, {"longest_outage_ms", "outage_ms"}, {}};
     sweep.paths = {"/outcomes/longest_outage_ms", "/outcomes/unavailable/writes/total_ms"};
-    sweep.points = {{{1}, 1, 0, {{900}, {100}}}, {{2}, 1, 0, {{900}, {200}}}};
-    const auto headline = report::SweepHeadline(sweep);
-    EXPECT_TRUE(
-        headline.sentence.starts_with("The total cluster-wide write outage is 100 to 200 ms"));
-    EXPECT_TRUE(headline.why.ends_with("The longest outage of any API server is 900 ms."))
-        << headline.why;
+    sweep.points = {{{1}, 1, 0, {{900}, {100}}}, {{2}, 1, 0, {{900}, {300}}}};
+    EXPECT_TRUE(report::SweepHeadline(sweep).sentence.starts_with(
+        "Writes are unavailable for 100 to 300 ms"));
 }
 
 // m = 4 a + 4 b + c: of the variance, 16, 16 and 1 of 33.
@@ -66,45 +58,40 @@ TEST(SweepHeadline, NamesTwoThatDecideTogether)
         sweep.points.push_back({{a, b, i % 2}, 1, 0, {{4.0 * (a + b) + i % 2}}});
     }
     EXPECT_EQ(report::SweepHeadline(sweep).sentence,
-              "m is 0 to 9, depending mostly on a and b (one seed).");
+              "The value of m is 0 to 9, depending mostly on a and b (one seed).");
 }
 
 TEST(SweepHeadline, SaysWhichVariantWins)
 {
-    EXPECT_EQ(RouteSentence({{10}, {25}}),
-              "With route=proxy, writes are 2.5 times as fast as with direct (one seed).");
-    EXPECT_EQ(RouteSentence({{30}, {10}, {40}, {20}}),
-              "With route=direct, writes are 2 to 3 times as fast as with proxy (one seed).");
-    EXPECT_EQ(report::SweepHeadline(RouteSweep({{10}, {40}, {30.1}, {30}})).Text(),
-              "With route=proxy, writes are up to 4 times as fast as with direct (one seed).\n"
-              "The factor is largest at rtt=1. The two tie in 1 of 2 cases. "
-              "Mean write latency is 10 to 40 ms." +
-                  ONE_SEED);
+    const auto by = [](const std::vector<std::vector<double>>& runs) {
+        return report::SweepHeadline(RouteSweep(runs), 0).sentence;
+    };
+    EXPECT_EQ(by({{10}, {25}}),
+              "With route=proxy, writes are faster: mean write latency is 10 ms instead of 25 ms.");
+    EXPECT_EQ(by({{30}, {10}, {40}, {20}}), "At every rtt, with route=direct, writes are faster.");
+    EXPECT_EQ(by({{10}, {40}, {30.1}, {30}}), "The verdict changes with rtt.");
+    EXPECT_EQ(by({{10}, {40}, {30.1}, {30}, {30}, {20}}),
+              "Crossover at rtt=1 to 3: with route=direct, mean write latency is 40 ms instead of "
+              "10 ms at 1, but 20 ms instead of 30 ms at 3.");
     EXPECT_EQ(
         output::PartJson(report::SweepReport(RouteSweep({{10}, {25}}), "").parts.at(0)).at("kind"),
         "bars");
 }
 
-TEST(SweepHeadline, NamesNoWinnerThatLosesSomewhere)
+TEST(SweepHeadline, NamesNoWinnerWithoutTheOtherPrimaryMetrics)
 {
-    const auto report = report::SweepReport(RouteSweep({{10}, {40}, {30}, {20}}), "");
-    EXPECT_EQ(report.headline.sentence, "Mean write latency is 10 to 40 ms (one seed).");
-    EXPECT_EQ(report.next.at(1).answer,
-              "It depends on the other parameters. Out of 2 cases, the fastest (including ties) is "
-              "proxy in 1 and direct in 1.");
+    EXPECT_EQ(RouteSentence({{10}, {25}}),
+              "Mean write latency is 10 to 25 ms, depending on route (one seed).");
 }
 
 // Two runs that are 2 apart have an interval of 12.7.
 TEST(SweepHeadline, TellsOfChance)
 {
-    EXPECT_EQ(RouteSentence({{19, 21}}), "Mean write latency is 20 ms ± 12.7 ms.");
+    EXPECT_EQ(RouteSentence({{19, 21}}), "Mean write latency is 20 ± 12.7 ms.");
     EXPECT_EQ(RouteSentence({{20}}), "Mean write latency is 20 ms.");
     EXPECT_EQ(RouteSentence({{20}, {20}}), "Mean write latency is 20 ms at each of 2 points.");
-    EXPECT_EQ(
-        RouteSentence({{19, 21}, {44, 46}}),
-        "Mean write latency is 20 to 45 ms, and the confidence intervals of all points overlap.");
-    EXPECT_EQ(RouteSentence({{19, 21}, {45, 47}}),
-              "With route=proxy, writes are 2.3 times as fast as with direct.");
+    EXPECT_EQ(RouteSentence({{19, 21}, {46, 44}}),
+              "Mean write latency is 20 to 45 ms, without a clear difference between the points.");
 }
 
 TEST(SweepHeadline, PairsRunsByReplication)
@@ -120,10 +107,9 @@ TEST(SweepHeadline, PairsRunsByReplication)
     // The differences are 4, 5 and 6: 5 +- 2.5 for one comparison, and 5 +- 6.3 as one of six.
     const std::vector<double> low = {10, 20, 30};
     const std::vector<double> high = {14, 25, 36};
-    EXPECT_EQ(paired({low, high}),
-              "With route=proxy, writes are 1.25 times as fast as with direct.");
-    EXPECT_TRUE(paired({low, {36, 25, 14}}).ends_with("overlap."));
-    EXPECT_TRUE(paired({low, high, low, low}).ends_with("overlap."));
+    EXPECT_EQ(paired({low, high}), "Mean write latency is 20 to 25 ms, depending on route.");
+    EXPECT_TRUE(paired({low, {36, 25, 14}}).ends_with("between the points."));
+    EXPECT_TRUE(paired({low, high, low, low}).ends_with("between the points."));
 }
 
 TEST(SweepHeadline, APercentileNeedsARequestAboveIt)
@@ -159,10 +145,10 @@ TEST(SweepHeadline, CallsOnlyLatenciesFast)
     auto sweep = RouteSweep({{10}, {25}});
     sweep.paths = {"/throughput_per_s"};
     EXPECT_EQ(report::SweepHeadline(sweep).sentence,
-              "Throughput is 10 to 25 requests/s, depending on route (one seed).");
+              "Throughput is 10 to 25/s, depending on route (one seed).");
     sweep.paths = {"/latency_ms/put/all/count"};
     EXPECT_EQ(report::SweepHeadline(sweep).sentence,
-              "m is 10 to 25, depending on route (one seed).");
+              "The value of m is 10 to 25, depending on route (one seed).");
 }
 
 TEST(SweepHeadline, FindsASampledChoiceThatDecides)
@@ -176,8 +162,7 @@ TEST(SweepHeadline, FindsASampledChoiceThatDecides)
     }
     EXPECT_EQ(report::SweepHeadline(sweep).Text(),
               "The p99 read latency is 1 to 2 ms, depending mostly on route (one seed).\n"
-              "This is the range of 10 sampled points; other points may lie outside it." +
-                  ONE_SEED);
+              "This is the range of 10 sampled points; other points may lie outside it.\n");
 }
 
 } // namespace

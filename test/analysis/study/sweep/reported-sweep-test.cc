@@ -129,7 +129,7 @@ TEST(SweepReport, HasLinesSharesAHeatMapAndAllPoints)
     EXPECT_EQ(output::PartJson(report.sections.at(1).parts.at(0)).at("rows").at(0),
               (nlohmann::ordered_json{
                   "point", "delay_ms", "leader", "mean_ms", "+-", "ok", "twice_ms", "same"}));
-    EXPECT_EQ(report.next.at(0).answer, "mean_ms is 10 at delay_ms=10, leader=e1.");
+    EXPECT_EQ(report.next.at(0).answer, "The value of mean_ms is 10 at delay_ms=10, leader=e1.");
     EXPECT_EQ(report.next.at(2).command, "etcdlab export csv 'my grid.db'");
 }
 
@@ -158,8 +158,12 @@ TEST(SweepReport, ManyChoicesAreMarksOverWhatMattersMost)
 
 TEST(SweepReport, OfNothingButFailuresSaysSo)
 {
-    const ReportedSweep sweep{
-        "none", {"a"}, {"m"}, {{{1}, 0, 2, {{}}}}, {}, {{2, RunStatus::CRASHED, "took <long>", "y"}}};
+    const ReportedSweep sweep{"none",
+                              {"a"},
+                              {"m"},
+                              {{{1}, 0, 2, {{}}}},
+                              {},
+                              {{2, RunStatus::CRASHED, "took <long>", "y"}}};
     const auto report = report::SweepReport(sweep, "");
     EXPECT_EQ(report.headline.Text(), "2 of 2 runs ended without a result.\n");
     EXPECT_EQ(report.next.at(0).command, "y");

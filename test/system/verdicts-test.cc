@@ -1,0 +1,240 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// What `compare`, `sweep`, `plot` and `report` conclude from scenarios whose right verdict follows from their RTTs.
+#include "analysis/results/text.h"
+#include "test/system/cases.h"
+#include "test/system/program-fixture.h"
+
+#include <gtest/gtest.h>
+#include <nlohmann/json.hpp>
+
+#include <sstream>
+
+namespace etcdlab
+{
+namespace
+{
+
+class Verdicts : public ProgramFixture
+{
+  protected:
+    Verdicts()
+    {
+        std::filesystem::copy(CASES + "compare", m_directory);
+        std::filesystem::copy(CASES + "faults", m_directory);
+    }
+
+    std::string Output(const std::string& arguments) const
+    {
+        const auto outcome = Run(arguments);
+        EXPECT_EQ(outcome.code, 0) << outcome.err;
+        return outcome.out + outcome.err;
+    }
+
+    nlohmann::json Compared(const std::string& arguments) const
+    {
+        return nlohmann::json::parse(Run("compare --json " + arguments).out);
+    }
+
+    static testing::AssertionResult Says(const std::string& text, const std::string& part)
+    {
+        return testing::AssertionResult(text.find(part) != std::string::npos) << text;
+    }
+};
+
+// Reads take the mean of 2, 30 and 60 ms with round robin, and 60 ms at the leader. Writes take the mean of
+// 122, 150 and 120 ms, or 120 ms.
+TEST_F(Verdicts, WeighReadsLikeWrites)
+{
+    const auto verdict = Compared("read-heavy.yaml read-heavy-proxy.yaml")["verdicts"][0];
+    EXPECT_EQ(verdict["verdict"], "trade-off");
+    EXPECT_NEAR(verdict["metrics"]["read_mean_ms"]["difference"].get<double>(), 29.3, 1);
+    EXPECT_NEAR(verdict["metrics"]["write_mean_ms"]["difference"].get<double>(), -10.7, 2);
+    EXPECT_EQ(Compared("read-heavy-aware.yaml results/read-heavy-proxy")["verdicts"][0]["verdict"],
+              "worse");
+    const auto ranked =
+        Output("compare results/read-heavy results/read-heavy-proxy --by write_mean_ms");
+    EXPECT_TRUE(Says(ranked, "With the proxy, writes are faster"));
+    EXPECT_TRUE(Says(ranked, "However, mean read latency is 60"));
+    EXPECT_EQ(Run("compare lan baseline --by write_mean").code, 2);
+}
+
+TEST_F(Verdicts, AreTheSameInCompareSweepAndPlot)
+{
+    const std::string arguments = "read-heavy.yaml --vary 'proxy=null,{}' --duration 30s -n 3";
+    const auto compared = Output("compare " + arguments);
+    EXPECT_TRUE(Says(compared, "\n  Mean read latency "));
+    EXPECT_TRUE(
+        Says(Output("sweep " + arguments), compared.substr(0, compared.find("Means over"))));
+    EXPECT_TRUE(Says(Output("plot results/read-heavy.db --ratio-to proxy=null --y read_p50_ms"),
+                     compared.substr(0, compared.find('\n'))));
+    EXPECT_TRUE(Says(Contents(m_directory / "results/read-heavy.gp"), "p50 read latency"));
+}
+
+// The proxy saves 10.7 ms for a write and costs 29.3 ms for a read, so it pays up to 0.36 reads per write.
+TEST_F(Verdicts, OfASweepNameTheCrossover)
+{
+    const auto text = Output("sweep read-heavy.yaml --vary 'proxy=null,{}' --vary "
+                             "workload.serializable_range=0,0.05,2,9");
+    EXPECT_TRUE(Says(text,
+                     "Crossover at workload.serializable_range=0.05 to 2: with proxy={}, mean "
+                     "request latency is 1"));
+}
+
+// With the leader e2, a write through e1 takes 710 ms.
+TEST_F(Verdicts, DoNotPraiseTheLatencyOfSurvivors)
+{
+    const std::string arguments =
+        "baseline --set transport=message --set client.timeout=600ms --vary leader=e1,e2,e3 -n 3";
+    const auto json = Compared(arguments);
+    EXPECT_EQ(json["unbeaten"].dump(), "[0,2]");
+    EXPECT_EQ(json["verdicts"][0]["metrics"]["write_mean_ms"]["outcome"], "not comparable");
+    EXPECT_TRUE(Says(Output("sweep " + arguments), "failed requests is 0 % instead of 33.3 %"));
+}
+
+TEST_F(Verdicts, SeparateTheElectionFromLatency)
+{
+    const auto metrics = Compared(
+        "leader-crash --set transport=message --vary member.election_timeout=1s,1200ms -n 5")
+        ["verdicts"][0]["metrics"];
+    EXPECT_NEAR(metrics["no_commit_ms"]["ratio"].get<double>(), 1.2, 0.05);
+    EXPECT_EQ(metrics["write_mean_ms"]["outcome"], "same");
+    EXPECT_EQ(metrics["degraded_write_mean_ms"]["outcome"], "same");
+}
+
+TEST_F(Verdicts, ShowRegisteredMetrics)
+{
+    const std::string arguments = R"( stacked.yaml --set 'metrics=["disk"]')";
+    EXPECT_TRUE(Says(Output("run" + arguments), "\n  disk "));
+    EXPECT_TRUE(Says(Output("compare -n 3" + arguments), "\n  disk.a1 "));
+    EXPECT_TRUE(Says(Output("sweep" + arguments + " --vary leader=a1,b1"), "\n  disk.a1 "));
+}
+
+TEST_F(Verdicts, WarnOnlyOfTheMetricThatIsShown)
+{
+    EXPECT_FALSE(
+        Says(Output("sweep stacked-failover.yaml --vary member.election_timeout=1s,2s -n 5"),
+             "Warning"));
+    EXPECT_FALSE(Says(Output("plot results/stacked-failover.db --cdf failover_ms"), "warning"));
+    EXPECT_FALSE(Says(Contents(m_directory / "results/stacked-failover.gp"), "\nset label"));
+    EXPECT_TRUE(
+        Says(Output("plot results/stacked-failover.db --y longest_outage_ms"), "[no-recovery]"));
+}
+
+TEST_F(Verdicts, DoNotRestOnWhichMemberWasElected)
+{
+    const std::string arguments = "no-leader.yaml --vary seed=1,2,3,4,5,6";
+    EXPECT_EQ(Compared(arguments)["unbeaten"].size(), 6U);
+    EXPECT_TRUE(Says(Output("compare " + arguments), "The runs elected different leaders ("));
+}
+
+TEST_F(Verdicts, DoNotDependOnTheLengthOfTheRun)
+{
+    const auto factor = [this](const std::string& duration) -> double {
+        return Compared("stacked.yaml far.yaml --rate 60/s --fault site-loss:a@10s --duration " +
+                        duration)["verdicts"][0]["metrics"]["degraded_write_mean_ms"]["ratio"];
+    };
+    EXPECT_NEAR(factor("30s"), 77 / 4.7, 0.5);
+    EXPECT_NEAR(factor("120s"), 77 / 4.7, 0.5);
+}
+
+TEST_F(Verdicts, ShowWhatKubernetesWentThrough)
+{
+    const auto text =
+        Output("compare kube.yaml kube-far.yaml --fault site-loss:a@10s --duration 100s");
+    for (const auto* row :
+         {"API outage", "Time without controllers", "Workers that became NotReady", "Pods evicted"})
+    {
+        EXPECT_TRUE(Says(text, row));
+    }
+}
+
+TEST_F(Verdicts, OnFourFaultsFitIntoAHundredColumns)
+{
+    const std::string arguments =
+        "stacked.yaml --vary "
+        "fault=none,slow-disk:a1@5s,latency=20ms,crash:leader@5s,partition:a1,b1@5s+20s";
+    const auto json = Compared(arguments);
+    EXPECT_EQ(json["unbeaten"].dump(), "[0]");
+    EXPECT_EQ(json["verdicts"][0]["metrics"]["degraded_write_mean_ms"]["outcome"], "worse");
+    EXPECT_EQ(json["runs"][0]["requests"]["ok"], 3 * 10 * 40) << "the load of the partition";
+    std::istringstream text(Output("sweep -n 2 " + arguments));
+    for (std::string line; std::getline(text, line);)
+    {
+        EXPECT_TRUE(!line.starts_with("  ") || ScreenWidth(line) <= 100) << line;
+    }
+}
+
+// The API server finds out after 40 s that one of its three endpoints hangs, and the load ends before that.
+TEST_F(Verdicts, DoNotTakeTheEndOfTheLoadForAnOutageThatNeverEnds)
+{
+    const auto text =
+        Output("compare external.yaml --duration 20s --vary fault=pause:leader@5s,none");
+    EXPECT_FALSE(Says(text, "% from"));
+    EXPECT_TRUE(Says(text, "[load-ended]"));
+}
+
+TEST_F(Verdicts, OfTwoSeedsShowWhatEachOfThemShows)
+{
+    EXPECT_EQ(
+        Compared(
+            "stacked-failover.yaml --vary member.election_timeout=500ms,4s --set leader=e1 -n 2")
+            ["verdicts"][0]["verdict"],
+        "worse");
+}
+
+TEST_F(Verdicts, OnFaultsStartFromTheSameKubernetesCluster)
+{
+    const auto verdict = Compared(
+        "kube-far.yaml --duration 15s --vary fault=site-loss:a@10s,site-loss:c@10s")["verdicts"][0];
+    EXPECT_EQ(verdict["metrics"]["write_mean_ms"]["outcome"], "same");
+}
+
+TEST_F(Verdicts, SeeWhereTheLeaderWasMoved)
+{
+    const auto verdict =
+        Compared("no-leader.yaml --set leader=a1 --vary fault=move-leader:b1@2s,move-leader:c1@2s")
+            ["verdicts"][0];
+    // The mean RTT to the leader plus that to its nearest follower: 25 + 25 ms, and 38.3 + 50 ms.
+    EXPECT_NEAR(verdict["metrics"]["changed_write_mean_ms"]["difference"].get<double>(), 38.3, 1);
+    EXPECT_EQ(verdict["verdict"], "worse");
+}
+
+TEST_F(Verdicts, UseAnIntervalOfTheP99ThatTheDataSupport)
+{
+    const auto run = nlohmann::json::parse(
+        Run("run optimised --json --set transport=message --set member.disk=nvme --rate 20/s").out);
+    const auto& seen = run["latency_ms"]["put"]["all"];
+    const auto& interval = run["intervals"]["latency_ms"]["put"]["p99"];
+    EXPECT_GT(interval["low"], 0.98 * seen["min"].get<double>());
+    EXPECT_LT(interval["high"], 1.02 * seen["max"].get<double>());
+}
+
+TEST_F(Verdicts, OfAPlanTakeMetricsByNameAndBarsInItsOrder)
+{
+    const std::string plan =
+        "scenario: read-heavy.yaml\nsettings: {workload.duration: 10s}\n"
+        "axes: [{variants: {$route: {proxy: {proxy: {}}, direct: {}}}}]\nmetrics: ";
+    Write("plan.yaml", plan + "[read_mean_ms, write_p99_ms]\n");
+    EXPECT_TRUE(Says(Output("sweep plan.yaml"), "  read_mean_ms  write_p99_ms"));
+    Output("plot results/plan.db");
+    const auto script = Contents(m_directory / "results/plan.gp");
+    EXPECT_TRUE(Says(script, "with boxes"));
+    EXPECT_TRUE(Says(script, "Mean read latency (ms)"));
+    EXPECT_LT(script.find("proxy"), script.find("direct"));
+    Write("plan.yaml", plan + "{r: read_mean}\n");
+    EXPECT_TRUE(Says(Run("sweep plan.yaml").err, "read_mean_ms"));
+}
+
+TEST_F(Verdicts, OfHelmInstallsUseOneSetOfPhases)
+{
+    EXPECT_FALSE(
+        Says(Output("compare helm-baseline-thesis helm-optimised-thesis --set transport=message"),
+             "arning"));
+    Output("report results/helm-baseline-thesis results/helm-optimised-thesis -o both.html");
+    const auto page = Contents(m_directory / "both.html");
+    const auto longest = page.substr(page.find("Its longest phases were "), 120);
+    EXPECT_TRUE(Says(longest, "check for existing resources ("));
+}
+
+} // namespace
+} // namespace etcdlab
