@@ -277,13 +277,16 @@ AnswerOfMany(const std::vector<Contender>& all,
     const auto& rivals = others[study::Verdict::TRADE_OFF];
     const auto rival = std::ranges::find_first_of(rivals, unbeaten);
     const auto last = best + 1 < all.size() ? all.size() - 1 : 0;
-    auto other = beaten.empty() ? last : beaten.front(); // the runner-up
+    auto other = beaten.empty() ? last : beaten.front(); // the runner-up, or a win that is in doubt
     for (const auto i : beaten)
     {
         other = study::VerdictOf(all[other].runs, all[i].runs, by).kind == study::Verdict::BETTER
                     ? i
                     : other;
     }
+    const auto doubtful = std::ranges::find_if(
+        beaten, [&](std::size_t i) { return AnswerOfPair(all, best, i, by).needsSeeds; });
+    other = doubtful == beaten.end() ? other : *doubtful;
     auto answer = AnswerOfPair(all, best, rival == rivals.end() ? other : *rival, by);
     const auto in = by ? " in " + by->name : "";
     std::vector<std::string> names;
