@@ -163,7 +163,7 @@ class PairWords
         }
     }
 
-    /// The first metric of the table need not be the one that differs most.
+    /// The first metric of the table need not be the one that differs most, and may say nothing about speed.
     void AddFurtherDifferences()
     {
         const auto size = [](const Contrast& each) {
@@ -171,13 +171,19 @@ class PairWords
                 each.ratio.count > 0 ? std::abs(std::log(each.ratio.estimate)) : HUGE_VAL;
             return each.IsClear() ? factor : 0;
         };
+        const bool lacksSpeed = m_verdict.kind == study::Verdict::BETTER &&
+                                (m_answer.metric.value().group & metric_group::SPEED) == 0;
         double named = 0;
         for (const auto& each : m_primary.contrasts)
         {
             named = std::max(named, m_named.contains(each.metric->path) ? size(each) : 0);
         }
         Add(m_named.empty() ? Capitalized(m_with) + ", {}." : "Also, {}.",
-            FirstThat([&](const Contrast& each) { return size(each) > named + std::log(2); }));
+            FirstThat([&](const Contrast& each) {
+                return size(each) > named + std::log(2) ||
+                       (lacksSpeed && each.IsClear() &&
+                        (each.metric->group & metric_group::SPEED) != 0);
+            }));
         const auto all = study::MetricNamed("request_mean_ms");
         if (const auto mixed = study::ContrastOf(m_baseline.runs, m_variant.runs, all);
             mixed.IsClear() && m_answer.metric && m_answer.metric->group == all.group &&

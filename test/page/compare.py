@@ -179,6 +179,64 @@ class Compare:
         self.open("view=learn")
         self.assertNotIn("<script", self.saved(self.pick, "#export", "Report").decode())
 
+    def paste_three_sites(self):
+        self.open("")
+        self.headline()
+        self.paste("dub par 18\ndub waw 41\npar waw 27\n")
+        self.wait(lambda: self.state("situation.view") == "sites")
+        self.wait_until_simulated()
+
+    # With the leader in par, a write waits 18 ms for dub. It takes 18 ms from par, 36 from dub and 45 from waw.
+    def test_three_members_against_five_and_a_lost_site_take_three_clicks(self):
+        self.paste_three_sites()
+        tabs = self.find("#tabs").location
+        self.compared(self.press, "#to-sizes")
+        self.assertEqual(self.find("#tabs").location, tabs)
+        self.assertEqual(self.texts(".side h2 button"), ["3 members", "5 members"])
+        self.assertEqual(self.texts("#differences tbody th"), ["Members", "API servers"])
+        self.assertRegex(self.text("#breakdown"), r"(?s)mean 33 ms.*mean 30\.7 ms")
+        self.assertNotIn("thesis", self.find("#compare").text.lower())
+        self.assert_it_is_accessible()
+        self.compared(self.pick, "#side-A [data-key='site par']", "Cut its power in A and B")
+        self.assertEqual(self.find("#breakdown").text.count("par lost power"), 2)
+        self.assertIn("3 members and 5 members, compared", self.saved(self.pick, "#export", "Report").decode())
+
+    def test_rtts_are_edited_and_varied_by_site(self):
+        self.paste_three_sites()
+        self.compared(self.press, "#tabs [data-key=compare]")
+        self.compared(self.type, "#side-B [data-key='dub waw']", "40", Keys.ENTER)
+        self.assertEqual(self.find("#side-A [data-key='dub waw']").get_attribute("value"), "40")
+        self.compared(self.type, "#side-A [data-key='add par']", Keys.ENTER)
+        self.compared(self.press, "#side-A [data-key='add waw']")
+        self.assertEqual(self.texts("#side-A .member"), ["e1", "e2", "par2", "e3", "waw2"])
+        self.assertIn("mean 32.5 ms", self.text("#breakdown"))  # (36 + 18 + 18.5 + 45 + 45) / 5
+        self.browser.execute_script("""
+            const { situation } = etcdlab.state;
+            const vary = { setting: "links.e1-e2.rtt", from: 18, to: 20 };
+            etcdlab.session.open({ ...situation, compare: { ...situation.compare, vary } });""")
+        self.wait(lambda: self.find("#vary").get_attribute("data-seeds") not in (None, "0"))
+        self.assertEqual(self.find("#varied").get_attribute("value"), "links.dub-par.rtt")
+        self.assertIn("B is faster", self.text("#compared"))
+        self.assertNotRegex(self.saved(self.pick, "#export", "Report").decode(), "<button|<input|file:|127.0.0.1")
+
+    def test_the_sites_follow_through_the_tabs(self):
+        self.paste_three_sites()
+        report = self.saved(self.pick, "#export", "Report").decode()
+        self.assertIn("<h1>The best choice is dub, par, waw", report)
+        self.assertNotRegex(report, "file:/|127.0.0.1")
+        self.press("#tabs [data-key=cluster]")
+        self.wait(lambda: self.texts("#map .site-boxes b") == ["dub", "par", "waw"])
+        self.wait_until_simulated()
+        self.assertEqual(len(self.texts("#map .trip:not([hidden])")), 3)
+        self.change(self.pick, "#add", "In par")
+        self.assertEqual(self.scenario()["topology"]["sites"]["par"], ["e2", "par2"])
+        self.assert_it_is_accessible()
+
+    def test_an_example_of_a_failure_opens_with_its_outcome(self):
+        self.open("example=leader-crash&at=0.1")
+        self.assertEqual(self.text("#headline"), "Leader failover")
+        self.assertIn("could not commit writes for", self.text("#why"))
+
 
 class CompareOnProgram(OnProgram, Compare, Page):
     pass

@@ -10,13 +10,6 @@ LOG = ROOT / "test/analysis/real/import/logs/3.4-disk-stall.log"
 
 
 class Evidence:
-    def paste(self, text):
-        """Firefox ignores the clipboardData that is passed to an event's constructor."""
-        self.browser.execute_script(
-            "const data = new DataTransfer(); data.setData('text', arguments[0]);"
-            "const event = new ClipboardEvent('paste', { cancelable: true });"
-            "document.dispatchEvent(Object.defineProperty(event, 'clipboardData', { value: data }))", text)
-
     def test_a_long_log_gets_the_verdict_of_the_command_and_opens_its_cluster(self):
         self.open()
         self.press("#to-evidence")

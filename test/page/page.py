@@ -75,6 +75,13 @@ class Page(unittest.TestCase):
         self.wait(lambda: self.browser.switch_to.active_element == self.find(selector))
         ActionChains(self.browser).send_keys(*keys).perform()
 
+    def paste(self, text):
+        """Firefox ignores the clipboardData that is passed to an event's constructor."""
+        self.browser.execute_script(
+            "const data = new DataTransfer(); data.setData('text', arguments[0]);"
+            "const event = new ClipboardEvent('paste', { cancelable: true });"
+            "document.dispatchEvent(Object.defineProperty(event, 'clipboardData', { value: data }))", text)
+
     def change(self, action, *arguments):
         """Do something, and wait until the cluster after it has been simulated."""
         before = self.state("situation.scenario")

@@ -225,6 +225,19 @@ TEST_F(Verdicts, OfAPlanTakeMetricsByNameAndBarsInItsOrder)
     EXPECT_TRUE(Says(Run("sweep plan.yaml").err, "read_mean_ms"));
 }
 
+TEST_F(Verdicts, AreReportedWithoutLocalPaths)
+{
+    Output("run stacked.yaml");
+    Output("sweep " + (m_directory / "stacked.yaml").string() + " --vary leader=a1,b1");
+    for (const auto* result :
+         {"results/stacked", "results/stacked/summary.json", "results/stacked.db"})
+    {
+        Output("report -o page.html " + (m_directory / result).string());
+        EXPECT_EQ(Contents(m_directory / "page.html").find(m_directory.string()), std::string::npos)
+            << result;
+    }
+}
+
 TEST_F(Verdicts, OfHelmInstallsUseOneSetOfPhases)
 {
     EXPECT_FALSE(

@@ -144,7 +144,8 @@ ReportOf(const ReportOptions& options)
         throw InputError("--ladder", Mismatch("results of runs", "a " + kind));
     }
     return IsSweep(*other)
-               ? report::SweepReport(study::ReadReportedSweep(*other), *other)
+               ? report::SweepReport(study::ReadReportedSweep(*other),
+                                     report::PathForOthers(*other).string())
                : report::MeasuredReport(study::SimulateMeasured(*other, study::Ns3Simulator()));
 }
 

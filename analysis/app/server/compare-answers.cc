@@ -50,10 +50,11 @@ AskedSides(const nlohmann::json& question, std::size_t least, std::size_t most)
 report::ReportedRun
 SimulatedSide(const nlohmann::json& side, PageWatch& watch)
 {
-    const auto scenario = WrittenScenarioOf(side);
-    return report::ReportedRunOf(scenario,
-                                 RunScenario(scenario, {.samples = true, .look = watch.Look()}),
-                                 ShellWord(scenario.name + ".json"));
+    auto scenario = WrittenScenarioOf(side);
+    const auto file = ShellWord(scenario.name + ".json");
+    scenario.name = FieldOf(side, "title", scenario.name);
+    return report::ReportedRunOf(
+        scenario, RunScenario(scenario, {.samples = true, .look = watch.Look()}), file);
 }
 
 /// The latency through each member, and how much of it the thesis' model leaves out.

@@ -24,12 +24,12 @@ namespace etcdlab::app
  * | history | `from`: ms, 0 if left out | `Told` (web/shared/run/history.ts): `history`, and as "simulate" or `trouble` |
  * | results | | `files`: those that `etcdlab run` writes, by name |
  * | film | `of`: "slowest", "first" or "leader-loss" | a film (film.h) |
- * | advise | no `scenario`, but `AdviceQuestion`, `simulate`, and `also`: choices' names | `Advice` (web/shared/run/advice.ts), also as each partial answer |
+ * | advise | no `scenario`, but `AdviceQuestion`, `simulate`, and `also`: choices' names | `Advice` (web/shared/run/advice.ts), also as each partial answer; with `report`, `html` |
  * | setup | `settings`, as for `--set` | `Setup` (web/explore/compare/pair/answers.ts) |
  * | side | `settings` | `Result` (likewise) |
  * | point | `settings` | `Point` (likewise) |
  * | verdict | no `scenario`, but two `sides`, each with its `summary` or the `summaries` of several seeds; `by`: a metric's path | `Verdict` (likewise) |
- * | report | no `scenario`, but one or two `sides`, each with `scenario` and `settings` | `html` |
+ * | report | no `scenario`, but one or two `sides`, each with `scenario`, `settings` and a `title` | `html` |
  * | import | no `scenario`, but `inputs`, each with `name` and `text`, and `seconds` | `Imported` (web/explore/navigation/evidence.ts) |
  * | lab | `lab`: its name | `Task` (web/explore/lessons/lab.ts), and `scenario` |
  * | check | `lab`, `answers`, `student` if any | `lines`: what, points, of, says, asks |

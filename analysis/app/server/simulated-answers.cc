@@ -8,6 +8,7 @@
 #include "analysis/output/renderers.h"
 #include "analysis/output/text.h"
 #include "analysis/report/advice/advice-json.h"
+#include "analysis/report/advice/advice-report.h"
 #include "analysis/report/run/run-text.h"
 #include "analysis/report/run/timeline-picture.h"
 #include "analysis/results/load-begin.h"
@@ -55,6 +56,7 @@ FiguresOf(const RunResult& result, const std::string& instead = "")
         }
     }
     return {{"cautions", warnings},
+            {"outcome", document.headline.sentence},
             {"text", output::TerminalText(document)},
             {"summary", SummaryJson(summary)},
             {"timeline", report::TimelineJson(summary)}};
@@ -328,7 +330,12 @@ AdviseAnswer(const nlohmann::json& question, PageWatch& watch)
     {
         // Each choice says whether it was simulated.
     }
-    return advice();
+    if (!FieldOf(question, "report", false))
+    {
+        return advice();
+    }
+    study::Rank(choices);
+    return {{"html", output::HtmlPage(report::PlacementsReport(choices, input.question, matrix))}};
 }
 
 } // namespace etcdlab::app

@@ -68,14 +68,14 @@ set_target_properties(yaml PROPERTIES UNITY_BUILD OFF) # its private header has 
 # Of what people do with results, the page needs this. Where it begins to need more, the linker names that.
 set(studies ${ETCDLAB_STUDIES} ${ETCDLAB_ANALYSIS})
 string(JOIN "|" needed "(advice|advise|change|import|lab|ladder|metrics|yaml|app/server)/.*" report/run/.* batch/task
-       "compare/(clients|figures|comparison|comparison-report|thesis-measurements)"
+       "compare/(clients|clients-report|figures|comparison|comparison-report|thesis-measurements)"
        "output/(charts|document|html-page|renderers|wrapping)" report-assets "(metric|verdict|warning)-words"
        variant-table run-logged watch-silences
        "sweep/(expression|formula|plan-value|usual-metrics)")
 list(FILTER studies INCLUDE REGEX "/(${needed})\\.cc$")
 string(JOIN "|" unused page-server built-page starter             # they serve, or read files
        ask-prometheus http-get                               # nothing leaves the browser
-       timers-report advice-report                           # the page does not ask that
+       timers-report                                         # the page does not ask that
        lab-directories lab-mistakes submission               # for the directories of labs
        advise timers class-grades)                                # they start processes
 list(FILTER studies EXCLUDE REGEX "/(${unused})\\.cc$")

@@ -6,6 +6,7 @@
 #include "analysis/report/advice/shell-commands.h"
 #include "analysis/report/advice/verdicts.h"
 #include "analysis/report/compare/clients-report.h"
+#include "analysis/report/warning-words.h"
 #include "analysis/results/mean-interval.h"
 #include "analysis/study/advise/kubernetes-outage.h"
 
@@ -183,6 +184,57 @@ AdviceDocument(const study::Advice& advice,
                   TextPart(details ? AdviceCommands(best) : "")});
     document.warnings = {advice.warning.empty() ? "" : "Warning: " + advice.warning};
     return document;
+}
+
+Document
+PlacementsReport(const std::vector<study::Choice>& choices,
+                 const study::AdviceQuestion& question,
+                 const study::RttMatrix& matrix)
+{
+    constexpr std::size_t MOST_CHARTED = 4;
+    const auto& best = choices.front();
+    if (!best.failure.empty())
+    {
+        throw RunError(best.failure);
+    }
+    Bars bars{"ms", "Mean write latency of the best placements, by the site of the leader."};
+    for (const auto& choice : choices)
+    {
+        if (choice.failure.empty() && bars.groups.size() < MOST_CHARTED)
+        {
+            auto& group = bars.groups.emplace_back(BarGroup{
+                choice.name, choice.simulated ? "" : "estimated by formula", {}, choice.Mean()});
+            std::ranges::transform(
+                choice.leaders, std::back_inserter(group.bars), [](const auto& each) {
+                    return Bar{each.leader, each.Mean()};
+                });
+        }
+    }
+    Rows rtts = {{"RTT, ms"}};
+    for (std::size_t i = 0; i < matrix.sites.size(); ++i)
+    {
+        rtts[0].push_back(matrix.sites[i]);
+        std::ranges::transform(matrix.rtt[i],
+                               std::back_inserter(rtts.emplace_back(1, matrix.sites[i])),
+                               [](Duration rtt) {
+                                   return rtt == study::UNKNOWN_RTT
+                                              ? "-"
+                                              : TrimmedNumber(Milliseconds(rtt), 2);
+                               });
+    }
+    return {.headline = {AdviceAnswer(best, question), KubernetesRemark(best, question.unit)},
+            .parts = {BarsPart(bars), ChoicesTable(choices, question)},
+            .sections = {{"Loss of a site",
+                          "outage and latency afterwards",
+                          {LossesTable(choices, question)}},
+                         {"Assumptions and settings",
+                          "leader, timeouts and API servers",
+                          {TextPart(AdviceRemarks(choices, question, true))}},
+                         {"RTTs", SpokenCount(matrix.sites.size(), "site"), {ColumnsPart(rtts)}}},
+            .foot = "etcdlab " ETCDLAB_VERSION
+                    ". Simulated, not measured. ~ marks an estimate from the formula. " +
+                    IdealPartsSentence(best.freeOfCharge),
+            .about = "placements at " + SpokenCount(matrix.sites.size(), "site")};
 }
 
 std::string

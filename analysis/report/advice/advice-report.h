@@ -32,6 +32,11 @@ Document AdviceDocument(const study::Advice& advice,
                         std::size_t all,
                         bool details);
 
+/// The same as a report for others, with a chart of the ranking and the RTTs that it rests on.
+Document PlacementsReport(const std::vector<study::Choice>& choices,
+                          const study::AdviceQuestion& question,
+                          const study::RttMatrix& matrix);
+
 /// The first sentence for those who have read the answer by formula: it says whether that holds.
 /// @param answer the sentence by the simulation, which found `best`
 std::string AfterEarlyAnswer(const std::string& answer,

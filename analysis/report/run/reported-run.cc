@@ -228,7 +228,11 @@ ReadReportedRun(const fs::path& result)
         run.scenario = ReadScenarioFile(directory / "scenario.json",
                                         SettingsOfRelease(run.summary.facts.version));
         run.scenario->defaults = run.summary.facts.defaults;
-        run.source = ShellWord((directory / "scenario.json").string());
+        run.source = ShellWord((PathForOthers(fs::is_directory(result) || !result.has_parent_path()
+                                                  ? directory
+                                                  : result.parent_path()) /
+                                "scenario.json")
+                                   .string());
         const auto all = ShippedFiles("scenario");
         if (const auto shipped = all.find(run.scenario->name); shipped != all.end())
         {
@@ -266,6 +270,14 @@ ReadReportedRun(const fs::path& result)
         run.summary.facts.faults = PlannedFaults(run);
     }
     return run;
+}
+
+fs::path
+PathForOthers(const fs::path& path)
+{
+    const auto whole = fs::weakly_canonical(fs::absolute(path));
+    const auto relative = whole.lexically_relative(fs::current_path());
+    return path.is_absolute() || *relative.begin() == ".." ? whole.filename() : path;
 }
 
 ReportedRun

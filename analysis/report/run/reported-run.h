@@ -53,4 +53,7 @@ std::vector<ReportedRun> JoinReplications(const std::vector<ReportedRun>& runs);
 /// With the seeds that all runs have, if these are several. Otherwise each with its own.
 std::vector<study::Side> SidesOf(const std::vector<ReportedRun>& runs);
 
+/// Reports are passed on, so they name a path outside the working directory, or an absolute one, only by its last part.
+std::filesystem::path PathForOthers(const std::filesystem::path& path);
+
 } // namespace etcdlab::report

@@ -218,6 +218,13 @@ ScenarioOf(const RttMatrix& matrix,
     for (std::size_t i = 0; i < nodes.size(); ++i)
     {
         inSites[matrix.sites[sites[i]]].push_back(nodes[i]);
+        // A member that is added later needs the table's RTT within its site.
+        if (const auto within = matrix.rtt[sites[i]][sites[i]];
+            within != SAME_SITE_RTT && std::ranges::count(sites, sites[i]) == 1)
+        {
+            links[matrix.sites[sites[i]] + "-" + matrix.sites[sites[i]]] = {
+                {"rtt", Format(within - within % 2)}};
+        }
         for (std::size_t j = i + 1; j < nodes.size(); ++j)
         {
             const auto rtt = matrix.rtt[sites[i]][sites[j]];

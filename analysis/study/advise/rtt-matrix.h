@@ -2,6 +2,7 @@
 // Reads tables of round-trip times between sites.
 #pragma once
 
+#include "analysis/study/change/links.h"
 #include "model/base/units.h"
 
 #include <string>
@@ -23,9 +24,6 @@ struct RttMatrix
     /// The index of a site, however its name was typed; the number of sites if there is none.
     std::size_t SiteCalled(const std::string& name) const;
 };
-
-/// Between two machines at one site: a switch or two, and the kernels.
-inline constexpr Duration SAME_SITE_RTT{500'000};
 
 /// Between sites for which the table has no time.
 inline constexpr Duration UNKNOWN_RTT{-1};

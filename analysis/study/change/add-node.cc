@@ -62,6 +62,58 @@ FreeNodeName(const Scenario& scenario, std::string name)
     return name;
 }
 
+/// A node in the site that the change names. It is named after the site, and has the links of a node there.
+/// @param kind the nodes of its kind  @param infix between the site's name and its number
+NewNode
+InAskedSite(NewNode node,
+            const Scenario& scenario,
+            const ChangeRequest& change,
+            const std::vector<std::string>& kind,
+            const std::string& infix = "")
+{
+    if (!change.Has("site"))
+    {
+        return node;
+    }
+    std::vector<std::string> sites;
+    for (const auto& [site, nodes] : scenario.topology.sites)
+    {
+        sites.insert(sites.end(), nodes.empty() ? 0 : 1, site);
+    }
+    if (sites.empty() || change.Has("round_trips"))
+    {
+        throw InputError(sites.empty()
+                             ? "this scenario has no sites"
+                             : "a node has the RTTs of its site: give either site or round_trips");
+    }
+    const auto site = change.OneOf("site", "site", sites);
+    auto neighbours = kind;
+    std::erase_if(neighbours,
+                  [&](const auto& each) { return scenario.topology.SiteOf(each) != site; });
+    const auto stem = site + infix;
+    node.name =
+        FreeNodeName(scenario,
+                     stem + (stem.find_last_of("0123456789") + 1 == stem.size() ? "-" : "") +
+                         std::to_string(neighbours.size() + 1));
+    node.twin = neighbours.empty() ? scenario.topology.sites.at(site).front() : neighbours.back();
+    return node;
+}
+
+/// The RTT from a new node to its twin. In a site, it is that between the twin and another node there.
+Duration
+RttToTwin(const Scenario& scenario, const NewNode& node, const std::string& site)
+{
+    if (site.empty() || site != scenario.topology.SiteOf(node.twin))
+    {
+        return node.toTwin;
+    }
+    auto others = scenario.topology.sites.at(site);
+    std::erase(others, node.twin);
+    const auto delay =
+        others.empty() ? std::nullopt : RoutesWithout(scenario).Delay(node.twin, others.front());
+    return delay ? 2 * *delay : SAME_SITE_RTT;
+}
+
 /// The site of the nearest peer that the change names, else that of the twin.
 std::string
 SiteOfNewNode(const Scenario& scenario, const NewNode& node, const ChangeRequest& change)
@@ -116,7 +168,7 @@ LinkNewNode(nlohmann::json& written,
         if ((asked && !ShareLine(written, topology, ends)) || !AreLinked(written, topology, ends))
         {
             const auto like = peer == node.twin
-                                  ? node.toTwin
+                                  ? RttToTwin(before, node, site)
                                   : 2 * routes.Delay(node.twin, peer).value_or(Duration{0});
             WriteRtt(written, topology, ends, asked.value_or(like));
         }
@@ -197,8 +249,11 @@ AddMemberNode(ScenarioDraft& draft, const ChangeRequest& change)
     const auto before = draft.Read();
     auto members = before.topology.members;
     const auto twin = members.back();
-    const NewNode node{
-        FreeNodeName(before, twin), twin, before.Nodes(), ToNextMember(before, twin)};
+    const auto node =
+        InAskedSite({FreeNodeName(before, twin), twin, before.Nodes(), ToNextMember(before, twin)},
+                    before,
+                    change,
+                    members);
     auto& written = draft.Edit();
     TakeSides(written, before, members, node.name, LinkNewNode(written, before, node, change));
     if (before.proxy && before.proxy->targets.size() == members.size())
@@ -218,20 +273,30 @@ AddApiServerNode(ScenarioDraft& draft, const ChangeRequest& change)
     if (TopologyRegistry::Make(before.topology.type)->MembersAreLocal())
     {
         auto free = before.topology.members;
-        std::erase_if(free, [&servers](const auto& member) { return Contains(servers, member); });
+        std::erase_if(free, [&](const auto& member) {
+            return Contains(servers, member) ||
+                   (change.Has("site") && before.topology.SiteOf(member) != change.Text("site"));
+        });
         if (free.empty())
         {
             throw InputError("API servers are co-located with members in this topology, and every "
-                             "member already has one: add a member first");
+                             "member" +
+                             std::string(change.Has("site") ? " of that site" : "") +
+                             " already has one: add a member first");
         }
         servers.push_back(free.front());
     }
     else
     {
         const bool apart = before.proxy && !before.proxy->OnApiServers();
-        const NewNode node{FreeNodeName(before, servers.back()),
-                           servers.back(),
-                           apart ? MembersAnd(before, before.ProxyNodes()) : before.AllMembers()};
+        const auto node =
+            InAskedSite({FreeNodeName(before, servers.back()),
+                         servers.back(),
+                         apart ? MembersAnd(before, before.ProxyNodes()) : before.AllMembers()},
+                        before,
+                        change,
+                        servers,
+                        "-api");
         TakeSides(written, before, servers, node.name, LinkNewNode(written, before, node, change));
         servers.push_back(node.name);
     }

@@ -3,8 +3,11 @@
 
 #include "analysis/study/change/rules.h"
 #include "helper/scenario/leaf-reader.h"
+#include "model/base/contains.h"
 
+#include <algorithm>
 #include <cmath>
+#include <set>
 
 namespace etcdlab::study
 {
@@ -72,6 +75,58 @@ OwnLinkOf(const nlohmann::json& written, const TopologyConfig& topology, const N
     return {.name = ends.first + "-" + ends.second, .rtt = byDefault};
 }
 
+/// The pairs of different nodes between two ends, each of which is a node or a site.
+std::set<NodePair>
+NodePairsBetween(const Scenario& scenario, const NodePair& ends)
+{
+    const auto nodes = scenario.Nodes();
+    const auto isAt = [&](const std::string& node, const std::string& end) {
+        return node == end || scenario.topology.SiteOf(node) == end;
+    };
+    std::set<NodePair> pairs;
+    for (const auto& a : nodes)
+    {
+        for (const auto& b : nodes)
+        {
+            if (a != b && isAt(a, ends.first) && isAt(b, ends.second))
+            {
+                pairs.insert(MakeNodePair(a, b));
+            }
+        }
+    }
+    return pairs;
+}
+
+/// It changes nothing unless the links are equal, and the same in both directions.
+void
+JoinLinksOfSites(nlohmann::json& written, const Scenario& scenario, const NodePair& sites)
+{
+    std::vector<OwnLink> own;
+    std::ranges::transform(
+        NodePairsBetween(scenario, sites), std::back_inserter(own), [&](const auto& ends) {
+            return OwnLinkOf(written, scenario.topology, ends);
+        });
+    if (own.empty() || !std::ranges::all_of(own, [&](const OwnLink& link) {
+            return !link.isLine && WrittenAt(written, "/links").contains(link.name) &&
+                   link.settings == own.front().settings &&
+                   !link.settings.contains("return_delay") && !link.settings.contains("trace");
+        }))
+    {
+        return;
+    }
+    auto& links = written["links"];
+    for (const auto& link : own)
+    {
+        links.erase(link.name);
+    }
+    links.erase(sites.second + "-" + sites.first);
+    auto& joined = links[sites.first + "-" + sites.second] = own.front().settings;
+    if (sites.first != sites.second && IsShared(written, joined))
+    {
+        joined["shared"] = false; // each pair of nodes had this rate to itself
+    }
+}
+
 } // namespace
 
 void
@@ -137,19 +192,52 @@ RoutesWithout(const Scenario& scenario, const std::string& without)
 }
 
 void
+WriteLinksBySite(ScenarioDraft& draft, const ChangeRequest&)
+{
+    const auto scenario = draft.Read();
+    const auto& sites = scenario.topology.sites;
+    // A link from a node to a site would take the place of the nodes' own.
+    if (std::ranges::any_of(scenario.links, [&sites](const auto& link) {
+            return sites.contains(link.first.first) != sites.contains(link.first.second);
+        }))
+    {
+        return;
+    }
+    for (auto a = sites.begin(); a != sites.end(); ++a)
+    {
+        for (auto b = a; b != sites.end(); ++b)
+        {
+            JoinLinksOfSites(draft.Edit(), scenario, {a->first, b->first});
+        }
+    }
+}
+
+void
 ChangeRtt(ScenarioDraft& draft, const ChangeRequest& change)
 {
     const auto scenario = draft.Read();
-    const auto ends = change.Ends(scenario.Nodes());
+    auto places = scenario.Nodes();
+    std::ranges::transform(scenario.topology.sites,
+                           std::back_inserter(places),
+                           [](const auto& site) { return site.first; });
+    const auto ends = change.Ends(places);
     const auto links = scenario.AllLinks();
-    const auto link = links.find(MakeNodePair(ends.first, ends.second));
-    if (link == links.end() ? !scenario.topology.routers.empty() : !link->second.trace.empty())
+    for (const auto& nodes : NodePairsBetween(scenario, ends))
     {
-        throw InputError("the RTT between " + ends.first + " and " + ends.second + " comes from " +
-                         (link == links.end() ? "the links of routers" : "a trace") +
-                         ": edit the scenario under Settings instead");
+        const auto link = links.find(nodes);
+        if (link == links.end() ? !scenario.topology.routers.empty() : !link->second.trace.empty())
+        {
+            throw InputError("the RTT between " + ends.first + " and " + ends.second +
+                             " comes from " +
+                             (link == links.end() ? "the links of routers" : "a trace") +
+                             ": edit the scenario under Settings instead");
+        }
+        WriteRtt(draft.Edit(), scenario.topology, nodes, change.Time("rtt"));
     }
-    WriteRtt(draft.Edit(), scenario.topology, ends, change.Time("rtt"));
+    if (!Contains(scenario.Nodes(), ends.first))
+    {
+        WriteLinksBySite(draft, change);
+    }
 }
 
 } // namespace etcdlab::study

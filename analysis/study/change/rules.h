@@ -17,6 +17,8 @@ void DropFault(ScenarioDraft& draft, const ChangeRequest& change);
 
 // links.cc
 void ChangeRtt(ScenarioDraft& draft, const ChangeRequest& change);
+/// Where all nodes of two sites have equal links of their own, write one link between the sites instead.
+void WriteLinksBySite(ScenarioDraft& draft, const ChangeRequest& change);
 
 // add-node.cc
 void AddMemberNode(ScenarioDraft& draft, const ChangeRequest& change);

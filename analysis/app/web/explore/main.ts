@@ -12,6 +12,7 @@ import { Menu } from "./map/menu";
 import { withExample } from "./navigation/examples";
 import { showEvidence } from "./navigation/evidence";
 import { Gallery } from "./navigation/gallery";
+import { handover } from "./navigation/handover";
 import { showSave } from "./navigation/save";
 import { Tabs } from "./navigation/tabs";
 import { showAnswer } from "./parts/answer";
@@ -44,13 +45,13 @@ const player = new Player(session);
 const menu = new Menu(find("menu"));
 
 find("screen").before(hatching());
-const tabs = new Tabs(session, player);
+const tabs = new Tabs(session, player, handover(ask, adviser));
 const gallery = new Gallery(session, player);
-showSave(session, ask, menu);
-new CompareView(session, ask, menu, {
+const { simulations } = new CompareView(session, ask, menu, {
   cluster: () => tabs.last.cluster.scenario ?? start.scenario ?? given.first,
   pickExample: (take) => gallery.pick(take),
 });
+showSave(session, ask, menu, simulations);
 showHeader(session);
 showAnswer(session);
 showLines(session);

@@ -131,7 +131,7 @@ export const filmOf = (film: Film): HTMLElement => {
   element.addEventListener("keydown", (event) => onKey(reel, event));
   new ResizeObserver(() => {
     if (map.clientWidth === 0) return;
-    drawing.place(places);
+    drawing.place(places, run.cluster);
     draw();
   }).observe(map);
   return element;

@@ -97,7 +97,10 @@ test("values that cannot be used do not count as equal", () => {
 });
 
 test("a block that one side lacks is one difference", () => {
-  const settings = (...pairs) => ({ settings: pairs.map(([path, value]) => ({ path, name: path, value })) });
+  const settings = (...pairs) => ({
+    cluster: { nodes: [{}] },
+    settings: pairs.map(([path, value]) => ({ path, name: path, value })),
+  });
   const A = settings(["proxy", ""], ["member.disk", "ssd"], ["member.disk.sync_min", "1ms"], ["seed", "1"]);
   const B = settings(
     ["proxy", "yes"],

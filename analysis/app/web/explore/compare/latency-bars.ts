@@ -5,9 +5,11 @@ import { sheetOf } from "../../shared/chart/sheet";
 import { digits } from "../../shared/chart/words";
 import { html, set } from "../../shared/dom";
 import { stretchesOf } from "../../shared/look/charts";
+import type { Cluster } from "../../shared/run/cluster";
+import { siteOfNode } from "../../shared/run/sites";
 import type { Path, Result, Setup } from "./pair/answers";
 import { type Both, SIDES } from "./pair/pairs";
-import { failuresOf } from "./pair/wording";
+import { failuresOf, isThesis } from "./pair/wording";
 
 const KEY = {
   write: "API server to member and back",
@@ -28,20 +30,23 @@ const segmentOf = (name: string, ms: number, look: string): Segment => ({
   labels: [`${name} ${digits(ms)}`, digits(ms)],
 });
 
-const rowOf = ({ member, ms, hops, omitted_ms }: Path, leader: string, isThesis: boolean): BreakdownRow => {
+const rowOf = ({ member, ms, hops, omitted_ms }: Path, leader: string, cluster: Cluster): BreakdownRow => {
+  const [usesThesis, site] = [cluster.accounting === "thesis", siteOfNode(cluster, member)];
+  const role = member === leader && hops.length > 0 ? " (leader)" : "";
+  const name = member.startsWith(site) ? member : `${member} in ${site}`;
   const segments = stretchesOf(hops, ms).flatMap(({ kind, time, name }) => {
     if (hops.length === 0) return [{ ms: time, look: "whole", labels: [timeText(time)] }];
-    const omitted = kind === "copy" && !isThesis ? Math.min(time, omitted_ms) : 0;
+    const omitted = kind === "copy" && !usesThesis ? Math.min(time, omitted_ms) : 0;
     return [segmentOf(name, omitted, "omitted"), segmentOf(HOP_NAMES[name] ?? name, time - omitted, kind)].filter(
       (segment) => segment.ms > ms / 1000,
     );
   });
   return {
-    names: [`via ${member}${member === leader && hops.length > 0 ? " (leader)" : ""}`, `via ${member}`],
+    names: [`via ${name}${role}`, `via ${member}`],
     total: timeText(ms),
     segments,
     ghost:
-      isThesis && omitted_ms > 0
+      usesThesis && omitted_ms > 0
         ? { ms: omitted_ms, look: "ghost", labels: [`omitted: quorum ${digits(omitted_ms)}`, "omitted"] }
         : undefined,
   };
@@ -50,6 +55,8 @@ const rowOf = ({ member, ms, hops, omitted_ms }: Path, leader: string, isThesis:
 export const latencyBarsOf = (titles: Both<string>, setups: Both<Setup>, results: Both<Result>): HTMLElement[] => {
   const sides = SIDES.map((side) => {
     const { mean_ms, paths, leader, install, noun, has_timeouts } = results[side];
+    const { cluster } = setups[side];
+    const showsOmission = isThesis(setups) || cluster.accounting === "thesis";
     const time = mean_ms === undefined ? "" : timeText(mean_ms);
     const mean = `mean ${results.A.noun === results.B.noun ? "" : `${noun} `}${time}`;
     const labels = has_timeouts ? [`${mean}, including timeouts`, `${time} with timeouts`, time] : [mean, time];
@@ -59,7 +66,7 @@ export const latencyBarsOf = (titles: Both<string>, setups: Both<Setup>, results
       labels: time ? labels : ["No request succeeded."],
       measured: install ? undefined : setups[side].measured_ms,
       failures: failuresOf(results[side]),
-      rows: paths.map((path) => rowOf(path, leader, setups[side].cluster.accounting === "thesis")),
+      rows: paths.map((path) => rowOf(showsOmission ? path : { ...path, omitted_ms: 0 }, leader, cluster)),
     };
   });
   const rows = sides.flatMap((side) => side.rows);

@@ -2,12 +2,13 @@
 // The two sides with their maps and menus, and the settings in which they differ.
 import { html, isStill, refill, set, write } from "../../shared/dom";
 import { fileLink, textOf } from "../../shared/files";
+import { bySite, nodesIn } from "../../shared/run/sites";
 import type { Session } from "../core/session";
 import { complain, state } from "../core/state";
 import type { Pair, SideName } from "../link/situation";
 import type { Item, Menu } from "../map/menu";
 import type { Result, Setup } from "./pair/answers";
-import { differencesOf } from "./pair/differences";
+import { differencesOf, settingOf } from "./pair/differences";
 import type { Edits } from "./pair/edits";
 import { type Both, both, otherOf, pairOf, SIDES } from "./pair/pairs";
 import { orderOf, SideMap } from "./side-map";
@@ -34,6 +35,7 @@ export class SetupPanel {
     role: "group",
     "aria-label": "What differs",
   });
+  private readonly hint = html("p");
   private readonly titles = both((side) =>
     html("button", { class: "down", "aria-haspopup": "dialog", click: () => this.openMenu(side) }),
   );
@@ -42,6 +44,8 @@ export class SetupPanel {
       new SideMap(side, {
         rtt: (ends, text) => this.edits.rtt(side, ends, text, this.inBoth.checked),
         leader: (member) => this.edits.leader(side, member),
+        addMember: (site) => this.edits.ofSide(side, { do: "add-member", site }),
+        openSite: (site, button) => this.openSite(side, site, button),
       }),
   );
   private readonly cards = both((side) =>
@@ -60,7 +64,7 @@ export class SetupPanel {
       "div",
       { id: "differs" },
       this.differences,
-      html("p", {}, "Type a round-trip time (RTT) on a map, or click a member to make it the leader."),
+      this.hint,
       html("label", {}, this.inBoth, "Edit RTTs in both A and B"),
       html("label", {}, this.moving, "Animate messages"),
     ),
@@ -68,6 +72,7 @@ export class SetupPanel {
   );
   private readonly orders = new Map<string, string[]>(); // by the nodes' names, so that an edit moves no node
   private frame = 0;
+  private setups?: Both<Setup>;
 
   constructor(
     private readonly session: Session,
@@ -80,15 +85,26 @@ export class SetupPanel {
   }
 
   show(pair: Pair, setups: Both<Setup>, results?: Both<Result>, varied?: string[]): void {
-    const most = Math.max(...SIDES.map((side) => setups[side].cluster.nodes.length));
-    this.element.classList.toggle("crowded", most > 4);
+    this.setups = setups;
+    const sites = both((side) => bySite(setups[side].cluster)?.nodes.map(({ name }) => name));
+    this.element.classList.toggle("with-sites", Boolean(sites.A || sites.B));
+    this.element.classList.toggle(
+      "crowded",
+      SIDES.some((side) => (sites[side] ? sites[side].length > 3 : setups[side].cluster.nodes.length > 4)),
+    );
+    write(
+      this.hint,
+      sites.A || sites.B
+        ? "Press + to add a member, type a round-trip time (RTT), or click a site to cut its power."
+        : "Type a round-trip time (RTT) on a map, or click a member to make it the leader.",
+    );
     for (const side of SIDES) {
       const { cluster } = setups[side];
       const names = String(cluster.nodes.map(({ name }) => name));
       const order = this.orders.get(names) ?? orderOf(cluster);
       this.orders.set(names, order);
       write(this.titles[side], titleOf(pair, setups, side));
-      this.maps[side].show(cluster, order, results?.[side], varied);
+      this.maps[side].show(cluster, sites[side] ?? order, results?.[side], varied);
     }
     const rows = differencesOf(setups).map((row) =>
       html(
@@ -116,6 +132,24 @@ export class SetupPanel {
       if (goesOn) this.frame = requestAnimationFrame(next);
     };
     next(performance.now());
+  }
+
+  private openSite(side: SideName, site: string, button: HTMLElement) {
+    const { setups, edits } = this;
+    if (!setups) return;
+    const having = SIDES.filter((each) => nodesIn(setups[each].cluster, site).length > 0);
+    const node = nodesIn(setups[side].cluster, site).findLast(({ member }) => member)?.name;
+    const items: Item[] = [
+      [
+        `Cut its power in ${having.join(" and ")}`,
+        "from 5 to 20 s, in place of other faults",
+        () => edits.loseSite(site),
+      ],
+    ];
+    if (SIDES.some((each) => settingOf(setups[each], "faults")?.value))
+      items.push(["Remove all faults", "from A and B", () => edits.loseSite()]);
+    if (node) items.push([`Remove ${node}`, `from ${side}`, () => edits.ofSide(side, { do: "remove", node })]);
+    this.menu.open(button, `Site ${site}`, items);
   }
 
   private openMenu(side: SideName) {

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The map of one side: its nodes and RTTs, the links that requests use, and requests on their way.
-import { html, refill, set, svg, zoom } from "../../shared/dom";
+// The map of one side: its sites or nodes and their RTTs, the links that requests use, and requests on their way.
+import { clamp, html, refill, set, svg, zoom } from "../../shared/dom";
 import { type LinkView, linkView, placeLinks } from "../../shared/map/links";
 import { between, FRAME, placesOf, type Spot } from "../../shared/map/places";
 import type { Cluster, ClusterNode, Link } from "../../shared/run/cluster";
+import { bySite, siteOfNode } from "../../shared/run/sites";
 import { clientsOf } from "../../shared/story/words";
 import type { Result } from "./pair/answers";
+import { type SiteEdits, siteBox } from "./site-box";
 
 /** A message of a request. Its kind is the class of a colour, and its times are ms since the request began. */
 interface Leg {
@@ -16,7 +18,7 @@ interface Leg {
   end: number;
 }
 
-interface MapEdits {
+interface MapEdits extends SiteEdits {
   rtt(ends: Link["ends"], text: string): void;
   leader(member: string): void;
 }
@@ -83,6 +85,16 @@ const slotOf = (i: number, count: number, narrow: boolean): Spot => {
   return { x, y };
 };
 
+/** The same for sites, whose boxes need more room. */
+const slotOfSite = (i: number, count: number): Spot =>
+  count <= 3
+    ? [
+        { x: 0.15, y: count === 2 ? 0.56 : 0.74 },
+        { x: 0.85, y: count === 2 ? 0.56 : 0.74 },
+        { x: 0.52, y: 0.24 },
+      ][i]
+    : { x: 0.5 + 0.4 * Math.sin((2 * Math.PI * i) / count), y: 0.56 - 0.34 * Math.cos((2 * Math.PI * i) / count) };
+
 export class SideMap {
   private readonly lines = svg("svg", { "aria-hidden": "true" });
   private readonly messages = svg("svg", { "aria-hidden": "true" });
@@ -104,27 +116,34 @@ export class SideMap {
 
   /** @param order see orderOf @param varied the link whose RTT is being varied */
   show(cluster: Cluster, order: string[], result?: Result, varied?: string[]): void {
-    this.build(cluster);
+    const sites = bySite(cluster);
+    const placeOf = (node: string) => (sites ? siteOfNode(cluster, node) : node);
+    this.build(cluster, sites);
     const leader = result?.leader ?? cluster.settings.leader?.value;
-    this.legs = result ? legsOf(cluster, result) : [];
+    this.legs = (result ? legsOf(cluster, result) : [])
+      .map((leg) => ({ ...leg, from: placeOf(leg.from), to: placeOf(leg.to) }))
+      .filter(({ from, to }) => from !== to);
     this.slowest = Math.max(0, ...(result?.paths ?? []).map(({ ms }) => ms));
     const [width, height, by] = [this.element.clientWidth, this.element.clientHeight, zoom()];
     this.spots = Object.fromEntries(
       order.map((name, i) => {
-        const { x, y } = slotOf(i, order.length, width < 450 * by);
-        return [name, { x: x * width, y: y * height }];
+        const { x, y } = sites ? slotOfSite(i, order.length) : slotOf(i, order.length, width < 450 * by);
+        const { offsetWidth = 0, offsetHeight = 0 } = (sites && this.nodes.get(name)) || {};
+        const inside = (at: number, size: number, room: number) => clamp(at * room, size / 2 + 8, room - size / 2 - 8);
+        return [name, { x: inside(x, offsetWidth, width), y: inside(y, offsetHeight, height) }];
       }),
     );
     for (const [name, node] of this.nodes) {
       Object.assign(node.style, { left: `${this.spots[name].x}px`, top: `${this.spots[name].y}px` });
-      if (node instanceof HTMLButtonElement) set(node, { "aria-pressed": String(name === leader) });
     }
+    for (const member of this.controls.querySelectorAll<HTMLElement>(".member"))
+      set(member, { "aria-pressed": String(member.dataset.key === leader) });
     const lines = this.links.flatMap((link, i) => {
       const kinds = [
         ...new Set(this.legs.filter(({ from, to }) => joins(link.ends, from, to)).map(({ kind }) => kind)),
       ];
       const isVaried = varied !== undefined && joins(link.ends, varied[0], varied[1]);
-      link.show(cluster.links[i].rtt_ms);
+      link.show((sites ?? cluster).links[i].rtt_ms);
       link.label.classList.toggle("unused", kinds.length === 0);
       link.label.classList.toggle("varied", isVaried);
       link.label.hidden = kinds.length === 0 && !isVaried && this.links.length > FEW_LINKS;
@@ -136,7 +155,7 @@ export class SideMap {
     });
     this.lines.replaceChildren(...lines);
     const shown = this.links.filter(({ label }) => !label.hidden);
-    placeLinks(shown, this.spots, { width, height, node: 64 * by, zoom: by }, false);
+    placeLinks(shown, this.spots, { width, height, node: (sites ? 96 : 64) * by, zoom: by }, false);
   }
 
   /** @param ms the time on a clock that both sides share */
@@ -152,12 +171,19 @@ export class SideMap {
     );
   }
 
-  private build(cluster: Cluster) {
-    const shape = JSON.stringify([cluster.nodes, cluster.links.map(({ ends }) => ends)]);
+  private build(cluster: Cluster, sites?: Cluster) {
+    const { nodes, links } = sites ?? cluster;
+    const shape = JSON.stringify([cluster.nodes, links.map(({ ends }) => ends)]);
     if (shape === this.shape) return;
     this.shape = shape;
-    this.nodes = new Map(cluster.nodes.map((node) => [node.name, this.nodeOf(node, cluster)]));
-    this.links = cluster.links.map((link) => linkView(link, (text) => this.edits.rtt(link.ends, text)));
+    const nodeOf = (node: ClusterNode) => this.nodeOf(node, cluster);
+    this.nodes = new Map(
+      nodes.map((node) => [
+        node.name,
+        sites ? siteBox(node.name, this.side, cluster, this.edits, nodeOf) : nodeOf(node),
+      ]),
+    );
+    this.links = links.map((link) => linkView(link, (text) => this.edits.rtt(link.ends, text)));
     refill(this.controls, [...this.nodes.values(), ...this.links.map(({ label }) => label)]);
   }
 

@@ -19,7 +19,7 @@ import { type Both, both, bothAwaited, comparing, pairOf, SIDES } from "./pair/p
 import { SetupPanel, type Sources } from "./setup-panel";
 import { Simulations } from "./pair/simulations";
 import { VaryPane } from "./vary/pane";
-import { failuresOf, headlineOf, mismatchOf, noteOf, speedOf, titleOf } from "./pair/wording";
+import { failuresOf, headlineOf, isThesis, mismatchOf, noteOf, speedOf, titleOf } from "./pair/wording";
 
 const button = (id: string, text: string, click: () => void) => html("button", { id, click }, text, html("b"));
 
@@ -37,7 +37,7 @@ const pressed = (id: string, is: boolean) => set(find(id), { "aria-pressed": Str
 const forwards = ({ noun, paths, leader }: Result) => noun === "write" && paths.some(({ member }) => member !== leader);
 
 export class CompareView {
-  private readonly simulations: Simulations;
+  readonly simulations: Simulations;
   private readonly edits: Edits;
   private readonly panel: SetupPanel;
   private readonly vary: VaryPane;
@@ -115,7 +115,7 @@ export class CompareView {
     const [pair, { signal }] = [pairOf(state.situation), this.work];
     set(this.root, { "data-stale": true, "aria-busy": "true" });
     try {
-      await this.show(pair, signal);
+      await this.show(await this.simulations.bySite(pair), signal);
     } catch (error) {
       if (signal.aborted) return;
       this.say(["These scenarios could not be compared.", (error as Error).message]);
@@ -144,7 +144,9 @@ export class CompareView {
     );
     this.drawMaps = () => this.panel.show(pair, setups, results, varied);
     this.drawMaps();
-    this.models.hidden = !SIDES.some((side) => forwards(results[side]) || setups[side].cluster.accounting === "thesis");
+    this.models.hidden = !SIDES.some(
+      (side) => (isThesis(setups) && forwards(results[side])) || setups[side].cluster.accounting === "thesis",
+    );
     this.vary.element.hidden = !pair.vary;
     find("breakdown").hidden = Boolean(pair.vary);
     write(find("note"), noteOf(setups, Boolean(results.A.install), !pair.vary));
@@ -173,7 +175,7 @@ export class CompareView {
     const every = (holds: (setup: Setup) => unknown) => SIDES.every((side) => holds(setups[side]));
     const isHelm = every((setup) => settingOf(setup, "kubernetes.releases")?.value === "prometheus, prometheus1");
     const isSingle = every(({ cluster }) => cluster.load);
-    this.workloads.hidden = !isHelm && !isSingle;
+    this.workloads.hidden = !isThesis(setups) || (!isHelm && !isSingle);
     const readsToo = !every(({ cluster }) => cluster.load !== "reads" && cluster.load !== "both");
     write(find("single"), readsToo ? "Single requests" : "Single writes");
     pressed("single", isSingle);

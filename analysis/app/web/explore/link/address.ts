@@ -15,6 +15,10 @@ export interface Address {
   link(): Promise<string>;
 }
 
+/** Whether the address of the web app works only on this machine. */
+export const isLocal = (): boolean =>
+  location.protocol === "file:" || ["127.0.0.1", "localhost", "[::1]"].includes(location.hostname);
+
 /** What an entry of the browser's history holds. */
 interface Entry {
   situation: Situation;

@@ -14,7 +14,7 @@ export interface Pinned {
 
 export type SideName = "A" | "B";
 
-/** The two scenarios of a comparison, and what is shown of them. A side without a title is named after its routing. */
+/** The two scenarios of a comparison, and what is shown of them. A side without a title is named after what differs. */
 export interface Pair extends Record<SideName, { title: string; scenario: string }> {
   vary?: Varied; // none: the breakdown
 }
@@ -42,6 +42,7 @@ export interface Situation {
   present?: string; // any: for a projector, and at rest
   view?: "compare" | "learn" | "sites" | "messages"; // none: sites for a table, else the cluster's messages
   example?: string; // the name of one in examples.ts
+  title?: string; // of an example of a failure
   compare?: Pair; // also while one of its sides is open in the cluster view
   side?: SideName; // that side
   sites?: AdviceQuestion;

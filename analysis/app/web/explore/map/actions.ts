@@ -23,12 +23,16 @@ export const timeText = ({ history }: Run, t: number): string => {
 /** Then a new member has such links, too. */
 const areAlike = ({ links }: Cluster) => links.every(({ rtt_ms }) => rtt_ms === links[0].rtt_ms);
 
-export const addMember = (cluster: Cluster, places: Places): Action | false =>
-  membersOf(cluster).length < MOST_MEMBERS && [
-    "Add a member",
-    "in the largest free area of the map",
-    { do: "add-member", round_trips: areAlike(cluster) ? undefined : tripsOfNew(cluster, places) },
-  ];
+export const hasRoomForMember = (cluster: Cluster): boolean => membersOf(cluster).length < MOST_MEMBERS;
+
+/** One for each site, if there are any. */
+export const waysToAddMember = (cluster: Cluster, places: Places): Action[] => {
+  const sites = [...new Set(cluster.nodes.flatMap(({ site }) => site ?? []))];
+  const round_trips = areAlike(cluster) ? undefined : tripsOfNew(cluster, places);
+  return sites.length > 0
+    ? sites.map((site) => [`In ${site}`, "It has the RTTs of this site.", { do: "add-member", site }])
+    : [["Add a member", "in the largest free area of the map", { do: "add-member", round_trips }]];
+};
 
 const ofMember = (run: Run, name: string, now: number, setsLeader: boolean): (Action | false)[] => {
   const moment = momentOf(run.lives, now);
@@ -74,11 +78,11 @@ const ofMember = (run: Run, name: string, now: number, setsLeader: boolean): (Ac
   ];
 };
 
-const ofApiServer = (cluster: Cluster, places: Places): (Action | false)[] => {
+const ofApiServer = (cluster: Cluster, places: Places, site?: string): (Action | false)[] => {
   const { proxy, endpoints, settings, load } = cluster;
   const asks = (says: string, means: string, value: string): Action | false =>
     settings["client.balancer"]?.value !== value && [says, means, { do: "set", path: "client.balancer", value }];
-  const round_trips = tripsOfNew(cluster, places);
+  const round_trips = site ? undefined : tripsOfNew(cluster, places);
   return [
     asks("Round robin", "Uses all members, like etcd's client.", "round-robin"),
     asks("Leader-aware client", "Sends writes to the leader.", "leader-aware-responses"),
@@ -87,14 +91,14 @@ const ofApiServer = (cluster: Cluster, places: Places): (Action | false)[] => {
     load === "both"
       ? ["Only writes", "Sends no reads.", { do: "load", of: "writes" }]
       : load !== undefined && ["Reads and writes", "Sends both in equal shares.", { do: "load", of: "both" }],
-    endpoints !== "local" && ["Add API server", "It sends the same load.", { do: "add-api-server", round_trips }],
+    endpoints !== "local" && ["Add API server", "It sends the same load.", { do: "add-api-server", site, round_trips }],
   ];
 };
 
 /** @param mayChange the settings that an open lab allows to differ */
 export const actionsFor = (
   run: Run,
-  { name, member, api, workers }: ClusterNode,
+  { name, member, api, workers, site }: ClusterNode,
   now: number,
   places: Places,
   mayChange: string[] = [],
@@ -107,7 +111,7 @@ export const actionsFor = (
   const remove: Action = ["Remove", "Removes it from the whole run.", { do: "remove", node: name }];
   return [
     ...(member ? ofMember(run, name, now, mayChange.includes("leader")) : []),
-    ...(api ? ofApiServer(cluster, places) : []),
+    ...(api ? ofApiServer(cluster, places, site) : []),
     !needed && remove,
   ].filter((action) => action !== false);
 };

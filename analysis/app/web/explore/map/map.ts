@@ -3,11 +3,12 @@
 import { find, html, press, refill, set, write } from "../../shared/dom";
 import { type Drag, grab } from "../core/grab";
 import type { Player } from "../core/player";
-import type { Change, Cluster, ClusterNode } from "../../shared/run/cluster";
+import type { Change, Cluster, ClusterNode, Link } from "../../shared/run/cluster";
+import { bySite, siteOfNode } from "../../shared/run/sites";
 import type { Session } from "../core/session";
 import { type Shown, state, update, watchCluster } from "../core/state";
 import { capital, clientName, seconds } from "../../shared/story/words";
-import { type Action, actionsFor, addMember } from "./actions";
+import { type Action, actionsFor, hasRoomForMember, waysToAddMember } from "./actions";
 import { Drawing, FEW_NODES } from "../../shared/map/drawing";
 import { type LinkView, linkView } from "../../shared/map/links";
 import { Marks } from "../../shared/map/marks";
@@ -37,13 +38,13 @@ export class ClusterMap {
     );
     watchCluster(
       ({ places }) => [places],
-      ({ places }) => this.drawing.place(places),
+      ({ run, places }) => this.drawing.place(places, run.cluster),
     );
     watchCluster(
       ({ now, places, playing }) => [now, places, playing],
       ({ run, now, playing, client }) => this.drawing.draw(run, now, playing, client),
     );
-    press("add", () => state.run && !state.busy && this.act(addMember(state.run.cluster, state.places)));
+    press("add", () => state.run && !state.busy && this.addMember(state.run.cluster));
     if (matchMedia("(pointer: coarse)").matches) write(find("hint"), "Tap a member for actions, or drag it.");
   }
 
@@ -51,8 +52,18 @@ export class ClusterMap {
     return this.session.change(changes, { places: state.places }); // nobody moves
   }
 
-  private async act(action: Action | false) {
-    if (!action) return;
+  private addMember(cluster: Cluster) {
+    const ways = waysToAddMember(cluster, state.places);
+    if (ways.length === 1) this.act(ways[0]);
+    else
+      this.menu.open(
+        find("add"),
+        "Add a member",
+        ways.map((way) => [way[0], way[1], () => this.act(way)]),
+      );
+  }
+
+  private async act(action: Action) {
     const [[, , ...changes], { now }] = [action, state];
     if (!(await this.change(changes)) || state.now !== now) return;
     if ("at" in changes[0] && changes[0].at) this.player.reach(Number.parseFloat(changes[0].at));
@@ -60,15 +71,19 @@ export class ClusterMap {
   }
 
   private build(cluster: Cluster) {
-    const shape = JSON.stringify([cluster.nodes, cluster.links.map(({ ends }) => ends)]);
+    const hasSites = Boolean(bySite(cluster));
+    const shape = JSON.stringify([hasSites, cluster.nodes, cluster.links.map(({ ends }) => ends)]);
     if (shape === this.shape) return;
     this.shape = shape;
     this.menu.close();
     document.body.classList.toggle("many", cluster.nodes.length > FEW_NODES);
-    find("add").hidden = !addMember(cluster, state.places);
-    this.drawing.links = cluster.links.map((link) =>
-      linkView(link, (rtt) => this.change([{ do: "round-trip", ends: link.ends, rtt }])),
-    );
+    find("add").hidden = !hasRoomForMember(cluster);
+    this.drawing.links = cluster.links.map((link) => {
+      const ends: Link["ends"] = hasSites
+        ? [siteOfNode(cluster, link.ends[0]), siteOfNode(cluster, link.ends[1])]
+        : link.ends;
+      return linkView(link, (rtt) => this.change([{ do: "round-trip", ends, rtt }]), ends);
+    });
     this.drawing.nodes = new Map(
       cluster.nodes.map((node) => {
         const view = nodeView(
@@ -121,7 +136,9 @@ export class ClusterMap {
       const places = { ...before, [name]: this.drawing.sheet.toPlace({ x: x + dx, y: y + dy }) };
       const changes = tripsAfterMove(draft ?? run.cluster, before, places, name);
       update({ places });
-      if (dropped) this.change(changes);
+      // In a site, a node has the RTTs of the site wherever it is drawn.
+      if (bySite(run.cluster)) dropped && this.session.note({ places });
+      else if (dropped) this.change(changes);
       else this.session.draft(changes);
     };
   }

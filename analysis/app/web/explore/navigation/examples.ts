@@ -18,6 +18,8 @@ export const COMPARISONS: Record<string, [title: string, about: string, pair: Pa
   crossover: ["When does the proxy stop helping?", "Vary the RTT to the leader.", { ...THESIS_PAIR, vary: {} }],
 };
 
+const FAILURES = "Failures and maintenance";
+
 /** Titles by group and name. The comparisons cover the other built-in scenarios, apart from the validation's. */
 export const SCENARIOS: Record<string, Record<string, string>> = {
   Topologies: {
@@ -33,7 +35,7 @@ export const SCENARIOS: Record<string, Record<string, string>> = {
     "optimised-nagle": "A proxy with Nagle’s algorithm",
     "reference-benchmark": "etcd’s published benchmark",
   },
-  "Failures and maintenance": {
+  [FAILURES]: {
     "leader-crash": "Leader failover",
     partition: "Network partition",
     "slow-disk": "Slow disk",
@@ -67,5 +69,5 @@ export const withExample = (situation: Situation): Situation => {
   if (typeof example !== "string") return situation;
   return Object.hasOwn(COMPARISONS, example)
     ? { view: "compare", compare: COMPARISONS[example][2] }
-    : { ...rest, scenario: scenarioNamed(example) };
+    : { ...rest, scenario: scenarioNamed(example), title: SCENARIOS[FAILURES][example] };
 };

@@ -4,32 +4,53 @@ import { find, html, press } from "../../shared/dom";
 import { fileLink } from "../../shared/files";
 import { toast } from "../../shared/look/frame";
 import { viewAsPage, viewAsPicture } from "../../shared/look/snapshot";
-import { pairOf, SIDES } from "../compare/pair/pairs";
-import { askedSide } from "../compare/pair/simulations";
+import { bothAwaited, pairOf, SIDES } from "../compare/pair/pairs";
+import { askedSide, type Simulations } from "../compare/pair/simulations";
+import { titleOf } from "../compare/pair/wording";
 import type { Session } from "../core/session";
 import { complain, state } from "../core/state";
 import type { Ask } from "../engine/engines";
+import { isLocal } from "../link/address";
 import { viewOf } from "../link/situation";
 import type { Menu } from "../map/menu";
 
-/** The runs that `etcdlab report` would show. None for a view that it has no report of. */
-const reportedSides = () => {
+/** The engine's request for a report of the view. There is none of curves and lessons. */
+const reportRequest = async (simulations: Simulations): Promise<[string, object] | undefined> => {
   const { situation } = state;
-  const [view, pair] = [viewOf(situation), pairOf(situation)];
+  const view = viewOf(situation);
+  if (view === "sites")
+    return ["advise", { ...situation.sites, simulate: true, report: true, also: [situation.choice ?? []].flat() }];
   // The cluster view plays runs of a fixed length.
-  if (view === "cluster") return [{ scenario: situation.scenario, settings: ["name=scenario", "automatic=null"] }];
-  return view === "compare" && !pair.vary ? SIDES.map((side) => askedSide(pair, side)) : [];
+  if (view === "cluster")
+    return ["report", { sides: [{ scenario: situation.scenario, settings: ["name=scenario", "automatic=null"] }] }];
+  if (view !== "compare" || pairOf(situation).vary) return undefined;
+  const pair = await simulations.bySite(pairOf(situation));
+  const setups = await bothAwaited((side) => simulations.setup(pair, side));
+  return ["report", { sides: SIDES.map((side) => ({ ...askedSide(pair, side), title: titleOf(pair, setups, side) })) }];
 };
 
-export const showSave = (session: Session, ask: Ask, menu: Menu): void => {
+/** An address on this machine means nothing to a recipient, and may show a user's name. */
+const wayBack = (href: string) =>
+  isLocal()
+    ? html(
+        "details",
+        {},
+        html("summary", {}, "To open this view, append this to the address of the web app"),
+        html("code", { style: "overflow-wrap:anywhere" }, new URL(href).hash),
+      )
+    : html("a", { href }, "Open this view in the web app");
+
+export const showSave = (session: Session, ask: Ask, menu: Menu, simulations: Simulations): void => {
   const report = async () => {
-    const sides = reportedSides();
-    if (sides.length > 0) {
+    const request = await reportRequest(simulations);
+    if (request) {
       toast("The report is being written.");
-      return (await ask<{ html: string }>("report", { sides })).html;
+      return (await ask<{ html: string }>(...request)).html;
     }
-    const link = html("a", { href: await session.link() }, "Open this view in the web app");
-    return viewAsPage("etcdlab report", html("footer", {}, "Simulated by etcdlab, not measured. ", link));
+    return viewAsPage(
+      "etcdlab report",
+      html("footer", {}, "Simulated by etcdlab, not measured. ", wayBack(await session.link())),
+    );
   };
   const save = (name: string, content: () => Promise<string | Blob>) => () =>
     content().then((made) => {

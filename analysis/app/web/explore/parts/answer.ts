@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The latency at the current playback time: the headline, its bars, and the marks that an older link has pinned.
-import { find, html, press, refill, write, zoom } from "../../shared/dom";
+import { find, html, isNarrow, press, refill, write, zoom } from "../../shared/dom";
 import type { Pinned } from "../link/situation";
 import { ailmentsOf, whyDown } from "../../shared/map/node";
 import { shortNames } from "../../shared/map/short-names";
@@ -54,11 +54,17 @@ const drawCosts = (shown: Shown, width: number): Map<string, Bar> => {
     run,
     now,
     draft,
-    situation: { pinned },
+    situation: { pinned, title },
   } = shown;
   const operation = operationOf(shown);
   const ways = waysAt(run, now, operation, draft);
-  const [answer, why] = headlineAt(run, now, operation, ways);
+  // Until its first fault, an example of a failure says what is going to happen.
+  const isAhead = title && now < (run.history.faults[0]?.start ?? (shown.busy ? Infinity : 0));
+  const outcome = shown.busy ? "The outcome is being simulated." : (run.outcome ?? "");
+  // A phone has no room for the second line.
+  const [answer, why] = isAhead
+    ? [isNarrow() ? `${title}. ${outcome}` : `${title}`, outcome]
+    : headlineAt(run, now, operation, ways);
   write(find("headline"), answer);
   write(find("why"), why);
   write(find("pinned"), pinned ? difference(pinned, operation, meanOf(ways)) : "");
@@ -101,7 +107,8 @@ export const showAnswer = (session: Session): void => {
   );
   // Each second, too: a balancer may turn to another member at any time.
   watchCluster(
-    ({ run, now, draft, operation, client, situation, steps }) => [
+    ({ run, now, draft, operation, client, situation, steps, busy }) => [
+      situation.title && busy,
       latest(run.phases, now),
       latest(steps, now),
       ...periodsAt(run.timeline, "one-cluster", now),

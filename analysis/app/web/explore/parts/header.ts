@@ -5,14 +5,14 @@ import { copyText } from "../../shared/copy-text";
 import { showTheme, toast } from "../../shared/look/frame";
 import type { Session } from "../core/session";
 import { complain, state, update, watch } from "../core/state";
+import { isLocal } from "../link/address";
 
 const root = document.documentElement;
 
 const share = async (session: Session) => {
   await copyText(await session.link());
-  const local = location.protocol === "file:" || ["127.0.0.1", "localhost", "[::1]"].includes(location.hostname);
   toast(
-    `Link copied. It contains this view and all your changes.${local ? " On another machine, append the part from # onwards to the address of any copy of the web app." : ""}`,
+    `Link copied. It contains this view and all your changes.${isLocal() ? " On another machine, append the part from # onwards to the address of any copy of the web app." : ""}`,
   );
 };
 

@@ -72,7 +72,19 @@ const rootAttributes = () => {
 export const viewAsPage = (title: string, foot: HTMLElement): string => {
   const parts = viewOf();
   const body = parts.pop() as HTMLElement;
-  for (const control of body.querySelectorAll("button, input, select")) set(control, { inert: true });
+  // Commands go, and controls that show a value become text.
+  for (const command of body.querySelectorAll("#tools, #takeaway, #differs > :not(#differences), .linked, .add"))
+    command.remove();
+  for (const control of body.querySelectorAll<HTMLInputElement>("button, input, select")) {
+    const text = control.querySelector("[selected]")?.textContent ?? (control.value || control.textContent);
+    control.classList.remove("down");
+    const look = {
+      class: control.className,
+      style: control.getAttribute("style") ?? false,
+      "aria-pressed": control.ariaPressed ?? false,
+    };
+    control.replaceWith(html("b", look, text ?? ""));
+  }
   for (const details of body.querySelectorAll("#values")) set(details, { open: true });
   body.append(foot);
   const head = html("head", {}, html("meta", { charset: "utf-8" }), html("title", {}, title), ...parts);

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // A cluster on a map, at any moment of a run. The page and the films of reports draw with it.
-import { set } from "../dom";
-import type { Places, Spot } from "./places";
+import { html, set } from "../dom";
+import { distance, type Places, type Spot } from "./places";
 import { carries, lineStateAt } from "../run/lines";
 import { momentOf } from "../run/members";
+import type { Cluster } from "../run/cluster";
+import { bySite, nodesIn, siteOfNode } from "../run/sites";
 import type { Run } from "../run/run";
 import { type DrawnLink, placeLinks } from "./links";
 import type { Marks } from "./marks";
@@ -28,20 +30,46 @@ export class Drawing<Link extends DrawnLink> {
   links: Link[] = [];
   spots: Record<string, Spot> = {};
   sheet: Sheet;
+  private readonly boxes = html("div", { class: "site-boxes", "aria-hidden": "true" });
 
   constructor(
     private readonly map: HTMLElement,
     private readonly marks: Marks,
   ) {
     this.sheet = sheetOf(map);
+    map.prepend(this.boxes);
   }
 
-  place(places: Places): void {
+  place(places: Places, cluster: Cluster): void {
+    const sites = bySite(cluster);
+    this.map.classList.toggle("has-sites", Boolean(sites));
     this.sheet = sheetOf(this.map);
     this.spots = Object.fromEntries(Object.entries(places).map(([name, place]) => [name, this.sheet.toPixels(place)]));
     for (const [name, { element }] of this.nodes)
       Object.assign(element.style, { left: `${this.spots[name].x}px`, top: `${this.spots[name].y}px` });
-    placeLinks(this.links, this.spots, this.sheet);
+    this.boxes.replaceChildren(...(sites?.nodes ?? []).map(({ name }) => this.boxOf(name, cluster)));
+    // Of the links between two sites, the shortest one has the label.
+    const labelled = new Set<string>();
+    const length = ({ ends: [a, b] }: Link) => distance(this.spots[a], this.spots[b]);
+    for (const { ends, label } of [...this.links].sort((a, b) => length(a) - length(b))) {
+      const [a, b] = ends.map((end) => siteOfNode(cluster, end)).sort();
+      label.hidden = Boolean(sites) && (a === b || labelled.has(`${a}\n${b}`));
+      labelled.add(`${a}\n${b}`);
+    }
+    placeLinks(
+      [...this.links].sort((a, b) => Number(a.label.hidden) - Number(b.label.hidden)),
+      this.spots,
+      this.sheet,
+    );
+  }
+
+  /** Around the nodes of a site and their captions. */
+  private boxOf(site: string, cluster: Cluster) {
+    const spots = nodesIn(cluster, site).map(({ name }) => this.spots[name]);
+    const [xs, ys] = [spots.map(({ x }) => x), spots.map(({ y }) => y)];
+    const [left, top] = [Math.min(...xs), Math.min(...ys)];
+    const style = `left:${left}px;top:${top}px;width:${Math.max(...xs) - left}px;height:${Math.max(...ys) - top}px`;
+    return html("div", { style }, html("b", {}, site));
   }
 
   /** Shows the round trips of a node, also those of idle links. */

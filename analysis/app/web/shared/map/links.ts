@@ -29,12 +29,12 @@ export const fixedLink = ({ ends, rtt_ms }: Link): DrawnLink => ({
   ),
 });
 
-export const linkView = ({ ends }: Link, typed: (text: string) => void): LinkView => {
+export const linkView = ({ ends }: Link, typed: (text: string) => void, names = ends): LinkView => {
   const input = html("input", {
     inputmode: "decimal",
     autocomplete: "off",
     "data-key": ends.join(" "),
-    "aria-label": `RTT between ${ends.join(" and ")}, in ms`,
+    "aria-label": `RTT between ${names.join(" and ")}, in ms`,
   });
   let typing = false;
   const fit = () => input.style.setProperty("width", `${Math.max(2, input.value.length) + 0.2}ch`);

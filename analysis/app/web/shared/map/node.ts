@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // A node on the map: a member with its timer, an API server, or a proxy.
+import { bySite } from "../run/sites";
 import { clamp, html, isNarrow, set, svg, write } from "../dom";
 import type { Cluster, ClusterNode } from "../run/cluster";
 import { type Effect, has, type Member } from "../run/history";
@@ -61,10 +62,11 @@ const nameplate = (name: string, { nodes }: Cluster) => {
   );
 };
 
-const siteLabel = ({ site }: ClusterNode, { nodes }: Cluster) =>
+const siteLabel = ({ site }: ClusterNode, cluster: Cluster) =>
   site &&
+  !bySite(cluster) &&
   shortNames(
-    nodes.flatMap((node) => node.site ?? []),
+    cluster.nodes.flatMap((node) => node.site ?? []),
     14,
   ).get(site);
 

@@ -3,6 +3,7 @@
 // added.
 import type { Change, Cluster } from "../run/cluster";
 import { sum } from "../run/run";
+import { bySite, nodesIn } from "../run/sites";
 
 export interface Spot {
   x: number;
@@ -80,6 +81,27 @@ export const arranged = (count: number, trips: number[][]): Spot[] => {
   return fitted(tries.reduce((one, other) => (other.strain < one.strain - 1 ? other : one)).spots);
 };
 
+/** Sites in two rows, and the nodes of each site next to each other. */
+const layOutSites = (cluster: Cluster, sites: Cluster): Places => {
+  const groups = sites.nodes.map(({ name }) => nodesIn(cluster, name)).sort((a, b) => b.length - a.length);
+  const above = Math.floor(groups.length / 2);
+  const places: Places = {};
+  for (const [row, y] of [
+    [groups.slice(0, above), 0],
+    [groups.slice(above), FRAME.y],
+  ] as const) {
+    const steps = row.flat().length - row.length;
+    const step = Math.min(1.3 * NEAREST, FRAME.x / (steps + 1.7 * (row.length - 1)));
+    const gap = (FRAME.x - steps * step) / (row.length - 1 || 2);
+    let x = row.length === 1 ? gap : 0;
+    for (const nodes of row) {
+      for (const [i, { name }] of nodes.entries()) places[name] = rounded({ x: x + i * step, y });
+      x += (nodes.length - 1) * step + gap;
+    }
+  }
+  return places;
+};
+
 const layOut = ({ nodes, links }: Cluster): Places => {
   const spots = arranged(
     nodes.length,
@@ -118,6 +140,8 @@ const freest = (places: Places): Spot => {
 export const placesOf = (cluster: Cluster, given: Places = {}): Places => {
   const names = cluster.nodes.map(({ name }) => name);
   const places = Object.fromEntries(Object.entries(given).filter(([name]) => names.includes(name)));
+  const sites = bySite(cluster);
+  if (sites && Object.keys(places).length < names.length) return layOutSites(cluster, sites);
   if (Object.keys(places).length === 0) return layOut(cluster);
   for (const name of names) if (!Object.hasOwn(places, name)) places[name] = freest(places);
   return places;

@@ -84,8 +84,9 @@ export type Change =
   | { do: "end-fault"; fault: number; at?: string } // without `at` it never ends
   | { do: "move-fault"; fault: number; at: string }
   | { do: "drop-fault"; fault: number }
-  | { do: "round-trip"; ends: [string, string]; rtt: string }
-  | { do: "add-member" | "add-api-server"; round_trips?: Record<string, string> } // to the nodes that there are
+  | { do: "round-trip"; ends: [string, string]; rtt: string } // of nodes or sites
+  | { do: "links-by-site" }
+  | { do: "add-member" | "add-api-server"; site?: string; round_trips?: Record<string, string> } // to the nodes that there are
   | { do: "remove"; node: string }
   | { do: "proxy"; where: "nowhere" | "beside" | "apart"; round_trips?: Record<string, string> }
   | { do: "load"; of: "writes" | "reads" | "both" }

@@ -133,6 +133,7 @@ type LineSample = [t: number, utilization: number, packets: number, queue_ms: nu
 export interface Told {
   history: History;
   text?: string; // as `etcdlab run` prints it
+  outcome?: string; // its first sentence
   cautions?: string[]; // the warnings that affect what the Cluster view shows
   timeline?: Timeline;
   // summary.json

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // What people change in a comparison. Each change is a step for Undo.
 import type { Change, Link } from "../../../shared/run/cluster";
+import { bySite, nodesIn } from "../../../shared/run/sites";
 import type { Session } from "../../core/session";
 import { complain, state } from "../../core/state";
 import type { Pair, SideName } from "../../link/situation";
@@ -49,12 +50,25 @@ export class Edits {
   }
 
   rtt(side: SideName, ends: Link["ends"], rtt: string, inBoth: boolean): void {
-    const has = ({ cluster }: Setup) => cluster.links.some((link) => ends.every((end) => link.ends.includes(end)));
+    const has = ({ cluster }: Setup) =>
+      (bySite(cluster) ?? cluster).links.some((link) => ends.every((end) => link.ends.includes(end)));
     this.change((each, setup) => (each === side || (inBoth && has(setup)) ? [{ do: "round-trip", ends, rtt }] : []));
   }
 
   leader(side: SideName, member: string): void {
-    this.change((each) => (each === side ? [setting("leader", member)] : []));
+    this.ofSide(side, setting("leader", member));
+  }
+
+  ofSide(side: SideName, change: Change): void {
+    this.change((each) => (each === side ? [change] : []));
+  }
+
+  /** It replaces the faults of both sides. Without a site, none remain. */
+  loseSite(site = ""): void {
+    this.change((_, { cluster }) => [
+      setting("faults", []),
+      ...(nodesIn(cluster, site).length > 0 ? [{ do: "site-loss", site, at: "5s", for: "15s" } as const] : []),
+    ]);
   }
 
   /** The thesis' installs ran in plaintext, and its proxy had Nagle's algorithm on. */

@@ -4,7 +4,7 @@ import type { Change } from "../../../shared/run/cluster";
 import type { Ask } from "../../engine/engines";
 import type { Pair, SideName } from "../../link/situation";
 import type { Point, Result, Setup, Verdict } from "./answers";
-import { type Both, SIDES } from "./pairs";
+import { type Both, bothAwaited, SIDES } from "./pairs";
 
 /** Enough for several sweeps of 210 runs. */
 const MOST_KEPT = 2000;
@@ -22,6 +22,19 @@ export class Simulations {
 
   setup(pair: Pair, side: SideName, signal?: AbortSignal): Promise<Setup> {
     return this.once("setup", askedSide(pair, side), signal);
+  }
+
+  /** With links between sites instead of nodes, because a node's name may mean another site on the other side. */
+  async bySite(pair: Pair): Promise<Pair> {
+    const sides = await bothAwaited(async (side) => {
+      const setup = await this.setup(pair, side).catch(() => undefined); // the view reports that
+      const changes: Change[] = setup?.cluster.nodes.some(({ site }) => site) ? [{ do: "links-by-site" }] : [];
+      return {
+        ...pair[side],
+        scenario: await this.changed(pair[side].scenario, changes).catch(() => pair[side].scenario),
+      };
+    });
+    return { ...pair, ...sides };
   }
 
   result(pair: Pair, side: SideName, signal: AbortSignal): Promise<Result> {

@@ -8,13 +8,37 @@ import type { Result, Setup, Verdict } from "./answers";
 import { differencesOf, settingOf } from "./differences";
 import { type Both, both, SIDES } from "./pairs";
 
-export const titleOf = (pair: Pair, setups: Both<Setup>, side: SideName): string => {
-  const { endpoints, proxy } = setups[side].cluster;
-  if (pair[side].title) return pair[side].title;
+const routingOf = (setup: Setup) => {
+  const { endpoints, proxy } = setup.cluster;
   if (endpoints === "proxy") return proxy === "leader" ? "Leader proxy" : "Proxy";
   if (endpoints === "local") return "Local member";
-  const balancer = settingOf(setups[side], "client.balancer")?.value ?? "";
+  const balancer = settingOf(setup, "client.balancer")?.value ?? "";
   return balancer === "round-robin" ? "Round robin" : `${capital(balancer)} balancer`;
+};
+
+const sizeOf = ({ cluster }: Setup) => {
+  const { length } = cluster.nodes.filter(({ member }) => member);
+  return `${length} member${length === 1 ? "" : "s"}`;
+};
+
+/** The thesis' cluster, whatever its RTTs: one API server, three members and etcd 3.4. */
+export const isThesis = (setups: Both<Setup>): boolean =>
+  SIDES.every((side) => {
+    const { nodes, settings } = setups[side].cluster;
+    const names = nodes.filter(({ member, api }) => member || api).map(({ name, site }) => site ?? name);
+    return String(names.sort()) === "api,e1,e2,e3" && settings["member.version"]?.value === "3.4";
+  });
+
+/** The first of these that tells the sides apart: their own titles, their size, their routing, or a setting. */
+export const titleOf = (pair: Pair, setups: Both<Setup>, side: SideName): string => {
+  const names = [
+    both((each) => sizeOf(setups[each])),
+    both((each) => routingOf(setups[each])),
+    ...differencesOf(setups).map((row) => both((each) => `${row.name}: ${row[each]}`)),
+  ];
+  const distinct = names.find(({ A, B }) => A !== B)?.[side];
+  const { title } = pair[side];
+  return (pair.A.title !== pair.B.title && title) || distinct || title || names[isThesis(setups) ? 1 : 0][side];
 };
 
 /** Whether B is A with a leader proxy in place of round robin, and nothing else. */
@@ -93,7 +117,7 @@ export const headlineOf = (setups: Both<Setup>, results: Both<Result>, verdict: 
 
 /** Where the setup and its measurements come from, and what the results assume. */
 export const noteOf = (setups: Both<Setup>, isInstall: boolean, isBreakdown: boolean): string => {
-  const isMeasured = SIDES.some((side) => setups[side].measured_ms !== undefined);
+  const isMeasured = isThesis(setups) && SIDES.some((side) => setups[side].measured_ms !== undefined);
   const { A, B } = both((side) => setups[side].assumed);
   return [
     isMeasured && "This setup is from a thesis (Kotsiaridis, University of Thessaly, 2023).",

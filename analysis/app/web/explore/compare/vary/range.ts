@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Which setting is varied, and over which values.
+import { siteOfNode } from "../../../shared/run/sites";
 import type { Varied } from "../../link/situation";
 import type { NamedSetting, Setup } from "../pair/answers";
 import { settingOf } from "../pair/differences";
@@ -14,7 +15,11 @@ export interface Range {
   values: string[]; // by stop, as `--set` takes them
 }
 
-type Offer = Pick<Setup, "settings" | "metrics">;
+type Offer = Pick<Setup, "settings" | "metrics" | "cluster">;
+
+/** A leader can be varied only if its name means the same on both sides. */
+const placesOfMembers = ({ cluster }: Offer) =>
+  String(cluster.nodes.flatMap(({ member, name, site }) => (member && site ? [name, site] : [])));
 
 const MS_OF: Record<string, number | undefined> = { ns: 1e-6, us: 1e-3, µs: 1e-3, ms: 1, s: 1e3, min: 6e4, h: 3.6e6 };
 
@@ -44,6 +49,7 @@ export const stopsOf = (from: number, to: number, most: number, whole: boolean):
 export const variablesOf = ({ A, B }: Both<Offer>): NamedSetting[] =>
   [...new Map([...A.settings, ...B.settings].map((setting) => [setting.path, setting])).values()]
     .filter(({ quantity, choices }) => quantity || choices)
+    .filter(({ path }) => path !== "leader" || placesOfMembers(A) === placesOfMembers(B))
     .sort((a, b) => Number(!a.common) - Number(!b.common));
 
 /** The metrics that both sides have. */
@@ -56,13 +62,19 @@ const endsAround = (value: number, { path, quantity }: NamedSetting, unit: strin
   return [quantity === "whole" ? Math.ceil(value / 2) : value / 2, value * (value === 1 ? 10 : 4)];
 };
 
-export const rangeOf = (varied: Varied, setups: Both<Offer>): Range => {
+export const rangeOf = (varied: Varied, setups: Both<Setup>): Range => {
   const variables = variablesOf(setups);
+  // Links of earlier releases name the RTT between two sites by two of their nodes.
+  const { cluster } = setups.A;
+  const nodes = cluster.links.find(({ ends }) => `links.${ends.join("-")}.rtt` === varied.setting)?.ends;
+  const sites = nodes?.map((node) => siteOfNode(cluster, node)).sort();
+  const asked = variables.find(({ path, ends }) => path === varied.setting || (ends && String(ends) === String(sites)));
   const leader = settingOf(setups.A, "leader")?.value ?? "";
   const inBoth = variables.filter(({ path }) => settingOf(setups.A, path) && settingOf(setups.B, path));
   const setting =
-    variables.find(({ path }) => path === varied.setting) ??
+    asked ??
     inBoth.find(({ ends }) => ends?.includes("api") && ends.includes(leader)) ??
+    inBoth.find(({ ends }) => ends && ends[0] !== ends[1]) ??
     inBoth[0];
   const metrics = metricsOf(setups);
   // If only one side has faults, the other has no outage to compare with, and latency would hide the failures.
@@ -72,7 +84,7 @@ export const rangeOf = (varied: Varied, setups: Both<Offer>): Range => {
     return { setting, metric, unit: "", stops: setting.choices.map((_, i) => i), values: setting.choices };
   const [value, unit] = quantityOf(setting.value) ?? [0, ""];
   const [least, most] = endsAround(value, setting, unit).map(clean);
-  const { from = least, to = most } = setting.path === varied.setting ? varied : {};
+  const { from = least, to = most } = asked ? varied : {};
   const [low, high] = from < to ? [from, to] : [least, most];
   // A Helm install takes a hundred times as long to simulate.
   const stops = stopsOf(low, high, metrics.includes("install_s") ? 10 : 20, setting.quantity === "whole");
