@@ -117,10 +117,18 @@ MetricValue(const study::MetricInfo& metric, const study::Runs& runs)
 study::MetricInfo
 AsShownWith(study::MetricInfo metric, const std::vector<study::Contender>& all)
 {
-    if (metric.path.starts_with(fmt::format("/latency_by_phase_ms/{}/", HEALTHY_PHASE)) &&
-        std::ranges::any_of(all, [](const study::Contender& each) {
+    if (std::ranges::none_of(all, [](const study::Contender& each) {
             return HadFaults(each.runs.begin()->second.facts);
         }))
+    {
+        return metric;
+    }
+    if (metric.name == "tolerated_failures")
+    {
+        metric.label = "Failures tolerated at the end";
+        metric.clause.insert(metric.clause.rfind(' '), " at the end");
+    }
+    else if (metric.path.starts_with(fmt::format("/latency_by_phase_ms/{}/", HEALTHY_PHASE)))
     {
         metric.label += ", healthy";
         metric.clause.insert(0, "healthy ");

@@ -24,7 +24,7 @@ std::string MetricCell(const study::MetricInfo& metric, const study::Runs& runs)
 /// The same after a metric's clause: "134 ms", "the whole time from 10 s on".
 std::string MetricValue(const study::MetricInfo& metric, const study::Runs& runs);
 
-/// If a variant has faults, the label and the clause of a healthy latency say that it is one.
+/// If a variant has faults, the label and the clause say which part of the run the metric describes.
 study::MetricInfo AsShownWith(study::MetricInfo metric, const std::vector<study::Contender>& all);
 
 /// For IsInScope.

@@ -116,8 +116,10 @@ VariantsAsRows(const std::vector<study::Contender>& all,
     });
     for (const auto& metric : metrics)
     {
-        rows[0].push_back(metric.name +
-                          (AsShownWith(metric, all).label == metric.label ? "" : " (healthy)"));
+        rows[0].push_back(metric.name + (metric.group != metric_group::PHASE_LATENCY ||
+                                                 AsShownWith(metric, all).label == metric.label
+                                             ? ""
+                                             : " (healthy)"));
         for (std::size_t i = 0; i < all.size(); ++i)
         {
             rows[i + 1].push_back(MetricCell(metric, all[i].runs));

@@ -193,28 +193,39 @@ class PairWords
         }
     }
 
-    /// A failure that both sides share is no difference, but may matter more than any.
+    /// A lost quorum or an endless failure that both sides share is no difference, but may matter more than any.
     void AddSharedFailure()
     {
-        const auto isUnbounded = [](const study::Runs& runs, const Contrast& each) {
+        const auto isQuorum = [](const Contrast& each) {
+            return each.metric->source == study::MetricSource::QUORUM;
+        };
+        const auto fails = [&](const study::Runs& runs, const Contrast& each) {
             const auto readings = study::ReadingsIn(runs, *each.metric);
             return !readings.empty() &&
-                   std::ranges::count(readings, study::Unbounded::NO, &study::Reading::unbounded) ==
-                       0;
+                   std::ranges::all_of(readings, [&](const study::Reading& reading) {
+                       return reading.unbounded != study::Unbounded::NO ||
+                              (isQuorum(each) && reading.value > 0);
+                   });
         };
-        if (const auto* shared = FirstThat([&](const Contrast& each) {
-                return each.tendency == Contrast::SAME && isUnbounded(m_baseline.runs, each) &&
-                       isUnbounded(m_variant.runs, each);
-            }))
+        const auto* shared = FirstThat([&](const Contrast& each) {
+            return each.tendency == Contrast::SAME && fails(m_baseline.runs, each) &&
+                   fails(m_variant.runs, each);
+        });
+        if (shared == nullptr)
         {
-            auto sentence = fmt::format("In both, {} {}.",
-                                        shared->metric->clause,
-                                        MetricValue(*shared->metric, m_variant.runs));
-            if (m_verdict.kind == study::Verdict::NO_DIFFERENCE)
-            {
-                std::swap(sentence, m_answer.headline.sentence);
-            }
-            m_answer.headline.Add(sentence);
+            return;
+        }
+        const auto sentence = fmt::format("In both, {} {}.",
+                                          shared->metric->clause,
+                                          MetricValue(*shared->metric, m_variant.runs));
+        auto& headline = m_answer.headline;
+        if (isQuorum(*shared) || m_verdict.kind == study::Verdict::NO_DIFFERENCE)
+        {
+            headline = {sentence, output::Join(std::vector{headline.sentence, headline.why}, " ")};
+        }
+        else
+        {
+            headline.Add(sentence);
         }
     }
 

@@ -183,11 +183,13 @@ class Compare:
         self.open("")
         self.headline()
         self.paste("dub par 18\ndub waw 41\npar waw 27\n")
+        self.wait(lambda: self.find("#use").get_attribute("aria-disabled") != "true")
+        self.press("#use")
         self.wait(lambda: self.state("situation.view") == "sites")
         self.wait_until_simulated()
 
     # With the leader in par, a write waits 18 ms for dub. It takes 18 ms from par, 36 from dub and 45 from waw.
-    def test_three_members_against_five_and_a_lost_site_take_three_clicks(self):
+    def test_three_members_against_five_and_a_lost_site_take_four_clicks(self):
         self.paste_three_sites()
         tabs = self.find("#tabs").location
         self.compared(self.press, "#to-sizes")
@@ -208,11 +210,11 @@ class Compare:
         self.assertEqual(self.find("#side-A [data-key='dub waw']").get_attribute("value"), "40")
         self.compared(self.type, "#side-A [data-key='add par']", Keys.ENTER)
         self.compared(self.press, "#side-A [data-key='add waw']")
-        self.assertEqual(self.texts("#side-A .member"), ["e1", "e2", "par2", "e3", "waw2"])
+        self.assertEqual(self.texts("#side-A .member"), ["dub1", "par1", "par2", "waw1", "waw2"])
         self.assertIn("mean 32.5 ms", self.text("#breakdown"))  # (36 + 18 + 18.5 + 45 + 45) / 5
         self.browser.execute_script("""
             const { situation } = etcdlab.state;
-            const vary = { setting: "links.e1-e2.rtt", from: 18, to: 20 };
+            const vary = { setting: "links.dub1-par1.rtt", from: 18, to: 20 };
             etcdlab.session.open({ ...situation, compare: { ...situation.compare, vary } });""")
         self.wait(lambda: self.find("#vary").get_attribute("data-seeds") not in (None, "0"))
         self.assertEqual(self.find("#varied").get_attribute("value"), "links.dub-par.rtt")

@@ -32,8 +32,9 @@ constexpr std::string_view CHANGE_FORMAT = R"(Changes:
   end-fault                          fault=INDEX [at=TIME]
   move-fault                         fault=INDEX at=TIME
   drop-fault                         fault=INDEX
-  round-trip                         ends=NODE,NODE rtt=TIME
-  add-member, add-api-server         [round_trips.NODE=TIME ...]
+  round-trip                         ends=NODE,NODE rtt=TIME, or with ends=SITE,SITE
+  links-by-site
+  add-member, add-api-server         [site=SITE] or [round_trips.NODE=TIME ...]
   remove                             node=NAME
   proxy                              where=nowhere|beside|apart [round_trips.NODE=TIME ...]
   load                               of=writes|reads|both

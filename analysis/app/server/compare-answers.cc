@@ -13,6 +13,7 @@
 #include "analysis/report/metric-words.h"
 #include "analysis/report/run/installs.h"
 #include "analysis/report/run/latency-parts.h"
+#include "analysis/report/run/run-headline.h"
 #include "analysis/report/run/run-report.h"
 #include "analysis/report/run/run-text.h"
 #include "analysis/report/run/timeline-picture.h"
@@ -178,13 +179,16 @@ SideAnswer(const nlohmann::json& question, PageWatch& watch)
     const auto run = SimulatedSide(question, watch);
     const auto& summary = run.summary;
     const auto subject = study::MainSubject({summary});
-    OrderedJson side = {{"summary", EncodeJson(SummaryJson(summary))},
-                        {"leader", summary.facts.firstLeader.value_or(summary.facts.leader)},
-                        {"noun", subject.Noun()},
-                        {"has_timeouts", subject.WholeMean(summary) > subject.Mean(summary)},
-                        {"timeline", report::TimelineJson(summary)},
-                        {"paths", PathsJson(run, subject)},
-                        {"warnings", WarningsJson(summary)}};
+    OrderedJson side = {
+        {"summary", EncodeJson(SummaryJson(summary))},
+        {"leader", summary.facts.firstLeader.value_or(summary.facts.leader)},
+        {"outcome",
+         HadFaults(summary.facts) ? report::BriefRunHeadline(summary, run.requests).sentence : ""},
+        {"noun", subject.Noun()},
+        {"has_timeouts", subject.WholeMean(summary) > subject.Mean(summary)},
+        {"timeline", report::TimelineJson(summary)},
+        {"paths", PathsJson(run, subject)},
+        {"warnings", WarningsJson(summary)}};
     if (const auto mean = subject.WholeMean(summary); mean && summary.ok > 0)
     {
         side["mean_ms"] = *mean;

@@ -75,7 +75,11 @@ AffectedNames(const Summary& run, const LoggedFault& fault)
     if (ActsOnNodes(fault))
     {
         std::vector<std::string> names;
-        return boost::split(names, target, boost::is_any_of(", "), boost::token_compress_on);
+        for (auto& name : boost::split(names, target, boost::is_any_of(",")))
+        {
+            name.erase(0, name.find_first_not_of(' '));
+        }
+        return names;
     }
     return fault.members.empty()
                ? std::vector{target.starts_with("proxy") ? "the " + target : target}

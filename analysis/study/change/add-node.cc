@@ -90,7 +90,8 @@ InAskedSite(NewNode node,
     auto neighbours = kind;
     std::erase_if(neighbours,
                   [&](const auto& each) { return scenario.topology.SiteOf(each) != site; });
-    const auto stem = site + infix;
+    auto stem = site + infix;
+    std::ranges::replace(stem, ' ', '-');
     node.name =
         FreeNodeName(scenario,
                      stem + (stem.find_last_of("0123456789") + 1 == stem.size() ? "-" : "") +

@@ -254,7 +254,7 @@ MetricTable()
          "Further failures tolerated",
          "",
          "/timelines/tolerated_failures",
-         "the number of members that may still fail is",
+         "the number of tolerated failures is",
          "the cluster tolerates more failures",
          groups::TIMELINES,
          EXACT,

@@ -33,7 +33,7 @@ const segmentOf = (name: string, ms: number, look: string): Segment => ({
 const rowOf = ({ member, ms, hops, omitted_ms }: Path, leader: string, cluster: Cluster): BreakdownRow => {
   const [usesThesis, site] = [cluster.accounting === "thesis", siteOfNode(cluster, member)];
   const role = member === leader && hops.length > 0 ? " (leader)" : "";
-  const name = member.startsWith(site) ? member : `${member} in ${site}`;
+  const name = member.startsWith(site.replaceAll(" ", "-")) ? member : `${member} in ${site}`;
   const segments = stretchesOf(hops, ms).flatMap(({ kind, time, name }) => {
     if (hops.length === 0) return [{ ms: time, look: "whole", labels: [timeText(time)] }];
     const omitted = kind === "copy" && !usesThesis ? Math.min(time, omitted_ms) : 0;

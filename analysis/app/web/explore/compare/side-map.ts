@@ -25,6 +25,7 @@ interface MapEdits extends SiteEdits {
 
 /** With more links, only those that requests use have a label. */
 const FEW_LINKS = 6;
+const FEW_SITE_LINKS = 10;
 
 const joins = (ends: string[], a: string, b: string) => ends.includes(a) && ends.includes(b);
 
@@ -146,7 +147,10 @@ export class SideMap {
       link.show((sites ?? cluster).links[i].rtt_ms);
       link.label.classList.toggle("unused", kinds.length === 0);
       link.label.classList.toggle("varied", isVaried);
-      link.label.hidden = kinds.length === 0 && !isVaried && this.links.length > FEW_LINKS;
+      link.label.hidden =
+        kinds.length === 0 &&
+        !isVaried &&
+        this.links.length > (sites && width >= 450 * by ? FEW_SITE_LINKS : FEW_LINKS);
       const [a, b] = link.ends.map((name) => this.spots[name]);
       return (kinds.length > 0 ? kinds : ["unused"]).map((kind, at, all) => {
         const [from, to] = [0, 1].map((part) => between(a, b, part, 4.5 * (at - (all.length - 1) / 2)));

@@ -60,6 +60,8 @@ export class Tabs {
         for (const [i, button] of buttons.entries()) set(button, { "aria-current": views[i] === tab && "page" });
         if (tab === "learn") return;
         if (opening !== tab && opened.get(tab) !== subjectOf(situation)) {
+          // New RTTs describe another cluster.
+          if (tab === "sites" && situation.sites?.table !== this.last.sites.sites?.table) isOwn.clear();
           source = tab;
           isOwn.add(tab);
         }

@@ -73,7 +73,9 @@ export const viewAsPage = (title: string, foot: HTMLElement): string => {
   const parts = viewOf();
   const body = parts.pop() as HTMLElement;
   // Commands go, and controls that show a value become text.
-  for (const command of body.querySelectorAll("#tools, #takeaway, #differs > :not(#differences), .linked, .add"))
+  for (const command of body.querySelectorAll(
+    "#tools, #takeaway > :not(#swept), #differs > :not(#differences), .linked, .add",
+  ))
     command.remove();
   for (const control of body.querySelectorAll<HTMLInputElement>("button, input, select")) {
     const text = control.querySelector("[selected]")?.textContent ?? (control.value || control.textContent);

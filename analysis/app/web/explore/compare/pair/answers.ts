@@ -45,6 +45,7 @@ export interface Path {
 export interface Result {
   summary: string; // summary.json
   leader: string; // when the load began
+  outcome: string; // what its faults did; empty without any
   noun: "write" | "read" | "request"; // what the latencies are of
   mean_ms?: number; // with the requests that timed out
   has_timeouts: boolean;

@@ -56,8 +56,8 @@ export class Simulations {
   }
 
   /** The file of a side, for the command line. */
-  saved(pair: Pair, side: SideName): Promise<string> {
-    return this.changed(pair[side].scenario, [{ do: "set", path: "name", value: side }]);
+  async saved(pair: Pair, side: SideName): Promise<string> {
+    return this.changed((await this.bySite(pair))[side].scenario, [{ do: "set", path: "name", value: side }]);
   }
 
   private async once<Answer>(what: string, question: object, signal?: AbortSignal): Promise<Answer> {

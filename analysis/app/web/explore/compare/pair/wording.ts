@@ -97,7 +97,8 @@ export const headlineOf = (setups: Both<Setup>, results: Both<Result>, verdict: 
   if (mismatch) return mismatch;
   if (differencesOf(setups).length === 0)
     return ["A and B are the same scenario.", "Edit one of them, or vary a setting."];
-  if (!verdict.only_speed) return [verdict.sentence, verdict.why];
+  const outcomes = SIDES.flatMap((side) => (results[side].outcome ? `${side}: ${results[side].outcome}` : []));
+  if (!verdict.only_speed) return [verdict.sentence, [verdict.why, ...outcomes].join(" ").trim()];
   const speeds = both((side) => speedOf(results[side]) ?? 0);
   const metric = !A.install
     ? `mean ${A.noun} latency`

@@ -17,9 +17,11 @@ export interface Range {
 
 type Offer = Pick<Setup, "settings" | "metrics" | "cluster">;
 
-/** A leader can be varied only if its name means the same on both sides. */
-const placesOfMembers = ({ cluster }: Offer) =>
-  String(cluster.nodes.flatMap(({ member, name, site }) => (member && site ? [name, site] : [])));
+/** Among sites, a leader can be varied only over the members whose names mean the same on both sides. */
+const withCommonLeaders = (setting: NamedSetting, { A, B }: Both<Offer>): NamedSetting => {
+  const choices = setting.choices?.filter((name) => siteOfNode(A.cluster, name) === siteOfNode(B.cluster, name));
+  return setting.path === "leader" ? { ...setting, choices } : setting;
+};
 
 const MS_OF: Record<string, number | undefined> = { ns: 1e-6, us: 1e-3, µs: 1e-3, ms: 1, s: 1e3, min: 6e4, h: 3.6e6 };
 
@@ -48,8 +50,8 @@ export const stopsOf = (from: number, to: number, most: number, whole: boolean):
 /** The settings that either side has and that can be varied, the common ones first. */
 export const variablesOf = ({ A, B }: Both<Offer>): NamedSetting[] =>
   [...new Map([...A.settings, ...B.settings].map((setting) => [setting.path, setting])).values()]
-    .filter(({ quantity, choices }) => quantity || choices)
-    .filter(({ path }) => path !== "leader" || placesOfMembers(A) === placesOfMembers(B))
+    .map((setting) => withCommonLeaders(setting, { A, B }))
+    .filter(({ quantity, choices }) => quantity || choices?.length)
     .sort((a, b) => Number(!a.common) - Number(!b.common));
 
 /** The metrics that both sides have. */

@@ -51,6 +51,10 @@ const ofOneCurve = (range: Range, { name, unit }: Metric, points: CurvePoint[]):
   ];
 };
 
+/** Whether both values are usable, and their bands do not overlap. */
+const areApart = (a: CurvePoint, b: CurvePoint) =>
+  !a.trouble && !b.trouble && ((a.high ?? 0) < (b.low ?? 0) || (b.high ?? 0) < (a.low ?? 0));
+
 const ofTwoCurves = (range: Range, metric: Metric, curves: Both<CurvePoint[]>, names: Both<string>): Headline => {
   const better = curves.A.map((point, i) => winnerOf(point, curves.B[i]));
   const at = (i: number) => (range.setting.choices ? range.values[i] : withUnit(range.stops[i], range.unit));
@@ -91,7 +95,8 @@ const ofTwoCurves = (range: Range, metric: Metric, curves: Both<CurvePoint[]>, n
     ];
   }
   const [first] = crossovers;
-  const isWide = range.stops.filter((stop) => first.between[0] < stop && stop < first.between[1]).length > 1;
+  const isWide =
+    curves.A.filter((a, i) => first.between[0] < a.x && a.x < first.between[1] && !areApart(a, curves.B[i])).length > 1;
   const until = isWide
     ? `somewhere between ${first.between.map((stop) => withUnit(stop, range.unit)).join(" and ")}`
     : crossoverText(first, range.unit);
