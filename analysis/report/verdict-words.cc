@@ -341,7 +341,10 @@ void
 AddConfounders(const std::vector<Contender>& all, ComparisonAnswer& answer)
 {
     bool byChance = false;
-    const auto metric = answer.metric.value_or(study::MetricNamed("write_mean_ms"));
+    const auto metric = answer.metric && answer.metric->source != study::MetricSource::EXACT &&
+                                answer.metric->source != study::MetricSource::QUORUM
+                            ? *answer.metric
+                            : study::MetricNamed("write_mean_ms");
     const auto& path = metric.path;
     const auto [leaders, leadersDiffer] = OfEachVariant(all, [&](const study::RunReadings& run) {
         const auto reading = run.byPath.contains(path) ? run.byPath.at(path) : study::Reading();

@@ -173,6 +173,22 @@ TEST_F(Verdicts, DoNotTakeTheEndOfTheLoadForAnOutageThatNeverEnds)
     EXPECT_TRUE(Says(text, "[load-ended]"));
 }
 
+TEST_F(Verdicts, DoNotCountTheSilenceOfAnApiServerAsSuccess)
+{
+    const auto verdict =
+        Compared("stacked.yaml --vary fault=crash:a1@5s,power-off:a1@5s")["verdicts"][0];
+    EXPECT_EQ(verdict["metrics"]["bad_s"]["outcome"], "not comparable");
+    EXPECT_EQ(verdict["metrics"]["api_servers_lost"]["outcome"], "worse");
+    EXPECT_TRUE(Says(Output("run stacked.yaml --fault crash:a1@5s"), "a longer run has more"));
+}
+
+TEST_F(Verdicts, BeginWithAQuorumThatBothSidesLose)
+{
+    EXPECT_EQ(
+        Compared("stacked.yaml far.yaml --fault crash:a1@5s+10s --fault crash:b1@5s+10s")["answer"],
+        "In both, the time without a quorum is 10 s.");
+}
+
 TEST_F(Verdicts, OfTwoSeedsShowWhatEachOfThemShows)
 {
     EXPECT_EQ(

@@ -140,6 +140,10 @@ IntervalTexts(const Summary& run)
     {
         (named ? texts.emplace_back() : texts.back().append("; ")) +=
             fmt::format("throughput {}/s", span(facts.intervals->throughput));
+        texts.emplace_back(facts.conditions && facts.conditions->leaderElected &&
+                                   facts.members.size() > 1
+                               ? "They hold for this leader, which was elected by chance."
+                               : "");
     }
     return texts;
 }
@@ -297,6 +301,15 @@ ClientsText(const RunFacts& facts)
                                           BadSecondsText(clients),
                                           output::Grouped(SpokenCount(clients.bad, "request")),
                                           SpokenTime(clients.deadline));
+}
+
+std::string
+StillBadText(const Summary& run)
+{
+    const auto bad = study::ReadingsOf(run).byPath[study::MetricNamed("bad_s").path];
+    return bad.unbounded == study::Unbounded::NO || !HadFaults(run.facts)
+               ? ""
+               : "Requests were still bad at the end, so a longer run has more.";
 }
 
 std::string
@@ -468,7 +481,7 @@ Part
 ResultsBlock(const Summary& run, const std::vector<RequestRecord>& requests, bool details)
 {
     const bool showsLoad = details || !WasDisturbed(run) || run.facts.bottleneck;
-    std::vector<Field> fields = {{"Clients", ClientsText(run.facts)}};
+    std::vector<Field> fields = {{"Clients", ClientsText(run.facts)}, {"", StillBadText(run)}};
     const auto add = [&fields](const std::vector<Field>& more) {
         fields.insert(fields.end(), more.begin(), more.end());
     };

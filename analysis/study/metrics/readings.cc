@@ -229,6 +229,7 @@ class MetricReader
     {
         const auto& clients = m_run.facts.clients.value();
         reading.basis = ToSeconds(clients.deadline);
+        reading.silent = m_run.kubernetes ? 0 : static_cast<double>(ApiServersLost(m_timelines));
         reading.below += CountingError(reading.value, clients.bad);
         reading.above += CountingError(reading.value, clients.bad);
         const double unseen = ToSeconds(OutageAfterLoad(m_run.facts));

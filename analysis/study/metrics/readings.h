@@ -37,6 +37,7 @@ struct Reading
         false; //!< It is the healthy latency of a run without faults, in place of a later phase's.
     double failedShare = 0; //!< Of the requests behind a latency.
     double basis = 0;       //!< A setting that defines it, and must be equal on both sides.
+    double silent = 0;      //!< The senders that went down and so lower it. Likewise.
 
     std::vector<std::string> leaders = {}; //!< Those on which it depends.
     bool hasRandomLeader = false;          //!< Whether chance chose one of them.

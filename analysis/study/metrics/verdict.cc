@@ -140,8 +140,8 @@ Contrast
 ContrastOf(const Runs& baseline, const Runs& variant, const MetricInfo& metric, double confidence)
 {
     const ReadingPairs pairs(baseline, variant, metric.path);
-    if (pairs.all.empty() || pairs.Differ(&Reading::basis) || pairs.AreAll(Unbounded::OVERLOADED) ||
-        pairs.AreAll(Unbounded::FAILED))
+    if (pairs.all.empty() || pairs.Differ(&Reading::basis) || pairs.Differ(&Reading::silent) ||
+        pairs.AreAll(Unbounded::OVERLOADED) || pairs.AreAll(Unbounded::FAILED))
     {
         return {&metric};
     }

@@ -180,7 +180,9 @@ export class SideMap {
     const shape = JSON.stringify([cluster.nodes, links.map(({ ends }) => ends)]);
     if (shape === this.shape) return;
     this.shape = shape;
-    const nodeOf = (node: ClusterNode) => this.nodeOf(node, cluster);
+    // A box has its site's name, so the end of a long name is enough.
+    const nodeOf = (node: ClusterNode) =>
+      this.nodeOf(node, cluster, sites ? node.name.replace(/^.{5,}?(?=\d+$)|^.{3,}(?=.{4}$)/, "…") : node.name);
     this.nodes = new Map(
       nodes.map((node) => [
         node.name,
@@ -191,14 +193,14 @@ export class SideMap {
     refill(this.controls, [...this.nodes.values(), ...this.links.map(({ label }) => label)]);
   }
 
-  private nodeOf({ name, member, api, proxy }: ClusterNode, cluster: Cluster) {
+  private nodeOf({ name, member, api, proxy }: ClusterNode, cluster: Cluster, label: string) {
     if (member) {
       const title = `Make ${name} the leader of ${this.side}`;
       const click = () => this.edits.leader(name);
       return html(
         "button",
         { class: "member", "data-key": name, title, "aria-label": title, click },
-        html("span", {}, name),
+        html("span", {}, label),
       );
     }
     const text = api && clientsOf(cluster).length === 1 ? "API server" : name;
