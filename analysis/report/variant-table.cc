@@ -4,6 +4,8 @@
 #include "analysis/output/text.h"
 #include "analysis/report/metric-words.h"
 
+#include <boost/algorithm/string/replace.hpp>
+
 #include <algorithm>
 #include <array>
 #include <cmath>
@@ -128,9 +130,9 @@ VariantsAsRows(const std::vector<study::Contender>& all,
     return rows;
 }
 
-/// Replace the headings with numbers if the table is too wide. @return a line for each number
+/// If the table is too wide, number its headings and tighten its intervals. @return a line for each number
 std::string
-ShortenHeadings(Rows& rows, const std::vector<study::Contender>& all)
+FitIntoWidth(Rows& rows, const std::vector<study::Contender>& all)
 {
     constexpr std::size_t INDENT = 2;
     std::size_t width = 0;
@@ -141,6 +143,10 @@ ShortenHeadings(Rows& rows, const std::vector<study::Contender>& all)
     std::string legend;
     for (std::size_t i = 0; width > TABLE_WIDTH && i < all.size(); ++i)
     {
+        for (auto& row : rows)
+        {
+            boost::replace_first(row[i + 1], " ± ", "±");
+        }
         rows[0][0] = "";
         rows[0][i + 1] = fmt::format("[{}]", i + 1);
         legend += fmt::format("  [{}] {}\n", i + 1, all[i].name);
@@ -214,7 +220,7 @@ VariantTable(const std::vector<study::Contender>& all,
         return Indented(ColumnsPart(VariantsAsRows(all, metrics), 1, means));
     }
     auto rows = MetricsAsRows(all, metrics, by);
-    const auto legend = ShortenHeadings(rows, all);
+    const auto legend = FitIntoWidth(rows, all);
     const auto* marks =
         all.size() > 2 ? "  Against the first: + better, - worse, ? unresolved, ! not comparable.\n"
                        : "";

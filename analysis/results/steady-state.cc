@@ -355,12 +355,20 @@ class Analysis
         for (const auto& [phase, kinds] : RequestsByPhase(m_result))
         {
             const auto all = among(kinds.at(PHASE_ALL));
+            if (all.Size() == 0)
+            {
+                continue;
+            }
+            const auto boundsOf = [&](const Series& series) {
+                return BoundsOf(series, SpreadOfMean(series, isCut ? nullptr : &all));
+            };
+            const auto ofAll = boundsOf(all);
             for (const auto& [kind, requests] : kinds)
             {
-                if (const auto series = among(requests); series.Size() > 0)
+                if (std::ranges::any_of(requests, Succeeded))
                 {
                     m_state.intervals.phases[phase][kind] =
-                        BoundsOf(series, SpreadOfMean(series, isCut ? nullptr : &all));
+                        requests == kinds.at(PHASE_ALL) ? ofAll : boundsOf(among(requests));
                 }
             }
         }

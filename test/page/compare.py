@@ -200,7 +200,7 @@ class Compare:
         self.assertNotIn("thesis", self.find("#compare").text.lower())
         self.assert_it_is_accessible()
         self.compared(self.pick, "#side-A [data-key='site par']", "Cut its power in A and B")
-        self.assertEqual(self.find("#breakdown").text.count("par lost power"), 2)
+        self.assertEqual(self.texts("#breakdown text").count("par lost power"), 2)
         self.assertIn("3 members and 5 members, compared", self.saved(self.pick, "#export", "Report").decode())
 
     def test_rtts_are_edited_and_varied_by_site(self):
@@ -208,7 +208,7 @@ class Compare:
         self.compared(self.press, "#tabs [data-key=compare]")
         self.compared(self.type, "#side-B [data-key='dub waw']", "40", Keys.ENTER)
         self.assertEqual(self.find("#side-A [data-key='dub waw']").get_attribute("value"), "40")
-        self.compared(self.type, "#side-A [data-key='add par']", Keys.ENTER)
+        self.compared(self.find("#side-A [data-key='add par']").send_keys, Keys.ENTER)
         self.compared(self.press, "#side-A [data-key='add waw']")
         self.assertEqual(self.texts("#side-A .member"), ["dub1", "par1", "par2", "waw1", "waw2"])
         self.assertIn("mean 32.5 ms", self.text("#breakdown"))  # (36 + 18 + 18.5 + 45 + 45) / 5

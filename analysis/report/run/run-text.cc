@@ -306,10 +306,11 @@ ClientsText(const RunFacts& facts)
 std::string
 StillBadText(const Summary& run)
 {
-    const auto bad = study::ReadingsOf(run).byPath[study::MetricNamed("bad_s").path];
-    return bad.unbounded == study::Unbounded::NO || !HadFaults(run.facts)
-               ? ""
-               : "Requests were still bad at the end, so a longer run has more.";
+    return HadFaults(run.facts) &&
+                   study::ReadingsOf(run).byPath[study::MetricNamed("bad_s").path].unbounded !=
+                       study::Unbounded::NO
+               ? "Requests were still bad at the end, so a longer run has more."
+               : "";
 }
 
 std::string
