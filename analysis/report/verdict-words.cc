@@ -18,6 +18,14 @@ namespace
 using study::Contender;
 using study::Contrast;
 
+/// Those with a partner among the others, on which a verdict rests.
+study::Runs
+PairedRuns(study::Runs runs, const study::Runs& others)
+{
+    std::erase_if(runs, [&others](const auto& run) { return !others.contains(run.first); });
+    return runs;
+}
+
 /// Describes one variant against another.
 class PairWords
 {
@@ -84,8 +92,8 @@ class PairWords
         m_answer.needsSeeds |= contrast.outcome == Contrast::UNRESOLVED;
         return fmt::format("{} {} instead of {}",
                            AsShownWith(metric, m_all).clause,
-                           MetricValue(metric, m_variant.runs),
-                           MetricValue(metric, m_baseline.runs));
+                           MetricValue(metric, PairedRuns(m_variant.runs, m_baseline.runs)),
+                           MetricValue(metric, PairedRuns(m_baseline.runs, m_variant.runs)));
     }
 
     /// @param sentence its last {} is the clause. Names before it may contain braces too

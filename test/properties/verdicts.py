@@ -121,6 +121,15 @@ def against_requests(verdict, sides, table):
             yield f"dominance: {verdict['verdict']}, but {name} is {a:.6g} and {b:.6g}: {contrast}"
 
 
+def against_its_numbers(text):
+    """Yields a winner's sentence if its two times point the other way. Less time is better in every metric."""
+    time = r"([\d,.]+) (m?s)"
+    if found := re.search(rf"(?:faster|available|sooner|deadline)[^:]*: [a-zA-Z9 ]+ {time} instead of {time}\.", text):
+        winner, loser = (float(found[i].replace(",", "")) * {"ms": 1, "s": 1000}[found[i + 1]] for i in (1, 3))
+        if winner >= loser:
+            yield f"direction: {text}"
+
+
 def outcomes(verdict):
     return {"verdict": verdict["verdict"]} | {name: each["outcome"] for name, each in verdict["metrics"].items()}
 
@@ -132,6 +141,7 @@ def check_pair(program, case, directory, engine):
     first = json.loads(output(program, "compare", *pair, "--json", "--out", directory))
     verdict, seeds = first["verdicts"][0], range(scenario["seed"], scenario["seed"] + case.seeds)
     case.verdict = kind = verdict["verdict"]
+    yield from against_its_numbers(first["answer"])
     if first["unbeaten"] != {"better": [1], "worse": [0]}.get(kind, [0, 1]):
         yield f"unbeaten: {first['unbeaten']}, but {kind}"
     saved = [directory / name for name in first.get("scenarios") or [run["scenario"] for run in first["runs"]]]
@@ -171,6 +181,7 @@ def check(program, seed):
                 twin = {k: v for k, v in scenario.items() if k != "leader" or count == 1}
                 runs = [[f"seed={scenario['seed'] + i}"] for i in range(2 * count)]
                 case.twins[name] = engine(twin, [runs[:count], runs[count:]])
+                case.problems.extend(against_its_numbers("{sentence} {why}".format_map(case.twins[name])))
     except (Failure, OSError, subprocess.TimeoutExpired) as failure:
         case.problems.append(str(failure))
     return case
@@ -184,7 +195,7 @@ def main():
             pairs[name] += 1
             if answer["verdict"] != "no difference":
                 different[name] += 1
-                print(f"seed {seed}: differs from itself with {name}: {answer['sentence']}", flush=True)
+                print(f"seed {seed}: differs from itself with {name}: {answer['sentence']} {answer['why']}", flush=True)
         if case.problems:
             failed += 1
             print_failure(seed, case.scenario, [" ".join(case.options)] + case.problems)

@@ -2,6 +2,7 @@
 #include "analysis/report/compare/clients-report.h"
 
 #include "analysis/output/text.h"
+#include "analysis/report/verdict-words.h"
 #include "analysis/study/compare/figures.h"
 #include "model/base/precondition.h"
 
@@ -11,17 +12,6 @@ namespace etcdlab::report
 {
 namespace
 {
-
-/// The operation by which ways are ranked: puts, or else the most frequent one.
-std::string
-RankedOperation(const Summary& run)
-{
-    const auto most =
-        std::max_element(run.latency.begin(), run.latency.end(), [](const auto& a, const auto& b) {
-            return a.second.at(ALL_MEMBERS).count < b.second.at(ALL_MEMBERS).count;
-        });
-    return run.latency.contains("put") || run.latency.empty() ? "put" : most->first;
-}
 
 double
 MeanLatencyOf(const Summary& run, const std::string& operation)
@@ -157,25 +147,15 @@ ClientWaysParts(const std::string& scenario, const std::vector<study::ClientFigu
 {
     Precondition(!figures.empty(), "there is a way to compare");
     const auto& first = figures.front();
-    const auto operation = RankedOperation(first.run);
-    const auto mean = [&](const study::ClientFigures& each) {
-        return MeanLatencyOf(each.run, operation);
-    };
-    const double least = mean(*std::ranges::min_element(figures, {}, mean));
-    const auto fastest = output::Join(figures, " | ", [&](const study::ClientFigures& each) {
-        return mean(each) <= least * (1 + study::SAME_LATENCY) ? each.way : "";
+    std::vector<study::Contender> ways;
+    std::ranges::transform(figures, std::back_inserter(ways), [](const auto& each) {
+        return study::Contender{each.way, "with " + each.way, {{0, study::ReadingsOf(each.run)}}};
     });
-    const auto otherwise =
-        mean(first) <= least * (1 + study::SAME_LATENCY)
-            ? ""
-            : fmt::format(", and {} with {}", output::LatencyText(mean(first)), first.way);
-    return {TextPart(fmt::format("{}: mean {} latency is {} with {}{} while {} is the leader.",
-                                 scenario,
-                                 operation,
-                                 output::LatencyText(least),
-                                 fastest,
-                                 otherwise,
-                                 LeaderText(first.run.facts))),
+    auto headline = AnswerComparison(ways).headline;
+    headline.Add(fmt::format("This holds for {} without faults, while {} is the leader.",
+                             scenario,
+                             LeaderText(first.run.facts)));
+    return {TextPart(headline.sentence + " " + headline.why),
             CostsTable(figures),
             first.leaderPaused ? TroublesTable(figures) : Part()};
 }

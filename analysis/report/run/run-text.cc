@@ -5,7 +5,7 @@
 #include "analysis/report/run/finding-words.h"
 #include "analysis/report/run/kubernetes-timeline.h"
 #include "analysis/report/run/line-parts.h"
-#include "analysis/report/run/run-clock.h"
+#include "analysis/report/run/outcome-fields.h"
 #include "analysis/report/run/run-headline.h"
 #include "analysis/report/run/timeline-picture.h"
 #include "analysis/report/warning-words.h"
@@ -26,22 +26,6 @@ namespace etcdlab::report
 
 namespace
 {
-
-/// Lists of what happened again and again show so many.
-constexpr std::size_t MOST_LISTED = 3;
-
-std::string
-Seconds(Duration time)
-{
-    return TrimmedNumber(ToSeconds(time), 3) + " s";
-}
-
-/// Whether the cluster had the same leader from the first request to the last.
-bool
-IsSteady(const Outcomes& outcomes)
-{
-    return outcomes.leaderChanges == 0 && outcomes.leaderless == Duration{0};
-}
 
 std::string
 DefaultsLine(const RunFacts& facts)
@@ -222,21 +206,6 @@ JointLatencyText(const Summary& run,
                            : "";
 }
 
-/// Texts below each other, under one label. Empty ones are left out.
-std::vector<Field>
-UnderLabel(std::string label, const std::vector<std::string>& texts)
-{
-    std::vector<Field> fields;
-    for (const auto& text : texts)
-    {
-        if (!text.empty())
-        {
-            fields.push_back({std::exchange(label, ""), text});
-        }
-    }
-    return fields;
-}
-
 /// "degraded  mean 3.4 ms ..." for each phase in which such requests succeeded.
 std::vector<std::string>
 PhaseTexts(const Summary& run, const study::Subject& subject)
@@ -313,59 +282,6 @@ StillBadText(const Summary& run)
                : "";
 }
 
-std::string
-ToleranceText(const RunFacts& facts)
-{
-    const auto tolerated = facts.timelines ? facts.timelines->toleratedFailures : std::nullopt;
-    return !tolerated || facts.faults.empty() ? ""
-           : *tolerated == 0                  ? "no further failure of a member"
-                             : "the failure of " + SpokenCount(*tolerated, "more member");
-}
-
-std::vector<std::string>
-StaleTexts(const Outcomes& outcomes)
-{
-    std::vector<std::string> texts;
-    for (const auto& [member, reads] : outcomes.serializable)
-    {
-        if (reads.stale > 0 && member != ALL_MEMBERS)
-        {
-            texts.push_back(fmt::format("{} of {} serializable reads through {}, by up to {} or {}",
-                                        reads.stale,
-                                        reads.reads,
-                                        member,
-                                        Seconds(reads.oldest),
-                                        SpokenCount(reads.revisions, "revision")));
-        }
-    }
-    return texts;
-}
-
-/// "add-member e4: etcdserver: unhealthy cluster"
-std::vector<std::string>
-MemberChangeTexts(const Outcomes& outcomes)
-{
-    std::vector<std::string> texts;
-    std::ranges::transform(
-        outcomes.memberChanges, std::back_inserter(texts), [](const MemberChange& change) {
-            return change.change + " " + change.member + ": " +
-                   (change.result.empty() ? "not finished at the end of the run" : change.result) +
-                   (change.end ? ", after " + Seconds(*change.end - change.start) : "");
-        });
-    return texts;
-}
-
-/// "e1 (fra)"; only "e1" without sites.
-std::string
-WithSite(const std::string& member, const Summary& run)
-{
-    const auto& members = run.facts.members;
-    const auto found = std::find_if(
-        members.begin(), members.end(), [&](const auto& each) { return each.name == member; });
-    return found == members.end() || found->site.empty() ? member
-                                                         : member + " (" + found->site + ")";
-}
-
 /// "139 kB per request between sites, $2.78 per million requests". Empty without sites and prices.
 std::string
 TrafficText(const Traffic& traffic)
@@ -378,57 +294,6 @@ TrafficText(const Traffic& traffic)
         std::vector{traffic.sites.empty() ? "" : bytes + " kB per request between sites",
                     traffic.price ? "$" + price + " per million requests" : ""},
         ", ");
-}
-
-/// "writes: 2 s in 2 outages, from 5 to 6.5 s, 8 to 8.5 s"
-std::string
-OutagesText(const std::string& what, const Unavailability& unavailability, Duration zero)
-{
-    const auto& windows = unavailability.windows;
-    if (windows.empty())
-    {
-        return "";
-    }
-    auto text = what + (unavailability.lowerBound ? ": at least " : ": ") +
-                Seconds(unavailability.Total()) +
-                (windows.size() > 1 ? " in " + SpokenCount(windows.size(), "outage") : "");
-    for (std::size_t i = 0; i < std::min(MOST_LISTED, windows.size()); ++i)
-    {
-        text += (i == 0 ? ", from " : ", ") + TrimmedNumber(ToSeconds(windows[i].start - zero), 3) +
-                " to " + Seconds(windows[i].end - zero);
-    }
-    return text + (windows.size() > MOST_LISTED ? " and so on"
-                   : unavailability.StaysDown() ? ", when the simulation ended"
-                                                : "");
-}
-
-/// "e1 until 5 s, then e2 (1 change, 1 s without a leader)"
-std::string
-LeadersText(const Summary& run, const Outcomes& outcomes, Duration zero)
-{
-    const auto& reigns = outcomes.reigns;
-    if (IsSteady(outcomes))
-    {
-        const bool goesOn =
-            run.facts.timelines && run.facts.timelines->end > run.facts.simulatedTime;
-        return reigns.empty() ? ""
-                              : WithSite(reigns.back().leader, run) +
-                                    (goesOn ? " during the load" : " for the whole run");
-    }
-    std::vector<std::string> leaders;
-    const auto first =
-        reigns.size() - std::min<std::size_t>(outcomes.leaderChanges + 1, reigns.size());
-    for (std::size_t i = first; i < std::min(first + MOST_LISTED, reigns.size()); ++i)
-    {
-        const auto& [leader, time] = reigns[i];
-        const bool stays = i > first && i + 1 == reigns.size() && leader == run.facts.leader;
-        leaders.push_back(stays ? "then " + leader : leader + " until " + Seconds(time.end - zero));
-    }
-    return fmt::format("{}{} ({}, {} without a leader)",
-                       leaders.empty() ? "none" : output::Join(leaders, ", "),
-                       reigns.size() > first + MOST_LISTED ? " and so on" : "",
-                       SpokenCount(outcomes.leaderChanges, "change"),
-                       Seconds(outcomes.leaderless));
 }
 
 /// Names the member if it alone served a cluster of several, because no table shows that.
@@ -446,35 +311,6 @@ OnlyEndpointText(const Summary& run)
     return serving.size() == 1 && run.facts.members.size() > 1
                ? WithSite(serving.front(), run) + " served all successful requests"
                : "";
-}
-
-std::vector<Field>
-OutcomeFields(const Summary& run, const std::vector<RequestRecord>& requests)
-{
-    const auto& outcomes = *run.facts.outcomes;
-    const auto zero = ClockZero(run.facts, requests);
-    // The picture of the timelines shows the outages, if there is one.
-    auto fields = run.facts.timelines
-                      ? std::vector<Field>()
-                      : UnderLabel("Outage",
-                                   {OutagesText("writes", outcomes.writes, zero),
-                                    outcomes.all == outcomes.writes
-                                        ? ""
-                                        : OutagesText("all requests", outcomes.all, zero)});
-    fields.push_back({"Leader", LeadersText(run, outcomes, zero)});
-    fields.push_back({"Tolerates", ToleranceText(run.facts)});
-    std::ranges::move(UnderLabel("Membership", MemberChangeTexts(outcomes)),
-                      std::back_inserter(fields));
-    std::ranges::move(UnderLabel("Stale reads", StaleTexts(outcomes)), std::back_inserter(fields));
-    fields.push_back(
-        {"Durability",
-         outcomes.acknowledged > 0 && outcomes.lost == 0 ? "No acknowledged write was lost." : ""});
-    fields.push_back({"Consistency",
-                      outcomes.undecided.empty()
-                          ? ""
-                          : "The linearizability check reached no verdict for " +
-                                SpokenCount(outcomes.undecided.size(), "key") + "."});
-    return fields;
 }
 
 /// Throughput under faults mostly measures the run's length, so a summary with timelines leaves it out.

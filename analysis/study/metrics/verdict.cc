@@ -22,18 +22,27 @@ constexpr double MOST_FAILED = 0.01;
 constexpr MetricThreshold LEAST_SEVERITY{0.1, 0.2};
 constexpr MetricThreshold LEAST_START{2, 0.2};
 
-/// The readings of both sides, in each replication in which both have the metric.
+/// The readings of both sides, in each replication that both have.
 struct ReadingPairs
 {
     std::vector<std::pair<const Reading*, const Reading*>> all; //!< The variant's comes first.
+    /// Whether a replication has the metric on one side only. The others are then a biased sample.
+    bool isOneSided = false;
 
     ReadingPairs(const Runs& baseline, const Runs& variant, const std::string& path)
     {
         for (const auto& [replication, run] : variant)
         {
-            if (const auto other = baseline.find(replication); other != baseline.end() &&
-                                                               run.byPath.contains(path) &&
-                                                               other->second.byPath.contains(path))
+            const auto other = baseline.find(replication);
+            if (other == baseline.end())
+            {
+                continue;
+            }
+            if (run.byPath.contains(path) != other->second.byPath.contains(path))
+            {
+                isOneSided = true;
+            }
+            else if (run.byPath.contains(path))
             {
                 all.emplace_back(&run.byPath.at(path), &other->second.byPath.at(path));
             }
@@ -140,8 +149,9 @@ Contrast
 ContrastOf(const Runs& baseline, const Runs& variant, const MetricInfo& metric, double confidence)
 {
     const ReadingPairs pairs(baseline, variant, metric.path);
-    if (pairs.all.empty() || pairs.Differ(&Reading::basis) || pairs.Differ(&Reading::silent) ||
-        pairs.AreAll(Unbounded::OVERLOADED) || pairs.AreAll(Unbounded::FAILED))
+    if (pairs.all.empty() || pairs.isOneSided || pairs.Differ(&Reading::basis) ||
+        pairs.Differ(&Reading::silent) || pairs.AreAll(Unbounded::OVERLOADED) ||
+        pairs.AreAll(Unbounded::FAILED))
     {
         return {&metric};
     }

@@ -72,6 +72,16 @@ TEST(Contrast, OfSeveralSeedsPairsThem)
               Contrast::UNRESOLVED);
 }
 
+TEST(Contrast, DoesNotPickTheSeedsInWhichBothSidesHaveTheMetric)
+{
+    const auto metric = MetricNamed("degraded_write_mean_ms");
+    const auto baseline = RunsReading({{metric.name, {{10, 1, 1}, {50, 1, 1}}}});
+    auto variant = RunsReading({{metric.name, {{20, 1, 1}}}});
+    EXPECT_EQ(ContrastOf(baseline, variant, metric).outcome, Contrast::WORSE);
+    variant[1] = {}; // It ran, but no request succeeded during the fault.
+    EXPECT_EQ(ContrastOf(baseline, variant, metric).outcome, Contrast::NOT_COMPARABLE);
+}
+
 TEST(Contrast, NeedsTheSameMetricOnBothSides)
 {
     EXPECT_EQ(OutcomeOfReadings({{100}}, {}), Contrast::NOT_COMPARABLE);
