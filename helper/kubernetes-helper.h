@@ -55,6 +55,12 @@ class KubernetesHelper
     /// See NodeSite.
     Undo StopNode(const std::string& node, bool withoutPower);
 
+    /// Whether a node is down or shutting down. Its API server may still be exiting. @internal
+    bool IsNodeStopped(const std::string& node) const
+    {
+        return m_stoppedNodes.contains(node) && m_stoppedNodes.at(node) > 0;
+    }
+
     /// Whether all API servers are ready and the cluster, which this call starts, has settled.
     bool IsReady();
 

@@ -68,6 +68,11 @@ class PairWords
             break;
         }
         AddFurtherDifferences();
+        m_answer.kind = m_verdict.kind;
+        if (m_verdict.kind == study::Verdict::BETTER)
+        {
+            AddDoubt();
+        }
         AddSharedFailure();
         return m_answer;
     }
@@ -113,6 +118,10 @@ class PairWords
             "{}, {}: {}.", Capitalized(m_with), first.metric->advantage, Clause(first))};
         Add("However, {}.",
             FirstThat([](const Contrast& each) { return each.outcome == Contrast::WORSE; }));
+    }
+
+    void AddDoubt()
+    {
         if (const auto* doubt = FirstThat([](const Contrast& each) {
                 return each.outcome == Contrast::UNRESOLVED && each.tendency == Contrast::WORSE;
             }))

@@ -19,6 +19,7 @@ struct ComparisonAnswer
     std::vector<std::size_t> unbeaten = {};
     std::optional<study::MetricInfo> metric = {}; //!< The first one that the headline names.
     bool needsSeeds = false; //!< Whether it names a difference that may be chance.
+    study::Verdict::Kind kind = study::Verdict::NO_DIFFERENCE; //!< Of the pair that it describes.
 };
 
 /// Of two variants, it describes the winner, or else the second. Of more, it names those that are

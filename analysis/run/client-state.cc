@@ -138,7 +138,8 @@ ClientState::Update(bool allChanged)
                 reach = AfterCluster(OverChannels(*client.GetNode(), client.GetChannels()));
             }
         }
-        else if (const auto& server = *kubernetes->ApiServers()[i]; server.IsRunning())
+        else if (const auto& server = *kubernetes->ApiServers()[i];
+                 server.IsRunning() && !kubernetes->IsNodeStopped(m_names[i]))
         {
             reach = AfterCluster(OfApiServer(server));
         }

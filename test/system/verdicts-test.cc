@@ -41,6 +41,24 @@ class Verdicts : public ProgramFixture
     }
 };
 
+TEST_F(Verdicts, CountAnApiServerThatShutsDownAsDown)
+{
+    Write("k.yaml",
+          "{topology: {type: stacked}, default_link: {rtt: 1ms}, leader: e1, transport: message, "
+          "kubernetes: {duration: 30s}}");
+    const auto metrics = Compared(
+        "k.yaml --vary fault=reboot:e1@2s+10s,power-off:e1@2s+10s")["verdicts"][0]["metrics"];
+    EXPECT_EQ(metrics["api_servers_lost"]["outcome"], "same");
+    EXPECT_GT(metrics["cut_off_ms"]["difference"].get<double>(), 0);
+}
+
+TEST_F(Verdicts, OfOneRunSayIfChanceChoseALeader)
+{
+    const std::string run = "run lan --set transport=message --set leader=e1 --rate 20/s --fault ";
+    EXPECT_TRUE(Says(Output(run + "crash:e1@1s"), "Elections are random"));
+    EXPECT_FALSE(Says(Output(run + "crash:e2@1s"), "Elections are random"));
+}
+
 // Reads take the mean of 2, 30 and 60 ms with round robin, and 60 ms at the leader. Writes take the mean of
 // 122, 150 and 120 ms, or 120 ms.
 TEST_F(Verdicts, WeighReadsLikeWrites)

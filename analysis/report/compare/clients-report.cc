@@ -152,7 +152,8 @@ ClientWaysParts(const std::string& scenario, const std::vector<study::ClientFigu
         return study::Contender{each.way, "with " + each.way, {{0, study::ReadingsOf(each.run)}}};
     });
     auto headline = AnswerComparison(ways).headline;
-    headline.Add(fmt::format("This holds for {} without faults, while {} is the leader.",
+    headline.Add(fmt::format("This holds for {} without faults, while {} is the leader. Another "
+                             "leader can change the ranking.",
                              scenario,
                              LeaderText(first.run.facts)));
     return {TextPart(headline.sentence + " " + headline.why),

@@ -3,6 +3,7 @@
 
 #include "analysis/output/text.h"
 #include "analysis/report/run/run-clock.h"
+#include "analysis/study/metrics/readings.h"
 
 #include <algorithm>
 #include <iterator>
@@ -123,6 +124,18 @@ LeadersText(const Summary& run, const Outcomes& outcomes, Duration zero)
                        Seconds(outcomes.leaderless));
 }
 
+/// Another seed may elect another leader, which no interval of this run covers.
+std::string
+ChanceText(const Summary& run)
+{
+    const auto readings = study::ReadingsOf(run).byPath;
+    return run.facts.conditions && run.facts.members.size() > 1 &&
+                   std::ranges::any_of(readings,
+                                       [](const auto& each) { return each.second.hasRandomLeader; })
+               ? "Elections are random, and another leader can change the results."
+               : "";
+}
+
 } // namespace
 
 std::vector<Field>
@@ -162,7 +175,8 @@ OutcomeFields(const Summary& run, const std::vector<RequestRecord>& requests)
                                     outcomes.all == outcomes.writes
                                         ? ""
                                         : OutagesText("all requests", outcomes.all, zero)});
-    fields.push_back({"Leader", LeadersText(run, outcomes, zero)});
+    std::ranges::move(UnderLabel("Leader", {LeadersText(run, outcomes, zero), ChanceText(run)}),
+                      std::back_inserter(fields));
     fields.push_back({"Tolerates", ToleranceText(run.facts)});
     std::ranges::move(UnderLabel("Membership", MemberChangeTexts(outcomes)),
                       std::back_inserter(fields));

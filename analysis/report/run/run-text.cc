@@ -124,10 +124,6 @@ IntervalTexts(const Summary& run)
     {
         (named ? texts.emplace_back() : texts.back().append("; ")) +=
             fmt::format("throughput {}/s", span(facts.intervals->throughput));
-        texts.emplace_back(facts.conditions && facts.conditions->leaderElected &&
-                                   facts.members.size() > 1
-                               ? "They hold for this leader, which was elected by chance."
-                               : "");
     }
     return texts;
 }

@@ -181,8 +181,13 @@ class SweepCases
                     fmt::format("- In {} of {} cases, {}.", count, m_cases.size(), brief));
             }
         }
+        const bool isSame = std::ranges::all_of(m_cases, [&last](const SweepCase& each) {
+            return each.answer.kind == last.answer.kind &&
+                   each.answer.unbeaten == last.answer.unbeaten;
+        });
         stretches.insert(stretches.begin(),
-                         fmt::format("The verdict changes with {}.",
+                         fmt::format("The verdict {} with {}.",
+                                     isSame ? "stays the same, but its reasons change" : "changes",
                                      last.rest.empty() ? m_axis : "the other parameters"));
         return stretches;
     }
