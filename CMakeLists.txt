@@ -23,9 +23,10 @@ set(ETCDLAB_SIMULATED_FOLDERS
     model/simulator model/client model/proxy model/monitoring helper helper/program analysis/run)
 set(ETCDLAB_STUDIES_FOLDERS
     helper/schema analysis/yaml analysis/output analysis/output/ladder analysis/real/import
-    analysis/report analysis/report/advice analysis/report/compare analysis/report/import analysis/report/run analysis/report/sweep
+    analysis/report analysis/report/advice analysis/report/compare analysis/report/import analysis/report/review
+    analysis/report/run analysis/report/sweep
     analysis/study/batch analysis/study/advise analysis/study/capacity analysis/study/change analysis/study/compare analysis/study/lab
-    analysis/study/metrics analysis/study/swarm analysis/study/sweep analysis/study/trust)
+    analysis/study/metrics analysis/study/review analysis/study/swarm analysis/study/sweep analysis/study/trust)
 set(ETCDLAB_ANALYSIS_FOLDERS analysis/study/simulator analysis/real/emulate analysis/app/server)
 
 include(${CMAKE_CURRENT_LIST_DIR}/helper/unity-build.cmake)

@@ -55,6 +55,7 @@ nav:
       - getting-started/web-app.md
   - Guides:
       - guides/choose-regions.md
+      - guides/design-review.md
       - guides/latency-and-capacity.md
       - guides/leader-failover.md
       - guides/quorum-loss.md
@@ -84,6 +85,7 @@ nav:
       - reference/labs.md
       - reference/results.md
       - reference/metrics.md
+      - reference/review.md
       - reference/result-keys.md
       - reference/warnings.md
       - reference/ns3-attributes.md

@@ -144,7 +144,7 @@ World::MakeFaults()
                                                   [this](const auto& members, const auto& saved) {
                                                       return Restore(members, saved);
                                                   }},
-                                        m_scenario.topology.sites,
+                                        m_scenario.topology.FailureDomains(),
                                         ApiServersToRestart());
     m_faults->OnFault([this](const FaultRecord& record) { m_faultNews(record); });
     for (const auto& fault : m_scenario.faults)

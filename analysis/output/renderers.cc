@@ -122,7 +122,7 @@ class TextWriter
                         "\n");
         }
         const auto rows = MapLines(AlignedColumns(cells, table.left), [&](const std::string& row) {
-            return std::string(table.indent, ' ') + row;
+            return row.empty() ? row : std::string(table.indent, ' ') + row;
         });
         const auto body = rows.find('\n') + 1;
         return Prose(table.caption) + Styled(rows.substr(0, body), ANSI_BOLD) + rows.substr(body) +

@@ -39,8 +39,8 @@ RunAndJudge(World& world, const RunWatch& watch, RunRecorder* recorder, RunResul
     const auto& scenario = world.GetScenario();
     const auto soFar = [&] { return ResultSoFar(world, recorder, result); };
     const bool hasFaults = scenario.HasFaults();
-    RunCollector collector(world,
-                           {.samples = watch.samples, .judges = hasFaults, .timelines = true});
+    RunCollector collector(
+        world, {.samples = watch.samples, .judges = hasFaults && watch.judges, .timelines = true});
     if (!watch.capture.empty())
     {
         world.GetWan().Capture(watch.capture);

@@ -89,6 +89,8 @@ struct RunWatch
     bool samples = false; //!< whether to sample the members, for members.csv
     /// Called as World::Progress is. What it throws ends the run.
     std::function<void(const RunSoFar&)> look = {};
+    /// Whether a run with faults is judged, which can take longer than a short run itself. @internal
+    bool judges = true;
 };
 
 /**

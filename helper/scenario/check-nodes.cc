@@ -122,4 +122,40 @@ CheckNodes(const TopologyConfig& topology, const Document& document)
     }
 }
 
+void
+CheckRegions(const Scenario& scenario, const Document& document)
+{
+    std::vector<std::string> sites;
+    for (const auto& [site, nodes] : scenario.topology.sites)
+    {
+        sites.push_back(site);
+    }
+    std::map<std::string, std::string> regionOf;
+    for (const auto& [region, inRegion] : scenario.topology.regions)
+    {
+        const auto at = Below("/topology/regions", region);
+        const bool isTaken = Contains(sites, region) ? inRegion != std::vector{region}
+                                                     : Contains(scenario.NetworkNodes(), region);
+        if (!IsSiteName(region) || isTaken)
+        {
+            document.Fail(at,
+                          Mismatch("a name like that of a site, which no site, node or router has",
+                                   Quoted(region)));
+        }
+        for (std::size_t i = 0; i < inRegion.size(); ++i)
+        {
+            const auto& site = inRegion[i];
+            const auto below = Below(at, std::to_string(i));
+            if (!Contains(sites, site))
+            {
+                document.Fail(below, Unknown("site", site, sites));
+            }
+            if (const auto [other, added] = regionOf.emplace(site, region); !added)
+            {
+                document.Fail(below, "site " + site + " is already in region " + other->second);
+            }
+        }
+    }
+}
+
 } // namespace etcdlab

@@ -34,6 +34,7 @@ class Checker
         CheckName();
         CheckKubernetes(m_scenario, m_document);
         CheckSites();
+        CheckRegions(m_scenario, m_document);
         CheckNetwork(m_scenario, m_document);
         CheckLeader();
         CheckMember(m_scenario.member, "/member");
@@ -408,9 +409,9 @@ class Checker
             }
             if (workload.rate == 0 && (workload.arrivals != "even" || workload.burst > 1))
             {
-                throw SettingError(
-                    workload.burst > 1 ? "burst" : "arrivals",
-                    "has no effect without a rate: add one, such as \"rate\": \"100/s\"");
+                throw SettingError(workload.burst > 1 ? "burst" : "arrivals",
+                                   "has no effect without a rate: add one, such as \"rate\": "
+                                   "\"100/s\", or remove workload.arrivals and workload.burst");
             }
         }
         catch (const SettingError& error)
@@ -538,6 +539,17 @@ void
 CheckScenario(const Scenario& scenario, const Document& document)
 {
     Checker(scenario, document).Check();
+    for (const auto check : FurtherScenarioChecks())
+    {
+        check(scenario, document);
+    }
+}
+
+std::vector<void (*)(const Scenario&, const Document&)>&
+FurtherScenarioChecks()
+{
+    static std::vector<void (*)(const Scenario&, const Document&)> checks;
+    return checks;
 }
 
 } // namespace etcdlab

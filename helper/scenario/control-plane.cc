@@ -24,13 +24,15 @@ AffectedNode(const FaultConfig& fault,
     }
     const auto groups = fault.Find<NodeGroups>("groups").value_or(
         NodeGroups{{fault.Target() == LEADER_TARGET ? leader : fault.Target()}});
+    const auto domains = topology.FailureDomains();
     std::vector<std::string> smallest;
     for (const auto& names : groups)
     {
         auto affected = nodes;
         std::erase_if(affected, [&](const auto& node) {
-            const auto site = topology.SiteOf(node);
-            return !Contains(names, node) && (site.empty() || !Contains(names, site));
+            return std::ranges::none_of(names, [&](const auto& name) {
+                return name == node || (domains.contains(name) && Contains(domains.at(name), node));
+            });
         });
         if (!affected.empty() && (smallest.empty() || affected.size() < smallest.size()))
         {

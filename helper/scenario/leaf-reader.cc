@@ -360,7 +360,9 @@ LeafReader::Read(const json& j,
     {
         document.Fail(
             at,
-            Mismatch("a list of names" + std::string(knob.numbered ? " or their number" : ""),
+            Mismatch(knob.kind == "objective"
+                         ? R"(a list, as in ["survive single", "outage_ms <= 5s"])"
+                         : "a list of names" + std::string(knob.numbered ? " or their number" : ""),
                      Found(j)));
     }
     if (static_cast<double>(j.size()) < knob.min || static_cast<double>(j.size()) > knob.max)

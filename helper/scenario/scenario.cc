@@ -203,7 +203,7 @@ Scenario::Faultable() const
             .proxies = ProxyNodes(),
             .links = AllLinks(),
             .joining = topology.joining,
-            .sites = topology.sites,
+            .sites = topology.FailureDomains(),
             .routers = topology.routers,
             .lines = lines};
 }

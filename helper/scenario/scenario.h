@@ -2,6 +2,7 @@
 // A scenario: everything that a run depends on, as plain data. No ns-3.
 #pragma once
 
+#include "helper/scenario/failure-rate.h"
 #include "helper/scenario/until-config.h"
 #include "helper/topology/topology.h"
 #include "model/base/routes.h"
@@ -62,12 +63,14 @@ struct Scenario
     std::optional<kube::KubernetesConfig> kubernetes; //!< if set, it replaces the workload
     std::vector<FaultConfig> faults;
     std::optional<RandomFaultsConfig> randomFaults;
-    std::vector<PolicyConfig> metrics; //!< registered metrics that this run also computes
+    std::vector<PolicyConfig> metrics;     //!< registered metrics that this run also computes
     std::optional<UntilConfig> until = {}; //!< RunScenario applies it, as it does `metrics`
-    std::optional<AutomaticConfig> automatic = {}; //!< Likewise. The reader sets it.
+    std::optional<AutomaticConfig> automatic = {};          //!< Likewise. The reader sets it.
     std::map<std::string, InterfaceConfig> interfaces = {}; //!< By node, site or "all".
     std::map<std::string, FlowConfig> background = {};      //!< By the flow's name.
-    std::optional<Duration> deadline = {}; //!< If unset, DEFAULT_DEADLINE. @internal
+    std::optional<Duration> deadline = {};                //!< If unset, DEFAULT_DEADLINE. @internal
+    std::vector<std::string> objectives = {};             //!< Only commands check them. @internal
+    std::map<std::string, FailureRate> failureRates = {}; //!< By kind of failure. @internal
 
     bool operator==(const Scenario&) const = default;
 
@@ -238,6 +241,18 @@ Describe(Visitor& v, Scenario& c)
              .min = 1e3,
              .max = 86400e9,
              .unwrittenIfUnset = true});
+    v.Field("objectives",
+            c.objectives,
+            {.help = "What review, run and compare check, such as \"survive site-loss\" or "
+                     "\"outage_ms <= 5s\"",
+             .max = 100,
+             .kind = "objective",
+             .unwrittenIfUnset = true});
+    v.Map("failure_rates",
+          c.failureRates,
+          {.help = "The rates from which review computes the expected downtime, by kind of single "
+                   "failure, such as node-loss",
+           .unwrittenIfUnset = true});
     v.Policies(
         "metrics",
         c.metrics,

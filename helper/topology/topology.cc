@@ -6,6 +6,22 @@
 namespace etcdlab
 {
 
+std::map<std::string, std::vector<std::string>>
+TopologyConfig::FailureDomains() const
+{
+    auto domains = sites;
+    for (const auto& [region, inRegion] : regions)
+    {
+        std::vector<std::string> nodes;
+        for (const auto& site : inRegion)
+        {
+            nodes.insert(nodes.end(), sites.at(site).begin(), sites.at(site).end());
+        }
+        domains[region] = nodes;
+    }
+    return domains;
+}
+
 std::string
 TopologyConfig::SiteOf(const std::string& node) const
 {

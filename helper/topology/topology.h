@@ -35,11 +35,14 @@ struct TopologyConfig
     std::vector<std::string> routers = {};
     std::string graph = {}; //!< The reader turns it into routers and links, and clears it.
     bool estimatedDelays = false;
-    std::optional<Duration> convergence = {}; //!< If unset, DEFAULT_CONVERGENCE.
+    std::optional<Duration> convergence = {};          //!< If unset, DEFAULT_CONVERGENCE.
     std::map<std::string, std::uint64_t> workers = {}; //!< How many are in each site.
+    std::map<std::string, std::vector<std::string>> regions = {}; //!< The sites in each. @internal
 
     /// The site of a node; empty: none.
     std::string SiteOf(const std::string& node) const;
+    /// The nodes in each site and in each region. Faults can name either. @internal
+    std::map<std::string, std::vector<std::string>> FailureDomains() const;
 
     bool operator==(const TopologyConfig&) const = default;
 };
@@ -92,20 +95,26 @@ Describe(Visitor& v, TopologyConfig& c)
                      "add-member faults. Clients and proxies do not use them initially",
              .max = MAX_CLUSTER_SIZE,
              .kind = "member"});
-    v.Field(
-        "api_servers",
-        c.apiServers,
-        {.help = "Names of the API servers' nodes, or their number, which gives the name api, or "
+    v.Field("api_servers",
+            c.apiServers,
+            {.help =
+                 "Names of the API servers' nodes, or their number, which gives the name api, or "
                  "api1, api2, ... in order. In a stacked topology, the members that have a "
                  "co-located API server; a number selects the first ones, and the default is all",
-         .max = 99,
-         .kind = "API server",
-         .numbered = NumberedApiServers});
+             .max = 99,
+             .kind = "API server",
+             .numbered = NumberedApiServers});
     v.Map("sites",
           c.sites,
           {.help = "The nodes in each site (a region, zone or data center), by site name. Links "
                    "and faults can refer to sites",
            .kind = "node"});
+    v.Map("regions",
+          c.regions,
+          {.help = "Groups of sites that can fail together, such as the zones of a region, by "
+                   "name. Faults can name a region in place of a site",
+           .kind = "site",
+           .unwrittenIfUnset = true});
     v.Map("workers",
           c.workers,
           {.help = "Number of Kubernetes worker nodes in each site, by site name. Their traffic "

@@ -113,7 +113,7 @@ const bool siteLossRegistered = FaultRegistry::Add(
     {ForSetting(),
      {"target",
       "",
-      {.help = "The name of a site in topology.sites, of a router, or of a node that is in no site",
+      {.help = "The name of a site, of a region, of a router, or of a node that is in no site",
        .kind = "site"},
       Setting::Presence::NEEDED}},
     [](const Settings&) { return std::make_unique<SiteLossFault>(); });

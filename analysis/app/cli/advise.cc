@@ -8,6 +8,7 @@
 #include "analysis/report/advice/remarks.h"
 #include "analysis/report/advice/timers-report.h"
 #include "analysis/report/compare/clients-report.h"
+#include "analysis/results/text.h"
 #include "analysis/run/run-scenario.h"
 #include "analysis/study/simulator/ns3-simulator.h"
 #include "analysis/yaml/scenario-file.h"
@@ -29,7 +30,8 @@ namespace
 
 struct AdviseCommandOptions : study::AdviseOptions
 {
-    std::string output; //!< A file for the best choice's scenario; empty: none.
+    std::string output;  //!< A file for the best choice's scenario; empty: none.
+    std::string layouts; //!< A directory for those of the best few; empty: none.
     bool json = false;
     bool details = false;
     bool asksForTimers = false;
@@ -120,11 +122,37 @@ PrintAdvice(const study::Advice& advice,
 }
 
 void
+SaveLayouts(const study::Advice& advice, const AdviseCommandOptions& options)
+{
+    std::filesystem::create_directories(options.layouts);
+    std::string command = "etcdlab review";
+    for (std::size_t rank = 0; rank < std::min(study::BEST_FEW, advice.choices.size()); ++rank)
+    {
+        const auto& choice = advice.choices[rank];
+        auto scenario =
+            advice.alternatives.read(advice.finalists.indices[choice.alternative]).scenario;
+        scenario.name = "choice-" + std::to_string(rank + 1);
+        scenario.description = choice.name;
+        const auto file = std::filesystem::path(options.layouts) / (scenario.name + ".yaml");
+        WriteFileAtomically(file, ScenarioFileText(scenario, file));
+        command += " " + ShellWord(file.string());
+    }
+    if (!options.json)
+    {
+        PrintNext({command});
+    }
+}
+
+void
 AdviseOnClusters(AdviseCommandOptions& options)
 {
     const auto matrix = ReadTableAndWarn(options);
     auto advice = AdviseByFormula(options, matrix);
     TryPlace(options.output);
+    if (!options.layouts.empty())
+    {
+        TryResultsPlace(options.layouts);
+    }
     std::optional<study::Choice> early;
     const auto simulate = [&] {
         SimulateAdvice(advice, options, study::Ns3Simulator());
@@ -133,6 +161,10 @@ AdviseOnClusters(AdviseCommandOptions& options)
         {
             advice.scenario.name = std::filesystem::path(options.output).stem().string();
             WriteFileAtomically(options.output, ScenarioFileText(advice.scenario, options.output));
+        }
+        if (!options.layouts.empty())
+        {
+            SaveLayouts(advice, options);
         }
     };
     // `head -1` does not cost the file.
@@ -264,6 +296,12 @@ AddAdviseCommand(CLI::App& app)
     AddProxyRestartOption(*command, options->proxyRestart);
     command->add_option("-o,--out", options->output, "Save the best choice as a scenario")
         ->type_name("FILE");
+    command
+        ->add_option("--layouts",
+                     options->layouts,
+                     "Save the best three choices as scenarios, for `etcdlab review`")
+        ->type_name("DIR")
+        ->excludes(timers);
     AddDetailsOption(*command, options->details);
     AddJsonOption(*command, options->json);
     AddSetOption(*command, options->settings);

@@ -157,6 +157,17 @@ AddDetailsOption(CLI::App& command, bool& details)
 }
 
 void
+AddObjectiveOption(CLI::App& command, std::vector<std::string>& objectives)
+{
+    AddRepeatable(
+        command,
+        "--objective",
+        objectives,
+        "Exit with 5 unless a scenario meets this, such as 'survive site-loss' or 'outage_ms<=5s'")
+        ->type_name("OBJECTIVE");
+}
+
+void
 AddByOption(CLI::App& command, std::string& metric)
 {
     command.add_option("--by", metric, "Rank by this metric alone; see `etcdlab list metrics`")

@@ -20,6 +20,7 @@ void AddInitCommand(CLI::App& app);
 void AddCompletionCommand(CLI::App& app);
 void AddRunCommand(CLI::App& app);
 void AddCompareCommand(CLI::App& app);
+void AddReviewCommand(CLI::App& app);
 void AddCapacityCommand(CLI::App& app);
 void AddReportCommand(CLI::App& app);
 void AddLadderCommand(CLI::App& app);
@@ -46,6 +47,11 @@ void AddLabCommand(CLI::App& app);
 
 /// Thrown if a lab's work lacks points. The output already says everything.
 struct PointsMissing
+{
+};
+
+/// Thrown if no scenario meets the objectives. Likewise.
+struct ObjectivesMissed
 {
 };
 
@@ -98,6 +104,7 @@ void AddSetOption(CLI::App& command, std::vector<std::string>& settings);
 /// standard output. Warnings and errors stay on standard error.
 void AddJsonOption(CLI::App& command, bool& json);
 void AddDetailsOption(CLI::App& command, bool& details);
+void AddObjectiveOption(CLI::App& command, std::vector<std::string>& objectives);
 void AddByOption(CLI::App& command, std::string& metric);
 
 /// Add the option --proxy-restart, which commands that compare clients have.

@@ -6,6 +6,7 @@
 #include "analysis/report/compare/clients-report.h"
 #include "analysis/report/compare/comparison-report.h"
 #include "analysis/report/compare/measured-report.h"
+#include "analysis/report/review/objective-check.h"
 #include "analysis/report/run/run-text.h"
 #include "analysis/results/save-run.h"
 #include "analysis/run/run-scenario.h"
@@ -26,6 +27,7 @@ struct CompareCommandOptions : study::CompareOptions
     bool json = false;
     bool details = false;
     std::string by;
+    std::vector<std::string> objectives;
     bool clients = false;
     Duration proxyRestart = study::PROXY_RESTART;
 };
@@ -52,12 +54,24 @@ CompareRuns(const CompareCommandOptions& options)
     const auto by = options.by.empty() ? study::DecidingMetric() : study::MetricNamed(options.by);
     study::ComparedRuns runs(options);
     PrintWarnings(runs.Scenarios());
+    study::ObjectivesOf({}, options.objectives); // Refuse a wrong one before any run.
     const auto comparison = runs.Run(study::Ns3Simulator());
+    std::vector<Scenario> scenarios;
+    std::ranges::transform(comparison.sides, std::back_inserter(scenarios), [](const auto& side) {
+        return side.scenario.value_or(Scenario());
+    });
+    const auto check = report::CheckObjectives(study::ObjectivesOf(scenarios, options.objectives),
+                                               comparison.sides);
+    const auto checked = [&check](auto output) {
+        check.AddTo(output);
+        return output;
+    };
     const auto print = [&] {
         if (!comparison.sides.empty())
         {
-            options.json ? PrintJson(report::ComparisonJson(comparison, by))
-                         : Print(report::ComparisonDocument(comparison, by, options.details));
+            options.json
+                ? PrintJson(checked(report::ComparisonJson(comparison, by)))
+                : Print(checked(report::ComparisonDocument(comparison, by, options.details)));
         }
     };
     PrintThenWrite(print, [&] { runs.Finish(); });
@@ -66,6 +80,10 @@ CompareRuns(const CompareCommandOptions& options)
         PrintNext({}, AssumedFields(runs.Scenarios()));
     }
     std::ranges::for_each(runs.IgnoredSeeds(), PrintWarning);
+    if (!check.isMet)
+    {
+        throw ObjectivesMissed();
+    }
 }
 
 void
@@ -97,11 +115,12 @@ CompareAsAsked(const CompareCommandOptions& options)
     else if (options.inputs.size() == 1 &&
              first.ends_with(".measured.json")) // as `import` writes it
     {
-        if (!options.vary.empty() || options.shorthand != study::Shorthand())
+        if (!options.vary.empty() || !options.objectives.empty() ||
+            options.shorthand != study::Shorthand())
         {
             throw InputError(first,
                              "measurements are compared with the scenario as it was imported, so "
-                             "its load and settings cannot be changed");
+                             "its load, settings and objectives cannot be changed");
         }
         Print(report::MeasuredTables(study::SimulateMeasured(first, study::Ns3Simulator())));
     }
@@ -152,6 +171,7 @@ AddCompareCommand(CLI::App& app)
                                           "Runs of each scenario, with consecutive seeds [1]")
                              ->check(CLI::Range(1, 10'000));
     AddByOption(*command, options->by);
+    AddObjectiveOption(*command, options->objectives);
     AddDetailsOption(*command, options->details);
     command
         ->add_flag("--clients",
@@ -160,6 +180,7 @@ AddCompareCommand(CLI::App& app)
                    "clients, the nearest member")
         ->excludes(out)
         ->excludes("--by")
+        ->excludes("--objective")
         ->excludes(replications);
     AddProxyRestartOption(*command, options->proxyRestart);
     AddJobsOption(*command, options->jobs);

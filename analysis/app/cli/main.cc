@@ -20,10 +20,12 @@ namespace
 
 /// Exit codes. 0: success. 1: a correct command failed. 2: the input is wrong. 3: a promise of the
 /// protocol was broken, which is a bug in etcdlab or a discovery. 4: a lab's work lacks points.
+/// 5: no scenario meets the objectives.
 constexpr int FAILED = 1;
 constexpr int WRONG_INPUT = 2;
 constexpr int VIOLATED = 3;
 constexpr int POINTS_MISSING = 4;
+constexpr int OBJECTIVES_MISSED = 5;
 
 int
 Complain(const std::exception& error, int code)
@@ -101,7 +103,12 @@ AddCommands(CLI::App& app)
           AddCheckCommand,
           AddChangeCommand,
           AddExploreCommand}},
-        {"Simulate", {AddRunCommand, AddCompareCommand, AddCapacityCommand, AddAdviseCommand}},
+        {"Simulate",
+         {AddRunCommand,
+          AddCompareCommand,
+          AddReviewCommand,
+          AddCapacityCommand,
+          AddAdviseCommand}},
         {"Understand", {AddExplainCommand, AddLadderCommand, AddReportCommand, AddExportCommand}},
         {"Experiment",
          {AddSweepCommand,
@@ -214,6 +221,10 @@ Execute(int argc, char** argv)
     catch (const PointsMissing&)
     {
         return POINTS_MISSING;
+    }
+    catch (const ObjectivesMissed&)
+    {
+        return OBJECTIVES_MISSED;
     }
     catch (const Violation& error)
     {

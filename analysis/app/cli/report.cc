@@ -6,6 +6,7 @@
 #include "analysis/output/renderers.h"
 #include "analysis/output/text.h"
 #include "analysis/report/compare/measured-report.h"
+#include "analysis/report/review/review-report.h"
 #include "analysis/report/run/run-report.h"
 #include "analysis/report/sweep/sweep-report.h"
 #include "analysis/results/print-first.h"
@@ -14,6 +15,7 @@
 #include "analysis/study/simulator/run-logged.h"
 #include "analysis/study/sweep/store.h"
 #include "analysis/study/trust/observe.h"
+#include "model/base/json-text.h"
 
 #include <algorithm>
 #include <fstream>
@@ -119,18 +121,40 @@ IsSweep(const fs::path& result)
            begin == SQLITE;
 }
 
+bool
+IsReview(const fs::path& result)
+{
+    return result.filename() == report::REVIEW_FILE || fs::exists(result / report::REVIEW_FILE);
+}
+
+output::Document
+ReportOfReview(const fs::path& result)
+{
+    const auto file = fs::is_directory(result) ? result / report::REVIEW_FILE : result;
+    try
+    {
+        return report::ReviewReport(DecodeOrderedJson(ReadFile(file)));
+    }
+    catch (const nlohmann::json::exception& error)
+    {
+        throw FileError(file, std::string("is not a complete review: ") + error.what());
+    }
+}
+
 output::Document
 ReportOf(const ReportOptions& options)
 {
     const auto& files = options.results;
     const auto other = std::find_if(files.begin(), files.end(), [](const auto& file) {
-        return IsSweep(file) || file.ends_with(".measured.json");
+        return IsSweep(file) || IsReview(file) || file.ends_with(".measured.json");
     });
     if (other == files.end())
     {
         return ReportOfRuns(options);
     }
-    const std::string kind = IsSweep(*other) ? "sweep" : "measured cluster";
+    const std::string kind = IsSweep(*other)    ? "sweep"
+                             : IsReview(*other) ? "review"
+                                                : "measured cluster";
     if (files.size() > 1)
     {
         throw InputError(
@@ -142,6 +166,10 @@ ReportOf(const ReportOptions& options)
     if (!options.ladder.empty())
     {
         throw InputError("--ladder", Mismatch("results of runs", "a " + kind));
+    }
+    if (IsReview(*other))
+    {
+        return ReportOfReview(*other);
     }
     return IsSweep(*other)
                ? report::SweepReport(study::ReadReportedSweep(*other),
@@ -174,10 +202,10 @@ AddReportCommand(CLI::App& app)
                       "etcdlab report results/baseline results/optimised --out comparison.html"},
                      {"A sweep", "etcdlab report results/leader-or-proxy.db"}}});
     command
-        ->add_option(
-            "results",
-            options->results,
-            "Results directories or their summary.json, or one sweep, or one CLUSTER.measured.json")
+        ->add_option("results",
+                     options->results,
+                     "Results directories or their summary.json, or one sweep or review, or one "
+                     "CLUSTER.measured.json")
         ->type_name("FILE")
         ->required()
         ->check(CLI::ExistingPath)

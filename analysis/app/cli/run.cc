@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab run: simulates a scenario and saves the results.
 #include "analysis/app/cli/commands.h"
+#include "analysis/report/review/objective-check.h"
 #include "analysis/report/run/run-text.h"
 #include "analysis/results/print-first.h"
 #include "analysis/results/summary.h"
@@ -25,6 +26,7 @@ struct RunOptions
 {
     std::string file;
     std::vector<std::string> settings;
+    std::vector<std::string> objectives;
     study::Shorthand shorthand;
     std::string directory;
     std::string capture;
@@ -68,14 +70,20 @@ RunOrKeepEvidence(const Scenario& scenario,
 }
 
 void
-PrintRunAnswer(const RunResult& result, const Summary& summary, const RunOptions& options)
+PrintRunAnswer(const RunResult& result,
+               const Summary& summary,
+               const report::ObjectiveCheck& check,
+               const RunOptions& options)
 {
     if (options.json)
     {
-        PrintJson(SummaryJson(summary));
+        auto json = SummaryJson(summary);
+        check.AddTo(json);
+        PrintJson(json);
         return;
     }
     auto document = report::RunDocument(summary, result.requests, options.details);
+    check.AddTo(document);
     if (summary.kubernetes && options.details)
     {
         document.Add({output::PreformattedPart(ReleasesText(*summary.kubernetes))});
@@ -112,6 +120,7 @@ Run(const RunOptions& options, const Scenario& scenario)
                          "the transport \"" + scenario.transport +
                              "\" simulates no packets: add --set transport=tcp");
     }
+    const auto objectives = study::ObjectivesOf({scenario}, options.objectives);
     PrintWarnings({scenario});
     const auto directory = options.directory.empty() ? ResultDirectory(scenario)
                                                      : std::filesystem::path(options.directory);
@@ -119,7 +128,8 @@ Run(const RunOptions& options, const Scenario& scenario)
     const auto result =
         RunOrKeepEvidence(scenario, directory, {.capture = options.capture, .samples = true});
     const auto summary = MakeSummary(result);
-    PrintThenWrite([&] { PrintRunAnswer(result, summary, options); },
+    const auto check = report::CheckObjectives(objectives, {{scenario, {summary}}});
+    PrintThenWrite([&] { PrintRunAnswer(result, summary, check, options); },
                    [&] { SaveRun(directory, scenario, result); });
     if (!options.json)
     {
@@ -128,6 +138,10 @@ Run(const RunOptions& options, const Scenario& scenario)
     if (summary.ok == 0)
     {
         throw RunError(scenario.name + ": no request succeeded");
+    }
+    if (!check.isMet)
+    {
+        throw ObjectivesMissed();
     }
 }
 
@@ -163,6 +177,7 @@ AddRunCommand(CLI::App& app)
                      options->capture,
                      "Capture the packets of each link in this directory, for Wireshark")
         ->type_name("DIR");
+    AddObjectiveOption(*command, options->objectives);
     AddDetailsOption(*command, options->details);
     AddJsonOption(*command, options->json);
     command->callback([options] {

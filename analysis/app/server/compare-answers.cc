@@ -36,18 +36,6 @@ namespace
 
 using OrderedJson = nlohmann::ordered_json;
 
-nlohmann::json
-AskedSides(const nlohmann::json& question, std::size_t least, std::size_t most)
-{
-    auto sides = FieldOf(question, "sides", nlohmann::json::array());
-    if (!sides.is_array() || sides.size() < least || sides.size() > most)
-    {
-        throw MalformedQuestion(
-            fmt::format("sides: expected a list of {}", least == most ? "two" : "one or two"));
-    }
-    return sides;
-}
-
 report::ReportedRun
 SimulatedSide(const nlohmann::json& side, PageWatch& watch)
 {
@@ -146,6 +134,18 @@ TroubleWith(const study::Runs& runs, const study::MetricInfo& metric)
 }
 
 } // namespace
+
+nlohmann::json
+AskedSides(const nlohmann::json& question, std::size_t least, std::size_t most)
+{
+    auto sides = FieldOf(question, "sides", nlohmann::json::array());
+    if (!sides.is_array() || sides.size() < least || sides.size() > most)
+    {
+        throw MalformedQuestion(
+            fmt::format("sides: expected a list of {}", least == most ? "two" : "one or two"));
+    }
+    return sides;
+}
 
 OrderedJson
 SetupAnswer(const nlohmann::json& question, PageWatch&)

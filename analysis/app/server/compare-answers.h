@@ -9,6 +9,9 @@
 namespace etcdlab::app
 {
 
+/// The `sides` of a question. @throws MalformedQuestion
+nlohmann::json AskedSides(const nlohmann::json& question, std::size_t least, std::size_t most);
+
 // These simulate nothing. Each throws InputError for a wrong request.
 nlohmann::ordered_json SetupAnswer(const nlohmann::json& question, PageWatch& watch);
 nlohmann::ordered_json VerdictAnswer(const nlohmann::json& question, PageWatch& watch);

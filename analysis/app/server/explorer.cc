@@ -7,6 +7,7 @@
 #include "analysis/app/server/json-writer.h"
 #include "analysis/app/server/page-scenario.h"
 #include "analysis/app/server/request.h"
+#include "analysis/app/server/review-answers.h"
 #include "analysis/app/server/simulated-answers.h"
 #include "analysis/closed-form/explain.h"
 #include "analysis/output/html-page.h"
@@ -65,6 +66,8 @@ AnswerQuestion(const std::string& path, const nlohmann::json& question, PageWatc
                                                               {"verdict", VerdictAnswer},
                                                               {"point", PointAnswer},
                                                               {"report", ReportAnswer},
+                                                              {"review", ReviewAnswer},
+                                                              {"trials", TrialsAnswer},
                                                               {"import", ImportAnswer},
                                                               {"lab", LabAnswer},
                                                               {"check", CheckAnswer}};

@@ -30,6 +30,8 @@ namespace etcdlab::app
  * | point | `settings` | `Point` (likewise) |
  * | verdict | no `scenario`, but two `sides`, each with its `summary` or the `summaries` of several seeds; `by`: a metric's path | `Verdict` (likewise) |
  * | report | no `scenario`, but one or two `sides`, each with `scenario`, `settings` and a `title` | `html` |
+ * | review | `sides` likewise; `objectives`, `failure_rates`, `pairs`, `results` by key, `html` | `pending` trials; if there is none, `review` (review-json.h) and `html` |
+ * | trials | `trials` | their `results` |
  * | import | no `scenario`, but `inputs`, each with `name` and `text`, and `seconds` | `Imported` (web/explore/navigation/evidence.ts) |
  * | lab | `lab`: its name | `Task` (web/explore/lessons/lab.ts), and `scenario` |
  * | check | `lab`, `answers`, `student` if any | `lines`: what, points, of, says, asks |

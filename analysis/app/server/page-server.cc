@@ -272,7 +272,7 @@ Answer(tcp::socket& socket,
     boost::system::error_code error;
     http::read(socket, buffer, parser, error);
     if (!error && parser.get().body().size() > MOST_BYTES &&
-        !parser.get().target().ends_with("/import"))
+        !parser.get().target().ends_with("/import") && !parser.get().target().ends_with("/review"))
     {
         error = http::error::body_limit;
     }

@@ -116,6 +116,9 @@ struct Choice
     bool HasPauses() const;
 };
 
+/// So many choices are always simulated in full.
+inline constexpr std::size_t BEST_FEW = 3;
+
 /// How often each loss is simulated: an election takes its time at random.
 inline constexpr std::size_t LOSSES_SIMULATED = 10;
 

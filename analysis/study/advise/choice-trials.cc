@@ -3,7 +3,8 @@
 
 #include "analysis/output/text.h"
 #include "analysis/results/ending-early.h"
-#include "analysis/results/summary.h"
+#include "analysis/results/phases.h"
+#include "analysis/study/review/failure-run.h"
 #include "model/base/contains.h"
 #include "model/base/errors.h"
 
@@ -17,8 +18,6 @@ namespace
 
 using namespace std::chrono_literals;
 
-constexpr std::size_t BEST_FEW = 3;
-
 /// Whether it may turn out as good as the best. The formula has no queues, so it seldom says too much.
 bool
 IsNear(const Choice& choice, const Choice& best)
@@ -27,124 +26,29 @@ IsNear(const Choice& choice, const Choice& best)
            choice.Mean() <= (1 + 2 * AS_GOOD_WITHIN) * best.Mean();
 }
 
-/// The time between two requests of an API server.
-constexpr Duration PERIOD = 100ms;
-
-/// The parts of a run in which a site is lost.
-struct LossTimes
-{
-    Duration before;
-    Duration felt;
-    Duration afterwards; //!< latencies are measured
-};
-
-/// Long enough for any cluster. Clients that have a choice get time to find the leader. An election may
-/// take two timeouts and be split once, and a connection to a silent node is given up after both
-/// keepalive times.
-LossTimes
-AmpleTimes(const Scenario& scenario)
-{
-    return {scenario.Endpoints() == "local" ? 1s : 5s,
-            4 * scenario.member.electionTimeout + scenario.client.KeepaliveTime() +
-                scenario.client.keepaliveTimeout,
-            10s};
-}
-
-/// Enough where each API server uses its own member, unless the vote is split. The loss comes at the same
-/// time, so the longer run has the same election.
-LossTimes
-ShortTimes(const Scenario& scenario)
-{
-    const auto& member = scenario.member;
-    const auto ample = AmpleTimes(scenario);
-    return {ample.before,
-            2 * member.electionTimeout + 6 * member.heartbeatInterval,
-            scenario.LeavesLatencyToChance() ? ample.afterwards : 5 * PERIOD};
-}
-
-Scenario
-WithLoss(Scenario scenario,
-         const ChoiceTrial& trial,
-         const std::string& operation,
-         const LossTimes& times)
-{
-    scenario.workload.type = {"mix", {{operation, 1.0}, {"put", 0.0}}}; // the first "put" counts
-    scenario.workload.rate = 1 / ToSeconds(PERIOD);
-    scenario.workload.count =
-        static_cast<std::uint64_t>((times.before + times.felt + times.afterwards) / PERIOD);
-    scenario.workload.duration = {};
-    scenario.workload.warmup = 0;
-    scenario.faults = {{times.before, PolicyConfig("site-loss", {{"target", trial.lostSite}})}};
-    return scenario;
-}
-
-/// Whether a leader elsewhere had settled in before latencies were measured.
-bool
-WasOver(const Scenario& scenario,
-        const ChoiceTrial& trial,
-        const RunResult& result,
-        const LossTimes& times)
-{
-    const auto& last = result.facts.outcomes->reigns.back();
-    return scenario.topology.SiteOf(last.leader) != trial.lostSite &&
-           last.time.start + 3 * scenario.member.heartbeatInterval <
-               result.requests.back().start - times.afterwards;
-}
-
-/// What API servers elsewhere saw of a loss.
+/// What the API servers elsewhere see of a loss, with ten requests per second from each.
 nlohmann::ordered_json
-AfterLoss(const Scenario& scenario,
-          const ChoiceTrial& trial,
-          const RunResult& result,
-          const LossTimes& times)
-{
-    const auto isElsewhere = [&](const std::string& client) {
-        return scenario.topology.SiteOf(client) != trial.lostSite;
-    };
-    double sum = 0;
-    double count = 0;
-    const auto over = result.requests.back().start - times.afterwards;
-    for (const auto& request : result.requests)
-    {
-        if (request.outcome == "ok" && request.start >= over && isElsewhere(request.client))
-        {
-            sum += Milliseconds(request.end - request.start);
-            count += 1;
-        }
-    }
-    if (count == 0)
-    {
-        throw RunError("no request succeeded after the loss");
-    }
-    Duration longest{0};
-    for (const auto& [name, server] : result.facts.outcomes.value().apiServers)
-    {
-        if (isElsewhere(name))
-        {
-            longest = std::max(longest, server.longestOutage.value_or(Outage{}).time.Length());
-        }
-    }
-    return {{"mean_ms", sum / count}, {"pause_s", ToSeconds(longest)}};
-}
-
-nlohmann::ordered_json
-MetricsOfLoss(const Scenario& scenario,
+MetricsOfLoss(Scenario scenario,
               const ChoiceTrial& trial,
               const std::string& operation,
               const Simulator& simulator)
 {
-    if (scenario.Endpoints() == "local")
+    scenario.workload.type = {"mix", {{operation, 1.0}, {"put", 0.0}}}; // the first "put" counts
+    scenario.workload.rate = 10;
+    scenario.workload.warmup = 0;
+    scenario.faults = {
+        {FailureTime(scenario), PolicyConfig("site-loss", {{"target", trial.lostSite}})}};
+    const auto run =
+        RunUntilSettled(scenario, scenario.LeavesLatencyToChance() ? 10s : 0s, simulator.run)
+            .summary;
+    const auto* latency = PhaseLatency(run, DEGRADED_PHASE, PHASE_ALL);
+    if (latency == nullptr)
     {
-        const auto times = ShortTimes(scenario);
-        const auto result = simulator.run(WithLoss(scenario, trial, operation, times));
-        if (WasOver(scenario, trial, result, times))
-        {
-            return AfterLoss(scenario, trial, result, times);
-        }
+        throw RunError("no API server recovered from the loss");
     }
-    const auto times = AmpleTimes(scenario);
-    return AfterLoss(
-        scenario, trial, simulator.run(WithLoss(scenario, trial, operation, times)), times);
+    return {
+        {"mean_ms", latency->mean},
+        {"pause_s", ReadingsOf(run).byPath[MetricNamed("longest_outage_ms").path].value / 1000}};
 }
 
 std::vector<ChoiceTrial>

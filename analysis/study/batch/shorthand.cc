@@ -476,6 +476,14 @@ WithShorthand(const ScenarioReader& read, SettingList settings, const Shorthand&
 }
 
 std::string
+FaultsSetting(const std::vector<std::string>& faults)
+{
+    auto list = nlohmann::ordered_json::array();
+    std::ranges::transform(faults, std::back_inserter(list), FaultJson);
+    return "faults=" + EncodeJson(list);
+}
+
+std::string
 Variant::Name() const
 {
     return output::Join(

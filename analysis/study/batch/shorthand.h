@@ -37,6 +37,9 @@ std::vector<std::string> WithShorthand(const ScenarioReader& read,
                                        std::vector<std::string> settings,
                                        const Shorthand& shorthand);
 
+/// The setting that replaces a scenario's faults by these, which are written as for --fault.
+std::string FaultsSetting(const std::vector<std::string>& faults);
+
 /// The key of --vary whose values are faults, as --fault takes them, or "none".
 inline constexpr const char* VARIED_FAULT = "fault";
 

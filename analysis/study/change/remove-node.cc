@@ -73,6 +73,15 @@ class NodeRemover
         if (!site.empty() && FromList(written["sites"], site, topology.sites.at(site)))
         {
             m_gone.push_back(site);
+            for (const auto& [region, sites] : topology.regions)
+            {
+                written["regions"][region] = Left(sites);
+                if (Left(sites).empty())
+                {
+                    written["regions"].erase(region);
+                    m_gone.push_back(region);
+                }
+            }
         }
     }
 

@@ -188,17 +188,8 @@ Verdict::First(Contrast::Outcome outcome) const
 }
 
 Verdict
-VerdictOf(const Runs& baseline, const Runs& variant, const DecidingMetric& by)
+VerdictIn(const Runs& baseline, const Runs& variant, const std::vector<const MetricInfo*>& metrics)
 {
-    std::vector<const MetricInfo*> metrics;
-    for (const auto& metric : MetricTable())
-    {
-        if (metric.use == MetricUse::PRIMARY && IsInScope(metric, {&baseline, &variant}))
-        {
-            metrics.push_back(&metric);
-        }
-    }
-    metrics = by ? std::vector{&*by} : metrics;
     // A metric that is equal in every pair cannot be called different by mistake.
     const auto tests = std::ranges::count_if(metrics, [&](const MetricInfo* metric) {
         return ReadingPairs(baseline, variant, metric->path).Differ(&Reading::value);
@@ -211,17 +202,32 @@ VerdictOf(const Runs& baseline, const Runs& variant, const DecidingMetric& by)
         verdict.contrasts.push_back(ContrastOf(baseline, variant, *metric, confidence));
     }
     const bool gains = verdict.First(Contrast::BETTER) != nullptr;
-    if (!by && !HaveSameLoad(baseline, variant))
-    {
-        verdict.kind = Verdict::DIFFERENT_LOADS;
-    }
-    else if (verdict.First(Contrast::WORSE) != nullptr)
+    if (verdict.First(Contrast::WORSE) != nullptr)
     {
         verdict.kind = gains ? Verdict::TRADE_OFF : Verdict::WORSE;
     }
     else if (gains)
     {
         verdict.kind = Verdict::BETTER;
+    }
+    return verdict;
+}
+
+Verdict
+VerdictOf(const Runs& baseline, const Runs& variant, const DecidingMetric& by)
+{
+    std::vector<const MetricInfo*> metrics;
+    for (const auto& metric : MetricTable())
+    {
+        if (metric.use == MetricUse::PRIMARY && IsInScope(metric, {&baseline, &variant}))
+        {
+            metrics.push_back(&metric);
+        }
+    }
+    auto verdict = VerdictIn(baseline, variant, by ? std::vector{&*by} : metrics);
+    if (!by && !HaveSameLoad(baseline, variant))
+    {
+        verdict.kind = Verdict::DIFFERENT_LOADS;
     }
     return verdict;
 }

@@ -67,7 +67,12 @@ struct Verdict
 /// The one metric that decides instead of the primary ones, if the user names one.
 using DecidingMetric = std::optional<MetricInfo>;
 
-/// Its intervals hold together at CONFIDENCE_LEVEL (Bonferroni). @param by must outlive the result
+/// Its intervals hold together at CONFIDENCE_LEVEL (Bonferroni).
+Verdict VerdictIn(const Runs& baseline,
+                  const Runs& variant,
+                  const std::vector<const MetricInfo*>& metrics);
+
+/// In the primary metrics, if the loads are the same. @param by must outlive the result
 Verdict VerdictOf(const Runs& baseline, const Runs& variant, const DecidingMetric& by = {});
 
 /// Whether each API server, or all of them together, get the same load.

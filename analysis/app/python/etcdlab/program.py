@@ -54,7 +54,7 @@ def call(words: Sequence[str], meanwhile: Callable[[], None] = lambda: None) -> 
             process.send_signal(signal.SIGINT)  # it keeps the runs that have ended
             process.communicate()
             raise
-    if process.returncode != 0:
+    if process.returncode not in (0, 5):  # A missed objective is a result.
         raise EtcdlabError(errors.strip(), process.returncode)
     return output
 

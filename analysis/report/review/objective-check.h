@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// Checks objectives against the runs of `run` and `compare`.
+#pragma once
+
+#include "analysis/report/parts.h"
+#include "analysis/study/compare/comparison.h"
+#include "analysis/study/review/objectives.h"
+
+namespace etcdlab::report
+{
+
+struct ObjectiveCheck
+{
+    bool isMet = true;         //!< Whether some side misses none.
+    std::string sentence = {}; //!< Like the rest, it is empty without objectives.
+    Part table = {};
+    nlohmann::ordered_json sides = {}; //!< For --json.
+
+    void AddTo(Document& document) const;
+    void AddTo(nlohmann::ordered_json& json) const;
+};
+
+/// A bound must hold with every seed, and the quorum rule decides what a scenario survives. What the runs
+/// cannot show, such as the downtime or an outage without a fault, is reported as not checked.
+ObjectiveCheck CheckObjectives(const std::vector<study::Objective>& objectives,
+                               const std::vector<study::Side>& sides);
+
+} // namespace etcdlab::report

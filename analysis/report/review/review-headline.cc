@@ -1,0 +1,293 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/report/review/review-headline.h"
+
+#include "analysis/output/text.h"
+#include "analysis/report/review/review-words.h"
+
+#include <algorithm>
+
+namespace etcdlab::report
+{
+
+namespace
+{
+
+using study::Contrast;
+using LayoutList = std::vector<std::size_t>;
+
+std::string
+Badge(std::size_t layout)
+{
+    return LAYOUT_MARK + LayoutLetter(layout);
+}
+
+std::string
+Badges(const LayoutList& layouts)
+{
+    std::vector<std::string> badges;
+    std::ranges::transform(layouts, std::back_inserter(badges), Badge);
+    return SpokenList(badges);
+}
+
+/// The first score with this outcome. As in the table of metrics, latency comes after availability.
+std::string
+Advantage(study::Verdict verdict, Contrast::Outcome outcome)
+{
+    const auto isLatency = [](const Contrast& each) {
+        return each.metric->source == study::MetricSource::LATENCY;
+    };
+    std::ranges::stable_sort(verdict.contrasts, {}, isLatency);
+    const auto& first = *verdict.First(outcome);
+    return first.metric->advantage + (isLatency(first) ? " in the worst case" : "");
+}
+
+class ReviewVerdict
+{
+  public:
+    ReviewVerdict(const study::Review& review, const study::Scorecard& card)
+        : m_review(review),
+          m_card(card),
+          m_all(Those([](auto) { return true; }))
+    {
+    }
+
+    Headline Say() const
+    {
+        const auto good = Those([this](auto i) { return m_card.MeetsObjectives(i); });
+        Headline headline{!m_review.objectives.empty() ? Compliance(good)
+                          : m_all.size() > 1           ? Ranking(m_all)
+                                                       : Alone()};
+        const auto weaknesses = output::Join(m_all, " ", [this](auto i) { return Weakness(i); });
+        headline.Add(!weaknesses.empty() || m_all.size() == 1
+                         ? weaknesses
+                         : Everyone() + " survive every single failure.");
+        headline.Add(Misses());
+        headline.Add(good.size() > 1 && !m_review.objectives.empty() ? Ranking(good) : "");
+        headline.Add(good.empty() ? "" : Price(Safest(Unbeaten(good))));
+        return headline;
+    }
+
+  private:
+    template <class Holds>
+    LayoutList Those(Holds holds) const
+    {
+        LayoutList those;
+        for (std::size_t i = 0; i < m_review.layouts.size(); ++i)
+        {
+            those.insert(those.end(), holds(i) ? 1 : 0, i);
+        }
+        return those;
+    }
+
+    std::string Named(std::size_t layout) const
+    {
+        return Badge(layout) + " (" + output::Join(LayoutNames(m_review)[layout], " ") + ")";
+    }
+
+    std::string Everyone() const
+    {
+        return m_all.size() == 2 ? "Both layouts" : "All layouts";
+    }
+
+    double Survived(std::size_t layout, const char* metric) const
+    {
+        return m_card.layouts[layout].scores.at(0).byPath.at(metric).value;
+    }
+
+    std::size_t Safest(const LayoutList& layouts) const
+    {
+        return std::ranges::max(layouts, {}, [this](auto i) {
+            return std::pair(Survived(i, study::SINGLES_SURVIVED),
+                             Survived(i, study::DOUBLES_SURVIVED));
+        });
+    }
+
+    LayoutList Unbeaten(const LayoutList& among) const
+    {
+        const auto unbeaten = Those([&](auto i) {
+            return std::ranges::count(among, i) > 0 && std::ranges::none_of(among, [&](auto other) {
+                       return m_card.Compare(i, other).kind == study::Verdict::BETTER;
+                   });
+        });
+        return unbeaten.empty() ? among : unbeaten;
+    }
+
+    std::string Alone() const
+    {
+        return fmt::format(
+            "Layout {} keeps a quorum and a leader in {} of {} kinds of single failure.",
+            Named(0),
+            Survived(0, study::SINGLES_SURVIVED),
+            +study::FailureKind::SINGLES);
+    }
+
+    std::string Compliance(const LayoutList& good) const
+    {
+        const auto count = m_review.objectives.size();
+        const auto what = count == 1   ? "the objective"
+                          : count == 2 ? "both objectives"
+                                       : fmt::format("all {} objectives", count);
+        if (m_all.size() == 1)
+        {
+            return fmt::format(
+                "Layout {} {} {}.", Named(0), good.empty() ? "does not meet" : "meets", what);
+        }
+        return good.empty()       ? "No layout meets " + what + "."
+               : good.size() == 1 ? "Only one layout meets " + what + ": " + Named(good[0]) + "."
+                                  : (good == m_all ? Everyone() : "Layouts " + Badges(good)) +
+                                        " meet " + what + ".";
+    }
+
+    std::string Ranking(const LayoutList& among) const
+    {
+        const auto unbeaten = Unbeaten(among);
+        const auto safest = Safest(unbeaten);
+        for (const auto rival : unbeaten)
+        {
+            if (const auto verdict = m_card.Compare(rival, safest);
+                verdict.kind == study::Verdict::TRADE_OFF)
+            {
+                return fmt::format("With {}, {}, but with {}, {}.",
+                                   Named(rival),
+                                   Advantage(verdict, Contrast::WORSE),
+                                   Named(safest),
+                                   Advantage(verdict, Contrast::BETTER));
+            }
+        }
+        for (const auto other : among)
+        {
+            if (const auto verdict = m_card.Compare(other, safest);
+                verdict.kind == study::Verdict::BETTER)
+            {
+                return fmt::format("With {}{}, {}, and no score is clearly worse.",
+                                   unbeaten.size() == 1 ? Named(safest) : Badges(unbeaten),
+                                   m_all.size() > 2 ? " rather than " + Badge(other) : "",
+                                   Advantage(verdict, Contrast::BETTER));
+            }
+        }
+        return "No score differs clearly between " + Badges(among) + ".";
+    }
+
+    /// The worst single failure after which writes do not resume is always named, whatever the objectives are.
+    std::string Weakness(std::size_t index) const
+    {
+        using enum study::FailureEffect::Outcome;
+        const auto& layout = m_review.layouts[index];
+        for (const auto& [outcome, words] : {std::pair{NO_QUORUM, "loses its quorum"},
+                                             {NO_LEADER, "elects no leader"},
+                                             {NO_API_SERVER, "has no API server that can write"},
+                                             {UNSTABLE, "has repeated outages"}})
+        {
+            for (std::size_t kind = 0; kind < study::FailureKind::SINGLES; ++kind)
+            {
+                const auto worst = m_card.layouts[index].cells[kind].worst;
+                if (worst && layout.trials[*worst].effect.outcome == outcome)
+                {
+                    const auto& trial = layout.trials[*worst];
+                    return fmt::format("{} {} if {}{}.",
+                                       Badge(index),
+                                       words,
+                                       FailuresClause(layout, trial.failures),
+                                       outcome == NO_QUORUM || trial.effect.running == 0
+                                           ? ""
+                                           : " while " + trial.leader + " leads");
+                }
+            }
+        }
+        return "";
+    }
+
+    /// Weakness has said why a layout misses SINGLES_SURVIVED.
+    std::string Misses() const
+    {
+        Headline misses;
+        for (const auto& score : m_card.scores)
+        {
+            const auto say = [&](const char* one, const char* several, const LayoutList& layouts) {
+                misses.Add(layouts.empty() ? ""
+                                           : fmt::format(R"({} {} "{}".)",
+                                                         Badges(layouts),
+                                                         layouts.size() == 1 ? one : several,
+                                                         score.metric.label));
+            };
+            if (score.objective && score.metric.name != study::SINGLES_SURVIVED)
+            {
+                say("misses", "miss", Those([&](auto i) {
+                        return score.values[i].worst && score.IsMissedBy(i);
+                    }));
+                say("has no value for", "have no value for", Those([&](auto i) {
+                        return !score.values[i].worst;
+                    }));
+                say("is within chance of the bound on",
+                    "are within chance of the bound on",
+                    Those([&](auto i) {
+                        return score.values[i].worst &&
+                               score.objective->IsCloseTo(*score.values[i].worst);
+                    }));
+            }
+        }
+        return misses.why;
+    }
+
+    /// The first score is the healthy latency.
+    std::string Price(std::size_t layout) const
+    {
+        const auto& [metric, objective, values] = m_card.scores.front();
+        const auto faster = Those([&](auto i) {
+            return m_card.IsBest(i, 0) &&
+                   m_card.Compare(layout, i).contrasts[0].outcome == Contrast::BETTER;
+        });
+        return faster.empty() || metric.source != study::MetricSource::LATENCY
+                   ? ""
+                   : fmt::format("The price of {} is latency: {} with its slowest leader, against "
+                                 "{} with {}.",
+                                 Badge(layout),
+                                 ScoreText(metric, values[layout].worst.value()),
+                                 ScoreText(metric, values[faster[0]].worst.value()),
+                                 Badge(faster[0]));
+    }
+
+    const study::Review& m_review;
+    const study::Scorecard& m_card;
+    LayoutList m_all;
+};
+
+} // namespace
+
+std::vector<std::array<std::string, 2>>
+LayoutNames(const study::Review& review)
+{
+    const bool hasRegions = std::ranges::any_of(
+        review.layouts, [](const auto& each) { return !each.scenario.topology.regions.empty(); });
+    std::vector<std::array<std::string, 2>> names;
+    std::vector<std::array<std::string, 2>> ofScenarios;
+    for (const auto& layout : review.layouts)
+    {
+        const auto& topology = layout.scenario.topology;
+        std::set<std::string> domains;
+        for (const auto& member : topology.members)
+        {
+            const auto region = study::RegionOf(layout.scenario, topology.SiteOf(member));
+            domains.insert(region.empty() ? topology.SiteOf(member) : region);
+        }
+        names.push_back(
+            {SpokenCount(topology.members.size(), "member"),
+             domains.contains("")
+                 ? ""
+                 : "in " + SpokenCount(domains.size(), hasRegions ? "region" : "site")});
+        ofScenarios.push_back({layout.scenario.name, ""});
+    }
+    const auto unplaced = std::ranges::count(names, "", [](const auto& name) { return name[1]; });
+    return (unplaced == 0 || unplaced == std::ssize(names)) &&
+                   std::set(names.begin(), names.end()).size() == names.size()
+               ? names
+               : ofScenarios;
+}
+
+Headline
+ReviewHeadline(const study::Review& review, const study::Scorecard& card)
+{
+    return ReviewVerdict(review, card).Say();
+}
+
+} // namespace etcdlab::report

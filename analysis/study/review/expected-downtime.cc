@@ -1,0 +1,198 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/study/review/expected-downtime.h"
+
+#include <algorithm>
+#include <array>
+
+namespace etcdlab::study
+{
+
+namespace
+{
+
+constexpr double MINUTES_PER_YEAR = 365.25 * 24 * 60;
+/// Combinations are left out if together they add less than this share, or less than a millisecond a year.
+constexpr double NEGLIGIBLE_SHARE = 0.002;
+constexpr double NEGLIGIBLE_PROBABILITY = 1 / (60'000 * MINUTES_PER_YEAR);
+constexpr std::size_t MOST_COMBINATIONS = 20'000'000;
+
+/// The share of the time for which one target is down; 0 without a rate.
+double
+DownShare(const ReviewedLayout& layout, std::size_t kind)
+{
+    const auto& rates = layout.scenario.failureRates;
+    const auto rate = rates.find(FailureKinds()[kind].name);
+    const double odds = rate == rates.end()
+                            ? 0
+                            : rate->second.perYear.value() *
+                                  ToSeconds(rate->second.repair.value()) / 60 / MINUTES_PER_YEAR;
+    return odds / (1 + odds);
+}
+
+/// Sums the probabilities of the combinations without a quorum. It decides the targets one after the
+/// other, and stops where the quorum is lost, because further failures do not bring it back.
+class QuorumLosses
+{
+  public:
+    /// @param least the probability below which a combination is not extended
+    QuorumLosses(const ReviewedLayout& layout, double least)
+        : m_failures(layout.failures),
+          m_least(least)
+    {
+        for (const auto& failure : m_failures.All())
+        {
+            m_down.push_back(failure.concernsQuorum ? DownShare(layout, failure.kind) : 0);
+        }
+        m_anyFrom.resize(m_down.size() + 1);
+        for (auto i = m_down.size(); i-- > 0;)
+        {
+            m_anyFrom[i] = m_down[i] + (1 - m_down[i]) * m_anyFrom[i + 1];
+        }
+        Extend(0, 1);
+    }
+
+    bool IsPrecise() const
+    {
+        return m_leftOut <= std::max(NEGLIGIBLE_SHARE * m_total, NEGLIGIBLE_PROBABILITY);
+    }
+
+    bool IsExhausted() const
+    {
+        return m_tried > MOST_COMBINATIONS;
+    }
+
+    const std::map<std::string, double>& Minutes() const
+    {
+        return m_minutes;
+    }
+
+  private:
+    /// @param probability that of the targets before `first`, exactly m_failed are down
+    void Extend(std::size_t first, double probability)
+    {
+        for (auto i = first; i < m_down.size(); probability *= 1 - m_down[i++])
+        {
+            if (const double rest = probability * m_anyFrom[i]; rest < m_least || IsExhausted())
+            {
+                m_leftOut += rest;
+                return;
+            }
+            if (m_down[i] == 0)
+            {
+                continue;
+            }
+            ++m_tried;
+            m_failed.push_back(i);
+            if (m_failures.KeepsQuorum(m_failed))
+            {
+                Extend(i + 1, probability * m_down[i]);
+            }
+            else
+            {
+                m_total += probability * m_down[i];
+                m_minutes[Cause()] += probability * m_down[i] * MINUTES_PER_YEAR;
+            }
+            m_failed.pop_back();
+        }
+    }
+
+    /// It names only the failures without which the quorum would remain.
+    std::string Cause() const
+    {
+        using enum FailureKind::Id;
+        auto needed = m_failed;
+        for (const auto failure : m_failed)
+        {
+            auto others = needed;
+            std::erase(others, failure);
+            needed = others.empty() || m_failures.KeepsQuorum(others) ? needed : others;
+        }
+        // In a pair, a member counts as its node, and a region or a site that is cut off as a site.
+        static constexpr std::array IN_PAIRS = {
+            NODE_LOSS, NODE_LOSS, NODE_LOSS, LINK_CUT, SITE_LOSS, SITE_LOSS, SITE_LOSS};
+        std::vector<FailureKind::Id> parts;
+        for (const auto i : needed)
+        {
+            const auto kind = m_failures.All()[i].kind;
+            parts.push_back(needed.size() == 1 ? kind : IN_PAIRS.at(kind));
+        }
+        const auto kind = std::ranges::find_if(FailureKinds(), [&parts](const FailureKind& each) {
+            return std::ranges::is_permutation(each.parts, parts);
+        });
+        return kind == FailureKinds().end() ? "Three or more failures" : kind->label;
+    }
+
+    const LayoutFailures& m_failures;
+    double m_least;
+    std::vector<double> m_down;
+    std::vector<double> m_anyFrom; //!< The probability that this target or a later one is down.
+    FailureSet m_failed;
+    std::size_t m_tried = 0;
+    double m_total = 0;
+    double m_leftOut = 0;
+    std::map<std::string, double> m_minutes;
+};
+
+/// Minutes per year in failures that leave a quorum, by replication. Every member leads equally often.
+std::vector<Reading>
+FailoverMinutes(const ReviewedLayout& layout, std::size_t replications)
+{
+    std::vector<Reading> sums(replications);
+    for (std::size_t kind = 0; kind < FailureKind::SINGLES; ++kind)
+    {
+        const double minutesDown = DownShare(layout, kind) * MINUTES_PER_YEAR;
+        for (const auto& each : layout.cases[kind])
+        {
+            if (minutesDown == 0 || !each.keepsQuorum)
+            {
+                continue;
+            }
+            const auto repair =
+                layout.scenario.failureRates.at(FailureKinds()[kind].name).repair.value();
+            const double weight = minutesDown * static_cast<double>(replications) /
+                                  static_cast<double>(each.trials.size());
+            for (const auto i : each.trials)
+            {
+                // An outage that lasts or recurs fills the same share of the repair time as of its run.
+                const auto& effect = layout.trials[i].effect;
+                const auto& outage = effect.readings.at(MetricNamed("no_commit_ms").path);
+                const auto whole = Milliseconds(outage.unbounded == Unbounded::NO
+                                                    ? repair
+                                                    : std::chrono::seconds(effect.seconds));
+                auto& sum = sums[layout.trials[i].replication];
+                sum.value +=
+                    weight * (effect.IsSurvived() ? std::min(1.0, outage.value / whole) : 1);
+                sum.below = sum.above += weight * outage.above / whole;
+            }
+        }
+    }
+    return sums;
+}
+
+} // namespace
+
+std::optional<ExpectedDowntime>
+ExpectedDowntimeOf(const ReviewedLayout& layout, std::size_t replications)
+{
+    double least = 1;
+    std::optional<QuorumLosses> losses;
+    while (!losses.emplace(layout, least /= 10).IsPrecise())
+    {
+        if (losses.value().IsExhausted())
+        {
+            return std::nullopt;
+        }
+    }
+    ExpectedDowntime downtime{losses.value().Minutes(), FailoverMinutes(layout, replications)};
+    for (auto& total : downtime.totals)
+    {
+        downtime.minutes["Failovers"] += total.value / static_cast<double>(replications);
+        for (const auto& [cause, minutes] : losses.value().Minutes())
+        {
+            total.value += minutes;
+        }
+    }
+    return downtime;
+}
+
+} // namespace etcdlab::study

@@ -1,0 +1,158 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/study/review/failure-run.h"
+
+#include "helper/scenario/scenario.h"
+
+#include <algorithm>
+
+namespace etcdlab::study
+{
+
+namespace
+{
+
+using namespace std::chrono_literals;
+
+/// A run that has not settled is repeated with twice its length, so often at most.
+constexpr int MOST_EXTENSIONS = 3;
+
+Duration
+LongestElectionTimeout(const Scenario& scenario)
+{
+    Duration longest{0};
+    for (const auto& member : scenario.topology.members)
+    {
+        longest = std::max(longest, scenario.Member(member).electionTimeout);
+    }
+    return longest;
+}
+
+/// By then, every timer that notices a failure has expired once.
+Duration
+DetectionTime(const Scenario& scenario)
+{
+    auto time = 2 * LongestElectionTimeout(scenario) + scenario.topology.convergence.value_or(0s);
+    if (scenario.Endpoints() != "local")
+    {
+        time += scenario.client.KeepaliveTime() + scenario.client.keepaliveTimeout;
+    }
+    if (scenario.kubernetes)
+    {
+        const auto timers = scenario.kubernetes->leaderElection.Timers();
+        time += timers.leaseDuration + 3 * timers.retryPeriod;
+    }
+    return time;
+}
+
+/// When the availability of an API server last changed, on the run's clock.
+Duration
+LastChange(const Summary& run)
+{
+    Duration last{0};
+    for (const auto& [name, timeline] : run.facts.timelines.value().apiServers)
+    {
+        for (const auto& period : JoinedPeriods(timeline))
+        {
+            last = std::max(last, period.downAtEnd ? period.time.start : period.time.end);
+        }
+    }
+    return last - run.facts.loadBegin.value_or(0s);
+}
+
+/// Whether Kubernetes is disrupted at the end, although etcd is available to it.
+bool
+MayStillRecover(const Summary& run)
+{
+    return run.kubernetes && run.facts.outcomes.value().writes.recovered &&
+           ReadingsOf(run).byPath[MetricNamed("disrupted_s").path].unbounded != Unbounded::NO;
+}
+
+void
+AddApiServers(const Timelines& timelines, FailureEffect& effect)
+{
+    std::vector<std::string> partly;
+    for (const auto& [name, timeline] : timelines.apiServers)
+    {
+        if (!IsDownAtEnd(timeline))
+        {
+            effect.impairedMs =
+                std::max(effect.impairedMs, Milliseconds(TotalLength(WindowsOf(timeline))));
+            ++effect.running;
+        }
+        else if (timeline.back().reason != OutageReason::NOT_RUNNING)
+        {
+            (timeline.back().share > 0 ? partly : effect.cutOff).push_back(name);
+            ++effect.running;
+        }
+    }
+    effect.outcome = effect.cutOff.size() == effect.running ? FailureEffect::NO_API_SERVER
+                     : !effect.cutOff.empty()               ? FailureEffect::CUT_OFF
+                     : !partly.empty()                      ? FailureEffect::PARTLY_CUT_OFF
+                     : effect.impairedMs > 0                ? FailureEffect::OUTAGE
+                                                            : FailureEffect::NONE;
+    effect.cutOff = effect.cutOff.empty() ? partly : effect.cutOff;
+}
+
+} // namespace
+
+Duration
+FailureTime(const Scenario& scenario)
+{
+    return scenario.Endpoints() == "local" ? 1s : 5s;
+}
+
+FailureRun
+RunUntilSettled(Scenario scenario, Duration window, const Simulation& simulate)
+{
+    // A member that misses its leader campaigns within two election timeouts.
+    const auto quiet = std::max(window, 5 * LongestElectionTimeout(scenario) / 2);
+    auto& length = scenario.kubernetes ? scenario.kubernetes->duration : scenario.workload.duration;
+    length = std::chrono::ceil<std::chrono::seconds>(
+        scenario.HasFaults() ? FailureTime(scenario) + DetectionTime(scenario) + quiet : window);
+    for (int extensions = 0;; ++extensions, length *= 2)
+    {
+        FailureRun run{MakeSummary(simulate(scenario)), length};
+        run.settled = !scenario.HasFaults() || LastChange(run.summary) + quiet <= length;
+        if (extensions == MOST_EXTENSIONS || (run.settled && !MayStillRecover(run.summary)))
+        {
+            return run;
+        }
+    }
+}
+
+FailureEffect
+EffectOf(const FailureRun& run)
+{
+    const auto& facts = run.summary.facts;
+    const auto& timelines = facts.timelines.value();
+    FailureEffect effect;
+    AddApiServers(timelines, effect);
+    effect.outcome = IsDownAtEnd(timelines.quorum)   ? FailureEffect::NO_QUORUM
+                     : IsDownAtEnd(timelines.commit) ? FailureEffect::NO_LEADER
+                     : run.settled                   ? effect.outcome
+                                                     : FailureEffect::UNSTABLE;
+    effect.outageMs = Milliseconds(facts.outcomes.value().writes.Total());
+    effect.leader = facts.leader;
+    effect.seconds = run.length / 1s;
+    effect.readings = ReadingsOf(run.summary).byPath;
+    effect.disruptedS =
+        run.summary.kubernetes ? effect.readings[MetricNamed("disrupted_s").path].value : 0;
+    for (auto& [path, reading] : effect.readings)
+    {
+        // Totals of outages that keep recurring only measure the run's length.
+        if (const auto metric = run.settled ? MetricInfo() : MetricAtPath(path, path);
+            (metric.group & metric_group::AVAILABILITY) != 0 && reading.above > 0 &&
+            reading.value > 0)
+        {
+            reading.unbounded = Unbounded::DOWN_AT_END;
+            reading.severity = 1;
+        }
+    }
+    for (const auto& [code, message] : facts.warnings)
+    {
+        effect.warnings.emplace(code, message);
+    }
+    return effect;
+}
+
+} // namespace etcdlab::study

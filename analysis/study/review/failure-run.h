@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// Simulates a failure that is not repaired, for as long as the cluster needs to settle.
+#pragma once
+
+#include "analysis/results/simulation.h"
+#include "analysis/study/metrics/readings.h"
+
+#include <nlohmann/json.hpp>
+
+namespace etcdlab::study
+{
+
+/// When to inject a failure. Clients that have a choice of members need some seconds to find the leader.
+Duration FailureTime(const Scenario& scenario);
+
+struct FailureRun
+{
+    Summary summary;
+    Duration length{0};   //!< What --duration must be to repeat it.
+    bool settled = false; //!< If not, outages kept recurring.
+};
+
+/// @param scenario with an open loop or Kubernetes, and with its faults at FailureTime, if it has any
+/// @param window for how long the settled cluster is observed, at least
+FailureRun RunUntilSettled(Scenario scenario, Duration window, const Simulation& simulate);
+
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Reading, value, below, above, unbounded, severity)
+
+/// What a review keeps of a run. It travels as JSON from a worker process, or through the web app.
+struct FailureEffect
+{
+    /// From the mildest to the worst. Those after OUTAGE last until the repair.
+    enum Outcome
+    {
+        NONE,
+        OUTAGE,
+        PARTLY_CUT_OFF, //!< Only some connections of an API server lead to the leader.
+        CUT_OFF,
+        UNSTABLE,
+        NO_API_SERVER,
+        NO_LEADER,
+        NO_QUORUM,
+    };
+
+    Outcome outcome = NONE;
+    std::vector<std::string> cutOff; //!< The API servers that the outcome is about.
+    std::size_t running = 0;         //!< API servers at the end.
+    double outageMs = 0;             //!< In which no write could succeed.
+    double impairedMs = 0; //!< Until the last API server that recovers can use all its connections.
+    double disruptedS = 0; //!< Of Kubernetes.
+    std::string leader;    //!< At the end.
+    std::int64_t seconds = 0;                    //!< FailureRun::length
+    std::map<std::string, Reading> readings;     //!< By path.
+    std::map<std::string, std::string> warnings; //!< By code.
+
+    bool IsSurvived() const
+    {
+        return outcome < NO_LEADER;
+    }
+
+    /// For ordering: the worst effect has the largest.
+    auto Severity() const
+    {
+        return std::tuple(outcome, cutOff.size(), outageMs + impairedMs, disruptedS);
+    }
+};
+
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(FailureEffect,
+                                   outcome,
+                                   cutOff,
+                                   running,
+                                   outageMs,
+                                   impairedMs,
+                                   disruptedS,
+                                   leader,
+                                   seconds,
+                                   readings,
+                                   warnings)
+
+FailureEffect EffectOf(const FailureRun& run);
+
+} // namespace etcdlab::study

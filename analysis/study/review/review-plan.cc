@@ -1,0 +1,356 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/study/review/review-plan.h"
+
+#include "analysis/output/text.h"
+#include "analysis/results/phases.h"
+#include "analysis/study/review/symmetry.h"
+#include "helper/scenario/document.h"
+#include "model/base/contains.h"
+#include "model/base/regular-expression.h"
+
+#include <algorithm>
+
+namespace etcdlab::study
+{
+
+namespace
+{
+
+using namespace std::chrono_literals;
+using Words = std::vector<std::string>;
+
+constexpr std::size_t MOST_TRIALS = 50'000;
+
+// The requests behind a latency. They are our own conventions, and a p99 then rests on 20 of them.
+constexpr double FOR_DEGRADED_MEAN = 50;
+constexpr double FOR_HEALTHY_MEAN = 200;
+constexpr double FOR_PERCENTILE = 2000;
+/// An idle Kubernetes cluster writes about so often per second, mostly to renew leases.
+constexpr double KUBERNETES_RATE = 3;
+/// Workers become NotReady within two minutes by default, and their pods are evicted five minutes later.
+constexpr Duration UNTIL_EVICTIONS = 10min;
+
+Words
+operator+(Words words, const Words& more)
+{
+    words.insert(words.end(), more.begin(), more.end());
+    return words;
+}
+
+/// The user's settings, and those that remove what a review replaces.
+Words
+SettingsForReview(const ReviewInput& input, const Scenario& written)
+{
+    auto settings = input.settings;
+    const auto keyOf = [](const std::string& setting) {
+        return setting.substr(0, setting.find('='));
+    };
+    std::erase_if(settings, [&](const auto& each) {
+        return Contains({"workload.count", "workload.duration", "kubernetes.duration"},
+                        keyOf(each));
+    });
+    const bool canBeFaster = written.transport == "tcp" && written.WhatNeedsPackets().empty() &&
+                             std::ranges::count(settings, "transport", keyOf) == 0;
+    for (const auto& [applies, setting] : {std::pair{!written.faults.empty(), "faults=[]"},
+                                           {written.randomFaults.has_value(), "random_faults=null"},
+                                           {written.until.has_value(), "until=null"},
+                                           {canBeFaster, "transport=message"}})
+    {
+        settings.insert(settings.end(), applies ? 1 : 0, setting);
+    }
+    return settings;
+}
+
+/// The scenario of one group of trials. A closed loop gets the default load under faults.
+struct TrialSetup
+{
+    Words settings;
+    Words typed; //!< Those that a command with --fault needs.
+    Scenario scenario;
+
+    TrialSetup(const ScenarioReader& read, const Words& given)
+        : settings(given),
+          typed(given),
+          scenario(read(given))
+    {
+        if (!scenario.kubernetes && scenario.workload.rate == 0)
+        {
+            settings =
+                given +
+                Words{"workload.concurrency=1", "workload.rate=10/s", "workload.staggered=true"};
+            scenario = read(settings);
+            const auto withFault = read(given + Words{FaultsSetting({"crash:leader@1s"})});
+            typed = withFault.workload == scenario.workload ? given : settings;
+        }
+    }
+};
+
+class LayoutPlanner
+{
+  public:
+    LayoutPlanner(ReviewedLayout& layout, const Review& review)
+        : m_layout(layout),
+          m_review(review),
+          m_symmetry(layout.scenario)
+    {
+    }
+
+    void Plan(const std::string& pairs)
+    {
+        const auto& read = m_layout.input.read;
+        auto settings = SettingsForReview(m_layout.input, m_layout.written);
+        AddTrials(m_layout.healthy, {read, settings});
+        if (const auto& cluster = m_layout.scenario.kubernetes; cluster && cluster->profile)
+        {
+            settings = settings + Words{"kubernetes.profile=null",
+                                        "kubernetes.parameters=null",
+                                        "kubernetes.releases=null"};
+        }
+        const TrialSetup singles(read, settings);
+        const auto doubles = WithoutKubernetes(singles);
+        for (const auto& kind : FailureKinds())
+        {
+            const bool isSingle = kind.parts.size() == 1;
+            auto& row = m_layout.cases.emplace_back();
+            for (const auto& failures : m_layout.failures.OfKind(kind))
+            {
+                const bool hasExample = !std::ranges::all_of(row, &FailureCase::keepsQuorum);
+                row.push_back({failures, m_layout.failures.KeepsQuorum(failures)});
+                if (pairs == "all" ||
+                    ((isSingle || pairs != "none") && (row.back().keepsQuorum || !hasExample)))
+                {
+                    AddTrials(row.back(), isSingle ? singles : doubles);
+                }
+            }
+        }
+    }
+
+  private:
+    /// Double failures are about etcd, and Kubernetes would take ten times as long.
+    TrialSetup WithoutKubernetes(const TrialSetup& setup) const
+    {
+        const auto sites = OccupiedSites(setup.scenario);
+        const bool needsWorkers = std::ranges::any_of(
+            sites, [](const auto& site) { return site.second.front() == WorkersNode(site.first); });
+        return !setup.scenario.kubernetes || needsWorkers
+                   ? setup
+                   : TrialSetup(m_layout.input.read,
+                                setup.settings + Words{"kubernetes=null", "topology.workers=null"});
+    }
+
+    /// Those of the nodes that the failures affect, or else the first one.
+    Words Affected(const Words& nodes, const FailureSet& failures) const
+    {
+        auto affected = nodes;
+        std::erase_if(affected, [&](const auto& node) {
+            return std::ranges::none_of(
+                failures, [&](auto i) { return Contains(m_layout.failures.All()[i].nodes, node); });
+        });
+        return affected.empty() ? Words{nodes.front()} : affected;
+    }
+
+    void AddTrials(FailureCase& each, const TrialSetup& setup)
+    {
+        const auto& scenario = setup.scenario;
+        std::vector<const Failure*> failures;
+        std::ranges::transform(each.failures, std::back_inserter(failures), [this](auto i) {
+            return &m_layout.failures.All()[i];
+        });
+        auto leaders = failures.size() > 1 ? Affected(scenario.topology.members, each.failures)
+                                           : scenario.topology.members;
+        leaders.resize(each.keepsQuorum ? leaders.size() : 1);
+        for (const auto& leader : leaders)
+        {
+            for (const auto& holder :
+                 scenario.kubernetes ? Affected(scenario.ClientNodes(), each.failures) : Words{""})
+            {
+                const auto [known, isNew] = m_firstTrials.try_emplace(
+                    {m_symmetry.ClassOf(failures, leader, holder), each.keepsQuorum},
+                    m_layout.trials.size());
+                for (std::size_t r = 0; r < m_review.replications; ++r)
+                {
+                    each.trials.push_back(known->second + r);
+                    if (isNew)
+                    {
+                        m_layout.trials.push_back(TrialOf(setup, each.failures, leader, holder, r));
+                    }
+                }
+            }
+        }
+        if (m_layout.trials.size() > MOST_TRIALS)
+        {
+            throw InputError(
+                m_layout.input.file,
+                fmt::format(
+                    "its review needs more than {} runs: use fewer --replications, or --pairs none",
+                    MOST_TRIALS));
+        }
+    }
+
+    ReviewTrial TrialOf(const TrialSetup& setup,
+                        const FailureSet& failures,
+                        const std::string& leader,
+                        const std::string& holder,
+                        std::size_t replication) const
+    {
+        Words own = {"leader=" + leader};
+        own.insert(
+            own.end(), holder.empty() ? 0 : 1, "kubernetes.leader_election.holder=" + holder);
+        own.insert(own.end(),
+                   replication == 0 ? 0 : 1,
+                   fmt::format("seed={}", setup.scenario.seed + replication));
+        Words faults;
+        for (const auto i : failures)
+        {
+            faults.push_back(m_layout.failures.All()[i].fault + "@" +
+                             Format(FailureTime(setup.scenario)));
+        }
+        const auto option = [](const std::string& name, const Words& values) {
+            return output::Join(
+                values, "", [&name](const auto& value) { return name + ShellWord(value); });
+        };
+        return {replication,
+                failures,
+                leader,
+                setup.settings + own + Words{FaultsSetting(faults)},
+                option(" --set ", (faults.empty() ? setup.settings : setup.typed) + own) +
+                    option(" --fault ", faults),
+                failures.size() > 1 ? 0s : WindowFor(setup.scenario, faults.empty())};
+    }
+
+    /// Long enough for the scores and the objectives.
+    Duration WindowFor(const Scenario& scenario, bool isHealthy) const
+    {
+        const double rate =
+            scenario.kubernetes
+                ? KUBERNETES_RATE
+                : scenario.workload.rate * static_cast<double>(scenario.ClientNodes().size());
+        // With Kubernetes, latency is measured while its leases expire.
+        double requests = isHealthy             ? FOR_HEALTHY_MEAN
+                          : scenario.kubernetes ? 0
+                                                : FOR_DEGRADED_MEAN;
+        for (const auto& [metric, bound, isStrict] : m_review.objectives)
+        {
+            if (scenario.kubernetes && !isHealthy && metric.group == metric_group::KUBERNETES &&
+                metric.source != MetricSource::DISRUPTION)
+            {
+                return UNTIL_EVICTIONS;
+            }
+            if (IsOfHealthyCluster(metric) == isHealthy && metric.path.ends_with("/p99"))
+            {
+                requests = FOR_PERCENTILE;
+            }
+        }
+        return std::chrono::ceil<std::chrono::milliseconds>(
+            1s * std::clamp(requests / rate, 2.0, ToSeconds(UNTIL_EVICTIONS)));
+    }
+
+    ReviewedLayout& m_layout;
+    const Review& m_review;
+    LayoutSymmetry m_symmetry;
+    std::map<std::pair<std::size_t, bool>, std::size_t> m_firstTrials; //!< By class and quorum.
+};
+
+/// The scenario reader checks them, as it checks those of a file.
+std::map<std::string, FailureRate>
+RatesOfOptions(const Words& options)
+{
+    static const RegularExpression syntax(
+        R"(\s*([\w-]+)\s*=\s*([\d.]+)(?:/yr|/year)?\s*,\s*([^\s,]+?)(?:in)?\s*)");
+    std::map<std::string, FailureRate> rates;
+    for (const auto& option : options)
+    {
+        const auto match = syntax.Match(option);
+        if (!match)
+        {
+            throw InputError(
+                "--failure-rate",
+                Mismatch("KIND=PER_YEAR,REPAIR, as in site-loss=0.2,4h", Quoted(option)));
+        }
+        const auto& parts = *match;
+        const auto key = "failure_rates." + parts[1];
+        try
+        {
+            rates[parts[1]] =
+                ReadScenarioText(R"({"default_link": {"rtt": "1ms"}})",
+                                 "rates.json",
+                                 {key + ".per_year=" + parts[2], key + ".repair=" + parts[3]})
+                    .failureRates.at(parts[1]);
+        }
+        catch (const InputError& error)
+        {
+            throw InputError("--failure-rate " + option, error.Problem());
+        }
+    }
+    return rates;
+}
+
+/// Bounds cover only the failures that are survived, so on their own they would reward a lost quorum.
+void
+AddImpliedSurvival(std::vector<Objective>& objectives)
+{
+    const auto isOfFailures = [](const MetricInfo& metric) {
+        return metric.name != DOWNTIME && !IsOfHealthyCluster(metric);
+    };
+    if (std::ranges::none_of(objectives, IsSurvival, &Objective::metric) &&
+        std::ranges::any_of(objectives, isOfFailures, &Objective::metric))
+    {
+        objectives.push_back({ReviewMetric(SINGLES_SURVIVED), FailureKind::SINGLES});
+    }
+}
+
+} // namespace
+
+bool
+ReviewedLayout::Survives(const FailureCase& failure) const
+{
+    return failure.keepsQuorum && std::ranges::all_of(failure.trials, [this](auto i) {
+               return trials[i].effect.IsSurvived();
+           });
+}
+
+bool
+IsOfHealthyCluster(const MetricInfo& metric)
+{
+    return Contains(Keys(metric.path.starts_with('/') ? metric.path : ""), HEALTHY_PHASE) ||
+           metric.scope == MetricScope::NO_FAULTS ||
+           (metric.group &
+            (metric_group::THROUGHPUT | metric_group::INSTALL | metric_group::OTHER)) != 0;
+}
+
+Review
+PlanReview(const std::vector<ReviewInput>& inputs, const ReviewOptions& options)
+{
+    std::vector<Scenario> written;
+    std::ranges::transform(inputs, std::back_inserter(written), [](const auto& input) {
+        return input.read(input.settings);
+    });
+    Review review{{}, ObjectivesOf(written, options.objectives), options.replications};
+    AddImpliedSurvival(review.objectives);
+    for (std::size_t i = 0; i < inputs.size(); ++i)
+    {
+        if (written[i].workload.type.name == "replay")
+        {
+            throw InputError(
+                inputs[i].file,
+                "a review cannot replay a request trace: give the scenario a workload with a rate");
+        }
+        auto scenario =
+            TrialSetup(inputs[i].read, SettingsForReview(inputs[i], written[i])).scenario;
+        // A layout must not look better because it lacks a rate that another one has.
+        auto& rates = scenario.failureRates = RatesOfOptions(options.failureRates);
+        rates.insert(written[i].failureRates.begin(), written[i].failureRates.end());
+        for (const auto& other : written)
+        {
+            rates.insert(other.failureRates.begin(), other.failureRates.end());
+        }
+        review.layouts.push_back({inputs[i], written[i], scenario, LayoutFailures(scenario)});
+        LayoutPlanner(review.layouts.back(), review).Plan(options.pairs);
+    }
+    review.judges = std::ranges::any_of(review.objectives, [](const Objective& each) {
+        return each.metric.group == metric_group::SAFETY;
+    });
+    return review;
+}
+
+} // namespace etcdlab::study

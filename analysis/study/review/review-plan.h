@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// Which runs a review needs.
+#pragma once
+
+#include "analysis/study/batch/shorthand.h"
+#include "analysis/study/review/failure-run.h"
+#include "analysis/study/review/objectives.h"
+
+namespace etcdlab::study
+{
+
+struct ReviewInput
+{
+    std::string file; //!< For commands.
+    ScenarioReader read;
+    std::vector<std::string> settings;
+};
+
+struct ReviewOptions
+{
+    std::vector<std::string> objectives;
+    std::vector<std::string> failureRates; //!< KIND=PER_YEAR,REPAIR
+    std::string pairs = "survived";        //!< The double failures to simulate, or "none" or "all".
+    std::size_t replications = 1;
+};
+
+/// One run.
+struct ReviewTrial
+{
+    std::size_t replication = 0;
+    FailureSet failures; //!< Empty for the healthy cluster.
+    std::string leader;
+    std::vector<std::string>
+        settings;              //!< For ReviewInput::read. They say everything except the length.
+    std::string options;       //!< The same for `etcdlab run`.
+    Duration window{0};        //!< See RunUntilSettled.
+    FailureEffect effect = {}; //!< The caller sets it once it has simulated the trial.
+};
+
+/// A failure or a pair of them, at particular targets.
+struct FailureCase
+{
+    FailureSet failures;
+    bool keepsQuorum = true;
+    /// Indices in ReviewedLayout::trials, for each leader, lease holder and seed. Symmetric cases share
+    /// their trials. It is empty if the quorum rule alone decides the case.
+    std::vector<std::size_t> trials = {};
+};
+
+struct ReviewedLayout
+{
+    ReviewInput input;
+    Scenario written;  //!< As the user gave it.
+    Scenario scenario; //!< Without its own faults, and with the review's load and failure rates.
+    LayoutFailures failures;
+    std::vector<ReviewTrial> trials = {};
+    FailureCase healthy = {};
+    std::vector<std::vector<FailureCase>> cases = {}; //!< For each of FailureKinds.
+
+    /// Whether the quorum remains, and every run ended with a leader.
+    bool Survives(const FailureCase& failure) const;
+};
+
+struct Review
+{
+    std::vector<ReviewedLayout> layouts;
+    std::vector<Objective> objectives;
+    std::size_t replications = 1;
+    bool judges = false; //!< Whether an objective needs the checks after each run. See RunWatch.
+};
+
+/// Each has a letter and a colour.
+inline constexpr std::size_t MOST_LAYOUTS = 8;
+
+/// @throws InputError
+Review PlanReview(const std::vector<ReviewInput>& inputs, const ReviewOptions& options);
+
+/// Whether a metric of the table is measured without a failure, instead of in the single failures.
+bool IsOfHealthyCluster(const MetricInfo& metric);
+
+} // namespace etcdlab::study

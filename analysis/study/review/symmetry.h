@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// Recognizes runs that differ only in the names of nodes, so that one can stand for the others.
+#pragma once
+
+#include "analysis/study/review/failures.h"
+
+namespace etcdlab::study
+{
+
+/// It refines colours of the nodes (Weisfeiler and Leman), starting from their roles, settings and links.
+class LayoutSymmetry
+{
+  public:
+    explicit LayoutSymmetry(const Scenario& scenario);
+
+    /// A number that symmetric runs share. @param holder of the leader-election leases, if any
+    std::size_t ClassOf(const std::vector<const Failure*>& failures,
+                        const std::string& leader,
+                        const std::string& holder);
+
+  private:
+    using Colours = std::vector<std::size_t>;
+
+    /// The same number for the same list.
+    std::size_t ColourOf(const Colours& parts);
+
+    std::vector<std::string> m_nodes;
+    Colours m_roles;
+    std::vector<Colours> m_links; //!< From each node to each node.
+    std::map<Colours, std::size_t> m_colours;
+};
+
+} // namespace etcdlab::study

@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// `etcdlab review`, regions and objectives, on layouts whose results follow from their quorums and RTTs.
+#include "test/system/cases.h"
+#include "test/system/program-fixture.h"
+
+#include <gtest/gtest.h>
+#include <nlohmann/json.hpp>
+
+namespace etcdlab
+{
+namespace
+{
+
+class Reviews : public ProgramFixture
+{
+  protected:
+    Reviews()
+    {
+        std::filesystem::copy(CASES + "review", m_directory);
+    }
+
+    nlohmann::json Reviewed(const std::string& arguments, int code = 0) const
+    {
+        const auto outcome = Run("review --json --pairs none " + arguments);
+        EXPECT_EQ(outcome.code, code) << outcome.err;
+        auto review = nlohmann::json::parse(outcome.out);
+        for (const auto& [rows, items] : {std::pair{"scores", "values"}, {"failures", "cells"}})
+        {
+            for (const auto& row : review[rows])
+            {
+                review[row["name"].get<std::string>()] = row[items];
+            }
+        }
+        return review;
+    }
+};
+
+TEST_F(Reviews, TellZonesFromRegions)
+{
+    const auto review = Reviewed("zones.yaml five.yaml --objective 'survive single'");
+    EXPECT_EQ(review["answer"], "Only one layout meets the objective: B (5 members in 3 regions).");
+    EXPECT_EQ(review["why"].get<std::string>().find("A loses its quorum if region ams is lost."),
+              0U);
+    EXPECT_EQ(review["single_failures_survived"][0]["value"], 6);
+    EXPECT_EQ(review["double_failures_survived"][0]["note"], "15 of 33 pairs");
+    EXPECT_EQ(review["double_failures_survived"][1]["note"], "37 of 50 pairs");
+    EXPECT_EQ(review["link-cut"][1]["brief"], "2 of 4 cut off");
+    // With the leader in mad, a write takes 31 ms to it, 30 ms to its quorum, and two fsyncs.
+    EXPECT_NEAR(review["write_mean_ms"][1]["value"].get<double>(), 63, 2);
+    EXPECT_EQ(review["outage_ms"][0]["if_survived"], true);
+    EXPECT_EQ(review["outage_ms"][0]["best"], review["outage_ms"][1]["best"]);
+    // One healthy run, a lost region, and six kinds that hit either the leader or another member.
+    EXPECT_EQ(review["layouts"][0]["runs"], 14);
+}
+
+TEST_F(Reviews, TellMembersApartByTheirSettings)
+{
+    const auto review =
+        Reviewed("zones.yaml --set member_overrides.c1.disk.sync_times='p50 20ms, p99 21ms'");
+    // Without one of the fast members, every write waits for the slow disk.
+    EXPECT_GT(review["degraded_write_mean_ms"][0]["value"], 20);
+}
+
+TEST_F(Reviews, DoNotLetALostQuorumOrAMissingValuePassABound)
+{
+    Reviewed("zones.yaml --objective 'outage_ms <= 5s'", 5);
+    Reviewed("zones.yaml --objective 'outage_ms <= 5s' --objective 'survive site-loss'");
+    Reviewed("zones.yaml --objective 'outage_ms <= 0.5 s' --objective 'survive site-loss'", 5);
+    Reviewed("zones.yaml --objective 'no_quorum_ms <= 1min' --objective 'survive site-loss'", 5);
+    Reviewed("zones.yaml --objective 'downtime_min <= 1h'", 5);
+    Write("one.yaml",
+          "{topology: {type: stacked, sites: {dc: [e1, e2, e3]}}, default_link: {rtt: 1ms}}");
+    Reviewed("one.yaml --objective 'survive two-sites'", 5);
+}
+
+TEST_F(Reviews, NameTheLossOfTheOnlyApiServer)
+{
+    const auto review = Reviewed("lan --objective 'outage_ms<=1min'", 5);
+    EXPECT_EQ(review["node-loss"][0]["brief"], "NO API SERVER");
+    EXPECT_EQ(review["outage_ms"][0]["text"], "until repair");
+    // gRPC pings after 30 s, and waits for 10 s.
+    EXPECT_EQ(review["member-hang"][0]["text"], "40 s partial outage");
+}
+
+TEST_F(Reviews, WaitForTheLeasesOfKubernetes)
+{
+    // The lease lasts 15 s, and is renewed and polled every 2 s, with jitter.
+    EXPECT_NEAR(
+        Reviewed("zones.yaml --set kubernetes={}")["disrupted_s"][0]["value"].get<double>(), 19, 4);
+}
+
+TEST_F(Reviews, AreTheSameOnAnyNumberOfCoresAndReportNoLocalPath)
+{
+    const auto review = "review --json -n 2 " + (m_directory / "zones.yaml").string();
+    EXPECT_EQ(Run(review + " -j 1").out, Run(review + " -j 3").out);
+    ASSERT_EQ(Run("report results/review").code, 0);
+    const auto report = Contents(m_directory / "report.html");
+    EXPECT_NE(report.find("etcdlab run zones.yaml --set leader="), std::string::npos);
+    EXPECT_EQ(report.find(m_directory.string()), std::string::npos);
+    Write("results/review/review.json", "{}");
+    EXPECT_EQ(Run("report results/review").code, 1);
+}
+
+TEST_F(Reviews, TakeThePlacementsOfAdvise)
+{
+    ASSERT_EQ(Run("advise three-regions --layouts best").code, 0);
+    EXPECT_EQ(Reviewed("best/choice-1.yaml")["site-loss"][0]["lost"], 0);
+}
+
+TEST_F(Reviews, ShareTheirObjectivesWithRunAndCompare)
+{
+    const std::string lost = " --duration 4s --fault site-loss:ams@2s";
+    EXPECT_EQ(Run("run zones.yaml" + lost).code, 0);
+    EXPECT_EQ(Run("run zones.yaml --objective 'outage_ms<=1h' -o kept" + lost).code, 5);
+    EXPECT_TRUE(std::filesystem::exists(m_directory / "kept/summary.json"));
+    EXPECT_EQ(Run("compare zones.yaml three.yaml --objective 'survive region-loss'" + lost).code,
+              0);
+    EXPECT_EQ(Run("compare results/zones results/three --objective 'survive two-nodes'").code, 5);
+    const auto healthy = Run("run zones.yaml --duration 1s --json --objective 'outage_ms<=5s' "
+                             "--objective 'write_mean_ms<1ms'");
+    EXPECT_EQ(nlohmann::json::parse(healthy.out)["objectives"][0]["met"],
+              nlohmann::json({{"outage_ms", nullptr}, {"write_mean_ms", false}}));
+}
+
+TEST_F(Reviews, RefuseWrongInputWithItsLine)
+{
+    for (const auto& [line, cause] :
+         {std::pair{"objectives: [outage <= 5s]", "outage_ms"},
+          {"objectives: [outage_ms >= 5s]", "expected <="},
+          {"objectives: ['outage_ms <= 1,5s']", "1.5s"},
+          {"objectives: [survive site-los]", "did you mean"},
+          {"objectives: {outage_ms: 5s}", "expected a list"},
+          {"failure_rates: {node-loss: {per_year: 2}}", "no repair"},
+          {"failure_rates: {node: {per_year: 2, repair: 1h}}", "node-loss"},
+          {"topology: {regions: {eu: [a]}}", "already in region ams"},
+          {"topology: {regions: {eu: [d]}}", "unknown site"},
+          {"topology: {regions: {a1: []}}", "no site, node or router"}})
+    {
+        Write("bad.yaml", std::string("extends: zones.yaml\n") + line);
+        const auto outcome = Run("review bad.yaml");
+        EXPECT_EQ(outcome.code, 2) << line;
+        EXPECT_TRUE(outcome.err.starts_with("bad.yaml:2")) << outcome.err;
+        EXPECT_NE(outcome.err.find(cause), std::string::npos) << outcome.err;
+    }
+    EXPECT_EQ(Run("review zones.yaml --failure-rate node-loss=2,12").code, 2);
+}
+
+} // namespace
+} // namespace etcdlab
