@@ -17,7 +17,9 @@ from selenium.webdriver.common.keys import Keys
 from selenium.webdriver.support.ui import Select
 
 
-class Compare:
+class Comparing:
+    """What tests do in this view."""
+
     def compared(self, action, *arguments):
         """Do something, and return the headline when the comparison after it is complete."""
         before = self.state("situation")
@@ -55,6 +57,8 @@ class Compare:
             reader.readAsDataURL(window.saved);""")
         return base64.b64decode(address.split(",")[1])
 
+
+class Compare(Comparing):
     def test_the_app_opens_on_the_comparison_and_the_other_results_are_one_click_away(self):
         self.open("")
         self.assertEqual(self.headline(), "The leader proxy cuts mean write latency from 450 ms to 210 ms.")

@@ -21,6 +21,11 @@ const called = <T extends { name: string }>(kind: string, name: string, all: T[]
   return known;
 };
 
+const changeOf = (setting: string): Change => {
+  const [path, value] = setting.split(/=(.*)/s);
+  return { do: "set", path, value };
+};
+
 /** @param first the scenario of lessons and stories */
 export const completer = (
   ask: Ask,
@@ -58,6 +63,8 @@ export const completer = (
     return task && !(lesson || story || table || view === "sites") ? { lab: task.name } : {};
   };
   return async (asked, resumes) => {
+    if (asked.scenario && asked.settings)
+      return { ...asked, settings: undefined, scenario: await changed(asked.scenario, asked.settings.map(changeOf)) };
     if (asked.scenario !== undefined) return { ...asked, table: undefined };
     if (Object.keys(asked).length === 0 && start.scenario === first && !start.sites && !task)
       return { view: "compare" };

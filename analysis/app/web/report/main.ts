@@ -6,12 +6,13 @@ import { find, html, write } from "../shared/dom";
 import { hatching } from "../shared/look/charts";
 import { showTheme } from "../shared/look/frame";
 import { barsOf } from "./bars";
-import { commandOf } from "./copy";
+import { commandOf } from "../shared/look/copy";
 import { courseOf } from "./course";
 import { filmOf } from "./film";
 import { linesOf } from "./lines";
 import { isPrinting, watchPrinting } from "../shared/chart/paper";
 import type { Part, Report } from "./report";
+import { reviewOf } from "./review";
 import { seriesOf } from "./series";
 import { tableOf } from "./table";
 import { unbroken } from "../shared/chart/words";
@@ -42,6 +43,8 @@ const partOf = (part: Part): HTMLElement => {
       return drawingOf(part.svg);
     case "film":
       return filmOf(part);
+    case "review":
+      return reviewOf(part, headline);
     default:
       return linesOf(part);
   }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // What the program writes into a report (output/renderers.cc). Times are ms since the load began. All texts are plain text.
 import type { Install } from "../shared/chart/installs";
+import type { Review } from "../shared/review/review";
 import type { Timeline } from "../shared/run/timeline";
 import type { Film } from "./film";
 
@@ -13,7 +14,7 @@ export interface Report {
   foot: string;
 }
 
-export type Part = (Words | Table | Timelines | Course | Installs | Bars | Lines | Drawing | Film) & {
+export type Part = (Words | Table | Timelines | Course | Installs | Bars | Lines | Drawing | Film | ReviewPart) & {
   screen_only?: true;
 };
 
@@ -28,6 +29,10 @@ export interface Table {
   caption: string; // may be empty; of a searchable table, what its rows are called
   heat?: (number | null)[][]; // for each cell below the first row, how dark it is: 0 to 1
   searchable?: true; // the reader can sort and filter it
+}
+
+interface ReviewPart extends Review {
+  kind: "review";
 }
 
 interface Timelines {

@@ -3,7 +3,7 @@
 import { html, write } from "../shared/dom";
 import { tabbed } from "../shared/files";
 import { sum } from "../shared/run/run";
-import { copyButton } from "./copy";
+import { copyButton } from "../shared/look/copy";
 import { COLUMN_WIDTH, isPrinting, PAPER_WIDTH, watchPrinting } from "../shared/chart/paper";
 import type { Table } from "./report";
 import { type Cell, makeSearchable } from "./search";

@@ -2,6 +2,7 @@
 // The two sides with their maps and menus, and the settings in which they differ.
 import { html, isStill, refill, set, write } from "../../shared/dom";
 import { fileLink, textOf } from "../../shared/files";
+import { badge } from "../../shared/look/badge";
 import { bySite, nodesIn } from "../../shared/run/sites";
 import type { Session } from "../core/session";
 import { complain, state } from "../core/state";
@@ -23,8 +24,6 @@ export interface Sources {
 
 /** How long the slowest request takes on screen, in ms. */
 const ON_SCREEN = 3500;
-
-const badge = (side: SideName): HTMLElement => html("span", { class: `badge side-${side}` }, side);
 
 export class SetupPanel {
   private readonly inBoth = html("input", { type: "checkbox", id: "in-both", checked: true });

@@ -3,21 +3,25 @@
 import { timeText } from "../../shared/chart/breakdown";
 import { installsOf } from "../../shared/chart/installs";
 import { timelinesOf } from "../../shared/chart/timelines";
+import { unbroken } from "../../shared/chart/words";
 import { find, html, press, set, write, writeMessage } from "../../shared/dom";
+import { writeBadged } from "../../shared/look/badge";
 import { toast } from "../../shared/look/frame";
+import type { Review } from "../../shared/review/review";
 import type { Headline } from "../../shared/story/headline";
 import type { Session } from "../core/session";
 import { state, watch } from "../core/state";
 import type { Ask } from "../engine/engines";
 import type { Pair } from "../link/situation";
 import type { Menu } from "../map/menu";
+import { FailuresPane } from "./failures/pane";
 import type { Result, Setup, Verdict } from "./pair/answers";
 import { settingOf } from "./pair/differences";
 import { Edits, type Model } from "./pair/edits";
 import { latencyBarsOf } from "./latency-bars";
 import { type Both, both, bothAwaited, comparing, pairOf, SIDES } from "./pair/pairs";
 import { SetupPanel, type Sources } from "./setup-panel";
-import { Simulations } from "./pair/simulations";
+import { askedSide, Simulations } from "./pair/simulations";
 import { VaryPane } from "./vary/pane";
 import { failuresOf, headlineOf, isThesis, mismatchOf, noteOf, speedOf, titleOf } from "./pair/wording";
 
@@ -33,6 +37,9 @@ const choice = (name: string, ...buttons: HTMLElement[]) =>
 
 const pressed = (id: string, is: boolean) => set(find(id), { "aria-pressed": String(is) });
 
+const showWarnings = (warnings: string[]) =>
+  find("cautions").replaceChildren(...warnings.map((warning) => html("li", {}, warning)));
+
 /** Whether a follower served a write, so that the model of a forwarded write matters. */
 const forwards = ({ noun, paths, leader }: Result) => noun === "write" && paths.some(({ member }) => member !== leader);
 
@@ -41,6 +48,7 @@ export class CompareView {
   private readonly edits: Edits;
   private readonly panel: SetupPanel;
   private readonly vary: VaryPane;
+  private readonly failures: FailuresPane;
   private readonly root = find("compare");
   private readonly workloads: HTMLElement;
   private readonly models: HTMLElement;
@@ -52,6 +60,7 @@ export class CompareView {
     this.edits = new Edits(session, this.simulations, () => this.drawMaps());
     this.panel = new SetupPanel(session, this.simulations, this.edits, menu, sources);
     this.vary = new VaryPane(this.simulations, this.edits);
+    this.failures = new FailuresPane(session, this.simulations.reviewer, this.edits);
     const { edits } = this;
     this.workloads = choice(
       "Workload",
@@ -63,11 +72,14 @@ export class CompareView {
       button("model-etcd", "etcd’s protocol", () => edits.model("etcd")),
       button("model-thesis", "Thesis’ model", () => edits.model("thesis")),
     );
+    const open = (pane: (pair: Pair) => Partial<Pair>) =>
+      edits.replace((pair) => ({ ...pair, vary: undefined, failures: undefined, ...pane(pair) }));
     const panes = html(
       "div",
       { class: "tabs" },
-      button("to-breakdown", "Breakdown", () => edits.replace((pair) => ({ ...pair, vary: undefined }))),
-      button("to-vary", "Vary a setting", () => edits.replace((pair) => ({ ...pair, vary: pair.vary ?? {} }))),
+      button("to-breakdown", "Breakdown", () => open(() => ({}))),
+      button("to-vary", "Vary a setting", () => open(({ vary = {} }) => ({ vary }))),
+      button("to-failures", "Failures", () => open(() => ({ failures: true }))),
     );
     const back = () => session.open({ ...state.situation, view: "messages", compare: undefined });
     this.root.append(
@@ -82,10 +94,11 @@ export class CompareView {
       html(
         "div",
         { id: "result", class: "card" },
-        html("div", { id: "tools" }, panes, this.workloads, this.models),
+        html("div", { id: "tools" }, panes, this.workloads, this.models, this.failures.tools),
         html("div", { id: "breakdown" }),
         html("div", { id: "metrics", class: "numbers", tabindex: 0, role: "group", "aria-label": "Metrics" }),
         this.vary.element,
+        this.failures.element,
         html("ul", { id: "cautions" }),
         html("p", { id: "note" }),
       ),
@@ -122,6 +135,7 @@ export class CompareView {
       find("breakdown").replaceChildren();
       this.showMetrics();
       this.vary.element.hidden = true;
+      this.failures.element.hidden = this.failures.tools.hidden = true;
     }
     if (!signal.aborted) set(this.root, { "data-stale": false, "aria-busy": false });
   }
@@ -129,21 +143,32 @@ export class CompareView {
   private async show(pair: Pair, signal: AbortSignal) {
     const named = <T>(side: string, answer: Promise<T>) =>
       answer.catch((error) => Promise.reject(new Error(`${side}: ${error.message}`)));
-    pressed("to-breakdown", !pair.vary);
+    pressed("to-breakdown", !pair.vary && !pair.failures);
     pressed("to-vary", Boolean(pair.vary));
+    pressed("to-failures", Boolean(pair.failures));
+    this.failures.element.hidden = this.failures.tools.hidden = !pair.failures;
     const setups = await bothAwaited((side) => named(side, this.simulations.setup(pair, side, signal)));
     const titles = both((side) => titleOf(pair, setups, side));
     const varied = pair.vary && this.vary.prepare(pair, setups);
     this.drawMaps = () => this.panel.show(pair, setups, undefined, varied);
     this.drawMaps();
+    const simulated = bothAwaited((side) => named(side, this.simulations.result(pair, side, signal))).then(
+      (results) => {
+        this.drawMaps = () => this.panel.show(pair, setups, results, varied);
+        this.drawMaps();
+        return results;
+      },
+    );
+    if (pair.failures) {
+      simulated.catch(() => undefined); // only the maps use these runs, so the review does not depend on them
+      return this.showFailures(pair, titles, signal);
+    }
     this.showSwitches(setups);
-    const results = await bothAwaited((side) => named(side, this.simulations.result(pair, side, signal)));
+    const results = await simulated;
     const verdict = await this.simulations.verdict(
       both((side) => [results[side].summary]),
       signal,
     );
-    this.drawMaps = () => this.panel.show(pair, setups, results, varied);
-    this.drawMaps();
     this.models.hidden = !SIDES.some(
       (side) => (isThesis(setups) && forwards(results[side])) || setups[side].cluster.accounting === "thesis",
     );
@@ -169,6 +194,21 @@ export class CompareView {
       write(find(`model-${name} b`), speed === undefined ? "" : timeText(speed));
     if (results.A.install)
       this.showBreakdown(titles, setups, results, Math.max(...SIDES.map((each) => speedOf(others[each]) ?? 0)));
+  }
+
+  private showFailures(pair: Pair, titles: Both<string>, signal: AbortSignal) {
+    for (const other of [this.workloads, this.models, this.vary.element, find("breakdown"), find("metrics")])
+      other.hidden = true;
+    const sides = SIDES.map((side) => ({ ...askedSide(pair, side), title: titles[side] }));
+    const shown = ({ answer, why, marked, warnings }: Review, note: string) => {
+      this.say([unbroken(answer), why]);
+      writeBadged(find("compared"), marked[0]);
+      writeBadged(find("because"), marked[1]);
+      showWarnings(warnings);
+      write(find("note"), note);
+      set(this.root, { "data-stale": false });
+    };
+    return this.failures.run(sides, pair.criteria ?? {}, shown, signal);
   }
 
   private showSwitches(setups: Both<Setup>) {
@@ -216,7 +256,7 @@ export class CompareView {
         ),
       ),
     );
-    find("cautions").replaceChildren(...(verdict?.warnings ?? []).map((warning) => html("li", {}, warning)));
+    showWarnings(verdict?.warnings ?? []);
   }
 
   private say([sentence, why]: Headline) {

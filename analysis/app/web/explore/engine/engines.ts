@@ -16,8 +16,8 @@ interface Asking<Part> {
   onPartial?: (partial: Part) => void;
 }
 
-/** PageServer takes no larger question. Only logs need more than 1 MB. */
-const mostMegabytes = (what: string) => (what === "import" ? 10 : 1);
+/** PageServer takes no larger question. Only logs and the results of a review need more than 1 MB. */
+const mostMegabytes = (what: string) => (["import", "review"].includes(what) ? 10 : 1);
 
 const tabIsBack = async () => {
   while (document.hidden)

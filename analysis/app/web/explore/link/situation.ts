@@ -16,7 +16,20 @@ export type SideName = "A" | "B";
 
 /** The two scenarios of a comparison, and what is shown of them. A side without a title is named after what differs. */
 export interface Pair extends Record<SideName, { title: string; scenario: string }> {
-  vary?: Varied; // none: the breakdown
+  vary?: Varied;
+  failures?: true; // with neither of these two, the breakdown is shown
+  criteria?: Criteria;
+}
+
+/** What has been typed for a review, by the name of a score or a failure. A missing record has no fields. */
+export interface Criteria {
+  objectives?: Record<string, string>; // "<= 5 s", or empty
+  rates?: Record<string, Rate>;
+}
+
+export interface Rate {
+  perYear?: string;
+  minutes?: string; // until the repair
 }
 
 /** What is left out or does not fit the scenarios gets a default. */
@@ -29,6 +42,7 @@ export interface Varied {
 
 export interface Situation {
   scenario?: string; // its text, as typed; none: see starts.ts
+  settings?: string[]; // as `--set` takes them; they become part of the scenario when it is opened
   places?: Places; // of nodes on the map
   at?: number; // the moment on screen
   pinned?: Pinned;
@@ -61,14 +75,21 @@ export const viewOf = ({ view }: Situation): View =>
 /** Whether a situation's view plays a run. */
 export const playsRun = (situation: Situation): boolean => ["cluster", "sites"].includes(viewOf(situation));
 
-const isPair = ({ A, B, vary }: Pair) =>
-  [A.title, A.scenario, B.title, B.scenario].every((text) => typeof text === "string") &&
-  [vary?.from ?? 0, vary?.to ?? 0].every(Number.isFinite);
+const isPair = ({ A, B, vary, criteria }: Pair) =>
+  [
+    A.title,
+    A.scenario,
+    B.title,
+    B.scenario,
+    ...Object.values(criteria?.objectives ?? {}),
+    ...Object.values(criteria?.rates ?? {}).flatMap(Object.values),
+  ].every((text) => typeof text === "string") && [vary?.from ?? 0, vary?.to ?? 0].every(Number.isFinite);
 
 const isSituation = (value: unknown): value is Situation => {
   if (typeof value !== "object" || value === null) return false;
   const {
     scenario = "",
+    settings = [],
     places = {},
     at = 0,
     pinned,
@@ -80,7 +101,8 @@ const isSituation = (value: unknown): value is Situation => {
     lecture = "",
   } = value as Situation;
   return (
-    [scenario, lab, lesson, story, topic, lecture].every((text) => typeof text === "string") &&
+    Array.isArray(settings) &&
+    [scenario, lab, lesson, story, topic, lecture, ...settings].every((text) => typeof text === "string") &&
     Number.isFinite(at) &&
     at >= 0 &&
     typeof places === "object" &&

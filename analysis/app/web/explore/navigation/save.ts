@@ -14,19 +14,22 @@ import { isLocal } from "../link/address";
 import { viewOf } from "../link/situation";
 import type { Menu } from "../map/menu";
 
-/** The engine's request for a report of the view. There is none of curves and lessons. */
-const reportRequest = async (simulations: Simulations): Promise<[string, object] | undefined> => {
+/** The engine's report of the view. There is none of curves and lessons. */
+const engineReport = async (ask: Ask, simulations: Simulations): Promise<{ html: string } | undefined> => {
   const { situation } = state;
   const view = viewOf(situation);
   if (view === "sites")
-    return ["advise", { ...situation.sites, simulate: true, report: true, also: [situation.choice ?? []].flat() }];
+    return ask("advise", { ...situation.sites, simulate: true, report: true, also: [situation.choice ?? []].flat() });
   // The cluster view plays runs of a fixed length.
   if (view === "cluster")
-    return ["report", { sides: [{ scenario: situation.scenario, settings: ["name=scenario", "automatic=null"] }] }];
+    return ask("report", { sides: [{ scenario: situation.scenario, settings: ["name=scenario", "automatic=null"] }] });
   if (view !== "compare" || pairOf(situation).vary) return undefined;
   const pair = await simulations.bySite(pairOf(situation));
   const setups = await bothAwaited((side) => simulations.setup(pair, side));
-  return ["report", { sides: SIDES.map((side) => ({ ...askedSide(pair, side), title: titleOf(pair, setups, side) })) }];
+  const sides = SIDES.map((side) => ({ ...askedSide(pair, side), title: titleOf(pair, setups, side) }));
+  return pair.failures
+    ? simulations.reviewer.review({ ...pair.criteria, sides, pairs: "survived", html: true })
+    : ask("report", { sides });
 };
 
 /** An address on this machine means nothing to a recipient, and may show a user's name. */
@@ -42,11 +45,9 @@ const wayBack = (href: string) =>
 
 export const showSave = (session: Session, ask: Ask, menu: Menu, simulations: Simulations): void => {
   const report = async () => {
-    const request = await reportRequest(simulations);
-    if (request) {
-      toast("The report is being written.");
-      return (await ask<{ html: string }>(...request)).html;
-    }
+    toast("The report is being written.");
+    const written = await engineReport(ask, simulations);
+    if (written) return written.html;
     return viewAsPage(
       "etcdlab report",
       html("footer", {}, "Simulated by etcdlab, not measured. ", wayBack(await session.link())),

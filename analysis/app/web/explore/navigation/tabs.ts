@@ -67,6 +67,8 @@ export class Tabs {
         }
         if (opening === tab) opening = undefined;
         opened.set(tab, subjectOf(situation));
+        // A run that is opened from a review must not replace the sides of that review.
+        if (situation.compare?.failures) isOwn.add("compare");
         // A side that is open in the cluster view returns to its comparison with the edits.
         if (situation.side) {
           this.last.compare = comparing(situation);

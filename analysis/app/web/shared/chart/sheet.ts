@@ -22,10 +22,10 @@ export interface Sheet {
   draw(): void;
 }
 
-export const sheetOf = (picture: (width: number) => Picture): Sheet => {
+export const sheetOf = (picture: (width: number) => Picture, onPaper = WIDTH_ON_PAPER): Sheet => {
   const [drawing, above] = [svg("svg", { "aria-hidden": "true" }), svg("g", { class: "screen" })];
   const element = html("div", { class: "sheet" }, drawing);
-  const room = () => (isPrinting() ? WIDTH_ON_PAPER : element.clientWidth / zoom());
+  const room = () => (isPrinting() ? onPaper : element.clientWidth / zoom());
   const sheet = {
     element,
     above,

@@ -115,9 +115,9 @@ const textOf = ({ name, rows }: Timeline) => [
   ...rows.map(({ title, totals }) => `${title}: ${totals}.`),
 ];
 
-/** The document needs the pattern `hatching`. */
-export const timelinesOf = (runs: Timeline[]): HTMLElement => {
-  const { element } = sheetOf((width) => pictureOf(runs, width));
+/** The document needs the pattern `hatching`. @param onPaper its printed width in px, if that is not a page of A4 */
+export const timelinesOf = (runs: Timeline[], onPaper?: number): HTMLElement => {
+  const { element } = sheetOf((width) => pictureOf(runs, width), onPaper);
   set(element, { class: "sheet timelines", role: "img", "aria-label": runs.flatMap(textOf).join(" ").trim() });
   return element;
 };

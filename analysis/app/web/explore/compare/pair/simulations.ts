@@ -3,6 +3,7 @@
 import type { Change } from "../../../shared/run/cluster";
 import type { Ask } from "../../engine/engines";
 import type { Pair, SideName } from "../../link/situation";
+import { Reviewer } from "../failures/reviewer";
 import type { Point, Result, Setup, Verdict } from "./answers";
 import { type Both, bothAwaited, SIDES } from "./pairs";
 
@@ -16,9 +17,12 @@ export const askedSide = (pair: Pair, side: SideName): { scenario: string; setti
 });
 
 export class Simulations {
+  readonly reviewer: Reviewer;
   private readonly kept = new Map<string, unknown>();
 
-  constructor(private readonly ask: Ask) {}
+  constructor(private readonly ask: Ask) {
+    this.reviewer = new Reviewer(ask);
+  }
 
   setup(pair: Pair, side: SideName, signal?: AbortSignal): Promise<Setup> {
     return this.once("setup", askedSide(pair, side), signal);

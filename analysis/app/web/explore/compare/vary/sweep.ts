@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Simulates each side at each value with several seeds, in the background.
+import { inParallel } from "../../engine/parallel";
 import type { Pair } from "../../link/situation";
 import type { NamedSetting, Setup, Verdict } from "../pair/answers";
 import { settingOf } from "../pair/differences";
@@ -9,9 +10,6 @@ import type { Sample } from "./curves";
 import type { Range } from "./range";
 
 export const SEEDS = 5;
-
-/** Each simulation has a worker with memory of its own. */
-const MOST_AT_ONCE = 4;
 
 /** The app's own short run is accurate only for sequential requests without anything random, so only distances may vary. */
 export const lengthsOf = (setup: Setup, { path }: NamedSetting): string[] => {
@@ -69,18 +67,14 @@ export const sweep = async (
       }
     }
   }
-  const waiting = [...jobs.values()];
   let ended = 0;
-  const work = async () => {
-    for (let job = waiting.shift(); job; job = waiting.shift()) {
-      const sample = await simulations
-        .point(job.scenario, job.settings, signal)
-        .catch((error) => ({ error: error.message }));
-      signal.throwIfAborted();
-      for (const take of job.takers) await take(sample);
-      arrived(samples, verdicts, ++ended / jobs.size);
-    }
-  };
   arrived(samples, verdicts, 0);
-  await Promise.all(Array.from({ length: Math.min(MOST_AT_ONCE, navigator.hardwareConcurrency || 2) }, work));
+  await inParallel([...jobs.values()], async (job) => {
+    const sample = await simulations
+      .point(job.scenario, job.settings, signal)
+      .catch((error) => ({ error: error.message }));
+    signal.throwIfAborted();
+    for (const take of job.takers) await take(sample);
+    arrived(samples, verdicts, ++ended / jobs.size);
+  });
 };

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // What readers take with them: commands and tables.
-import { html } from "../shared/dom";
-import { copyText } from "../shared/copy-text";
-import { toast } from "../shared/look/frame";
+import { html } from "../dom";
+import { copyText } from "../copy-text";
+import { toast } from "./frame";
 
 export const copyButton = (says: string, what: string, text: () => string, name?: string): HTMLElement => {
   const click = () =>
