@@ -107,6 +107,7 @@ endforeach()
 etcdlab_script_test(Properties.Results system ${tests}/properties/results.py ${program} --seeds 1-30)
 etcdlab_script_test(Properties.Availability system ${tests}/properties/availability.py ${program} --seeds 1-30)
 etcdlab_script_test(Properties.LoadIndependence system ${tests}/properties/load-independence.py ${program} --seeds 1-5)
+etcdlab_script_test(Properties.Reviews system ${tests}/properties/reviews.py ${program} --seeds 1-4)
 etcdlab_script_test(Properties.Verdicts slow ${tests}/properties/verdicts.py ${program} --seeds 1-10)
 etcdlab_script_test(Properties.SteadyState slow ${tests}/properties/steady-state.py ${program} --seeds 1-7)
 
