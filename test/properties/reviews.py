@@ -86,10 +86,10 @@ class Layout:
             return (a, b) in self.wires and ("link-down", "-".join(self.wires[a, b])) not in case
 
         def votes(a):
-            """A partition drops by source and destination, and a direct link has no detour."""
+            """A site that is cut off forwards nothing, and a direct link has no detour."""
             hops = [a]
             for hop in hops:
-                hops += [n for n in self.forwarders - off if n not in hops and carries(hop, n)]
+                hops += [n for n in self.forwarders - off - isolated if n not in hops and carries(hop, n)]
             return sum(any(carries(hop, b) for hop in ([a] if (a, b) in self.wires else hops))
                        for b in running if self.home[a] == self.home[b] or not {a, b} & isolated)
 
@@ -156,6 +156,8 @@ def outcome(summary):
     shares = [p.get("share", 0) for periods in running for p in periods if p.get("down_at_end")]
     if shares.count(0) == len(running):
         return "All API servers cut off" if running else "No API server left"
+    if shares and len(servers) == 1:
+        return "API server partly cut off"
     if shares:
         return f"{shares.count(0) or len(shares)} of {len(servers)} API servers {'partly ' * all(shares)}cut off"
     stopped = writes["total_ms"] / 1000
@@ -169,8 +171,8 @@ def check_counts(layout, review):
     for name in [*layout.singles, *DOUBLES]:
         cell, cases = review.cells[name], layout.cases(name)
         lost = sum(not layout.has_quorum(case) for case in cases)
-        leaderless = sum(case["has_quorum"] for case in cell["not_survived"])
-        if (cell["total"], cell["lost"] - leaderless, cell["text"] == "Quorum lost") != (len(cases), lost, lost > 0):
+        with_quorum = sum(case["has_quorum"] for case in cell["not_survived"])
+        if (cell["total"], cell["lost"] - with_quorum, cell["text"] == "Quorum lost") != (len(cases), lost, lost > 0):
             yield f"{name}: {lost} of {len(cases)} lose the quorum, but the cell is {cell}"
         if cases and "run" not in cell and (name in layout.singles or layout.pairs != "none"):
             yield f"{name} has no command"
@@ -207,7 +209,8 @@ def check_other_case(layout, review, rng):
 
     if names := [name for name in layout.singles if layout.singles[name] and not review.cells[name]["lost"]]:
         cell = review.cells[name := rng.choice(names)]
-        command = re.sub(r"--fault [^@]+", "--fault " + ":".join(rng.choice(layout.singles[name])),
+        fault = ":".join(rng.choice(layout.singles[name]))
+        command = re.sub(r"--fault .+@", f"--fault {fault}@",
                          re.sub(r"leader=\w+", "leader=" + rng.choice(layout.members), review.commands[cell["run"]]))
         if rank(found := outcome(review.run(command))) < rank(cell["text"]):
             yield f"{name}: the worst is '{cell['text']}', but '{found}' in {command}"

@@ -276,7 +276,9 @@ Complete(const std::vector<std::string>& settings = {})
     auto scenario = json::parse(EffectiveScenario(ReadScenarioText(
         R"({"default_link": {"rtt": "1ms"}, "links": {"api-e1": {"rtt": "2ms"}}, "proxy": {}, "prometheus": {}, "kubernetes": {},
             "background": {"e1": {"from": "api", "to": "e1"}},
-            "member_overrides": {"e1": {}}, "random_faults": {}, "deadline": "2s", "topology": {"joining": ["e4"], "sites": {"fra": ["e1"]}, "workers": {"fra": 2}}, "faults": [
+            "member_overrides": {"e1": {}}, "random_faults": {}, "deadline": "2s",
+            "objectives": ["survive single"], "failure_rates": {"node-loss": {"per_year": 1, "repair": "1h"}},
+            "topology": {"regions": {"eu": ["fra"]}, "joining": ["e4"], "sites": {"fra": ["e1"]}, "workers": {"fra": 2}}, "faults": [
             {"type": "add-member", "for": "1s", "target": "e4", "learner": true, "start_after": "1s"},
             {"type": "clock-drift", "for": "1s", "target": "e1", "clock_rate": 2},
             {"type": "compact"},
@@ -357,7 +359,8 @@ TEST(Schema, KeysAreThoseOfTheEffectiveScenario)
                 continue;
             }
             const bool named = at == "/links" || at == "/member_overrides" ||
-                               at == "/topology/sites" || at == "/interfaces" ||
+                               at == "/topology/sites" || at == "/topology/regions" ||
+                               at == "/failure_rates" || at == "/interfaces" ||
                                at == "/topology/workers" || at == "/background" || inList;
             const auto below = at + "/" + (named && !inList ? "*" : key);
             if (!named)
@@ -394,7 +397,8 @@ TEST(Schema, KeysAreThoseOfTheEffectiveScenario)
     {
         for (const auto& [name, policy] : PoliciesOf(kind))
         {
-            walk(walk, name == "replay" ? Complete() : Complete({key + name}), ""); // it needs a log
+            walk(
+                walk, name == "replay" ? Complete() : Complete({key + name}), ""); // it needs a log
         }
     }
     walk(walk,

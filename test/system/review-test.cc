@@ -77,7 +77,7 @@ TEST_F(Reviews, NameTheLossOfTheOnlyApiServer)
 {
     const auto review = Reviewed("lan --objective 'outage_ms<=1min'", 5);
     EXPECT_EQ(review["node-loss"][0]["brief"], "NO API SERVER");
-    EXPECT_EQ(review["outage_ms"][0]["text"], "until repair");
+    EXPECT_EQ(review["single_failures_survived"][0]["value"], 3);
     // gRPC pings after 30 s, and waits for 10 s.
     EXPECT_EQ(review["member-hang"][0]["text"], "40 s partial outage");
 }
@@ -87,6 +87,21 @@ TEST_F(Reviews, WaitForTheLeasesOfKubernetes)
     // The lease lasts 15 s, and is renewed and polled every 2 s, with jitter.
     EXPECT_NEAR(
         Reviewed("zones.yaml --set kubernetes={}")["disrupted_s"][0]["value"].get<double>(), 19, 4);
+}
+
+TEST_F(Reviews, WaitForTheLongerLeaseOfTheScheduler)
+{
+    const auto review = Reviewed("zones.yaml --set kubernetes.leader_election.preset=openshift");
+    const std::string run = review["member-crash"][0]["run"];
+    EXPECT_GT(review["runs"][run]["timeline"]["until"], 137'000);
+}
+
+TEST_F(Reviews, LetNoTrafficPassASiteThatIsCutOff)
+{
+    Write("hub.yaml", "{topology: {type: stacked}, links: {e1-e2: {rtt: 5ms}, e1-e3: {rtt: 5ms}}}");
+    const auto cell = Reviewed("hub.yaml")["site-cut"][0];
+    EXPECT_EQ(cell["text"], "Quorum lost");
+    EXPECT_EQ(cell["lost"], 1);
 }
 
 TEST_F(Reviews, AreTheSameOnAnyNumberOfCoresAndReportNoLocalPath)

@@ -131,9 +131,10 @@ SaveLayouts(const study::Advice& advice, const AdviseCommandOptions& options)
         const auto& choice = advice.choices[rank];
         auto scenario =
             advice.alternatives.read(advice.finalists.indices[choice.alternative]).scenario;
-        scenario.name = "choice-" + std::to_string(rank + 1);
-        scenario.description = choice.name;
-        const auto file = std::filesystem::path(options.layouts) / (scenario.name + ".yaml");
+        scenario.name = choice.name;
+        std::ranges::replace(scenario.name, '/', '-');
+        const auto file = std::filesystem::path(options.layouts) /
+                          ("choice-" + std::to_string(rank + 1) + ".yaml");
         WriteFileAtomically(file, ScenarioFileText(scenario, file));
         command += " " + ShellWord(file.string());
     }

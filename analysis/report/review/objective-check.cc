@@ -62,7 +62,8 @@ CheckedText(const study::Objective& objective, const CheckedValue& value)
                                                     : "no such request succeeded",
                                       value.reading && objective.IsCloseTo(*value.reading)
                                           ? " (may be chance)"
-                                          : "");
+                                      : study::IsSurvival(objective.metric) ? " (quorum only)"
+                                                                            : "");
 }
 
 } // namespace

@@ -22,8 +22,9 @@ Badge(std::size_t layout)
 }
 
 std::string
-Badges(const LayoutList& layouts)
+Badges(LayoutList layouts)
 {
+    std::ranges::sort(layouts);
     std::vector<std::string> badges;
     std::ranges::transform(layouts, std::back_inserter(badges), Badge);
     return SpokenList(badges);
@@ -57,13 +58,14 @@ class ReviewVerdict
         Headline headline{!m_review.objectives.empty() ? Compliance(good)
                           : m_all.size() > 1           ? Ranking(m_all)
                                                        : Alone()};
-        const auto weaknesses = output::Join(m_all, " ", [this](auto i) { return Weakness(i); });
+        const auto weaknesses = Weaknesses();
         headline.Add(!weaknesses.empty() || m_all.size() == 1
                          ? weaknesses
                          : Everyone() + " survive every single failure.");
         headline.Add(Misses());
         headline.Add(good.size() > 1 && !m_review.objectives.empty() ? Ranking(good) : "");
-        headline.Add(good.empty() ? "" : Price(Safest(Unbeaten(good))));
+        headline.Add(good.empty() ? "" : Price(Unbeaten(good).front()));
+        headline.Add(Premises());
         return headline;
     }
 
@@ -89,36 +91,71 @@ class ReviewVerdict
         return m_all.size() == 2 ? "Both layouts" : "All layouts";
     }
 
-    double Survived(std::size_t layout, const char* metric) const
+    /// 0 if the review has no such score.
+    double ValueOf(std::size_t layout, const char* metric) const
     {
-        return m_card.layouts[layout].scores.at(0).byPath.at(metric).value;
+        const auto& readings = m_card.layouts[layout].scores.at(0).byPath;
+        return readings.contains(metric) ? readings.at(metric).value : 0;
     }
 
-    std::size_t Safest(const LayoutList& layouts) const
-    {
-        return std::ranges::max(layouts, {}, [this](auto i) {
-            return std::pair(Survived(i, study::SINGLES_SURVIVED),
-                             Survived(i, study::DOUBLES_SURVIVED));
-        });
-    }
-
+    /// The safest comes first.
     LayoutList Unbeaten(const LayoutList& among) const
     {
-        const auto unbeaten = Those([&](auto i) {
-            return std::ranges::count(among, i) > 0 && std::ranges::none_of(among, [&](auto other) {
-                       return m_card.Compare(i, other).kind == study::Verdict::BETTER;
-                   });
+        auto unbeaten = among;
+        std::erase_if(unbeaten, [&](auto i) {
+            return std::ranges::any_of(among, [&](auto other) {
+                return m_card.Compare(i, other).kind == study::Verdict::BETTER;
+            });
         });
-        return unbeaten.empty() ? among : unbeaten;
+        unbeaten = unbeaten.empty() ? among : unbeaten;
+        std::ranges::stable_sort(unbeaten, {}, [this](auto i) {
+            return std::tuple(-ValueOf(i, study::SINGLES_SURVIVED),
+                              ValueOf(i, study::DOWNTIME),
+                              -ValueOf(i, study::DOUBLES_SURVIVED));
+        });
+        return unbeaten;
+    }
+
+    /// What decides the verdict, although the user may not have meant it.
+    std::string Premises() const
+    {
+        const auto unplaced = Those([this](auto i) {
+            const auto& topology = m_review.layouts[i].scenario.topology;
+            return std::ranges::any_of(topology.members, [&topology](const auto& member) {
+                return topology.SiteOf(member).empty();
+            });
+        });
+        const auto load = [this](auto i) {
+            return ConditionsOf(m_review.layouts[i].scenario).load;
+        };
+        Headline premises;
+        premises.Add(unplaced.empty()
+                         ? ""
+                         : "In " + Badges(unplaced) +
+                               ", each member without a site counts as a region of its own.");
+        premises.Add(Those([&load](auto i) { return load(i) != load(0); }).empty()
+                         ? ""
+                         : "The loads differ, which also affects latency.");
+        return premises.why;
+    }
+
+    /// Layouts with the same one share a sentence.
+    std::string Weaknesses() const
+    {
+        return output::Join(m_all, " ", [this](auto layout) {
+            const auto same = Those([&](auto i) { return Weakness(i) == Weakness(layout); });
+            return Weakness(layout).empty() || layout != same.front()
+                       ? ""
+                       : (same.size() > 1 ? "Each of " : "") + Badges(same) + Weakness(layout);
+        });
     }
 
     std::string Alone() const
     {
-        return fmt::format(
-            "Layout {} keeps a quorum and a leader in {} of {} kinds of single failure.",
-            Named(0),
-            Survived(0, study::SINGLES_SURVIVED),
-            +study::FailureKind::SINGLES);
+        return fmt::format("Layout {} survives {} of {} kinds of single failure.",
+                           Named(0),
+                           ValueOf(0, study::SINGLES_SURVIVED),
+                           +study::FailureKind::SINGLES);
     }
 
     std::string Compliance(const LayoutList& good) const
@@ -129,8 +166,14 @@ class ReviewVerdict
                                        : fmt::format("all {} objectives", count);
         if (m_all.size() == 1)
         {
-            return fmt::format(
-                "Layout {} {} {}.", Named(0), good.empty() ? "does not meet" : "meets", what);
+            const auto missed = std::ranges::count_if(
+                m_card.scores, [](const auto& score) { return score.IsMissedBy(0); });
+            return fmt::format("Layout {} {} {}.",
+                               Named(0),
+                               missed == 0 ? "meets" : "misses",
+                               missed == 0 || count == 1
+                                   ? what
+                                   : fmt::format("{} of {} objectives", missed, count));
         }
         return good.empty()       ? "No layout meets " + what + "."
                : good.size() == 1 ? "Only one layout meets " + what + ": " + Named(good[0]) + "."
@@ -141,7 +184,7 @@ class ReviewVerdict
     std::string Ranking(const LayoutList& among) const
     {
         const auto unbeaten = Unbeaten(among);
-        const auto safest = Safest(unbeaten);
+        const auto safest = unbeaten.front();
         for (const auto rival : unbeaten)
         {
             if (const auto verdict = m_card.Compare(rival, safest);
@@ -154,13 +197,17 @@ class ReviewVerdict
                                    Advantage(verdict, Contrast::BETTER));
             }
         }
+        if (unbeaten.size() > 1 && unbeaten.size() < among.size())
+        {
+            return "Only " + Badges(unbeaten) + " are unbeaten.";
+        }
         for (const auto other : among)
         {
             if (const auto verdict = m_card.Compare(other, safest);
                 verdict.kind == study::Verdict::BETTER)
             {
                 return fmt::format("With {}{}, {}, and no score is clearly worse.",
-                                   unbeaten.size() == 1 ? Named(safest) : Badges(unbeaten),
+                                   Named(safest),
                                    m_all.size() > 2 ? " rather than " + Badge(other) : "",
                                    Advantage(verdict, Contrast::BETTER));
             }
@@ -173,10 +220,11 @@ class ReviewVerdict
     {
         using enum study::FailureEffect::Outcome;
         const auto& layout = m_review.layouts[index];
-        for (const auto& [outcome, words] : {std::pair{NO_QUORUM, "loses its quorum"},
-                                             {NO_LEADER, "elects no leader"},
-                                             {NO_API_SERVER, "has no API server that can write"},
-                                             {UNSTABLE, "has repeated outages"}})
+        for (const auto& [outcome, words] :
+             {std::pair{NO_QUORUM, "loses its quorum"},
+              {NO_LEADER, "elects no leader"},
+              {NO_API_SERVER, "loses all API servers or their path to the leader"},
+              {UNSTABLE, "has repeated outages"}})
         {
             for (std::size_t kind = 0; kind < study::FailureKind::SINGLES; ++kind)
             {
@@ -184,8 +232,7 @@ class ReviewVerdict
                 if (worst && layout.trials[*worst].effect.outcome == outcome)
                 {
                     const auto& trial = layout.trials[*worst];
-                    return fmt::format("{} {} if {}{}.",
-                                       Badge(index),
+                    return fmt::format(" {} if {}{}.",
                                        words,
                                        FailuresClause(layout, trial.failures),
                                        outcome == NO_QUORUM || trial.effect.running == 0
@@ -215,11 +262,13 @@ class ReviewVerdict
                 say("misses", "miss", Those([&](auto i) {
                         return score.values[i].worst && score.IsMissedBy(i);
                     }));
-                say("has no value for", "have no value for", Those([&](auto i) {
-                        return !score.values[i].worst;
-                    }));
-                say("is within chance of the bound on",
-                    "are within chance of the bound on",
+                const bool needsRates = score.metric.name == study::DOWNTIME &&
+                                        m_review.layouts.front().scenario.failureRates.empty();
+                say(needsRates ? "needs failure rates for" : "has no run that measures",
+                    needsRates ? "need failure rates for" : "have no run that measures",
+                    Those([&](auto i) { return !score.values[i].worst; }));
+                say("is so close to its bound that the seed may decide",
+                    "are so close to their bound that the seed may decide",
                     Those([&](auto i) {
                         return score.values[i].worst &&
                                score.objective->IsCloseTo(*score.values[i].worst);
@@ -239,11 +288,10 @@ class ReviewVerdict
         });
         return faster.empty() || metric.source != study::MetricSource::LATENCY
                    ? ""
-                   : fmt::format("The price of {} is latency: {} with its slowest leader, against "
-                                 "{} with {}.",
+                   : fmt::format("The price of {} is latency: {}, against {} with {}.",
                                  Badge(layout),
-                                 ScoreText(metric, values[layout].worst.value()),
-                                 ScoreText(metric, values[faster[0]].worst.value()),
+                                 ScoreText(metric, values[layout]),
+                                 ScoreText(metric, values[faster[0]]),
                                  Badge(faster[0]));
     }
 

@@ -22,8 +22,8 @@ namespace
 using ReviewData = nlohmann::ordered_json;
 
 constexpr const char* REVIEW_METHOD =
-    "Each single failure is simulated at every target and with every leader, until the cluster has "
-    "settled. A layout survives a failure if it keeps a quorum and a leader.";
+    "Each single failure is simulated at every target and with every leader. A layout survives it "
+    "if writes resume without a repair.";
 
 std::string
 Unmarked(std::string text)
@@ -40,10 +40,9 @@ AssumptionsOfLayout(const study::ReviewedLayout& layout)
     auto machines = AssumptionsLine(scenario);
     machines.pop_back();
     const auto sites = study::OccupiedSites(scenario);
-    const auto anySite = [&sites](auto holds) {
-        return sites.size() > 1 &&
-               std::ranges::any_of(sites, [&holds](const auto& site) { return holds(site.first); });
-    };
+    const bool lacksRegions = std::ranges::any_of(sites, [&scenario](const auto& site) {
+        return study::RegionOf(scenario, site.first).empty();
+    });
     const bool sharesMachines =
         std::ranges::any_of(scenario.topology.members, [&scenario](const auto& member) {
             return !scenario.Member(member).machine.empty();
@@ -57,13 +56,10 @@ AssumptionsOfLayout(const study::ReviewedLayout& layout)
             scenario.kubernetes && !scenario.kubernetes->loadBalancer.IsVirtualIp()
                 ? "a load balancer that never fails"
                 : "",
-            anySite([&](const auto& site) { return !scenario.topology.sites.contains(site); })
-                ? "a node in no site is its own site"
-                : "",
-            anySite([&](const auto& site) { return study::RegionOf(scenario, site).empty(); })
-                ? "a site in no region is its own region"
-                : "",
+            lacksRegions ? "a site in no region is its own region" : "",
             sharesMachines ? "members on one machine fail separately" : "",
+            scenario.kubernetes ? "\"works again\" means the control plane, not workers and pods"
+                                : "",
             layout.written.HasFaults() ? "none of the scenario's own faults" : "",
             scenario.failureRates.empty() ? "" : "independent failures",
             scenario.failureRates.empty() || unrated.empty()
@@ -93,6 +89,14 @@ AssumptionsOfReview(const study::Review& review)
                                        : "in " + SpokenList(each.second) + ", " + clause;
                         }) +
            ".";
+}
+
+bool
+CanLoseAllApiServers(const study::ReviewedLayout& layout)
+{
+    return std::ranges::any_of(layout.trials, [](const auto& trial) {
+        return trial.effect.outcome == study::FailureEffect::NO_API_SERVER;
+    });
 }
 
 void
@@ -196,7 +200,7 @@ class ReviewWriter
             {
                 for (const auto& [code, message] : trial.effect.warnings)
                 {
-                    if (trial.effect.IsSurvived() && IsShown(code, metric_group::TIMELINES) &&
+                    if (trial.effect.HasLeader() && IsShown(code, metric_group::TIMELINES) &&
                         seen.insert(code).second)
                     {
                         warnings.push_back(prefix + message);
@@ -281,6 +285,11 @@ class ReviewWriter
                            {"note", Note(layout, score)},
                            {"if_survived", value.ifSurvived},
                            {"best", m_card.IsBest(layout, row)}};
+        if (score.metric.name == study::DOWNTIME && value.worst &&
+            CanLoseAllApiServers(m_review.layouts[layout]))
+        {
+            json["text"] = ScoreText(score.metric, value) + " (etcd only)";
+        }
         if (score.objective)
         {
             json["met"] = !score.IsMissedBy(layout);

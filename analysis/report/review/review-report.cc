@@ -192,7 +192,7 @@ ReviewDocument(const nlohmann::ordered_json& review, bool details)
 Document
 ReviewReport(nlohmann::ordered_json review)
 {
-    auto report = ReviewDocument(review, true);
+    Document report{.headline = {review.at("answer"), review.at("why")}};
     for (auto& layout : review.at("layouts"))
     {
         const auto file = WordsAt(layout, "file");

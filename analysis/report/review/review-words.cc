@@ -27,7 +27,8 @@ WordsOfEffect(const FailureEffect& effect, std::size_t apiServers)
 {
     const auto cutOff = [&](const std::string& state) {
         const auto share = fmt::format("{} of {} ", effect.cutOff.size(), apiServers);
-        return CellWords{"cut", share + "API servers " + state, share + state};
+        return apiServers == 1 ? CellWords{"cut", "API server " + state, state}
+                               : CellWords{"cut", share + "API servers " + state, share + state};
     };
     switch (effect.outcome)
     {
@@ -126,11 +127,11 @@ ScoreText(const study::MetricInfo& metric, const study::ScoreValue& value)
 std::string
 ObjectiveText(const study::Objective& objective)
 {
-    const auto& [metric, bound, isStrict] = objective;
+    const auto& [metric, bound, isStrict, isImplied] = objective;
     if (metric.name == study::SINGLES_SURVIVED && bound == +study::FailureKind::SINGLES &&
         !isStrict)
     {
-        return fmt::format("all {}", bound);
+        return fmt::format("all {}{}", bound, isImplied ? " (implied)" : "");
     }
     return fmt::format(
         "{}{} {}", metric.moreIsBetter ? '>' : '<', isStrict ? "" : "=", AmountText(metric, bound));
@@ -156,8 +157,8 @@ WordsOfCell(const study::ReviewedLayout& layout, const study::MatrixCell& cell)
     byRule.outcome = FailureEffect::NO_QUORUM;
     auto words = WordsOfEffect(cell.worst ? layout.trials[*cell.worst].effect : byRule,
                                layout.scenario.ClientNodes().size());
-    words.note =
-        total == survived || total == 1 ? "" : fmt::format("in {} of {}", total - survived, total);
+    const auto count = cell.withoutQuorum > 0 ? cell.withoutQuorum : total - survived;
+    words.note = total == survived || total == 1 ? "" : fmt::format("in {} of {}", count, total);
     return words;
 }
 

@@ -161,7 +161,7 @@ FailoverMinutes(const ReviewedLayout& layout, std::size_t replications)
                                                     : std::chrono::seconds(effect.seconds));
                 auto& sum = sums[layout.trials[i].replication];
                 sum.value +=
-                    weight * (effect.IsSurvived() ? std::min(1.0, outage.value / whole) : 1);
+                    weight * (effect.HasLeader() ? std::min(1.0, outage.value / whole) : 1);
                 sum.below = sum.above += weight * outage.above / whole;
             }
         }

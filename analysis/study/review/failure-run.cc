@@ -38,8 +38,11 @@ DetectionTime(const Scenario& scenario)
     }
     if (scenario.kubernetes)
     {
-        const auto timers = scenario.kubernetes->leaderElection.Timers();
-        time += timers.leaseDuration + 3 * timers.retryPeriod;
+        const auto takeover = [&scenario](bool ofScheduler) {
+            const auto timers = scenario.kubernetes->leaderElection.Timers(ofScheduler);
+            return timers.leaseDuration + 3 * timers.retryPeriod;
+        };
+        time += std::max(takeover(false), takeover(true));
     }
     return time;
 }

@@ -53,7 +53,7 @@ struct FailureEffect
     std::map<std::string, Reading> readings;     //!< By path.
     std::map<std::string, std::string> warnings; //!< By code.
 
-    bool IsSurvived() const
+    bool HasLeader() const
     {
         return outcome < NO_LEADER;
     }

@@ -48,6 +48,25 @@ AddLinkCuts(const Scenario& scenario, std::vector<Failure>& all)
     }
 }
 
+/// A partition drops packets by their source and destination. Where nodes forward, a site that is cut off
+/// must also lose its links, or it would still connect the others.
+void
+CutTransit(std::vector<Failure>& all)
+{
+    for (auto& site : all)
+    {
+        for (const auto& link : all)
+        {
+            if (site.kind == FailureKind::SITE_CUT && link.kind == FailureKind::LINK_CUT &&
+                Contains(link.nodes, site.nodes.front()))
+            {
+                site.links.insert(link.links.begin(), link.links.end());
+                site.furtherFaults.push_back(link.fault);
+            }
+        }
+    }
+}
+
 std::vector<Failure>
 SingleFailures(const Scenario& scenario)
 {
@@ -101,6 +120,10 @@ SingleFailures(const Scenario& scenario)
         addPowerLoss({REGION_LOSS, "site-loss:" + region, "region " + region + " is lost", nodes});
     }
     AddLinkCuts(scenario, all);
+    if (scenario.topology.routers.empty() && !IsFullMesh(scenario))
+    {
+        CutTransit(all);
+    }
     return all;
 }
 
@@ -157,6 +180,13 @@ OccupiedSites(const Scenario& scenario)
         sites[site.empty() ? node : site].push_back(node);
     }
     return sites;
+}
+
+bool
+IsFullMesh(const Scenario& scenario)
+{
+    const auto nodes = scenario.NetworkNodes().size();
+    return 2 * scenario.AllLinks().size() == nodes * (nodes - 1);
 }
 
 std::string

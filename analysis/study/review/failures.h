@@ -47,6 +47,7 @@ struct Failure
         nodes; //!< Those that fail or are cut off, or those at both ends of a link.
     std::set<NodePair> links = {}; //!< Those that go down.
     bool concernsQuorum = false;   //!< Whether it can affect members or the paths between them.
+    std::vector<std::string> furtherFaults = {}; //!< Those that begin with `fault`.
 };
 
 /// Indices in LayoutFailures::All.
@@ -54,6 +55,9 @@ using FailureSet = std::vector<std::size_t>;
 
 /// The nodes in each site that has any. A node that is in no site is a site of its own.
 std::map<std::string, std::vector<std::string>> OccupiedSites(const Scenario& scenario);
+
+/// Whether any two nodes have a link, so that none forwards.
+bool IsFullMesh(const Scenario& scenario);
 
 /// Empty if the site is in none.
 std::string RegionOf(const Scenario& scenario, const std::string& site);

@@ -35,6 +35,7 @@ struct Objective
     MetricInfo metric;
     double bound = 0; //!< In the metric's unit. It is a minimum if more is better.
     bool isStrict = false;
+    bool isImplied = false; //!< Whether it follows from the others.
 
     bool IsMetBy(const Reading& reading) const;
 

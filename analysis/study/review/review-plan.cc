@@ -46,7 +46,7 @@ SettingsForReview(const ReviewInput& input, const Scenario& written)
         return setting.substr(0, setting.find('='));
     };
     std::erase_if(settings, [&](const auto& each) {
-        return Contains({"workload.count", "workload.duration", "kubernetes.duration"},
+        return Contains({"name", "workload.count", "workload.duration", "kubernetes.duration"},
                         keyOf(each));
     });
     const bool canBeFaster = written.transport == "tcp" && written.WhatNeedsPackets().empty() &&
@@ -202,8 +202,11 @@ class LayoutPlanner
         Words faults;
         for (const auto i : failures)
         {
-            faults.push_back(m_layout.failures.All()[i].fault + "@" +
-                             Format(FailureTime(setup.scenario)));
+            const auto& failure = m_layout.failures.All()[i];
+            for (const auto& fault : Words{failure.fault} + failure.furtherFaults)
+            {
+                faults.push_back(fault + "@" + Format(FailureTime(setup.scenario)));
+            }
         }
         const auto option = [](const std::string& name, const Words& values) {
             return output::Join(
@@ -229,7 +232,7 @@ class LayoutPlanner
         double requests = isHealthy             ? FOR_HEALTHY_MEAN
                           : scenario.kubernetes ? 0
                                                 : FOR_DEGRADED_MEAN;
-        for (const auto& [metric, bound, isStrict] : m_review.objectives)
+        for (const auto& [metric, bound, isStrict, isImplied] : m_review.objectives)
         {
             if (scenario.kubernetes && !isHealthy && metric.group == metric_group::KUBERNETES &&
                 metric.source != MetricSource::DISRUPTION)
@@ -264,7 +267,7 @@ RatesOfOptions(const Words& options)
         if (!match)
         {
             throw InputError(
-                "--failure-rate",
+                "failure rate",
                 Mismatch("KIND=PER_YEAR,REPAIR, as in site-loss=0.2,4h", Quoted(option)));
         }
         const auto& parts = *match;
@@ -279,7 +282,7 @@ RatesOfOptions(const Words& options)
         }
         catch (const InputError& error)
         {
-            throw InputError("--failure-rate " + option, error.Problem());
+            throw InputError("failure rate " + option, error.Problem());
         }
     }
     return rates;
@@ -296,6 +299,7 @@ AddImpliedSurvival(std::vector<Objective>& objectives)
         std::ranges::any_of(objectives, isOfFailures, &Objective::metric))
     {
         objectives.push_back({ReviewMetric(SINGLES_SURVIVED), FailureKind::SINGLES});
+        objectives.back().isImplied = true;
     }
 }
 
@@ -304,8 +308,10 @@ AddImpliedSurvival(std::vector<Objective>& objectives)
 bool
 ReviewedLayout::Survives(const FailureCase& failure) const
 {
-    return failure.keepsQuorum && std::ranges::all_of(failure.trials, [this](auto i) {
-               return trials[i].effect.IsSurvived();
+    const auto fatal =
+        failure.failures.size() == 1 ? FailureEffect::NO_API_SERVER : FailureEffect::NO_LEADER;
+    return failure.keepsQuorum && std::ranges::all_of(failure.trials, [&](auto i) {
+               return trials[i].effect.outcome < fatal;
            });
 }
 

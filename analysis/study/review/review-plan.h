@@ -57,7 +57,8 @@ struct ReviewedLayout
     FailureCase healthy = {};
     std::vector<std::vector<FailureCase>> cases = {}; //!< For each of FailureKinds.
 
-    /// Whether the quorum remains, and every run ended with a leader.
+    /// Whether the quorum remains, and every run ended with a leader. After a single failure, some API
+    /// server must also reach that leader. Double failures are only about etcd.
     bool Survives(const FailureCase& failure) const;
 };
 

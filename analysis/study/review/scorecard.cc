@@ -17,6 +17,7 @@ CellOfCases(const ReviewedLayout& layout, const std::vector<FailureCase>& cases)
     for (const auto& each : cases)
     {
         cell.count.survived += layout.Survives(each) ? 1 : 0;
+        cell.withoutQuorum += each.keepsQuorum ? 0 : 1;
         for (const auto i : each.trials)
         {
             runs.insert(i);
@@ -60,8 +61,8 @@ std::vector<Score>
 EmptyScores(const Review& review)
 {
     std::vector<Score> scores;
-    for (const auto& [name, label] : {std::pair{"write_mean_ms", "Mean write latency, healthy"},
-                                      {"read_mean_ms", "Mean read latency, healthy"},
+    for (const auto& [name, label] : {std::pair{"write_mean_ms", ""},
+                                      {"read_mean_ms", ""},
                                       {SINGLES_SURVIVED, ""},
                                       {"outage_ms", "Longest write outage"},
                                       {"disrupted_s", "Kubernetes works again after"},
@@ -78,6 +79,11 @@ EmptyScores(const Review& review)
             scores, objective.metric.path, [](const auto& each) { return each.metric.path; });
         (same == scores.end() ? scores.emplace_back(Score{objective.metric}) : *same).objective =
             objective;
+    }
+    for (auto& [metric, objective, values] : scores)
+    {
+        metric.label +=
+            metric.path.starts_with('/') && IsOfHealthyCluster(metric) ? ", healthy" : "";
     }
     return scores;
 }
@@ -112,6 +118,7 @@ ValueOfScore(const ReviewedLayout& layout, const MetricInfo& metric, Runs& score
     }
     const auto bySeed = ReadingsIn(scores, metric);
     value.worst = WorstReading(bySeed, metric);
+    value.ifSurvived &= value.worst.has_value();
     if (value.worst)
     {
         value.best = (isHealthy && value.trial ? readingOf(trials.front())

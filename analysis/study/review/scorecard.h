@@ -11,6 +11,7 @@ namespace etcdlab::study
 struct MatrixCell
 {
     SurvivalCount count = {};
+    std::size_t withoutQuorum = 0;
     std::size_t runs = 0;
     std::optional<std::size_t> worst = {}; //!< An index in ReviewedLayout::trials.
 };

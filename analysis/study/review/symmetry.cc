@@ -28,10 +28,9 @@ NumberAmong(std::vector<Value>& known, const Value& value)
 bool
 MaySingleOutNodes(const Scenario& scenario)
 {
-    const auto nodes = scenario.NetworkNodes().size();
     return scenario.proxy || scenario.prometheus || !scenario.interfaces.empty() ||
            !scenario.background.empty() || !scenario.topology.routers.empty() ||
-           2 * scenario.AllLinks().size() < nodes * (nodes - 1) ||
+           !IsFullMesh(scenario) ||
            (scenario.Endpoints() != "local" && scenario.client.balancer.name != "round-robin");
 }
 

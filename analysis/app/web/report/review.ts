@@ -3,7 +3,7 @@
 import { toLink } from "../explore/link/situation";
 import { copyText } from "../shared/copy-text";
 import { html } from "../shared/dom";
-import { writeBadged } from "../shared/look/badge";
+import { writeBadged } from "../shared/chart/badge";
 import { toast } from "../shared/look/frame";
 import type { Review } from "../shared/review/review";
 import { nameOf } from "../shared/review/table";

@@ -2,7 +2,7 @@
 // The two sides with their maps and menus, and the settings in which they differ.
 import { html, isStill, refill, set, write } from "../../shared/dom";
 import { fileLink, textOf } from "../../shared/files";
-import { badge } from "../../shared/look/badge";
+import { badge } from "../../shared/chart/badge";
 import { bySite, nodesIn } from "../../shared/run/sites";
 import type { Session } from "../core/session";
 import { complain, state } from "../core/state";

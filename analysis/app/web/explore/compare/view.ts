@@ -5,7 +5,7 @@ import { installsOf } from "../../shared/chart/installs";
 import { timelinesOf } from "../../shared/chart/timelines";
 import { unbroken } from "../../shared/chart/words";
 import { find, html, press, set, write, writeMessage } from "../../shared/dom";
-import { writeBadged } from "../../shared/look/badge";
+import { writeBadged } from "../../shared/chart/badge";
 import { toast } from "../../shared/look/frame";
 import type { Review } from "../../shared/review/review";
 import type { Headline } from "../../shared/story/headline";

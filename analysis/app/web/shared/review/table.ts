@@ -2,7 +2,7 @@
 // The scorecard and the failure matrix. They are one table, so that a layout reads down one column.
 import { unbroken } from "../chart/words";
 import { html, svg } from "../dom";
-import { badge } from "../look/badge";
+import { badge } from "../chart/badge";
 import type { Entry, Failure, Layout, Review, Score } from "./review";
 
 /** What a report or the web app adds to the table. */

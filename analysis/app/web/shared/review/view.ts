@@ -4,7 +4,7 @@ import { isPrinting, watchPrinting } from "../chart/paper";
 import { timelinesOf } from "../chart/timelines";
 import { unbroken } from "../chart/words";
 import { html, refill, renew } from "../dom";
-import { badge } from "../look/badge";
+import { badge } from "../chart/badge";
 import { commandOf } from "../look/copy";
 import type { Entry, Review } from "./review";
 import { type Extras, keyOf, sectionsOf } from "./table";

@@ -7,7 +7,7 @@ import type { Session } from "../../core/session";
 import type { Criteria } from "../../link/situation";
 import type { Edits } from "../pair/edits";
 import { type ChangeCriteria, fieldsOf } from "./fields";
-import type { Reviewer, ReviewRequest } from "./reviewer";
+import type { Reviewer, ReviewRequest } from "../pair/reviewer";
 
 const RATES_HINT =
   "Give each failure a rate for one node, link, site or region, and a repair time. It counts once it has both.";

@@ -3,7 +3,7 @@
 import type { Change } from "../../../shared/run/cluster";
 import type { Ask } from "../../engine/engines";
 import type { Pair, SideName } from "../../link/situation";
-import { Reviewer } from "../failures/reviewer";
+import { Reviewer } from "./reviewer";
 import type { Point, Result, Setup, Verdict } from "./answers";
 import { type Both, bothAwaited, SIDES } from "./pairs";
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The letter of a side or a layout, in its colour.
-import { unbroken } from "../chart/words";
+import { unbroken } from "./words";
 import { html } from "../dom";
 
 export const badge = (letter: string): HTMLElement => html("span", { class: `badge side-${letter}` }, letter);
