@@ -379,6 +379,12 @@ AddConfounders(const std::vector<Contender>& all, ComparisonAnswer& answer)
                                           : "This holds for the leader " + leaders +
                                                 ", which was elected by chance.");
     }
+    else if (byChance && std::ranges::any_of(all, hasOneLeader))
+    {
+        const auto& same = *std::ranges::find_if(all, hasOneLeader);
+        answer.headline.Add(Capitalized(same.mark) +
+                            ", every seed had the same leader, and the values hold only for it.");
+    }
     if (const auto [versions, differ] =
             OfEachVariant(all, [](const auto& run) { return run.facts.version; });
         differ)

@@ -471,6 +471,7 @@ IsBeyondSchemas(const std::string& message)
         "with a rate|has no effect|needs a|need at least|on port|at least one API server|a node "
         "cannot be named|without slashes|expected a profile file|belong to a profile|is not "
         "after|expected the name of|stacked|the default link has|cannot read|no file or "
+        "unknown failure|expected an objective|"
         "built-in|built-in files|cannot apply|steady state|nothing to remove|there are no sites|at "
         "least one node|node [^ ]+ is given twice|a router is in no site|a flow needs|workers need|"
         "Kubernetes requires");

@@ -52,6 +52,18 @@ TEST_F(Verdicts, CountAnApiServerThatShutsDownAsDown)
     EXPECT_GT(metrics["cut_off_ms"]["difference"].get<double>(), 0);
 }
 
+TEST_F(Verdicts, GiveEachFaultTheLeasesOfItsOwnNode)
+{
+    Write("k.yaml",
+          "{topology: {type: stacked}, default_link: {rtt: 1ms}, leader: e1, transport: message, "
+          "kubernetes: {duration: 30s}}");
+    const auto metrics =
+        Compared("k.yaml --vary fault=power-off:e2@2s,power-off:e3@2s")["verdicts"][0]["metrics"];
+    EXPECT_EQ(metrics["write_mean_ms"]["outcome"], "not comparable");
+    // Both wait for the leases, which are renewed and polled every 2 s.
+    EXPECT_NEAR(metrics["disrupted_s"]["difference"].get<double>(), 0, 4);
+}
+
 TEST_F(Verdicts, OfOneRunSayIfChanceChoseALeader)
 {
     const std::string run = "run lan --set transport=message --set leader=e1 --rate 20/s --fault ";

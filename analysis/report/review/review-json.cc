@@ -60,6 +60,9 @@ AssumptionsOfLayout(const study::ReviewedLayout& layout)
             sharesMachines ? "members on one machine fail separately" : "",
             scenario.kubernetes ? "\"works again\" means the control plane, not workers and pods"
                                 : "",
+            layout.written.accounting == scenario.accounting
+                ? ""
+                : "etcd's protocol, because the thesis' model is unsafe in failures",
             layout.written.HasFaults() ? "none of the scenario's own faults" : "",
             scenario.failureRates.empty() ? "" : "independent failures",
             scenario.failureRates.empty() || unrated.empty()

@@ -82,8 +82,9 @@ ScoresAndMatrix(const ReviewNode& review, bool details)
             {
                 rows.push_back(RowAcross(
                     begin(kind.at("label")), kind.at("cells"), [doubles](const ReviewNode& cell) {
-                        return doubles && cell.at("note") != "" ? "lost " + WordsAt(cell, "note")
-                                                                : WordsAt(cell, "brief");
+                        return doubles && !WordsAt(cell, "note").empty()
+                                   ? "lost " + WordsAt(cell, "note")
+                                   : WordsAt(cell, "brief");
                     }));
             }
         }
@@ -95,7 +96,8 @@ ScoresAndMatrix(const ReviewNode& review, bool details)
                     hasStar ? "* Only over the failures that this layout survives.\n" : "",
                     review.at("replications") > 1
                         ? "A range spans the seeds, and for the healthy cluster also the leaders.\n"
-                        : "")));
+                        : "Times are those of one seed, and vary with the elections. -n 5 shows "
+                          "their spread.\n")));
 }
 
 /// @param most how many of each layout's largest terms get a row

@@ -361,7 +361,7 @@ WholeFaults(const SettingList& items)
     return faults;
 }
 
-/// Each of several faults gets the load, the length and the lease holder of the one that needs the longest run.
+/// Each of several faults gets the load and the length of the one that needs the longest run.
 SettingList
 WithVariedFault(const ScenarioReader& read,
                 const Variant& variant,
@@ -387,8 +387,9 @@ WithVariedFault(const ScenarioReader& read,
                                ? "workload.duration=" + Format(load.duration)
                                : fmt::format("workload.count={}", load.count));
     }
-    else if (scenario.kubernetes)
+    else if (scenario.kubernetes && faults.size() - faults.count(NO_FAULT) == 1)
     {
+        // Each fault has the leases on the node that it affects. So does the run that it is compared with.
         settings.push_back("kubernetes.leader_election.holder=" +
                            ControlPlaneNodes(scenario, scenario.leader).front());
     }

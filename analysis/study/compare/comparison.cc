@@ -136,6 +136,10 @@ ContendersOf(const std::vector<Side>& sides)
             contender.runs.emplace(contender.runs.size(), ReadingsOf(std::move(run)));
         }
     }
+    if (!all.empty() && all.front().keys == VARIED_FAULT)
+    {
+        ExcludeHealthyKubernetes(all);
+    }
     return all;
 }
 

@@ -184,7 +184,7 @@ MetricTable()
          "",
          "/timelines/api_servers_lost",
          "the number of API servers that go down is",
-         "more API servers stay up",
+         "fewer API servers go down",
          groups::TIMELINES,
          EXACT,
          ANY_COUNT},

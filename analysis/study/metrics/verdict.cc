@@ -2,11 +2,13 @@
 #include "analysis/study/metrics/verdict.h"
 
 #include "analysis/output/text.h"
+#include "analysis/results/phases.h"
 
 #include <algorithm>
 #include <array>
 #include <cmath>
 #include <numeric>
+#include <set>
 
 namespace etcdlab::study
 {
@@ -22,12 +24,33 @@ constexpr double MOST_FAILED = 0.01;
 constexpr MetricThreshold LEAST_SEVERITY{0.1, 0.2};
 constexpr MetricThreshold LEAST_START{2, 0.2};
 
+/// Whether chance chose the leader, and there are so few seeds that they may have missed a possible one.
+bool
+MayMissLeaders(const Runs& runs, const std::string& path)
+{
+    std::set<std::vector<std::string>> seen;
+    double members = 1;
+    for (const auto& [replication, run] : runs)
+    {
+        if (const auto found = run.byPath.find(path);
+            found != run.byPath.end() && found->second.hasRandomLeader)
+        {
+            seen.insert(found->second.leaders);
+            members = static_cast<double>(run.facts.members.size());
+        }
+    }
+    return static_cast<double>(seen.size()) < members &&
+           std::pow(1 - 1 / members, runs.size()) > 1 - CONFIDENCE_LEVEL;
+}
+
 /// The readings of both sides, in each replication that both have.
 struct ReadingPairs
 {
     std::vector<std::pair<const Reading*, const Reading*>> all; //!< The variant's comes first.
     /// Whether a replication has the metric on one side only. The others are then a biased sample.
     bool isOneSided = false;
+    /// Whether the sides have different leaders, and the spread over the seeds may not show their effect.
+    bool lacksLeaders = false;
 
     ReadingPairs(const Runs& baseline, const Runs& variant, const std::string& path)
     {
@@ -49,6 +72,10 @@ struct ReadingPairs
         }
         std::erase_if(
             all, [](const auto& pair) { return pair.first->standsIn && pair.second->standsIn; });
+        lacksLeaders = (MayMissLeaders(baseline, path) || MayMissLeaders(variant, path)) &&
+                       std::ranges::any_of(all, [](const auto& pair) {
+                           return pair.first->leaders != pair.second->leaders;
+                       });
     }
 
     ResultPairs Of(double Reading::*field) const
@@ -124,8 +151,9 @@ ContrastIn(const ReadingPairs& pairs,
     auto difference = PairedDifference(pairs.Of(field), confidence);
     if (const auto own = pairs.OwnBounds(field); own && pairs.Differ(field))
     {
-        difference.low = difference.count == 1 ? own->low : std::max(difference.low, own->low);
-        difference.high = difference.count == 1 ? own->high : std::min(difference.high, own->high);
+        const bool isOwn = difference.count == 1 || (pairs.lacksLeaders && std::isfinite(own->low));
+        difference.low = isOwn ? own->low : std::max(difference.low, own->low);
+        difference.high = isOwn ? own->high : std::min(difference.high, own->high);
     }
     const double least = std::max(threshold.amount, threshold.share * pairs.LargerMean(field));
     Contrast contrast{.outcome = Contrast::UNRESOLVED, .difference = difference};
@@ -254,6 +282,26 @@ ContenderWith(const std::vector<std::pair<std::string, std::string>>& settings)
             {},
             output::Join(settings, ", ", &Setting::first),
             output::Join(settings, ", ", &Setting::second)};
+}
+
+void
+ExcludeHealthyKubernetes(std::vector<Contender>& all)
+{
+    const auto disruption = MetricNamed("disrupted_s").path;
+    const auto healthy = fmt::format("/latency_by_phase_ms/{}/", HEALTHY_PHASE);
+    for (std::size_t i = 0; i < all.size(); ++i)
+    {
+        for (auto& [replication, run] : all[i].runs)
+        {
+            for (auto& [path, reading] : run.byPath)
+            {
+                if (path.starts_with(healthy) && run.byPath.contains(disruption))
+                {
+                    reading.basis = static_cast<double>(i);
+                }
+            }
+        }
+    }
 }
 
 std::vector<std::size_t>

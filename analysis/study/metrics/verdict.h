@@ -40,7 +40,8 @@ struct Contrast
 };
 
 /// With one pair, the interval is the sum of the runs' own. With several, it is Student's t, but no wider than
-/// the range of the pairs' own, so that two seeds never show less than each of them does.
+/// the range of the pairs' own, so that two seeds never show less than each of them does. It is that range
+/// while the seeds are too few to have elected every member.
 Contrast ContrastOf(const Runs& baseline,
                     const Runs& variant,
                     const MetricInfo& metric,
@@ -90,6 +91,10 @@ struct Contender
 
 /// One that is named after its settings, and has no runs yet.
 Contender ContenderWith(const std::vector<std::pair<std::string, std::string>>& settings);
+
+/// For variants that differ only in their fault. Each has the leader-election leases on the node that it
+/// affects, which changes the latency before the fault. That is no effect of the fault, so it is not compared.
+void ExcludeHealthyKubernetes(std::vector<Contender>& all);
 
 /// The indices of those that no other one beats. Small differences can add up to a circle, in which all count.
 std::vector<std::size_t> Unbeaten(const std::vector<Contender>& all, const DecidingMetric& by = {});

@@ -51,10 +51,12 @@ SettingsForReview(const ReviewInput& input, const Scenario& written)
     });
     const bool canBeFaster = written.transport == "tcp" && written.WhatNeedsPackets().empty() &&
                              std::ranges::count(settings, "transport", keyOf) == 0;
-    for (const auto& [applies, setting] : {std::pair{!written.faults.empty(), "faults=[]"},
-                                           {written.randomFaults.has_value(), "random_faults=null"},
-                                           {written.until.has_value(), "until=null"},
-                                           {canBeFaster, "transport=message"}})
+    for (const auto& [applies, setting] :
+         {std::pair{!written.faults.empty(), "faults=[]"},
+          {written.randomFaults.has_value(), "random_faults=null"},
+          {written.until.has_value(), "until=null"},
+          {written.accounting != Accounting::ETCD, "accounting=etcd"},
+          {canBeFaster, "transport=message"}})
     {
         settings.insert(settings.end(), applies ? 1 : 0, setting);
     }

@@ -146,6 +146,10 @@ ContendersAt(const ReportedSweep& sweep,
         all.emplace_back(ContenderWith(settings)).runs = RunsAt(sweep, *point);
     }
     std::erase_if(all, [](const Contender& each) { return each.runs.empty(); });
+    if (!all.empty() && all.front().keys == VARIED_FAULT)
+    {
+        ExcludeHealthyKubernetes(all);
+    }
     return all;
 }
 

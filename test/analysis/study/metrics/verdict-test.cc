@@ -82,6 +82,29 @@ TEST(Contrast, DoesNotPickTheSeedsInWhichBothSidesHaveTheMetric)
     EXPECT_EQ(ContrastOf(baseline, variant, metric).outcome, Contrast::NOT_COMPARABLE);
 }
 
+TEST(Contrast, KeepsTheEffectOfTheLeaderUntilSeedsCanHaveElectedEveryMember)
+{
+    const auto metric = MetricNamed("write_mean_ms");
+    const auto runs = [&metric](std::size_t seeds, double value, const std::string& leader) {
+        const Reading reading{.value = value,
+                              .below = 1,
+                              .above = 1,
+                              .leaders = {leader},
+                              .hasRandomLeader = true,
+                              .leaderEffect = 60};
+        auto all = RunsReading({{metric.name, std::vector(seeds, reading)}});
+        for (auto& [seed, run] : all)
+        {
+            run.facts.members.resize(3);
+        }
+        return all;
+    };
+    // (2/3)^7 is 5.9 %, and (2/3)^8 is 3.9 %.
+    EXPECT_EQ(ContrastOf(runs(7, 64, "a"), runs(7, 72, "x"), metric).outcome, Contrast::UNRESOLVED);
+    EXPECT_EQ(ContrastOf(runs(8, 64, "a"), runs(8, 72, "x"), metric).outcome, Contrast::WORSE);
+    EXPECT_EQ(ContrastOf(runs(3, 64, "a"), runs(3, 72, "a"), metric).outcome, Contrast::WORSE);
+}
+
 TEST(Contrast, NeedsTheSameMetricOnBothSides)
 {
     EXPECT_EQ(OutcomeOfReadings({{100}}, {}), Contrast::NOT_COMPARABLE);
