@@ -39,7 +39,7 @@ ChangeText(const study::Contrast& contrast)
     {
         return "";
     }
-    return ratio >= 2 || (0 < ratio && ratio < 0.01)
+    return ratio >= 2
                ? ThreeDigits(ratio) + " x"
                : fmt::format("{:+.{}f} %", 100 * (ratio - 1), std::abs(ratio - 1) < 0.1 ? 1 : 0);
 }

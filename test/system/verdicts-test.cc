@@ -59,9 +59,29 @@ TEST_F(Verdicts, GiveEachFaultTheLeasesOfItsOwnNode)
           "kubernetes: {duration: 30s}}");
     const auto metrics =
         Compared("k.yaml --vary fault=power-off:e2@2s,power-off:e3@2s")["verdicts"][0]["metrics"];
-    EXPECT_EQ(metrics["write_mean_ms"]["outcome"], "not comparable");
     // Both wait for the leases, which are renewed and polled every 2 s.
     EXPECT_NEAR(metrics["disrupted_s"]["difference"].get<double>(), 0, 4);
+}
+
+TEST_F(Verdicts, DoNotTakeAnotherMixOfRequestsForAGain)
+{
+    Write("far.yaml",
+          "{topology: {type: stacked}, default_link: {rtt: 80ms}, links: {e1-e2: {rtt: 2ms}}, "
+          "leader: e1, transport: message}");
+    EXPECT_EQ(Compared("far.yaml --vary fault=none,power-off:e3@2s")["verdicts"][0]["verdict"],
+              "worse");
+    EXPECT_EQ(Compared("far.yaml --vary kubernetes.nodes=2,20")["verdicts"][0]["verdict"],
+              "no difference");
+}
+
+TEST_F(Verdicts, DoNotExtrapolateBadRequestsThatHaveStopped)
+{
+    // Kubelets give up a dead connection after 45 s.
+    Write("k.yaml",
+          "{topology: {type: stacked}, default_link: {rtt: 1ms}, transport: message, kubernetes: "
+          "{nodes: 6}}");
+    EXPECT_FALSE(Says(Output("run k.yaml --fault power-off:e1@10s"), "still bad"));
+    EXPECT_TRUE(Says(Output("run k.yaml --fault crash:e1@10s"), "still bad"));
 }
 
 TEST_F(Verdicts, OfOneRunSayIfChanceChoseALeader)
@@ -228,11 +248,11 @@ TEST_F(Verdicts, OfTwoSeedsShowWhatEachOfThemShows)
         "worse");
 }
 
-TEST_F(Verdicts, OnFaultsStartFromTheSameKubernetesCluster)
+TEST_F(Verdicts, OnFaultsIgnoreTheLatencyBeforeThem)
 {
     const auto verdict = Compared(
         "kube-far.yaml --duration 15s --vary fault=site-loss:a@10s,site-loss:c@10s")["verdicts"][0];
-    EXPECT_EQ(verdict["metrics"]["write_mean_ms"]["outcome"], "same");
+    EXPECT_EQ(verdict["metrics"]["write_mean_ms"]["outcome"], "not comparable");
 }
 
 TEST_F(Verdicts, SeeWhereTheLeaderWasMoved)

@@ -112,7 +112,11 @@ Plot(const PlotOptions& options)
                                   shown, study::FindParameter(shown, choice.baseline->parameter))
                             : std::nullopt)
     {
-        Print({.headline = *verdict});
+        Print({.headline = *verdict,
+               .parts = {output::TextPart(
+                   fmt::format("That verdict covers all primary metrics. The figure and the lines "
+                               "below cover only {}; --y chooses another metric.",
+                               SpokenList(figure.choice.metrics)))}});
     }
     std::cout << output::Wrapped(figure.summary, StyleOf(STDOUT_FILENO).width)
               << (figure.summary.empty() ? "" : "\n\n") << drawn.files;

@@ -194,6 +194,17 @@ AssumedKubernetes(const Scenario& scenario)
                        : "");
 }
 
+/// Requests that arrive together wait for each other's fsyncs.
+std::string
+AssumedArrivals(const Scenario& scenario)
+{
+    const auto& load = scenario.workload;
+    return !scenario.kubernetes && load.rate > 0 && load.arrivals == "even" && !load.staggered &&
+                   scenario.ClientNodes().size() > 1
+               ? ", API servers that send at the same instants (see workload.staggered)"
+               : "";
+}
+
 std::string
 AssumedStartDelay(const Scenario& scenario)
 {
@@ -215,12 +226,13 @@ std::string
 AssumptionsLine(const Scenario& scenario)
 {
     return fmt::format(
-        "{}, {}, {} transport, {}{}{}{}{}{}.",
+        "{}, {}, {} transport, {}{}{}{}{}{}{}.",
         AssumedDisks(scenario),
         AssumedCpus(scenario),
         scenario.transport,
         AssumedVersions(scenario),
         AssumedKubernetes(scenario),
+        AssumedArrivals(scenario),
         AssumedStartDelay(scenario),
         AssumedRoutes(scenario),
         AssumedNetwork(scenario),

@@ -138,7 +138,7 @@ ContendersOf(const std::vector<Side>& sides)
     }
     if (!all.empty() && all.front().keys == VARIED_FAULT)
     {
-        ExcludeHealthyKubernetes(all);
+        ExcludeHealthyLatency(all);
     }
     return all;
 }

@@ -69,6 +69,19 @@ CountingError(double value, std::uint64_t count)
     return 2 * value / std::sqrt(std::max(1.0, static_cast<double>(count)));
 }
 
+/// Whether the time since the last bad request is longer than any earlier gap between them.
+bool
+HaveStopped(const ClientView& clients)
+{
+    auto longest = clients.deadline;
+    for (std::size_t i = 1; i < clients.periods.size(); ++i)
+    {
+        longest =
+            std::max(longest, clients.periods[i].time.start - clients.periods[i - 1].time.end);
+    }
+    return clients.end - clients.periods.back().time.end > longest;
+}
+
 class MetricReader
 {
   public:
@@ -245,7 +258,7 @@ class MetricReader
                 return TimeInEffect(fault, m_run.facts).end == Duration::max();
             });
         if (const double excess = FinalBadShare(clients) - reading.severity;
-            causeRemains && excess > STILL_BAD)
+            causeRemains && !HaveStopped(clients) && excess > STILL_BAD)
         {
             const auto cause =
                 clients.badWhileHealthy > 0 ? m_zero : m_run.facts.faults.front().record.start;
@@ -286,6 +299,8 @@ class MetricReader
             LeaderEffectMs());
         reading.failedShare = failed ? *failed / (*failed + At(parent + "/count").value())
                                      : At("/requests/failed_percent").value() / 100;
+        reading.silent = keys[1] == DEGRADED_PHASE && LosesApiServer() ? 1 : 0;
+        reading.workers = At("/kubernetes/availability/workers").value_or(0);
         // Too few requests may have missed the slow ones: the fewer, the more.
         const double count = At(parent + "/count").value();
         if (const double needed = keys[3] == "p99" ? BOUNDS_P99 : BOUNDS_MEAN; count < needed)
@@ -299,6 +314,17 @@ class MetricReader
             reading.severity = 1;
         }
         return reading;
+    }
+
+    /// Whether an API server does not recover while a fault lasts, so that the degraded latency lacks it.
+    bool LosesApiServer() const
+    {
+        return std::ranges::any_of(m_run.facts.faults, [this](const LoggedFault& fault) {
+            const auto end = std::min(TimeInEffect(fault, m_run.facts).end, m_timelines.end);
+            return std::ranges::any_of(m_timelines.apiServers, [end](const auto& server) {
+                return !IsTrueThroughout(server.second, {end - Duration{1}, end});
+            });
+        });
     }
 
     /// Without faults, a run is healthy in every phase.

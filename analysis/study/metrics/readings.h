@@ -37,7 +37,8 @@ struct Reading
         false; //!< It is the healthy latency of a run without faults, in place of a later phase's.
     double failedShare = 0; //!< Of the requests behind a latency.
     double basis = 0;       //!< A setting that defines it, and must be equal on both sides.
-    double silent = 0;      //!< The senders that went down and so lower it. Likewise.
+    double silent = 0;      //!< The senders that are missing, and so change it. Likewise.
+    double workers = 0;     //!< Of the Kubernetes cluster behind a latency.
 
     std::vector<std::string> leaders = {}; //!< Those on which it depends.
     bool hasRandomLeader = false;          //!< Whether chance chose one of them.

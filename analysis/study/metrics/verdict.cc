@@ -201,8 +201,18 @@ ContrastOf(const Runs& baseline, const Runs& variant, const MetricInfo& metric, 
     {
         return {&metric};
     }
-    auto contrast =
-        ContrastIn(pairs, &Reading::value, metric.least, metric.moreIsBetter, confidence);
+    // Another number of workers changes the mix of requests, and so their mean, even if none is faster.
+    auto least = metric.least;
+    if (pairs.Differ(&Reading::workers))
+    {
+        const auto [one, other] = pairs.Of(&Reading::workers).front();
+        least.share = std::max(least.share, std::abs(one - other) / std::max(one, other));
+    }
+    auto contrast = ContrastIn(pairs, &Reading::value, least, metric.moreIsBetter, confidence);
+    if (contrast.outcome == Contrast::SAME && least.share > metric.least.share)
+    {
+        return {&metric};
+    }
     contrast.metric = &metric;
     contrast.ratio = PairedRatio(pairs.Of(&Reading::value));
     return contrast;
@@ -285,9 +295,8 @@ ContenderWith(const std::vector<std::pair<std::string, std::string>>& settings)
 }
 
 void
-ExcludeHealthyKubernetes(std::vector<Contender>& all)
+ExcludeHealthyLatency(std::vector<Contender>& all)
 {
-    const auto disruption = MetricNamed("disrupted_s").path;
     const auto healthy = fmt::format("/latency_by_phase_ms/{}/", HEALTHY_PHASE);
     for (std::size_t i = 0; i < all.size(); ++i)
     {
@@ -295,7 +304,7 @@ ExcludeHealthyKubernetes(std::vector<Contender>& all)
         {
             for (auto& [path, reading] : run.byPath)
             {
-                if (path.starts_with(healthy) && run.byPath.contains(disruption))
+                if (path.starts_with(healthy))
                 {
                     reading.basis = static_cast<double>(i);
                 }

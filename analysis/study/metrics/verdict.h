@@ -92,9 +92,9 @@ struct Contender
 /// One that is named after its settings, and has no runs yet.
 Contender ContenderWith(const std::vector<std::pair<std::string, std::string>>& settings);
 
-/// For variants that differ only in their fault. Each has the leader-election leases on the node that it
-/// affects, which changes the latency before the fault. That is no effect of the fault, so it is not compared.
-void ExcludeHealthyKubernetes(std::vector<Contender>& all);
+/// For variants that differ only in their fault. The latency before it is no effect of the fault, although
+/// the length of that phase and the holder of the leader-election leases change it.
+void ExcludeHealthyLatency(std::vector<Contender>& all);
 
 /// The indices of those that no other one beats. Small differences can add up to a circle, in which all count.
 std::vector<std::size_t> Unbeaten(const std::vector<Contender>& all, const DecidingMetric& by = {});

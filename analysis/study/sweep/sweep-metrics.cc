@@ -148,7 +148,7 @@ ContendersAt(const ReportedSweep& sweep,
     std::erase_if(all, [](const Contender& each) { return each.runs.empty(); });
     if (!all.empty() && all.front().keys == VARIED_FAULT)
     {
-        ExcludeHealthyKubernetes(all);
+        ExcludeHealthyLatency(all);
     }
     return all;
 }
