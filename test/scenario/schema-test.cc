@@ -463,6 +463,7 @@ bool
 IsBeyondSchemas(const std::string& message)
 {
     static const std::regex beyond(
+        "unknown failure|expected an objective|"
         "expected at (least|most) [^ ]*(bps|B|s|m|%|p), found \"|finer than|unknown "
         "(member|node|target|link|site|API server)|the new cluster's members|above "
         "sync_max|ascending percentiles|auto_compaction_retention|exceed the scrape "
@@ -471,7 +472,6 @@ IsBeyondSchemas(const std::string& message)
         "with a rate|has no effect|needs a|need at least|on port|at least one API server|a node "
         "cannot be named|without slashes|expected a profile file|belong to a profile|is not "
         "after|expected the name of|stacked|the default link has|cannot read|no file or "
-        "unknown failure|expected an objective|"
         "built-in|built-in files|cannot apply|steady state|nothing to remove|there are no sites|at "
         "least one node|node [^ ]+ is given twice|a router is in no site|a flow needs|workers need|"
         "Kubernetes requires");
