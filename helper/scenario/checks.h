@@ -20,10 +20,10 @@ void CheckNodes(const TopologyConfig& topology, const Document& document);
 /// @throws InputError for the first problem, with the place of the setting in `document`
 void CheckScenario(const Scenario& scenario, const Document& document);
 
-/// Checks of keys whose meaning only a layer above the library knows. CheckScenario runs them last.
+/// Checks of keys whose meaning only a layer above the library knows. CheckScenario runs them last. @internal
 std::vector<void (*)(const Scenario&, const Document&)>& FurtherScenarioChecks();
 
-/// The part of CheckScenario that concerns regions.
+/// The part of CheckScenario that concerns regions. @internal
 void CheckRegions(const Scenario& scenario, const Document& document);
 
 /// For sites and routers. Letters of other scripts, blanks and signs may stand inside: "São Paulo".

@@ -128,10 +128,15 @@ LeadersText(const Summary& run, const Outcomes& outcomes, Duration zero)
 std::string
 ChanceText(const Summary& run)
 {
+    const auto& facts = run.facts;
+    if (!facts.conditions || facts.members.size() < 2 ||
+        (!facts.conditions->leaderElected && IsSteady(facts.outcomes.value())))
+    {
+        return "";
+    }
     const auto readings = study::ReadingsOf(run).byPath;
-    return run.facts.conditions && run.facts.members.size() > 1 &&
-                   std::ranges::any_of(readings,
-                                       [](const auto& each) { return each.second.hasRandomLeader; })
+    return std::ranges::any_of(readings,
+                               [](const auto& each) { return each.second.hasRandomLeader; })
                ? "Elections are random, and another leader can change the results."
                : "";
 }
