@@ -4,6 +4,7 @@
 #include "analysis/check/record.h"
 #include "analysis/results/fault-table.h"
 #include "analysis/run/run-outcomes.h"
+#include "model/etcd/member/restored-snapshot.h"
 #include "model/simulator/clock.h"
 
 #include <algorithm>
@@ -44,14 +45,34 @@ AddExpirations(check::History& history, const KvStore& store)
     });
 }
 
-/// Whether a member has all that another one applied in its log, but not yet in its store. A member
-/// that is down, stalled or without a leader never learns that these entries are committed.
-bool
-HasOnlyLogged(const EtcdMember& member, const EtcdMember& furthest)
+/// The furthest store that any member has ever had, whose entries this one has in its log but has not
+/// applied. A member that is down, stalled or without a leader never learns that they are committed.
+/// @return nullptr if there is none
+const KvStore*
+LoggedStoreOf(const EtcdMember& member, const World& world)
 {
-    const auto index = furthest.GetAppliedIndex();
-    return member.GetCluster() == furthest.GetCluster() && member.GetAppliedIndex() < index &&
-           member.GetRaft().GetLog().Matches(index, furthest.GetRaft().GetLog().TermAt(index));
+    const KvStore* furthest = nullptr;
+    auto reached = member.GetAppliedIndex();
+    const auto consider = [&](raft::Index index, raft::Term term, const KvStore& store) {
+        if (index > reached && member.GetRaft().GetLog().Matches(index, term))
+        {
+            reached = index;
+            furthest = &store;
+        }
+    };
+    for (const auto& other : world.GetMembers())
+    {
+        if (other->HasStarted() && other->GetCluster() == member.GetCluster())
+        {
+            const auto index = other->GetAppliedIndex();
+            consider(index, other->GetRaft().GetLog().TermAt(index), other->GetStore());
+            if (const auto& earlier = other->GetStateBeforeRestart())
+            {
+                consider(earlier->index, earlier->term, StoreIn(*earlier));
+            }
+        }
+    }
+    return furthest;
 }
 
 } // namespace
@@ -192,10 +213,10 @@ RunJudge::AddStores(std::vector<check::ClusterLog>& clusters) const
         stores.push_back(check::StoreOf(member->GetName(), member->GetStore()));
         stores.back().votes = belongs != nullptr && !belongs->learner;
         // Its log votes in place of its store, which is still compared with the others.
-        if (stores.back().votes && HasOnlyLogged(*member, Furthest()))
+        if (const auto* logged = stores.back().votes ? LoggedStoreOf(*member, m_world) : nullptr)
         {
             stores.back().votes = false;
-            stores.push_back(check::StoreOf(member->GetName(), Furthest().GetStore()));
+            stores.push_back(check::StoreOf(member->GetName(), *logged));
         }
     }
 }

@@ -242,6 +242,20 @@ TEST(Outcomes, OfOneSideThatFailsAreADifference)
     EXPECT_EQ(study::VerdictOf(all[0].runs, all[1].runs).kind, study::Verdict::WORSE);
 }
 
+TEST(Outcomes, CountAWriteThatARestartedMemberHasOnlyInItsWal)
+{
+    // The commit index of the last write is not synced, and the member stops before it is elected again.
+    const auto scenario = ReadScenarioText(R"({"transport": "message", "leader": "m1",
+        "topology": {"type": "stacked", "members": ["m1"]}, "client": {"timeout": "3s"},
+        "workload": {"count": 20, "rate": "10/s"},
+        "faults": [{"type": "crash", "at": "1.05s", "target": "m1", "for": "200ms"},
+                   {"type": "crash", "at": "1.31s", "target": "m1"}]})",
+                                           "one.json");
+    const auto outcomes = RunChecked(scenario).summary.facts.outcomes.value();
+    EXPECT_GE(outcomes.acknowledged, 10U);
+    EXPECT_EQ(outcomes.lost, 0U);
+}
+
 TEST(Outcomes, SurviveTheWayThroughAFile)
 {
     const auto summary = RunChecked(StruckBy(LEADER_CRASH)).summary;

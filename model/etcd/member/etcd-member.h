@@ -133,6 +133,14 @@ class EtcdMember : public Application
     Revision GetRevision() const;
     /// The store as it is now; empty before the first start.
     const KvStore& GetStore() const;
+
+    /// The furthest state that it had applied, but did not know to be committed when it restarted.
+    /// nullptr if there is none. @internal
+    const raft::SnapshotPtr& GetStateBeforeRestart() const
+    {
+        return m_beforeRestart;
+    }
+
     const Wal& GetWal() const;
     std::uint64_t GetWalSyncs() const;
     /// It counts the syncs of the log and of the backend.
@@ -343,6 +351,7 @@ class EtcdMember : public Application
     std::unique_ptr<Snapshots> m_snapshots;
     std::unique_ptr<MemberAdmin> m_admin;
     bool m_removed = false;
+    raft::SnapshotPtr m_beforeRestart;
 
     struct Received
     {

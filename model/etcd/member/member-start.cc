@@ -65,6 +65,15 @@ EtcdMember::StartApplication()
         RemoveOthers();
         JoinCluster(m_setup.newRecord ? m_setup.newRecord(m_setup.record) : nullptr);
     }
+    if (!m_clusters.empty() && m_clusters.back() != GetCluster())
+    {
+        m_beforeRestart = nullptr;
+    }
+    else if (HasStarted() && GetAppliedIndex() > m_storage->log.HardState().commit &&
+             (!m_beforeRestart || GetAppliedIndex() >= m_beforeRestart->index))
+    {
+        m_beforeRestart = SaveSnapshot();
+    }
     m_clusters.resize(m_incarnation + 1, GetCluster());
     NS_LOG_INFO(m_setup.name << ": starting");
     m_life = Lifetime();
