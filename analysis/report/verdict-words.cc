@@ -366,7 +366,10 @@ AddConfounders(const std::vector<Contender>& all, ComparisonAnswer& answer)
     const auto [leaders, leadersDiffer] = OfEachVariant(all, [&](const study::RunReadings& run) {
         const auto reading = run.byPath.contains(path) ? run.byPath.at(path) : study::Reading();
         byChance |= reading.hasRandomLeader;
-        return reading.leaders.empty() ? "none" : reading.leaders.back();
+        const auto& each = reading.leaders;
+        return each.empty()                  ? "none"
+               : each.front() == each.back() ? each.back()
+                                             : each.front() + " and later " + each.back();
     });
     const auto hasOneLeader = [&metric](const Contender& each) {
         const auto readings = study::ReadingsIn(each.runs, metric);
@@ -375,9 +378,10 @@ AddConfounders(const std::vector<Contender>& all, ComparisonAnswer& answer)
     };
     if (byChance && std::ranges::all_of(all, hasOneLeader))
     {
-        answer.headline.Add(leadersDiffer ? "The runs elected different leaders (" + leaders + ")."
-                                          : "This holds for the leader " + leaders +
-                                                ", which was elected by chance.");
+        answer.headline.Add(leadersDiffer
+                                ? "The runs elected different leaders (" + leaders + ")."
+                                : "This holds for the leader " + leaders +
+                                      ", elected by chance. Another leader can change it.");
     }
     else if (byChance && std::ranges::any_of(all, hasOneLeader))
     {

@@ -118,6 +118,16 @@ Plot(const PlotOptions& options)
                                "below cover only {}; --y chooses another metric.",
                                SpokenList(figure.choice.metrics)))}});
     }
+    else if (choice.metrics.empty() && figure.choice.metrics.size() == 1 &&
+             shown.metrics.size() > 1)
+    {
+        auto others = shown.metrics;
+        std::erase(others, figure.choice.metrics.front());
+        Print({.parts = {
+                   output::TextPart(fmt::format("The figure shows only {}. --y can also show {}.",
+                                                figure.choice.metrics.front(),
+                                                SpokenList(others)))}});
+    }
     std::cout << output::Wrapped(figure.summary, StyleOf(STDOUT_FILENO).width)
               << (figure.summary.empty() ? "" : "\n\n") << drawn.files;
 }

@@ -152,10 +152,11 @@ ClientWaysParts(const std::string& scenario, const std::vector<study::ClientFigu
         return study::Contender{each.way, "with " + each.way, {{0, study::ReadingsOf(each.run)}}};
     });
     auto headline = AnswerComparison(ways).headline;
-    headline.Add(fmt::format("This holds for {} without faults, while {} is the leader. Another "
-                             "leader can change the ranking.",
-                             scenario,
-                             LeaderText(first.run.facts)));
+    headline.Add(fmt::format(
+        "This holds for {} without faults, while {} is the leader, unless a row names another. "
+        "Another leader can change the ranking.",
+        scenario,
+        LeaderText(first.run.facts)));
     return {TextPart(headline.sentence + " " + headline.why),
             CostsTable(figures),
             first.leaderPaused ? TroublesTable(figures) : Part()};

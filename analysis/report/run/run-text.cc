@@ -320,6 +320,10 @@ ResultsBlock(const Summary& run, const std::vector<RequestRecord>& requests, boo
     };
     add(LatencyFields(run, requests, {study::Subject::WRITES}, details));
     add(LatencyFields(run, requests, {study::Subject::READS}, details));
+    if (!showsLoad && run.phases.contains(DEGRADED_PHASE))
+    {
+        fields.push_back({"", "Requests that an outage affected are in neither phase."});
+    }
     if (showsLoad)
     {
         const bool hasUnsent = run.facts.offeredPerSecond && run.facts.clients &&
@@ -330,7 +334,9 @@ ResultsBlock(const Summary& run, const std::vector<RequestRecord>& requests, boo
              hasUnsent ? "An API server that is down sends no requests that could fail." : ""}));
     }
     add(UnderLabel("95 % intervals", IntervalTexts(run)));
-    fields.push_back({"Failed", run.kubernetes && !showsLoad ? "" : FailedText(run)});
+    fields.push_back(
+        {"Failed",
+         FailedText(run) + (run.kubernetes && run.failed > 0 ? ", of the requests to etcd" : "")});
     for (const auto& [outcome, count] : run.failures)
     {
         fields.push_back({"", showsLoad ? fmt::format("{} x {}", count, outcome) : ""});

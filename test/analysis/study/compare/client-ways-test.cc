@@ -113,7 +113,7 @@ TEST(ClientWays, BeginWithWhatIsFastest)
     EXPECT_EQ(
         Printed(
             report::ClientWaysParts("baseline", {robin, proxy, Figures("leader-aware", 210, 100)})),
-        R"(Only leader proxy and leader-aware are unbeaten. With leader proxy rather than round-robin, writes are faster: mean write latency is 210 ms instead of 450 ms. This holds for baseline without faults, while e2 is the leader. Another leader can change the ranking.
+        R"(Only leader proxy and leader-aware are unbeaten. With leader proxy rather than round-robin, writes are faster: mean write latency is 210 ms instead of 450 ms. This holds for baseline without faults, while e2 is the leader, unless a row names another. Another leader can change the ranking.
 
 clients       put, ms  sent to leader, %  kB per request
 round-robin     450.0                 34             4.5
