@@ -47,12 +47,11 @@ AddEtcdOfKubernetes(nlohmann::json& scenario)
 void
 UseOpenLoopUnderFaults(Scenario& scenario, const nlohmann::json& document)
 {
-    constexpr double RATE = 10; // per second and API server, which resolves a tenth of a bad second
     auto& workload = scenario.workload;
     if (scenario.HasFaults() && !scenario.kubernetes && workload.type.name != "replay" &&
         HasDefaultLoad(document))
     {
-        workload.rate = RATE;
+        workload.rate = WorkloadConfig::RATE_UNDER_FAULTS;
         workload.staggered =
             workload.staggered || !Gives(document.value("workload", nlohmann::json()), "staggered");
     }

@@ -241,6 +241,13 @@ Scenario::AllLines() const
     return all;
 }
 
+bool
+Scenario::IsFullMesh() const
+{
+    const auto nodes = NetworkNodes().size();
+    return 2 * AllLinks().size() == nodes * (nodes - 1);
+}
+
 Routes
 Scenario::AllRoutes() const
 {

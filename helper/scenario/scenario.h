@@ -110,6 +110,8 @@ struct Scenario
     /// The lines that those links pass, and the network interfaces. Empty if the scenario has neither
     /// shared lines, routers, interfaces, background traffic, traces nor queue disciplines.
     std::vector<LineConfig> AllLines() const;
+    /// Whether any two nodes have a link, so that none forwards. @internal
+    bool IsFullMesh() const;
     /// The routes while no link is down.
     Routes AllRoutes() const;
     /// For maps: the links between Nodes. With routers, each route counts as a link.

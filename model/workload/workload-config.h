@@ -25,10 +25,10 @@ struct WorkloadConfig
     ByteSize valueSize{1024};
     std::uint64_t watchers = 0; //!< watches of all keys that each API server's node keeps open
     std::uint64_t leases = 0; //!< leases that each keeps alive; its keys are put under them in turn
-    Duration leaseTtl{60'000'000'000}; //!< whole seconds
-    std::string arrivals = "even";     //!< or "poisson"
-    std::uint64_t burst = 1;           //!< requests that arrive together
-    double keySkew = 0;                //!< the exponent of Zipf's law
+    Duration leaseTtl{60'000'000'000};          //!< whole seconds
+    std::string arrivals = "even";              //!< or "poisson"
+    std::uint64_t burst = 1;                    //!< requests that arrive together
+    double keySkew = 0;                         //!< the exponent of Zipf's law
     std::string valueDistribution = "constant"; //!< around valueSize
     std::uint64_t connections = 1;              //!< to each endpoint
     Duration duration{0}; //!< Of the measured load, instead of `count`; 0: none.
@@ -36,6 +36,8 @@ struct WorkloadConfig
         false; //!< Whether API servers with a rate send at different instants. @internal
 
     static constexpr double MOST_REQUESTS = 1e8;
+    /// The default for each API server. It resolves a tenth of a bad second. @internal
+    static constexpr double RATE_UNDER_FAULTS = 10;
     bool operator==(const WorkloadConfig&) const = default;
 };
 

@@ -73,3 +73,14 @@ def for_each_seed(check, description, seeds):
 
 def print_failure(seed, scenario, problems):
     print(f"FAILED seed {seed}: {json.dumps(scenario)}", *problems, sep="\n    ", flush=True)
+
+
+def check_seeds(check, description, seeds):
+    """The whole of a script whose check returns a scenario and its problems. Returns the exit code."""
+    failed = []
+    for seed, (scenario, problems) in for_each_seed(check, description, seeds):
+        failed.append(bool(problems))
+        if problems:
+            print_failure(seed, scenario, problems)
+    print(f"{len(failed)} seeds: {sum(failed)} failed")
+    return int(any(failed))

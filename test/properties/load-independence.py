@@ -2,11 +2,10 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """Runs random clusters and faults under five loads, and checks that their availability is the same."""
 import sys
-from collections import Counter
 from itertools import combinations, pairwise
 
 from availability import check_quorum, scenario_of
-from harness import Failure, for_each_seed, print_failure, run
+from harness import Failure, check_seeds, run
 
 ELECTION_TIMEOUT = 1000  # ms, the default
 SECONDS = 20  # The last fault ends after at most 18 s.
@@ -68,15 +67,5 @@ def check(program, seed):
     return scenario, problems
 
 
-def main():
-    total = Counter()
-    for seed, (scenario, problems) in for_each_seed(check, __doc__, "1-200"):
-        total += Counter(seeds=1, failed=bool(problems))
-        if problems:
-            print_failure(seed, scenario, problems)
-    print("{seeds} seeds: {failed} failed".format_map(total))
-    return 1 if total["failed"] else 0
-
-
 if __name__ == "__main__":
-    sys.exit(main())
+    sys.exit(check_seeds(check, __doc__, "1-200"))

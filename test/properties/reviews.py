@@ -9,14 +9,13 @@ import shlex
 import subprocess
 import sys
 import tempfile
-from collections import Counter
 from functools import cache, partial
 from itertools import combinations, pairwise, product
 from math import comb, isclose, sqrt
 from pathlib import Path
 from statistics import mean, stdev
 
-from harness import Failure, for_each_seed, print_failure
+from harness import Failure, check_seeds
 
 ELECTION_TIMEOUT, HEARTBEAT = 1, 0.1  # s, the defaults
 YEAR = 365.25 * 24  # h
@@ -299,15 +298,5 @@ def check(program, seed):
     return layout.scenario, problems
 
 
-def main():
-    total = Counter()
-    for seed, (scenario, problems) in for_each_seed(check, __doc__, "1-200"):
-        total += Counter(seeds=1, failed=bool(problems))
-        if problems:
-            print_failure(seed, scenario, problems)
-    print("{seeds} seeds: {failed} failed".format_map(total))
-    return 1 if total["failed"] else 0
-
-
 if __name__ == "__main__":
-    sys.exit(main())
+    sys.exit(check_seeds(check, __doc__, "1-200"))

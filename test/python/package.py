@@ -51,6 +51,10 @@ class Package(InEmptyDirectory):
         self.assertEqual((result["seed"], os.listdir()), (7, []))
         self.assertIn(f"(commit {result['commit']})", self.etcdlab("--version"))
 
+    def test_a_missed_objective_is_a_result(self):
+        result = etcdlab.run("baseline", {"transport": "message", "objectives": ["write_mean_ms <= 1ms"]})
+        self.assertGreater(result["latency_ms"]["put"]["all"]["mean"], 1)
+
     def test_warnings_are_pythons(self):
         def codes(call):
             with warnings.catch_warnings(record=True) as caught:

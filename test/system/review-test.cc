@@ -96,6 +96,29 @@ TEST_F(Reviews, WaitForTheLongerLeaseOfTheScheduler)
     EXPECT_GT(review["runs"][run]["timeline"]["until"], 137'000);
 }
 
+TEST_F(Reviews, WaitForAProxyThatSeldomLooksForTheLeader)
+{
+    const auto review = Reviewed(
+        "zones.yaml --set proxy.listen_port=2400 --set proxy.discovery_interval=10m --rate 1/s");
+    EXPECT_EQ(review["member-hang"][0]["lost"], 0);
+}
+
+TEST_F(Reviews, MeasureEnoughWritesAmongManyReads)
+{
+    // 50 writes take 167 s if one in a hundred of 30 requests per second is a write.
+    const auto review = Reviewed("zones.yaml --set workload.linearizable_range=99");
+    const std::string run = review["member-crash"][0]["run"];
+    EXPECT_GT(review["runs"][run]["timeline"]["until"], 167'000);
+}
+
+TEST_F(Reviews, ForgetARegionWhoseLastNodeIsRemoved)
+{
+    Write("two.yaml",
+          "{extends: three.yaml, topology: {regions: {north: [ams, bru], south: [mad]}}}");
+    ASSERT_EQ(Run("change two.yaml remove node=mad1 --out one.yaml").code, 0);
+    EXPECT_EQ(Reviewed("one.yaml")["region-loss"][0]["total"], 1);
+}
+
 TEST_F(Reviews, LetNoTrafficPassASiteThatIsCutOff)
 {
     Write("hub.yaml", "{topology: {type: stacked}, links: {e1-e2: {rtt: 5ms}, e1-e3: {rtt: 5ms}}}");

@@ -4,6 +4,7 @@
 #include "analysis/metric/metric.h"
 #include "analysis/output/text.h"
 #include "analysis/study/metrics/metric-table.h"
+#include "analysis/study/review/objectives.h"
 #include "helper/scenario/plan-reader.h"
 #include "helper/scenario/shipped.h"
 #include "helper/topology/topology.h"
@@ -197,6 +198,14 @@ List(const ListOptions& options)
         {
             std::cout << "metrics of a result (--by, plot, a plan's metrics)\n";
             Print({.parts = {MetricTablePart()}});
+            std::cout << "metrics of a layout (review, --objective)\n";
+            output::Rows rows;
+            for (const auto* name :
+                 {study::SINGLES_SURVIVED, study::DOUBLES_SURVIVED, study::DOWNTIME})
+            {
+                rows.push_back({name, study::ReviewMetric(name).label});
+            }
+            Print({.parts = {output::Indented(output::ColumnsPart(rows, 2))}});
         }
         const auto entries = section.entries();
         std::size_t width = 14;

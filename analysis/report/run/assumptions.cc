@@ -146,10 +146,9 @@ AssumedNetwork(const Scenario& scenario)
     const auto cutsLinks = [](const FaultConfig& fault) {
         return HasEffect(fault.type.name, {FaultEffect::CUTS_LINKS});
     };
-    const auto nodes = scenario.NetworkNodes().size();
     const bool reroutes =
         (scenario.randomFaults || std::ranges::any_of(scenario.faults, cutsLinks)) &&
-        2 * scenario.AllLinks().size() < nodes * (nodes - 1);
+        !scenario.IsFullMesh();
     std::string text;
     text += unshared.empty() ? ""
                              : ", the full rate of " + SpokenList(unshared) +

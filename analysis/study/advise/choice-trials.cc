@@ -26,7 +26,25 @@ IsNear(const Choice& choice, const Choice& best)
            choice.Mean() <= (1 + 2 * AS_GOOD_WITHIN) * best.Mean();
 }
 
-/// What the API servers elsewhere see of a loss, with ten requests per second from each.
+/// For a loss from which no API server recovers fully, such as without keepalives.
+double
+MeanOfLateSuccesses(const RunResult& run)
+{
+    double sum = 0;
+    double count = 0;
+    for (const auto& request : run.requests)
+    {
+        if (request.outcome == "ok" && request.start > run.facts.faults.front().record.start &&
+            IsTrueThroughout(run.facts.timelines.value().commit, {request.start, request.end}))
+        {
+            sum += Milliseconds(request.end - request.start);
+            ++count;
+        }
+    }
+    return count > 0 ? sum / count : throw RunError("no request succeeded after the loss");
+}
+
+/// What the API servers elsewhere see of a loss.
 nlohmann::ordered_json
 MetricsOfLoss(Scenario scenario,
               const ChoiceTrial& trial,
@@ -34,20 +52,17 @@ MetricsOfLoss(Scenario scenario,
               const Simulator& simulator)
 {
     scenario.workload.type = {"mix", {{operation, 1.0}, {"put", 0.0}}}; // the first "put" counts
-    scenario.workload.rate = 10;
+    scenario.workload.rate = WorkloadConfig::RATE_UNDER_FAULTS;
     scenario.workload.warmup = 0;
     scenario.faults = {
         {FailureTime(scenario), PolicyConfig("site-loss", {{"target", trial.lostSite}})}};
+    RunResult last;
+    const auto simulate = [&](const Scenario& each) { return last = simulator.run(each); };
     const auto run =
-        RunUntilSettled(scenario, scenario.LeavesLatencyToChance() ? 10s : 0s, simulator.run)
-            .summary;
+        RunUntilSettled(scenario, scenario.LeavesLatencyToChance() ? 10s : 0s, simulate).summary;
     const auto* latency = PhaseLatency(run, DEGRADED_PHASE, PHASE_ALL);
-    if (latency == nullptr)
-    {
-        throw RunError("no API server recovered from the loss");
-    }
     return {
-        {"mean_ms", latency->mean},
+        {"mean_ms", latency != nullptr ? latency->mean : MeanOfLateSuccesses(last)},
         {"pause_s", ReadingsOf(run).byPath[MetricNamed("longest_outage_ms").path].value / 1000}};
 }
 

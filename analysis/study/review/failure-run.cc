@@ -16,33 +16,31 @@ using namespace std::chrono_literals;
 /// A run that has not settled is repeated with twice its length, so often at most.
 constexpr int MOST_EXTENSIONS = 3;
 
-Duration
-LongestElectionTimeout(const Scenario& scenario)
-{
-    Duration longest{0};
-    for (const auto& member : scenario.topology.members)
-    {
-        longest = std::max(longest, scenario.Member(member).electionTimeout);
-    }
-    return longest;
-}
-
 /// By then, every timer that notices a failure has expired once.
 Duration
 DetectionTime(const Scenario& scenario)
 {
-    auto time = 2 * LongestElectionTimeout(scenario) + scenario.topology.convergence.value_or(0s);
+    auto time =
+        2 * ConditionsOf(scenario).electionTimeout + scenario.topology.convergence.value_or(0s);
     if (scenario.Endpoints() != "local")
     {
         time += scenario.client.KeepaliveTime() + scenario.client.keepaliveTimeout;
     }
+    if (const auto& proxy = scenario.proxy)
+    {
+        time += proxy->discoveryInterval + proxy->discoveryTimeout + proxy->connectTimeout +
+                proxy->targetTimeout;
+    }
     if (scenario.kubernetes)
     {
+        // A health check that gets no response fails after another interval.
+        const auto& balancer = scenario.kubernetes->loadBalancer;
+        const auto checks = 2 * static_cast<std::int64_t>(balancer.fall) * balancer.checkInterval;
         const auto takeover = [&scenario](bool ofScheduler) {
             const auto timers = scenario.kubernetes->leaderElection.Timers(ofScheduler);
             return timers.leaseDuration + 3 * timers.retryPeriod;
         };
-        time += std::max(takeover(false), takeover(true));
+        time += std::max({takeover(false), takeover(true), checks, balancer.takeover});
     }
     return time;
 }
@@ -108,7 +106,7 @@ FailureRun
 RunUntilSettled(Scenario scenario, Duration window, const Simulation& simulate)
 {
     // A member that misses its leader campaigns within two election timeouts.
-    const auto quiet = std::max(window, 5 * LongestElectionTimeout(scenario) / 2);
+    const auto quiet = std::max(window, 5 * ConditionsOf(scenario).electionTimeout / 2);
     auto& length = scenario.kubernetes ? scenario.kubernetes->duration : scenario.workload.duration;
     length = std::chrono::ceil<std::chrono::seconds>(
         scenario.HasFaults() ? FailureTime(scenario) + DetectionTime(scenario) + quiet : window);

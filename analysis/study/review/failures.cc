@@ -120,7 +120,7 @@ SingleFailures(const Scenario& scenario)
         addPowerLoss({REGION_LOSS, "site-loss:" + region, "region " + region + " is lost", nodes});
     }
     AddLinkCuts(scenario, all);
-    if (scenario.topology.routers.empty() && !IsFullMesh(scenario))
+    if (scenario.topology.routers.empty() && !scenario.IsFullMesh())
     {
         CutTransit(all);
     }
@@ -180,13 +180,6 @@ OccupiedSites(const Scenario& scenario)
         sites[site.empty() ? node : site].push_back(node);
     }
     return sites;
-}
-
-bool
-IsFullMesh(const Scenario& scenario)
-{
-    const auto nodes = scenario.NetworkNodes().size();
-    return 2 * scenario.AllLinks().size() == nodes * (nodes - 1);
 }
 
 std::string

@@ -56,9 +56,6 @@ using FailureSet = std::vector<std::size_t>;
 /// The nodes in each site that has any. A node that is in no site is a site of its own.
 std::map<std::string, std::vector<std::string>> OccupiedSites(const Scenario& scenario);
 
-/// Whether any two nodes have a link, so that none forwards.
-bool IsFullMesh(const Scenario& scenario);
-
 /// Empty if the site is in none.
 std::string RegionOf(const Scenario& scenario, const std::string& site);
 

@@ -7,6 +7,7 @@
 #include "helper/scenario/document.h"
 #include "model/base/contains.h"
 #include "model/base/regular-expression.h"
+#include "model/workload/workload.h"
 
 #include <algorithm>
 
@@ -27,8 +28,41 @@ constexpr double FOR_HEALTHY_MEAN = 200;
 constexpr double FOR_PERCENTILE = 2000;
 /// An idle Kubernetes cluster writes about so often per second, mostly to renew leases.
 constexpr double KUBERNETES_RATE = 3;
-/// Workers become NotReady within two minutes by default, and their pods are evicted five minutes later.
-constexpr Duration UNTIL_EVICTIONS = 10min;
+/// For the latency of requests that are rare.
+constexpr Duration LONGEST_WINDOW = 10min;
+
+/// Workers become NotReady, are tainted one after the other, and then lose their pods.
+Duration
+UntilEvictions(const Scenario& scenario)
+{
+    constexpr Duration DEFAULT_GRACE = 50s; // The longest of any version.
+    constexpr Duration REPLACEMENT =
+        3min; // For the controller's updates, and for new pods to start.
+    const auto& controller = scenario.kubernetes->nodeController;
+    const double tainting = controller.evictionRate > 0
+                                ? static_cast<double>(scenario.Workers()) / controller.evictionRate
+                                : 0;
+    return controller.gracePeriod.value_or(DEFAULT_GRACE) +
+           std::chrono::ceil<std::chrono::seconds>(1s * tainting) + controller.toleration +
+           REPLACEMENT;
+}
+
+/// The share of the reads or of the writes, whichever are fewer. It is 1 unless the load mixes both.
+double
+ShareOfRarerKind(const WorkloadConfig& workload)
+{
+    double writes = 0;
+    double reads = 0;
+    for (const auto& operation : MixedOperations(workload))
+    {
+        RequestRecord request;
+        request.operation = operation;
+        (IsWrite(request) ? writes : reads) +=
+            CompleteSettings(EntryOf("workload", "mix"), workload.type.settings)
+                .Get<double>(operation);
+    }
+    return writes > 0 && reads > 0 ? std::min(writes, reads) / (writes + reads) : 1;
+}
 
 Words
 operator+(Words words, const Words& more)
@@ -78,8 +112,9 @@ struct TrialSetup
         if (!scenario.kubernetes && scenario.workload.rate == 0)
         {
             settings =
-                given +
-                Words{"workload.concurrency=1", "workload.rate=10/s", "workload.staggered=true"};
+                given + Words{"workload.concurrency=1",
+                              fmt::format("workload.rate={}/s", WorkloadConfig::RATE_UNDER_FAULTS),
+                              "workload.staggered=true"};
             scenario = read(settings);
             const auto withFault = read(given + Words{FaultsSetting({"crash:leader@1s"})});
             typed = withFault.workload == scenario.workload ? given : settings;
@@ -140,7 +175,7 @@ class LayoutPlanner
                                 setup.settings + Words{"kubernetes=null", "topology.workers=null"});
     }
 
-    /// Those of the nodes that the failures affect, or else the first one.
+    /// Those of the nodes that the failures affect, or else all.
     Words Affected(const Words& nodes, const FailureSet& failures) const
     {
         auto affected = nodes;
@@ -148,7 +183,7 @@ class LayoutPlanner
             return std::ranges::none_of(
                 failures, [&](auto i) { return Contains(m_layout.failures.All()[i].nodes, node); });
         });
-        return affected.empty() ? Words{nodes.front()} : affected;
+        return affected.empty() ? nodes : affected;
     }
 
     void AddTrials(FailureCase& each, const TrialSetup& setup)
@@ -226,10 +261,10 @@ class LayoutPlanner
     /// Long enough for the scores and the objectives.
     Duration WindowFor(const Scenario& scenario, bool isHealthy) const
     {
-        const double rate =
-            scenario.kubernetes
-                ? KUBERNETES_RATE
-                : scenario.workload.rate * static_cast<double>(scenario.ClientNodes().size());
+        const double rate = scenario.kubernetes
+                                ? KUBERNETES_RATE
+                                : ShareOfRarerKind(scenario.workload) * scenario.workload.rate *
+                                      static_cast<double>(scenario.ClientNodes().size());
         // With Kubernetes, latency is measured while its leases expire.
         double requests = isHealthy             ? FOR_HEALTHY_MEAN
                           : scenario.kubernetes ? 0
@@ -239,7 +274,7 @@ class LayoutPlanner
             if (scenario.kubernetes && !isHealthy && metric.group == metric_group::KUBERNETES &&
                 metric.source != MetricSource::DISRUPTION)
             {
-                return UNTIL_EVICTIONS;
+                return UntilEvictions(scenario);
             }
             if (IsOfHealthyCluster(metric) == isHealthy && metric.path.ends_with("/p99"))
             {
@@ -247,7 +282,7 @@ class LayoutPlanner
             }
         }
         return std::chrono::ceil<std::chrono::milliseconds>(
-            1s * std::clamp(requests / rate, 2.0, ToSeconds(UNTIL_EVICTIONS)));
+            1s * std::clamp(requests / rate, 2.0, ToSeconds(LONGEST_WINDOW)));
     }
 
     ReviewedLayout& m_layout;

@@ -30,7 +30,7 @@ MaySingleOutNodes(const Scenario& scenario)
 {
     return scenario.proxy || scenario.prometheus || !scenario.interfaces.empty() ||
            !scenario.background.empty() || !scenario.topology.routers.empty() ||
-           !IsFullMesh(scenario) ||
+           !scenario.IsFullMesh() ||
            (scenario.Endpoints() != "local" && scenario.client.balancer.name != "round-robin");
 }
 
