@@ -12,7 +12,7 @@ set(ETCDLAB_STANDARD_HEADERS <algorithm> <chrono> <deque> <filesystem> <function
 # one run      etcdlab-pure       etcdlab-simulated    the model, its helpers, and the results of a run
 # many runs    etcdlab-studies    etcdlab-analysis     what people do with results
 set(ETCDLAB_PURE_FOLDERS
-    model/base model/distribution model/raft model/storage model/etcd/store model/etcd/wire model/etcd/metrics model/transport/balancer
+    model/base model/distribution model/raft model/storage model/etcd/store model/etcd/wire model/etcd/cpu model/etcd/metrics model/transport/balancer
     model/proxy/target-policy model/workload model/fault model/monitoring/exposition model/kubernetes/api
     model/kubernetes/profile helper/scenario helper/topology
     analysis/process analysis/results analysis/closed-form analysis/check analysis/metric)

@@ -95,13 +95,11 @@ PlainWorld::PlainWorld(const Scenario& scenario, MessageLog* log)
     ns3::RngSeedManager::SetSeed(1);
     ns3::RngSeedManager::SetRun(scenario.seed);
     BuildNetwork(scenario, m_wan);
-    for (const auto& name : scenario.topology.members)
+    for (const auto& name : scenario.AllMembers())
     {
-        m_cluster.SetConfig(name, scenario.Member(name));
-    }
-    for (const auto& name : scenario.topology.joining)
-    {
-        m_cluster.SetConfig(name, scenario.Member(name));
+        auto config = scenario.Member(name);
+        config.peerTls = config.peerTls ? config.peerTls : scenario.client.tls;
+        m_cluster.SetConfig(name, config);
     }
     m_cluster.SetLeader(scenario.leader);
     if (scenario.client.balancer.name == "leader-aware-responses")

@@ -109,6 +109,7 @@ etcdlab_script_test(Properties.Availability system ${tests}/properties/availabil
 etcdlab_script_test(Properties.LoadIndependence system ${tests}/properties/load-independence.py ${program} --seeds 1-5)
 etcdlab_script_test(Properties.Reviews system ${tests}/properties/reviews.py ${program} --seeds 1-4)
 etcdlab_script_test(Properties.Verdicts slow ${tests}/properties/verdicts.py ${program} --seeds 1-10)
+etcdlab_script_test(Properties.Capacity slow ${tests}/properties/capacity.py ${program} --seeds 1-2)
 etcdlab_script_test(Properties.SteadyState slow ${tests}/properties/steady-state.py ${program} --seeds 1-7)
 
 add_subdirectory(integration)

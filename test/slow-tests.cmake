@@ -20,6 +20,7 @@ set(ETCDLAB_SLOW_TESTS
     Agreement.OneKeyWithAllOrders ScenarioFile.KeepsTheMeaningOfEveryBuiltInScenario EveryChange.OnEveryShippedScenario
     */Labs.Wrong*/13_overwritten_log Bytes.WalBytesPerPutEqualTheFormulaOnEveryMember Program.FitVariesRttsCountsSizesAndBandwidths
     # Long runs of features that also have short tests.
+    Loads.HaveACapacity*
     SweepProgram.ASweepBecomesAFigureForPrint SoundProgram.ImportKeepsTheRarestFsyncs Import.OfHostsIsFollowedByCommandsThatWork
     Program.AdviseForTheThesisLinks* Program.AdviseEstimatesTheOutage* ApiServer.AnIdleClusterAsks*
     # Cases that have no short test yet, although their commands and faults do. The default part does not check them.
@@ -36,6 +37,6 @@ set(ETCDLAB_TOO_SLOW_TO_SANITIZE
     Schema.AgreesWithTheReader* ReportProgram.ShowsTheThesis* RealPrometheus.ServesTheThesis*
     *ReferenceFigures.* Figures.TheLinkBetweenTheFollowersChangesNothing Program.FitFindsDelaysAndProxyCost
     SweepProgram.SensitivityFinds* SweepPlans.LeaderOrProxy* Workers.FiveThousand* */Labs.*
-    Documentation.WhatIsShownAsFilesWorks
+    Documentation.WhatIsShownAsFilesWorks Loads.HaveACapacity*
     Fault.GracefulStopCutsOff* Fault.GracefulStopThatDrains* Crash.NothingAcknowledgedIsLostWhenAllMembersDieAtOnce
     Install.SameWork* Install.ACrash* Install.TheFitted* Install.Todays* Slurm.* Installed.*)

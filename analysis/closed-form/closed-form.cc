@@ -4,6 +4,7 @@
 #include "analysis/closed-form/message-sizes.h"
 #include "model/base/contains.h"
 #include "model/base/nearest.h"
+#include "model/etcd/cpu/cpu-costs.h"
 #include "model/raft/quorum-rule.h"
 #include "model/storage/sync-times.h"
 #include "model/workload/request-record.h"
@@ -90,14 +91,20 @@ class Builder
     {
         const CpuConfig& cpu = m_input.member(m_member).cpu;
         ClientTo(client, proxy);
-        m_hops.Add("request CPU", cpu.request);
+        const CpuCosts costs(cpu);
+        const auto range = m_write ? Duration{0} : costs.Range(1, 1, m_sizes.answer, m_input.tls);
+        m_hops.Add("request CPU",
+                   TimeOf(cpu,
+                          costs.ConnectionWakeup(m_write) +
+                              costs.Connection(m_sizes.request, m_input.tls) +
+                              costs.Handler(m_write) + range));
         m_hops.Add("wake-up", cpu.requestWakeup);
         if (!m_local)
         {
             m_member == m_input.leader ? ThroughLeader() : ThroughFollower();
-            m_hops.Add("message handling", m_messageHandling);
+            m_hops.Add("message handling", m_messageHandling + TimeOf(cpu, costs.Ready()));
         }
-        m_hops.Add("apply", m_write ? cpu.apply : Duration{0});
+        m_hops.Add("apply", m_write ? TimeOf(cpu, costs.Apply(m_sizes.request)) : Duration{0});
         BackTo(client, proxy);
         return m_hops.Take();
     }
@@ -116,14 +123,28 @@ class Builder
         }
         const DiskConfig& disk = m_input.member(member).disk;
         const auto slow = m_input.slow.find(member);
-        return MeanFsyncTime(disk) + SendingTime(m_sizes.walBytes, disk.bandwidth) +
-               (slow == m_input.slow.end() ? Duration{0} : slow->second);
+        const auto& cpu = m_input.member(member).cpu;
+        const CpuCosts costs(cpu);
+        const auto writing = MeanFsyncTime(disk) + SendingTime(m_sizes.walBytes, disk.bandwidth) +
+                             (slow == m_input.slow.end() ? Duration{0} : slow->second);
+        return std::max(writing,
+                        TimeOf(cpu, costs.WalWrite() + costs.WalRecords(1, m_sizes.walBytes)));
     }
 
+    static Duration TimeOf(const CpuConfig& cpu, Duration work)
+    {
+        return ScaledWork(work, cpu.timeFactor.value_or(1));
+    }
+
+    /// Of a request and its response. A member sends one and receives the other, and one has the entry.
     Duration MessageHandling(const std::string& member) const
     {
         const auto& cpu = m_input.member(member).cpu;
-        return cpu.message + cpu.messageWakeup;
+        const CpuCosts costs(cpu);
+        const bool tls = m_input.member(member).peerTls.value_or(m_input.tls);
+        const auto entry =
+            costs.PeerMessage(m_write ? m_sizes.round : 0, tls) - costs.PeerMessage(0, tls);
+        return TimeOf(cpu, cpu.message + entry) + cpu.messageWakeup;
     }
 
     void ClientTo(const std::string& client, const ProxyHop* proxy)

@@ -58,6 +58,7 @@ struct ClosedFormInput
     /// Members that do not answer the leader. They count for N; the others must be a quorum.
     std::vector<std::string> away = {};
     std::map<std::string, Duration> slow = {}; //!< how much longer each sync of a member takes
+    bool tls = false;                          //!< Of the clients. @internal
 };
 
 struct ProxyHop
@@ -107,7 +108,7 @@ struct ProxyHop
  * bytes over the bandwidth. The request waits for this CPU work: at the member that takes it,
  * `request` and `request_wakeup`, and for writes `apply`; and `message` and `message_wakeup` for
  * each Raft message: the forward (at L), the append (x), its acknowledgement (L) and the notice
- * (f), or those of a read. Other work happens in parallel.
+ * (f), or those of a read. CpuCosts adds the first Ready, bytes and TLS. Other work happens in parallel.
  *
  * The result is exact for ideal disks and CPUs. Otherwise it is an estimate: the k-th smallest mean
  * is not the mean of the k-th smallest, and a request may wait for an earlier sync. Not included:

@@ -328,7 +328,8 @@ MakeScenarioForm(const Scenario& scenario, const ScenarioFormOptions& options)
         .valueSize = scenario.workload.valueSize,
         .delay = Delays(scenario, options.transmission),
         .away = condition.away,
-        .slow = condition.slow};
+        .slow = condition.slow,
+        .tls = scenario.client.tls.value_or(false)};
     for (const std::string& client : form.clients)
     {
         AddClientsForms(form, scenario, options, input, client);

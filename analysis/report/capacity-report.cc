@@ -12,10 +12,9 @@ namespace
 
 /// docs/explanation/validation-data.md has the measurements.
 constexpr const char* VALIDATION =
-    "Validation: the model's throughput at saturation is within 20 % of two real LAN clusters, "
-    "after its CPU costs were fitted to them. Your CPUs may differ more. Saturation of a line has "
-    "been checked against one measurement, and that of a disk or a flow-control window against "
-    "none.";
+    "Validation: published clusters saturated at 30 to 70 % of the rate of the default "
+    "CPU, so calibrate a CPU bottleneck with `etcdlab import`. Saturation of a line has been "
+    "checked against one measurement, and that of a disk or a flow-control window against none.";
 
 /// How much the p99 of a run typically varies between seeds, as a share.
 constexpr double NOISE_OF_P99 = 0.05;

@@ -77,7 +77,8 @@ summarizes the whole set. [Validation](validation.md) explains the method and wh
 
 const char* const HOW_TO_READ =
     R"(A value is *fitted* if a constant of the model was derived from it, so its agreement proves little. All other values are
-predictions. The summary leaves out the rows that compare several measurements with a simulated range.
+predictions. The summary leaves out the rows that compare several measurements with a simulated range. A simulated value
+is the median of five seeds, unless its table says otherwise. "Missed" marks a value that is outside the allowed error.
 
 `etcdlab trust` simulates everything on this page and prints it, and a test checks that the page matches its output. To
 add a measurement, add a row to a file in `scenarios/reference/`.
@@ -227,70 +228,58 @@ HowToMeasure(const Reference& reference)
     return "etcdlab cannot measure it again: " + reason + ".";
 }
 
-/// The errors of some figures, as shares of the measured values.
-class ErrorTally
+struct ValueError
 {
-  public:
-    void Add(double error, const std::string& where)
-    {
-        constexpr double CLOSE = 0.05;
-        ++m_values;
-        m_close += std::abs(error) <= CLOSE ? 1 : 0;
-        if (m_values == 1 || std::abs(error) > std::abs(m_worst))
-        {
-            m_worst = error;
-            m_where = where;
-        }
-    }
-
-    std::vector<std::string> Row(const std::string& kind) const
-    {
-        const auto worst = (m_worst > 0 ? "+" : "") + FixedNumber(100 * m_worst, 1) + " %";
-        return {kind,
-                std::to_string(m_values),
-                std::to_string(m_close),
-                m_values == 0 ? "-" : worst,
-                m_values == 0 ? "-" : m_where};
-    }
-
-  private:
-    std::size_t m_values = 0;
-    std::size_t m_close = 0;
-    double m_worst = 0;
-    std::string m_where;
+    double share;
+    std::string where;
 };
+
+std::vector<std::string>
+ErrorsRow(const std::string& name, std::vector<ValueError> errors)
+{
+    std::ranges::stable_sort(
+        errors, {}, [](const ValueError& each) { return std::abs(each.share); });
+    const auto& worst = errors.back();
+    return {name,
+            std::to_string(errors.size()),
+            FixedNumber(100 * std::abs(errors[errors.size() / 2].share), 1) + " %",
+            (worst.share > 0 ? "+" : "") + FixedNumber(100 * worst.share, 1) + " %",
+            worst.where};
+}
 
 } // namespace
 
 Rows
 ValidationSummary(const std::vector<Reference>& references, const Observer& observe)
 {
-    ErrorTally all;
-    ErrorTally predicted;
-    ErrorTally fitted;
+    std::map<std::pair<bool, std::string>, std::vector<ValueError>> errors; // predictions first
     for (const auto& reference : references)
     {
         for (const auto& group : reference.groups)
         {
             for (const auto& figure : group.figures)
             {
+                const bool isFitted = !figure.fitted.empty();
                 if (figure.measured.size() == 1)
                 {
-                    const auto error = CompareFigure(figure, observe).error;
-                    const auto where = group.title + ": " + figure.shows;
-                    all.Add(error, where);
-                    (figure.fitted.empty() ? predicted : fitted).Add(error, where);
+                    errors[{isFitted, isFitted ? "(fitted values)" : group.regime}].push_back(
+                        {CompareFigure(figure, observe).error, group.title + ": " + figure.shows});
                 }
             }
         }
     }
-    return {all.Row("all"), predicted.Row("predicted"), fitted.Row("fitted")};
+    Rows rows;
+    for (const auto& [kind, some] : errors)
+    {
+        rows.push_back(ErrorsRow(kind.second, some));
+    }
+    return rows;
 }
 
 Document
 TrustPage(const std::vector<Reference>& references, const TrustTables& tables)
 {
-    Rows summary = {{"values", "count", "within 5 %", "largest error", "where"}};
+    Rows summary = {{"predictions", "values", "median error", "worst error", "where"}};
     summary.insert(summary.end(), tables.summary.begin(), tables.summary.end());
     Document page{.headline = {"Validation data", HEAD},
                   .parts = {{output::Table{.rows = summary}}, TextPart(HOW_TO_READ)}};

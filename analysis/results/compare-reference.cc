@@ -60,7 +60,12 @@ Simulated(const ReferenceFigure& figure, const Observer& observe)
 {
     const auto difference = [&](const std::string& path) {
         const double all = ObservedAt(observe(figure.run), path);
-        return figure.less.scenario.empty() ? all : all - ObservedAt(observe(figure.less), path);
+        if (figure.less.scenario.empty())
+        {
+            return all;
+        }
+        const double other = ObservedAt(observe(figure.less), path);
+        return figure.isRatio ? all / other : all - other;
     };
     const double divisor = figure.per.empty() ? figure.divisor : difference(figure.per);
     return figure.times * difference(figure.metric) / divisor + figure.plus;
@@ -94,7 +99,7 @@ Allowed(const ReferenceFigure& figure)
     {
         text += " + " + TrimmedNumber(figure.resolution / 2, 6) + " " + figure.unit;
     }
-    return text;
+    return text + (figure.missed ? ", missed" : "");
 }
 
 } // namespace

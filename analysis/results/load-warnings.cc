@@ -63,9 +63,9 @@ LoadWarnings(const Scenario& scenario, const RunResult& result)
     {
         warnings.push_back(
             {"large-cluster",
-             "the model's behaviour under load is validated only for three members, so a real "
+             "large clusters under load are validated only on a shared machine, so a real "
              "cluster of " +
-                 std::to_string(members.size()) + " may differ severalfold" +
+                 std::to_string(members.size()) + " may differ twofold" +
                  (scenario.interfaces.empty()
                       ? "; set interfaces.all.rate to include the leader's network interface"
                       : "")});

@@ -199,7 +199,8 @@ BottleneckOf(const RunResult& result)
         {
             return {Utilization::LINE, line->first, line->second.all.utilization};
         }
-        return result.fsyncBound.value_or(Utilization{Utilization::WINDOW, ""});
+        return result.lossBound.value_or(
+            result.fsyncBound.value_or(Utilization{Utilization::WINDOW, ""}));
     }
     // Round robin keeps all members about equally busy, but only the leader cannot be left behind.
     const auto leader = std::ranges::find_if(result.utilization, [&](const Utilization& each) {

@@ -12,6 +12,9 @@
 namespace etcdlab
 {
 
+/// A resource of Utilization: a client connection or watch stream, which uses one core. @internal
+inline constexpr const char* ONE_CONNECTION = "connection";
+
 struct Overload
 {
     double throughput = 0; //!< Per second, while requests arrived.
@@ -22,7 +25,7 @@ struct Overload
 /// @param result with its requests, outcomes and utilization
 std::optional<Overload> FindOverload(const Scenario& scenario, const RunResult& result);
 
-/// What limits an overloaded cluster: its busiest resource, or else its fsyncs or a flow-control window.
+/// What limits an overloaded cluster: its busiest resource, or else packet loss, its fsyncs or a flow-control window.
 Utilization BottleneckOf(const RunResult& result);
 
 /// The members that ended far behind the quorum. No request waited for them,

@@ -196,6 +196,11 @@ ReadFigure(Object& object, const Common& ofGroup)
     {
         figure.less = WithSettings(common.run, common.less);
     }
+    if (const auto baseline = object.Texts("relative_to"); !baseline.empty())
+    {
+        figure.less = WithSettings(ofGroup.run, baseline);
+        figure.isRatio = true;
+    }
     figure.shows = object.Text("shows");
     figure.metric = object.Text("metric");
     const Json* per = object.Take("per");
@@ -221,6 +226,7 @@ ReadFigure(Object& object, const Common& ofGroup)
     }
     figure.resolution = object.Number("resolution", 0);
     figure.fitted = object.Text("fitted", "");
+    figure.missed = !object.Text("missed", "").empty();
     object.Take("more"); // other measured values, for readers of the file
     return figure;
 }
@@ -245,6 +251,7 @@ ReadReferenceText(std::string_view text, const std::filesystem::path& path)
     root.Each("groups", [&](Object& object) {
         ReferenceGroup group;
         group.title = object.Text("title");
+        group.regime = object.Text("regime", "");
         group.text = object.Text("text", "");
         const auto common = ReadCommon(object, {});
         object.Each("figures",

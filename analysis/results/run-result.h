@@ -30,6 +30,17 @@
 namespace etcdlab
 {
 
+/// A time in which a member heard from a leader, but was more than an election timeout behind. @internal
+struct CatchUp
+{
+    Duration length{0};
+    std::uint64_t snapshots = 0; //!< That it received.
+    bool finished = false;
+    bool losingGround =
+        false; //!< Whether it was no closer after its last progress than after its first.
+    bool operator==(const CatchUp&) const = default;
+};
+
 /// Counters of a member over the whole run, with the warm-up.
 struct MemberResult
 {
@@ -45,6 +56,8 @@ struct MemberResult
     std::uint64_t clientReceivedWireBytes = 0; //!< TCP payload, with gRPC and HTTP/2 framing
     std::uint64_t clientSentWireBytes = 0;     //!< likewise
     std::string site = {};                     //!< where it stands; empty: not known
+    std::optional<CatchUp> catchUp =
+        {}; //!< The one that has not ended, or else the longest. @internal
     bool operator==(const MemberResult&) const = default;
 };
 
@@ -147,6 +160,8 @@ struct Utilization
     static constexpr const char* DISK = "disk";
     static constexpr const char* LINK = "link";
     static constexpr const char* LINE = "line";
+    static constexpr const char* LOSS =
+        "loss"; //!< Of a link, as a share of what TCP achieves with it. @internal
     static constexpr const char* WINDOW = "window";   //!< Of flow control: without place and share.
     static constexpr const char* NETWORK = "network"; //!< Likewise, of a user's ns-3 program.
 
@@ -244,6 +259,8 @@ struct RunResult
     /// that happens long before it limits anything, so it is not in `utilization`.
     std::optional<Utilization> fsyncBound = {};
     std::vector<LineSample> lineSamples = {}; //!< By line, class of traffic, and time.
+    /// A link that carries about as much as TCP can with its packet loss. @internal
+    std::optional<Utilization> lossBound = {};
 };
 
 } // namespace etcdlab

@@ -103,7 +103,8 @@ Describe(SummaryVisitor& v, Utilization& u)
 {
     v.Field({"resource",
              "",
-             "`cpu`, `disk`, `link`, `line`, or if none of these is saturated, `window`, and "
+             "`cpu`, `connection` (the one core that serves it), `disk`, `link`, `line`, or if "
+             "none of these is saturated, `loss` or `window`, and "
              "`network` in an ns-3 program"},
             u.resource);
     v.Field({"at", "", "a node, the direction of a link, or a key of `lines`"}, u.at);
@@ -175,6 +176,21 @@ Describe(SummaryVisitor& v, Warning& w)
 }
 
 void
+Describe(SummaryVisitor& v, CatchUp& c)
+{
+    v.Field({"duration_ms",
+             "ms",
+             "how long it was behind, from its start or from hearing a leader, in steps of 100 ms"},
+            c.length);
+    v.Field({"snapshots", "", "snapshots that it received in that time"}, c.snapshots);
+    v.Field({"finished", "", "whether it caught up before the load ended"}, c.finished);
+    v.Field({"losing_ground",
+             "",
+             "whether it was no closer after its last progress than after its first"},
+            c.losingGround);
+}
+
+void
 Describe(SummaryVisitor& v, MemberResult& m)
 {
     v.Field({"wal_bytes", "bytes", "bytes written to the WAL"}, m.walBytes);
@@ -195,6 +211,11 @@ Describe(SummaryVisitor& v, MemberResult& m)
     v.Field({"site", "", "the site in which the member is located, if any"},
             m.site,
             OnlyIf(!m.site.empty()));
+    v.Field({"catch_up",
+             "",
+             "with faults, if it was more than an election timeout behind: the period that has not "
+             "ended, or else the longest"},
+            m.catchUp);
 }
 
 void

@@ -332,6 +332,15 @@ BottleneckText(const Utilization& bottleneck, const std::string& leader)
         return "probably the network, because no member's CPU or disk is saturated (etcdlab does "
                "not measure the links of an ns-3 program)";
     }
+    if (resource == ONE_CONNECTION)
+    {
+        return "one client connection or watch stream of " + at +
+               ", which can use only one CPU core (" + busy;
+    }
+    if (resource == Utilization::LOSS)
+    {
+        return "packet loss on the link from " + at + ", which keeps TCP's congestion window small";
+    }
     if (resource == Utilization::LINE)
     {
         return LineText(at) + " (" + busy;

@@ -152,7 +152,9 @@ ClusterState::LookAt(const EtcdMember& member)
         return {0, CUT_OFF};
     }
     const auto& leader = **found;
-    if (!member.IsReady() || member.IsLearner() || member.IsDefragmenting() ||
+    const bool loadsSnapshot =
+        member.GetAppliedIndex() + 1 < member.GetRaft().GetLog().FirstIndex();
+    if (!member.IsReady() || member.IsLearner() || member.IsDefragmenting() || loadsSnapshot ||
         NeedsSnapshot(member, leader))
     {
         return {.share = 0, .reason = DEAD_ENDPOINT, .mayRecover = !member.IsLearner()};

@@ -37,6 +37,7 @@ std::vector<MemberSample>
 MemberSampler::Look() const
 {
     std::vector<MemberSample> members;
+    members.reserve(m_world.GetMembers().size());
     for (const auto& member : m_world.GetMembers())
     {
         if (member->HasStarted())

@@ -80,7 +80,8 @@ HasUnexplainedOutage(const Scenario& scenario, const RunResult& result)
         !std::ranges::all_of(windows, explained) ||
         (facts.faults.empty() && (failed || facts.outcomes->leaderChanges > 0));
     const auto bottleneck = BottleneckOf(result).resource;
-    return interrupted && bottleneck != Utilization::CPU && bottleneck != Utilization::DISK;
+    return interrupted && bottleneck != Utilization::CPU && bottleneck != ONE_CONNECTION &&
+           bottleneck != Utilization::DISK;
 }
 
 /// Empty if the usual analysis of a steady state applies.

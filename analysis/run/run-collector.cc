@@ -5,6 +5,7 @@
 #include "analysis/results/fault-table.h"
 #include "analysis/results/kubernetes-summary.h"
 #include "analysis/results/outages.h"
+#include "analysis/run/catch-up-monitor.h"
 #include "analysis/run/link-traffic.h"
 #include "analysis/run/logged-faults.h"
 #include "analysis/run/timeline-observer.h"
@@ -219,6 +220,10 @@ RunCollector::RunCollector(World& world, Options options)
     {
         m_timelines = std::make_shared<TimelineObserver>(world);
     }
+    if (scenario.HasFaults())
+    {
+        m_catchUp = std::make_shared<CatchUpMonitor>(world);
+    }
     if (scenario.workload.rate > 0 && !scenario.kubernetes)
     {
         m_utilization.emplace(world);
@@ -237,6 +242,10 @@ RunCollector::Collect(RunResult& result)
     result.facts.warnings = m_unreachable;
     result.load = CollectLoad(scenario, m_world.GetWan(), m_warmup);
     CollectLines(m_world.GetWan(), Now(), result);
+    if (m_catchUp)
+    {
+        m_catchUp->Finish(result.facts);
+    }
     if (m_sampler)
     {
         result.samples = m_sampler->Finish();

@@ -15,6 +15,7 @@
 namespace etcdlab
 {
 
+class CatchUpMonitor;
 class TimelineObserver;
 
 /// Make it before the world runs. The world must outlive its use.
@@ -46,6 +47,7 @@ class RunCollector
     RunOutcomes m_outcomes;
     std::optional<RunJudge> m_judge;
     std::optional<UtilizationMonitor> m_utilization;
+    std::shared_ptr<CatchUpMonitor> m_catchUp;     //!< May be null.
     std::shared_ptr<TimelineObserver> m_timelines; //!< May be null.
     std::vector<LinkLoad> m_warmup;
     std::vector<Warning> m_unreachable;

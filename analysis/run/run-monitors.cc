@@ -9,6 +9,7 @@
 #include "model/simulator/clock.h"
 
 #include <algorithm>
+#include <cmath>
 
 namespace etcdlab
 {
@@ -34,19 +35,64 @@ Busy(const char* resource, const std::string& at, double seconds, Duration of)
         resource, at, of > Duration{0} ? SixDecimals(std::min(1.0, seconds / ToSeconds(of))) : 0};
 }
 
+/// A TCP connection sends about 1.22 / sqrt(loss) segments per RTT (Mathis et al. 1997, "The macroscopic
+/// behavior of the TCP congestion avoidance algorithm"). Timeouts can halve that.
+std::optional<Utilization>
+LossBoundOf(World& world, const RunResult& result)
+{
+    constexpr double BYTES_PER_RTT = 1.22 * 1500;
+    const auto measured = world.GetEnd() - world.GetLoadBegin().value_or(world.GetEnd());
+    Utilization worst{"", "", 0.5};
+    for (const auto& [ends, link] : world.GetScenario().AllLinks())
+    {
+        const auto load = std::ranges::find(result.load, ends, &LinkLoad::ends);
+        if (link.loss.value == 0 || load == result.load.end())
+        {
+            continue;
+        }
+        const auto rtt = link.delay + link.returnDelay.value_or(link.delay);
+        const auto [forth, back] = load->bytes;
+        const auto use = Busy(Utilization::LOSS,
+                              forth >= back ? ends.first + " to " + ends.second
+                                            : ends.second + " to " + ends.first,
+                              static_cast<double>(std::max(forth, back)) *
+                                  std::sqrt(link.loss.value) / BYTES_PER_RTT * ToSeconds(rtt),
+                              measured);
+        worst = std::ranges::max(worst, use, {}, &Utilization::share);
+    }
+    return worst.at.empty() ? std::nullopt : std::optional(worst);
+}
+
 } // namespace
 
 UtilizationMonitor::UtilizationMonitor(World& world)
     : m_world(world)
 {
     world.OnCpuWork([this](const std::string& node, const CpuWork& work) {
-        const auto time = m_world.GetBegin() ? work.end - work.begin : Duration{0};
-        m_cpu[node] += time;
-        m_applying[node] += work.what == std::string_view("apply") ? time : Duration{0};
+        auto& use = m_cpu[node];
+        use.all += m_world.GetBegin() ? work.end - work.begin - work.wakeup : Duration{0};
+        const std::string_view what = work.what;
+        auto& busiest = what == "connection" || what == "watch" ? use.connection : use.serial;
+        busiest = std::max(busiest, work.serial);
     });
     world.OnSync([this](const std::string& member, Duration takes, const auto&) {
         m_fsyncs[member] += m_world.GetBegin() ? takes : Duration{0};
     });
+}
+
+Duration
+UtilizationMonitor::WorkOnMachineOf(const std::string& member) const
+{
+    const auto& scenario = m_world.GetScenario();
+    const auto& machine = scenario.Member(member).machine;
+    Duration work{0};
+    for (const auto& other : scenario.AllMembers())
+    {
+        const bool shares =
+            other == member || (!machine.empty() && scenario.Member(other).machine == machine);
+        work += shares && m_cpu.contains(other) ? m_cpu.at(other).all : Duration{0};
+    }
+    return work;
 }
 
 void
@@ -58,17 +104,18 @@ UtilizationMonitor::Finish(RunResult& result) const
     const auto members = scenario.AllMembers();
     const auto lagging = LaggingMembers(result);
     auto& all = result.utilization;
-    for (const auto& [node, spent] : m_cpu)
+    for (const auto& [node, use] : m_cpu)
     {
         const bool isMember = std::ranges::count(members, node) > 0;
         const auto cores = isMember ? scenario.Member(node).cpu.cores
                                     : scenario.proxy.value_or(ProxyConfig()).cores;
-        // etcd applies entries on one core, however many there are.
-        all.push_back(Busy(
-            Utilization::CPU,
-            node,
-            std::max(ToSeconds(spent) / static_cast<double>(cores), ToSeconds(m_applying.at(node))),
-            time));
+        const auto spent = isMember ? WorkOnMachineOf(node) : use.all;
+        all.push_back(
+            Busy(Utilization::CPU,
+                 node,
+                 std::max(ToSeconds(spent) / static_cast<double>(cores), ToSeconds(use.serial)),
+                 time));
+        all.push_back(Busy(ONE_CONNECTION, node, ToSeconds(use.connection), time));
     }
     for (const auto& [name, line] : result.facts.lines)
     {
@@ -96,6 +143,7 @@ UtilizationMonitor::Finish(RunResult& result) const
                            8 * static_cast<double>(link.bytes[1]) / rate,
                            measured));
     }
+    result.lossBound = scenario.HasOwnNetwork() ? std::nullopt : LossBoundOf(m_world, result);
     const auto rtt = RoundTrips(scenario).Largest().rtt;
     for (const auto& member : m_world.GetMembers())
     {

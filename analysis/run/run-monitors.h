@@ -22,10 +22,19 @@ class UtilizationMonitor
     void Finish(RunResult& result) const;
 
   private:
+    /// Wake-ups do not count, because they shrink as the load grows.
+    struct CpuUse
+    {
+        Duration all{0};
+        Duration serial{0};     //!< Of the busiest goroutine, which can use only one core.
+        Duration connection{0}; //!< Likewise, of those that serve a client.
+    };
+
+    Duration WorkOnMachineOf(const std::string& member) const;
+
     World& m_world;
-    std::map<std::string, Duration> m_cpu;      //!< By node, since the clients began.
-    std::map<std::string, Duration> m_applying; //!< The part of it that applied entries.
-    std::map<std::string, Duration> m_fsyncs;   //!< Likewise, of the WAL.
+    std::map<std::string, CpuUse> m_cpu;      //!< By node, since the clients began.
+    std::map<std::string, Duration> m_fsyncs; //!< Likewise, of the WAL.
 };
 
 /// Ends a run when requests wait, and nothing is to come that could help them. Make it before the

@@ -166,6 +166,13 @@ class Checker
             Fail(Below(at, "readyz_interval"),
                  "/readyz needs an etcd version newer than " + member.version);
         }
+        if (member.quotaBackendBytes.bytes > 0 && member.databaseSize >= member.quotaBackendBytes)
+        {
+            Fail(Below(at, "database_size"),
+                 "expected less than quota_backend_bytes (" + Format(member.quotaBackendBytes) +
+                     "), found " + Format(member.databaseSize) +
+                     ": raise the quota, or etcd refuses all writes");
+        }
         if (member.clientPort == ETCD_PEER_PORT)
         {
             Fail(Below(at, "client_port"),

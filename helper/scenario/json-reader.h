@@ -178,6 +178,10 @@ class JsonReader
             reader.m_known.emplace_back("rtt");
             m_leaf.ReadRtt(j, at, config, hasDelay);
         }
+        if constexpr (std::is_same_v<T, CpuConfig>)
+        {
+            LeafReader::UpdateOlderProfile(config);
+        }
         reader.Finish();
     }
 

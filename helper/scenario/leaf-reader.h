@@ -79,6 +79,9 @@ struct LeafReader
     const nlohmann::json& StartFromProfile(const nlohmann::json& j,
                                            const std::string& at,
                                            CpuConfig& cpu) const;
+
+    /// The costs of `server` belong to the model, but saved scenarios state those of their release. @internal
+    static void UpdateOlderProfile(CpuConfig& cpu);
     /// Read a link's `rtt`, which is twice its `delay`. Exactly one of the two must be given, or at
     /// most one if the link has a delay already or its trace has one.
     void ReadRtt(const nlohmann::json& j,

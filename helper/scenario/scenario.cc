@@ -109,10 +109,7 @@ Scenario::FreeOfCharge() const
     {
         parts.emplace_back("disks");
     }
-    if (free([&](const MemberConfig& m) {
-            return m.cpu.request > none || m.cpu.message > none || m.cpu.apply > none ||
-                   m.cpu.requestWakeup > none;
-        }))
+    if (free([&](const MemberConfig& m) { return !m.cpu.IsIdeal() || m.cpu.requestWakeup > none; }))
     {
         parts.emplace_back("processors");
     }

@@ -6,26 +6,35 @@
 #include "model/base/units.h"
 
 #include <cstdint>
+#include <optional>
 #include <string>
 
 namespace etcdlab
 {
 
-/// The processor time that a member needs. Work occupies a core. A wake-up is idle time (goroutine
-/// scheduling, timers, gateways): it delays a request but does not limit throughput.
-/// A scenario names a profile and may change single figures of it.
+/// The CPU time that a member needs at low load. model/etcd/cpu derives all costs from it.
+/// A scenario names a profile and may change single values of it.
 struct CpuConfig
 {
     std::string profile = "server";
     std::uint64_t cores = 4;
-    Duration request{140'000};  //!< work per client request, taken before it is acted on
-    Duration message{80'000};   //!< work per Raft message received
-    Duration apply{18'000};     //!< work per entry applied
+    Duration request{160'000};  //!< work per client request, taken before it is acted on
+    Duration message{100'000};  //!< work per Raft message, of its sender and receiver together
+    Duration apply{11'000};     //!< work per entry applied
     Duration requestWakeup{0};  //!< idle time per client request
     Duration messageWakeup{0};  //!< idle time per Raft message received
     Duration sync{0};           //!< work per sync of the log, while the disk is busy with it
     Duration scrape{4'000'000}; //!< work per answer at /metrics
+    std::optional<Duration> batchedRequest =
+        {};                                //!< Of `request`, what batches do not share. @internal
+    std::optional<double> timeFactor = {}; //!< Multiplies all work. @internal
     auto operator<=>(const CpuConfig&) const = default;
+
+    /// Whether requests, messages and entries need no work, whatever their size. @internal
+    bool IsIdeal() const
+    {
+        return request + message + apply == Duration{0};
+    }
 };
 
 template <class Visitor>
@@ -37,11 +46,27 @@ Describe(Visitor& v, CpuConfig& c)
             {.help = "The CPU profile, which provides every value that is not specified here",
              .kind = "cpu"});
     v.Field("cores", c.cores, {.help = "Number of CPU cores", .min = 1, .max = 1024});
+    v.Field(
+        "time_factor",
+        c.timeFactor,
+        {.help =
+             "Factor that multiplies all CPU times, by default 1. With 2, a core is half as fast",
+         .min = 0.01,
+         .max = 1000,
+         .unwrittenIfUnset = true});
     v.Field("request",
             c.request,
-            {.help = "CPU time per client request, spent before the request is processed",
-             .max = 10e9});
-    v.Field("message", c.message, {.help = "CPU time per Raft message received", .max = 10e9});
+            {.help = "CPU time per client request at low load, without TLS", .max = 10e9});
+    v.Field("batched_request",
+            c.batchedRequest,
+            {.help = "CPU time per client request on a busy connection, at most request. If null, "
+                     "it is a measured share of request",
+             .max = 10e9,
+             .unwrittenIfUnset = true});
+    v.Field(
+        "message",
+        c.message,
+        {.help = "CPU time per Raft message at low load, to send and to receive it", .max = 10e9});
     v.Field("apply", c.apply, {.help = "CPU time per entry applied", .max = 10e9});
     v.Field("request_wakeup",
             c.requestWakeup,

@@ -28,9 +28,8 @@ CpuProfiles()
          "by definition; for checking results by hand",
          Ideal()},
         {"server",
-         "4 cores; 0.14 ms per request, 0.08 ms per Raft message, 0.018 ms per applied entry",
-         "fitted to 20,980 puts/s from 1000 clients (etcd issue 12232) and to etcd's published "
-         "benchmark",
+         "4 cores of a cloud server; the costs depend on load, sizes, watchers and TLS",
+         "measured with etcd 3.5.16 (scenarios/reference/etcd-3.5.16-cpu.json)",
          CpuConfig{}}};
     return profiles;
 }

@@ -25,6 +25,9 @@ struct CpuWork
     Duration asked{0};     //!< when it began to wait for a core
     Duration begin{0};     //!< when it got the core
     Duration end{0};
+    Duration wakeup{0}; //!< The part of it that a larger batch would have shared. @internal
+    /// All that its goroutine has worked so far, without wake-ups; 0 if it is not serial. @internal
+    Duration serial{0};
 };
 
 /// A machine's cores. First come, first served. Run returns when the work ends; the caller waits.
@@ -66,10 +69,33 @@ class ProcessCpu
         m_worked = std::move(handler);
     }
 
+    /// @param pace returns how long some work takes at present. @internal
+    void SetPace(std::function<Duration(Duration now, Duration work)> pace)
+    {
+        m_pace = std::move(pace);
+    }
+
+    /// Run for a goroutine that does its work in order.
+    /// @param serial its total, to which this adds. See CpuWork. @internal
+    CpuWork RunSerial(
+        Duration now, Duration wakeup, Duration work, const char* what, Duration& serial)
+    {
+        wakeup = Paced(now, wakeup);
+        work = Paced(now, work);
+        auto done = m_machine->Run(now, wakeup + work, what);
+        done.wakeup = wakeup;
+        done.serial = serial += work;
+        if (m_worked && done.end > done.begin)
+        {
+            m_worked(done);
+        }
+        return done;
+    }
+
     /// @return when the work is done
     Duration Run(Duration now, Duration work, const char* what)
     {
-        const auto done = m_machine->Run(now, work, what);
+        const auto done = m_machine->Run(now, Paced(now, work), what);
         if (m_worked && work > Duration{0})
         {
             m_worked(done);
@@ -78,8 +104,14 @@ class ProcessCpu
     }
 
   private:
+    Duration Paced(Duration now, Duration work) const
+    {
+        return m_pace && work > Duration{0} ? m_pace(now, work) : work;
+    }
+
     std::shared_ptr<Cpu> m_machine;
-    Handler m_worked; //!< may be unset
+    std::function<Duration(Duration, Duration)> m_pace; //!< may be unset
+    Handler m_worked;                                   //!< may be unset
 };
 
 } // namespace etcdlab

@@ -39,6 +39,8 @@ struct MemberConfig
     DiskConfig disk;
     BackendConfig backend;
     CpuConfig cpu;
+    std::optional<bool> peerTls = {}; //!< If unset, as the scenario's clients. @internal
+    ByteSize databaseSize{0};         //!< Of data that no request touches. @internal
 
     /// @throws std::out_of_range if there is no such version
     const EtcdVersion& Version() const
@@ -138,15 +140,15 @@ Describe(Visitor& v, MemberConfig& c)
              .source = "kubeadm app/phases/etcd/local.go:getEtcdCommand",
              .min = 1,
              .max = 65535});
-    v.Field(
-        "watch_progress_notify_interval",
-        c.watchProgressNotifyInterval,
-        {.help = "Idle time after which a watcher that requested progress notifications is sent "
+    v.Field("watch_progress_notify_interval",
+            c.watchProgressNotifyInterval,
+            {.help =
+                 "Idle time after which a watcher that requested progress notifications is sent "
                  "the current revision (--experimental-watch-progress-notify-interval; from 3.6 "
                  "on, --watch-progress-notify-interval). Up to 10 % of jitter is added",
-         .source = "etcd etcdserver/api/v3rpc/watch.go",
-         .min = 100e6,
-         .max = 86400e9});
+             .source = "etcd etcdserver/api/v3rpc/watch.go",
+             .min = 100e6,
+             .max = 86400e9});
     v.Field("readyz_interval",
             c.readyzInterval,
             {.help = "Interval of the kubelet's readiness probe of /readyz. Each probe is a "
@@ -205,6 +207,18 @@ Describe(Visitor& v, MemberConfig& c)
                      "periodic mode it is a duration such as \"8h\" or a number of hours, and in "
                      "revision mode a number of revisions. \"0\" disables auto-compaction",
              .source = "etcd embed/config.go:NewConfig"});
+    v.Field("database_size",
+            c.databaseSize,
+            {.help = "Size of the database at the start. No request reads this data, but it counts "
+                     "for snapshots, defragmentations, restarts and the quota",
+             .max = 1e11,
+             .unwrittenIfUnset = true});
+    v.Field(
+        "peer_tls",
+        c.peerTls,
+        {.help =
+             "Whether messages between members cost CPU time for TLS. If null, client.tls applies",
+         .unwrittenIfUnset = true});
     v.Group("disk",
             c.disk,
             {.help = "The disk that holds the WAL and the database: the name of a profile, or an "

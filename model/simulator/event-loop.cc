@@ -100,11 +100,15 @@ EventLoop::Sort(const Event& event)
         std::push_heap(m_later.begin(), m_later.end(), std::greater<>());
         return;
     }
-    const auto place =
-        std::partition_point(m_soon.begin(), m_soon.end(), [&event](const Event& other) {
-            return other.time > event.time;
-        });
-    m_soon.insert(place, event);
+    const auto isLater = [&event](const Event& other) { return other.time > event.time; };
+    if (m_soon.empty() || isLater(m_soon.back())) // as most work of a CPU
+    {
+        m_soon.push_back(event);
+    }
+    else
+    {
+        m_soon.insert(std::partition_point(m_soon.begin(), m_soon.end(), isLater), event);
+    }
     if (m_soon.size() > MOST_SOON)
     {
         m_later.push_back(m_soon.front());

@@ -213,7 +213,7 @@ class Published(InEmptyDirectory):
         self.etcdlab("merge", "all.db", "old.db", "new.db")
         self.assertEqual(list(etcdlab.load("all.db")["mean"]), list(etcdlab.load("a.db")["mean"]))
 
-    def test_a_sweep_of_0_4_0_is_opened_plotted_and_extended(self):
+    def test_a_sweep_of_0_4_0_is_opened_and_plotted_but_not_mixed_with_another_cpu_model(self):
         subprocess.run(["tar", "xzf", ROOT / "test/releases/0.4.0.tar.gz"], check=True)
         os.chdir(next(pathlib.Path().rglob("whole.db")).parent)
         before = etcdlab.load("whole.db")
@@ -221,8 +221,8 @@ class Published(InEmptyDirectory):
         plan = json.loads(pathlib.Path("plan.json").read_text(encoding="utf-8"))
         plan["axes"].insert(0, {"grid": {"workload.keys": [7, 100]}})
         pathlib.Path("plan.json").write_text(json.dumps(plan), encoding="utf-8")
-        self.assertIn("runs were repeated", self.etcdlab("sweep", "plan.json", "--out", "whole.db"))
-        self.assert_only_new_runs(before, etcdlab.load("whole.db"), len(before))
+        self.assertIn("a different --out", self.etcdlab("sweep", "plan.json", "--out", "whole.db", code=2))
+        self.assert_only_new_runs(before, etcdlab.load("whole.db"), 0)
 
     def test_load_warns_of_a_missing_shard(self):
         self.sweep(["e1", "e2"], "a.db", 0, "--shard", "1/2")

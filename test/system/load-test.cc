@@ -1,91 +1,161 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The measured cluster under load: what syncs cost, and what a commit of the backend does. trust-test.cc has the measured figures.
-#include "helper/world.h"
-#include "test/system/runs.h"
+// What requests cost, and what a large database costs. Real values are from scenarios/reference/etcd-3.5.16-cpu.json.
+#include "test/system/cases.h"
+#include "test/system/program-fixture.h"
 
 #include <gtest/gtest.h>
+#include <nlohmann/json.hpp>
 
 namespace etcdlab
 {
-
 namespace
 {
 
-FinishedRun
-RunClients(std::uint64_t clients, std::vector<std::string> settings = {})
+class Loads : public ProgramFixture
 {
-    settings.push_back("workload.concurrency=" + std::to_string(clients));
-    return RunShipped("reference-rig-load", settings);
-}
-
-TEST(Load, MembersOnMachinesOfTheirOwnAreFaster)
-{
-    // Three disks instead of one: a sync no longer waits for those of two others.
-    const auto shared = RunClients(64, {"workload.count=2000"});
-    const auto own = RunClients(64, {"workload.count=2000", "member.machine="});
-    EXPECT_GT(own.summary.throughputPerSecond, 1.5 * shared.summary.throughputPerSecond);
-}
-
-/// A world's run, and what its members' backends did.
-double
-MeanCommitMs(const std::vector<std::string>& settings, std::uint64_t* commits = nullptr)
-{
-    const auto scenario =
-        ReadScenarioFile(ETCDLAB_SOURCE_DIR "/scenarios/reference-rig-load.json", settings);
-    World world(scenario);
-    world.Run();
-    Duration sum{0};
-    std::uint64_t count = 0;
-    for (const auto& member : world.GetMembers())
+  protected:
+    Loads()
     {
-        sum += member->GetBackend().CommitTime();
-        count += member->GetBackend().Commits();
+        std::filesystem::copy(CASES + "load", m_directory);
     }
-    if (commits != nullptr)
+
+    nlohmann::json JsonOf(const std::string& command) const
     {
-        *commits = count;
+        const auto outcome = Run(command + " --json");
+        EXPECT_EQ(outcome.code, 0) << outcome.err;
+        return nlohmann::json::parse(outcome.out);
     }
-    return Milliseconds(sum) / static_cast<double>(count);
+
+    double Throughput(const std::string& arguments) const
+    {
+        return JsonOf("run " + arguments)["throughput_per_s"];
+    }
+};
+
+TEST_F(Loads, CostTimeForEachKeyByteAndWatchEvent)
+{
+    EXPECT_NEAR(JsonOf("run free-list.yaml")["latency_ms"]["list"]["all"]["p50"].get<double>(),
+                56,
+                0.3 * 56);
+    // One core needs at least 7 us for each event, and 11 ns for each byte.
+    const std::string few =
+        "free-watchers.yaml --set workload.warmup=100 --set workload.count=500 ";
+    EXPECT_LT(Throughput(few + "--set workload.watchers=100"), 1 / 700e-6);
+    EXPECT_NEAR(Throughput(few + "--concurrency 8 --set workload.value_size=1MB"), 91, 0.3 * 91);
 }
 
-TEST(Load, ABackendCommitsTenTimesASecondAtMostAndTakesTwoSyncs)
+TEST_F(Loads, SaturateTheLeaderWithATailAndSoonerWithTls)
 {
-    // 25 puts a second for 12 s. A commit is due 100 ms after the end of the one before, if a put has come since:
-    // 12 s / 0.1024 s = 117 at most per member. Two syncs of 1.2 ms are 2.4 ms, and now and then a wait for
-    // the log's.
-    std::uint64_t commits = 0;
-    const auto mean = MeanCommitMs(
-        {"workload.rate=25/s", "workload.count=300", "workload.warmup=0", "workload.concurrency=1"},
-        &commits);
-    EXPECT_LE(commits, 3 * 117U);
-    EXPECT_GE(commits, 3 * 100U);
-    EXPECT_GE(mean, 2.4);
-    EXPECT_LE(mean, 3.5);
+    const auto plain = JsonOf("run thousand-writers.yaml");
+    const double throughput = plain["throughput_per_s"];
+    const auto& latency = plain["latency_ms"]["put"]["all"];
+    EXPECT_NEAR(latency["p99"].get<double>() / latency["p50"].get<double>(), 2.2, 0.3 * 2.2);
+    EXPECT_NEAR(
+        Throughput("thousand-writers.yaml --set client.tls=true") / throughput, 0.45, 0.3 * 0.45);
+    EXPECT_LT(Throughput("thousand-writers.yaml --set topology.members=5"), 1.05 * throughput);
+    const auto cpu = JsonOf("run reference-cpu --concurrency 512 --duration 2s")["metrics"]["cpu"];
+    EXPECT_NEAR(cpu["e2"].get<double>() / cpu["e1"].get<double>(), 0.31, 0.3 * 0.31);
 }
 
-TEST(Load, ACommitStallsReadsButNotForever)
+TEST_F(Loads, NameAConnectionThatMoreCoresDoNotHelp)
 {
-    // A put every 100 ms keeps commits coming; serializable reads need nothing but the store's lock. Disk syncs of
-    // 20 ms: a commit takes 40 ms or more of every 140.
-    std::vector<std::string> settings = {"member.disk.sync_min=20ms",
-                                         "member.disk.sync_max=20ms",
-                                         "workload.serializable_range=9",
-                                         "workload.rate=100/s",
-                                         "workload.warmup=0",
-                                         "workload.count=1000",
-                                         "workload.concurrency=1",
-                                         "member.machine="};
-    const auto stalled = RunShipped("reference-rig-load", settings);
-    settings.emplace_back("member.backend.batch_interval=1h");
-    const auto free = RunShipped("reference-rig-load", settings);
-    const auto& reads = stalled.summary.latency.at("serializable_range").at(ALL_MEMBERS);
-    EXPECT_NEAR(free.summary.latency.at("serializable_range").at(ALL_MEMBERS).max, 1.2, 0.2);
-    EXPECT_NEAR(reads.min, 1.2, 0.2);
-    EXPECT_GT(reads.max, 35);
-    EXPECT_LT(reads.max, 85) << "two syncs, each behind one of the log";
-    EXPECT_NEAR(reads.p50, 1.2, 0.2) << "most reads meet no commit";
+    const auto run = Run("run cap.yaml --rate 10000/s --duration 2s --set client.tls=true --set "
+                         "client.balancer=pinned --set member.cpu.cores=64");
+    EXPECT_NE(run.out.find("one client connection"), std::string::npos) << run.out;
+}
+
+TEST_F(Loads, GainNothingFromAHardDisk)
+{
+    EXPECT_LT(Throughput("slow-disk-wins.yaml --set member.disk=hdd"),
+              Throughput("slow-disk-wins.yaml"));
+}
+
+TEST_F(Loads, HaveACapacityThatRunsConfirm)
+{
+    const double rate = JsonOf("capacity cap.yaml")["capacity_per_s"];
+    for (const double share : {0.9, 1.15})
+    {
+        const auto run =
+            Run("run cap.yaml --duration 10s --rate " + std::to_string(share * rate) + "/s");
+        EXPECT_EQ(run.out.starts_with("Overloaded"), share > 1) << run.out;
+    }
+}
+
+TEST_F(Loads, HaveACapacityThatLossLimits)
+{
+    // TCP sends 1.22 / sqrt(0.002) = 27 segments in 110 ms, which hold about 320 puts per second.
+    const auto capacity = JsonOf("capacity lossy-capacity.yaml");
+    EXPECT_NEAR(capacity["capacity_per_s"].get<double>(), 320, 0.3 * 320);
+    EXPECT_EQ(capacity["bottleneck"]["resource"], "loss");
+}
+
+TEST_F(Loads, CostALeaseOnlyIfSlowFsyncsComeInABurst)
+{
+    const std::string run = "run bad-disk-kubernetes.yaml --duration 2m";
+    const std::string lost = "lost its leader-election lease";
+    const auto independent = Run(run).out;
+    EXPECT_EQ(independent.find(lost), std::string::npos);
+    EXPECT_NE(independent.find("slow fsyncs do not come in bursts"), std::string::npos);
+    EXPECT_NE(Run(run + " --fault slow-disk:cp1@10s+30s,latency=2s").out.find(lost),
+              std::string::npos);
+}
+
+TEST_F(Loads, LetAFollowerCatchUpOnlyOverAFastEnoughLink)
+{
+    // The database has 25 MB, and the link has 1.2 MB/s, of which new writes take 0.4.
+    const auto fast = JsonOf("run catch-up.yaml")["members"]["e3"]["catch_up"];
+    EXPECT_EQ(fast["finished"], true);
+    EXPECT_EQ(fast["snapshots"], 1);
+    EXPECT_GT(fast["duration_ms"], 25 / 0.8 * 1000);
+    const auto slow = Run("run catch-up.yaml --rate 320/s --duration 100s").out;
+    EXPECT_NE(slow.find("e3 had not caught up"), std::string::npos) << slow;
+}
+
+TEST_F(Loads, WaitForALargeDatabase)
+{
+    const std::string run =
+        "run cap.yaml --rate 10/s --duration 30s --set member.database_size=1GB --set "
+        "member.cpu.cores=4 --set client.balancer=pinned ";
+    // 8.3 s at 1 Gbit/s, 2 s to write it at 500 MB/s, and 2 s to read it.
+    const auto joined =
+        JsonOf(run + "--set 'topology.joining=[\"e4\"]' --fault add-member:e4@6s,learner=true");
+    EXPECT_NEAR(joined["members"]["e4"]["catch_up"]["duration_ms"].get<double>(), 12'300, 1500);
+    EXPECT_NEAR(JsonOf(run + "--fault restart:e3@1s")["members"]["e3"]["catch_up"]["duration_ms"]
+                    .get<double>(),
+                2000,
+                400);
+    // 5 s at 200 MB/s.
+    EXPECT_NEAR(
+        JsonOf(run + "--fault defrag:e1@1s")["latency_ms"]["put"]["all"]["max"].get<double>(),
+        5000,
+        150);
+    EXPECT_EQ(Run(run + "--set member.database_size=3GB").code, 2);
+}
+
+TEST_F(Loads, OfOlderReleasesGetThePresentCosts)
+{
+    const auto cpu = [](const std::string& json) {
+        return ReadScenarioFile("reference-cpu", {"member.cpu=null", "member.cpu=" + json})
+            .member.cpu;
+    };
+    EXPECT_EQ(cpu(R"({"request": "140us", "message": "80us", "apply": "18us"})"), CpuConfig());
+    EXPECT_EQ(cpu(R"({"message": "80us"})").message, std::chrono::microseconds(80));
+}
+
+TEST_F(Loads, AreCalibratedByImport)
+{
+    // etcd 3.5.16 completed 16,442 puts/s from 512 clients. Three members had 1.47 of the two cores.
+    const std::string pages = ETCDLAB_SOURCE_DIR "/test/system/real-pages/busy/e1-";
+    ASSERT_EQ(Run("import --seconds 5 " + pages + "before.txt " + pages + "after.txt").code, 0);
+    const auto cpu = nlohmann::json::parse(Contents(m_directory / "cluster.json"))["member"]["cpu"];
+    EXPECT_EQ(cpu["cores"], 2);
+    const auto factor = std::to_string(cpu["time_factor"].get<double>() * 2 / 1.47);
+    EXPECT_NEAR(
+        Throughput("reference-cpu --concurrency 512 --duration 2s --set member.cpu.time_factor=" +
+                   factor),
+        16'442,
+        0.3 * 16'442);
 }
 
 } // namespace
-
 } // namespace etcdlab

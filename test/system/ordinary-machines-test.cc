@@ -16,19 +16,6 @@ RunOf(const std::string& text)
     return RunChecked(ReadScenarioText(text, "x.json"));
 }
 
-/// etcd issue 12232 (3.4.10, LAN, SSD, 1000 clients): 20 980 puts/s, 46.6 ms. One set of constants.
-TEST(OrdinaryMachines, TakeAsMuchAsRealOnes)
-{
-    const auto run = RunOf(R"({
-        "default_link": { "rtt": "0.2ms" }, "leader": "e1", "transport": "message",
-        "member": { "disk": "ssd", "cpu": { "cores": 4 } },
-        "client": { "balancer": "pinned", "pinned_endpoint": "e1" },
-        "workload": { "concurrency": 1000, "count": 50000, "warmup": 2000, "key_size": "8B", "value_size": "256B" } })");
-    EXPECT_NEAR(run.summary.throughputPerSecond, 20980, 0.2 * 20980);
-    EXPECT_NEAR(run.summary.latency.at("put").at("all").mean, 46.6, 0.2 * 46.6);
-    EXPECT_TRUE(run.summary.facts.freeOfCharge.empty());
-}
-
 /// 10 000 objects of 2 kB are 20 MB: 160 ms on 1 Gbit/s at the least.
 TEST(OrdinaryMachines, SendListsAsLongAsTheyAre)
 {

@@ -12,7 +12,9 @@ namespace
 TEST(Overload, IsNamedWithItsBottleneck)
 {
     const auto cpu = RunCase("lan", {"workload.rate=50000/s"});
-    EXPECT_NEAR(cpu.throughputPerSecond, 27'000, 27'000 * 0.15);
+    // The leader's two cores need 5 us for a third of a request, 28 us for the entry, and 12 us for its bytes.
+    // Messages add 2 us, and slow phases a tenth.
+    EXPECT_NEAR(cpu.throughputPerSecond, 38'700, 38'700 * 0.15);
     EXPECT_EQ(cpu.facts.bottleneck.value().resource, Utilization::CPU);
     EXPECT_TRUE(Warns(cpu, "overloaded"));
 
@@ -151,19 +153,19 @@ TEST(Overload, IsNotBlamedOnAFault)
 
 TEST(Saturation, OfTheCpuDoesNotDependOnTheDisk)
 {
-    // Four cores spend 140 us on each request and 18 us on applying it, which allows 25,316 a second.
+    // Four cores spend 48 us on each request, 19 us on its entry and 9 us on sending it twice.
+    // With a tenth for slow phases, that allows 47,800 a second.
     for (const std::string disk : {"ssd", "nvme", "ideal"})
     {
-        const auto run = RunCase(
-            "lan",
-            {"member.disk=" + disk,
-             R"(member.cpu={"cores": 4, "request": "140us", "message": "80us", "apply": "18us"})",
-             "client.balancer=pinned",
-             "workload.value_size=8B",
-             "workload.concurrency=500",
-             "workload.warmup=1500",
-             "workload.count=5000"});
-        EXPECT_NEAR(run.throughputPerSecond, 25'316, 25'316 * 0.1) << disk;
+        const auto run = RunCase("lan",
+                                 {"member.disk=" + disk,
+                                  "member.cpu=null",
+                                  "client.balancer=pinned",
+                                  "workload.value_size=8B",
+                                  "workload.concurrency=1000",
+                                  "workload.warmup=3000",
+                                  "workload.count=30000"});
+        EXPECT_NEAR(run.throughputPerSecond, 47'800, 47'800 * 0.1) << disk;
     }
 }
 

@@ -111,11 +111,13 @@ TEST_F(Program, LadderKeepsAPutApartFromOthersUnderWay)
 
 TEST_F(Program, TheTraceHasWhatKeepsCoresBusyAndWhatWaitsForThem)
 {
-    // Four puts at a time come to a core that needs 20 ms for each: of the first four, three wait, for 20, 40 and 60 ms.
-    const auto run = Run("ladder SCENARIOS/optimised.json --trace trace.json "
-                         "--set workload.concurrency=4 --set workload.count=8 "
-                         "--set workload.warmup=0 --set proxy.cpu_per_chunk=1ms "
-                         "--set 'member.cpu={\"cores\":1,\"request\":\"20ms\"}'");
+    // Four puts at a time come to a core that needs 20 ms for each, of which 1.12 ms are the connection's.
+    // It reads the last three while the first one waits. Each of them then waits for the requests before it.
+    const auto run =
+        Run("ladder SCENARIOS/optimised.json --trace trace.json "
+            "--set workload.concurrency=4 --set workload.count=8 "
+            "--set workload.warmup=0 --set proxy.cpu_per_chunk=1ms "
+            "--set 'member.cpu={\"cores\":1,\"request\":\"20ms\",\"batched_request\":\"20ms\"}'");
     ASSERT_EQ(run.code, 0) << run.err;
     const auto trace = nlohmann::json::parse(Contents(m_directory / "trace.json"));
     std::map<std::string, nlohmann::json> nodes;
@@ -133,14 +135,13 @@ TEST_F(Program, TheTraceHasWhatKeepsCoresBusyAndWhatWaitsForThem)
     {
         if (event["cat"] == "cpu" && event["name"] == "request" && event["pid"] == nodes["e2"])
         {
-            EXPECT_EQ(event["dur"], 20'000);
+            EXPECT_EQ(event["dur"], 18'880);
             const double begin = event["ts"];
             requests.emplace_back(begin, begin + event["dur"].get<double>());
         }
-        else if (event["cat"] == "queue")
+        else if (event["cat"] == "queue" && event["name"] == "request")
         {
             EXPECT_EQ(event["pid"], nodes["e2"]);
-            EXPECT_EQ(event["name"], "request");
             waits[event["id"]] += (event["ph"] == "e" ? 1 : -1) * event["ts"].get<double>();
         }
         else if (event["cat"] == "cpu" && event["name"] == "relay")
@@ -158,7 +159,7 @@ TEST_F(Program, TheTraceHasWhatKeepsCoresBusyAndWhatWaitsForThem)
     }
     ASSERT_GE(waits.size(), 3U);
     auto wait = waits.begin();
-    for (const double expected : {20'000., 40'000., 60'000.})
+    for (const double expected : {3'360., 21'120., 38'880.})
     {
         EXPECT_NEAR((wait++)->second, expected, 50)
             << "they arrive within 50 us: 4 x 1.4 kB at 1 Gbit/s";

@@ -83,8 +83,10 @@ TEST_P(RandomTraffic, LossesInRowsHitFewerRequestsHarder)
 TEST_P(RandomTraffic, PoissonArrivalsQueueAsTheoryHasIt)
 {
     // M/D/1 at a load of a half: a request waits half a service time on average. Even ones never wait.
-    const std::vector<std::string> busy = {
-        "member.cpu.cores=1", "member.cpu.request=2ms", "workload.rate=250/s"};
+    const std::vector<std::string> busy = {"member.cpu.cores=1",
+                                           "member.cpu.request=2ms",
+                                           "member.cpu.batched_request=2ms",
+                                           "workload.rate=250/s"};
     auto poisson = busy;
     poisson.emplace_back("workload.arrivals=poisson");
     const auto mean = [](const std::vector<double>& all) {

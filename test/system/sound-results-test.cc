@@ -87,7 +87,8 @@ TEST(SteadyState, ThroughputHasNoRampUpOrDrain)
     const auto closed =
         RunCase("reference-benchmark",
                 {"workload.concurrency=1000", "workload.count=3000", "workload.warmup=3000"});
-    EXPECT_NEAR(closed.throughputPerSecond, 47'600, 47'600 * 0.03);
+    const double little = 1000 / (Puts(closed).mean / 1000); // Little's law
+    EXPECT_NEAR(closed.throughputPerSecond, little, little * 0.03);
     const auto open =
         RunCase("lan", {"default_link.rtt=100ms", "workload.rate=100/s", "until.within=1%"});
     EXPECT_NEAR(open.throughputPerSecond, 100, 1e-3);

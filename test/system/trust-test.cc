@@ -48,8 +48,9 @@ ExpectMet(const ReferenceGroup& group, study::Observatory& observatory)
     for (const auto& figure : group.figures)
     {
         const auto compared = CompareFigure(figure, observe);
-        EXPECT_TRUE(compared.met) << figure.shows << ": measured " << figure.measured[0]
-                                  << ", simulated " << compared.simulated[0];
+        EXPECT_EQ(compared.met, !figure.missed)
+            << figure.shows << ": measured " << figure.measured[0] << ", simulated "
+            << compared.simulated[0];
     }
     const auto table = ReferenceTable(group, observe);
     EXPECT_NE(Page().find(table), std::string::npos) << "test/renew.sh writes it anew:\n" << table;

@@ -87,7 +87,8 @@ std::map<std::string, ScrapedPage>
 AskPrometheus(const std::string& url, const std::string& match, double time)
 {
     const std::string query =
-        R"({__name__=~"etcd_.*|grpc_server_.*")" + (match.empty() ? "" : "," + match) + "}";
+        R"({__name__=~"etcd_.*|grpc_server_.*|process_cpu_seconds_total|go_sched_gomaxprocs_threads")" +
+        (match.empty() ? "" : "," + match) + "}";
     const auto response =
         Get(ParseAddress(url),
             "/api/v1/query?time=" + std::to_string(time) + "&query=" + Encoded(query),

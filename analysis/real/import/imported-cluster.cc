@@ -2,6 +2,7 @@
 #include "analysis/real/import/imported-cluster.h"
 
 #include "analysis/output/text.h"
+#include "analysis/real/import/cpu-speed.h"
 #include "analysis/real/import/fsync-histogram.h"
 #include "analysis/real/import/imported-links.h"
 #include "analysis/real/import/peer-links.h"
@@ -164,9 +165,7 @@ class Importer
         if (!m_members.names.empty())
         {
             AddLoad();
-            m_result.assumed.push_back(
-                "the CPU of a typical server with 4 cores per member, because no input shows the "
-                "CPU time per request");
+            AddCpus();
         }
         m_scenario["defaults"] = CURRENT_DEFAULTS;
         m_result.measured = MeasuredValues(m_evidence, m_rate, m_name);
@@ -279,12 +278,6 @@ class Importer
                                   "release, so also simulate member.version 3.6"
                                 : ""));
         }
-        if (m_evidence.databaseBytes > 0)
-        {
-            m_result.assumed.push_back(
-                fmt::format("an empty database, although the real one has {} MB",
-                            ThreeDigits(static_cast<double>(m_evidence.databaseBytes) / 1e6)));
-        }
     }
 
     void AddFlags()
@@ -329,11 +322,74 @@ class Importer
         const auto& pages = m_evidence.members;
         const double shown =
             pages.empty() ? 0 : pages[0].now.Sum("etcd_server_quota_backend_bytes");
-        if (const auto quota =
-                shown > 0 ? static_cast<std::uint64_t>(shown) : settings.quota.value_or(0))
+        const auto quota =
+            shown > 0 ? static_cast<std::uint64_t>(shown) : settings.quota.value_or(0);
+        if (quota > 0)
         {
             m_scenario["member"]["quota_backend_bytes"] = Format(ByteSize{quota});
         }
+        AddDatabase(quota > 0 ? quota : DEFAULT_QUOTA_BYTES);
+    }
+
+    /// A nearly full database would raise the alarm in any run, because a workload does not compact.
+    void AddDatabase(std::uint64_t quota)
+    {
+        auto bytes = static_cast<double>(m_evidence.databaseBytes);
+        for (const auto& member : m_evidence.members)
+        {
+            bytes = std::max(bytes, member.now.Sum("etcd_mvcc_db_total_size_in_bytes"));
+        }
+        const auto size = ThreeDigits(bytes / 1e6) + " MB";
+        if (2 * bytes > static_cast<double>(quota))
+        {
+            m_result.assumed.push_back(
+                "an empty database, although the real one has " + size +
+                "; set member.database_size and a larger quota_backend_bytes");
+        }
+        else if (bytes > 0)
+        {
+            m_scenario["member"]["database_size"] =
+                Format(ByteSize{static_cast<std::uint64_t>(bytes)});
+            m_result.taken.push_back("a database of " + size);
+        }
+    }
+
+    /// All members are taken to be like the busiest one.
+    void AddCpus()
+    {
+        const auto busiest =
+            std::ranges::max_element(m_evidence.members, {}, [](const auto& member) {
+                return member.during.Sum("process_cpu_seconds_total");
+            });
+        const bool hasMetrics = busiest != m_evidence.members.end();
+        const double cores = hasMetrics ? busiest->now.Sum("go_sched_gomaxprocs_threads") : 0;
+        if (cores >= 1)
+        {
+            m_scenario["member"]["cpu"]["cores"] = static_cast<int>(std::min(cores, 1024.0));
+            m_result.taken.push_back(output::CountText(cores, "CPU core") + ", from GOMAXPROCS");
+        }
+        if (const auto factor =
+                hasMetrics ? CpuTimeFactor(*busiest, m_scenario["topology"]["members"].size())
+                           : std::nullopt)
+        {
+            m_scenario["member"]["cpu"]["time_factor"] = std::round(100 * *factor) / 100;
+            m_result.taken.push_back(fmt::format(
+                "{:.2f} times the CPU time of a typical server, from the CPU seconds of {}",
+                *factor,
+                busiest->name));
+        }
+        else
+        {
+            m_result.assumed.push_back(
+                fmt::format("the CPU of a typical server, because no input shows the CPU seconds "
+                            "at {} writes per second or more",
+                            FEWEST_WRITES_TO_CALIBRATE));
+        }
+        m_result.assumed.push_back(
+            fmt::format("each member has {} to itself (see member.machine), and clients use no TLS "
+                        "(see client.tls)",
+                        output::CountText(
+                            cores >= 1 ? cores : static_cast<double>(CpuConfig().cores), "core")));
     }
 
     void AddDisks()

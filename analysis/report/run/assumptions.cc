@@ -55,11 +55,14 @@ AssumedDisks(const Scenario& scenario)
                                                           ThreeDigits(FsyncP99Ms(slowest))));
     const bool isProfile = std::ranges::any_of(
         DiskProfiles(), [&disks](const DiskProfile& each) { return each.config == disks.front(); });
-    return fmt::format("{} ({})",
+    const bool hasTail =
+        std::ranges::any_of(disks, [](const DiskConfig& disk) { return !disk.syncTimes.empty(); });
+    return fmt::format("{} ({}{})",
                        disks.size() > 1 ? "disks that differ by member"
                        : isProfile      ? disks.front().profile + " disk"
                                         : "custom disk",
-                       fsync);
+                       fsync,
+                       hasTail ? "; slow fsyncs do not come in bursts" : "");
 }
 
 std::string

@@ -182,7 +182,13 @@ OutcomeFields(const Summary& run, const std::vector<RequestRecord>& requests)
                                         : OutagesText("all requests", outcomes.all, zero)});
     std::ranges::move(UnderLabel("Leader", {LeadersText(run, outcomes, zero), ChanceText(run)}),
                       std::back_inserter(fields));
-    fields.push_back({"Tolerates", ToleranceText(run.facts)});
+    const auto tolerance = ToleranceText(run.facts);
+    const bool isBehind = std::ranges::any_of(run.facts.members, [](const MemberResult& member) {
+        return member.catchUp && !member.catchUp->finished;
+    });
+    fields.push_back(
+        {"Tolerates",
+         tolerance + (isBehind && !tolerance.empty() ? ", once all have caught up" : "")});
     std::ranges::move(UnderLabel("Membership", MemberChangeTexts(outcomes)),
                       std::back_inserter(fields));
     std::ranges::move(UnderLabel("Stale reads", StaleTexts(outcomes)), std::back_inserter(fields));

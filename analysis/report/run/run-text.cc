@@ -309,6 +309,28 @@ OnlyEndpointText(const Summary& run)
                : "";
 }
 
+std::vector<std::string>
+CatchUpTexts(const RunFacts& facts)
+{
+    std::vector<std::string> texts;
+    for (const auto& member : facts.members)
+    {
+        if (const auto& period = member.catchUp)
+        {
+            texts.push_back(fmt::format(
+                "{} {} after {} s{}{}",
+                member.name,
+                period->finished ? "caught up" : "had not caught up",
+                TrimmedNumber(ToSeconds(period->length), 1),
+                period->snapshots > 0 ? " and " + SpokenCount(period->snapshots, "snapshot") : "",
+                period->finished       ? ""
+                : period->losingGround ? ", and at this pace it never does"
+                                       : ", when the load ended"));
+        }
+    }
+    return texts;
+}
+
 /// Throughput under faults mostly measures the run's length, so a summary with timelines leaves it out.
 Part
 ResultsBlock(const Summary& run, const std::vector<RequestRecord>& requests, bool details)
@@ -345,6 +367,7 @@ ResultsBlock(const Summary& run, const std::vector<RequestRecord>& requests, boo
     {
         add(OutcomeFields(run, requests));
     }
+    add(UnderLabel("Catch-up", CatchUpTexts(run.facts)));
     for (const auto& [metric, values] : run.metrics)
     {
         fields.push_back({metric, output::Join(values, "   ", [](const auto& each) {

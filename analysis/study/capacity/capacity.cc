@@ -15,13 +15,13 @@ namespace etcdlab::study
 namespace
 {
 
-constexpr double FIRST_RATE = 10;         //!< Per second and API server.
-constexpr double LOWEST_RATE = 0.1;       //!< Likewise.
-constexpr double HIGHEST_RATE = 1e6;      //!< Likewise: the limit of workload.rate.
-constexpr double LARGEST_STEP = 8;        //!< From one rate to the next.
-constexpr double FEWEST_REQUESTS = 2000;  //!< Of all API servers in a run: 20 are above its p99.
-constexpr double MOST_REQUESTS = 750'000; //!< Of all runs together: about 15 s of CPU time.
-constexpr double VALUE_BYTES = 40e6;      //!< Runs with large values have fewer requests.
+constexpr double FIRST_RATE = 10;        //!< Per second and API server.
+constexpr double LOWEST_RATE = 0.1;      //!< Likewise.
+constexpr double HIGHEST_RATE = 1e6;     //!< Likewise: the limit of workload.rate.
+constexpr double LARGEST_STEP = 8;       //!< From one rate to the next.
+constexpr double FEWEST_REQUESTS = 2000; //!< Of all API servers in a run: 20 are above its p99.
+constexpr double MOST_REQUESTS = 1.25e6; //!< Of all runs together: about 25 s of CPU time.
+constexpr double VALUE_BYTES = 40e6;     //!< Runs with large values have fewer requests.
 constexpr std::size_t MOST_POINTS = 16;
 
 // The lengths of a run, in latencies of a request. The warm-up covers TCP's slow start.
@@ -43,6 +43,25 @@ HasSettled(const std::vector<Duration>& latencies)
     const auto first = std::accumulate(latencies.begin(), latencies.begin() + half, Duration{0});
     const auto second = std::accumulate(latencies.end() - half, latencies.end(), Duration{0});
     return std::abs(ToSeconds(second - first)) <= ALIKE * ToSeconds(second);
+}
+
+/// TCP's window settles only after many losses. At its limit, one comes every 0.6 / sqrt(loss) RTTs (Mathis et
+/// al. 1997). At higher rates they come sooner, because a request is about one packet.
+double
+RequestsToShowLoss(const Scenario& scenario, double rate)
+{
+    constexpr double LOSSES = 60;
+    double requests = 0;
+    for (const auto& [ends, link] : scenario.AllLinks())
+    {
+        if (const double loss = link.loss.value; loss > 0)
+        {
+            const double rtt = ToSeconds(link.delay + link.returnDelay.value_or(link.delay));
+            requests =
+                std::max(requests, LOSSES * std::min(1 / loss, rate * rtt * 0.6 / std::sqrt(loss)));
+        }
+    }
+    return requests;
 }
 
 class Search
@@ -103,7 +122,8 @@ class Search
         const double longest = LONGEST_RUN * least / FEWEST_REQUESTS;
         const double times =
             m_capacity.limit ? std::clamp(longest / (warmup + measured), 1.0, TIMES_AS_LONG) : 1;
-        return {times * warmup, times * measured};
+        const double lossy = std::min(RequestsToShowLoss(m_scenario, rate), longest);
+        return {std::max(times * warmup, lossy / 4), std::max(times * measured, lossy)};
     }
 
     LoadPoint Simulate(double rate)

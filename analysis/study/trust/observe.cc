@@ -24,9 +24,10 @@ using namespace std::chrono_literals;
 
 constexpr std::uint64_t ELECTION_SEEDS = 3;
 constexpr Duration ELECTION_TIME = 300s;
+constexpr std::uint64_t RUN_SEEDS = 5;
 constexpr std::uint64_t MEDIAN_SEEDS = 21;
 
-/// The median of each number that all these summaries have outside of lists. Their number is odd.
+/// The median of each number that all these summaries have outside of lists.
 nlohmann::json
 MedianOfEach(std::vector<nlohmann::json> all)
 {
@@ -49,6 +50,27 @@ MedianOfEach(std::vector<nlohmann::json> all)
         }
     }
     return medians;
+}
+
+nlohmann::json
+MedianOfSeeds(const Scenario& scenario, std::uint64_t seeds, const Simulator& simulator)
+{
+    const auto summary = [&](std::size_t i) {
+        auto seeded = scenario;
+        seeded.seed += i;
+        return SummaryJson(MakeSummary(simulator.run(seeded)));
+    };
+    if (seeds == 1)
+    {
+        return summary(0);
+    }
+    std::vector<nlohmann::json> summaries;
+    RunBatch(seeds, {.jobs = DefaultJobs()}, summary, [&](std::size_t, const TaskOutcome& run) {
+        run.ThrowFailure(scenario.name);
+        summaries.emplace_back(run.value);
+        return true;
+    });
+    return MedianOfEach(std::move(summaries));
 }
 
 nlohmann::json
@@ -94,18 +116,13 @@ Observatory::Observe(const Observation& observation)
     if (observation.kind == "run")
     {
         return m_summaries.Get(Read(observation), [this](const Scenario& scenario) {
-            return nlohmann::json(SummaryJson(MakeSummary(m_simulator.run(scenario))));
+            return MedianOfSeeds(scenario, std::min(m_trials, RUN_SEEDS), m_simulator);
         });
     }
     if (observation.kind == "median")
     {
-        return m_medians.Get(Read(observation), [this](Scenario scenario) {
-            std::vector<nlohmann::json> summaries;
-            for (scenario.seed = 1; scenario.seed <= MEDIAN_SEEDS; ++scenario.seed)
-            {
-                summaries.emplace_back(SummaryJson(MakeSummary(m_simulator.run(scenario))));
-            }
-            return MedianOfEach(std::move(summaries));
+        return m_medians.Get(Read(observation), [this](const Scenario& scenario) {
+            return MedianOfSeeds(scenario, MEDIAN_SEEDS, m_simulator);
         });
     }
     if (observation.kind == "leader-loss")

@@ -24,8 +24,8 @@ class Observatory
 
     /**
      * Returns, depending on the kind of observation:
-     * - "run": summary.json of the scenario's run;
-     * - "median": the same with the median of each number over 21 seeds;
+     * - "run": summary.json with the median of each number over five seeds, or `trials` if that is less;
+     * - "median": the same over 21 seeds;
      * - "leader-loss": {"to_leader_s", "to_write_s"}, each with min, p50 and max over the trials.
      *
      * @throws InputError, RunError, and std::invalid_argument for an unknown kind

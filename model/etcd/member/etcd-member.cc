@@ -2,6 +2,7 @@
 #include "model/etcd/member/etcd-member.h"
 
 #include "model/etcd/member/member-metrics.h"
+#include "model/etcd/member/peer-stages.h"
 #include "model/etcd/member/start-time.h"
 #include "model/etcd/store/member-id.h"
 #include "model/simulator/clock.h"
@@ -345,7 +346,8 @@ EtcdMember::AssignStreams(std::int64_t stream)
     m_random->SetStream(stream);
     m_diskRandom->SetStream(stream + 1);
     m_watchRandom->SetStream(stream + 2);
-    return 3;
+    m_cpuStream = stream + 3;
+    return 4;
 }
 
 void

@@ -36,6 +36,7 @@ namespace etcdlab
 {
 
 class EtcdMetrics;
+class PeerStages;
 
 /// What a member needs before it starts, besides its settings (MemberConfig).
 struct MemberSetup
@@ -273,8 +274,9 @@ class EtcdMember : public Application
     void SetDiskFull(bool full);
 
     /**
-     * Random are election timeouts, phases of ticks, sync latencies, progress intervals of watches.
-     * @return the number of streams used (3)
+     * Random are election timeouts, phases of ticks, sync latencies, progress intervals of watches,
+     * and slow phases of the CPU.
+     * @return the number of streams used (4)
      */
     std::int64_t AssignStreams(std::int64_t stream) override;
 
@@ -316,6 +318,8 @@ class EtcdMember : public Application
     void RemoveOthers();
     Duration WriteRestored();
     raft::Config RaftConfig();
+    RaftNode::Handlers RaftHandlers();
+    void StartCpu();
     void StartService();
     void StartPeers();
     std::vector<Peer> Others() const;
@@ -340,7 +344,10 @@ class EtcdMember : public Application
     ns3::Ptr<RandomStream> m_random;      //!< elections and ticks
     ns3::Ptr<RandomStream> m_diskRandom;  //!< sync latencies
     ns3::Ptr<RandomStream> m_watchRandom; //!< progress intervals of watch streams
+    std::optional<std::int64_t> m_cpuStream;
+    ns3::Ptr<RandomStream> m_cpuRandom; //!< Slow phases. An ideal CPU needs none.
     std::unique_ptr<ProcessCpu> m_cpu;
+    Duration m_raftTime{0};                   //!< See CpuWork::serial.
     std::unique_ptr<MemberStorage> m_storage; //!< from the first start on
     std::unique_ptr<RaftNode> m_raft;
     std::unique_ptr<EtcdServer> m_server;
@@ -353,13 +360,7 @@ class EtcdMember : public Application
     bool m_removed = false;
     raft::SnapshotPtr m_beforeRestart;
 
-    struct Received
-    {
-        std::size_t waiting = 0; //!< Messages that wait for a core.
-        Duration processed{0};   //!< When the last one is done.
-    };
-
-    std::map<raft::NodeId, Received> m_received; //!< by peer
+    std::unique_ptr<PeerStages> m_peerStages;
     std::uint64_t m_receiveFailures = 0;
     std::unique_ptr<PeerProbers> m_probers;
     GrpcServer m_grpc;

@@ -3,6 +3,7 @@
 #include "model/etcd/kv-messages.h"
 #include "model/etcd/member/etcd-member.h"
 #include "model/etcd/member/member-metrics.h"
+#include "model/etcd/member/peer-stages.h"
 #include "model/simulator/clock.h"
 
 #include <ns3/simulator.h>
@@ -23,8 +24,6 @@ using namespace std::chrono_literals;
 constexpr const char* ERROR_LEARNER = "etcdserver: rpc not supported for learner";
 // etcdserver/server.go: applyAll; a removed member first lets its last messages leave
 constexpr Duration REMOVED_STOP_DELAY = 1s;
-// rafthttp/peer.go: recvBufSize
-constexpr std::size_t RECEIVE_BUFFER_MESSAGES = 4096;
 
 /// About the size of a member's name and address in the log (etcdserver/server.go: publish).
 constexpr std::uint32_t PUBLICATION_BYTES = 150;
@@ -180,12 +179,14 @@ EtcdMember::OnMembersChanged(const raft::ConfChange* change)
     }
     else if (change->node != m_id && members.Find(change->node) != nullptr)
     {
+        m_snapshots->OnMemberAdded();
         m_peers->AddPeer({members.Find(change->node)->name, change->node, NodeOf(change->node)});
     }
     else if (change->node != m_id)
     {
-        ns3::Simulator::ScheduleNow(
-            m_life.Guard([this, id = change->node] { m_peers->RemovePeer(id); }));
+        ns3::Simulator::ScheduleNow(m_life.Guard([this, id = change->node] {
+            m_peerStages->AfterSending(id, [this, id] { m_peers->RemovePeer(id); });
+        }));
     }
     if (members.IsRemoved(m_id))
     {
@@ -228,32 +229,11 @@ EtcdMember::OnPeerRequest(const MessagePtr& request, const PeerHttpResponder& re
 void
 EtcdMember::Receive(const raft::Message& message)
 {
-    auto& [waiting, processed] = m_received[message.from];
-    // Most of a message's CPU time is the wake-up for it. So one that only reports an index costs
-    // nothing if the peer's previous message is still waiting for a core.
-    const bool onlyIndex = message.type == raft::MessageType::APP_RESP ||
-                           (message.type == raft::MessageType::APP && message.entries.empty());
-    if (!onlyIndex || processed - m_config.cpu.message <= Now())
-    {
-        processed = m_cpu->Run(Now(), m_config.cpu.message, "message");
-    }
-    const auto start = processed + m_config.cpu.messageWakeup;
-    if (start <= Now())
-    {
-        Take(message); // spares a copy
-        return;
-    }
-    if (waiting >= RECEIVE_BUFFER_MESSAGES)
+    if (!m_peerStages->Receive(message))
     {
         NS_LOG_WARN(m_setup.name << ": dropped a message from " << NameOf(message.from));
         ++m_receiveFailures;
-        return;
     }
-    ++waiting;
-    RunAt(start, m_life.Guard([this, message] {
-        --m_received[message.from].waiting;
-        Take(message);
-    }));
 }
 
 void

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // How a member's process starts and stops, and its clock. Each start builds its parts anew.
+#include "model/etcd/cpu/cpu-pace.h"
 #include "model/etcd/member/etcd-member.h"
 #include "model/etcd/member/member-metrics.h"
+#include "model/etcd/member/peer-stages.h"
 #include "model/simulator/clock.h"
 
 #include <ns3/simulator.h>
@@ -80,40 +82,16 @@ EtcdMember::StartApplication()
     m_starting = false;
     m_awaitsPlacedLeader =
         !m_setup.placedLeader.empty() && m_storage == nullptr; // not after a restart
-    m_cpu = std::make_unique<ProcessCpu>(m_setup.cpu ? m_setup.cpu
-                                                     : std::make_shared<Cpu>(m_config.cpu.cores));
-    m_cpu->OnWork([this](const CpuWork& work) { m_cpuWorkTrace(work); });
+    StartCpu();
     MakeStorage();
     m_posts = std::make_unique<PeerHttpClient>(
         *m_setup.network,
         GetNode(),
         PeerHttpClient::Options{false, m_config.PeerDialTimeout(), Duration{0}});
-    m_raft = std::make_unique<RaftNode>(
-        RaftConfig(),
-        *m_storage,
-        m_config.Version(),
-        RaftNode::Handlers{
-            .send = [this](auto& messages) { m_peers->Send(messages); },
-            .apply = [this](auto entries) { m_server->Apply(std::move(entries)); },
-            .readState = [this](const auto& state) { m_server->OnReadState(state); },
-            .softState = [this](const auto& state) { OnSoftState(state); },
-            .sendSnapshot = [this](const auto& message) { m_snapshots->Send(message); },
-            .applySnapshot = [this](const auto& snapshot) { m_snapshots->Apply(snapshot); },
-            .synced =
-                [this](auto bytes, auto takes, const auto& entries) {
-                    m_metrics->OnSynced(takes);
-                    m_syncedTrace(bytes, ToTime(takes), entries);
-                },
-            .occupy =
-                [this] {
-                    const auto work = m_config.cpu.sync;
-                    return work > 0ns ? m_cpu->Run(Now(), work, "sync") : Now();
-                },
-            .writeFailed =
-                [this] { ns3::Simulator::ScheduleNow(m_life.Guard([this] { Crash(); })); },
-            .changed =
-                m_changedTrace.IsEmpty() ? std::function<void()>() : [this] { m_changedTrace(); }});
+    m_raft =
+        std::make_unique<RaftNode>(RaftConfig(), *m_storage, m_config.Version(), RaftHandlers());
     m_server = std::make_unique<EtcdServer>(m_config, m_id, *m_cpu, m_storage->disk, *m_raft);
+    m_server->Preload(m_setup.joining ? 0 : m_config.databaseSize.bytes);
     m_server->Restore(InitialMembers(),
                       m_storage->log.Snapshot(),
                       m_storage->log.Entries(),
@@ -167,6 +145,76 @@ EtcdMember::StartApplication()
     }
     OnConnected();
     m_changedTrace();
+}
+
+void
+EtcdMember::StartCpu()
+{
+    m_cpu = std::make_unique<ProcessCpu>(m_setup.cpu ? m_setup.cpu
+                                                     : std::make_shared<Cpu>(m_config.cpu.cores));
+    m_cpu->OnWork([this](const CpuWork& work) { m_cpuWorkTrace(work); });
+    const auto random = [this] {
+        if (!m_cpuRandom)
+        {
+            m_cpuRandom = ns3::Create<RandomStream>();
+        }
+        if (const auto stream = std::exchange(m_cpuStream, std::nullopt))
+        {
+            m_cpuRandom->SetStream(*stream);
+        }
+        return m_cpuRandom->GetValue(0, 1);
+    };
+    m_cpu->SetPace(CpuPace(m_config.cpu, random));
+    m_peerStages = std::make_unique<PeerStages>(
+        m_config,
+        *m_cpu,
+        PeerStages::Handlers{.step = [this](const auto& message) { Take(message); },
+                             .write = [this](auto& messages) { m_peers->Send(messages); }});
+}
+
+RaftNode::Handlers
+EtcdMember::RaftHandlers()
+{
+    RaftNode::Handlers handlers{
+        .send =
+            [this](auto& messages) {
+                m_config.cpu.IsIdeal() ? m_peers->Send(messages) : m_peerStages->Send(messages);
+            },
+        .apply = [this](auto entries) { m_server->Apply(std::move(entries)); },
+        .readState = [this](const auto& state) { m_server->OnReadState(state); },
+        .softState = [this](const auto& state) { OnSoftState(state); },
+        .sendSnapshot = [this](const auto& message) { m_snapshots->Send(message); },
+        .applySnapshot = [this](const auto& snapshot) { m_snapshots->Apply(snapshot); },
+        .synced =
+            [this](auto bytes, auto takes, const auto& entries) {
+                m_metrics->OnSynced(takes);
+                m_syncedTrace(bytes, ToTime(takes), entries);
+            },
+        .occupy =
+            [this] {
+                const auto work = m_config.cpu.sync;
+                return work > 0ns ? m_cpu->Run(Now(), work, "sync") : Now();
+            },
+        .writeFailed = [this] { ns3::Simulator::ScheduleNow(m_life.Guard([this] { Crash(); })); },
+        .changed =
+            m_changedTrace.IsEmpty() ? std::function<void()>() : [this] { m_changedTrace(); }};
+    const CpuCosts costs(m_config.cpu);
+    if (costs.Ready() > 0ns)
+    {
+        handlers.wake = [this, costs] {
+            return m_cpu->RunSerial(Now(), costs.Ready(), 0ns, "raft", m_raftTime).end;
+        };
+    }
+    if (costs.IsDetailed())
+    {
+        handlers.encode = [this, costs](auto entries, auto bytes) {
+            return m_cpu
+                ->RunSerial(
+                    Now(), costs.WalWrite(), costs.WalRecords(entries, bytes), "raft", m_raftTime)
+                .end;
+        };
+    }
+    return handlers;
 }
 
 raft::Config
@@ -278,7 +326,7 @@ EtcdMember::StopApplication()
     m_posts->Stop();
     m_snapshots->Stop();
     m_metrics->Stop();
-    m_received.clear();
+    m_peerStages->Stop();
     m_probers.reset();
     m_grpc.Abort();
     if (m_leader != raft::NO_NODE)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "model/etcd/member/start-time.h"
 
+#include "model/etcd/cpu/cpu-costs.h"
 #include "model/storage/backend.h"
 
 namespace etcdlab
@@ -17,7 +18,6 @@ using namespace std::chrono_literals;
 constexpr Duration PROCESS = 17ms;
 constexpr Duration PER_RECORD = 4us;
 constexpr Duration PER_LOGGED_BYTE = 3ns;
-constexpr Duration PER_STORED_BYTE = 2ns;
 
 /// mvcc/kvstore.go: NewStore, lease/lessor.go: initAndRecover, auth/store.go: NewAuthStore,
 /// etcdserver/api/membership/store.go: mustCreateBackendBuckets, etcdserver/api/v3alarm/alarms.go.
@@ -45,7 +45,7 @@ StartWork(const StartLoad& load)
 {
     return PROCESS + static_cast<std::int64_t>(load.entries + load.versions) * PER_RECORD +
            static_cast<std::int64_t>(load.logBytes) * PER_LOGGED_BYTE +
-           static_cast<std::int64_t>(load.storeBytes) * PER_STORED_BYTE;
+           CpuCosts(CpuConfig()).Load(load.storeBytes);
 }
 
 Duration
@@ -56,8 +56,9 @@ StartedAt(Duration now, const CpuConfig& cpu, MemberStorage& storage, const KvSt
     {
         done = storage.disk.Write(now, BACKEND_PAGE_BYTES, true);
     }
-    const bool isIdeal = cpu.request + cpu.message + cpu.apply == 0ns;
-    return isIdeal ? done : done + StartWork(LoadOf(storage.log, store));
+    return cpu.IsIdeal() ? done
+                         : done + ScaledWork(StartWork(LoadOf(storage.log, store)),
+                                             cpu.timeFactor.value_or(1));
 }
 
 } // namespace etcdlab

@@ -72,8 +72,15 @@ BackendWriter::Commit()
     }
     m_locked = true;
     m_begin = Now();
-    const auto done = m_disk.Write(m_begin, m_backend.BeginCommit(), true);
-    AfterWrite(done - m_begin, &BackendWriter::WriteMeta);
+    m_bytes = m_backend.BeginCommit();
+    m_work ? AfterWrite(m_work(m_bytes) - m_begin, &BackendWriter::WritePages) : WritePages();
+}
+
+void
+BackendWriter::WritePages()
+{
+    const auto now = Now();
+    AfterWrite(m_disk.Write(now, m_bytes, true) - now, &BackendWriter::WriteMeta);
 }
 
 void

@@ -33,6 +33,12 @@ class BackendWriter
     BackendWriter(const BackendWriter&) = delete;
     BackendWriter& operator=(const BackendWriter&) = delete;
 
+    /// @param work gives a core the pages of a commit, and returns when it is done. @internal
+    void SetWork(std::function<Duration(std::uint64_t bytes)> work)
+    {
+        m_work = std::move(work);
+    }
+
     /// The process starts. @param phase until the timer first fires; differs between members
     void Start(Duration phase);
 
@@ -71,6 +77,7 @@ class BackendWriter
   private:
     void AwaitCommit();
     void AfterWrite(Duration time, void (BackendWriter::*next)());
+    void WritePages();
     void WriteMeta();
     void End();
     void Rewrite();
@@ -80,6 +87,8 @@ class BackendWriter
     Backend m_backend;
     Disk& m_disk;
     std::function<void(Duration)> m_unlocked;
+    std::function<Duration(std::uint64_t)> m_work; //!< may be unset
+    std::uint64_t m_bytes = 0;                     //!< of the present commit
     Duration m_due{0}; //!< when the timer fires; in the past if nothing was pending then
     Duration m_begin{0};
     bool m_locked = false;

@@ -37,20 +37,15 @@ EtcdServer::ApplyNext()
     while (!m_applying && !m_applyPaused && !m_backend.IsLocked() &&
            (!m_toApply.empty() || m_toInstall))
     {
+        const auto now = Now();
         if (m_toInstall && (m_toApply.empty() || m_toApply.front().index > m_toInstall->index))
         {
-            InstallNow(*std::exchange(m_toInstall, nullptr));
+            BeginInstall();
             continue;
         }
-        const auto now = Now();
-        const auto work = m_config.cpu.apply;
         if (m_scheduled == 0)
         {
-            // One goroutine applies all there is without giving up its core (server.go: applyAll).
-            m_scheduled = m_toApply.size();
-            const auto count = static_cast<std::int64_t>(m_scheduled);
-            m_nextApply =
-                work > 0ns ? m_cpu.Run(now, work * count, "apply") - work * (count - 1) : now;
+            TakeCore();
         }
         m_applying = true;
         if (m_nextApply > now)
@@ -64,10 +59,52 @@ EtcdServer::ApplyNext()
         const auto entry = std::move(m_toApply.front());
         m_toApply.pop_front();
         --m_scheduled;
-        m_nextApply = now + work;
+        m_nextApply = m_scheduled == 0
+                          ? now
+                          : now + ScaledWork(m_costs.Apply(m_toApply.front().bytes), m_applyPace);
         ApplyEntry(entry);
         m_applying = false;
     }
+}
+
+/// One goroutine applies all there is without giving up its core (server.go: applyAll).
+void
+EtcdServer::TakeCore()
+{
+    m_scheduled = m_toApply.size();
+    m_nextApply = Now();
+    Duration work{0};
+    for (const auto& entry : m_toApply)
+    {
+        work += m_costs.Apply(entry.bytes);
+    }
+    if (work > 0ns)
+    {
+        const auto batch = m_cpu.RunSerial(Now(), 0ns, work, "apply", m_applyTime);
+        m_applyPace = ToSeconds(batch.end - batch.begin) / ToSeconds(work);
+        m_nextApply = batch.begin + ScaledWork(m_costs.Apply(m_toApply.front().bytes), m_applyPace);
+    }
+}
+
+/// The member reads the whole new database, to rebuild the index of its keys.
+void
+EtcdServer::BeginInstall()
+{
+    const auto snapshot = std::exchange(m_toInstall, nullptr);
+    const auto work =
+        m_costs.Load(static_cast<const MemberState&>(*snapshot->payload).store.BytesInUse());
+    if (work == 0ns)
+    {
+        InstallNow(*snapshot);
+        return;
+    }
+    m_applying = true;
+    RunAt(m_cpu.RunSerial(Now(), 0ns, work, "apply", m_applyTime).end,
+          m_life.Guard([this, snapshot] {
+              InstallNow(*snapshot);
+              m_applying = false;
+              ApplyNext();
+          }));
 }
 
 void

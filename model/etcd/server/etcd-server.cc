@@ -46,6 +46,7 @@ EtcdServer::EtcdServer(
     const MemberConfig& config, raft::NodeId id, ProcessCpu& cpu, Disk& disk, RaftNode& raft)
     : m_config(config),
       m_cpu(cpu),
+      m_costs(config.cpu),
       m_raft(raft),
       m_backend(config.backend,
                 config.Version().indexWithEachEntry,
@@ -65,6 +66,13 @@ EtcdServer::EtcdServer(
               });
           })
 {
+    if (m_costs.IsDetailed())
+    {
+        m_backend.SetWork([this](std::uint64_t bytes) {
+            return m_cpu.RunSerial(Now(), 0ns, m_costs.BackendCommit(bytes), "commit", m_applyTime)
+                .end;
+        });
+    }
 }
 
 EtcdServer::~EtcdServer()

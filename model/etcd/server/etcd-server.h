@@ -5,6 +5,7 @@
 
 #include "model/base/cpu.h"
 #include "model/base/lifetime.h"
+#include "model/etcd/cpu/cpu-costs.h"
 #include "model/etcd/member-config.h"
 #include "model/etcd/metrics/server-counters.h"
 #include "model/etcd/proposal.h"
@@ -66,6 +67,12 @@ class EtcdServer
     /// The disk is stuck, or has recovered (Disk::SetStuck).
     void OnDiskStuck();
     void OnDiskRecovered();
+
+    /// See KvStore::Preload. Call it before Restore. @internal
+    void Preload(std::uint64_t bytes)
+    {
+        m_store.Preload(bytes);
+    }
 
     /// Rebuild the state at the process' start: the snapshot, if any, and the log up to `applied`.
     /// @param members before the first entry of the log; ignored if there is a snapshot
@@ -240,6 +247,8 @@ class EtcdServer
     void OnUnlocked(Duration took);
 
     void ApplyNext();
+    void TakeCore();
+    void BeginInstall();
     void ApplyEntry(const raft::Entry& entry);
     ServerResult Carry(const Request& request);
     void OnTermBegun();
@@ -247,6 +256,7 @@ class EtcdServer
     void InstallNow(const raft::Snapshot& snapshot);
     const MemberConfig& m_config;
     ProcessCpu& m_cpu;
+    CpuCosts m_costs;
     RaftNode& m_raft;
     BackendWriter m_backend;
     BackendCompaction m_compaction;
@@ -276,6 +286,8 @@ class EtcdServer
     bool m_applying = false;     //!< the next entry waits for its core or is being applied
     std::size_t m_scheduled = 0; //!< entries of m_toApply whose work a core has taken
     Duration m_nextApply{0};     //!< when the first of them is done
+    double m_applyPace = 1;      //!< The time that they take, relative to their work.
+    Duration m_applyTime{0};     //!< See CpuWork::serial.
 
     struct LockedRead
     {

@@ -143,14 +143,33 @@ void
 RaftNode::Stop()
 {
     m_stopped = true;
+    m_waking.Cancel();
     m_writing.Cancel();
     m_storage.log.Lose();
+}
+
+/// What Raft produces while the loop waits for a core joins the same Ready.
+bool
+RaftNode::HasCore()
+{
+    if (!m_coreAt)
+    {
+        m_coreAt = m_handlers.wake();
+        m_waking.Set(*m_coreAt);
+    }
+    if (*m_coreAt > Now())
+    {
+        return false;
+    }
+    m_coreAt.reset();
+    return true;
 }
 
 void
 RaftNode::Work()
 {
-    while (!m_working && !m_stopped && !m_paused && m_raft.HasReady())
+    while (!m_working && !m_stopped && !m_paused && m_raft.HasReady() &&
+           (!m_handlers.wake || HasCore()))
     {
         m_working = true;
         if (SendOnlyMessages())
@@ -328,7 +347,9 @@ RaftNode::Persist(const raft::Ready& ready)
         done = m_storage.disk.Write(start, wal::SegmentHeadBytes(false), true);
         ++m_storage.walSyncs;
     }
-    return done;
+    return bytes > 0 && m_handlers.encode
+               ? std::max(done, m_handlers.encode(ready.entries.size(), bytes))
+               : done;
 }
 
 void

@@ -5,6 +5,7 @@
 #include "model/base/units.h"
 #include "model/etcd/versions.h"
 #include "model/raft/raft.h"
+#include "model/simulator/timer.h"
 #include "model/storage/member-storage.h"
 
 #include <ns3/event-id.h>
@@ -42,6 +43,10 @@ class RaftNode
         std::function<void()> writeFailed = {};
         /// The state of Raft may have changed. May be unset.
         std::function<void()> changed = {};
+        /// The loop needs a core for the next Ready. May be unset. @return when it takes that Ready. @internal
+        std::function<Duration()> wake = {};
+        /// The loop encodes records for the log. May be unset. @return when it is done. @internal
+        std::function<Duration(std::uint64_t entries, std::uint64_t bytes)> encode = {};
     };
 
     /// @param config must contain the state of the log in `storage`
@@ -100,6 +105,7 @@ class RaftNode
 
   private:
     void Work();
+    bool HasCore();
     void TellChange() const;
     bool SendOnlyMessages();
     /// Wait for the write in progress.
@@ -121,6 +127,8 @@ class RaftNode
     raft::Ready m_ready;                         //!< being written
     ns3::EventId m_writing;                      //!< the end of the write in progress
     std::optional<Duration> m_remaining; //!< time left of the write, while the disk is stuck
+    std::optional<Duration> m_coreAt;    //!< When the loop can take the next Ready.
+    Timer m_waking{[this] { Work(); }};
     bool m_paused = false;
     bool m_writtenWhilePaused = false;
     bool m_syncing = false;                   //!< the write in progress ends with a sync

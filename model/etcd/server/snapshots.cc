@@ -84,6 +84,16 @@ Snapshots::OnApplied(raft::Index index)
 }
 
 void
+Snapshots::OnMemberAdded()
+{
+    if (m_config.databaseSize.bytes > 0)
+    {
+        m_current = m_current ? m_current : m_server.MakeMark();
+        m_raft.Compact(1);
+    }
+}
+
+void
 Snapshots::Take()
 {
     ++m_counters.taken;

@@ -11,10 +11,9 @@ namespace etcdlab
 
 template <class Function>
 void
-ClientService::Work(Function&& what)
+ClientService::Work(Duration work, Function&& what)
 {
-    const auto start =
-        m_cpu.Run(Now(), m_config.cpu.request, "request") + m_config.cpu.requestWakeup;
+    const auto start = m_cpu.Run(Now(), work, "request") + m_config.cpu.requestWakeup;
     RunAt(start, m_life.Guard(std::forward<Function>(what)));
 }
 
@@ -26,6 +25,7 @@ ClientService::ClientService(const MemberConfig& config,
     : m_config(config),
       m_self(std::move(self)),
       m_cpu(cpu),
+      m_costs(config.cpu),
       m_raft(raft),
       m_server(server),
       m_forwarder(*m_self.network, m_self.node, config.PeerDialTimeout()),
@@ -33,15 +33,16 @@ ClientService::ClientService(const MemberConfig& config,
                 server,
                 {m_self.name,
                  [this] { return Header(); },
-                 [this](auto what) { Work(std::move(what)); },
-                 m_self.random}),
+                 [this](auto what) { Work(m_config.cpu.request, std::move(what)); },
+                 m_self.random,
+                 m_costs.IsDetailed() ? &cpu : nullptr}),
       m_leases(
           config,
           server,
           raft,
           {m_self.name,
            [this] { return Header(); },
-           [this](auto what) { Work(std::move(what)); },
+           [this](auto what) { Work(m_config.cpu.request, std::move(what)); },
            [this](auto leader, auto lease, auto done) { Forward(leader, lease, std::move(done)); },
            m_self.expired}),
       m_revision(server.Store().CurrentRevision())
@@ -82,7 +83,7 @@ ClientService::Probe()
     {
         return;
     }
-    Work([this] {
+    Work(m_config.cpu.request, [this] {
         RangeRequest range;
         range.key = "health";
         m_server.Handle(range, [this](const ServerResult&) { m_probing = false; });
@@ -100,6 +101,7 @@ void
 ClientService::Stop()
 {
     m_life.End();
+    m_connections.clear();
     m_probe.Cancel();
     m_server.OnStateChanged(nullptr);
     m_watches.Stop();
@@ -119,19 +121,49 @@ ClientService::Serve(const RpcRequest& call, const GrpcServer::Responder& respon
                  nullptr});
         return;
     }
-    Work([this, body = call.body, respond] {
-        const auto* kv = dynamic_cast<const KvCall*>(body.get());
-        if (kv == nullptr)
-        {
-            ServeStatus(respond);
-            return;
-        }
-        const auto id = m_server.Handle(
-            kv->request,
-            [this, respond](const ServerResult& result) { Answer(result, respond); },
-            [respond] { return respond.IsAwaited(); });
-        m_self.taken(body, id);
-    });
+    auto handle = [this, body = call.body, respond] { Handle(body, respond); };
+    if (m_config.cpu.IsIdeal())
+    {
+        Work(Duration{0}, std::move(handle));
+        return;
+    }
+    const auto* kv = dynamic_cast<const KvCall*>(call.body.get());
+    const bool isWrite = kv != nullptr && !IsReadOnly(kv->request);
+    const auto connection = respond.Connection();
+    StageOf(connection)
+        .Add(m_costs.ConnectionWakeup(isWrite),
+             m_costs.Connection(call.bytes, connection && connection->UsesTls()),
+             [this, isWrite, handle = std::move(handle)]() mutable {
+                 Work(m_costs.Handler(isWrite), std::move(handle));
+             });
+}
+
+CpuStage&
+ClientService::StageOf(const std::weak_ptr<const GrpcConnection>& connection)
+{
+    if (!m_connections.contains(connection))
+    {
+        std::erase_if(m_connections, [](const auto& each) {
+            return each.first.expired() && each.second.Waiting() == 0;
+        });
+    }
+    return m_connections.try_emplace(connection, m_cpu, "connection").first->second;
+}
+
+void
+ClientService::Handle(const MessagePtr& body, const GrpcServer::Responder& respond)
+{
+    const auto* kv = dynamic_cast<const KvCall*>(body.get());
+    if (kv == nullptr)
+    {
+        ServeStatus(respond);
+        return;
+    }
+    const auto id = m_server.Handle(
+        kv->request,
+        [this, respond](const ServerResult& result) { Answer(result, respond); },
+        [respond] { return respond.IsAwaited(); });
+    m_self.taken(body, id);
 }
 
 void
@@ -159,7 +191,7 @@ ClientService::ServePeer(const MessagePtr& request, const PeerHttpResponder& res
     {
         return;
     }
-    Work([this, lease = renew->lease, respond] {
+    Work(m_config.cpu.request, [this, lease = renew->lease, respond] {
         m_leases.RenewHere(lease, [lease, respond](const LeaseRenewResult& result) {
             AnswerLeaseRenew(respond, lease, result);
         });
@@ -188,14 +220,28 @@ ClientService::Answer(const ServerResult& result, const GrpcServer::Responder& r
     }
     const auto header = Header();
     const auto bytes = static_cast<std::uint32_t>(ResponseBytes(result.response, header));
-    respond({GrpcCode::OK,
-             "",
-             bytes,
-             std::make_shared<KvReply>(
-                 result.response,
-                 m_self.name,
-                 m_self.incarnation,
-                 header.leaderId == raft::NO_NODE ? "" : m_self.nameOf(header.leaderId))});
+    RpcResponse response{GrpcCode::OK,
+                         "",
+                         bytes,
+                         std::make_shared<KvReply>(result.response,
+                                                   m_self.name,
+                                                   m_self.incarnation,
+                                                   header.leaderId == raft::NO_NODE
+                                                       ? ""
+                                                       : m_self.nameOf(header.leaderId))};
+    const auto* range = std::get_if<RangeResponse>(&result.response);
+    if (range == nullptr || !m_costs.IsDetailed())
+    {
+        respond(std::move(response));
+        return;
+    }
+    const auto connection = respond.Connection();
+    const auto work = m_costs.Range(range->kvs.size(),
+                                    static_cast<std::uint64_t>(range->count),
+                                    bytes,
+                                    connection && connection->UsesTls());
+    RunAt(m_cpu.Run(Now(), work, "range"),
+          m_life.Guard([respond, response = std::move(response)] { respond(response); }));
 }
 
 void

@@ -7,6 +7,7 @@
 #include "model/base/lifetime.h"
 #include "model/etcd/member-config.h"
 #include "model/etcd/peers/lease-forwarder.h"
+#include "model/etcd/server/cpu-stage.h"
 #include "model/etcd/server/etcd-server.h"
 #include "model/etcd/server/raft-node.h"
 #include "model/etcd/service/lease-service.h"
@@ -15,6 +16,7 @@
 #include "model/transport/grpc/grpc-server.h"
 
 #include <functional>
+#include <map>
 #include <memory>
 #include <string>
 
@@ -78,18 +80,22 @@ class ClientService
     ResponseHeader Header() const;
 
   private:
+    CpuStage& StageOf(const std::weak_ptr<const GrpcConnection>& connection);
+    void Handle(const MessagePtr& body, const GrpcServer::Responder& respond);
     void Answer(const ServerResult& result, const GrpcServer::Responder& respond) const;
     void ServeStatus(const GrpcServer::Responder& respond) const;
     void OnStateChanged();
     void Probe();
     /// Run `what` once a processor has done the work of a request, unless the process has ended.
     template <class Function>
-    void Work(Function&& what);
+    void Work(Duration work, Function&& what);
     void Forward(raft::NodeId leader, LeaseId lease, LeaseForwarder::Done done);
 
     const MemberConfig& m_config;
     ServingMember m_self;
     ProcessCpu& m_cpu;
+    CpuCosts m_costs;
+    std::map<std::weak_ptr<const GrpcConnection>, CpuStage, std::owner_less<>> m_connections;
     const RaftNode& m_raft;
     EtcdServer& m_server;
     LeaseForwarder m_forwarder;

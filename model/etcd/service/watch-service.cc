@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "model/etcd/service/watch-service.h"
 
+#include "model/etcd/server/cpu-stage.h"
 #include "model/etcd/store/errors.h"
 #include "model/simulator/clock.h"
 
@@ -18,6 +19,8 @@ namespace
 constexpr int MAX_LEADERLESS_POLLS = 3;
 // etcdserver/api/v3rpc/watch.go: GetProgressReportInterval adds up to a tenth
 constexpr double PROGRESS_JITTER = 0.1;
+// mvcc/watchable_store.go: chanBufLen. Once it has a core, sendLoop empties the channel.
+constexpr std::size_t SENT_AT_ONCE = 128;
 
 } // namespace
 
@@ -47,12 +50,14 @@ struct WatchService::Session
     Duration opened = Now();
     Duration progressInterval{0}; //!< 0: nobody asked yet
     ns3::EventId progress;
+    std::optional<CpuStage> sender; //!< sendLoop; unset if it costs no time
 };
 
 WatchService::WatchService(const MemberConfig& config, EtcdServer& server, Context context)
     : m_config(config),
       m_server(server),
       m_context(std::move(context)),
+      m_costs(config.cpu),
       m_start(Now())
 {
 }
@@ -92,6 +97,10 @@ WatchService::Open(const GrpcServerStreamPtr& stream)
             Drain(*found->second);
         }
     });
+    if (m_context.cpu != nullptr)
+    {
+        session->sender.emplace(*m_context.cpu, "watch");
+    }
     m_sessions.emplace(number, session);
     const std::weak_ptr<Session> weak = session;
     stream->OnMessage(m_life.Guard([this, weak](const RpcMessage& message) {
@@ -220,13 +229,15 @@ void
 WatchService::Forget(Session& session)
 {
     session.progress.Cancel();
+    session.sender.reset();
     m_server.Watchers().CancelAll(session.buffer);
 }
 
 void
 WatchService::Drain(Session& session)
 {
-    while (session.stream->CanSend())
+    while (session.stream->CanSend() &&
+           (!session.sender || session.sender->Waiting() < SENT_AT_ONCE))
     {
         if (!session.control.empty())
         {
@@ -262,8 +273,18 @@ void
 WatchService::Send(Session& session, WatchResponse response)
 {
     const auto bytes = WatchResponseBytes(response, m_context.header());
-    session.stream->Send({static_cast<std::uint32_t>(bytes),
-                          std::make_shared<WatchReply>(std::move(response), m_context.member)});
+    const auto work = m_costs.WatchEvents(response.events.size(), bytes);
+    RpcMessage message{static_cast<std::uint32_t>(bytes),
+                       std::make_shared<WatchReply>(std::move(response), m_context.member)};
+    if (!session.sender)
+    {
+        session.stream->Send(std::move(message));
+        return;
+    }
+    session.sender->Add({}, work, [this, &session, message = std::move(message)] {
+        session.stream->Send(message);
+        Drain(session);
+    });
 }
 
 WatchResponse

@@ -39,6 +39,7 @@ class WatchService
         /// Runs a function once a processor has done the work of a request.
         std::function<void(std::function<void()>)> work;
         std::function<double()> random; //!< uniform in [0, 1): for progress intervals
+        ProcessCpu* cpu = nullptr;      //!< nullptr: events cost no time. @internal
     };
 
     /// All references must stay valid until Stop or the destructor is called.
@@ -91,6 +92,7 @@ class WatchService
     const MemberConfig& m_config;
     EtcdServer& m_server;
     Context m_context;
+    CpuCosts m_costs;
     Duration m_start;                               //!< the loops count from here
     std::map<std::uint64_t, SessionPtr> m_sessions; //!< by order of opening
     std::uint64_t m_opened = 0;

@@ -82,6 +82,13 @@ class KvStore
         return m_fileBytes;
     }
 
+    /// Count data that no request touches. @internal
+    void Preload(std::uint64_t bytes)
+    {
+        m_bytesInUse += bytes;
+        m_fileBytes += bytes;
+    }
+
     /// Rewrite the file without free pages.
     void Defragment()
     {

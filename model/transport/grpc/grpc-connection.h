@@ -185,6 +185,12 @@ class GrpcConnection : public std::enable_shared_from_this<GrpcConnection>
     /// handlers must be set before.
     void Start(bool tls = false);
 
+    /// @internal
+    bool UsesTls() const
+    {
+        return m_tls;
+    }
+
     /// Client: ping the connection when it is silent while calls are under way, as `active` tells.
     /// Without an answer it ends as if broken. Call at most once, with `time` above 0.
     void KeepAlive(KeepaliveOptions options, std::function<bool()> active);

@@ -187,6 +187,13 @@ GrpcServer::Responder::IsAwaited() const
            std::binary_search(session->running.begin(), session->running.end(), m_call);
 }
 
+std::shared_ptr<const GrpcConnection>
+GrpcServer::Responder::Connection() const
+{
+    const auto session = m_session.lock();
+    return session ? session->connection : nullptr;
+}
+
 GrpcServer::~GrpcServer()
 {
     if (m_listening)

@@ -44,6 +44,9 @@ class GrpcServer
         /// False once the call is answered or cancelled, or its connection has ended.
         bool IsAwaited() const;
 
+        /// nullptr once it has ended. @internal
+        std::shared_ptr<const GrpcConnection> Connection() const;
+
       private:
         friend class GrpcServer;
         Responder(std::weak_ptr<Session> session, std::uint32_t call, std::size_t method);

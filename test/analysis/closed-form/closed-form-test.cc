@@ -297,11 +297,12 @@ TEST(ClosedForm, ProcessorsOnTheCriticalPath)
     world.common.cpu.requestWakeup = Ms(2);
     world.common.cpu.messageWakeup = Ms(0.1);
     // Messages received on the way: forward (e2), append (e3), acknowledgement (e2), notice (e1).
-    EXPECT_EQ(world.Total("api", "e1", "put"), 718); // 710 + 1 + 2 + 3 + 4 * 0.5
-    EXPECT_EQ(world.Total("api", "e1", "put", Accounting::THESIS), 557); // 550 + 6 + 2 * 0.5
-    EXPECT_EQ(world.Total("api", "e2", "put"), 217);                     // 210 + 6 + 2 * 0.5
-    EXPECT_EQ(world.Total("api", "e1", "linearizable_range"), 715);      // nothing to apply
-    EXPECT_EQ(world.Total("api", "e1", "serializable_range"), 253);      // 250 + 1 + 2
+    // The first Ready adds 0.3 messages.
+    EXPECT_EQ(world.Total("api", "e1", "put"), 718.12); // 710 + 1 + 2 + 3 + 4 * 0.5
+    EXPECT_EQ(world.Total("api", "e1", "put", Accounting::THESIS), 557.12); // 550 + 6 + 2 * 0.5
+    EXPECT_EQ(world.Total("api", "e2", "put"), 217.12);                     // 210 + 6 + 2 * 0.5
+    EXPECT_EQ(world.Total("api", "e1", "linearizable_range"), 715.12);      // nothing to apply
+    EXPECT_EQ(world.Total("api", "e1", "serializable_range"), 253);         // 250 + 1 + 2
 }
 
 TEST(ClosedForm, AProxyReplacesTheClientLinkAndWorksTwice)

@@ -87,10 +87,10 @@ TEST(Explain, BehindAProxyWithDiskAndProcessors)
               R"(optimised: latency of one request on an idle cluster with leader e2
 
 put, txn, delete_range from api
-  through e2  both    213.2 ms = proxy CPU 1 + proxy to member 25 + wake-up 1 + quorum 160 (e3) + fsync 1 (e3) + message handling 0.2 + member to proxy 25
+  through e2  both    213.23 ms = proxy CPU 1 + proxy to member 25 + wake-up 1 + quorum 160 (e3) + fsync 1 (e3) + message handling 0.23 + member to proxy 25
 
 linearizable_range from api
-  through e2  both    212.2 ms = proxy CPU 1 + proxy to member 25 + wake-up 1 + leadership quorum 160 (e3) + message handling 0.2 + member to proxy 25
+  through e2  both    212.23 ms = proxy CPU 1 + proxy to member 25 + wake-up 1 + leadership quorum 160 (e3) + message handling 0.23 + member to proxy 25
 
 serializable_range from api
   through e2  both    52 ms = proxy CPU 1 + proxy to member 25 + wake-up 1 + member to proxy 25

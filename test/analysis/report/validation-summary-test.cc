@@ -9,12 +9,13 @@ namespace
 {
 
 // All three were measured as 100. The errors are +4 %, -30 % and, for the fitted one, +10 %.
-TEST(ValidationSummary, CountsCloseValuesAndNamesTheWorst)
+TEST(ValidationSummary, SeparatesPredictionsAndNamesTheWorst)
 {
     const nlohmann::json simulated = {{"a", 104}, {"b", 70}, {"c", 110}};
     Reference reference;
     auto& group = reference.groups.emplace_back();
     group.title = "LAN";
+    group.regime = "Load";
     for (const auto* name : {"a", "b", "c", "a distribution"})
     {
         auto& figure = group.figures.emplace_back();
@@ -25,9 +26,8 @@ TEST(ValidationSummary, CountsCloseValuesAndNamesTheWorst)
     group.figures[3].measured = {1, 2};
     const Observer observe = [&](const Observation&) -> const nlohmann::json& { return simulated; };
     EXPECT_EQ(ValidationSummary({reference}, observe),
-              (Rows{{"all", "3", "1", "-30.0 %", "LAN: b"},
-                    {"predicted", "2", "1", "-30.0 %", "LAN: b"},
-                    {"fitted", "1", "0", "+10.0 %", "LAN: c"}}));
+              (Rows{{"Load", "2", "30.0 %", "-30.0 %", "LAN: b"},
+                    {"(fitted values)", "1", "10.0 %", "+10.0 %", "LAN: c"}}));
 }
 
 } // namespace

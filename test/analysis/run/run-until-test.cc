@@ -44,11 +44,11 @@ TEST(RunUntil, TheRunIsTheOneWithThatCount)
     for (const auto& [name, setting] : cases)
     {
         auto scenario =
-            ShippedOverMessage(name, {setting, "workload.count=3000", "until.within=5%"});
+            ShippedOverMessage(name, {setting, "workload.count=9000", "until.within=5%"});
         auto early = MakeSummary(RunScenario(scenario));
         const auto until = std::exchange(early.facts.until, {}).value_or(UntilFacts());
         ASSERT_TRUE(until.met) << setting;
-        EXPECT_LT(until.requests, 3000U) << setting;
+        EXPECT_LT(until.requests, 9000U) << setting;
         scenario.until.reset();
         scenario.workload.count = until.requests;
         EXPECT_EQ(SummaryText(early), SummaryText(MakeSummary(RunScenario(scenario)))) << setting;

@@ -112,14 +112,15 @@ TEST(Member, OneCoreServesOneRequestAtATimeAndWakeupsOverlap)
     // Four requests at once: work of 10 ms each queues on the one core, so the last waits for 40 ms; the wake-up of
     // 5 ms passes for each beside the others' work.
     auto settings = WorkloadOf("serializable_range");
-    settings.push_back(R"(member.cpu={"cores":1,"request":"10ms","request_wakeup":"5ms"})");
+    settings.push_back(
+        R"(member.cpu={"cores":1,"request":"10ms","batched_request":"10ms","request_wakeup":"5ms"})");
     settings.push_back("workload.rate=1/s");
     settings.push_back("topology.api_servers=[\"a\",\"b\",\"c\",\"d\"]");
     settings.push_back(R"(links={"api-e1":null,"api-e2":null,"api-e3":null})");
     settings.push_back(R"(default_link={"rtt":"50ms"})");
     const auto run = RunShipped("baseline", Through("e2", settings));
     const auto& all = run.summary.latency.at("serializable_range").at("all");
-    EXPECT_NEAR(all.min, 50 + 10 + 5, 0.1);
+    EXPECT_NEAR(all.min, 50 + 10 + 5 + 3 * 0.56, 0.1); // the other connections are read first
     EXPECT_NEAR(all.max, 50 + 40 + 5, 0.1);
 }
 

@@ -214,7 +214,8 @@ TEST(AssumptionsLine, NamesDiskCpuTransportAndVersion)
     EXPECT_EQ(AssumedWith({"member.disk.sync_times=p50 1ms, p99 20ms",
                            "member.cpu.cores=1",
                            "transport=message"}),
-              "custom disk (fsync p99 20 ms), 1 CPU core, message transport, etcd 3.6.");
+              "custom disk (fsync p99 20 ms; slow fsyncs do not come in bursts), 1 CPU core, "
+              "message transport, etcd 3.6.");
     EXPECT_EQ(
         AssumedWith(
             {R"(member_overrides.e2={"disk": "hdd", "cpu": {"cores": 2}, "version": "3.5"})"}),

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "model/etcd/member/peer-stages.h"
+
+#include <span>
+#include <utility>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+// rafthttp/peer.go: recvBufSize
+constexpr std::size_t RECEIVE_BUFFER_MESSAGES = 4096;
+
+} // namespace
+
+PeerStages::PeerStages(const MemberConfig& config, ProcessCpu& cpu, Handlers handlers)
+    : m_config(config),
+      m_costs(config.cpu),
+      m_cpu(cpu),
+      m_handlers(std::move(handlers))
+{
+}
+
+PeerStages::Stages&
+PeerStages::Of(raft::NodeId peer)
+{
+    return m_stages.try_emplace(peer, m_cpu).first->second;
+}
+
+Duration
+PeerStages::WorkOf(const raft::Message& message) const
+{
+    std::uint64_t bytes = 0;
+    for (const auto& entry : message.entries)
+    {
+        bytes += entry.bytes;
+    }
+    return m_costs.PeerMessage(bytes, m_config.peerTls.value_or(false));
+}
+
+bool
+PeerStages::Receive(const raft::Message& message)
+{
+    if (m_config.cpu.IsIdeal())
+    {
+        StepAfter(m_cpu.Run(Now(), Duration{0}, "message"), message);
+        return true;
+    }
+    auto& reader = Of(message.from).reader;
+    if (reader.Waiting() >= RECEIVE_BUFFER_MESSAGES)
+    {
+        return false;
+    }
+    reader.Add(
+        m_costs.PeerWakeup(), WorkOf(message), [this, message] { StepAfter(Now(), message); });
+    return true;
+}
+
+void
+PeerStages::StepAfter(Duration read, const raft::Message& message)
+{
+    const auto start = read + m_config.cpu.messageWakeup;
+    if (start <= Now())
+    {
+        m_handlers.step(message); // spares a copy
+        return;
+    }
+    RunAt(start, m_life.Guard([this, message] { m_handlers.step(message); }));
+}
+
+void
+PeerStages::Send(std::vector<raft::Message>& messages)
+{
+    for (auto first = messages.begin(); first != messages.end(); ++first)
+    {
+        const auto peer = first->to;
+        if (peer == raft::NO_NODE) // it is in an earlier batch
+        {
+            continue;
+        }
+        std::vector<raft::Message> batch;
+        Duration work{0};
+        for (auto& message : std::span(first, messages.end()))
+        {
+            if (message.to == peer)
+            {
+                work += WorkOf(message);
+                batch.push_back(std::exchange(message, {}));
+            }
+        }
+        Of(peer).writer.Add(m_costs.PeerWakeup(), work, [this, batch = std::move(batch)]() mutable {
+            m_handlers.write(batch);
+        });
+    }
+}
+
+void
+PeerStages::AfterSending(raft::NodeId peer, std::function<void()> then)
+{
+    auto& writer = Of(peer).writer;
+    writer.Waiting() == 0 ? then() : writer.Add({}, {}, std::move(then));
+}
+
+void
+PeerStages::Stop()
+{
+    m_life.End();
+    m_stages.clear();
+}
+
+} // namespace etcdlab

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "model/etcd/server/cpu-stage.h"
+
+#include "model/etcd/cpu/cpu-costs.h"
+
+namespace etcdlab
+{
+
+CpuStage::CpuStage(ProcessCpu& cpu, const char* what)
+    : m_cpu(cpu),
+      m_what(what)
+{
+}
+
+void
+CpuStage::Add(Duration wakeup, Duration work, std::function<void()> then)
+{
+    m_items.push_back({work, std::move(then)});
+    if (m_items.size() == 1)
+    {
+        TakeCore(wakeup);
+    }
+}
+
+void
+CpuStage::TakeCore(Duration wakeup)
+{
+    Duration left{0};
+    for (const auto& item : m_items)
+    {
+        left += item.work;
+    }
+    const auto batch = m_cpu.RunSerial(Now(), wakeup, left, m_what, m_serial);
+    if (m_items.size() == 1)
+    {
+        m_timer.Set(batch.end);
+        return;
+    }
+    const double pace = left > Duration{0}
+                            ? ToSeconds(batch.end - batch.begin - batch.wakeup) / ToSeconds(left)
+                            : 1;
+    for (auto& item : m_items)
+    {
+        left -= item.work;
+        item.done = batch.end - ScaledWork(left, pace);
+    }
+    m_timer.Set(m_items.front().done.value());
+}
+
+void
+CpuStage::FinishItem()
+{
+    const auto then = std::move(m_items.front().then);
+    m_items.pop_front();
+    if (!m_items.empty())
+    {
+        const auto& done = m_items.front().done;
+        done ? m_timer.Set(*done) : TakeCore(Duration{0});
+    }
+    then(); // last, because it may destroy the stage
+}
+
+} // namespace etcdlab

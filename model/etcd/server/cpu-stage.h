@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// A goroutine of etcd's pipeline, which works off a queue in order.
+#pragma once
+
+#include "model/base/cpu.h"
+#include "model/simulator/timer.h"
+
+#include <deque>
+#include <functional>
+#include <optional>
+
+namespace etcdlab
+{
+
+/// It takes all work that waits to a core at once. Destroying it drops the rest.
+class CpuStage
+{
+  public:
+    /// @param what see CpuWork
+    CpuStage(ProcessCpu& cpu, const char* what);
+
+    /// @param wakeup is paid only if the stage is idle
+    /// @param then called from a later event, when this work is done
+    void Add(Duration wakeup, Duration work, std::function<void()> then);
+
+    std::size_t Waiting() const
+    {
+        return m_items.size();
+    }
+
+  private:
+    struct Item
+    {
+        Duration work;
+        std::function<void()> then;
+        std::optional<Duration> done = {}; //!< Set once it has a core.
+    };
+
+    void TakeCore(Duration wakeup);
+    void FinishItem();
+
+    ProcessCpu& m_cpu;
+    const char* m_what;
+    Duration m_serial{0};
+    std::deque<Item> m_items;
+    Timer m_timer{[this] { FinishItem(); }};
+};
+
+} // namespace etcdlab
