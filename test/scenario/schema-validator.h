@@ -2,6 +2,8 @@
 // Checks JSON against the schema of scenarios.
 #pragma once
 
+#include "helper/scenario/read-profile.h"
+
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
 
