@@ -160,8 +160,8 @@ struct Utilization
     static constexpr const char* DISK = "disk";
     static constexpr const char* LINK = "link";
     static constexpr const char* LINE = "line";
-    static constexpr const char* LOSS =
-        "loss"; //!< Of a link, as a share of what TCP achieves with it. @internal
+    /// Of a link, as a share of what TCP achieves with it. @internal
+    static constexpr const char* LOSS = "loss";
     static constexpr const char* WINDOW = "window";   //!< Of flow control: without place and share.
     static constexpr const char* NETWORK = "network"; //!< Likewise, of a user's ns-3 program.
 

@@ -97,12 +97,14 @@ TEST(OrdinaryMachines, ComeBackFromAFullStore)
  * A third of 200 watches use each member's link of 1 Gbit/s, so 200 puts of 30 kB per second offer it 3.2 Gbit/s, or 3.34 with
  * the packets' headers. An event that arrives at the time t has then waited t (1 - 1 / 3.34), and the mean is that of the middle of
  * the run. So the delay grows with the run's length, which an automatic warm-up would leave to the seed.
+ * This holds only while puts do not queue behind the events, which depends on the timing of the first responses. So the CPU is fixed.
  */
 TEST(OrdinaryMachines, DelayWatchesAlikeOverBothTransports)
 {
     const auto delay = [](const std::string& transport, int warmup) {
         const auto run = RunChecked(ReadScenarioText(
             R"({ "default_link": { "rtt": "0.5ms" }, "leader": "e1",
+                 "member": { "cpu": { "profile": "ideal", "cores": 4, "request": "140us", "batched_request": "140us" } },
                  "workload": { "rate": "200/s", "count": 100, "value_size": "30kB", "watchers": 200, "keys": 1000 } })",
             "x.json",
             {"transport=" + transport, "workload.warmup=" + std::to_string(warmup)}));
