@@ -189,16 +189,22 @@ Cells(const std::string& line)
 TEST_F(Documentation, TheStatedAccuracyIsThatOfTheValidationData)
 {
     const auto data = Contents(SOURCE / "docs/explanation/validation-data.md");
-    const auto start = data.find("\n| all ");
-    ASSERT_NE(start, std::string::npos) << "test/renew.sh regenerates the page";
-    // The cells are "all", the number of values, the number within 5 %, and the largest error.
-    const auto all = Cells(data.substr(start + 1, data.find('\n', start + 1) - start - 1));
-    const auto worst = std::to_string(std::lround(std::abs(std::stod(all.at(3)))));
+    // The cells are the regime, the number of values, and the median and worst error.
+    const auto percent = [&data](const std::string& regime, std::size_t cell) {
+        const auto row = data.substr(data.find("| " + regime + " "));
+        return std::abs(std::stod(Cells(row.substr(0, row.find('\n'))).at(cell)));
+    };
+    const auto network = std::lround(std::ceil(percent("Latency over long links", 3)));
+    const auto known = std::lround(percent("CPU-bound, on a known machine", 2));
+    const auto tenths = std::lround(10 + percent("CPU-bound, on unknown machines", 3) / 10);
     for (const char* page : {"README.md", "docs/explanation/validation.md"})
     {
         auto text = Contents(SOURCE / page);
         std::ranges::replace(text, '\n', ' ');
-        for (const auto& stated : {all.at(1) + " ", all.at(2) + " ", worst + " %"})
+        for (const auto& stated :
+             {"within " + std::to_string(network) + " %",
+              "typical error is " + std::to_string(known) + " %",
+              std::to_string(tenths / 10) + "." + std::to_string(tenths % 10) + " times too high"})
         {
             EXPECT_NE(text.find(stated), std::string::npos) << page << " lacks " << stated;
         }
