@@ -17,7 +17,7 @@ constexpr double BATCHED_WRITE = 0.3;
 /// The part of that which a connection does in order. Two cores cannot show it, so it is an assumption.
 constexpr double SERIAL_SHARE = 0.2;
 /// The shares of `message`, from a follower's time per put with 1 to 512 clients.
-constexpr double READY_SHARE = 0.3;
+constexpr double RAFT_LOOP_SHARE = 0.3;
 constexpr double BATCHED_MESSAGE = 0.045;
 
 // In nanoseconds.
@@ -107,7 +107,7 @@ CpuCosts::WatchEvents(std::uint64_t events, std::uint64_t bytes) const
 Duration
 CpuCosts::Ready() const
 {
-    return ScaledWork(m_cpu.message, READY_SHARE);
+    return ScaledWork(m_cpu.message, RAFT_LOOP_SHARE);
 }
 
 Duration
