@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "model/transport/balancer/observed-choices.h"
 
-#include <algorithm>
 #include <utility>
 
 namespace etcdlab
 {
 namespace
 {
+
+/// A round has one write for each endpoint. Uniformly random picks miss an endpoint in this many rounds
+/// with a probability below e^-14, which is one in a million.
+constexpr std::size_t IRREGULAR_ROUNDS = 14;
 
 class ObservedBalancer : public Balancer
 {
@@ -25,7 +28,12 @@ class ObservedBalancer : public Balancer
 
     void OnChange(const SubConnStates& states) override
     {
-        m_latest.resize(states.size());
+        m_lastPick.resize(states.size());
+        for (std::size_t i = 0; i < states.size(); ++i)
+        {
+            // To return to an endpoint that has reconnected is not irregular.
+            m_lastPick[i] = states[i] == SubConnState::READY ? m_lastPick[i] : std::nullopt;
+        }
         m_inner->OnChange(states);
     }
 
@@ -36,7 +44,11 @@ class ObservedBalancer : public Balancer
 
     std::optional<std::size_t> PickForWrite() override
     {
-        m_hasWritten = true;
+        if (!std::exchange(m_hasWritten, true))
+        {
+            m_lastPick.assign(m_lastPick.size(), std::nullopt);
+            m_isIrregular = false;
+        }
         return Noted(m_inner->PickForWrite());
     }
 
@@ -49,17 +61,24 @@ class ObservedBalancer : public Balancer
     {
         auto used = m_inner->Choices(states);
         std::erase_if(used, [this](std::size_t i) {
-            return std::ranges::count(m_latest, std::optional(i)) == 0;
+            return !IsPickedWithin(i, m_isIrregular ? IRREGULAR_ROUNDS : 1);
         });
         return used.empty() ? m_inner->Choices(states) : used;
     }
 
   private:
+    bool IsPickedWithin(std::size_t endpoint, std::size_t rounds) const
+    {
+        const auto last = m_lastPick.at(endpoint);
+        return last && m_picks - *last < rounds * m_lastPick.size();
+    }
+
     std::optional<std::size_t> Noted(std::optional<std::size_t> pick)
     {
         if (pick)
         {
-            m_latest[m_picks++ % m_latest.size()] = pick;
+            m_isIrregular |= !IsPickedWithin(*pick, 1) && IsPickedWithin(*pick, IRREGULAR_ROUNDS);
+            m_lastPick[*pick] = ++m_picks;
             m_picked();
         }
         return pick;
@@ -67,8 +86,9 @@ class ObservedBalancer : public Balancer
 
     std::unique_ptr<Balancer> m_inner;
     std::function<void()> m_picked;
-    std::vector<std::optional<std::size_t>> m_latest; //!< A ring buffer.
+    std::vector<std::optional<std::size_t>> m_lastPick; //!< Its number, by endpoint.
     std::size_t m_picks = 0;
+    bool m_isIrregular = false;
     bool m_hasWritten = false;
 };
 

@@ -15,7 +15,8 @@ struct KnowsItsChoices
 };
 
 /// For any other balancer, the choices become the ready endpoints of its latest writes, one write for
-/// each endpoint. Reads count until the first write.
+/// each endpoint. Once it has skipped an endpoint and soon returned to it, as a random balancer does, many
+/// more writes count. Reads count until the first write.
 /// @param picked called after each pick that counts
 std::unique_ptr<Balancer> WithObservedChoices(std::unique_ptr<Balancer> balancer,
                                               std::function<void()> picked);
