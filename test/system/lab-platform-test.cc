@@ -141,6 +141,14 @@ TEST_F(LabPlatform, DoesNotCreditANamesakeWithTheWorkOfAStudentWhoLeft)
     EXPECT_TRUE(grades["not_graded"].contains("in/liwei_2_9_a.json"));
 }
 
+TEST_F(LabPlatform, MatchesNamesIfTheRosterHasNoIdOfTheDownload)
+{
+    Assign("Student,ID,SIS Login ID,Section\nLi Wei,1,li,A\nBen Okri,,ben,A\n");
+    Submit("liwei_7_8_a.json", "ben");
+    Submit("by-mail.json", "ben");
+    EXPECT_EQ(Grade()["students"].size(), 2U);
+}
+
 TEST_F(LabPlatform, GradesThirtyDownloadsWithoutARoster)
 {
     std::string roster;

@@ -176,8 +176,8 @@ ReadDownload(const fs::path& directory, const Lab& lab, Roster roster)
     const bool hasIds =
         download.roster.platform != CoursePlatform::NONE &&
         std::ranges::any_of(download.uploads, [&students](const auto& each) {
-            return std::ranges::count(students, each.submitter.platformId, &Student::platformId) >
-                   0;
+            const auto& id = each.submitter.platformId;
+            return !id.empty() && std::ranges::count(students, id, &Student::platformId) > 0;
         });
     for (auto& upload : download.uploads)
     {
