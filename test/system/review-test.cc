@@ -70,6 +70,17 @@ TEST_F(Reviews, StateWhatTheDegradedLatencyLeavesOut)
     EXPECT_NE(assumed.find("in A, degraded latency leaves out"), std::string::npos) << assumed;
 }
 
+TEST_F(Reviews, SayWhenTheDegradedLatencyLeavesOutApiServers)
+{
+    // A cut link leaves a member without a leader, and round robin keeps using it.
+    Write("three.yaml", "{topology: {type: stacked, members: 3}, default_link: {rtt: 1ms}}");
+    for (const std::string endpoints : {"local", "all"})
+    {
+        const auto assumed = Reviewed("three.yaml --set client.endpoints=" + endpoints)["assumed"];
+        EXPECT_EQ(assumed.dump().find("partly cut off") != std::string::npos, endpoints == "all");
+    }
+}
+
 TEST_F(Reviews, TellMembersApartByTheirSettings)
 {
     const auto review =

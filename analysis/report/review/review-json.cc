@@ -48,9 +48,8 @@ AssumptionsOfLayout(const study::ReviewedLayout& layout)
         std::ranges::any_of(scenario.topology.members, [&scenario](const auto& member) {
             return !scenario.Member(member).machine.empty();
         });
-    const bool cutsOffPartly = std::ranges::any_of(layout.trials, [](const auto& trial) {
-        return trial.effect.outcome == study::FailureEffect::PARTLY_CUT_OFF;
-    });
+    const bool cutsOffPartly = std::ranges::any_of(
+        layout.trials, [](const auto& trial) { return trial.effect.anyPartlyCutOff; });
     auto unrated = study::FailureNames(study::FailureKind::SINGLES);
     std::erase_if(unrated, [&](const auto& name) { return scenario.failureRates.contains(name); });
     return {scenario.kubernetes

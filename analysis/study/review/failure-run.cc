@@ -96,6 +96,7 @@ AddApiServers(const Timelines& timelines, FailureEffect& effect)
                      : effect.impairedMs > 0                ? FailureEffect::OUTAGE
                                                             : FailureEffect::NONE;
     effect.cutOff = effect.cutOff.empty() ? partly : effect.cutOff;
+    effect.anyPartlyCutOff = !partly.empty();
 }
 
 } // namespace

@@ -44,6 +44,7 @@ struct FailureEffect
 
     Outcome outcome = NONE;
     std::vector<std::string> cutOff; //!< The API servers that the outcome is about.
+    bool anyPartlyCutOff = false;    //!< Even if the outcome is a worse one.
     std::size_t running = 0;         //!< API servers at the end.
     double outageMs = 0;             //!< In which no write could succeed.
     double impairedMs = 0; //!< Until the last API server that recovers can use all its connections.
@@ -68,6 +69,7 @@ struct FailureEffect
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(FailureEffect,
                                    outcome,
                                    cutOff,
+                                   anyPartlyCutOff,
                                    running,
                                    outageMs,
                                    impairedMs,

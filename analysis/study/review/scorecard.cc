@@ -128,7 +128,7 @@ ValueOfScore(const ReviewedLayout& layout, const MetricInfo& metric, Runs& score
     return value;
 }
 
-/// A score that leaves out failures which the other layout survives is at best as good as the other's.
+/// A score that leaves out failures is at best as good as that of a layout which survives more kinds.
 Runs
 ScoresAgainst(const Scorecard& card, std::size_t layout, std::size_t other)
 {
