@@ -31,7 +31,8 @@ def setUpModule():
     call(f"cmake --install '{BUILD}' --prefix prefix")
     shutil.copytree("prefix/share/etcdlab/template", ".", dirs_exist_ok=True)
     shown = re.findall(r"```cpp\n(.*?)```", (ROOT / "docs/reference/policies.md").read_text(), re.S)
-    Path("more.cc").write_text("".join(shown) + (ROOT / "test/system/cases/extending/mine.cc.txt").read_text())
+    cases = [(ROOT / f"test/system/cases/extending/{name}.cc.txt").read_text() for name in ("mine", "uneven")]
+    Path("more.cc").write_text("".join(shown + cases))
     with open("CMakeLists.txt", "a") as file:
         file.write("target_sources(my-etcdlab PRIVATE more.cc)\n")
     call(f"cmake -B build -G Ninja -DCMAKE_PREFIX_PATH={Path('prefix').resolve()}")
@@ -102,6 +103,18 @@ class OwnProgram(unittest.TestCase):
             own, pinned = (json.loads(call(f"{run}balancer={name} --set client.{name}_endpoint=e2"))["timelines"]
                            for name in ("preferred", "pinned"))
             self.assertEqual(own, pinned)
+
+    def test_an_api_server_is_cut_off_by_the_share_of_its_writes(self):
+        run = f"{OWN} run lan {FAST} --rate 100/s --duration 21s --json --set client.timeout=1s --set client.balancer="
+        for member, working in (("e2", 0.1), ("e3", 0.9)):
+            timelines = json.loads(call(f"{run}uneven --fault pause:{member}@1s+20s"))["timelines"]
+            [period] = timelines["api_servers"]["api"]
+            self.assertAlmostEqual(period["end_ms"] - period["start_ms"], 20000, delta=10)
+            self.assertAlmostEqual(period["share"], working, delta=4 * (0.1 * 0.9 / 2000) ** 0.5)
+        # It waits for e2, although two members are ready.
+        timelines = json.loads(call(f"{run}uneven --fault crash:e2@1s"))["timelines"]
+        self.assertEqual([(each.get("share"), each["down_at_end"]) for each in timelines["api_servers"]["api"]],
+                         [(None, True)])
 
     def test_swarm_takes_a_policy(self):
         self.assertIn("2 passed", call(f"{OWN} swarm --seeds 1-2 {FAST} --set client.balancer=split"))

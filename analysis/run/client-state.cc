@@ -72,12 +72,21 @@ ClientState::OfChannel(const ns3::Node& from, GrpcChannel& channel)
         m_known.erase(&channel);
         m_changed();
     }));
+    const auto pick = channel.LatestPick();
     std::vector<Reach> ofChoices;
+    std::optional<double> ofPick;
     for (const auto& choice : channel.Choices())
     {
         ofChoices.push_back(Along(from, choice));
+        ofPick = pick && pick->endpoint == choice.endpoint ? ofChoices.back().share : ofPick;
     }
-    return m_known[&channel] = Reach::MeanOf(ofChoices);
+    auto reach = Reach::MeanOf(ofChoices);
+    if (pick && reach.share > 0 && reach.share < 1)
+    {
+        reach.share = ofPick.value_or(reach.share);
+        reach.sampledAt = pick->time;
+    }
+    return m_known[&channel] = reach;
 }
 
 Reach
@@ -99,7 +108,7 @@ ClientState::OfApiServer(const kube::ApiServer& server)
     {
         return {0, OutageReason::DEAD_ENDPOINT, true, true};
     }
-    if (own.share == 1)
+    if (own.share == 1 && !own.sampledAt)
     {
         m_steady.insert(&node);
     }

@@ -35,21 +35,6 @@ NeedsSnapshot(const EtcdMember& member, const EtcdMember& leader)
 
 } // namespace
 
-Reach
-Reach::MeanOf(const std::vector<Reach>& parts)
-{
-    Reach mean{.share = 0};
-    for (const auto& part : parts)
-    {
-        mean.share += part.share;
-        mean.reason = part.share < 1 ? std::max(mean.reason, part.reason) : mean.reason;
-        mean.mayRecover = mean.mayRecover || part.mayRecover;
-        mean.isStalled = mean.isStalled || part.isStalled;
-    }
-    mean.share /= static_cast<double>(parts.size());
-    return mean;
-}
-
 ClusterState::ClusterState(const World& world, ConnectionState& connections)
     : m_world(world),
       m_connections(connections)

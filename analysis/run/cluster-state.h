@@ -2,8 +2,8 @@
 // Whether a quorum can communicate, who can commit, and which members would serve a write now.
 #pragma once
 
-#include "analysis/results/timelines.h"
 #include "analysis/run/connection-state.h"
+#include "analysis/run/reach.h"
 
 #include <map>
 #include <string>
@@ -11,19 +11,6 @@
 
 namespace etcdlab
 {
-
-/// The value of a timeline at one moment.
-struct Reach
-{
-    double share = 1;
-    OutageReason reason = OutageReason::NO_QUORUM; //!< It counts only if the share is below 1.
-    bool mayRecover = false; //!< Whether the share can still rise without a change of the faults.
-    bool isStalled = false;  //!< Whether it can rise without an event that observers hear of.
-    bool operator==(const Reach&) const = default;
-
-    /// Of connections that have equal weights. @param parts not empty
-    static Reach MeanOf(const std::vector<Reach>& parts);
-};
 
 /// Each member counts the voters of its own configuration and cluster. Both arguments must outlive it.
 class ClusterState

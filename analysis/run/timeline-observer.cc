@@ -59,7 +59,8 @@ bool
 TimelineObserver::Track::Set(const Reach& reach)
 {
     const auto& last = m_values.rbegin()->second;
-    if (reach.share == last.share && (reach.share == 1 || reach.reason == last.reason))
+    if (reach.share == last.share && reach.sampledAt == last.sampledAt &&
+        (reach.share == 1 || reach.reason == last.reason))
     {
         return false;
     }
@@ -75,7 +76,7 @@ TimelineObserver::Track::MarkSilent(Window time)
     };
     for (auto each = splitAt(time.start), end = splitAt(time.end); each != end; ++each)
     {
-        if (each->second.share > 0)
+        if (each->second.share > 0 || each->second.sampledAt)
         {
             each->second = {0, OutageReason::ELECTION};
         }
@@ -86,10 +87,11 @@ Timeline
 TimelineObserver::Track::Finish(Duration end, const FaultLog& faults) const
 {
     Timeline periods;
-    for (auto next = m_values.begin(); next != m_values.end();)
+    const auto values = WithSamplesAveraged(m_values);
+    for (auto next = values.begin(); next != values.end();)
     {
         const auto& [since, reach] = *next++;
-        if (const bool isLast = next == m_values.end(); reach.share < 1)
+        if (const bool isLast = next == values.end(); reach.share < 1)
         {
             AppendPeriod(periods,
                          {.time = {since, isLast ? end : next->first},

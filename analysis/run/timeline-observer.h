@@ -44,7 +44,7 @@ class TimelineObserver
         Timeline Finish(Duration end, const FaultLog& faults) const;
 
       private:
-        std::map<Duration, Reach> m_values = {{Duration{0}, {}}}; //!< Each holds until the next.
+        ReachHistory m_values = {{Duration{0}, {}}};
     };
 
     /// What the timelines depend on in a member, apart from what only faults change.

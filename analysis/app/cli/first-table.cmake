@@ -5,7 +5,7 @@
 set(needed
     "model/(base|raft|storage|simulator|client|proxy|proxy/target-policy|distribution|monitoring/exposition)/[^/]+"
     "model/etcd/.+" "model/monitoring/http-server"
-    "model/transport/(grpc/|tcp/)?[^/]+" "model/transport/balancer/(round-robin|pick-first|observed-choices)" "model/workload/(workload|mix)"
+    "model/transport/(grpc/|tcp/)?[^/]+" "model/transport/balancer/(round-robin|pick-first)" "model/workload/(workload|mix)"
     "helper/(plain-world|build-network|unreachable-members|etcd-cluster-helper|kv-client-helper|tcp-proxy-helper|topology/.+)"
     "helper/attribute-defaults"
     "analysis/results/(text|reference)" "analysis/closed-form/(closed-form|scenario-form|message-sizes|thesis-table)"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "model/transport/balancer/balancer.h"
-#include "model/transport/balancer/observed-choices.h"
+#include "model/transport/balancer/known-choices.h"
 
 namespace etcdlab
 {

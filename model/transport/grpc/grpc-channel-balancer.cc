@@ -9,6 +9,22 @@
 namespace etcdlab
 {
 
+std::optional<std::size_t>
+GrpcChannel::Impl::Pick(bool isWrite)
+{
+    const auto i = isWrite ? balancer->PickForWrite() : balancer->Pick();
+    hasWritten = hasWritten || isWrite;
+    if (observesPicks && isWrite == hasWritten)
+    {
+        latestPick = {i ? &endpoints.at(*i) : nullptr, Now()};
+        if (onChoices)
+        {
+            onChoices();
+        }
+    }
+    return i;
+}
+
 bool
 GrpcChannel::Impl::Cancel(CallId call)
 {

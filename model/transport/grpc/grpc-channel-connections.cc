@@ -109,6 +109,10 @@ GrpcChannel::Impl::Change(std::size_t i, SubConnState state)
     {
         states[i] = state;
         balancer->OnChange(states);
+        if (state == SubConnState::READY && latestPick && latestPick->endpoint == nullptr)
+        {
+            latestPick.reset(); // The balancer may have waited for this connection.
+        }
         if (onChoices)
         {
             onChoices();

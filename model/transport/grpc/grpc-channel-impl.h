@@ -110,6 +110,8 @@ struct GrpcChannel::Impl : BalancerChannel, std::enable_shared_from_this<GrpcCha
     void FailCalls(Session& session, const RpcResponse& response);
     /// @return whether the call had not ended
     bool Cancel(CallId call);
+    /// Ask the balancer for a call's endpoint.
+    std::optional<std::size_t> Pick(bool isWrite);
     /// Tell the balancer how a call has ended.
     void Report(std::size_t i, const RpcRequest& request, const RpcResponse& response);
     /// Call onChoices if the balancer has changed its mind.
@@ -142,6 +144,9 @@ struct GrpcChannel::Impl : BalancerChannel, std::enable_shared_from_this<GrpcCha
     std::function<void()> onChange;
     std::function<void()> onChoices;  //!< may be empty
     std::vector<std::size_t> choices; //!< the balancer's, when onChoices was last set or called
+    bool observesPicks = false;
+    bool hasWritten = false;
+    std::optional<ObservedPick> latestPick;
     GrpcTraffic traffic;
     ns3::Ptr<RandomStream> jitter = ns3::Create<RandomStream>();
     bool closed = false;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "model/transport/grpc/grpc-channel.h"
 
-#include "model/transport/balancer/observed-choices.h"
+#include "model/transport/balancer/known-choices.h"
 #include "model/transport/grpc/grpc-channel-impl.h"
 
 #include <ns3/simulator.h>
@@ -18,7 +18,7 @@ GrpcChannel::Impl::Dispatch()
 {
     while (!waiting.empty() && !closed)
     {
-        const auto i = waiting.front().request.write ? balancer->PickForWrite() : balancer->Pick();
+        const auto i = Pick(waiting.front().request.write);
         if (!i)
         {
             return;
@@ -138,8 +138,7 @@ GrpcChannel::~GrpcChannel() = default;
 void
 GrpcChannel::Start()
 {
-    m_impl->balancer = WithObservedChoices(std::move(m_impl->balancer),
-                                           [impl = m_impl.get()] { impl->CheckChoices(); });
+    m_impl->observesPicks = dynamic_cast<KnowsItsChoices*>(m_impl->balancer.get()) == nullptr;
     m_impl->balancer->Start(*m_impl);
     m_impl->balancer->OnChange(m_impl->states);
     for (std::size_t i = 0; i < m_impl->endpoints.size(); ++i)
@@ -171,7 +170,9 @@ GrpcChannel::OnChange(std::function<void()> handler)
 std::vector<GrpcChannel::Choice>
 GrpcChannel::Choices() const
 {
-    const auto chosen = m_impl->balancer->Choices(m_impl->states);
+    const bool waits = m_impl->latestPick && m_impl->latestPick->endpoint == nullptr;
+    const auto chosen =
+        waits ? std::vector<std::size_t>() : m_impl->balancer->Choices(m_impl->states);
     std::vector<Choice> choices;
     for (std::size_t i = 0; i < m_impl->endpoints.size(); ++i)
     {
@@ -187,6 +188,12 @@ GrpcChannel::Choices() const
         }
     }
     return choices;
+}
+
+std::optional<GrpcChannel::ObservedPick>
+GrpcChannel::LatestPick() const
+{
+    return m_impl->latestPick;
 }
 
 void

@@ -105,7 +105,18 @@ class GrpcChannel
     /// If the balancer has none, these are all endpoints, without streams. @internal
     std::vector<Choice> Choices() const;
 
-    /// Set what is called when Choices may have changed. It must not use the channel. @internal
+    /// @internal
+    struct ObservedPick
+    {
+        const Endpoint* endpoint; //!< nullptr if the call had to wait
+        Duration time;
+    };
+
+    /// Where the latest write went, or before the first one, the latest read. It is unset if the balancer
+    /// is known to use all its Choices equally. @internal
+    std::optional<ObservedPick> LatestPick() const;
+
+    /// Set what is called when either may have changed. It must not use the channel. @internal
     void OnChoices(std::function<void()> handler);
 
     using CallId = std::uint64_t;
