@@ -3,12 +3,12 @@
 # Formatters, linters and type checkers. Files that existed in 0.4.0 are exempt.
 #
 #   test/lint.sh         the files that have changed since the commit `linted` below
-#   test/lint.sh --all   all that are not exempt, also with Clang's static analyzer
+#   test/lint.sh --all   all that are not exempt, also with the path-insensitive checks of Clang's static analyzer
 #   test/lint.sh --fix   formats the changed C++, TypeScript and JavaScript first
 set -euo pipefail
 cd "$(dirname "$0")/.."
 exempt=9272b0d # released as 0.4.0
-linted=91ad181 # .ci/run has passed on it. Move it forward with each release
+linted=d19c2a0 # .ci/run has passed on it. Move it forward with each release
 [[ $* != --help ]] || exec sed -n '3,/^set /s/^# \{0,1\}//p' test/lint.sh
 [[ $* =~ ^(--all|--fix)?$ ]] || { echo "expected nothing, --all or --fix; found: $*" >&2; exit 2; }
 [[ ! -e .git ]] || scenarios/setup.sh --linters # git is one of them

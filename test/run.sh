@@ -102,7 +102,7 @@ part_fuzz() { # a minute of fuzzing of the parsers
     scenarios/setup.sh --fuzz
     check Fuzz test/fuzz/run.sh 60
 }
-part_lint-all() { # "lint" on all files that are newer than 0.4.0, with Clang's static analyzer
+part_lint-all() { # "lint" on all files that are newer than 0.4.0
     lint --all
 }
 part_asan+ubsan() { # the whole product and nearly all tests under the sanitizers
