@@ -232,9 +232,16 @@ class PairWords
         {
             return;
         }
-        const auto sentence = fmt::format("In both, {} {}.",
-                                          shared->metric->clause,
-                                          MetricValue(*shared->metric, m_variant.runs));
+        const auto& metric = *shared->metric;
+        const auto one = MetricValue(metric, m_baseline.runs);
+        const auto other = MetricValue(metric, m_variant.runs);
+        const auto sentence = one == other ? fmt::format("In both, {} {}.", metric.clause, one)
+                                           : fmt::format("{} {} {}, and {} {}.",
+                                                         Capitalized(metric.clause),
+                                                         one,
+                                                         m_baseline.mark,
+                                                         other,
+                                                         m_variant.mark);
         auto& headline = m_answer.headline;
         if (isQuorum(*shared) || m_verdict.kind == study::Verdict::NO_DIFFERENCE)
         {

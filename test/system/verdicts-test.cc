@@ -239,6 +239,14 @@ TEST_F(Verdicts, BeginWithAQuorumThatBothSidesLose)
         "In both, the time without a quorum is 10 s.");
 }
 
+TEST_F(Verdicts, GiveBothValuesOfASharedFailureIfTheyDiffer)
+{
+    Write("one.yaml", "{topology: {members: 1}, default_link: {rtt: 1ms}, transport: message}");
+    EXPECT_EQ(Compared("one.yaml --vary fault=pause:e1@2s+10s,pause:e1@2s+10.5s")["answer"],
+              "The time without a quorum is 10 s with fault=pause:e1@2s+10s, and 10.5 s with "
+              "fault=pause:e1@2s+10.5s.");
+}
+
 TEST_F(Verdicts, OfTwoSeedsShowWhatEachOfThemShows)
 {
     EXPECT_EQ(
