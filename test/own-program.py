@@ -105,16 +105,18 @@ class OwnProgram(unittest.TestCase):
             self.assertEqual(own, pinned)
 
     def test_an_api_server_is_cut_off_by_the_share_of_its_writes(self):
-        run = f"{OWN} run lan {FAST} --rate 100/s --duration 21s --json --set client.timeout=1s --set client.balancer="
+        run = f"{OWN} run lan {FAST} --rate 100/s --duration 21s --json --set client.timeout=1s"
+
+        def periods(fault):
+            result = json.loads(call(f"{run} --set client.balancer=uneven --fault {fault}@1s"))
+            return result["timelines"]["api_servers"]["api"]
+
         for member, working in (("e2", 0.1), ("e3", 0.9)):
-            timelines = json.loads(call(f"{run}uneven --fault pause:{member}@1s+20s"))["timelines"]
-            [period] = timelines["api_servers"]["api"]
-            self.assertAlmostEqual(period["end_ms"] - period["start_ms"], 20000, delta=10)
+            [period] = periods(f"pause:{member}")
+            self.assertEqual((period["cause"], period["down_at_end"]), (0, True))
             self.assertAlmostEqual(period["share"], working, delta=4 * (0.1 * 0.9 / 2000) ** 0.5)
-        # It waits for e2, although two members are ready.
-        timelines = json.loads(call(f"{run}uneven --fault crash:e2@1s"))["timelines"]
-        self.assertEqual([(each.get("share"), each["down_at_end"]) for each in timelines["api_servers"]["api"]],
-                         [(None, True)])
+        last = periods("crash:e2")[-1]  # From its next write on, it waits, although two members are ready.
+        self.assertEqual((last.get("share"), last["down_at_end"]), (None, True))
 
     def test_swarm_takes_a_policy(self):
         self.assertIn("2 passed", call(f"{OWN} swarm --seeds 1-2 {FAST} --set client.balancer=split"))
