@@ -23,21 +23,19 @@ find_library(YAML_LIBRARY yaml REQUIRED)
 # with sanitizers takes longer than the fuzzing: the linker says when a file is missing here.
 file(GLOB sources CONFIGURE_DEPENDS ${root}/model/base/*.cc ${root}/model/fault/*.cc ${root}/model/transport/balancer/*.cc
      ${root}/model/proxy/target-policy/*.cc ${root}/model/workload/*.cc ${root}/helper/scenario/*.cc ${root}/helper/topology/*.cc
-     ${root}/analysis/real/import/*.cc ${root}/analysis/study/advise/rtt-*.cc ${root}/analysis/yaml/*.cc ${root}/analysis/input/*.cc)
+     ${root}/analysis/real/import/*.cc ${root}/analysis/study/advise/rtt-*.cc ${root}/analysis/yaml/*.cc ${root}/analysis/input/*.cc
+     ${root}/analysis/results/*.cc ${root}/model/leader-policy/*.cc)
 list(FILTER sources EXCLUDE REGEX /diagnosis[.]cc$) # it simulates
 foreach(file
         model/etcd/wire/replay-log model/etcd/wire/wire-size
         model/kubernetes/profile/profile model/kubernetes/api/request-log model/kubernetes/api/resource-type
         model/monitoring/exposition/metric-page model/monitoring/exposition/scrape
         model/storage/disk-profile model/storage/sync-times model/storage/wal model/etcd/store/retention
-        analysis/closed-form/closed-form analysis/study/trust/fit analysis/closed-form/message-sizes analysis/results/summary-visitor
-        analysis/results/make-summary analysis/results/steady-state analysis/results/series analysis/results/overload analysis/results/measured-requests
-        analysis/results/completion-rate analysis/results/mean-interval analysis/results/ending-early analysis/results/outcomes analysis/results/outcomes-json analysis/results/stale-reads
-        analysis/results/traffic analysis/results/line-use analysis/results/reference analysis/results/run-figures analysis/results/result-tables analysis/results/result-files analysis/results/statistics analysis/results/summary
-        analysis/study/swarm/random-world analysis/results/targets analysis/results/text analysis/results/kubernetes-summary
-        analysis/results/availability analysis/results/name-key analysis/results/interruptions analysis/study/advise/placements analysis/study/advise/choose-sites
+        analysis/closed-form/closed-form analysis/study/trust/fit analysis/closed-form/message-sizes
+        analysis/study/swarm/random-world analysis/study/advise/placements analysis/study/advise/choose-sites
         analysis/study/sweep/axes analysis/study/sweep/columns analysis/study/sweep/expression analysis/study/sweep/formula
-        analysis/study/sweep/plan analysis/study/sweep/plan-value analysis/study/sweep/points analysis/results/headline)
+        analysis/study/sweep/plan analysis/study/sweep/plan-value analysis/study/sweep/points analysis/study/metrics/metric-table
+        model/etcd/cpu/cpu-costs)
     list(APPEND sources ${root}/${file}.cc)
 endforeach()
 add_library(etcdlab-readers OBJECT ${sources})
