@@ -63,11 +63,11 @@ TEST_F(LabClass, ThirtyStudentsInAnExam)
     }
     ASSERT_EQ(Shell("rm -r class/s11 && cp -r class/s10 class/s11"), 0);
     // s26 has drawn the numbers of s10 by chance.
-    expected["s11"] = "some: was assigned to s10; has the answers of s10 or s26, and they match "
-                      "that student's variant of the task";
+    expected["s11"] = "some: was assigned to s10; has the answers of s10 or s26, which fit "
+                      "that student's variant of the task better";
     ASSERT_EQ(Shell("cp class/s12/answers.json class/s13"), 0);
     expected["s13"] =
-        "some: has the answers of s12, and they match that student's variant of the task";
+        "some: has the answers of s12, which fit that student's variant of the task better";
 
     // s14 gives himself the lab, and earns all points there.
     ASSERT_EQ(Run("lab start 2 own --student s14").code, 0);
@@ -109,6 +109,22 @@ TEST_F(LabClass, ThirtyStudentsInAnExam)
     EXPECT_EQ(Run("lab check 2 class/s10 --word marzipan").code, 0);
     EXPECT_EQ(Run("lab check 2 class/s10 --word nougat").code, 2);
     EXPECT_EQ(Run("lab check 2 class/s10 --student s10").out.find("points"), std::string::npos);
+}
+
+TEST_F(LabClass, OneCompleteDirectoryShowsHowTheLabWasAssigned)
+{
+    Write("names.txt", "ada\nben\ncem\n");
+    ASSERT_EQ(Run("lab start 2 class --names names.txt").code, 0);
+    for (const std::string name : {"ada", "ben", "cem"})
+    {
+        ASSERT_NE(Answers(name, ""), Answers("", ""));
+        Write("class/" + name + "/answers.json", Answers(name, "").dump());
+    }
+    ASSERT_EQ(Shell("rm class/ada/given.json class/ben/given.json class/[ab]*/student.json"), 0);
+    for (const auto& [student, grade] : Table(""))
+    {
+        EXPECT_TRUE(grade.starts_with("all: ")) << student << " has " << grade;
+    }
 }
 
 TEST_F(LabClass, AListMayGrowAndNamesStayText)

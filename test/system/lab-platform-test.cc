@@ -141,6 +141,27 @@ TEST_F(LabPlatform, DoesNotCreditANamesakeWithTheWorkOfAStudentWhoLeft)
     EXPECT_TRUE(grades["not_graded"].contains("in/liwei_2_9_a.json"));
 }
 
+TEST_F(LabPlatform, FlagsTheFileOfAStudentWhoLeft)
+{
+    const std::string stays = "Student,ID,SIS Login ID,Section\nLi Wei,1,li,A\n";
+    Assign(stays + "Ben Okri,2,ben,A\n");
+    Submit("liwei_1_8_a.json", "Ben Okri");
+    Write("roster.csv", stays);
+    EXPECT_EQ(Grade()["students"][0]["notes"][0],
+              R"(was assigned to "Ben Okri", which identifies no student of the roster)");
+}
+
+TEST_F(LabPlatform, DoesNotGradeAnswersWithoutTheirTask)
+{
+    Assign("Li Wei\nBen Okri\n");
+    Submit("Li Wei_1_assignsubmission_file/a.hand-in.json", "Li Wei");
+    std::filesystem::create_directory(m_directory / "in/Ben Okri_2_assignsubmission_file");
+    Write("in/Ben Okri_2_assignsubmission_file/answers.json", R"({"site": "paris"})");
+    const auto grades = Grade();
+    EXPECT_EQ(grades["missing"], nlohmann::json({"Ben Okri"}));
+    EXPECT_TRUE(grades["not_graded"].contains("in/Ben Okri_2_assignsubmission_file"));
+}
+
 TEST_F(LabPlatform, MatchesNamesIfTheRosterHasNoIdOfTheDownload)
 {
     Assign("Student,ID,SIS Login ID,Section\nLi Wei,1,li,A\nBen Okri,,ben,A\n");

@@ -34,6 +34,17 @@ MostOf(const std::vector<Upload>& all, Property property)
     return most;
 }
 
+/// The uploads that show how the lab was assigned, or all if none does.
+std::vector<Upload>
+WithAssignment(const std::vector<Upload>& all)
+{
+    auto complete = all;
+    std::erase_if(complete, [](const Upload& work) {
+        return work.owner.student.empty() && !Submission(work.path).NamesRelease();
+    });
+    return complete.empty() ? all : complete;
+}
+
 /// With another word everybody would lose points.
 void
 RefuseWrongWord(const LabOptions& options, const Lab& lab, const std::vector<Upload>& all)
@@ -72,6 +83,11 @@ KeyOfDraw(const LabOptions& options,
     {
         row.notes.emplace_back("does not specify the student it was assigned to");
         return expected;
+    }
+    if (upload.hasUnknownOwner)
+    {
+        row.notes.push_back("was assigned to " + Quoted(owner.student) +
+                            ", which identifies no student of the roster");
     }
     if (owner.seal != ChecksumOf(lab, owner.Key(), options.word))
     {
@@ -156,11 +172,11 @@ AddRow(std::vector<ClassRow>& rows, ClassRow row)
     }
 }
 
-/// Whether all numbers of a student are another one's, and one of them is right only there.
+/// Whether all numbers of a student are another one's, and earn more points there.
 bool
 HasCopied(const Lab& lab, const ClassRow& row, const ClassRow& from)
 {
-    bool fitsOnlyThere = false;
+    int gain = 0;
     for (std::size_t i = 0; i < lab.marks.size(); ++i)
     {
         const auto& mark = lab.marks[i];
@@ -174,9 +190,9 @@ HasCopied(const Lab& lab, const ClassRow& row, const ClassRow& from)
         {
             return false;
         }
-        fitsOnlyThere = fitsOnlyThere || from.points[i] > row.points[i];
+        gain += static_cast<int>(from.points[i]) - static_cast<int>(row.points[i]);
     }
-    return fitsOnlyThere;
+    return gain > 0;
 }
 
 void
@@ -190,7 +206,7 @@ NoteCopies(ClassGrades& grades)
         if (!sources.empty())
         {
             row.notes.push_back("has the answers of " + sources +
-                                ", and they match that student's variant of the task");
+                                ", which fit that student's variant of the task better");
         }
     }
 }
@@ -272,13 +288,15 @@ GradeClass(const LabOptions& options, const Lab& today)
                                                 first->first.string(),
                                                 first->second)));
     }
+    const auto assigned = WithAssignment(all);
     const auto release =
-        MostOf(all, [](const Upload& work) { return Submission(work.path).Release(); });
+        MostOf(assigned, [](const Upload& work) { return Submission(work.path).Release(); });
     const auto lab = LabOfRelease(options.labs, today, release);
-    RefuseWrongWord(options, lab, all);
-    const bool byName = MostOf(all, [](const Upload& work) { return !work.owner.student.empty(); });
+    RefuseWrongWord(options, lab, assigned);
+    const bool byName =
+        MostOf(assigned, [](const Upload& work) { return !work.owner.student.empty(); });
     const bool byVariant =
-        MostOf(all, [](const Upload& work) { return !work.owner.variant.empty(); });
+        MostOf(assigned, [](const Upload& work) { return !work.owner.variant.empty(); });
     TryPlace(options.csv);
     ClassGrades grades{.lab = lab,
                        .roster = download.roster,

@@ -58,6 +58,20 @@ IsNamedByPlatform(const fs::path& path)
     return SubmitterOf(path).platform != CoursePlatform::NONE;
 }
 
+/// Empty if it can be graded. A teacher's own directories may have only the answers to the default task.
+std::string
+WhyNotGradable(const fs::path& path, const Submitter& submitter, const Lab& lab)
+{
+    if (!is_directory(path))
+    {
+        return WhyNotSavedWork(path, lab);
+    }
+    return submitter.platform == CoursePlatform::NONE || Submission(path).NamesRelease()
+               ? ""
+               : "it lacks the assigned task, so add given.json and student.json from the "
+                 "student's directory";
+}
+
 /// @param outer the submitter of the directory, if it is within a student's folder of Moodle
 void
 FindUploads(const fs::path& directory,
@@ -81,8 +95,7 @@ FindUploads(const fs::path& directory,
         {
             FindUploads(path, std::nullopt, lab, download);
         }
-        else if (const auto why = is_directory(path) ? "" : WhyNotSavedWork(path, lab);
-                 !why.empty())
+        else if (const auto why = WhyNotGradable(path, submitter, lab); !why.empty())
         {
             download.notGraded[path] = why;
         }
@@ -134,6 +147,7 @@ MatchToStudent(Upload& upload, const Roster& roster, const RosterIndex& index, b
     upload.student = submitter.value_or(owner.value_or(0));
     upload.confirmed = submitter.has_value();
     upload.takenFrom = owner && *owner != upload.student ? roster.students[*owner].name : "";
+    upload.hasUnknownOwner = !owner && !upload.owner.student.empty();
     return submitter || owner;
 }
 

@@ -25,7 +25,8 @@ struct Upload
     Owner owner;             //!< Empty if it cannot be read.
     std::size_t student = 0; //!< The position in the roster of the student whose grade it decides.
     bool confirmed = false;  //!< Whether the submitter is known to be that student.
-    std::string takenFrom = {}; //!< The student to whom it was assigned, if that is another one.
+    std::string takenFrom = {};   //!< The student to whom it was assigned, if that is another one.
+    bool hasUnknownOwner = false; //!< Whether it names a student whom the roster does not identify.
 };
 
 struct Download

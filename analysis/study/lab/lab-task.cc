@@ -268,7 +268,8 @@ LabFiles(const Lab& lab,
     }
     readme += ScenarioTask(lab, given, commands);
     readme += "To check your work, run this in the directory where you started the lab: `" +
-              commands.check + "`.\n";
+              commands.check +
+              "`. Submit this whole directory, because its other files record your task.\n";
     if (!lab.topics.empty())
     {
         files["before.md"] = TopicsText(lab.topics);

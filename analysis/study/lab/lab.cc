@@ -64,7 +64,7 @@ MarkAnswer(const LabMark& mark, const Json& typed, const LabValues& values)
         return {0, "This question has no answer yet."};
     }
     const auto right = values(mark.is);
-    const auto [answer, flaw] = AnswerAsWanted(mark, typed, right.is_string());
+    const auto [answer, flaw] = AnswerAsWanted(mark, typed, right);
     const auto found =
         answer.is_string() ? answer.get<std::string>() : Number(answer.get<double>());
     if (Matches(mark, answer, right))
@@ -325,14 +325,14 @@ ValueAt(const Json& summary, const std::string& at)
 std::string
 FlawOfAnswer(const LabMark& mark, const Json& answer, const LabValues& values)
 {
-    return AnswerAsWanted(mark, answer, values(mark.is).is_string()).flaw;
+    return AnswerAsWanted(mark, answer, values(mark.is)).flaw;
 }
 
 bool
 AreSameNumber(const LabMark& mark, const Json& one, const Json& other)
 {
-    const auto number = AnswerAsWanted(mark, other, false).value;
-    return number.is_number() && Matches(mark, AnswerAsWanted(mark, one, false).value, number);
+    const auto number = AnswerAsWanted(mark, other, 0).value;
+    return number.is_number() && Matches(mark, AnswerAsWanted(mark, one, number).value, number);
 }
 
 LabVerdict

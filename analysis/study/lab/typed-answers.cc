@@ -8,6 +8,7 @@
 #include "model/base/from-chars.h"
 #include "model/base/json-text.h"
 #include "model/base/nearest.h"
+#include "model/base/regular-expression.h"
 #include "model/base/unit-words.h"
 
 #include <algorithm>
@@ -42,11 +43,19 @@ WithoutNote(std::string text)
     return text;
 }
 
+/// The time unit that ends a question's key, in nanoseconds.
+std::optional<double>
+TimeUnitOfKey(const std::string& key)
+{
+    const bool isTime = key.ends_with("_ms") || (key.ends_with("_s") && !key.ends_with("_per_s"));
+    return isTime ? TimeUnitOf(key.substr(key.rfind('_') + 1)) : std::nullopt;
+}
+
 /// Whether the text after a number is nothing, a unit like that of the question's key, or a noun.
 bool
 IsUnitOf(const std::string& key, const std::string& text)
 {
-    if (text.empty() || key.ends_with("_ms"))
+    if (text.empty() || TimeUnitOfKey(key))
     {
         return text.empty() || TimeUnitOf(text);
     }
@@ -55,7 +64,7 @@ IsUnitOf(const std::string& key, const std::string& text)
         const auto has = [&word](const char* factor) {
             return word.find(factor) != std::string::npos;
         };
-        return word.size() >= SHORTEST &&
+        return (word.size() >= SHORTEST || Contains({"req", "ops"}, word)) &&
                std::ranges::none_of(
                    std::array{"dozen", "hundred", "thousand", "illion", "kilo", "mega", "giga"},
                    has) &&
@@ -63,7 +72,7 @@ IsUnitOf(const std::string& key, const std::string& text)
     };
     if (!key.ends_with("_per_s"))
     {
-        return isNoun(text);
+        return text == "%" || isNoun(text);
     }
     const auto noun = text.substr(0, std::min(text.find('/'), text.rfind("per")));
     return text == "hz" ||
@@ -72,11 +81,12 @@ IsUnitOf(const std::string& key, const std::string& text)
 }
 
 TypedAnswer
-NumberInAnswer(const std::string& key, const std::string& typed)
+NumberInAnswer(const std::string& key, const std::string& typed, double right)
 {
-    auto text = WithoutNote(NameKey(typed));
+    static const RegularExpression minus("−");
+    static const RegularExpression ambiguous(R"(-?[1-9]\d{0,2}\.\d{3})");
+    auto text = WithoutNote(NameKey(minus.ReplaceAll(typed, "-")));
     std::erase(text, ' ');
-    const bool inMs = key.ends_with("_ms");
     const auto unit = text.substr(text.find_last_of("0123456789") + 1);
     if (IsUnitOf(key, unit))
     {
@@ -88,23 +98,17 @@ NumberInAnswer(const std::string& key, const std::string& typed)
     if (error != std::errc() || end != text.data() + text.size() || !std::isfinite(number))
     {
         return {typed,
-                Quoted(typed) + " is not a number" + (inMs ? " of milliseconds" : "") +
-                    ", such as 1234.5."};
+                Quoted(typed) + " is not a number" +
+                    (key.ends_with("_ms") ? " of milliseconds" : "") + ", such as 1234.5."};
     }
-    const double factor = inMs ? TimeUnitOf(unit).value_or(1e6) / 1e6 : 1;
-    const auto point = text.find('.');
-    if (factor <= 1 && point != std::string::npos && point + 4 == text.size() &&
-        std::abs(number) >= 1 && std::abs(number) < 1000)
+    if (const auto wanted = TimeUnitOfKey(key))
     {
-        return {
-            typed,
-            fmt::format("{} may contain a thousands separator. Write {}{} or {}, without quotes.",
-                        Quoted(typed),
-                        text.substr(0, point),
-                        text.substr(point + 1),
-                        text)};
+        number *= TimeUnitOf(unit).value_or(*wanted) / *wanted;
     }
-    return {number * factor};
+    constexpr double THOUSAND = 1000;
+    const bool hasThousands =
+        ambiguous.Match(text) && std::abs(right) > std::abs(number) * std::sqrt(THOUSAND);
+    return {hasThousands ? number * THOUSAND : number};
 }
 
 /// The question that a key of answers.json names, or else that key.
@@ -158,8 +162,9 @@ IsWord(const std::string& typed, const std::string& word)
 }
 
 TypedAnswer
-AnswerAsWanted(const LabMark& mark, const Json& answer, bool wantsWord)
+AnswerAsWanted(const LabMark& mark, const Json& answer, const Json& right)
 {
+    const bool wantsWord = right.is_string();
     if (answer.is_number())
     {
         const auto number = TrimmedNumber(answer.get<double>(), 3);
@@ -169,7 +174,7 @@ AnswerAsWanted(const LabMark& mark, const Json& answer, bool wantsWord)
     const auto text = answer.get<std::string>();
     if (!wantsWord)
     {
-        return NumberInAnswer(mark.answer, text);
+        return NumberInAnswer(mark.answer, text, right);
     }
     const auto choices = Choices(mark);
     const auto chosen = [&](const std::string& word) { return IsWord(text, word); };

@@ -28,6 +28,9 @@ struct TypedAnswer
 };
 
 /// A number may stand in quotes: "343,3", "450 (from the run)", or "450 ms" if its key ends with "_ms".
-TypedAnswer AnswerAsWanted(const LabMark& mark, const nlohmann::json& answer, bool wantsWord);
+/// @param right the correct word or number. "1,250" is 1250 or 1.25, whichever is nearer to it by ratio
+TypedAnswer AnswerAsWanted(const LabMark& mark,
+                           const nlohmann::json& answer,
+                           const nlohmann::json& right);
 
 } // namespace etcdlab::study

@@ -97,8 +97,11 @@ TEST(Lab, AnswersEarnPointsOrAReason)
     }
     EXPECT_EQ(mean("450 kB").says, R"("450 kB" is not a number of milliseconds, such as 1234.5.)");
     EXPECT_EQ(mean("1.250 s").says, "1250 is not correct: add up");
-    EXPECT_EQ(mean("1,250").says,
-              R"("1,250" may contain a thousands separator. Write 1250 or 1.250, without quotes.)");
+    EXPECT_EQ(mean("1,250").says, "1250 is not correct: add up");
+    EXPECT_EQ(mean("450.019 ms").says, "450.019");
+    EXPECT_EQ(mean("450,000 µs").says, "450");
+    EXPECT_EQ(mean("4.5e2").says, "450");
+    EXPECT_EQ(mean("−450").says, "-450 is not correct: add up");
     EXPECT_EQ(MarkOf(0, {}).says, "This question has no answer yet.");
     EXPECT_EQ(MarkOf(1, {.answers = {{"who", "e1"}}}).says, R"("e1" is not correct.)");
     EXPECT_EQ(MarkOf(1, {.answers = {{"who", "e2"}}}).points, 1U);
@@ -114,7 +117,8 @@ TEST(Lab, RatesAndCountsMayHaveTheirUnits)
         mark.answer = key;
         return Mark(mark, {.answers = {{key, typed}}}, WorkedOut).points;
     };
-    for (const char* typed : {"450/s", "450,0 /s", "450 writes/s", "450 per second", "450 Hz"})
+    for (const char* typed :
+         {"450/s", "450,0 /s", "450 writes/s", "450 req/s", "450 per second", "450 Hz"})
     {
         EXPECT_EQ(points("writes_per_s", typed), 2U) << typed;
     }
@@ -127,6 +131,9 @@ TEST(Lab, RatesAndCountsMayHaveTheirUnits)
     {
         EXPECT_EQ(points("writes_per_s", typed), 0U) << typed;
     }
+    EXPECT_EQ(points("outage_s", "450 s"), 2U);
+    EXPECT_EQ(points("outage_s", "450 ms"), 0U);
+    EXPECT_EQ(points("growth", "450 %"), 2U);
     EXPECT_EQ(points("lost", "450 writes"), 2U);
     EXPECT_EQ(points("lost", "450 k"), 0U);
     EXPECT_EQ(points("lost", "450 or 451"), 0U);
@@ -280,7 +287,7 @@ Submit `scenario.json`, in which you may change `leader` and `proxy`. Write your
 
 `build/etcdlab run mine/scenario.json` runs it. `given.json` lists every key with its value, and `build/etcdlab schema --reference` explains each key.
 
-To check your work, run this in the directory where you started the lab: `build/etcdlab lab check 01-one mine`.
+To check your work, run this in the directory where you started the lab: `build/etcdlab lab check 01-one mine`. Submit this whole directory, because its other files record your task.
 
 `hints.md` has hints. Blank lines separate them, so that you see one at a time.
 )");
