@@ -24,25 +24,6 @@ constexpr double MOST_FAILED = 0.01;
 constexpr MetricThreshold LEAST_SEVERITY{0.1, 0.2};
 constexpr MetricThreshold LEAST_START{2, 0.2};
 
-/// Whether chance chose the leader, and there are so few seeds that they may have missed a possible one.
-bool
-MayMissLeaders(const Runs& runs, const std::string& path)
-{
-    std::set<std::vector<std::string>> seen;
-    double members = 1;
-    for (const auto& [replication, run] : runs)
-    {
-        if (const auto found = run.byPath.find(path);
-            found != run.byPath.end() && found->second.hasRandomLeader)
-        {
-            seen.insert(found->second.leaders);
-            members = static_cast<double>(run.facts.members.size());
-        }
-    }
-    return static_cast<double>(seen.size()) < members &&
-           std::pow(1 - 1 / members, runs.size()) > 1 - CONFIDENCE_LEVEL;
-}
-
 /// The readings of both sides, in each replication that both have.
 struct ReadingPairs
 {
@@ -171,7 +152,43 @@ ContrastIn(const ReadingPairs& pairs,
     return contrast;
 }
 
+/// Of values that never end on either side: by the share that is affected, and then by their start.
+Contrast
+ContrastOfEndless(const ReadingPairs& pairs, double confidence)
+{
+    auto share =
+        ContrastIn(pairs, &Reading::severity, {0, LEAST_SEVERITY.share}, false, confidence);
+    if (share.tendency == Contrast::SAME)
+    {
+        return ContrastIn(pairs, &Reading::since, LEAST_START, true, confidence);
+    }
+    // A small share may rest on few requests. The values have the margins that show this.
+    if (ContrastIn(pairs, &Reading::value, {}, false, confidence).outcome != share.tendency)
+    {
+        share.outcome = Contrast::UNRESOLVED;
+    }
+    return share;
+}
+
 } // namespace
+
+bool
+MayMissLeaders(const Runs& runs, const std::string& path)
+{
+    std::set<std::vector<std::string>> seen;
+    double members = 1;
+    for (const auto& [replication, run] : runs)
+    {
+        if (const auto found = run.byPath.find(path);
+            found != run.byPath.end() && found->second.hasRandomLeader)
+        {
+            seen.insert(found->second.leaders);
+            members = static_cast<double>(run.facts.members.size());
+        }
+    }
+    return static_cast<double>(seen.size()) < members &&
+           std::pow(1 - 1 / members, runs.size()) > 1 - CONFIDENCE_LEVEL;
+}
 
 Contrast
 ContrastOf(const Runs& baseline, const Runs& variant, const MetricInfo& metric, double confidence)
@@ -193,8 +210,8 @@ ContrastOf(const Runs& baseline, const Runs& variant, const MetricInfo& metric, 
         }
         if (pairs.AreAll(Unbounded::DOWN_AT_END))
         {
-            const auto start = ContrastIn(pairs, &Reading::since, LEAST_START, true, confidence);
-            return {&metric, start.outcome, start.tendency};
+            const auto endless = ContrastOfEndless(pairs, confidence);
+            return {&metric, endless.outcome, endless.tendency};
         }
     }
     if (pairs.LargerMean(&Reading::failedShare) > MOST_FAILED)

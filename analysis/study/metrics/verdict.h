@@ -76,6 +76,9 @@ Verdict VerdictIn(const Runs& baseline,
 /// In the primary metrics, if the loads are the same. @param by must outlive the result
 Verdict VerdictOf(const Runs& baseline, const Runs& variant, const DecidingMetric& by = {});
 
+/// Whether chance chose the leader, and there are so few seeds that they may have missed a possible one.
+bool MayMissLeaders(const Runs& runs, const std::string& path);
+
 /// Whether each API server, or all of them together, get the same load.
 bool HaveSameLoad(const Runs& one, const Runs& other);
 

@@ -130,6 +130,11 @@ TEST(Contrast, RanksWhatNeverEndsByItsShareAndThenByItsStart)
               Contrast::BETTER);
     EXPECT_EQ(OutcomeOfReadings(down(1000, 1, 20), down(90'000, 0.5, 10), "cut_off_ms"),
               Contrast::BETTER);
+    EXPECT_EQ(OutcomeOfReadings(down(600, 0.02, 10), down(2700, 0.09, 10), "cut_off_ms"),
+              Contrast::WORSE);
+    auto few = down(600, 0.02, 10);
+    few[0].above = 2200;
+    EXPECT_EQ(OutcomeOfReadings(few, down(2700, 0.09, 10), "cut_off_ms"), Contrast::UNRESOLVED);
     const Reading overloaded{.value = 5, .unbounded = Unbounded::OVERLOADED, .severity = 1};
     EXPECT_EQ(OutcomeOfReadings({{100}}, {overloaded}), Contrast::WORSE);
     EXPECT_EQ(OutcomeOfReadings({overloaded}, {overloaded}), Contrast::NOT_COMPARABLE);
