@@ -188,6 +188,31 @@ TEST_F(Reviews, ShareTheirObjectivesWithRunAndCompare)
               nlohmann::json({{"outage_ms", nullptr}, {"write_mean_ms", false}}));
 }
 
+TEST_F(Reviews, DoNotChooseBetweenFailureRates)
+{
+    Write("rare.yaml",
+          "extends: zones.yaml\nfailure_rates: {node-loss: {per_year: 1, repair: 1h}}");
+    Write("often.yaml", "extends: rare.yaml\nfailure_rates: {node-loss: {per_year: 3}}");
+    const std::string assumed = Reviewed("rare.yaml often.yaml")["assumed"];
+    EXPECT_NE(assumed.find("in B, other failure rates than in A"), std::string::npos) << assumed;
+    const auto outcome = Run("review rare.yaml often.yaml zones.yaml");
+    EXPECT_EQ(outcome.code, 2);
+    EXPECT_TRUE(outcome.err.starts_with("zones.yaml: expected a failure rate")) << outcome.err;
+}
+
+TEST_F(Reviews, SayWhenAnotherLeaderMayMissAnObjective)
+{
+    // A write from e1 takes one RTT to its quorum if e1 leads, and two of 40 ms if e3 does.
+    Write("far.yaml",
+          "{topology: {type: stacked, api_servers: [e1]}, default_link: {rtt: 40ms}, "
+          "links: {e1-e2: {rtt: 1ms}}, transport: message, objectives: [write_mean_ms <= 60ms]}");
+    const auto isMarked = [this](const std::string& leader) {
+        return Run("run far.yaml" + leader).out.find("(may be chance)") != std::string::npos;
+    };
+    EXPECT_TRUE(isMarked(""));
+    EXPECT_FALSE(isMarked(" --set leader=e1"));
+}
+
 TEST_F(Reviews, RefuseWrongInputWithItsLine)
 {
     for (const auto& [line, cause] :

@@ -4,8 +4,10 @@
 #include "analysis/output/text.h"
 #include "analysis/report/review/review-words.h"
 #include "analysis/results/phases.h"
+#include "analysis/study/metrics/verdict.h"
 
 #include <algorithm>
+#include <cmath>
 
 namespace etcdlab::report
 {
@@ -17,6 +19,7 @@ struct CheckedValue
 {
     std::optional<study::Reading> reading = {};
     std::optional<bool> isMet = {}; //!< Unset if it was not checked.
+    bool mayBeChance = false;
 };
 
 study::Reading
@@ -34,6 +37,19 @@ SurvivalByRule(const Scenario& scenario, const study::MetricInfo& metric)
     return study::SurvivalReadings(counts).at(metric.path);
 }
 
+/// Whether other seeds, or the leaders that they elect, could change the result. One seed of several
+/// that misses the bound is a miss.
+bool
+MayBeChance(const study::Objective& objective, study::Reading worst, const study::Runs& runs)
+{
+    if (study::MayMissLeaders(runs, objective.metric.path) && std::isfinite(worst.leaderEffect))
+    {
+        worst.below += worst.leaderEffect;
+        worst.above += worst.leaderEffect;
+    }
+    return (runs.size() == 1 || objective.IsMetBy(worst)) && objective.IsCloseTo(worst);
+}
+
 CheckedValue
 CheckObjective(const study::Objective& objective, const study::Side& side, const study::Runs& runs)
 {
@@ -48,7 +64,9 @@ CheckObjective(const study::Objective& objective, const study::Side& side, const
         return {.isMet = false}; // No such request succeeded.
     }
     return worst && (applies || !objective.IsMetBy(*worst))
-               ? CheckedValue{worst, objective.IsMetBy(*worst)}
+               ? CheckedValue{worst,
+                              objective.IsMetBy(*worst),
+                              MayBeChance(objective, *worst, runs)}
                : CheckedValue();
 }
 
@@ -57,14 +75,14 @@ CheckedText(const study::Objective& objective, const CheckedValue& value)
 {
     return !value.isMet
                ? "not checked"
-               : fmt::format(
-                     "{}  {}{}",
-                     *value.isMet ? "pass" : "FAIL",
-                     value.reading ? ScoreText(objective.metric, *value.reading)
-                                   : "no such request succeeded on a fully connected API server",
-                     value.reading && objective.IsCloseTo(*value.reading) ? " (may be chance)"
-                     : study::IsSurvival(objective.metric)                ? " (quorum only)"
-                                                                          : "");
+               : fmt::format("{}  {}{}",
+                             *value.isMet ? "pass" : "FAIL",
+                             value.reading
+                                 ? ScoreText(objective.metric, *value.reading)
+                                 : "no such request succeeded on a fully connected API server",
+                             value.mayBeChance                     ? " (may be chance)"
+                             : study::IsSurvival(objective.metric) ? " (quorum only)"
+                                                                   : "");
 }
 
 } // namespace

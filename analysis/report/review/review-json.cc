@@ -35,7 +35,7 @@ Unmarked(std::string text)
 
 /// One clause for each assumption. Some may be empty.
 std::vector<std::string>
-AssumptionsOfLayout(const study::ReviewedLayout& layout)
+AssumptionsOfLayout(const study::ReviewedLayout& layout, const study::ReviewedLayout& first)
 {
     const auto& scenario = layout.scenario;
     auto machines = AssumptionsLine(scenario);
@@ -69,6 +69,9 @@ AssumptionsOfLayout(const study::ReviewedLayout& layout)
                 : "etcd's protocol, because the thesis' model is unsafe in failures",
             layout.written.HasFaults() ? "none of the scenario's own faults" : "",
             scenario.failureRates.empty() ? "" : "independent failures",
+            scenario.failureRates == first.scenario.failureRates
+                ? ""
+                : "other failure rates than in " + LayoutLetter(0),
             scenario.failureRates.empty() || unrated.empty()
                 ? ""
                 : "no downtime from " + SpokenList(unrated) + " (no rate given)"};
@@ -82,7 +85,7 @@ AssumptionsOfReview(const study::Review& review)
     for (std::size_t layout = 0; layout < review.layouts.size(); ++layout)
     {
         std::size_t position = 0;
-        for (const auto& clause : AssumptionsOfLayout(review.layouts[layout]))
+        for (const auto& clause : AssumptionsOfLayout(review.layouts[layout], review.layouts[0]))
         {
             owners[{position++, clause}].push_back(LayoutLetter(layout));
         }

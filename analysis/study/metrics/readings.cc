@@ -238,6 +238,7 @@ class MetricReader
     }
 
     /// They never end if an API server stays cut off, or if requests are still bad while their cause remains.
+    /// In Kubernetes, the senders move to another API server.
     Reading BadSeconds(Reading reading) const
     {
         const auto& clients = m_run.facts.clients.value();
@@ -251,7 +252,7 @@ class MetricReader
         {
             return reading;
         }
-        reading = WithEnd(reading, MeanOfApiServers(m_timelines));
+        reading = m_run.kubernetes ? reading : WithEnd(reading, MeanOfApiServers(m_timelines));
         const bool causeRemains =
             clients.badWhileHealthy > 0 ||
             std::ranges::any_of(m_run.facts.faults, [this](const LoggedFault& fault) {

@@ -272,8 +272,10 @@ class LayoutPlanner
                                                 : FOR_DEGRADED_MEAN;
         for (const auto& [metric, bound, isStrict, isImplied] : m_review.objectives)
         {
-            if (scenario.kubernetes && !isHealthy && metric.group == metric_group::KUBERNETES &&
-                metric.source != MetricSource::DISRUPTION)
+            const bool isOfWorkers = metric.source == MetricSource::BAD_SECONDS ||
+                                     (metric.group == metric_group::KUBERNETES &&
+                                      metric.source != MetricSource::DISRUPTION);
+            if (scenario.kubernetes && !isHealthy && isOfWorkers)
             {
                 return UntilEvictions(scenario);
             }
@@ -324,6 +326,28 @@ RatesOfOptions(const Words& options)
         }
     }
     return rates;
+}
+
+/// A layout must not look better because it lacks a rate that another one has.
+std::map<std::string, FailureRate>
+MissingRates(const std::map<std::string, FailureRate>& own,
+             const std::vector<Scenario>& all,
+             const std::string& file)
+{
+    std::map<std::string, FailureRate> missing;
+    for (const auto& other : all)
+    {
+        for (const auto& [kind, rate] : other.failureRates)
+        {
+            if (!own.contains(kind) && missing.emplace(kind, rate).first->second != rate)
+            {
+                throw InputError(file,
+                                 "expected a failure rate for " + kind +
+                                     ", because those of the other layouts differ");
+            }
+        }
+    }
+    return missing;
 }
 
 /// Bounds cover only the failures that are survived, so on their own they would reward a lost quorum.
@@ -381,13 +405,9 @@ PlanReview(const std::vector<ReviewInput>& inputs, const ReviewOptions& options)
         }
         auto scenario =
             TrialSetup(inputs[i].read, SettingsForReview(inputs[i], written[i])).scenario;
-        // A layout must not look better because it lacks a rate that another one has.
         auto& rates = scenario.failureRates = RatesOfOptions(options.failureRates);
         rates.insert(written[i].failureRates.begin(), written[i].failureRates.end());
-        for (const auto& other : written)
-        {
-            rates.insert(other.failureRates.begin(), other.failureRates.end());
-        }
+        rates.merge(MissingRates(rates, written, inputs[i].file));
         review.layouts.push_back({inputs[i], written[i], scenario, LayoutFailures(scenario)});
         LayoutPlanner(review.layouts.back(), review).Plan(options.pairs);
     }
