@@ -88,11 +88,21 @@ TableWithWitness(const study::RttMatrix& matrix, Duration away)
 /// Which members API servers are taken to use, and how to say the other. Nothing for a plan, whose
 /// scenario says it.
 std::string
-ApiServersText(const study::Choice& best, const study::AdviceQuestion& question)
+ApiServersText(const std::vector<study::Choice>& choices, const study::AdviceQuestion& question)
 {
+    const auto& best = choices.front();
     if (question.sites == 0 || best.endpoints == "proxy")
     {
         return "";
+    }
+    if (std::ranges::any_of(choices, [&best](const auto& each) {
+            return each.failure.empty() && each.endpoints != best.endpoints;
+        }))
+    {
+        return fmt::format("API servers: a choice is stacked if most of its members share a site "
+                           "with one, and otherwise has external etcd. The best choice is {}. To "
+                           "rank only one kind, pass --topology.\n",
+                           best.endpoints == "local" ? "stacked" : "external");
     }
     return best.endpoints == "local"
                ? "API servers: each uses its co-located member, as in kubeadm, k3s and rke2. For "
@@ -351,7 +361,7 @@ AdviceRemarks(const std::vector<study::Choice>& choices,
     const auto kubernetes = KubernetesRemark(best, question.unit);
     return RecoverySteps(best, question) + (details ? NewClusterRecovery(best) : "") +
            (kubernetes.empty() ? "" : kubernetes + "\n") + Ties(choices, question) +
-           ApiServersText(best, question) + FreeText(best) + (details ? LeaderText(best) : "") +
+           ApiServersText(choices, question) + FreeText(best) + (details ? LeaderText(best) : "") +
            TimersText(best, details);
 }
 

@@ -39,11 +39,7 @@ Rate(double perMonth)
 std::string
 Replaced(const study::TimerChoice& choice)
 {
-    const auto leaderless = choice.FailoverTime();
-    return fmt::format("failover takes {} s ({} to {})",
-                       FixedNumber(leaderless.mean, 1),
-                       FixedNumber(leaderless.mean - leaderless.halfWidth, 1),
-                       FixedNumber(leaderless.mean + leaderless.halfWidth, 1));
+    return "failover takes " + FixedNumber(choice.FailoverTime().mean, 1) + " s on average";
 }
 
 /// What the forecast assumes of the disks, and what to measure. Nothing if it does not depend on that.
@@ -130,7 +126,7 @@ Answer(const std::vector<study::TimerChoice>& choices, const study::TimerQuestio
     };
     if (std::ranges::any_of(choices, isFaster))
     {
-        text += " The faster settings are below those of etcd's tuning guide, which is not "
+        text += " The faster settings are below etcd's defaults or its tuning guide, which is not "
                 "recommended while ";
         text += question.counted.links ? "the slowest fsyncs are unknown."
                                        : "packet loss and jitter are unknown.";

@@ -115,9 +115,12 @@ TroublesTable(const std::vector<study::ClientFigures>& figures)
     return ColumnsPart(
         rows,
         1,
-        "late: the share of puts that fail or miss the deadline during the one-minute fault\n"
-        "s: the longest time in which an API server could not reach the leader\n"
-        "ms: mean put latency in the minute after the leadership transfer was requested");
+        fmt::format(
+            "Each API server sends {} puts/s here, whatever the scenario's load.\n"
+            "late: the share of puts that fail or miss the deadline during the one-minute fault\n"
+            "s: the longest time in which an API server could not reach the leader\n"
+            "ms: mean put latency in the minute after the leadership transfer was requested",
+            study::TROUBLED_RATE));
 }
 
 /// "e1", or "e1 (us-east)" if it stands in a site.

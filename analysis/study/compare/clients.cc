@@ -42,8 +42,7 @@ BestLeader(const Scenario& scenario)
 
 /// Clients of a leader-aware balancer have looked for the leader by then.
 constexpr Duration SETTLED = 5s;
-constexpr double RATE = 10;         // requests per second
-constexpr double TROUBLED_RATE = 5; // likewise
+constexpr double RATE = 10; // requests per second
 /// How long requests go on after a trouble is over.
 constexpr Duration RECOVERY = 10s;
 

@@ -66,6 +66,9 @@ struct ClientFigures
 /// How long a member is paused.
 inline constexpr Duration TROUBLE_LASTS = std::chrono::minutes(1);
 
+/// The puts per second of each API server during a fault.
+inline constexpr double TROUBLED_RATE = 5;
+
 /// systemd's RestartSec, where a unit says nothing.
 inline constexpr Duration PROXY_RESTART{100'000'000};
 

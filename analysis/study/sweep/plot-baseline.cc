@@ -112,7 +112,7 @@ BaselinePoints::Describe(std::size_t points, output::SweepPlot& figure) const
     {
         figure.warnings.emplace_back(
             "Some runs are omitted, because the other variant has no result for their replication. "
-            "Give both the same number of replications, without a stopping rule.");
+            "It has fewer replications, or runs without this metric.");
     }
     if (const auto unbounded = std::ranges::count(rows, HUGE_VAL, &output::PlotRow::high);
         unbounded > 0)

@@ -32,9 +32,9 @@ TEST(TimersAdvice, TakesTheSoonestNewLeaderThatIsRarelyReplacedForNothing)
     EXPECT_EQ(
         text.substr(0, text.find("\n\n")),
         "--heartbeat-interval 100 --election-timeout 2000 is best for three cities: failover "
-        "takes 3.0 s (3.0 to 3.0), and the forecast of spurious elections per month is 0.25 (at "
+        "takes 3.0 s on average, and the forecast of spurious elections per month is 0.25 (at "
         "most 0.5).\n"
-        "With the scenario's current values, 100 and 1000 ms, failover takes 1.5 s (1.5 to 1.5), "
+        "With the scenario's current values, 100 and 1000 ms, failover takes 1.5 s on average, "
         "and the forecast of spurious elections per month is 1 (at most 2).");
 }
 

@@ -124,6 +124,7 @@ clients        follower paused     leader paused     leader moved    proxy crash
 round-robin   22 % late, 0.4 s  25 % late, 3.5 s  to e1: 450.0 ms                -
 leader proxy                 -                 -                -  1 % late, 1.0 s
 leader-aware                 -                 -                -                -
+Each API server sends 5 puts/s here, whatever the scenario's load.
 late: the share of puts that fail or miss the deadline during the one-minute fault
 s: the longest time in which an API server could not reach the leader
 ms: mean put latency in the minute after the leadership transfer was requested
