@@ -237,8 +237,24 @@ class MetricReader
                  2 * seconds > ToSeconds(last.Length())}};
     }
 
-    /// They never end if an API server stays cut off, or if requests are still bad while their cause remains.
-    /// In Kubernetes, the senders move to another API server.
+    /// In Kubernetes, these are the kubelets that still run, which can move to another API server.
+    Timeline MeanOfSenders() const
+    {
+        if (!m_run.kubernetes)
+        {
+            return MeanOfApiServers(m_timelines);
+        }
+        auto kubelets = m_timelines.kubelets;
+        std::erase_if(kubelets, [](const auto& group) {
+            return IsDownAtEnd(group.second) &&
+                   group.second.back().reason == OutageReason::NOT_RUNNING;
+        });
+        auto senders = m_timelines;
+        senders.apiServers = kubelets;
+        return MeanOfApiServers(senders);
+    }
+
+    /// They never end if a sender stays cut off, or if requests are still bad while their cause remains.
     Reading BadSeconds(Reading reading) const
     {
         const auto& clients = m_run.facts.clients.value();
@@ -252,7 +268,7 @@ class MetricReader
         {
             return reading;
         }
-        reading = m_run.kubernetes ? reading : WithEnd(reading, MeanOfApiServers(m_timelines));
+        reading = WithEnd(reading, MeanOfSenders());
         const bool causeRemains =
             clients.badWhileHealthy > 0 ||
             std::ranges::any_of(m_run.facts.faults, [this](const LoggedFault& fault) {
