@@ -4,7 +4,7 @@
 #
 #   test/renew.sh               the schemas, the generated pages, and the output of the manual's examples
 #   test/renew.sh quick         the same without docs/explanation/validation-data.md, which takes some minutes
-#   test/renew.sh screenshots   the screenshots and the animation in docs/images; run scenarios/build-page.sh first
+#   test/renew.sh screenshots   the figures, screenshots and animation in docs/images; run scenarios/build-page.sh first
 set -euo pipefail
 cd "$(dirname "$0")/.."
 [[ $* =~ ^(quick|screenshots)?$ ]] || { echo "expected nothing, quick or screenshots; found: $*" >&2; exit 2; }
@@ -14,6 +14,7 @@ etcdlab=build/release/etcdlab
 
 if [[ $* == screenshots ]]; then
     scenarios/setup.sh --screenshots
+    test/figures.py "$etcdlab"
     ETCDLAB=$etcdlab test/screenshots.py
     exec test/page-picture.py
 fi
