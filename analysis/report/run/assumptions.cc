@@ -198,15 +198,21 @@ AssumedKubernetes(const Scenario& scenario)
                        : "");
 }
 
-/// Requests that arrive together wait for each other's fsyncs.
+/// Evenly spaced requests queue less than random ones, and can fall into step with a timeout. Requests
+/// that arrive together wait for each other's fsyncs.
 std::string
 AssumedArrivals(const Scenario& scenario)
 {
     const auto& load = scenario.workload;
-    return !scenario.kubernetes && load.rate > 0 && load.arrivals == "even" && !load.staggered &&
-                   scenario.ClientNodes().size() > 1
-               ? ", API servers that send at the same instants (see workload.staggered)"
-               : "";
+    if (scenario.kubernetes || load.type.name == "replay" || load.rate == 0 ||
+        load.arrivals != "even")
+    {
+        return "";
+    }
+    return load.staggered || scenario.ClientNodes().size() == 1
+               ? ", evenly spaced arrivals (see workload.arrivals)"
+               : ", API servers that send at the same evenly spaced instants (see "
+                 "workload.staggered)";
 }
 
 std::string

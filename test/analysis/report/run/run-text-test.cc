@@ -224,6 +224,17 @@ TEST(AssumptionsLine, NamesDiskCpuTransportAndVersion)
         "etcd 3.5 and 3.6.");
 }
 
+TEST(AssumptionsLine, StatesThatArrivalsAreEvenlySpaced)
+{
+    const std::string even = "etcd 3.6, evenly spaced arrivals (see workload.arrivals).";
+    const std::string crash = R"(faults=[{"type": "crash", "at": "5s", "target": "e1"}])";
+    EXPECT_TRUE(AssumedWith({"workload.rate=10/s"}).ends_with(even));
+    EXPECT_TRUE(AssumedWith({"topology.type=stacked", crash}).ends_with(even));
+    EXPECT_TRUE(AssumedWith({"topology.type=stacked", "workload.rate=10/s"})
+                    .ends_with("at the same evenly spaced instants (see workload.staggered)."));
+    EXPECT_TRUE(AssumedWith({crash, "workload.arrivals=poisson"}).ends_with("etcd 3.6."));
+}
+
 TEST(RunText, WithoutAnAnswerSaysSo)
 {
     auto run = Answered(0);
