@@ -26,7 +26,11 @@ lib=${file%/bin/*}/lib
 case $lib in
 *[:\;]*) echo "etcdlab: libraries are not found in a folder with \":\" or \";\" in its name: rename $lib" >&2; exit 2 ;;
 esac
-exec "$lib/etcdlab" --library-path "$lib" "$lib/etcdlab-program" "$@"
+# The program uses its name in the commands that it prints. The wheel's command passes its own.
+name=${ETCDLAB_ARGV0:-$0}
+unset ETCDLAB_ARGV0
+[ "$(command -v etcdlab)" != "$name" ] || name=etcdlab
+exec "$lib/etcdlab" --argv0 "$name" --library-path "$lib" "$lib/etcdlab-program" "$@"
 ]=])
 file(CHMOD ${program} FILE_PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE GROUP_READ GROUP_EXECUTE WORLD_READ WORLD_EXECUTE)
 

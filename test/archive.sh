@@ -54,6 +54,12 @@ done
 [[ -s $(etcdlab --help | sed -n 's/^Manual: //p') ]] || fail "the help does not name the manual"
 "$tests/notices.sh" "$lib/.."
 
+# A lab's commands start the program in the same way as its user did.
+etcdlab lab start 1 by-name >log
+grep -qE '(^|[ `])etcdlab lab check' by-name/README.md || fail "a lab does not name the command on the PATH"
+../bin/etcdlab lab start 1 by-path >log
+grep -qF '../bin/etcdlab lab check' by-path/README.md || fail "a lab does not name the command by the given path"
+
 # Ctrl-C reaches the program itself, which then exits normally.
 timeout --preserve-status --signal=INT --kill-after=10 3 etcdlab explore lan --no-browser >log || fail "Ctrl-C does not stop it cleanly"
 

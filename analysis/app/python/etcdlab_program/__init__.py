@@ -13,4 +13,4 @@ def main() -> None:
     for number in (signal.SIGPIPE, signal.SIGXFSZ):  # Python ignores them, and the program would inherit that
         signal.signal(number, signal.SIG_DFL)
     program = os.path.join(os.path.dirname(__file__), "bin", "etcdlab")
-    os.execv(program, [program, *sys.argv[1:]])
+    os.execve(program, [program, *sys.argv[1:]], os.environ | {"ETCDLAB_ARGV0": sys.argv[0]})
