@@ -26,6 +26,12 @@ PairedRuns(study::Runs runs, const study::Runs& others)
     return runs;
 }
 
+bool
+MayBeWorse(const Contrast& contrast)
+{
+    return contrast.outcome == Contrast::UNRESOLVED && contrast.tendency == Contrast::WORSE;
+}
+
 /// Describes one variant against another.
 class PairWords
 {
@@ -122,9 +128,7 @@ class PairWords
 
     void AddDoubt()
     {
-        if (const auto* doubt = FirstThat([](const Contrast& each) {
-                return each.outcome == Contrast::UNRESOLVED && each.tendency == Contrast::WORSE;
-            }))
+        if (const auto* doubt = FirstThat(MayBeWorse))
         {
             Add("Against that, {}, which may be chance.", doubt);
             m_answer.brief += ", although " + doubt->metric->name + " may be worse";
@@ -152,7 +156,7 @@ class PairWords
         const auto open = std::ranges::find_if(
             contrasts, [](const Contrast& each) { return each.tendency != Contrast::SAME; });
         const auto seeds = m_variant.runs.size();
-        m_answer.brief = "there is no clear difference";
+        m_answer.brief = "there is no clear difference between " + names;
         if (open != contrasts.end())
         {
             m_answer.brief =
@@ -298,6 +302,28 @@ AnswerOfOne(const std::vector<Contender>& all, const study::DecidingMetric& by)
     return {{"These results have no primary metric."}};
 }
 
+/// The names of the variants that lose only as long as a difference in their favour is unresolved.
+std::vector<std::string>
+BeatenInDoubt(const std::vector<Contender>& all,
+              const std::vector<std::size_t>& unbeaten,
+              const study::DecidingMetric& by)
+{
+    std::vector<std::string> names;
+    for (std::size_t i = 0; i < all.size(); ++i)
+    {
+        const auto beatsBeyondDoubt = [&](const Contender& other) {
+            const auto verdict = study::VerdictOf(all[i].runs, other.runs, by);
+            return verdict.kind == study::Verdict::BETTER &&
+                   std::ranges::none_of(verdict.contrasts, MayBeWorse);
+        };
+        if (std::ranges::count(unbeaten, i) == 0 && std::ranges::none_of(all, beatsBeyondDoubt))
+        {
+            names.push_back(all[i].name);
+        }
+    }
+    return names;
+}
+
 /// It names the unbeaten variants, and then describes the first pair that explains why.
 ComparisonAnswer
 AnswerOfMany(const std::vector<Contender>& all,
@@ -333,11 +359,16 @@ AnswerOfMany(const std::vector<Contender>& all,
     std::vector<std::string> names;
     std::ranges::transform(
         unbeaten, std::back_inserter(names), [&all](auto i) { return all[i].name; });
-    const auto ranking =
+    auto ranking =
         names.size() == all.size()
             ? "no variant clearly beats another" + in
             : fmt::format(
                   "only {} {} unbeaten{}", SpokenList(names), names.size() == 1 ? "is" : "are", in);
+    if (const auto open = BeatenInDoubt(all, unbeaten, by); !open.empty())
+    {
+        ranking += ", but more seeds may add " + SpokenList(open);
+        answer.needsSeeds = true;
+    }
     answer.brief = ranking + " (" + answer.brief + ")";
     const auto pair = std::exchange(answer.headline, {Capitalized(ranking) + "."});
     answer.headline.Add(pair.sentence);

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/report/verdict-words.h"
 #include "analysis/results/downtime.h"
 #include "analysis/study/metrics/verdict.h"
 #include "analysis/study/sweep/possible-figures.h"
@@ -103,6 +104,27 @@ TEST(Contrast, KeepsTheEffectOfTheLeaderUntilSeedsCanHaveElectedEveryMember)
     EXPECT_EQ(ContrastOf(runs(7, 64, "a"), runs(7, 72, "x"), metric).outcome, Contrast::UNRESOLVED);
     EXPECT_EQ(ContrastOf(runs(8, 64, "a"), runs(8, 72, "x"), metric).outcome, Contrast::WORSE);
     EXPECT_EQ(ContrastOf(runs(3, 64, "a"), runs(3, 72, "a"), metric).outcome, Contrast::WORSE);
+}
+
+TEST(Ranking, NamesAVariantWhoseAdvantageIsUnresolved)
+{
+    const auto cluster = [](const std::string& name, double tolerated, double ms) {
+        return Contender{
+            name,
+            "with " + name,
+            RunsReading({{"tolerated_failures", {{tolerated}}}, {"write_mean_ms", {{ms, 3, 3}}}})};
+    };
+    const auto ranking = [&cluster](double msOfFive) {
+        return report::AnswerComparison({cluster("three", 1, 50),
+                                         cluster("five", 2, msOfFive),
+                                         cluster("seven", 3, 100)},
+                                        {})
+            .headline.sentence;
+    };
+    // A difference matters above 2 % of 100 ms, and is resolved above 3 + 3 ms.
+    EXPECT_EQ(ranking(99), "Only three and seven are unbeaten.");
+    EXPECT_EQ(ranking(96), "Only three and seven are unbeaten, but more seeds may add five.");
+    EXPECT_EQ(ranking(93), "No variant clearly beats another.");
 }
 
 TEST(Contrast, NeedsTheSameMetricOnBothSides)
