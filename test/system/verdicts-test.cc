@@ -200,6 +200,36 @@ TEST_F(Verdicts, ShowWhatKubernetesWentThrough)
     }
 }
 
+TEST_F(Verdicts, AcceptRandomArrivalsAtTheDefaultRateUnderFaults)
+{
+    Write("p.yaml",
+          "{default_link: {rtt: 1ms}, transport: message, workload: {arrivals: poisson}}");
+    for (const std::string faults : {"--fault crash:e1@1s --vary workload.arrivals=even,poisson",
+                                     "--vary fault=crash:e1@1s,none"})
+    {
+        EXPECT_EQ(Compared("p.yaml --duration 3s " + faults)["runs"][1]["conditions"]["load"],
+                  "10/s");
+    }
+    const std::string assumed = nlohmann::json::parse(Run("review p.yaml --json").out)["assumed"];
+    EXPECT_TRUE(Says(assumed, "10 requests/s"));
+    EXPECT_TRUE(Says(assumed, "Poisson arrivals"));
+    for (const std::string command :
+         {"run", "compare --vary leader=e1,e2", "sweep --vary leader=e1,e2"})
+    {
+        const auto withoutFaults = Run(command + " p.yaml --duration 3s");
+        EXPECT_EQ(withoutFaults.code, 2);
+        EXPECT_TRUE(Says(withoutFaults.err, "has no effect without a rate"));
+    }
+}
+
+TEST_F(Verdicts, OfASweepNameTheVariantsThatDoNotDiffer)
+{
+    EXPECT_TRUE(
+        Says(Output("sweep baseline --set transport=message --vary "
+                    "default_link.rate=1Gbps,2Gbps,3Gbps --vary client.timeout=5s,6s"),
+             "there is no clear difference between client.timeout=5s and client.timeout=6s."));
+}
+
 TEST_F(Verdicts, OnFourFaultsFitIntoAHundredColumns)
 {
     const std::string arguments =

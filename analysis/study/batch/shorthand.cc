@@ -140,33 +140,20 @@ FaultJson(const std::string& text)
     return fault;
 }
 
-/// The scenario before the shorthand is applied. Settings that need a rate may rely on --rate.
+/// The scenario before all options are applied. Its rate may still come from --rate or --fault.
 Scenario
-ReadBeforeShorthand(const ScenarioReader& read, SettingList settings, const Shorthand& shorthand)
+ReadUnfinished(const ScenarioReader& read, SettingList settings)
 {
-    try
-    {
-        return read(settings);
-    }
-    catch (const InputError& error)
-    {
-        if (shorthand.rate.empty() ||
-            !Contains({"/workload/arrivals", "/workload/burst"}, error.Pointer()))
-        {
-            throw;
-        }
-    }
-    settings.insert(settings.end(), {"workload.concurrency=1", "workload.rate=1/s"});
-    return read(settings);
+    return ReadAddingRate(read, settings);
 }
 
 class ShorthandExpander
 {
   public:
-    ShorthandExpander(const ScenarioReader& read, SettingList settings, const Shorthand& shorthand)
+    ShorthandExpander(const ScenarioReader& read, SettingList settings)
         : m_read(read),
           m_settings(std::move(settings)),
-          m_scenario(ReadBeforeShorthand(read, m_settings, shorthand))
+          m_scenario(ReadUnfinished(read, m_settings))
     {
     }
 
@@ -216,7 +203,7 @@ class ShorthandExpander
         m_settings.insert(m_settings.end(), more.begin(), more.end());
         try
         {
-            m_scenario = m_read(m_settings);
+            m_scenario = ReadUnfinished(m_read, m_settings);
         }
         catch (const InputError& error)
         {
@@ -374,7 +361,7 @@ WithVariedFault(const ScenarioReader& read,
         return WithShorthand(read, variant.settings, own);
     };
     const auto longest = std::ranges::max(faults, {}, [&](const auto& fault) {
-        return std::pair(fault != NO_FAULT, LastFault(read(with(fault))));
+        return std::pair(fault != NO_FAULT, LastFault(ReadUnfinished(read, with(fault))));
     });
     auto settings = with(longest);
     if (const auto scenario = read(settings); WhyLoadIsFixed(scenario).empty())
@@ -395,9 +382,8 @@ WithVariedFault(const ScenarioReader& read,
     }
     std::erase_if(settings,
                   [](const std::string& setting) { return setting.starts_with("faults="); });
-    settings.push_back(
-        "faults=" +
-        EncodeJson(DecodeOrderedJson(EffectiveScenario(read(with(variant.fault)))).at("faults")));
+    const auto own = EffectiveScenario(ReadUnfinished(read, with(variant.fault)));
+    settings.push_back("faults=" + EncodeJson(DecodeOrderedJson(own).at("faults")));
     return settings;
 }
 
@@ -468,12 +454,32 @@ ReaderOf(const std::string& file)
     return [file](const SettingList& settings) { return ReadScenarioFile(file, settings); };
 }
 
+Scenario
+ReadAddingRate(const ScenarioReader& read, SettingList& settings)
+{
+    try
+    {
+        return read(settings);
+    }
+    catch (const InputError& error)
+    {
+        if (!Contains({"/workload/arrivals", "/workload/burst"}, error.Pointer()))
+        {
+            throw;
+        }
+    }
+    settings.insert(settings.end(),
+                    {"workload.concurrency=1",
+                     fmt::format("workload.rate={}/s", WorkloadConfig::RATE_UNDER_FAULTS)});
+    return read(settings);
+}
+
 SettingList
 WithShorthand(const ScenarioReader& read, SettingList settings, const Shorthand& shorthand)
 {
     return shorthand == Shorthand()
                ? settings
-               : ShorthandExpander(read, std::move(settings), shorthand).Expand(shorthand);
+               : ShorthandExpander(read, std::move(settings)).Expand(shorthand);
 }
 
 std::string
@@ -502,7 +508,7 @@ VariantsOf(const ScenarioReader& read,
     {
         variants = Multiplied(variants, each);
     }
-    const auto base = vary.empty() ? Scenario() : ReadBeforeShorthand(read, settings, shorthand);
+    const auto base = vary.empty() ? Scenario() : ReadUnfinished(read, settings);
     std::map<std::string, std::string> seen; // the variants, by their effective scenarios
     std::set<std::string> faults;
     std::ranges::transform(variants, std::inserter(faults, faults.end()), &Variant::fault);
@@ -514,7 +520,7 @@ VariantsOf(const ScenarioReader& read,
             Scenario varied;
             try
             {
-                varied = ReadBeforeShorthand(read, variant.settings, shorthand);
+                varied = ReadUnfinished(read, variant.settings);
             }
             catch (const InputError& error)
             {

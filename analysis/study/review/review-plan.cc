@@ -107,9 +107,10 @@ struct TrialSetup
     TrialSetup(const ScenarioReader& read, const Words& given)
         : settings(given),
           typed(given),
-          scenario(read(given))
+          scenario(ReadAddingRate(read, settings))
     {
-        if (!scenario.kubernetes && scenario.workload.rate == 0)
+        const bool lacksRate = scenario.workload.rate == 0 || settings != given;
+        if (!scenario.kubernetes && lacksRate)
         {
             settings =
                 given + Words{"workload.concurrency=1",
@@ -391,7 +392,8 @@ PlanReview(const std::vector<ReviewInput>& inputs, const ReviewOptions& options)
 {
     std::vector<Scenario> written;
     std::ranges::transform(inputs, std::back_inserter(written), [](const auto& input) {
-        return input.read(input.settings);
+        auto settings = input.settings;
+        return ReadAddingRate(input.read, settings);
     });
     Review review{{}, ObjectivesOf(written, options.objectives), options.replications};
     AddImpliedSurvival(review.objectives);
