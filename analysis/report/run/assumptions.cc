@@ -204,15 +204,17 @@ std::string
 AssumedArrivals(const Scenario& scenario)
 {
     const auto& load = scenario.workload;
-    if (scenario.kubernetes || load.type.name == "replay" || load.rate == 0 ||
-        load.arrivals != "even")
+    if (scenario.kubernetes || load.type.name == "replay" || load.rate == 0)
     {
         return "";
     }
-    return load.staggered || scenario.ClientNodes().size() == 1
-               ? ", evenly spaced arrivals (see workload.arrivals)"
-               : ", API servers that send at the same evenly spaced instants (see "
-                 "workload.staggered)";
+    const bool isEven = load.arrivals == "even";
+    const bool coincide = isEven && !load.staggered && scenario.ClientNodes().size() > 1;
+    return fmt::format(", {} arrivals{}{}",
+                       isEven ? "evenly spaced" : "Poisson",
+                       load.burst > 1 ? fmt::format(" of {} requests each", load.burst) : "",
+                       coincide ? " that coincide on all API servers (see workload.staggered)"
+                                : "");
 }
 
 std::string

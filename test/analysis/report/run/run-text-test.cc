@@ -224,15 +224,16 @@ TEST(AssumptionsLine, NamesDiskCpuTransportAndVersion)
         "etcd 3.5 and 3.6.");
 }
 
-TEST(AssumptionsLine, StatesThatArrivalsAreEvenlySpaced)
+TEST(AssumptionsLine, DescribesTheArrivalsOfAnOpenLoop)
 {
-    const std::string even = "etcd 3.6, evenly spaced arrivals (see workload.arrivals).";
+    const std::string even = "etcd 3.6, evenly spaced arrivals.";
     const std::string crash = R"(faults=[{"type": "crash", "at": "5s", "target": "e1"}])";
     EXPECT_TRUE(AssumedWith({"workload.rate=10/s"}).ends_with(even));
     EXPECT_TRUE(AssumedWith({"topology.type=stacked", crash}).ends_with(even));
     EXPECT_TRUE(AssumedWith({"topology.type=stacked", "workload.rate=10/s"})
-                    .ends_with("at the same evenly spaced instants (see workload.staggered)."));
-    EXPECT_TRUE(AssumedWith({crash, "workload.arrivals=poisson"}).ends_with("etcd 3.6."));
+                    .ends_with("that coincide on all API servers (see workload.staggered)."));
+    EXPECT_TRUE(AssumedWith({crash, "workload.arrivals=poisson", "workload.burst=10"})
+                    .ends_with("etcd 3.6, Poisson arrivals of 10 requests each."));
 }
 
 TEST(RunText, WithoutAnAnswerSaysSo)
