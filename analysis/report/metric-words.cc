@@ -76,7 +76,7 @@ AmountText(const study::MetricInfo& metric, double value, double halfWidth)
     const double scale = isLong ? 1000 : 1;
     const auto unit = isLong ? "s" : metric.unit;
     const int decimals =
-        value == 0
+        value == 0 || !std::isfinite(value)
             ? 0
             : std::max(0, 2 - static_cast<int>(std::floor(std::log10(std::abs(value / scale)))));
     const auto half = TrimmedNumber(halfWidth / scale, decimals);
