@@ -57,6 +57,7 @@ etcdlab explore lan --save lan.html
 etcdlab init
 etcdlab change cluster.yaml crash member=fra at=1s --out changed.json
 etcdlab lab start 1 lab
+grep -qE '(^|[ `]|/bin/)etcdlab lab check' "bundle/rootfs$directory/lab/README.md" || fail "a lab does not name the image's command"
 refuses 'no gRPC' emulate lan
 
 # The Job, with a user that the image does not know.
