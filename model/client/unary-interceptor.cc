@@ -91,7 +91,11 @@ UnaryInterceptor::Ended(std::uint64_t call, const RpcResult& result)
 void
 UnaryInterceptor::Expire(std::uint64_t call)
 {
-    GiveUp(call, GrpcCode::DEADLINE_EXCEEDED, "context deadline exceeded");
+    // A real timeout starts a moment after its call was due, so it ends after a call that is due now.
+    // The order matters if the timeout is a multiple of the interval between calls: each call would
+    // otherwise meet the balancer's reaction to a failure, however brief that is.
+    m_calls.at(call).deadline = ns3::Simulator::ScheduleNow(
+        [this, call] { GiveUp(call, GrpcCode::DEADLINE_EXCEEDED, "context deadline exceeded"); });
 }
 
 void

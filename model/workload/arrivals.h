@@ -29,7 +29,7 @@ class Arrivals
         {
             m_gaps += static_cast<double>(m_burst) * (m_isPoisson ? -std::log1p(-m_random()) : 1);
         }
-        return Duration(static_cast<std::int64_t>(m_gaps / m_rate * 1e9));
+        return Duration(std::llround(m_gaps / m_rate * 1e9));
     }
 
   private:

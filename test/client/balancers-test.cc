@@ -160,6 +160,31 @@ TEST(Balancers, APausedLeaderIsForgottenWithItsFirstTimeout)
     EXPECT_NEAR(LastFailure(PutsOf("round-robin", settings)), 10.95, 0.1);
 }
 
+TEST(Balancers, ATimeoutDoesNotDivertThePutThatIsDueAtTheSameInstant)
+{
+    // The puts that a follower forwards to the paused leader time out, one every 100 ms. After each,
+    // `nearest` avoids the follower on its own node for one local RTT, 0.1 ms. No put is due in that
+    // time, whether or not the timeout is a multiple of 100 ms.
+    for (const std::string timeout : {"1990ms", "2s", "2010ms"})
+    {
+        const auto run = RunShipped("three-regions",
+                                    {"client.balancer=nearest",
+                                     "client.timeout=" + timeout,
+                                     R"(workload={"rate":"10/s","duration":"6s"})",
+                                     R"(faults=[{"type":"pause","target":"e1","at":"1s"}])"});
+        int failed = 0;
+        for (const auto& put : run.result.requests)
+        {
+            if (put.client == "api2" && !put.warmup)
+            {
+                EXPECT_EQ(put.member, "e2") << timeout << ", at " << Milliseconds(put.start);
+                failed += put.outcome != "ok" ? 1 : 0;
+            }
+        }
+        EXPECT_GE(failed, 9) << "e2 forwards puts for at least an election timeout of 1 s";
+    }
+}
+
 TEST(Balancers, LatenciesFollowFromWhereCallsGo)
 {
     // A put costs 50 + 160 ms through e2, the leader and nearest. Reads go to all members, 250, 50 and
