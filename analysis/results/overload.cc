@@ -35,10 +35,17 @@ HasPacketLoss(const Scenario& scenario)
                                [](const auto& link) { return link.second.loss.value > 0; });
 }
 
+/// etcd's own report of an overload. It caps the backlog, which then no longer grows.
+bool
+WasRefused(const RequestRecord* request)
+{
+    return request->outcome == "etcdserver: too many requests";
+}
+
 bool
 WasShed(const RequestRecord* request)
 {
-    return IsTimeout(request->outcome) || request->outcome == "etcdserver: too many requests";
+    return IsTimeout(request->outcome) || WasRefused(request);
 }
 
 /// The work that arrived for a resource, as a share of the time in which it arrived.
@@ -80,7 +87,7 @@ IsShed(const RequestList& requests)
 {
     const auto last = std::span(requests).last(requests.size() / 4);
     const auto shed = std::ranges::count_if(last, WasShed);
-    return shed > std::ssize(last) / 20;
+    return shed > std::ssize(last) / 20 || std::ranges::any_of(requests, WasRefused);
 }
 
 /// Whether clearly fewer requests were dealt with than arrived, in each half of a time.

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/results/overload.h"
+
+#include <gtest/gtest.h>
+
+namespace etcdlab
+{
+namespace
+{
+
+using namespace std::chrono_literals;
+
+/// 1,000 puts at 100/s, which take 5 ms each. etcd refuses some of them from the fourth second on.
+bool
+IsOverloadedWith(int refused, double cpuShare)
+{
+    Scenario scenario;
+    scenario.workload.rate = 100;
+    RunResult result;
+    for (int i = 0; i < 1000; ++i)
+    {
+        auto& put = result.requests.emplace_back();
+        put.client = "api";
+        put.operation = "put";
+        put.start = i * 10ms;
+        put.end = put.start + 5ms;
+        put.outcome = i >= 400 && i < 400 + refused ? "etcdserver: too many requests" : "ok";
+    }
+    result.facts.simulatedTime = 10s;
+    result.utilization = {{Utilization::CPU, "e1", cpuShare}};
+    return FindOverload(scenario, result).has_value();
+}
+
+TEST(Overload, IncludesRefusedRequestsAlthoughLatencyDoesNotGrow)
+{
+    EXPECT_FALSE(IsOverloadedWith(0, 0.95));
+    EXPECT_TRUE(IsOverloadedWith(30, 0.95)) << "none of them is near the end of the run";
+    EXPECT_TRUE(IsOverloadedWith(1, 0.95));
+    EXPECT_FALSE(IsOverloadedWith(1, 0.2)) << "a brief stall of a cluster that keeps up";
+}
+
+} // namespace
+} // namespace etcdlab
