@@ -181,6 +181,27 @@ TEST_F(InterceptorTest, AnAnswerUnderWayAtTheDeadlineIsIgnored)
     EXPECT_TRUE(channel->AllReady());
 }
 
+TEST_F(InterceptorTest, AResponseThatArrivesExactlyAtTheDeadlineCounts)
+{
+    BuildAndServe({10});
+    const auto latencyWith = [this](Duration timeout) {
+        const auto start = Now();
+        interceptor = std::make_unique<UnaryInterceptor>(*channel, std::nullopt, timeout);
+        CallOnce(false);
+        RunUntil(start + Ms(1000));
+        return times.back() - start;
+    };
+    latencyWith(Ms(100)); // the first call has longer headers
+    const auto latency = latencyWith(Ms(100));
+    EXPECT_NEAR(Milliseconds(latency), 20, 0.1);
+
+    EXPECT_EQ(latencyWith(latency), latency);
+    EXPECT_TRUE(results.back().Ok());
+    latencyWith(latency - Duration(1));
+    EXPECT_EQ(results.back().response.code, GrpcCode::DEADLINE_EXCEEDED);
+    EXPECT_EQ(results.size(), 4U) << "each call ends once";
+}
+
 TEST_F(InterceptorTest, TheDeadlineCoversAllAttempts)
 {
     // Attempts at 3000, 3045, 3090: each fails 20 ms later and the next one is 25 ms off. Given up at 3100.
