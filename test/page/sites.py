@@ -81,6 +81,17 @@ class SitesOnFile(OnFile, Sites):
         self.assertEqual(self.text("#headline"), "Writes are unavailable.")
         self.assertIn("--force-new-cluster", self.text("#take"))
 
+    def test_a_new_size_moves_the_sites_and_keeps_the_focus(self):
+        self.open("table=witness")
+        site = self.find(".site[data-key=dc2]")
+        before = site.get_attribute("style")
+        self.hand.press(site)
+        self.addCleanup(browsers.resize, self.browser, 1440, 900)
+        browsers.resize(self.browser, 1024, 768)
+        self.wait(lambda: site.get_attribute("style") != before)
+        self.find("#menu button").send_keys(Keys.ESCAPE)
+        self.assertEqual(self.browser.switch_to.active_element, site)
+
     def test_fifty_sites_do_not_hide_each_other(self):
         spots = {f"region-{i}": (3 * i * math.cos(i), 3 * i * math.sin(i)) for i in range(50)}
         self.open()

@@ -41,6 +41,7 @@ const put = (element: HTMLElement, { x, y }: Spot) =>
 
 export class SiteMap {
   private shape = "";
+  private size = 0;
   private elements = new Map<string, HTMLElement>();
   private boxes = new Map<string, Box>(); // of outlines
   private links: { ends: string[]; lines: SVGElement[] }[] = [];
@@ -53,9 +54,11 @@ export class SiteMap {
       () => [],
       (now) => {
         // What the simulation confirms changes nothing here.
-        const shape = JSON.stringify([now.advice.table, now.choice.sites, state.size]);
+        const shape = JSON.stringify([now.advice.table, now.choice.sites]);
         if (shape !== this.shape) this.build(now);
-        this.shape = shape;
+        // A new size keeps the buttons, because somebody may be pressing one.
+        if (shape !== this.shape || state.size !== this.size) this.place(now);
+        [this.shape, this.size] = [shape, state.size];
       },
     );
     watchSites(
@@ -116,10 +119,11 @@ export class SiteMap {
       abbreviated(advice, [...new Set(choice.limits.map(({ says }) => says)), ...guessed].join(" ")),
     );
     refill(find("sites"), [...this.elements.values()]);
-    this.place({ advice, choice }, outlines.length);
   }
 
-  private place({ advice, choice }: Placed, outlines: number) {
+  private place({ advice, choice }: Placed) {
+    const outlines = choice.sites.length + (advice.third_site ? 1 : 0);
+    for (const element of this.elements.values()) set(element, { hidden: false, style: false });
     const size = { x: find("site-map").clientWidth, y: find("site-map").clientHeight - find("site-key").offsetHeight };
     const [places, names] = [placesOf(advice), [...this.elements.keys()]];
     const wanted = [...this.elements].map(([name, { offsetWidth, offsetHeight }]) => {
@@ -162,7 +166,7 @@ export class SiteMap {
       if (!box || i < outlines) continue;
       taken.push(box);
       const [on, off] = [() => this.point(advice, names[i], box, size), () => find("pointed").replaceChildren()];
-      set(element, { pointerenter: on, focus: on, pointerleave: off, blur: off });
+      Object.assign(element, { onpointerenter: on, onfocus: on, onpointerleave: off, onblur: off });
     }
     find("pointed").replaceChildren();
     write(
