@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/results/overload.h"
 
+#include "analysis/results/completion-rate.h"
 #include "analysis/results/measured-requests.h"
+#include "model/etcd/store/errors.h"
 #include "model/raft/quorum-rule.h"
 
 #include <algorithm>
@@ -39,7 +41,7 @@ HasPacketLoss(const Scenario& scenario)
 bool
 WasRefused(const RequestRecord* request)
 {
-    return request->outcome == "etcdserver: too many requests";
+    return request->outcome == ERROR_TOO_MANY_REQUESTS;
 }
 
 bool
@@ -117,6 +119,11 @@ double
 ThroughputUnderLoad(const RunResult& result, Window arrivals)
 {
     const auto& all = result.requests;
+    if (const auto full = std::ranges::find(all, ERROR_NO_SPACE, &RequestRecord::outcome);
+        full != all.end() && full->start < arrivals.end)
+    {
+        return CompletionRate(all).perSecond; // no part of such a run represents the rest
+    }
     const auto rateIn = [&all](const Window& time) {
         const auto completed = std::ranges::count_if(all, [&time](const auto& request) {
             return Succeeded(&request) && request.end > time.start && request.end <= time.end;

@@ -31,6 +31,19 @@ TEST(Overload, IsNamedWithItsBottleneck)
                      .facts.bottleneck);
 }
 
+TEST(Overload, WithAFullDatabaseHasTheThroughputOfTheWholeRun)
+{
+    const auto run = RunCase("until-saturated.json",
+                             {"workload.rate=150/s",
+                              "workload.warmup=0",
+                              "workload.count=3000",
+                              "member.quota_backend_bytes=1MB"});
+    EXPECT_TRUE(Warns(run, "overloaded"));
+    EXPECT_GT(run.failed, 2000U) << "1 MB holds fewer than 1,000 values of 1 KiB";
+    EXPECT_NEAR(run.throughputPerSecond, static_cast<double>(run.ok) / 20, 0.1)
+        << "the load lasts 20 s";
+}
+
 TEST(Overload, OfAWindowIsFound)
 {
     // At most 4 MiB are in flight for an RTT of 200 ms, which is 320 puts of 64 KiB a second.

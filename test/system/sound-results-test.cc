@@ -294,6 +294,17 @@ TEST_F(SoundProgram, CapacityIsThatOfTheSlowestLink)
              "[elected-leader]");
 }
 
+TEST_F(SoundProgram, CapacityDoesNotDependOnTheQuota)
+{
+    // 1 Mbit/s carries about 107 puts of 1 KiB a second. Each run of the search writes over 500 kB.
+    const auto json = nlohmann::json::parse(
+        Run("capacity " + CASES +
+            "until-saturated.json --json --set member.quota_backend_bytes=500kB "
+            "--set member_overrides.e2.quota_backend_bytes=400kB")
+            .out);
+    EXPECT_NEAR(json["capacity_per_s"].get<double>(), 105, 5);
+}
+
 TEST_F(SoundProgram, ACapacityHoldsInALongerRun)
 {
     const std::string slow = " lan --set transport=message --set member.cpu.cores=1 --set "

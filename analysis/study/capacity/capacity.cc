@@ -82,6 +82,12 @@ class Search
         m_scenario.automatic.reset();
         m_scenario.workload.concurrency = 1;
         m_scenario.workload.duration = {};
+        // Whether a run fills the database depends on its length, not on its rate.
+        m_scenario.member.quotaBackendBytes = {};
+        for (auto& [name, member] : m_scenario.memberOverrides)
+        {
+            member.quotaBackendBytes = {};
+        }
     }
 
     Capacity Run()

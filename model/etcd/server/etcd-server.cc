@@ -21,7 +21,6 @@ using namespace std::chrono_literals;
 constexpr raft::Index MAX_APPLY_GAP = 5000;
 
 // etcdserver/api/v3rpc/rpctypes/error.go
-constexpr const char* ERROR_TOO_MANY_REQUESTS = "etcdserver: too many requests";
 constexpr const char* ERROR_TOO_LARGE = "etcdserver: request is too large";
 constexpr const char* ERROR_DROPPED = "raft proposal dropped";
 constexpr const char* ERROR_TOO_MANY_OPERATIONS = "etcdserver: too many operations in txn request";
