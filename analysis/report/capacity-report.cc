@@ -14,7 +14,8 @@ namespace
 constexpr const char* VALIDATION =
     "Validation: published clusters saturated at 30 to 70 % of the rate of the default "
     "CPU, so calibrate a CPU bottleneck with `etcdlab import`. Saturation of a link has been "
-    "checked against one measurement, and that of a disk or a flow-control window against none.";
+    "checked against one measurement, and that of a disk or a flow-control window against none. "
+    "The runs assume that the database never reaches its quota.";
 
 /// How much the p99 of a run typically varies between seeds, as a share.
 constexpr double NOISE_OF_P99 = 0.05;
@@ -169,20 +170,25 @@ CurveChart(const study::Capacity& capacity)
     return ChartPart(chart);
 }
 
+std::string
+BusiestCell(const Utilization& busiest)
+{
+    const auto& [resource, at, share] = busiest;
+    return at.empty() ? "disk or " + resource
+                      : fmt::format("{} {} {} %", resource, at, FixedNumber(100 * share, 0));
+}
+
 Part
 CurveTable(const study::Capacity& capacity)
 {
     Rows rows = {{"offered/s", "completed/s", "mean ms", "p99 ms", "busiest", ""}};
     for (const auto& point : capacity.curve)
     {
-        const auto& [resource, at, share] = point.busiest;
         rows.push_back({ThreeDigits(point.offered),
                         ThreeDigits(point.throughput),
                         point.sustained ? ThreeDigits(point.latency.mean) : "-",
                         point.sustained ? ThreeDigits(point.latency.p99) : "-",
-                        at.empty()
-                            ? resource
-                            : fmt::format("{} {} {} %", resource, at, FixedNumber(100 * share, 0)),
+                        BusiestCell(point.busiest),
                         !point.sustained     ? "overloaded"
                         : !point.meetsTarget ? "misses target"
                         : point.settled      ? ""

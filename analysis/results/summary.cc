@@ -105,7 +105,7 @@ Describe(SummaryVisitor& v, Utilization& u)
              "",
              "`cpu`, `connection` (the one core that serves it), `disk`, `link`, `line`, or if "
              "none of these is saturated, `loss` or `window`, and "
-             "`network` in an ns-3 program"},
+             "`network` in an ns-3 program; the last two do not rule out the disk"},
             u.resource);
     v.Field({"at", "", "a node, the direction of a link, or a key of `lines`"}, u.at);
     v.Field({"utilization", "", "the fraction of its capacity that was used"}, u.share);

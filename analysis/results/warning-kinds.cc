@@ -31,7 +31,7 @@ WarningKinds()
     static constexpr auto KINDS = std::to_array<WarningKind>({
         OfResult("overloaded",
                  SPEED | CLIENTS,
-                 "the cluster completed less than it was offered, so latency grows with the length "
+                 "the cluster completed less than it was offered, so latency depends on the length "
                  "of the run"),
         OfResult("start-up", SPEED, "the measured requests include the start-up transient"),
         OfResult("drift", SPEED, "latency was still changing at the end of the run"),

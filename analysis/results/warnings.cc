@@ -44,7 +44,7 @@ ObstacleWarning(const SteadyState& state, const RunResult& result)
         return Warning{"overloaded",
                        "the cluster completed " + ThreeDigits(state.overload->throughput) + " of " +
                            ThreeDigits(facts.offeredPerSecond.value_or(0)) +
-                           " requests per second, so latency grows with the length of the run; the "
+                           " requests per second, so latency depends on the length of the run; the "
                            "bottleneck is " +
                            BottleneckText(*facts.bottleneck, facts.leader)};
     }
@@ -340,13 +340,15 @@ BottleneckText(const Utilization& bottleneck, const std::string& leader)
     const auto busy = PercentText(share) + " busy)";
     if (resource == Utilization::WINDOW)
     {
-        return "probably a flow-control window (TCP, HTTP/2 or Raft's in-flight limit), because no "
-               "CPU, disk or link is saturated";
+        // Utilization cannot tell these apart: backend commits block the apply loop, so a disk can
+        // limit throughput well below its bandwidth.
+        return "probably the disk or a flow-control window of TCP, HTTP/2 or Raft (it is the disk "
+               "if member.disk=ideal helps)";
     }
     if (resource == Utilization::NETWORK)
     {
-        return "probably the network, because no member's CPU or disk is saturated (etcdlab does "
-               "not measure the links of an ns-3 program)";
+        return "probably the network or the disk (etcdlab does not measure the links of an ns-3 "
+               "program)";
     }
     if (resource == ONE_CONNECTION)
     {

@@ -65,6 +65,18 @@ TEST_F(Loads, NameAConnectionThatMoreCoresDoNotHelp)
     EXPECT_NE(run.out.find("one client connection"), std::string::npos) << run.out;
 }
 
+TEST_F(Loads, NameADiskThatLimitsThroughputBelowItsBandwidth)
+{
+    // The WAL and the backend write 2 x 16 KiB x 3,200/s = 105 MB/s, and the disk allows 125 MB/s.
+    const std::string load =
+        "lan --rate 3200/s --duration 10s --set transport=message --set links.api-e1.rtt=5ms "
+        "--set client.balancer=pinned --set client.tls=true --set workload.value_size=16KiB "
+        "--set member.disk=";
+    const auto slow = Run("run " + load + "block-storage").out;
+    EXPECT_NE(slow.find("the bottleneck is probably the disk"), std::string::npos) << slow;
+    EXPECT_NEAR(Throughput(load + "ideal"), 3200, 1);
+}
+
 TEST_F(Loads, GainNothingFromAHardDisk)
 {
     EXPECT_LT(Throughput("slow-disk-wins.yaml --set member.disk=hdd"),

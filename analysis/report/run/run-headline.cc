@@ -72,7 +72,7 @@ class HeadlineBuilder
                              : "The overload began before the first fault, so this run does not "
                                "show the effect of the faults.");
             headline.Add(
-                "Latency grows with the length of the run, so the values below hold only for "
+                "Latency depends on the length of the run, so the values below hold only for "
                 "this run [overloaded].");
         }
         else if (!brief)
