@@ -53,7 +53,7 @@ def learn(page: Page) -> None:
 
 def sites(page: Page) -> None:
     page.open("table=regions")
-    page.wait(lambda: page.state("advice?.choices.slice(0, 3).every((choice) => choice.simulated)"))
+    page.wait(lambda: page.state("confirming") is False)
     save(page, "sites.png")
 
 
