@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/results/measured-requests.h"
 
+#include "model/etcd/store/errors.h"
+
 #include <algorithm>
 #include <map>
 
@@ -39,6 +41,20 @@ ArrivalWindow(const std::vector<RequestRecord>& requests)
         }
     }
     return window.start > window.end ? Window{} : window;
+}
+
+std::optional<Duration>
+DatabaseFullAt(const std::vector<RequestRecord>& requests)
+{
+    std::optional<Duration> first;
+    for (const auto& request : requests)
+    {
+        if (request.outcome == ERROR_NO_SPACE)
+        {
+            first = std::min(first.value_or(request.end), request.end);
+        }
+    }
+    return first;
 }
 
 Duration

@@ -5,6 +5,7 @@
 #include "analysis/results/outcomes.h"
 #include "analysis/results/statistics.h"
 
+#include <optional>
 #include <vector>
 
 namespace etcdlab
@@ -29,6 +30,9 @@ std::vector<RequestList> MeasuredByClient(const std::vector<RequestRecord>& requ
 
 /// From the first start of a measured request to the last.
 Window ArrivalWindow(const std::vector<RequestRecord>& requests);
+
+/// When etcd first rejected a request because the database had reached its quota.
+std::optional<Duration> DatabaseFullAt(const std::vector<RequestRecord>& requests);
 
 /// The longest of the clients' shortest latencies, with the warm-up: about an RTT to a quorum.
 Duration UnloadedLatency(const std::vector<RequestRecord>& requests);

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/results/overload.h"
 
-#include "analysis/results/completion-rate.h"
 #include "analysis/results/measured-requests.h"
 #include "model/etcd/store/errors.h"
 #include "model/raft/quorum-rule.h"
@@ -119,11 +118,6 @@ double
 ThroughputUnderLoad(const RunResult& result, Window arrivals)
 {
     const auto& all = result.requests;
-    if (const auto full = std::ranges::find(all, ERROR_NO_SPACE, &RequestRecord::outcome);
-        full != all.end() && full->start < arrivals.end)
-    {
-        return CompletionRate(all).perSecond; // no part of such a run represents the rest
-    }
     const auto rateIn = [&all](const Window& time) {
         const auto completed = std::ranges::count_if(all, [&time](const auto& request) {
             return Succeeded(&request) && request.end > time.start && request.end <= time.end;
@@ -160,6 +154,8 @@ FindOverload(const Scenario& scenario, const RunResult& result)
     auto arrivals = ArrivalWindow(requests);
     arrivals.end = facts.faults.empty() ? arrivals.end
                                         : std::min(arrivals.end, facts.faults.front().record.start);
+    // A full database rejects writes at once, so the backlog drains.
+    arrivals.end = std::min(arrivals.end, DatabaseFullAt(requests).value_or(arrivals.end));
     const auto busiest = result.utilization.empty()
                              ? Utilization{}
                              : std::ranges::max(result.utilization, {}, &Utilization::share);

@@ -150,6 +150,7 @@ class Analysis
 
     void FindObstacles()
     {
+        m_state.filledDatabase = DatabaseFullAt(m_result.requests).has_value();
         const auto series = UnderFullLoad();
         const double within = m_scenario.until ? m_scenario.until->within.value : MEAN_WITHIN;
         m_state.transient = series.Transient(within / 5);
@@ -233,7 +234,7 @@ class Analysis
     double MeasureThroughput()
     {
         const auto load = ArrivalWindow(m_result.requests);
-        if (m_state.overload && m_scenario.HasSteadyState())
+        if (m_state.overload && m_scenario.HasSteadyState() && !m_state.filledDatabase)
         {
             m_state.throughput = m_state.overload->throughput;
             return std::max(THROUGHPUT_WITHIN, CompletionRate(m_result.requests).Spread());

@@ -50,6 +50,8 @@ struct SteadyState
     /// was too short to meet: "slow fsyncs of e1". Empty if there is none.
     std::string unsampled = {};
     double unsampledFactor = 0; //!< How many times as long the run must be for that.
+    /// Whether the database reached its quota, which ends any steady state.
+    bool filledDatabase = false;
 };
 
 /// @param result with its requests, members, outcomes and utilization

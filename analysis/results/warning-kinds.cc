@@ -33,6 +33,7 @@ WarningKinds()
                  SPEED | CLIENTS,
                  "the cluster completed less than it was offered, so latency depends on the length "
                  "of the run"),
+        OfResult("full-database", SPEED, "the database reached its quota during the run"),
         OfResult("start-up", SPEED, "the measured requests include the start-up transient"),
         OfResult("drift", SPEED, "latency was still changing at the end of the run"),
         OfResult("too-short", SPEED, "the run is too short for its mean, p99 or throughput"),

@@ -37,8 +37,14 @@ LongerText(double factor)
 
 /// The first reason why the statistics are not those of a steady state.
 std::optional<Warning>
-ObstacleWarning(const SteadyState& state, const RunResult& result)
+ObstacleWarning(const Scenario& scenario, const SteadyState& state, const RunResult& result)
 {
+    if (state.filledDatabase)
+    {
+        return Warning{"full-database",
+                       "the database reached its quota, so the results depend on the length of the "
+                       "run; raise member.quota_backend_bytes, or set it to 0B for no quota"};
+    }
     if (const auto& facts = result.facts; state.overload && facts.bottleneck)
     {
         return Warning{"overloaded",
@@ -60,7 +66,8 @@ ObstacleWarning(const SteadyState& state, const RunResult& result)
         return Warning{"start-up",
                        "the first " + std::to_string(state.transient) +
                            " measured requests of an API server are in the start-up transient; "
-                           "raise workload.warmup, or set it to auto"};
+                           "set workload.warmup to at least " +
+                           std::to_string(scenario.workload.warmup + state.transient)};
     }
     if (state.drift != 0)
     {
@@ -342,8 +349,8 @@ BottleneckText(const Utilization& bottleneck, const std::string& leader)
     {
         // Utilization cannot tell these apart: backend commits block the apply loop, so a disk can
         // limit throughput well below its bandwidth.
-        return "probably the disk or a flow-control window of TCP, HTTP/2 or Raft (it is the disk "
-               "if member.disk=ideal helps)";
+        return "probably the disk or a flow-control window of TCP, HTTP/2 or Raft (it is a window "
+               "if member.disk=ideal gives about the same throughput)";
     }
     if (resource == Utilization::NETWORK)
     {
@@ -399,7 +406,12 @@ AddSteadyState(const Scenario& scenario, const SteadyState& state, RunResult& re
             facts.bottleneck->resource = Utilization::NETWORK;
         }
     }
-    const auto obstacle = ObstacleWarning(state, result);
+    if (state.overload && state.filledDatabase)
+    {
+        facts.warnings.push_back(
+            {"overloaded", "the cluster did not keep up even before its database was full"});
+    }
+    const auto obstacle = ObstacleWarning(scenario, state, result);
     for (const auto& warning : {obstacle ? obstacle : PrecisionWarning(scenario, state, facts),
                                 DiskTailWarning(scenario, state),
                                 LossWarning(scenario, result),

@@ -159,7 +159,7 @@ ClusterState::LookAt(const EtcdMember& member)
         m_waitsForPeers = true;
         return {.share = 0, .reason = DEAD_ENDPOINT, .mayRecover = true};
     }
-    return member.GetAlarms().empty() ? Reach() : Reach{0, NO_SPACE};
+    return member.IsOutOfSpace() ? Reach{0, NO_SPACE} : Reach();
 }
 
 bool
@@ -221,8 +221,7 @@ ClusterState::Commit() const
 Reach
 ClusterState::Writes() const
 {
-    const auto hasAlarm = [](const EtcdMember* leader) { return !leader->GetAlarms().empty(); };
-    return !m_leaders.empty() && std::ranges::all_of(m_leaders, hasAlarm)
+    return !m_leaders.empty() && std::ranges::all_of(m_leaders, &EtcdMember::IsOutOfSpace)
                ? Reach{0, OutageReason::NO_SPACE}
                : Commit();
 }

@@ -143,7 +143,7 @@ TimelineObserver::FingerprintOf(const EtcdMember& member)
             raft.GetLog().FirstIndex(),
             raft.GetConfState().voters.size(),
             raft.GetConfState().learners.size(),
-            member.GetAlarms().empty()};
+            !member.IsOutOfSpace()};
 }
 
 void

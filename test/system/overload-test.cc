@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Clusters at and beyond their saturation point.
+#include "analysis/results/measured-requests.h"
 #include "test/system/cases.h"
 
 #include <gtest/gtest.h>
@@ -42,6 +43,38 @@ TEST(Overload, WithAFullDatabaseHasTheThroughputOfTheWholeRun)
     EXPECT_GT(run.failed, 2000U) << "1 MB holds fewer than 1,000 values of 1 KiB";
     EXPECT_NEAR(run.throughputPerSecond, static_cast<double>(run.ok) / 20, 0.1)
         << "the load lasts 20 s";
+}
+
+TEST(Overload, IsNotHiddenByAFullDatabase)
+{
+    // The WAL alone needs 600/s x 200 KiB = 123 MB/s of the disk's 125 MB/s, and the backend as much.
+    const auto run = RunShipped("lan",
+                                {"transport=message",
+                                 "member.disk=block-storage",
+                                 "member.quota_backend_bytes=300MiB",
+                                 "workload.value_size=200KiB",
+                                 "workload.rate=600/s",
+                                 "workload.duration=20s"});
+    EXPECT_TRUE(Warns(run.summary, "overloaded"));
+    EXPECT_TRUE(Warns(run.summary, "full-database"));
+
+    // The alarm waits behind the backlog for seconds, but the outage begins with the first rejection.
+    const auto& periods = run.summary.facts.timelines.value().apiServers.at("api");
+    ASSERT_FALSE(periods.empty());
+    EXPECT_EQ(periods.front().reason, OutageReason::NO_SPACE);
+    EXPECT_NEAR(ToSeconds(periods.front().time.start),
+                ToSeconds(DatabaseFullAt(run.result.requests).value()),
+                0.1);
+}
+
+TEST(Overload, IsNotCausedByAFullDatabase)
+{
+    const auto run =
+        RunCase("until-saturated.json",
+                {"workload.rate=50/s", "workload.count=2500", "member.quota_backend_bytes=1MB"});
+    EXPECT_TRUE(Warns(run, "full-database"));
+    EXPECT_FALSE(Warns(run, "overloaded"));
+    EXPECT_FALSE(Warns(run, "start-up")) << "the time before the alarm is no transient";
 }
 
 TEST(Overload, OfAWindowIsFound)

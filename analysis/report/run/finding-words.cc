@@ -155,6 +155,14 @@ FindingClause(const RunFinding& finding,
     case FindingKind::NO_QUORUM:
         return "the cluster had no quorum " + when;
     case FindingKind::OVERLOAD:
+        if (std::ranges::count(facts.warnings, "full-database", &Warning::code) > 0)
+        {
+            // Throughput and utilization include the time in which writes were rejected.
+            return fmt::format("overloaded: the cluster did not keep up with {} {}s per second, "
+                               "even before its database was full",
+                               output::Grouped(ThreeDigits(facts.offeredPerSecond.value_or(0))),
+                               noun);
+        }
         return fmt::format(
             "overloaded: the cluster completed {} of {} {}s per second, and the bottleneck is {}",
             output::Grouped(ThreeDigits(run.throughputPerSecond)),

@@ -202,8 +202,9 @@ class FindingList
             AddPeriods({FindingKind::CUT_OFF, {name}, areKubelets},
                        CutOffOutages(timeline, deadline));
 
-            const auto partly =
-                JoinedPeriods(timeline, [](const Period& period) { return period.share > 0; });
+            const auto partly = JoinedPeriods(timeline, [](const Period& period) {
+                return period.share > 0 && period.reason != OutageReason::NO_SPACE;
+            });
             if (IsDownAtEnd(partly) || TotalLength(WindowsOf(partly)) > deadline)
             {
                 AddPeriods({.kind = FindingKind::PARTLY_CUT_OFF,

@@ -221,6 +221,12 @@ EtcdMember::GetAlarms() const
     return m_server->Alarms();
 }
 
+bool
+EtcdMember::IsOutOfSpace() const
+{
+    return m_server->IsOutOfSpace();
+}
+
 void
 EtcdMember::Defragment(std::optional<Duration> takes)
 {

@@ -150,6 +150,8 @@ class EtcdMember : public Application
     const Backend& GetBackend() const;
     /// Members with a full store, as far as this one knows. While there is one, all refuse puts.
     const std::set<raft::NodeId>& GetAlarms() const;
+    /// See EtcdServer::IsOutOfSpace.
+    bool IsOutOfSpace() const;
     /// etcdctl defrag: the backend's file shrinks to what is in use. See EtcdServer::Defragment.
     void Defragment(std::optional<Duration> takes = {});
     /// Make a request as an operator at this member. `done` is called with the answer, or never if

@@ -291,7 +291,8 @@ EtcdServer::RaiseAlarm()
 {
     const Request alarm = AlarmRequest{true, m_id};
     const auto id = m_ids.Next();
-    m_pending.Add(id, [](const ServerResult&) {});
+    ++m_proposedAlarms;
+    m_pending.Add(id, [this](const ServerResult&) { --m_proposedAlarms; });
     Offer({id,
            static_cast<std::uint32_t>(ProposalBytes(alarm, id)),
            std::make_shared<Proposal>(id, alarm),

@@ -183,6 +183,12 @@ class EtcdServer
         return m_alarms;
     }
 
+    /// Whether it refuses puts. That begins when it proposes the alarm, which a backlog can delay.
+    bool IsOutOfSpace() const
+    {
+        return m_proposedAlarms > 0 || !m_alarms.empty();
+    }
+
     /// Remove free pages from the backend's file (Maintenance.Defragment). Meanwhile nothing is
     /// applied and no read begins. @param takes how long; unset: as long as such a file takes
     void Defragment(std::optional<Duration> takes = {});
@@ -267,6 +273,7 @@ class EtcdServer
     raft::NodeId m_id;
     ServerCounters m_counters;
     std::set<raft::NodeId> m_alarms;
+    std::uint64_t m_proposedAlarms = 0; //!< By this member, and still pending.
     raft::NodeId m_leader = raft::NO_NODE;
     std::optional<Duration> m_leaderElected; //!< when the last new leader became known
     ActiveSince m_activeSince;
