@@ -15,7 +15,7 @@ constexpr const char* VALIDATION =
     "Validation: published clusters saturated at 30 to 70 % of the rate of the default "
     "CPU, so calibrate a CPU bottleneck with `etcdlab import`. Saturation of a link has been "
     "checked against one measurement, and that of a disk or a flow-control window against none. "
-    "The runs assume that the database never reaches its quota.";
+    "The runs start their full load at once, and assume that the database never reaches its quota.";
 
 /// How much the p99 of a run typically varies between seeds, as a share.
 constexpr double NOISE_OF_P99 = 0.05;
@@ -60,7 +60,8 @@ CapacityHeadline(const study::Capacity& capacity)
         ThreeDigits(best->offered),
         servers > 1 ? fmt::format(" from {} API servers together", servers) : "",
         within)};
-    headline.Add(fmt::format("At that rate, mean latency is {} and p99 is {}.",
+    headline.Add(fmt::format("In a run of {} at that rate, mean latency is {} and p99 is {}.",
+                             SpokenMs(1000 * best->seconds),
                              SpokenMs(best->latency.mean),
                              SpokenMs(best->latency.p99)));
     if (!limit)
@@ -82,6 +83,7 @@ CapacityHeadline(const study::Capacity& capacity)
         headline.Add(fmt::format("At {}/s it is overloaded, and the bottleneck is {}.",
                                  ThreeDigits(limit->offered),
                                  BottleneckText(bottleneck, limit->leader)));
+        headline.Add("A longer run can saturate at a slightly lower rate, so leave a margin.");
     }
     return headline;
 }

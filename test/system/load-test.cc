@@ -94,6 +94,16 @@ TEST_F(Loads, HaveACapacityThatRunsConfirm)
     }
 }
 
+TEST_F(Loads, HaveACapacityThatOutlastsASlowlyGrowingBacklog)
+{
+    // The WAL and the backend write each value: 125 MB/s / (2 x 200 KiB) is at most 305/s.
+    const double rate = JsonOf("capacity large-values.yaml")["capacity_per_s"];
+    EXPECT_GT(rate, 0.85 * 305);
+    const auto run =
+        JsonOf("run large-values.yaml --duration 300s --rate " + std::to_string(rate) + "/s");
+    EXPECT_EQ(run["requests"]["failed"], 0) << rate;
+}
+
 TEST_F(Loads, HaveACapacityThatLossLimits)
 {
     // TCP sends 1.22 / sqrt(0.002) = 27 segments in 110 ms, which hold about 320 puts per second.

@@ -9,7 +9,6 @@
 #include <algorithm>
 #include <cmath>
 #include <numeric>
-#include <set>
 
 namespace etcdlab::study
 {
@@ -33,7 +32,8 @@ constexpr double SHORTEST_SECONDS = 1; //!< Ten commits of the backend, which st
 
 // Close to its limit, a cluster keeps up for a while. So once a rate has missed, runs are longer.
 constexpr double TIMES_AS_LONG = 8;
-constexpr double LONGEST_RUN = 160'000; //!< Requests, unless the shorter run has more.
+constexpr double LONGEST_RUN = 160'000;    //!< Requests, unless the shorter run has more.
+constexpr double LONGEST_RUN_BYTES = 20e9; //!< Of values, without packets: about 6 s of CPU time.
 
 /// Whether the two halves of a run have about the same mean latency.
 bool
@@ -103,7 +103,8 @@ class Search
             const auto miss = std::ranges::find(curve, false, &LoadPoint::meetsTarget);
             m_capacity.limit = miss == curve.end() ? std::nullopt : std::optional(*miss);
             m_capacity.best = miss == curve.begin() ? std::nullopt : std::optional(*(miss - 1));
-            m_capacity.confirmed = m_capacity.best && m_long.contains(m_capacity.best->offered);
+            m_capacity.confirmed =
+                m_capacity.best && m_capacity.limit && IsLongEnough(*m_capacity.best);
         }
         m_capacity.bottleneck = (m_capacity.limit ? m_capacity.limit : m_capacity.best)->busiest;
         return m_capacity;
@@ -114,18 +115,43 @@ class Search
     {
         double warmup; //!< Requests of all API servers.
         double measured;
+
+        double Total() const
+        {
+            return warmup + measured;
+        }
     };
+
+    /// The p90 of the highest sustained rate up to this one.
+    double LatencySecondsAt(double rate) const
+    {
+        double seconds = 0;
+        for (const auto& point : m_capacity.curve)
+        {
+            seconds = point.sustained && point.offered <= rate ? point.latency.p90 / 1000 : seconds;
+        }
+        return seconds;
+    }
+
+    /// Whether a run had at least half of the length that its own latency calls for. A backlog that
+    /// is still growing raises that latency, so such a run is repeated until it levels off or fails.
+    bool IsLongEnough(const LoadPoint& point) const
+    {
+        return 2 * point.seconds * point.offered >= LengthAt(point.offered).Total();
+    }
 
     Length LengthAt(double rate) const
     {
         const auto bytes = static_cast<double>(m_scenario.workload.valueSize.bytes + 1);
         const double least = std::clamp(VALUE_BYTES / bytes, 200.0, FEWEST_REQUESTS) /
                              (m_capacity.curve.empty() ? 4 : 1);
-        const double inFlight = rate * m_latencySeconds;
+        const double inFlight = rate * LatencySecondsAt(rate);
         const double warmup = std::max(least / 4, inFlight * WARMUP_LATENCIES);
         const double measured = std::max(
             {least, inFlight * MEASURED_LATENCIES, std::min(rate * SHORTEST_SECONDS, 10 * least)});
-        const double longest = LONGEST_RUN * least / FEWEST_REQUESTS;
+        const double longest = m_scenario.transport == "message"
+                                   ? std::min(LONGEST_RUN, LONGEST_RUN_BYTES / bytes)
+                                   : LONGEST_RUN * least / FEWEST_REQUESTS;
         const double times =
             m_capacity.limit ? std::clamp(longest / (warmup + measured), 1.0, TIMES_AS_LONG) : 1;
         const double lossy = std::min(RequestsToShowLoss(m_scenario, rate), longest);
@@ -135,10 +161,6 @@ class Search
     LoadPoint Simulate(double rate)
     {
         const auto length = LengthAt(rate);
-        if (m_capacity.limit || length.warmup + length.measured >= LONGEST_RUN)
-        {
-            m_long.insert(rate);
-        }
         auto& workload = m_scenario.workload;
         workload.rate = rate / m_clients;
         workload.warmup = static_cast<std::uint64_t>(std::ceil(length.warmup / m_clients));
@@ -178,7 +200,8 @@ class Search
                         .sustained = !failed && !facts.bottleneck && !starves,
                         .settled = settled,
                         .leader = facts.leader,
-                        .warnings = facts.warnings};
+                        .warnings = facts.warnings,
+                        .seconds = length.Total() / rate};
         const auto intervals = facts.intervals.value_or(Intervals{});
         for (const auto& [operation, bounds] : intervals.latency)
         {
@@ -190,10 +213,6 @@ class Search
         point.busiest = !point.sustained || result.utilization.empty()
                             ? BottleneckOf(result)
                             : std::ranges::max(result.utilization, {}, &Utilization::share);
-        if (point.sustained)
-        {
-            m_latencySeconds = point.latency.p90 / 1000;
-        }
         return point;
     }
 
@@ -213,11 +232,13 @@ class Search
             rate =
                 limit->sustained ? 0 : limit->offered / LARGEST_STEP; // a lower rate is no faster
         }
-        else if (limit->offered > best->offered * (1 + CAPACITY_WITHIN))
+        else if (limit->offered > best->offered * (1 + CAPACITY_WITHIN) &&
+                 (limit->sustained || m_capacity.confirmed))
         {
-            // An overloaded cluster shows about what it can do. Try just below that, then just above.
+            // An overloaded cluster shows about what it can do, unless it has collapsed. Try just
+            // below that, then just above.
             const double middle = std::sqrt(best->offered * limit->offered);
-            const double shown = limit->sustained
+            const double shown = limit->sustained || limit->throughput < best->offered
                                      ? middle
                                      : std::max(limit->throughput * 0.975, best->offered * 1.05);
             rate = shown < limit->offered / 1.02 &&
@@ -227,24 +248,21 @@ class Search
         }
         else if (!m_capacity.confirmed)
         {
-            rate = best->offered;
+            rate = best->offered; // If it fails in a long run, no higher rate needs one.
         }
-        else if (!m_long.contains(limit->offered))
+        else if (!IsLongEnough(*limit))
         {
             rate = limit->offered; // In a short run, one slow phase can look like an overload.
         }
-        const auto length = LengthAt(rate);
         const bool possible = rate >= LOWEST_RATE * m_clients && rate <= HIGHEST_RATE * m_clients &&
-                              m_requests + length.warmup + length.measured <= MOST_REQUESTS;
+                              m_requests + LengthAt(rate).Total() <= MOST_REQUESTS;
         return possible ? std::optional(std::stod(ThreeDigits(rate))) : std::nullopt;
     }
 
     Scenario m_scenario;
     const Simulator& m_simulator;
     double m_clients;
-    double m_latencySeconds = 0; //!< The p90 of the last rate that was sustained.
-    double m_requests = 0;       //!< Simulated so far.
-    std::set<double> m_long;     //!< The rates that had a long run.
+    double m_requests = 0; //!< Simulated so far.
     Capacity m_capacity;
 };
 

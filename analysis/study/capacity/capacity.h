@@ -24,6 +24,7 @@ struct LoadPoint
     Utilization busiest = {};
     std::string leader = {};
     std::vector<Warning> warnings = {}; //!< Of its run.
+    double seconds = 0;                 //!< How long its load lasted, with the warm-up.
 };
 
 struct Capacity
