@@ -43,7 +43,7 @@ add() {
             --wheel) need python3-{pip,setuptools,wheel} && add --package ;;
             --image) need umoci busybox tini fonts-dejavu-core && add --package ;;
             --docs) need mkdocs mkdocs-material ;;
-            --screenshots) need python3-pil gifsicle fonts-urw-base35 fonts-liberation && add --browser ;;
+            --screenshots) need python3-pil gifsicle fonts-urw-base35 && add --browser ;;
             --prometheus) need prometheus ;;
             --page) # Emscripten brings Node.js; git says where the source is, which the page names; Zopfli keeps it small
                 need emscripten cmake ninja-build bzip2 git libboost-dev nlohmann-json3-dev libfmt-dev esbuild zopfli ;;
@@ -54,7 +54,8 @@ add() {
             --linters) need "${build[@]}" libgtest-dev git clang-format clang-tidy shellcheck flake8 mypy mkdocs && need_npm ;;
             --integration) # tshark reads packets, Valgrind counts instructions, and Clang lists the library's declarations
                 need prometheus tshark valgrind zsh fish python3-clang ;;
-            --browser) need chromium chromium-driver python3-selenium && need_npm ;; # npm fetches axe, which checks accessibility
+            --browser) # layout tests need Arial's widths, which Liberation has; npm fetches axe, which checks accessibility
+                need chromium chromium-driver python3-selenium fonts-liberation && need_npm ;;
             --firefox) need firefox-esr python3-selenium ;;
             --mutants) need patch ;;
             --notebook) need git python3-{venv,pip,setuptools,wheel,pandas,matplotlib,nbclient,ipykernel} ;;
