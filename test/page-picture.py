@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """Makes the README's animation of the web app: a write, the leader's crash, the election.
 
-Needs what the page's tests need, and Debian's python3-pil, gifsicle, fonts-urw-base35 and fonts-liberation.
+`scenarios/setup.sh --screenshots` installs what it needs.
 """
 import io
 import pathlib
