@@ -24,7 +24,7 @@ constexpr double NOISE_OF_P99 = 0.05;
 bool
 HasBottleneck(const study::Capacity& capacity)
 {
-    return capacity.limit && (!capacity.limit->sustained || capacity.bottleneck.share >= 0.5);
+    return capacity.limit && (capacity.limit->IsOverloaded() || capacity.bottleneck.share >= 0.5);
 }
 
 Headline
@@ -69,10 +69,12 @@ CapacityHeadline(const study::Capacity& capacity)
         headline.Add(
             "Testing a higher rate would take a longer simulation than this command runs.");
     }
-    else if (limit->sustained)
+    else if (!limit->IsOverloaded())
     {
-        headline.Add(fmt::format(
-            "At {}/s, p99 is {}.", ThreeDigits(limit->offered), SpokenMs(limit->latency.p99)));
+        headline.Add(fmt::format("At {}/s, {}.",
+                                 ThreeDigits(limit->offered),
+                                 limit->sustained ? "p99 is " + SpokenMs(limit->latency.p99)
+                                                  : "requests fail"));
         headline.Add(HasBottleneck(capacity)
                          ? "The busiest resource is then " +
                                BottleneckText(bottleneck, limit->leader) + "."
@@ -191,7 +193,8 @@ CurveTable(const study::Capacity& capacity)
                         point.sustained ? ThreeDigits(point.latency.mean) : "-",
                         point.sustained ? ThreeDigits(point.latency.p99) : "-",
                         BusiestCell(point.busiest),
-                        !point.sustained     ? "overloaded"
+                        point.onlyFails      ? "requests fail"
+                        : !point.sustained   ? "overloaded"
                         : !point.meetsTarget ? "misses target"
                         : point.settled      ? ""
                                              : "not settled"});

@@ -18,8 +18,6 @@ namespace
 
 /// After so many, a window has grown from ten segments beyond any buffer, and no backlog grows because of it.
 constexpr int WINDOW_GROWTH_RTTS = 12;
-/// A resource that is busier is saturated.
-constexpr double SATURATED = 0.85;
 /// With so much more work than it can do, chance does not explain that.
 constexpr double EXCESS = 1.1;
 /// With so much more, larger batches will not let it catch up.
@@ -56,6 +54,33 @@ Demand(const Utilization& use, const RunResult& result)
     const auto first = result.requests.front().start;
     return use.share * ToSeconds(result.facts.simulatedTime - first) /
            ToSeconds(result.requests.back().start - first);
+}
+
+/// Whether something else held its work back. The time in which the load built up does not count,
+/// nor does that in which requests only waited for their timeouts.
+bool
+WasMostlyIdle(const Utilization& use, const RunResult& result)
+{
+    const auto buildUp = WINDOW_GROWTH_RTTS * UnloadedLatency(result.requests);
+    const auto first = result.requests.front().start;
+    auto last = result.requests.back().start;
+    for (const auto& request : result.requests)
+    {
+        last = Succeeded(&request) ? std::max(last, request.end - buildUp) : last;
+    }
+    return 2 * use.share * ToSeconds(result.facts.simulatedTime - first) < ToSeconds(last - first);
+}
+
+/// Whether a resource would have been busy most of the time if all requests had succeeded.
+bool
+IsHeavilyLoaded(const RunResult& result)
+{
+    const auto succeeded = std::ranges::count(result.requests, "ok", &RequestRecord::outcome);
+    const double served =
+        static_cast<double>(succeeded) / static_cast<double>(result.requests.size());
+    return result.lossBound || std::ranges::any_of(result.utilization, [&](const auto& use) {
+               return 2 * Demand(use, result) > served;
+           });
 }
 
 /// Whether a client's backlog grew to the end of the run.
@@ -197,12 +222,49 @@ FindOverload(const Scenario& scenario, const RunResult& result)
     return Overload{throughput, demand > (mayGrow ? HOPELESS : 1)};
 }
 
+std::optional<Scenario>
+OverloadControl(const Scenario& scenario, const RunResult& result)
+{
+    const auto& requests = result.requests;
+    const bool disturbed = !result.facts.faults.empty() || DatabaseFullAt(requests);
+    const bool timedOut = scenario.client.timeout > Duration{0} &&
+                          std::ranges::any_of(requests, IsTimeout, &RequestRecord::outcome);
+    const bool mayBeHidden = disturbed && !requests.empty() && IsHeavilyLoaded(result);
+    const bool mayBeImitated = (disturbed || timedOut) && FindOverload(scenario, result);
+    if (!mayBeHidden && !mayBeImitated)
+    {
+        return std::nullopt;
+    }
+    auto control = WithoutQuota(scenario);
+    control.faults.clear();
+    control.randomFaults.reset();
+    control.client.timeout = {};
+    // It is no longer than the run itself.
+    control.automatic.reset();
+    control.until.reset();
+    control.workload.count =
+        result.facts.until ? result.facts.until->requests : scenario.workload.count;
+    return control;
+}
+
+Scenario
+WithoutQuota(Scenario scenario)
+{
+    scenario.member.quotaBackendBytes = {};
+    for (auto& [name, member] : scenario.memberOverrides)
+    {
+        member.quotaBackendBytes = {};
+    }
+    return scenario;
+}
+
 Utilization
 BottleneckOf(const RunResult& result)
 {
     const auto busiest = std::ranges::max_element(result.utilization, {}, &Utilization::share);
     // A short run also has a time in which its load builds up, so its utilization is lower.
-    if (busiest == result.utilization.end() || Demand(*busiest, result) < SATURATED)
+    if (busiest == result.utilization.end() || Demand(*busiest, result) < SATURATED ||
+        WasMostlyIdle(*busiest, result))
     {
         if (const auto line = result.facts.lines.find(result.facts.congestedLine);
             line != result.facts.lines.end())

@@ -14,18 +14,31 @@ namespace etcdlab
 
 /// A resource of Utilization: a client connection or watch stream, which uses one core. @internal
 inline constexpr const char* ONE_CONNECTION = "connection";
+/// Likewise: a member applies entries on one core, and none during a backend commit. @internal
+inline constexpr const char* APPLY_LOOP = "apply";
+
+/// A resource that is busier is saturated. This is our own convention. @internal
+inline constexpr double SATURATED = 0.85;
 
 struct Overload
 {
     double throughput = 0; //!< Per second, while requests arrived.
     bool hopeless = false; //!< Whether it is so clear that a longer run would show the same.
+    std::optional<Utilization> bottleneck = {}; //!< If a control run found it. @internal
 };
 
 /// Of a workload with a rate. With faults, only the time before the first one counts.
 /// @param result with its requests, outcomes and utilization
 std::optional<Overload> FindOverload(const Scenario& scenario, const RunResult& result);
 
-/// What limits an overloaded cluster: its busiest resource, or else packet loss, its fsyncs or a flow-control window.
+/// Faults, a full database and the client's timeout can each imitate or hide an overload, so a control
+/// run without them decides. Empty if the run met none of them, or was far from its limits. @internal
+std::optional<Scenario> OverloadControl(const Scenario& scenario, const RunResult& result);
+
+/// Whether a run fills the database depends on its length, not on its rate. @internal
+Scenario WithoutQuota(Scenario scenario);
+
+/// What limits an overloaded cluster: its busiest resource, or else packet loss, its fsyncs, an apply loop or a flow-control window.
 Utilization BottleneckOf(const RunResult& result);
 
 /// The members that ended far behind the quorum. No request waited for them,

@@ -256,8 +256,8 @@ struct RunResult
     std::map<std::string, MetricValues> metrics; //!< by the metric's name
     std::optional<double> throughput = {}; //!< In the steady state, if there is one. See Summary.
     std::vector<Utilization> utilization = {}; //!< Only if the workload has a rate.
-    /// A disk that was in fsync nearly all the time, each for longer than an RTT. With group commit
-    /// that happens long before it limits anything, so it is not in `utilization`.
+    /// An apply loop, or a disk with fsyncs longer than an RTT, that was busy nearly all the time.
+    /// With batching that can happen before it limits anything, so it is not in `utilization`.
     std::optional<Utilization> fsyncBound = {};
     std::vector<LineSample> lineSamples = {}; //!< By line, class of traffic, and time.
     /// A link that carries about as much as TCP can with its packet loss. @internal

@@ -66,13 +66,13 @@ class Analysis
             scenario.LeavesLatencyToChance() || workload.concurrency > 1 || workload.burst > 1;
     }
 
-    SteadyState Result()
+    SteadyState Result(const std::optional<Overload>& overload)
     {
         if (m_clients.empty())
         {
             return {};
         }
-        m_state.overload = FindOverload(m_scenario, m_result);
+        m_state.overload = overload;
         if (m_scenario.HasSteadyState())
         {
             FindObstacles();
@@ -420,7 +420,20 @@ class Analysis
 SteadyState
 AnalyzeSteadyState(const Scenario& scenario, const RunResult& result)
 {
-    return Analysis(scenario, result).Result();
+    return Analysis(scenario, result).Result(FindOverload(scenario, result));
+}
+
+SteadyState
+AnalyzeWithControl(const Scenario& scenario, const RunResult& result, const RunResult& control)
+{
+    if (!control.facts.bottleneck)
+    {
+        return Analysis(scenario, result).Result(std::nullopt);
+    }
+    const auto own = result.facts.faults.empty() ? FindOverload(scenario, result) : std::nullopt;
+    auto overload = own.value_or(Overload{control.throughput.value_or(0)});
+    overload.bottleneck = control.facts.bottleneck;
+    return Analysis(scenario, result).Result(overload);
 }
 
 } // namespace etcdlab

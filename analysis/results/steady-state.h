@@ -57,4 +57,9 @@ struct SteadyState
 /// @param result with its requests, members, outcomes and utilization
 SteadyState AnalyzeSteadyState(const Scenario& scenario, const RunResult& result);
 
+/// @param control the result of OverloadControl's scenario, which decides about overload. @internal
+SteadyState AnalyzeWithControl(const Scenario& scenario,
+                               const RunResult& result,
+                               const RunResult& control);
+
 } // namespace etcdlab

@@ -104,7 +104,8 @@ Describe(SummaryVisitor& v, Utilization& u)
     v.Field({"resource",
              "",
              "`cpu`, `connection` (the one core that serves it), `disk`, `link`, `line`, or if "
-             "none of these is saturated, `loss` or `window`, and "
+             "none of these is saturated, `loss`, `apply` (the apply loop and its backend commits) "
+             "or `window`, and "
              "`network` in an ns-3 program; the last two do not rule out the disk"},
             u.resource);
     v.Field({"at", "", "a node, the direction of a link, or a key of `lines`"}, u.at);

@@ -48,11 +48,12 @@ ObstacleWarning(const Scenario& scenario, const SteadyState& state, const RunRes
     if (const auto& facts = result.facts; state.overload && facts.bottleneck)
     {
         return Warning{"overloaded",
-                       "the cluster completed " + ThreeDigits(state.overload->throughput) + " of " +
-                           ThreeDigits(facts.offeredPerSecond.value_or(0)) +
+                       std::string(facts.faults.empty() ? "" : "without faults, ") +
+                           "the cluster completed " + ThreeDigits(state.overload->throughput) +
+                           " of " + ThreeDigits(facts.offeredPerSecond.value_or(0)) +
                            " requests per second, so latency depends on the length of the run; the "
                            "bottleneck is " +
-                           BottleneckText(*facts.bottleneck, facts.leader)};
+                           BottleneckTextOf(facts)};
     }
     if (state.turnoverFactor > 1)
     {
@@ -347,8 +348,7 @@ BottleneckText(const Utilization& bottleneck, const std::string& leader)
     const auto busy = PercentText(share) + " busy)";
     if (resource == Utilization::WINDOW)
     {
-        // Utilization cannot tell these apart: backend commits block the apply loop, so a disk can
-        // limit throughput well below its bandwidth.
+        // Windows are not measured, and backend commits may still be growing in a short run.
         return "probably the disk or a flow-control window of TCP, HTTP/2 or Raft (it is a window "
                "if member.disk=ideal gives about the same throughput)";
     }
@@ -361,6 +361,11 @@ BottleneckText(const Utilization& bottleneck, const std::string& leader)
     {
         return "one client connection or watch stream of " + at +
                ", which can use only one CPU core (" + busy;
+    }
+    if (resource == APPLY_LOOP)
+    {
+        return "the apply loop of " + at +
+               ", which uses one CPU core and waits for the disk in each backend commit (" + busy;
     }
     if (resource == Utilization::LOSS)
     {
@@ -377,6 +382,14 @@ BottleneckText(const Utilization& bottleneck, const std::string& leader)
     const std::string part = resource == Utilization::CPU ? "CPU" : "disk";
     return at == leader ? "the leader's " + part + " (" + at + ", " + busy
                         : "the " + part + " of " + at + " (" + busy;
+}
+
+std::string
+BottleneckTextOf(const RunFacts& facts)
+{
+    return BottleneckText(*facts.bottleneck,
+                          facts.faults.empty() ? facts.leader
+                                               : facts.firstLeader.value_or(facts.leader));
 }
 
 void
@@ -400,7 +413,7 @@ AddSteadyState(const Scenario& scenario, const SteadyState& state, RunResult& re
     }
     if (state.overload)
     {
-        facts.bottleneck = BottleneckOf(result);
+        facts.bottleneck = state.overload->bottleneck.value_or(BottleneckOf(result));
         if (scenario.HasOwnNetwork() && facts.bottleneck->resource == Utilization::WINDOW)
         {
             facts.bottleneck->resource = Utilization::NETWORK;
@@ -409,7 +422,7 @@ AddSteadyState(const Scenario& scenario, const SteadyState& state, RunResult& re
     if (state.overload && state.filledDatabase)
     {
         facts.warnings.push_back(
-            {"overloaded", "the cluster did not keep up even before its database was full"});
+            {"overloaded", "the cluster cannot keep up even without a database quota"});
     }
     const auto obstacle = ObstacleWarning(scenario, state, result);
     for (const auto& warning : {obstacle ? obstacle : PrecisionWarning(scenario, state, facts),

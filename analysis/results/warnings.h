@@ -30,6 +30,9 @@ WarningKind KindOfWarning(std::string_view code);
 /// "the leader's CPU (e1, 99 % busy)"
 std::string BottleneckText(const Utilization& bottleneck, const std::string& leader);
 
+/// Of an overloaded run. Its bottleneck is that without faults, and so is the leader. @internal
+std::string BottleneckTextOf(const RunFacts& facts);
+
 /// Give a result its throughput, intervals, conditions, bottleneck and warnings, and correct `until.met`.
 void AddSteadyState(const Scenario& scenario, const SteadyState& state, RunResult& result);
 

@@ -70,10 +70,49 @@ UtilizationMonitor::UtilizationMonitor(World& world)
         const std::string_view what = work.what;
         auto& busiest = what == "connection" || what == "watch" ? use.connection : use.serial;
         busiest = std::max(busiest, work.serial);
+        if (m_world.GetBegin() && what == "apply")
+        {
+            m_applyLoops[node].busy += work.end - work.asked;
+        }
     });
     world.OnSync([this](const std::string& member, Duration takes, const auto&) {
         m_fsyncs[member] += m_world.GetBegin() ? takes : Duration{0};
     });
+    world.OnCommit([this](const std::string& member, Duration took) {
+        if (const auto begin = m_world.GetBegin())
+        {
+            auto& loop = m_applyLoops[member];
+            loop.busy += took;
+            loop.use = Busy(APPLY_LOOP, member, ToSeconds(loop.busy), Now() - *begin);
+        }
+    });
+}
+
+/// See RunResult::fsyncBound.
+std::optional<Utilization>
+UtilizationMonitor::BusiestBatcher(const RunResult& result, Duration time) const
+{
+    constexpr double NEARLY_ALWAYS = 0.9;
+    const auto rtt = RoundTrips(m_world.GetScenario()).Largest().rtt;
+    const auto lagging = LaggingMembers(result);
+    std::vector<Utilization> all;
+    for (const auto& member : result.facts.members)
+    {
+        const auto& name = member.name;
+        const auto fsyncs = m_fsyncs.contains(name) ? m_fsyncs.at(name) : Duration{0};
+        if (const auto wal = Busy(Utilization::DISK, name, ToSeconds(fsyncs), time);
+            wal.share > NEARLY_ALWAYS && fsyncs > rtt * static_cast<std::int64_t>(member.walFsyncs))
+        {
+            all.push_back(wal);
+        }
+        if (m_applyLoops.contains(name) && m_applyLoops.at(name).use.share >= SATURATED)
+        {
+            all.push_back(m_applyLoops.at(name).use);
+        }
+    }
+    std::erase_if(all, [&lagging](const Utilization& each) { return Contains(lagging, each.at); });
+    return all.empty() ? std::nullopt
+                       : std::optional(std::ranges::max(all, {}, &Utilization::share));
 }
 
 Duration
@@ -140,7 +179,7 @@ UtilizationMonitor::Finish(RunResult& result) const
                            measured));
     }
     result.lossBound = scenario.HasOwnNetwork() ? std::nullopt : LossBoundOf(m_world, result);
-    const auto rtt = RoundTrips(scenario).Largest().rtt;
+    result.fsyncBound = BusiestBatcher(result, time);
     for (const auto& member : m_world.GetMembers())
     {
         if (!member->HasStarted())
@@ -154,15 +193,6 @@ UtilizationMonitor::Finish(RunResult& result) const
             bandwidth > 0 ? 8 * static_cast<double>(member->GetDisk().BytesWritten()) / bandwidth
                           : 0;
         all.push_back(Busy(Utilization::DISK, name, writing, time));
-        const auto fsyncs = m_fsyncs.contains(name) ? m_fsyncs.at(name) : Duration{0};
-        const auto inFsync = Busy(Utilization::DISK, name, ToSeconds(fsyncs), time);
-        constexpr double NEARLY_ALWAYS = 0.9;
-        if (!Contains(lagging, name) &&
-            inFsync.share > result.fsyncBound.value_or(Utilization{"", "", NEARLY_ALWAYS}).share &&
-            fsyncs > rtt * static_cast<std::int64_t>(member->GetWalSyncs()))
-        {
-            result.fsyncBound = inFsync;
-        }
     }
     std::erase_if(all, [&lagging](const Utilization& each) { return Contains(lagging, each.at); });
 }

@@ -30,11 +30,20 @@ class UtilizationMonitor
         Duration connection{0}; //!< Likewise, of those that serve a client.
     };
 
+    /// A member applies no entries while its backend commits.
+    struct ApplyLoop
+    {
+        Duration busy{0};     //!< Applying or committing.
+        Utilization use = {}; //!< Until the last commit ended, because one can take seconds.
+    };
+
+    std::optional<Utilization> BusiestBatcher(const RunResult& result, Duration time) const;
     Duration WorkOnMachineOf(const std::string& member) const;
 
     World& m_world;
     std::map<std::string, CpuUse> m_cpu;      //!< By node, since the clients began.
     std::map<std::string, Duration> m_fsyncs; //!< Likewise, of the WAL.
+    std::map<std::string, ApplyLoop> m_applyLoops;
 };
 
 /// Ends a run when requests wait, and nothing is to come that could help them. Make it before the

@@ -103,6 +103,25 @@ RunOnce(const Scenario& scenario, const RunWatch& watch)
     return result;
 }
 
+/// Empty if none is needed, or if it cannot finish, which must not lose the run's own result.
+std::optional<RunResult>
+RunControl(const Scenario& scenario, const RunResult& result)
+try
+{
+    const auto control = OverloadControl(scenario, result);
+    if (!control)
+    {
+        return std::nullopt;
+    }
+    auto run = RunOnce(*control, {});
+    AddSteadyState(*control, AnalyzeSteadyState(*control, run), run);
+    return run;
+}
+catch (const RunError&)
+{
+    return std::nullopt;
+}
+
 } // namespace
 
 RunResult
@@ -115,7 +134,10 @@ try
         const auto state = AnalyzeSteadyState(length.Attempt(), result);
         if (!length.Extend(state, result))
         {
-            AddSteadyState(length.Attempt(), state, result);
+            const auto& last = length.Attempt();
+            const auto control = RunControl(last, result);
+            AddSteadyState(
+                last, control ? AnalyzeWithControl(last, result, *control) : state, result);
             return result;
         }
         if (watch.log != nullptr)

@@ -65,7 +65,7 @@ TEST_F(Loads, NameAConnectionThatMoreCoresDoNotHelp)
     EXPECT_NE(run.out.find("one client connection"), std::string::npos) << run.out;
 }
 
-TEST_F(Loads, NameADiskThatLimitsThroughputBelowItsBandwidth)
+TEST_F(Loads, NameTheApplyLoopIfADiskLimitsThroughputBelowItsBandwidth)
 {
     // The WAL and the backend write 2 x 16 KiB x 3,200/s = 105 MB/s, and the disk allows 125 MB/s.
     const std::string load =
@@ -73,7 +73,7 @@ TEST_F(Loads, NameADiskThatLimitsThroughputBelowItsBandwidth)
         "--set client.balancer=pinned --set client.tls=true --set workload.value_size=16KiB "
         "--set member.disk=";
     const auto slow = Run("run " + load + "block-storage").out;
-    EXPECT_NE(slow.find("the bottleneck is probably the disk"), std::string::npos) << slow;
+    EXPECT_NE(slow.find("the bottleneck is the apply loop"), std::string::npos) << slow;
     EXPECT_NEAR(Throughput(load + "ideal"), 3200, 1);
 }
 

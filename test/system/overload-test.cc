@@ -77,6 +77,68 @@ TEST(Overload, IsNotCausedByAFullDatabase)
     EXPECT_FALSE(Warns(run, "start-up")) << "the time before the alarm is no transient";
 }
 
+TEST(Overload, IsThatWithoutFaultsAndQuota)
+{
+    // The leader's links of 10 Mbit/s carry about 58 puts of 20 KiB a second.
+    for (
+        const std::string disturbance :
+        {"member.quota_backend_bytes=10MiB",
+         R"(faults=[{"at":"0s","type":"pause","target":"e3","for":"100ms"}])",
+         R"(faults=[{"at":"8s","type":"crash","target":"e1"},{"at":"8s","type":"crash","target":"e2"}])"})
+    {
+        const auto at = [&disturbance](const std::string& rate) {
+            return RunCase("lan",
+                           {disturbance,
+                            "transport=message",
+                            "leader=e1",
+                            "links.e1-e2.rate=10Mbps",
+                            "links.e1-e3.rate=10Mbps",
+                            "workload.value_size=20KiB",
+                            "workload.duration=25s",
+                            "workload.rate=" + rate})
+                .facts.bottleneck;
+        };
+        SCOPED_TRACE(disturbance);
+        EXPECT_FALSE(at("55/s"));
+        for (const auto* rate : {"62/s", "90/s"})
+        {
+            const auto bottleneck = at(rate).value();
+            EXPECT_EQ(bottleneck.resource, Utilization::LINK) << rate;
+            EXPECT_TRUE(bottleneck.at.starts_with("e1 to e")) << rate;
+            EXPECT_GT(bottleneck.share, 0.95) << rate;
+        }
+    }
+}
+
+TEST(Overload, IsNotImitatedByAShortTimeout)
+{
+    // A write takes two RTTs at the leader, and three if a follower forwards it.
+    const auto run = RunCase("lan",
+                             {"transport=message",
+                              "default_link.rtt=150ms",
+                              "client.timeout=400ms",
+                              "workload.rate=10/s",
+                              "workload.count=300"});
+    EXPECT_EQ(run.failed, 200U);
+    EXPECT_FALSE(run.facts.bottleneck);
+}
+
+TEST(Overload, IsNotBlamedOnADiskThatAWindowKeepsIdle)
+{
+    // The disk could not write 2 x 64 KiB x 1,000/s either. But a window of 1 MiB admits at most
+    // 16 puts in an RTT of 50 ms, which need a third of its 125 MB/s.
+    const auto run = RunCase("lan",
+                             {"transport=message",
+                              "member.disk=block-storage",
+                              "links.api-e1.rtt=50ms",
+                              "client.balancer=pinned",
+                              "client.tls=true",
+                              "workload.value_size=64KiB",
+                              "workload.rate=1000/s",
+                              "workload.duration=2s"});
+    EXPECT_EQ(run.facts.bottleneck.value().resource, Utilization::WINDOW);
+}
+
 TEST(Overload, OfAWindowIsFound)
 {
     // At most 4 MiB are in flight for an RTT of 200 ms, which is 320 puts of 64 KiB a second.

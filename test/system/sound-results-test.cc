@@ -305,6 +305,15 @@ TEST_F(SoundProgram, CapacityDoesNotDependOnTheQuota)
     EXPECT_NEAR(json["capacity_per_s"].get<double>(), 105, 5);
 }
 
+TEST_F(SoundProgram, CapacityBlamesNoResourceForATimeoutBelowTheLatency)
+{
+    // A forwarded write takes three RTTs at any rate.
+    const std::string command =
+        "capacity lan --set default_link.rtt=150ms --set client.timeout=400ms";
+    EXPECT_TRUE(nlohmann::json::parse(Run(command + " --json").out).at("bottleneck").is_null());
+    EXPECT_NE(Run(command).out.find("requests fail"), std::string::npos);
+}
+
 TEST_F(SoundProgram, ACapacityHoldsInALongerRun)
 {
     const std::string slow = " lan --set transport=message --set member.cpu.cores=1 --set "

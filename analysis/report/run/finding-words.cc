@@ -155,20 +155,23 @@ FindingClause(const RunFinding& finding,
     case FindingKind::NO_QUORUM:
         return "the cluster had no quorum " + when;
     case FindingKind::OVERLOAD:
-        if (std::ranges::count(facts.warnings, "full-database", &Warning::code) > 0)
+        if (!facts.faults.empty() ||
+            std::ranges::count(facts.warnings, "full-database", &Warning::code) > 0)
         {
-            // Throughput and utilization include the time in which writes were rejected.
-            return fmt::format("overloaded: the cluster did not keep up with {} {}s per second, "
-                               "even before its database was full",
+            // The throughput of such a run is not what the bottleneck allows.
+            return fmt::format("overloaded: the cluster cannot keep up with {} {}s per second even "
+                               "without {}, and the bottleneck is {}",
                                output::Grouped(ThreeDigits(facts.offeredPerSecond.value_or(0))),
-                               noun);
+                               noun,
+                               facts.faults.empty() ? "a database quota" : "faults",
+                               BottleneckTextOf(facts));
         }
         return fmt::format(
             "overloaded: the cluster completed {} of {} {}s per second, and the bottleneck is {}",
             output::Grouped(ThreeDigits(run.throughputPerSecond)),
             output::Grouped(ThreeDigits(facts.offeredPerSecond.value_or(0))),
             noun,
-            BottleneckText(*facts.bottleneck, facts.leader));
+            BottleneckTextOf(facts));
     case FindingKind::NOTHING_SUCCEEDED:
         return run.failed == 0   ? "no request was sent"
                : run.failed == 1 ? "the only " + noun + " failed"

@@ -69,8 +69,7 @@ class HeadlineBuilder
         {
             headline.Add(m_faults.empty()
                              ? ""
-                             : "The overload began before the first fault, so this run does not "
-                               "show the effect of the faults.");
+                             : "This run therefore does not show the effect of the faults alone.");
             headline.Add(
                 "Latency depends on the length of the run, so the values below hold only for "
                 "this run [overloaded].");

@@ -82,12 +82,7 @@ class Search
         m_scenario.automatic.reset();
         m_scenario.workload.concurrency = 1;
         m_scenario.workload.duration = {};
-        // Whether a run fills the database depends on its length, not on its rate.
-        m_scenario.member.quotaBackendBytes = {};
-        for (auto& [name, member] : m_scenario.memberOverrides)
-        {
-            member.quotaBackendBytes = {};
-        }
+        m_scenario = WithoutQuota(m_scenario);
     }
 
     Capacity Run()
@@ -210,8 +205,9 @@ class Search
         point.meetsTarget =
             point.sustained &&
             (!m_capacity.target || point.latency.p99 <= Milliseconds(*m_capacity.target));
-        point.busiest = !point.sustained || result.utilization.empty()
-                            ? BottleneckOf(result)
+        point.onlyFails = failed && !facts.bottleneck && !starves;
+        point.busiest = point.IsOverloaded() || result.utilization.empty()
+                            ? facts.bottleneck.value_or(BottleneckOf(result))
                             : std::ranges::max(result.utilization, {}, &Utilization::share);
         return point;
     }

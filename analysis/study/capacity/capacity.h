@@ -25,6 +25,13 @@ struct LoadPoint
     std::string leader = {};
     std::vector<Warning> warnings = {}; //!< Of its run.
     double seconds = 0;                 //!< How long its load lasted, with the warm-up.
+    bool onlyFails = false;             //!< Whether requests failed without an overload. @internal
+
+    /// @internal
+    bool IsOverloaded() const
+    {
+        return !sustained && !onlyFails;
+    }
 };
 
 struct Capacity
