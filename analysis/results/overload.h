@@ -41,8 +41,8 @@ Scenario WithoutQuota(Scenario scenario);
 /// What limits an overloaded cluster: its busiest resource, or else packet loss, its fsyncs, an apply loop or a flow-control window.
 Utilization BottleneckOf(const RunResult& result);
 
-/// The members that ended far behind the quorum. No request waited for them,
-/// so their resources are no bottleneck.
+/// The members that ended far behind the quorum. No commit waited for them,
+/// so they delay only their own clients.
 std::vector<std::string> LaggingMembers(const RunResult& result);
 
 } // namespace etcdlab

@@ -11,6 +11,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <span>
 
 namespace etcdlab
 {
@@ -59,6 +60,19 @@ LossBoundOf(World& world, const RunResult& result)
     return worst.at.empty() ? std::nullopt : std::optional(worst);
 }
 
+/// The lagging members that had no clients in the second half of the run. No request waited for them,
+/// so their resources are no bottleneck.
+std::vector<std::string>
+BypassedMembers(const RunResult& result)
+{
+    const auto late = std::span(result.requests).subspan(result.requests.size() / 2);
+    auto members = LaggingMembers(result);
+    std::erase_if(members, [late](const std::string& member) {
+        return std::ranges::count(late, member, &RequestRecord::member) > 0;
+    });
+    return members;
+}
+
 } // namespace
 
 UtilizationMonitor::UtilizationMonitor(World& world)
@@ -94,7 +108,7 @@ UtilizationMonitor::BusiestBatcher(const RunResult& result, Duration time) const
 {
     constexpr double NEARLY_ALWAYS = 0.9;
     const auto rtt = RoundTrips(m_world.GetScenario()).Largest().rtt;
-    const auto lagging = LaggingMembers(result);
+    const auto bypassed = BypassedMembers(result);
     std::vector<Utilization> all;
     for (const auto& member : result.facts.members)
     {
@@ -110,7 +124,8 @@ UtilizationMonitor::BusiestBatcher(const RunResult& result, Duration time) const
             all.push_back(m_applyLoops.at(name).use);
         }
     }
-    std::erase_if(all, [&lagging](const Utilization& each) { return Contains(lagging, each.at); });
+    std::erase_if(all,
+                  [&bypassed](const Utilization& each) { return Contains(bypassed, each.at); });
     return all.empty() ? std::nullopt
                        : std::optional(std::ranges::max(all, {}, &Utilization::share));
 }
@@ -137,7 +152,7 @@ UtilizationMonitor::Finish(RunResult& result) const
     const auto end = m_world.GetEnd();
     const auto time = end - m_world.GetBegin().value_or(end);
     const auto members = scenario.AllMembers();
-    const auto lagging = LaggingMembers(result);
+    const auto bypassed = BypassedMembers(result);
     auto& all = result.utilization;
     for (const auto& [node, use] : m_cpu)
     {
@@ -154,7 +169,7 @@ UtilizationMonitor::Finish(RunResult& result) const
     }
     for (const auto& [name, line] : result.facts.lines)
     {
-        if (!Contains(lagging, line.from) && !Contains(lagging, line.to))
+        if (!Contains(bypassed, line.from) && !Contains(bypassed, line.to))
         {
             all.push_back({Utilization::LINE, name, line.ClusterUtilization()});
         }
@@ -164,7 +179,7 @@ UtilizationMonitor::Finish(RunResult& result) const
         const auto& [first, second] = link.ends;
         const auto rate =
             static_cast<double>(m_world.GetWan().GetLink(first, second).config.rate.bitsPerSecond);
-        if (rate == 0 || Contains(lagging, first) || Contains(lagging, second))
+        if (rate == 0 || Contains(bypassed, first) || Contains(bypassed, second))
         {
             continue; // a link without a rate is part of a line
         }
@@ -194,7 +209,8 @@ UtilizationMonitor::Finish(RunResult& result) const
                           : 0;
         all.push_back(Busy(Utilization::DISK, name, writing, time));
     }
-    std::erase_if(all, [&lagging](const Utilization& each) { return Contains(lagging, each.at); });
+    std::erase_if(all,
+                  [&bypassed](const Utilization& each) { return Contains(bypassed, each.at); });
 }
 
 StallMonitor::StallMonitor(World& world)

@@ -104,7 +104,8 @@ Scenario::FreeOfCharge() const
     constexpr Duration none{0};
     std::vector<std::string> parts;
     if (free([&](const MemberConfig& m) {
-            return m.disk.syncMax > none || !m.disk.syncTimes.empty();
+            return m.disk.syncMax > none || !m.disk.syncTimes.empty() ||
+                   m.disk.bandwidth.bitsPerSecond > 0;
         }))
     {
         parts.emplace_back("disks");

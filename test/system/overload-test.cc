@@ -252,6 +252,22 @@ TEST(Overload, IsThatOfTheQuorum)
     EXPECT_TRUE(Warns(run, "lagging-member"));
 }
 
+TEST(Overload, IncludesALaggingMemberThatHasClients)
+{
+    // 200/s x 10 KiB = 16 Mbit/s, and round robin sends every third put to e3.
+    const auto run = RunCase("lan",
+                             {"transport=message",
+                              "leader=e1",
+                              "member.disk=ideal",
+                              "member_overrides.e3.disk.bandwidth=10Mbps",
+                              "workload.value_size=10KiB",
+                              "workload.rate=200/s",
+                              "workload.duration=30s"});
+    EXPECT_EQ(run.facts.bottleneck.value().resource, Utilization::DISK);
+    EXPECT_EQ(run.facts.bottleneck.value().at, "e3");
+    EXPECT_TRUE(run.facts.freeOfCharge.empty()) << "a disk with a bandwidth takes time";
+}
+
 TEST(Overload, IsNotBlamedOnAFault)
 {
     const std::string crash = R"(faults=[{"at":"4s","type":"crash","target":"e3","for":"1s"}])";

@@ -62,6 +62,16 @@ TEST_F(Reviews, DoNotRewardALayoutForTheFailuresThatItDoesNotSurvive)
     EXPECT_EQ(review["outage_ms"][0]["best"], false);
 }
 
+TEST_F(Reviews, NameAnOverloadInTheSummary)
+{
+    // The WAL alone needs 10/s x 10 KiB = 0.8 Mbit/s, and the backend as much.
+    Write("slow.yaml",
+          "{default_link: {rtt: 1ms}, member: {disk: {bandwidth: 1Mbps}}, "
+          "workload: {value_size: 10KiB, rate: 10/s}}");
+    const std::string why = Reviewed("slow.yaml")["why"];
+    EXPECT_TRUE(why.starts_with("A is overloaded even without a failure.")) << why;
+}
+
 TEST_F(Reviews, StateWhatTheDegradedLatencyLeavesOut)
 {
     // Round robin keeps using a member that has lost its link to the leader. A stacked API server has only one member.

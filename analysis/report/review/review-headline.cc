@@ -58,6 +58,7 @@ class ReviewVerdict
         Headline headline{!m_review.objectives.empty() ? Compliance(good)
                           : m_all.size() > 1           ? Ranking(m_all)
                                                        : Alone()};
+        headline.Add(Overloads());
         const auto weaknesses = Weaknesses();
         headline.Add(!weaknesses.empty() || m_all.size() == 1
                          ? weaknesses
@@ -137,6 +138,19 @@ class ReviewVerdict
                          ? ""
                          : "The loads differ, which also affects latency.");
         return premises.why;
+    }
+
+    std::string Overloads() const
+    {
+        const auto overloaded = Those([this](auto i) {
+            return std::ranges::any_of(m_card.layouts[i].scores.at(0).byPath, [](const auto& each) {
+                return each.second.unbounded == study::Unbounded::OVERLOADED;
+            });
+        });
+        return overloaded.empty() ? ""
+                                  : fmt::format("{} {} overloaded even without a failure.",
+                                                Badges(overloaded),
+                                                overloaded.size() == 1 ? "is" : "are");
     }
 
     /// Layouts with the same one share a sentence.

@@ -109,7 +109,8 @@ BypassSentence(const Summary& run)
     const auto wait = [](const LineUse* line) { return line->OfRequests().meanWait; };
     const auto* slowest = std::ranges::max(LinesByUse(run.facts), {}, wait);
     const bool mayCarryOnlyKubelets = run.kubernetes && !slowest->traffic.contains("raft");
-    return !mean || mayCarryOnlyKubelets || Milliseconds(wait(slowest)) <= *mean
+    return !mean || run.failed >= run.ok || mayCarryOnlyKubelets ||
+                   Milliseconds(wait(slowest)) <= *mean
                ? ""
                : CongestionSentence(*slowest) +
                      " Most requests did not wait for these packets, but a quorum without the "

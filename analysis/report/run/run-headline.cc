@@ -67,12 +67,10 @@ class HeadlineBuilder
                 : "");
         if (Has(FindingKind::OVERLOAD))
         {
-            headline.Add(m_faults.empty()
-                             ? ""
-                             : "This run therefore does not show the effect of the faults alone.");
-            headline.Add(
-                "Latency depends on the length of the run, so the values below hold only for "
-                "this run [overloaded].");
+            headline.Add(m_faults.empty() ? "Latency depends on the length of the run, so the "
+                                            "values below hold only for this run [overloaded]."
+                                          : "The values below mix the effects of the overload and "
+                                            "of the faults [overloaded].");
         }
         else if (!brief)
         {
