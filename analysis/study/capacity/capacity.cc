@@ -205,9 +205,11 @@ class Search
         point.meetsTarget =
             point.sustained &&
             (!m_capacity.target || point.latency.p99 <= Milliseconds(*m_capacity.target));
-        point.onlyFails = failed && !facts.bottleneck && !starves;
+        const auto bottleneck = facts.bottleneck.value_or(BottleneckOf(result));
+        const bool isAtLimit = bottleneck.resource != Utilization::WINDOW; // which is only a guess
+        point.onlyFails = failed && !facts.bottleneck && !starves && !isAtLimit;
         point.busiest = point.IsOverloaded() || result.utilization.empty()
-                            ? facts.bottleneck.value_or(BottleneckOf(result))
+                            ? bottleneck
                             : std::ranges::max(result.utilization, {}, &Utilization::share);
         return point;
     }
