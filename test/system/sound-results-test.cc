@@ -307,11 +307,13 @@ TEST_F(SoundProgram, CapacityDoesNotDependOnTheQuota)
 
 TEST_F(SoundProgram, CapacityBlamesNoResourceForATimeoutBelowTheLatency)
 {
-    // A forwarded write takes three RTTs at any rate.
-    const std::string command =
-        "capacity lan --set default_link.rtt=150ms --set client.timeout=400ms";
-    EXPECT_TRUE(nlohmann::json::parse(Run(command + " --json").out).at("bottleneck").is_null());
-    EXPECT_NE(Run(command).out.find("requests fail"), std::string::npos);
+    // A write takes an RTT at any rate.
+    const auto json = nlohmann::json::parse(
+        Run("capacity lan --json --set transport=message --set topology.members=1 "
+            "--set default_link.rtt=150ms --set client.timeout=100ms")
+            .out);
+    EXPECT_TRUE(json.at("capacity_per_s").is_null());
+    EXPECT_TRUE(json.at("bottleneck").is_null());
 }
 
 TEST_F(SoundProgram, ACapacityHoldsInALongerRun)
