@@ -27,6 +27,17 @@ HasBottleneck(const study::Capacity& capacity)
     return capacity.limit && (capacity.limit->IsOverloaded() || capacity.bottleneck.share >= 0.5);
 }
 
+/// Why a rate is beyond the capacity.
+std::string
+LimitClause(const study::LoadPoint& limit)
+{
+    if (limit.sustained)
+    {
+        return "p99 is " + SpokenMs(limit.latency.p99);
+    }
+    return limit.IsOverloaded() ? "it is overloaded" : "requests fail with \"" + limit.error + '"';
+}
+
 Headline
 CapacityHeadline(const study::Capacity& capacity)
 {
@@ -49,9 +60,10 @@ CapacityHeadline(const study::Capacity& capacity)
                           scenario,
                           ThreeDigits(limit->offered),
                           SpokenMs(limit->latency.p99))
-                    : fmt::format("{} does not sustain any rate that was tried, down to {}/s.",
+                    : fmt::format("{} does not sustain any rate that was tried: even at {}/s, {}.",
                                   scenario,
-                                  ThreeDigits(limit->offered))};
+                                  ThreeDigits(limit->offered),
+                                  LimitClause(*limit))};
     }
     Headline headline{fmt::format(
         "{} sustains {}{} requests per second{}{}.",
@@ -71,12 +83,9 @@ CapacityHeadline(const study::Capacity& capacity)
     }
     else if (!limit->IsOverloaded())
     {
-        headline.Add(fmt::format("At {}/s, {}.",
-                                 ThreeDigits(limit->offered),
-                                 limit->sustained ? "p99 is " + SpokenMs(limit->latency.p99)
-                                                  : "requests fail"));
+        headline.Add(fmt::format("At {}/s, {}.", ThreeDigits(limit->offered), LimitClause(*limit)));
         headline.Add(HasBottleneck(capacity)
-                         ? "The busiest resource is then " +
+                         ? "The closest limit is then " +
                                BottleneckText(bottleneck, limit->leader) + "."
                          : "Even then, no CPU, disk or link is close to saturation.");
     }
@@ -182,6 +191,20 @@ BusiestCell(const Utilization& busiest)
                       : fmt::format("{} {} {} %", resource, at, FixedNumber(100 * share, 0));
 }
 
+const char*
+StatusCell(const study::LoadPoint& point)
+{
+    if (!point.sustained)
+    {
+        return point.IsOverloaded() ? "overloaded" : "requests fail";
+    }
+    if (!point.meetsTarget)
+    {
+        return "misses target";
+    }
+    return point.settled ? "" : "not settled";
+}
+
 Part
 CurveTable(const study::Capacity& capacity)
 {
@@ -193,11 +216,7 @@ CurveTable(const study::Capacity& capacity)
                         point.sustained ? ThreeDigits(point.latency.mean) : "-",
                         point.sustained ? ThreeDigits(point.latency.p99) : "-",
                         BusiestCell(point.busiest),
-                        point.onlyFails      ? "requests fail"
-                        : !point.sustained   ? "overloaded"
-                        : !point.meetsTarget ? "misses target"
-                        : point.settled      ? ""
-                                             : "not settled"});
+                        StatusCell(point)});
     }
     return ColumnsPart(rows, 0);
 }

@@ -223,14 +223,14 @@ FindOverload(const Scenario& scenario, const RunResult& result)
 }
 
 std::optional<Scenario>
-OverloadControl(const Scenario& scenario, const RunResult& result)
+OverloadControl(const Scenario& scenario, const RunResult& result, bool seemsOverloaded)
 {
     const auto& requests = result.requests;
     const bool disturbed = !result.facts.faults.empty() || DatabaseFullAt(requests);
     const bool timedOut = scenario.client.timeout > Duration{0} &&
                           std::ranges::any_of(requests, IsTimeout, &RequestRecord::outcome);
     const bool mayBeHidden = disturbed && !requests.empty() && IsHeavilyLoaded(result);
-    const bool mayBeImitated = (disturbed || timedOut) && FindOverload(scenario, result);
+    const bool mayBeImitated = (disturbed || timedOut) && seemsOverloaded;
     if (!mayBeHidden && !mayBeImitated)
     {
         return std::nullopt;
@@ -239,12 +239,27 @@ OverloadControl(const Scenario& scenario, const RunResult& result)
     control.faults.clear();
     control.randomFaults.reset();
     control.client.timeout = {};
-    // It is no longer than the run itself.
+    // It sends as many requests as the run did, instead of choosing its own length.
     control.automatic.reset();
     control.until.reset();
     control.workload.count =
         result.facts.until ? result.facts.until->requests : scenario.workload.count;
     return control;
+}
+
+std::optional<Overload>
+ControlledOverload(const RunResult& result,
+                   const std::optional<Overload>& own,
+                   const RunResult& control)
+{
+    if (!control.facts.bottleneck)
+    {
+        return std::nullopt;
+    }
+    auto overload =
+        own && result.facts.faults.empty() ? *own : Overload{control.throughput.value_or(0)};
+    overload.bottleneck = control.facts.bottleneck;
+    return overload;
 }
 
 Scenario

@@ -31,9 +31,17 @@ struct Overload
 /// @param result with its requests, outcomes and utilization
 std::optional<Overload> FindOverload(const Scenario& scenario, const RunResult& result);
 
-/// Faults, a full database and the client's timeout can each imitate or hide an overload, so a control
-/// run without them decides. Empty if the run met none of them, or was far from its limits. @internal
-std::optional<Scenario> OverloadControl(const Scenario& scenario, const RunResult& result);
+/// Faults and a full database can imitate or hide an overload, and the client's timeout can imitate one.
+/// So a control run without them decides. Empty if the run met none of them, or was far from its limits.
+/// @param seemsOverloaded what FindOverload found. @internal
+std::optional<Scenario> OverloadControl(const Scenario& scenario,
+                                        const RunResult& result,
+                                        bool seemsOverloaded);
+
+/// The overload of a run according to its control run. @param own what FindOverload found. @internal
+std::optional<Overload> ControlledOverload(const RunResult& result,
+                                           const std::optional<Overload>& own,
+                                           const RunResult& control);
 
 /// Whether a run fills the database depends on its length, not on its rate. @internal
 Scenario WithoutQuota(Scenario scenario);

@@ -206,6 +206,7 @@ struct RunFacts
     std::optional<Timelines> timelines = {}; //!< Not of real members or users' networks. @internal
     std::optional<ClientView> clients = {};  //!< @internal
     std::optional<Conditions> conditions = {}; //!< @internal
+    bool hadControlRun = false; //!< Whether `bottleneck` is that of a control run. @internal
     bool operator==(const RunFacts&) const = default;
 };
 

@@ -420,19 +420,14 @@ class Analysis
 SteadyState
 AnalyzeSteadyState(const Scenario& scenario, const RunResult& result)
 {
-    return Analysis(scenario, result).Result(FindOverload(scenario, result));
+    return AnalyzeWithOverload(scenario, result, FindOverload(scenario, result));
 }
 
 SteadyState
-AnalyzeWithControl(const Scenario& scenario, const RunResult& result, const RunResult& control)
+AnalyzeWithOverload(const Scenario& scenario,
+                    const RunResult& result,
+                    const std::optional<Overload>& overload)
 {
-    if (!control.facts.bottleneck)
-    {
-        return Analysis(scenario, result).Result(std::nullopt);
-    }
-    const auto own = result.facts.faults.empty() ? FindOverload(scenario, result) : std::nullopt;
-    auto overload = own.value_or(Overload{control.throughput.value_or(0)});
-    overload.bottleneck = control.facts.bottleneck;
     return Analysis(scenario, result).Result(overload);
 }
 

@@ -57,9 +57,9 @@ struct SteadyState
 /// @param result with its requests, members, outcomes and utilization
 SteadyState AnalyzeSteadyState(const Scenario& scenario, const RunResult& result);
 
-/// @param control the result of OverloadControl's scenario, which decides about overload. @internal
-SteadyState AnalyzeWithControl(const Scenario& scenario,
-                               const RunResult& result,
-                               const RunResult& control);
+/// The same if it is already known whether the run was overloaded. @internal
+SteadyState AnalyzeWithOverload(const Scenario& scenario,
+                                const RunResult& result,
+                                const std::optional<Overload>& overload);
 
 } // namespace etcdlab

@@ -383,6 +383,12 @@ Describe(SummaryVisitor& v, Summary& s)
     v.Field({"intervals", "", "confidence intervals of the statistics"}, f.intervals);
     v.Field({"bottleneck", "", "the limiting resource; present only if the cluster was overloaded"},
             f.bottleneck);
+    v.Field({"control_run",
+             "",
+             "present if `bottleneck` is that of a [control run](results.md#steady-state). "
+             "Otherwise it describes the whole run, including any faults"},
+            f.hadControlRun,
+            OnlyIf(f.hadControlRun));
     v.Field({"until", "", "present only if the scenario has `until`"}, f.until);
     v.Field({"free_of_charge",
              "",

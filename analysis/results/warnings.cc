@@ -47,6 +47,12 @@ ObstacleWarning(const Scenario& scenario, const SteadyState& state, const RunRes
     }
     if (const auto& facts = result.facts; state.overload && facts.bottleneck)
     {
+        if (!facts.faults.empty() && !facts.hadControlRun)
+        {
+            return Warning{"overloaded",
+                           "a backlog grew before the first fault; repeat the run without faults "
+                           "to find the bottleneck"};
+        }
         return Warning{"overloaded",
                        std::string(facts.faults.empty() ? "" : "without faults, ") +
                            "the cluster completed " + ThreeDigits(state.overload->throughput) +
@@ -414,6 +420,7 @@ AddSteadyState(const Scenario& scenario, const SteadyState& state, RunResult& re
     if (state.overload)
     {
         facts.bottleneck = state.overload->bottleneck.value_or(BottleneckOf(result));
+        facts.hadControlRun = state.overload->bottleneck.has_value();
         if (scenario.HasOwnNetwork() && facts.bottleneck->resource == Utilization::WINDOW)
         {
             facts.bottleneck->resource = Utilization::NETWORK;
@@ -421,8 +428,10 @@ AddSteadyState(const Scenario& scenario, const SteadyState& state, RunResult& re
     }
     if (state.overload && state.filledDatabase)
     {
-        facts.warnings.push_back(
-            {"overloaded", "the cluster cannot keep up even without a database quota"});
+        facts.warnings.push_back({"overloaded",
+                                  facts.hadControlRun
+                                      ? "the cluster cannot keep up even without a database quota"
+                                      : "a backlog grew before the database was full"});
     }
     const auto obstacle = ObstacleWarning(scenario, state, result);
     for (const auto& warning : {obstacle ? obstacle : PrecisionWarning(scenario, state, facts),

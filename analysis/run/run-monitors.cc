@@ -104,11 +104,12 @@ UtilizationMonitor::UtilizationMonitor(World& world)
 
 /// See RunResult::fsyncBound.
 std::optional<Utilization>
-UtilizationMonitor::BusiestBatcher(const RunResult& result, Duration time) const
+UtilizationMonitor::FsyncBound(const RunResult& result,
+                               const std::vector<std::string>& bypassed,
+                               Duration time) const
 {
     constexpr double NEARLY_ALWAYS = 0.9;
     const auto rtt = RoundTrips(m_world.GetScenario()).Largest().rtt;
-    const auto bypassed = BypassedMembers(result);
     std::vector<Utilization> all;
     for (const auto& member : result.facts.members)
     {
@@ -194,7 +195,7 @@ UtilizationMonitor::Finish(RunResult& result) const
                            measured));
     }
     result.lossBound = scenario.HasOwnNetwork() ? std::nullopt : LossBoundOf(m_world, result);
-    result.fsyncBound = BusiestBatcher(result, time);
+    result.fsyncBound = FsyncBound(result, bypassed, time);
     for (const auto& member : m_world.GetMembers())
     {
         if (!member->HasStarted())

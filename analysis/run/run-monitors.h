@@ -37,7 +37,9 @@ class UtilizationMonitor
         Utilization use = {}; //!< Until the last commit ended, because one can take seconds.
     };
 
-    std::optional<Utilization> BusiestBatcher(const RunResult& result, Duration time) const;
+    std::optional<Utilization> FsyncBound(const RunResult& result,
+                                          const std::vector<std::string>& bypassed,
+                                          Duration time) const;
     Duration WorkOnMachineOf(const std::string& member) const;
 
     World& m_world;

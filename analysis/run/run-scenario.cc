@@ -103,23 +103,53 @@ RunOnce(const Scenario& scenario, const RunWatch& watch)
     return result;
 }
 
-/// Empty if none is needed, or if it cannot finish, which must not lose the run's own result.
+/// The watch goes on seeing the finished run, whose result this is for, and can still end it.
+/// @return nothing if it cannot finish, which must not lose that result
 std::optional<RunResult>
-RunControl(const Scenario& scenario, const RunResult& result)
+RunControl(const Scenario& control, const RunSoFar& finished, const RunWatch& watch)
 try
 {
-    const auto control = OverloadControl(scenario, result);
-    if (!control)
+    RunWatch own;
+    if (watch.look)
     {
-        return std::nullopt;
+        own.look = [&](const RunSoFar&) { watch.look(finished); };
     }
-    auto run = RunOnce(*control, {});
-    AddSteadyState(*control, AnalyzeSteadyState(*control, run), run);
+    auto run = RunOnce(control, own);
+    AddSteadyState(control, AnalyzeSteadyState(control, run), run);
     return run;
 }
 catch (const RunError&)
 {
     return std::nullopt;
+}
+catch (const std::bad_alloc&)
+{
+    return std::nullopt;
+}
+catch (const std::runtime_error&)
+{
+    if (watch.log != nullptr)
+    {
+        watch.log->unfinished = finished.result();
+    }
+    throw;
+}
+
+/// A run's steady state, with the verdict of a control run if it needs one.
+SteadyState
+WithControl(const SteadyState& state,
+            const Scenario& scenario,
+            const RunResult& result,
+            const RunWatch& watch)
+{
+    const auto ended = result.requests.size();
+    const RunSoFar finished{
+        scenario, ended, ended, result.facts.simulatedTime, [&result] { return result; }};
+    const auto control = OverloadControl(scenario, result, state.overload.has_value());
+    const auto run = control ? RunControl(*control, finished, watch) : std::nullopt;
+    return run ? AnalyzeWithOverload(
+                     scenario, result, ControlledOverload(result, state.overload, *run))
+               : state;
 }
 
 } // namespace
@@ -135,9 +165,7 @@ try
         if (!length.Extend(state, result))
         {
             const auto& last = length.Attempt();
-            const auto control = RunControl(last, result);
-            AddSteadyState(
-                last, control ? AnalyzeWithControl(last, result, *control) : state, result);
+            AddSteadyState(last, WithControl(state, last, result, watch), result);
             return result;
         }
         if (watch.log != nullptr)

@@ -127,6 +127,12 @@ TEST(SharedLine, IsNamedIfTheQuorumAvoidsIt)
     const auto sentences = report::LineSentences(run.summary);
     EXPECT_PRED_FORMAT2(testing::IsSubstring, "The link from fra to ams was 100 % busy", sentences);
     EXPECT_PRED_FORMAT2(testing::IsSubstring, "Most requests did not wait", sentences);
+
+    auto failing = run.summary;
+    failing.failed = failing.ok;
+    EXPECT_PRED_FORMAT2(
+        testing::IsNotSubstring, "Most requests did not wait", report::LineSentences(failing))
+        << "the mean latency describes only the requests that succeeded";
 }
 
 TEST(SharedLine, WarnsWhereTheResultIsDoubtful)

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Clusters at and beyond their saturation point.
+#include "analysis/report/run/finding-words.h"
 #include "analysis/results/measured-requests.h"
+#include "analysis/study/metrics/readings.h"
 #include "test/system/cases.h"
 
 #include <gtest/gtest.h>
@@ -108,6 +110,75 @@ TEST(Overload, IsThatWithoutFaultsAndQuota)
             EXPECT_GT(bottleneck.share, 0.95) << rate;
         }
     }
+}
+
+/// The leader's links of 10 Mbit/s carry about 58 puts of 20 KiB a second, until one becomes faster.
+Scenario
+OverloadedUntilALinkIsUpgraded()
+{
+    return ReadScenarioText(R"({"extends": "lan", "transport": "message", "leader": "e1",
+        "links": {"e1-e2": {"rate": "10Mbps"}, "e1-e3": {"rate": "10Mbps"}},
+        "client": {"balancer": "pinned", "pinned_endpoint": "e1"},
+        "workload": {"value_size": "20KiB", "rate": "90/s", "duration": "20s"},
+        "faults": [{"at": "5s", "type": "link-change", "link": "e1-e2", "rate": "1Gbps"}]})",
+                            "upgraded");
+}
+
+/// Only during the control run does a watch see a finished result.
+template <class Error>
+std::function<void(const RunSoFar&)>
+EndControlWith(Error error)
+{
+    return [error](const RunSoFar& run) {
+        if (run.ended == run.total && run.result().facts.outcomes)
+        {
+            throw Error(error);
+        }
+    };
+}
+
+std::string
+FirstSentence(const RunResult& result)
+{
+    const auto run = MakeSummary(result);
+    return report::FindingSentence(report::FindingsOf(run).at(0), run, result.requests);
+}
+
+TEST(Overload, IsNotClaimedForAPhaseAfterAFault)
+{
+    const auto run = MakeSummary(RunScenario(OverloadedUntilALinkIsUpgraded()));
+    ASSERT_TRUE(run.phases.contains("degraded"));
+    const auto readings = study::ReadingsOf(run).byPath;
+    EXPECT_EQ(readings.at("/latency_by_phase_ms/healthy/writes/mean").unbounded,
+              study::Unbounded::OVERLOADED);
+    EXPECT_FALSE(readings.contains("/latency_by_phase_ms/degraded/writes/mean"));
+}
+
+TEST(ControlRun, ThatFailsKeepsTheResultAndNamesNoBottleneck)
+{
+    const auto scenario = OverloadedUntilALinkIsUpgraded();
+    const auto whole = RunScenario(scenario);
+    EXPECT_TRUE(whole.facts.hadControlRun);
+    EXPECT_PRED_FORMAT2(testing::IsSubstring, "the link from e1", FirstSentence(whole));
+
+    for (const auto& look : {EndControlWith(std::bad_alloc()), EndControlWith(RunError("stuck"))})
+    {
+        const auto result = RunScenario(scenario, {.look = look});
+        EXPECT_EQ(result.requests.size(), whole.requests.size());
+        EXPECT_FALSE(result.facts.hadControlRun);
+        EXPECT_EQ(FirstSentence(result),
+                  "Overloaded: the cluster did not keep up with 90 writes per second, even before "
+                  "the first fault.");
+    }
+}
+
+TEST(ControlRun, CanBeStoppedAndLeavesTheResultInTheLog)
+{
+    RunLog log;
+    EXPECT_THROW(RunScenario(OverloadedUntilALinkIsUpgraded(),
+                             {.log = &log, .look = EndControlWith(std::runtime_error("stop"))}),
+                 std::runtime_error);
+    EXPECT_GE(log.unfinished.requests.size(), 90U * 20);
 }
 
 TEST(Overload, IsNotImitatedByAShortTimeout)

@@ -314,6 +314,9 @@ TEST_F(SoundProgram, CapacityBlamesNoResourceForATimeoutBelowTheLatency)
             .out);
     EXPECT_TRUE(json.at("capacity_per_s").is_null());
     EXPECT_TRUE(json.at("bottleneck").is_null());
+    EXPECT_PRED_FORMAT2(testing::IsSubstring,
+                        R"(requests fail with "context deadline exceeded")",
+                        json.at("answer").get<std::string>());
 }
 
 TEST_F(SoundProgram, ACapacityHoldsInALongerRun)

@@ -116,6 +116,36 @@ FailedClause(const Summary& run,
                        alike ? ", each after " + SpokenMs(waits.max) : "");
 }
 
+/// With faults or a full database, a run's own throughput and utilization do not show its bottleneck.
+std::string
+OverloadClause(const Summary& run, const std::string& noun)
+{
+    const auto& facts = run.facts;
+    const auto offered =
+        fmt::format("{} {}s per second",
+                    output::Grouped(ThreeDigits(facts.offeredPerSecond.value_or(0))),
+                    noun);
+    const bool hadFaults = !facts.faults.empty();
+    if (!hadFaults && std::ranges::count(facts.warnings, "full-database", &Warning::code) == 0)
+    {
+        return fmt::format("the cluster completed {} of {}, and the bottleneck is {}",
+                           output::Grouped(ThreeDigits(run.throughputPerSecond)),
+                           offered,
+                           BottleneckTextOf(facts));
+    }
+    if (!facts.hadControlRun)
+    {
+        return fmt::format("the cluster did not keep up with {}, even before {}",
+                           offered,
+                           hadFaults ? "the first fault" : "its database was full");
+    }
+    return fmt::format(
+        "the cluster cannot keep up with {} even without {}, and the bottleneck is {}",
+        offered,
+        hadFaults ? "faults" : "a database quota",
+        BottleneckTextOf(facts));
+}
+
 /// It compares the phases only if the same API servers sent the requests of both.
 std::string
 DegradedLatencyClause(const RunFinding& finding, const Summary& run)
@@ -155,23 +185,7 @@ FindingClause(const RunFinding& finding,
     case FindingKind::NO_QUORUM:
         return "the cluster had no quorum " + when;
     case FindingKind::OVERLOAD:
-        if (!facts.faults.empty() ||
-            std::ranges::count(facts.warnings, "full-database", &Warning::code) > 0)
-        {
-            // The throughput of such a run is not what the bottleneck allows.
-            return fmt::format("overloaded: the cluster cannot keep up with {} {}s per second even "
-                               "without {}, and the bottleneck is {}",
-                               output::Grouped(ThreeDigits(facts.offeredPerSecond.value_or(0))),
-                               noun,
-                               facts.faults.empty() ? "a database quota" : "faults",
-                               BottleneckTextOf(facts));
-        }
-        return fmt::format(
-            "overloaded: the cluster completed {} of {} {}s per second, and the bottleneck is {}",
-            output::Grouped(ThreeDigits(run.throughputPerSecond)),
-            output::Grouped(ThreeDigits(facts.offeredPerSecond.value_or(0))),
-            noun,
-            BottleneckTextOf(facts));
+        return "overloaded: " + OverloadClause(run, noun);
     case FindingKind::NOTHING_SUCCEEDED:
         return run.failed == 0   ? "no request was sent"
                : run.failed == 1 ? "the only " + noun + " failed"

@@ -173,10 +173,13 @@ class Search
         }
         m_requests += static_cast<double>(result.requests.size());
         std::vector<Duration> latencies;
-        bool failed = false;
+        std::string error;
         for (const auto& request : result.requests)
         {
-            failed = failed || request.outcome != "ok";
+            if (error.empty() && request.outcome != "ok")
+            {
+                error = request.outcome;
+            }
             if (!request.warmup && request.outcome == "ok")
             {
                 latencies.push_back(request.end - request.start);
@@ -189,14 +192,16 @@ class Search
         };
         // Over TCP, followers share a saturated line evenly, so the quorum lags too.
         const bool starves = warns("needs-packets") && warns("lagging-member");
+        const bool isOverloaded = facts.bottleneck || starves;
         LoadPoint point{.offered = rate,
                         .throughput = result.throughput.value_or(0),
                         .latency = MakeStatistics(std::move(latencies)),
-                        .sustained = !failed && !facts.bottleneck && !starves,
+                        .sustained = error.empty() && !isOverloaded,
                         .settled = settled,
                         .leader = facts.leader,
                         .warnings = facts.warnings,
-                        .seconds = length.Total() / rate};
+                        .seconds = length.Total() / rate,
+                        .error = isOverloaded ? "" : error};
         const auto intervals = facts.intervals.value_or(Intervals{});
         for (const auto& [operation, bounds] : intervals.latency)
         {
@@ -206,9 +211,9 @@ class Search
             point.sustained &&
             (!m_capacity.target || point.latency.p99 <= Milliseconds(*m_capacity.target));
         const auto bottleneck = facts.bottleneck.value_or(BottleneckOf(result));
-        const bool isAtLimit = bottleneck.resource != Utilization::WINDOW; // which is only a guess
-        point.onlyFails = failed && !facts.bottleneck && !starves && !isAtLimit;
-        point.busiest = point.IsOverloaded() || result.utilization.empty()
+        // A window is not measured, so only an overload is a reason to name it.
+        const bool explainsErrors = !error.empty() && bottleneck.resource != Utilization::WINDOW;
+        point.busiest = isOverloaded || explainsErrors || result.utilization.empty()
                             ? bottleneck
                             : std::ranges::max(result.utilization, {}, &Utilization::share);
         return point;

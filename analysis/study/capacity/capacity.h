@@ -25,12 +25,12 @@ struct LoadPoint
     std::string leader = {};
     std::vector<Warning> warnings = {}; //!< Of its run.
     double seconds = 0;                 //!< How long its load lasted, with the warm-up.
-    bool onlyFails = false;             //!< Whether requests failed without an overload. @internal
+    std::string error = {}; //!< The first one, if requests failed without an overload. @internal
 
     /// @internal
     bool IsOverloaded() const
     {
-        return !sustained && !onlyFails;
+        return !sustained && error.empty();
     }
 };
 

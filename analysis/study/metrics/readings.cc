@@ -133,7 +133,8 @@ class MetricReader
         case MetricSource::INSTALL:
             return Pace({*value, MEAN_WITHIN * *value, MEAN_WITHIN * *value});
         case MetricSource::LATENCY:
-            return Latency(metric.path, *value);
+            return InheritsBacklog(metric.path) ? std::nullopt
+                                                : std::optional(Latency(metric.path, *value));
         case MetricSource::THROUGHPUT:
             return Throughput(metric.path, *value);
         }
@@ -331,6 +332,15 @@ class MetricReader
             reading.severity = 1;
         }
         return reading;
+    }
+
+    /// Whether a phase follows an overloaded one. Its latency then shows neither whether a fault ended
+    /// the overload, nor what the fault costs.
+    bool InheritsBacklog(const std::string& path) const
+    {
+        const auto phase = Keys(path)[1];
+        return m_run.facts.bottleneck && (phase == DEGRADED_PHASE || phase == CHANGED_PHASE) &&
+               PhaseLatency(m_run, HEALTHY_PHASE, PHASE_ALL) != nullptr;
     }
 
     /// Whether an API server does not recover while a fault lasts, so that the degraded latency lacks it.
