@@ -151,7 +151,7 @@ CapacityWarnings(const study::Capacity& capacity)
                          [](const Warning& each) {
                              return each.code == "assumed-disk-tail" ||
                                     each.code == "lagging-member" || each.code == "needs-packets" ||
-                                    each.code == "default-queue" ||
+                                    each.code == "loss-limited" || each.code == "default-queue" ||
                                     each.code == "deep-queue-loss" || each.code == "large-cluster";
                          });
     if (!capacity.freeOfCharge.empty())

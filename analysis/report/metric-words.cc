@@ -58,6 +58,14 @@ WordingOf(const study::MetricInfo& metric, const study::Runs& runs)
                                    fmt::format("{} % of the time from {} s on", percent, since)}
                     : ValueWording{fmt::format("from {} s on", since),
                                    fmt::format("the whole time from {} s on", since)};
+        // Unlike that of a timeline, the share of bad requests varies, and is known only for the end.
+        if (percent < 100 && metric.source == study::MetricSource::BAD_SECONDS)
+        {
+            words = {fmt::format("{} % at the end", percent),
+                     fmt::format("{} % of the time at the end of the run (bad since {} s)",
+                                 percent,
+                                 since)};
+        }
     }
     if (readings.size() < count)
     {

@@ -395,7 +395,6 @@ OfEachVariant(const std::vector<Contender>& all, TextOf textOf)
 void
 AddConfounders(const std::vector<Contender>& all, ComparisonAnswer& answer)
 {
-    bool byChance = false;
     const auto metric = answer.metric && answer.metric->source != study::MetricSource::EXACT &&
                                 answer.metric->source != study::MetricSource::QUORUM
                             ? *answer.metric
@@ -403,7 +402,6 @@ AddConfounders(const std::vector<Contender>& all, ComparisonAnswer& answer)
     const auto& path = metric.path;
     const auto [leaders, leadersDiffer] = OfEachVariant(all, [&](const study::RunReadings& run) {
         const auto reading = run.byPath.contains(path) ? run.byPath.at(path) : study::Reading();
-        byChance |= reading.hasRandomLeader;
         const auto& each = reading.leaders;
         return each.empty()                  ? "none"
                : each.front() == each.back() ? each.back()
@@ -414,12 +412,18 @@ AddConfounders(const std::vector<Contender>& all, ComparisonAnswer& answer)
         return std::ranges::adjacent_find(
                    readings, std::not_equal_to(), &study::Reading::leaders) == readings.end();
     };
+    const auto isElected = [&path](const Contender& each) {
+        const auto& readings = each.runs.begin()->second.byPath;
+        return readings.contains(path) && readings.at(path).hasRandomLeader;
+    };
+    const auto elected = std::ranges::find_if(all, isElected);
+    const bool byChance = elected != all.end();
     if (byChance && std::ranges::all_of(all, hasOneLeader))
     {
-        answer.headline.Add(leadersDiffer
-                                ? "The runs elected different leaders (" + leaders + ")."
-                                : "This holds for the leader " + leaders +
-                                      ", elected by chance. Another leader can change it.");
+        const auto where = std::ranges::all_of(all, isElected) ? "" : " " + elected->mark;
+        answer.headline.Add(leadersDiffer ? "The runs elected different leaders (" + leaders + ")."
+                                          : "This holds for the leader " + leaders +
+                                                ", elected by chance" + where + ".");
     }
     else if (byChance && std::ranges::any_of(all, hasOneLeader))
     {

@@ -262,6 +262,13 @@ ControlledOverload(const RunResult& result,
     return overload;
 }
 
+bool
+AreMostlyUnserved(const RequestList& requests)
+{
+    const auto last = std::span(requests).last(requests.size() / 4);
+    return FallsBehind(requests) || 2 * std::ranges::count_if(last, Succeeded) < std::ssize(last);
+}
+
 Scenario
 WithoutQuota(Scenario scenario)
 {

@@ -43,6 +43,10 @@ std::optional<Overload> ControlledOverload(const RunResult& result,
                                            const std::optional<Overload>& own,
                                            const RunResult& control);
 
+/// Whether the median latency of these requests keeps growing, or most of the last ones fail.
+/// @param requests by start. @internal
+bool AreMostlyUnserved(const std::vector<const RequestRecord*>& requests);
+
 /// Whether a run fills the database depends on its length, not on its rate. @internal
 Scenario WithoutQuota(Scenario scenario);
 

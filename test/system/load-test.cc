@@ -110,6 +110,7 @@ TEST_F(Loads, HaveACapacityThatLossLimits)
     const auto capacity = JsonOf("capacity lossy-capacity.yaml");
     EXPECT_NEAR(capacity["capacity_per_s"].get<double>(), 320, 0.3 * 320);
     EXPECT_EQ(capacity["bottleneck"]["resource"], "loss");
+    EXPECT_PRED_FORMAT2(testing::IsSubstring, "loss-limited", capacity["warnings"].dump());
 }
 
 TEST_F(Loads, CostALeaseOnlyIfSlowFsyncsComeInABurst)

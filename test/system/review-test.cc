@@ -72,6 +72,22 @@ TEST_F(Reviews, NameAnOverloadInTheSummary)
     EXPECT_TRUE(why.starts_with("A is overloaded even without a failure.")) << why;
 }
 
+TEST_F(Reviews, DoNotCountAFailureAsSurvivedIfTheRestCannotServeTheLoad)
+{
+    // Without b, every write crosses the link to c. It carries 4 Mbit/s / 16 KiB = 30 writes a second.
+    Write("thin.yaml",
+          "{topology: {type: stacked, members: [a, b, c], api_servers: [a, b]}, "
+          "default_link: {rtt: 2ms}, links: {a-c: {rate: 4Mbps}}, workload: {value_size: 16KiB}}");
+    const auto crashAt = [this](const std::string& rate) {
+        const auto review = Reviewed("thin.yaml --set workload.rate=" + rate);
+        return review["member-crash"][0];
+    };
+    EXPECT_EQ(crashAt("27/s")["lost"], 0);
+    const auto overloaded = crashAt("36/s");
+    EXPECT_EQ(overloaded["lost"], 1);
+    EXPECT_EQ(overloaded["text"], "Load not served");
+}
+
 TEST_F(Reviews, StateWhatTheDegradedLatencyLeavesOut)
 {
     // Round robin keeps using a member that has lost its link to the leader. A stacked API server has only one member.

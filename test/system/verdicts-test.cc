@@ -41,6 +41,30 @@ class Verdicts : public ProgramFixture
     }
 };
 
+TEST_F(Verdicts, DateEndlessBadSecondsByWhenTheyBecameThatBad)
+{
+    // A third of the writes go through e3, and miss the deadline. Slower links then make all of them miss it.
+    Write("late.yaml",
+          "{default_link: {rtt: 1ms}, links: {api-e3: {rtt: 300ms}}, leader: e1, deadline: 200ms, "
+          "transport: message, workload: {rate: 30/s, duration: 20s}}");
+    Write("later.yaml",
+          "{extends: late.yaml, faults: [{at: 5s, type: link-change, link: api-e1, delay: 250ms}, "
+          "{at: 5s, type: link-change, link: api-e2, delay: 250ms}]}");
+    EXPECT_TRUE(Says(Output("compare later.yaml --vary seed=1,2"), "the whole time from 5 s on"));
+
+    const auto third = Output("compare late.yaml --vary seed=1,2 --fault crash:e2@5s+1s");
+    EXPECT_TRUE(Says(third, "33 % of the time at the end of the run"));
+}
+
+TEST_F(Verdicts, SayWhichVariantLeftItsLeaderToChance)
+{
+    // The only member wins every election.
+    const std::string one = "topology: {members: 1}, default_link: {rtt: 1ms}, transport: message";
+    Write("named.yaml", "{" + one + ", leader: e1}");
+    Write("open.yaml", "{" + one + "}");
+    EXPECT_TRUE(Says(Output("compare named.yaml open.yaml"), "elected by chance with open."));
+}
+
 TEST_F(Verdicts, CountAnApiServerThatShutsDownAsDown)
 {
     Write("k.yaml",

@@ -238,6 +238,7 @@ class ReviewVerdict
              {std::pair{NO_QUORUM, "loses its quorum"},
               {NO_LEADER, "elects no leader"},
               {NO_API_SERVER, "loses all API servers or their path to the leader"},
+              {OVERLOADED, "cannot serve its load"},
               {UNSTABLE, "has repeated outages"}})
         {
             for (std::size_t kind = 0; kind < study::FailureKind::SINGLES; ++kind)

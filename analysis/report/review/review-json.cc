@@ -101,11 +101,13 @@ AssumptionsOfReview(const study::Review& review)
            ".";
 }
 
+/// The expected downtime does not include that.
 bool
-CanLoseAllApiServers(const study::ReviewedLayout& layout)
+CanFailDespiteALeader(const study::ReviewedLayout& layout)
 {
     return std::ranges::any_of(layout.trials, [](const auto& trial) {
-        return trial.effect.outcome == study::FailureEffect::NO_API_SERVER;
+        return trial.effect.outcome == study::FailureEffect::NO_API_SERVER ||
+               trial.effect.outcome == study::FailureEffect::OVERLOADED;
     });
 }
 
@@ -296,7 +298,7 @@ class ReviewWriter
                            {"if_survived", value.ifSurvived},
                            {"best", m_card.IsBest(layout, row)}};
         if (score.metric.name == study::DOWNTIME && value.worst &&
-            CanLoseAllApiServers(m_review.layouts[layout]))
+            CanFailDespiteALeader(m_review.layouts[layout]))
         {
             json["text"] = ScoreText(score.metric, value) + " (etcd only)";
         }

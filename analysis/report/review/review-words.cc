@@ -40,6 +40,8 @@ WordsOfEffect(const FailureEffect& effect, std::size_t apiServers)
         return {"lost",
                 effect.running == 0 ? "No API server left" : "All API servers cut off",
                 effect.running == 0 ? "NO API SERVER" : "ALL CUT OFF"};
+    case FailureEffect::OVERLOADED:
+        return {"lost", "Load not served", "LOAD NOT SERVED"};
     case FailureEffect::UNSTABLE:
         return {"cut", "Repeated outages", "repeated outages"};
     case FailureEffect::CUT_OFF:
@@ -68,6 +70,8 @@ AvailabilitySentences(const study::ReviewTrial& trial)
         return "A quorum can communicate, but no leader can commit until the repair.";
     case FailureEffect::NO_API_SERVER:
         return "The quorum remains, but no API server can write until the repair.";
+    case FailureEffect::OVERLOADED:
+        return "The quorum remains, but most writes queue up or fail until the repair.";
     case FailureEffect::UNSTABLE:
         return "The quorum remains, but outages keep recurring.";
     default:

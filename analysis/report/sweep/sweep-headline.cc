@@ -105,9 +105,13 @@ RangeHeadline(const study::SweepView& view)
     }
     else if (const auto all = study::OtherParameters(view, {}); !all.empty())
     {
-        headline.Add(fmt::format("The minimum is at {}; the maximum is at {}.",
-                                 study::ChoiceText(view, *view.least, all),
-                                 study::ChoiceText(view, *view.most, all)));
+        // The latency of an overloaded run is unbounded, so the highest value need not be the worst.
+        const bool hasMaximum = view.info.source != study::MetricSource::LATENCY ||
+                                !view.sweep.warnings.contains("overloaded");
+        headline.Add(fmt::format(
+            "The minimum is at {}{}.",
+            study::ChoiceText(view, *view.least, all),
+            hasMaximum ? "; the maximum is at " + study::ChoiceText(view, *view.most, all) : ""));
     }
     return headline;
 }

@@ -82,6 +82,16 @@ HaveStopped(const ClientView& clients)
     return clients.end - clients.periods.back().time.end > longest;
 }
 
+/// When this share of the requests was first bad. Earlier, milder periods may have had another cause.
+Duration
+FirstAsBadAs(double share, const ClientView& clients)
+{
+    const auto first = std::ranges::find_if(clients.periods, [share](const BadPeriod& period) {
+        return period.share >= SixDecimals(share);
+    });
+    return (first == clients.periods.end() ? clients.periods.front() : *first).time.start;
+}
+
 class MetricReader
 {
   public:
@@ -275,13 +285,14 @@ class MetricReader
             std::ranges::any_of(m_run.facts.faults, [this](const LoggedFault& fault) {
                 return TimeInEffect(fault, m_run.facts).end == Duration::max();
             });
-        if (const double excess = FinalBadShare(clients) - reading.severity;
+        const double share = FinalBadShare(clients);
+        if (const double excess = share - reading.severity;
             causeRemains && !HaveStopped(clients) && excess > STILL_BAD)
         {
             const auto cause =
                 clients.badWhileHealthy > 0 ? m_zero : m_run.facts.faults.front().record.start;
             reading.unbounded = Unbounded::DOWN_AT_END;
-            reading.since = ToSeconds(std::max(clients.periods.front().time.start, cause) - m_zero);
+            reading.since = ToSeconds(std::max(FirstAsBadAs(share, clients), cause) - m_zero);
             reading.severity += excess;
             reading.severityMargin = excess * reading.above / reading.value;
         }

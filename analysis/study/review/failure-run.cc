@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/review/failure-run.h"
 
+#include "analysis/results/overload.h"
+#include "analysis/results/phases.h"
 #include "helper/scenario/scenario.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace etcdlab::study
 {
@@ -64,6 +67,16 @@ LastChange(const Summary& run)
     return last - run.facts.loadBegin.value_or(0s);
 }
 
+/// Timelines do not show a cluster that is too slow for its load, so this looks at the writes since they settled.
+bool
+SeemsOverloaded(const RunResult& result, const Summary& run)
+{
+    const auto settled = run.facts.loadBegin.value_or(0s) + LastChange(run);
+    auto writes = RequestsByPhase(result)[DEGRADED_PHASE][PHASE_WRITES];
+    std::erase_if(writes, [settled](const auto* write) { return write->start < settled; });
+    return AreMostlyUnserved(writes);
+}
+
 /// Whether Kubernetes is disrupted at the end, although etcd is available to it.
 bool
 MayStillRecover(const Summary& run)
@@ -99,6 +112,25 @@ AddApiServers(const Timelines& timelines, FailureEffect& effect)
     effect.anyPartlyCutOff = !partly.empty();
 }
 
+/// @param ofApiServers applies if the cluster itself works
+FailureEffect::Outcome
+OutcomeOf(const FailureRun& run, FailureEffect::Outcome ofApiServers)
+{
+    const auto& timelines = run.summary.facts.timelines.value();
+    for (const auto& [holds, outcome] :
+         {std::pair{IsDownAtEnd(timelines.quorum), FailureEffect::NO_QUORUM},
+          {IsDownAtEnd(timelines.commit), FailureEffect::NO_LEADER},
+          {run.overloaded, FailureEffect::OVERLOADED},
+          {!run.settled, FailureEffect::UNSTABLE}})
+    {
+        if (holds)
+        {
+            return outcome;
+        }
+    }
+    return ofApiServers;
+}
+
 } // namespace
 
 Duration
@@ -115,11 +147,18 @@ RunUntilSettled(Scenario scenario, Duration window, const Simulation& simulate)
     auto& length = scenario.kubernetes ? scenario.kubernetes->duration : scenario.workload.duration;
     length = std::chrono::ceil<std::chrono::seconds>(
         scenario.HasFaults() ? FailureTime(scenario) + DetectionTime(scenario) + quiet : window);
+    const bool judgesLoad = window > 0s && !scenario.kubernetes;
+    bool wasOverloaded = false;
     for (int extensions = 0;; ++extensions, length *= 2)
     {
-        FailureRun run{MakeSummary(simulate(scenario)), length};
+        const auto result = simulate(scenario);
+        FailureRun run{MakeSummary(result), length};
         run.settled = !scenario.HasFaults() || LastChange(run.summary) + quiet <= length;
-        if (extensions == MOST_EXTENSIONS || (run.settled && !MayStillRecover(run.summary)))
+        run.overloaded = judgesLoad && SeemsOverloaded(result, run.summary);
+        // A backlog may be that of the failover, so an overload must show in two runs.
+        const bool again = std::exchange(wasOverloaded, run.overloaded);
+        if (extensions == MOST_EXTENSIONS ||
+            (run.overloaded ? again : run.settled && !MayStillRecover(run.summary)))
         {
             return run;
         }
@@ -133,10 +172,7 @@ EffectOf(const FailureRun& run)
     const auto& timelines = facts.timelines.value();
     FailureEffect effect;
     AddApiServers(timelines, effect);
-    effect.outcome = IsDownAtEnd(timelines.quorum)   ? FailureEffect::NO_QUORUM
-                     : IsDownAtEnd(timelines.commit) ? FailureEffect::NO_LEADER
-                     : run.settled                   ? effect.outcome
-                                                     : FailureEffect::UNSTABLE;
+    effect.outcome = OutcomeOf(run, effect.outcome);
     effect.outageMs = Milliseconds(facts.outcomes.value().writes.Total());
     effect.leader = facts.leader;
     effect.seconds = run.length / 1s;

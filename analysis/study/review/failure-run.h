@@ -18,10 +18,12 @@ struct FailureRun
     Summary summary;
     Duration length{0};   //!< What --duration must be to repeat it.
     bool settled = false; //!< If not, outages kept recurring.
+    bool overloaded =
+        false; //!< Whether writes that reached the leader queued up or failed for good.
 };
 
 /// @param scenario with an open loop or Kubernetes, and with its faults at FailureTime, if it has any
-/// @param window for how long the settled cluster is observed, at least
+/// @param window for how long the settled cluster is observed, at least. With 0, its load is not judged
 FailureRun RunUntilSettled(Scenario scenario, Duration window, const Simulation& simulate);
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Reading, value, below, above, unbounded, severity)
@@ -37,6 +39,7 @@ struct FailureEffect
         PARTLY_CUT_OFF, //!< Only some connections of an API server lead to the leader.
         CUT_OFF,
         UNSTABLE,
+        OVERLOADED, //!< What is left of the cluster cannot serve the load.
         NO_API_SERVER,
         NO_LEADER,
         NO_QUORUM,

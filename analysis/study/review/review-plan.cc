@@ -372,7 +372,7 @@ bool
 ReviewedLayout::Survives(const FailureCase& failure) const
 {
     const auto fatal =
-        failure.failures.size() == 1 ? FailureEffect::NO_API_SERVER : FailureEffect::NO_LEADER;
+        failure.failures.size() == 1 ? FailureEffect::OVERLOADED : FailureEffect::NO_LEADER;
     return failure.keepsQuorum && std::ranges::all_of(failure.trials, [&](auto i) {
                return trials[i].effect.outcome < fatal;
            });

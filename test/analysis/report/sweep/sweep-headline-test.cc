@@ -38,6 +38,15 @@ TEST(SweepHeadline, SaysTheRangeAndWhatDecides)
               "The minimum is at rtt=1, route=proxy; the maximum is at rtt=2, route=direct.\n");
 }
 
+TEST(SweepHeadline, NamesNoMaximumOfLatencyAmongOverloadedRuns)
+{
+    auto sweep = RouteSweep({{120}, {130}, {700}, {710}});
+    sweep.warnings["overloaded"] = 2;
+    const auto text = report::SweepHeadline(sweep).Text();
+    EXPECT_PRED_FORMAT2(testing::IsSubstring, "The minimum is at rtt=1, route=proxy.", text);
+    EXPECT_PRED_FORMAT2(testing::IsNotSubstring, "maximum", text);
+}
+
 TEST(SweepHeadline, LeadsWithTheFirstMetricThatVaries)
 {
     ReportedSweep sweep{"timers", {"timeout"}, {"longest_outage_ms", "outage_ms"}, {}};
