@@ -20,7 +20,7 @@ set(ETCDLAB_SLOW_TESTS
     Agreement.OneKeyWithAllOrders ScenarioFile.KeepsTheMeaningOfEveryBuiltInScenario EveryChange.OnEveryShippedScenario
     */Labs.Wrong*/13_overwritten_log Bytes.WalBytesPerPutEqualTheFormulaOnEveryMember Program.FitVariesRttsCountsSizesAndBandwidths
     # Long runs of features that also have short tests.
-    Loads.HaveACapacity* DescribedCluster.LosesItsNodes*
+    Loads.HaveACapacity* DescribedCluster.LosesItsNodes* Reviews.NoticeALoadThatIsNotServed*
     SweepProgram.ASweepBecomesAFigureForPrint SoundProgram.ImportKeepsTheRarestFsyncs Import.OfHostsIsFollowedByCommandsThatWork
     Program.AdviseForTheThesisLinks* Program.AdviseEstimatesTheOutage* ApiServer.AnIdleClusterAsks*
     # Cases that have no short test yet, although their commands and faults do. The default part does not check them.

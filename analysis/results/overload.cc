@@ -263,10 +263,13 @@ ControlledOverload(const RunResult& result,
 }
 
 bool
-AreMostlyUnserved(const RequestList& requests)
+AreNotServed(const RequestList& requests)
 {
+    constexpr std::ptrdiff_t ONE_IN =
+        10; // the share from which an endless outage counts in verdicts
     const auto last = std::span(requests).last(requests.size() / 4);
-    return FallsBehind(requests) || 2 * std::ranges::count_if(last, Succeeded) < std::ssize(last);
+    const auto failed = std::ssize(last) - std::ranges::count_if(last, Succeeded);
+    return FallsBehind(requests) || failed * ONE_IN > std::ssize(last);
 }
 
 Scenario

@@ -43,9 +43,9 @@ std::optional<Overload> ControlledOverload(const RunResult& result,
                                            const std::optional<Overload>& own,
                                            const RunResult& control);
 
-/// Whether the median latency of these requests keeps growing, or most of the last ones fail.
+/// Whether the median latency of these requests keeps growing, or they keep failing.
 /// @param requests by start. @internal
-bool AreMostlyUnserved(const std::vector<const RequestRecord*>& requests);
+bool AreNotServed(const std::vector<const RequestRecord*>& requests);
 
 /// Whether a run fills the database depends on its length, not on its rate. @internal
 Scenario WithoutQuota(Scenario scenario);

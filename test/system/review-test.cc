@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // `etcdlab review`, regions and objectives, on layouts whose results follow from their quorums and RTTs.
+#include "analysis/study/review/failure-run.h"
 #include "test/system/cases.h"
 #include "test/system/program-fixture.h"
 
@@ -86,6 +87,38 @@ TEST_F(Reviews, DoNotCountAFailureAsSurvivedIfTheRestCannotServeTheLoad)
     const auto overloaded = crashAt("36/s");
     EXPECT_EQ(overloaded["lost"], 1);
     EXPECT_EQ(overloaded["text"], "Load not served");
+}
+
+TEST_F(Reviews, NoticeALoadThatIsNotServedWhileOutagesRecur)
+{
+    // Without b, the quorum needs c, whose disk cannot take 35/s x 4 KiB = 1.15 Mbit/s.
+    Write("disk.yaml",
+          "{topology: {type: stacked, members: [a, b, c], api_servers: [a]}, "
+          "default_link: {rtt: 2ms}, member_overrides: {c: {disk: {bandwidth: 1Mbps}}}, "
+          "workload: {rate: 35/s, value_size: 4KiB}}");
+    const auto review = Reviewed("disk.yaml");
+    EXPECT_EQ(review["member-crash"][0]["lost"], 2) << "a has the API server";
+}
+
+TEST(FailureEffect, IsNoLeaderOnlyIfTheLastOutageIsNotOneOfMany)
+{
+    study::FailureRun run;
+    run.summary.facts.outcomes.emplace();
+    run.summary.facts.timelines.emplace().commit = {
+        {.time = {std::chrono::seconds(90), std::chrono::seconds(100)}, .downAtEnd = true}};
+    EXPECT_EQ(study::EffectOf(run).outcome, study::FailureEffect::UNSTABLE);
+    run.settled = true;
+    EXPECT_EQ(study::EffectOf(run).outcome, study::FailureEffect::NO_LEADER);
+}
+
+TEST_F(Reviews, WaitForBurstsAfterAFailure)
+{
+    Write(
+        "bursts.yaml",
+        "{topology: {type: stacked}, default_link: {rtt: 2ms}, workload: {rate: 2/s, burst: 100}}");
+    const auto review = Reviewed("bursts.yaml");
+    EXPECT_EQ(review["single_failures_survived"][0]["value"], 7);
+    EXPECT_TRUE(review.contains("degraded_write_mean_ms")) << "a burst comes every 50 s";
 }
 
 TEST_F(Reviews, StateWhatTheDegradedLatencyLeavesOut)

@@ -71,7 +71,7 @@ AvailabilitySentences(const study::ReviewTrial& trial)
     case FailureEffect::NO_API_SERVER:
         return "The quorum remains, but no API server can write until the repair.";
     case FailureEffect::OVERLOADED:
-        return "The quorum remains, but most writes queue up or fail until the repair.";
+        return "The quorum remains, but writes keep queueing up or failing until the repair.";
     case FailureEffect::UNSTABLE:
         return "The quorum remains, but outages keep recurring.";
     default:

@@ -69,12 +69,28 @@ LastChange(const Summary& run)
 
 /// Timelines do not show a cluster that is too slow for its load, so this looks at the writes since they settled.
 bool
-SeemsOverloaded(const RunResult& result, const Summary& run)
+FailsSettledWrites(const RunResult& result, const Summary& run)
 {
     const auto settled = run.facts.loadBegin.value_or(0s) + LastChange(run);
     auto writes = RequestsByPhase(result)[DEGRADED_PHASE][PHASE_WRITES];
     std::erase_if(writes, [settled](const auto* write) { return write->start < settled; });
-    return AreMostlyUnserved(writes);
+    return AreNotServed(writes);
+}
+
+/// While outages recur, the timelines cannot tell which writes should have succeeded.
+bool
+FailsEveryApiServer(const RunResult& result)
+{
+    const auto failure = result.facts.faults.at(0).record.start;
+    auto clients = MeasuredByClient(result.requests);
+    for (auto& requests : clients)
+    {
+        std::erase_if(requests, [failure](const auto* request) {
+            return request->start < failure || !IsWrite(*request);
+        });
+    }
+    std::erase_if(clients, [](const auto& writes) { return writes.empty(); });
+    return !clients.empty() && std::ranges::all_of(clients, AreNotServed);
 }
 
 /// Whether Kubernetes is disrupted at the end, although etcd is available to it.
@@ -119,7 +135,7 @@ OutcomeOf(const FailureRun& run, FailureEffect::Outcome ofApiServers)
     const auto& timelines = run.summary.facts.timelines.value();
     for (const auto& [holds, outcome] :
          {std::pair{IsDownAtEnd(timelines.quorum), FailureEffect::NO_QUORUM},
-          {IsDownAtEnd(timelines.commit), FailureEffect::NO_LEADER},
+          {IsDownAtEnd(timelines.commit) && run.settled, FailureEffect::NO_LEADER},
           {run.overloaded, FailureEffect::OVERLOADED},
           {!run.settled, FailureEffect::UNSTABLE}})
     {
@@ -154,11 +170,12 @@ RunUntilSettled(Scenario scenario, Duration window, const Simulation& simulate)
         const auto result = simulate(scenario);
         FailureRun run{MakeSummary(result), length};
         run.settled = !scenario.HasFaults() || LastChange(run.summary) + quiet <= length;
-        run.overloaded = judgesLoad && SeemsOverloaded(result, run.summary);
+        run.overloaded = judgesLoad && (run.settled ? FailsSettledWrites(result, run.summary)
+                                                    : FailsEveryApiServer(result));
         // A backlog may be that of the failover, so an overload must show in two runs.
         const bool again = std::exchange(wasOverloaded, run.overloaded);
         if (extensions == MOST_EXTENSIONS ||
-            (run.overloaded ? again : run.settled && !MayStillRecover(run.summary)))
+            (run.settled && (run.overloaded ? again : !MayStillRecover(run.summary))))
         {
             return run;
         }

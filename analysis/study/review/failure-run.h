@@ -16,10 +16,9 @@ Duration FailureTime(const Scenario& scenario);
 struct FailureRun
 {
     Summary summary;
-    Duration length{0};   //!< What --duration must be to repeat it.
-    bool settled = false; //!< If not, outages kept recurring.
-    bool overloaded =
-        false; //!< Whether writes that reached the leader queued up or failed for good.
+    Duration length{0};      //!< What --duration must be to repeat it.
+    bool settled = false;    //!< If not, outages kept recurring.
+    bool overloaded = false; //!< Whether writes kept queueing up or failing.
 };
 
 /// @param scenario with an open loop or Kubernetes, and with its faults at FailureTime, if it has any

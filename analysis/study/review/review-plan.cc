@@ -26,6 +26,8 @@ constexpr std::size_t MOST_TRIALS = 50'000;
 constexpr double FOR_DEGRADED_MEAN = 50;
 constexpr double FOR_HEALTHY_MEAN = 200;
 constexpr double FOR_PERCENTILE = 2000;
+/// An overload is found by comparing the quarters of a window, so each needs one.
+constexpr double FEWEST_BURSTS = 4;
 /// An idle Kubernetes cluster writes about so often per second, mostly to renew leases.
 constexpr double KUBERNETES_RATE = 3;
 /// For the latency of requests that are rare.
@@ -285,8 +287,11 @@ class LayoutPlanner
                 requests = FOR_PERCENTILE;
             }
         }
+        const auto& load = scenario.workload;
+        const double ofBursts =
+            load.burst > 1 ? FEWEST_BURSTS * static_cast<double>(load.burst) / load.rate : 0;
         return std::chrono::ceil<std::chrono::milliseconds>(
-            1s * std::clamp(requests / rate, 2.0, ToSeconds(LONGEST_WINDOW)));
+            1s * std::clamp(std::max(requests / rate, ofBursts), 2.0, ToSeconds(LONGEST_WINDOW)));
     }
 
     ReviewedLayout& m_layout;
