@@ -421,9 +421,10 @@ AddConfounders(const std::vector<Contender>& all, ComparisonAnswer& answer)
     if (byChance && std::ranges::all_of(all, hasOneLeader))
     {
         const auto where = std::ranges::all_of(all, isElected) ? "" : " " + elected->mark;
-        answer.headline.Add(leadersDiffer ? "The runs elected different leaders (" + leaders + ")."
-                                          : "This holds for the leader " + leaders +
-                                                ", elected by chance" + where + ".");
+        answer.headline.Add(leadersDiffer
+                                ? "The runs elected different leaders (" + leaders + ")."
+                                : "This holds for the leader " + leaders + ", elected by chance" +
+                                      where + ". Another leader can change it.");
     }
     else if (byChance && std::ranges::any_of(all, hasOneLeader))
     {

@@ -62,7 +62,8 @@ TEST_F(Verdicts, SayWhichVariantLeftItsLeaderToChance)
     const std::string one = "topology: {members: 1}, default_link: {rtt: 1ms}, transport: message";
     Write("named.yaml", "{" + one + ", leader: e1}");
     Write("open.yaml", "{" + one + "}");
-    EXPECT_TRUE(Says(Output("compare named.yaml open.yaml"), "elected by chance with open."));
+    EXPECT_TRUE(Says(Output("compare named.yaml open.yaml"),
+                     "elected by chance with open. Another leader can change it."));
 }
 
 TEST_F(Verdicts, CountAnApiServerThatShutsDownAsDown)
