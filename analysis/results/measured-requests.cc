@@ -9,24 +9,41 @@
 namespace etcdlab
 {
 
-std::vector<RequestList>
-MeasuredByClient(const std::vector<RequestRecord>& requests)
+RequestList
+MeasuredRequests(const std::vector<RequestRecord>& requests)
 {
-    std::map<std::string_view, RequestList> byName;
+    RequestList measured;
     for (const auto& request : requests)
     {
         if (!request.warmup)
         {
-            byName[request.client].push_back(&request);
+            measured.push_back(&request);
         }
     }
-    std::vector<RequestList> clients;
-    clients.reserve(byName.size());
+    return measured;
+}
+
+std::vector<RequestList>
+GroupedBy(const RequestList& requests, std::string RequestRecord::*node)
+{
+    std::map<std::string_view, RequestList> byName;
+    for (const auto* request : requests)
+    {
+        byName[request->*node].push_back(request);
+    }
+    std::vector<RequestList> groups;
+    groups.reserve(byName.size());
     for (auto& [name, own] : byName)
     {
-        clients.push_back(std::move(own));
+        groups.push_back(std::move(own));
     }
-    return clients;
+    return groups;
+}
+
+std::vector<RequestList>
+MeasuredByClient(const std::vector<RequestRecord>& requests)
+{
+    return GroupedBy(MeasuredRequests(requests), &RequestRecord::client);
 }
 
 Window

@@ -25,6 +25,12 @@ LatencyMs(const RequestRecord* request)
     return Milliseconds(request->end - request->start);
 }
 
+/// All but the warm-up.
+RequestList MeasuredRequests(const std::vector<RequestRecord>& requests);
+
+/// The requests of each client or of each member, in their order.
+std::vector<RequestList> GroupedBy(const RequestList& requests, std::string RequestRecord::*node);
+
 /// The measured requests of each client, in their order.
 std::vector<RequestList> MeasuredByClient(const std::vector<RequestRecord>& requests);
 

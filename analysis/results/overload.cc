@@ -83,7 +83,7 @@ IsHeavilyLoaded(const RunResult& result)
            });
 }
 
-/// Whether a client's backlog grew to the end of the run.
+/// Whether the backlog of these requests grew to the end of the run.
 bool
 FallsBehind(const RequestList& requests)
 {
@@ -105,6 +105,13 @@ FallsBehind(const RequestList& requests)
         SHORTFALL * Milliseconds(requests.back()->start - requests.front()->start) / 4;
     return latency(2, 0.5) - latency(1, 0.5) > least && latency(3, 0.5) - latency(2, 0.5) > least &&
            latency(3, 0.5) > latency(1, 0.75);
+}
+
+/// Members differ in latency, and a backlog may be that of one member, so the median of all can hide it.
+bool
+AnyMemberFallsBehind(const RequestList& requests)
+{
+    return std::ranges::any_of(GroupedBy(requests, &RequestRecord::member), FallsBehind);
 }
 
 /// Whether a client's backlog is so long that its requests time out, or that etcd refuses them.
@@ -199,10 +206,11 @@ FindOverload(const Scenario& scenario, const RunResult& result)
         hadLeader && BacklogGrows(requests, late, static_cast<double>(workload.burst));
     if (facts.faults.empty())
     {
-        overloaded =
-            overloaded || demand > EXCESS ||
-            (std::ranges::any_of(clients, FallsBehind) && (saturated || arrivals.end > grown)) ||
-            (std::ranges::any_of(clients, IsShed) && (saturated || hadLeader));
+        const bool fallsBehind = std::ranges::any_of(clients, FallsBehind) ||
+                                 AnyMemberFallsBehind(MeasuredRequests(requests));
+        overloaded = overloaded || demand > EXCESS ||
+                     (fallsBehind && (saturated || arrivals.end > grown)) ||
+                     (std::ranges::any_of(clients, IsShed) && (saturated || hadLeader));
     }
     if (!overloaded)
     {
@@ -265,11 +273,12 @@ ControlledOverload(const RunResult& result,
 bool
 AreNotServed(const RequestList& requests)
 {
-    constexpr std::ptrdiff_t ONE_IN =
-        10; // the share from which an endless outage counts in verdicts
+    // From this share, verdicts also count an endless outage as worse than any that ends.
+    constexpr std::ptrdiff_t ONE_IN = 10;
     const auto last = std::span(requests).last(requests.size() / 4);
     const auto failed = std::ssize(last) - std::ranges::count_if(last, Succeeded);
-    return FallsBehind(requests) || failed * ONE_IN > std::ssize(last);
+    return FallsBehind(requests) || AnyMemberFallsBehind(requests) ||
+           failed * ONE_IN > std::ssize(last);
 }
 
 Scenario

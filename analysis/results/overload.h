@@ -43,7 +43,7 @@ std::optional<Overload> ControlledOverload(const RunResult& result,
                                            const std::optional<Overload>& own,
                                            const RunResult& control);
 
-/// Whether the median latency of these requests keeps growing, or they keep failing.
+/// Whether the median latency of these requests, or of those of one member, keeps growing, or they keep failing.
 /// @param requests by start. @internal
 bool AreNotServed(const std::vector<const RequestRecord*>& requests);
 

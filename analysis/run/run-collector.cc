@@ -252,10 +252,6 @@ RunCollector::Collect(RunResult& result)
         result.samples = m_sampler->Finish();
     }
     result.requests = CollectRequests(m_world.GetClients());
-    if (m_utilization)
-    {
-        m_utilization->Finish(result);
-    }
     CollectKubernetes(m_world, result);
     result.facts.outcomes = m_outcomes.Finish(result.requests);
     if (const auto followed = LeaderAt(result.facts.outcomes->reigns, m_world.GetEnd());
@@ -264,6 +260,10 @@ RunCollector::Collect(RunResult& result)
         result.facts.leader = followed; // a paused former leader also takes itself for one
     }
     result.facts.firstLeader = FirstLeader(result);
+    if (m_utilization)
+    {
+        m_utilization->Finish(result);
+    }
     result.metrics = m_metrics.Finish(result.requests);
     const auto& delays = m_world.GetWatchDelays();
     for (std::size_t i = 0; i < delays.size(); ++i)

@@ -60,15 +60,16 @@ LossBoundOf(World& world, const RunResult& result)
     return worst.at.empty() ? std::nullopt : std::optional(worst);
 }
 
-/// The lagging members that had no clients in the second half of the run. No request waited for them,
-/// so their resources are no bottleneck.
+/// The lagging followers that had no clients in the second half of the run. No request waited for them,
+/// so their resources are no bottleneck. A leader lags if its overload has cost it the leadership.
 std::vector<std::string>
 BypassedMembers(const RunResult& result)
 {
     const auto late = std::span(result.requests).subspan(result.requests.size() / 2);
     auto members = LaggingMembers(result);
-    std::erase_if(members, [late](const std::string& member) {
-        return std::ranges::count(late, member, &RequestRecord::member) > 0;
+    std::erase_if(members, [&](const std::string& member) {
+        return member == result.facts.firstLeader ||
+               std::ranges::count(late, member, &RequestRecord::member) > 0;
     });
     return members;
 }

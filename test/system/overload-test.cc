@@ -339,6 +339,30 @@ TEST(Overload, IncludesALaggingMemberThatHasClients)
     EXPECT_TRUE(run.facts.freeOfCharge.empty()) << "a disk with a bandwidth takes time";
 }
 
+TEST(Overload, IsFoundInTheRequestsOfOneMember)
+{
+    // Two of three writes go to a and b, and stay fast.
+    const auto at = [](const std::string& rate) {
+        return RunCase("thin-links.json",
+                       {"leader=a", "workload.duration=7s", "workload.rate=" + rate});
+    };
+    EXPECT_EQ(at("15.4/s").facts.bottleneck.value().at, "a to c");
+    EXPECT_FALSE(at("13/s").facts.bottleneck);
+}
+
+TEST(Overload, OfALeaderWithoutClientsIsNotBlamedOnAnIdleResource)
+{
+    // Each API server forwards 900 x 16 KiB to the leader, which takes 30 s. Its acknowledgements queue up behind them.
+    const auto run = RunCase("thin-links.json",
+                             {"topology.type=stacked",
+                              R"(topology.api_servers=["a","b"])",
+                              "leader=c",
+                              "workload.burst=900",
+                              "workload.duration=10s"});
+    EXPECT_EQ(run.facts.bottleneck.value().resource, Utilization::LINK);
+    EXPECT_TRUE(run.facts.bottleneck.value().at.ends_with(" to c"));
+}
+
 TEST(Overload, IsNotBlamedOnAFault)
 {
     const std::string crash = R"(faults=[{"at":"4s","type":"crash","target":"e3","for":"1s"}])";

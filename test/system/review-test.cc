@@ -111,6 +111,41 @@ TEST(FailureEffect, IsNoLeaderOnlyIfTheLastOutageIsNotOneOfMany)
     EXPECT_EQ(study::EffectOf(run).outcome, study::FailureEffect::NO_LEADER);
 }
 
+/// With a fault of a member at 5 s, while a leads.
+study::FailureEffect::Outcome
+OutcomeOnThinLinks(const std::string& type,
+                   const std::string& member,
+                   std::vector<std::string> settings)
+{
+    settings.emplace_back("leader=a");
+    settings.push_back(R"(faults=[{"at":"5s","type":")" + type + R"(","target":")" + member +
+                       R"("}])");
+    const auto run = study::RunUntilSettled(ReadScenarioFile(CASES + "thin-links.json", settings),
+                                            std::chrono::seconds(2),
+                                            [](const Scenario& each) { return RunScenario(each); });
+    return study::EffectOf(run).outcome;
+}
+
+TEST(FailureEffect, IsASlightOverloadEvenIfItBeginsLate)
+{
+    // The rest gets the whole load only when the clients have given up the member.
+    for (const char* type : {"pause", "power-off"})
+    {
+        EXPECT_EQ(OutcomeOnThinLinks(type, "a", {}), study::FailureEffect::OVERLOADED) << type;
+        EXPECT_EQ(OutcomeOnThinLinks(type, "a", {"workload.rate=13/s"}),
+                  study::FailureEffect::OUTAGE)
+            << type;
+    }
+}
+
+TEST(FailureEffect, IsAnOverloadOnlyIfTheQuorumNeedsTheSlowMember)
+{
+    const std::vector<std::string> toLeader = {"client.balancer=leader-aware",
+                                               "workload.rate=20/s"};
+    EXPECT_EQ(OutcomeOnThinLinks("crash", "b", toLeader), study::FailureEffect::OVERLOADED);
+    EXPECT_EQ(OutcomeOnThinLinks("crash", "c", toLeader), study::FailureEffect::NONE);
+}
+
 TEST_F(Reviews, WaitForBurstsAfterAFailure)
 {
     Write(
@@ -127,6 +162,7 @@ TEST_F(Reviews, StateWhatTheDegradedLatencyLeavesOut)
     Write("external.yaml", "{topology: {members: 3}, default_link: {rtt: 1ms}}");
     const std::string assumed = Reviewed("external.yaml zones.yaml")["assumed"];
     EXPECT_NE(assumed.find("in A, degraded latency leaves out"), std::string::npos) << assumed;
+    EXPECT_NE(assumed.find("an overload shows within seconds"), std::string::npos) << assumed;
 }
 
 TEST_F(Reviews, SayWhenTheDegradedLatencyLeavesOutApiServers)

@@ -56,6 +56,8 @@ AssumptionsOfLayout(const study::ReviewedLayout& layout, const study::ReviewedLa
                 ? "the leader-election leases on the node that fails"
                 : ThreeDigits(scenario.workload.rate) + " requests/s from each API server",
             machines,
+            scenario.kubernetes ? "no overload, which is not checked with Kubernetes"
+                                : "an overload shows within seconds",
             scenario.kubernetes && !scenario.kubernetes->loadBalancer.IsVirtualIp()
                 ? "a load balancer that never fails"
                 : "",
