@@ -135,6 +135,12 @@ LeaderHistory::Reigns(Duration now) const
     {
         reigns.back().time.end = Leader().IsPaused() ? std::min(now, EndOfReign()) : now;
     }
+    // A run whose requests wait forever is simulated for longer than it reports.
+    std::erase_if(reigns, [now](const Reign& reign) { return reign.time.start > now; });
+    if (!reigns.empty())
+    {
+        reigns.back().time.end = std::min(reigns.back().time.end, now);
+    }
     return reigns;
 }
 

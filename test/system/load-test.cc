@@ -138,7 +138,7 @@ TEST_F(Loads, LetAFollowerCatchUpOnlyOverAFastEnoughLink)
         Run("run catch-up.yaml --rate 400/s --duration 20s --set faults=null --set "
             "workload.warmup=0 --fault restart:e3@1s --set member.snapshot_count=100000")
             .out;
-    EXPECT_NE(never.find("it never does"), std::string::npos) << never;
+    EXPECT_NE(never.find("had come no closer"), std::string::npos) << never;
 }
 
 TEST_F(Loads, WaitForALargeDatabase)

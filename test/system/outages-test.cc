@@ -173,6 +173,27 @@ TEST(Outages, DoNotCountTheTimeBeforeAMemberJoined)
     }
 }
 
+TEST(Outages, ThatNeverEndListNoLeaderAfterTheRun)
+{
+    // While the requests of b wait for minutes, packet loss makes a and c hold an election.
+    const auto run = RunChecked(ReadScenarioText(R"(
+topology: {type: stacked, members: [a, b, c]}
+links:
+  a-b: {rtt: 20ms, loss: 2%, loss_burst: 3, jitter: 10ms}
+  a-c: {rtt: 90ms, loss: 2%, jitter: 40ms, jitter_distribution: pareto}
+  b-c: {rtt: 100ms, loss: 2%, jitter: 40ms}
+transport: message
+leader: c
+workload: {arrivals: poisson, duration: 48s}
+faults: [{at: 1s, type: crash, target: b}]
+)",
+                                                 "lossy.yaml"))
+                         .summary;
+    ASSERT_GT(run.facts.outcomes->elections.back().time, run.facts.simulatedTime);
+    EXPECT_EQ(run.facts.outcomes->reigns.back().leader, "c");
+    EXPECT_EQ(run.facts.outcomes->reigns.back().time.end, run.facts.simulatedTime);
+}
+
 TEST(Outages, ThatNeverEndHaveAResult)
 {
     const auto run = RunCase("stacked-member-lost.json");

@@ -324,7 +324,7 @@ CatchUpTexts(const RunFacts& facts)
                 TrimmedNumber(ToSeconds(period->length), 1),
                 period->snapshots > 0 ? " and " + SpokenCount(period->snapshots, "snapshot") : "",
                 period->finished       ? ""
-                : period->losingGround ? ", and at this pace it never does"
+                : period->losingGround ? ", and had come no closer"
                                        : ", when the load ended"));
         }
     }
