@@ -125,7 +125,7 @@ IsShed(const RequestList& requests)
 
 /// Whether clearly fewer requests were dealt with than arrived, in each half of a time.
 bool
-BacklogGrows(const std::vector<RequestRecord>& requests, Window time, double burst)
+BacklogGrows(const RequestList& requests, Window time, std::uint64_t burst)
 {
     const auto middle = time.start + time.Length() / 2;
     return std::ranges::all_of(
@@ -135,13 +135,30 @@ BacklogGrows(const std::vector<RequestRecord>& requests, Window time, double bur
             };
             double arrived = 0;
             double left = 0;
-            for (const auto& request : requests)
+            for (const auto* request : requests)
             {
-                arrived += within(request.start) ? 1 : 0;
-                left += within(request.end) && !WasShed(&request) ? 1 : 0;
+                arrived += within(request->start) ? 1 : 0;
+                left += within(request->end) && !WasShed(request) ? 1 : 0;
             }
-            return arrived > EXCESS * left && arrived - left > 3 * std::sqrt(burst * arrived);
+            return arrived > EXCESS * left &&
+                   arrived - left > 3 * std::sqrt(static_cast<double>(burst) * arrived);
         });
+}
+
+/// Whether no request was outstanding at some time in the second half, so that there was no backlog to grow.
+bool
+Drains(const RequestList& requests)
+{
+    Duration busyUntil{0};
+    for (std::size_t i = 0; i < requests.size(); ++i)
+    {
+        if (2 * i > requests.size() && requests[i]->start > busyUntil)
+        {
+            return true;
+        }
+        busyUntil = std::max(busyUntil, requests[i]->end);
+    }
+    return false;
 }
 
 /// The rate while requests both arrived and completed. Large requests share a connection and all
@@ -202,12 +219,15 @@ FindOverload(const Scenario& scenario, const RunResult& result)
     const auto grown = requests.front().start + WINDOW_GROWTH_RTTS * UnloadedLatency(requests);
     const Window late{std::max(arrivals.start, grown), arrivals.end};
 
-    bool overloaded =
-        hadLeader && BacklogGrows(requests, late, static_cast<double>(workload.burst));
+    RequestList all;
+    std::ranges::transform(
+        requests, std::back_inserter(all), [](const auto& each) { return &each; });
+    bool overloaded = hadLeader && BacklogGrows(all, late, workload.burst);
     if (facts.faults.empty())
     {
-        const bool fallsBehind = std::ranges::any_of(clients, FallsBehind) ||
-                                 AnyMemberFallsBehind(MeasuredRequests(requests));
+        const auto measured = MeasuredRequests(requests);
+        const bool fallsBehind = !Drains(measured) && (std::ranges::any_of(clients, FallsBehind) ||
+                                                       AnyMemberFallsBehind(measured));
         overloaded = overloaded || demand > EXCESS ||
                      (fallsBehind && (saturated || arrivals.end > grown)) ||
                      (std::ranges::any_of(clients, IsShed) && (saturated || hadLeader));
@@ -271,13 +291,18 @@ ControlledOverload(const RunResult& result,
 }
 
 bool
-AreNotServed(const RequestList& requests)
+AreNotServed(const RequestList& requests, std::uint64_t burst)
 {
+    if (requests.empty())
+    {
+        return false;
+    }
     // From this share, verdicts also count an endless outage as worse than any that ends.
     constexpr std::ptrdiff_t ONE_IN = 10;
     const auto last = std::span(requests).last(requests.size() / 4);
     const auto failed = std::ssize(last) - std::ranges::count_if(last, Succeeded);
-    return FallsBehind(requests) || AnyMemberFallsBehind(requests) ||
+    return BacklogGrows(requests, {requests.front()->start, requests.back()->start}, burst) ||
+           FallsBehind(requests) || AnyMemberFallsBehind(requests) ||
            failed * ONE_IN > std::ssize(last);
 }
 

@@ -43,9 +43,9 @@ std::optional<Overload> ControlledOverload(const RunResult& result,
                                            const std::optional<Overload>& own,
                                            const RunResult& control);
 
-/// Whether the median latency of these requests, or of those of one member, keeps growing, or they keep failing.
-/// @param requests by start. @internal
-bool AreNotServed(const std::vector<const RequestRecord*>& requests);
+/// Whether the backlog of these requests keeps growing, or they keep failing.
+/// @param requests by start. @param burst how many of them arrive together. @internal
+bool AreNotServed(const std::vector<const RequestRecord*>& requests, std::uint64_t burst);
 
 /// Whether a run fills the database depends on its length, not on its rate. @internal
 Scenario WithoutQuota(Scenario scenario);

@@ -111,6 +111,14 @@ TEST(FailureEffect, IsNoLeaderOnlyIfTheLastOutageIsNotOneOfMany)
     EXPECT_EQ(study::EffectOf(run).outcome, study::FailureEffect::NO_LEADER);
 }
 
+study::FailureEffect::Outcome
+OutcomeOf(const Scenario& scenario)
+{
+    const auto simulate = [](const Scenario& each) { return RunScenario(each); };
+    return study::EffectOf(study::RunUntilSettled(scenario, std::chrono::seconds(2), simulate))
+        .outcome;
+}
+
 /// With a fault of a member at 5 s, while a leads.
 study::FailureEffect::Outcome
 OutcomeOnThinLinks(const std::string& type,
@@ -120,10 +128,7 @@ OutcomeOnThinLinks(const std::string& type,
     settings.emplace_back("leader=a");
     settings.push_back(R"(faults=[{"at":"5s","type":")" + type + R"(","target":")" + member +
                        R"("}])");
-    const auto run = study::RunUntilSettled(ReadScenarioFile(CASES + "thin-links.json", settings),
-                                            std::chrono::seconds(2),
-                                            [](const Scenario& each) { return RunScenario(each); });
-    return study::EffectOf(run).outcome;
+    return OutcomeOf(ReadScenarioFile(CASES + "thin-links.json", settings));
 }
 
 TEST(FailureEffect, IsASlightOverloadEvenIfItBeginsLate)
@@ -144,6 +149,18 @@ TEST(FailureEffect, IsAnOverloadOnlyIfTheQuorumNeedsTheSlowMember)
                                                "workload.rate=20/s"};
     EXPECT_EQ(OutcomeOnThinLinks("crash", "b", toLeader), study::FailureEffect::OVERLOADED);
     EXPECT_EQ(OutcomeOnThinLinks("crash", "c", toLeader), study::FailureEffect::NONE);
+}
+
+TEST(FailureEffect, IsAnOverloadEvenIfTheBacklogOutlastsTheRun)
+{
+    // 240/s x 8 KiB = 15.7 Mbit/s must cross a link of 10. The last writes are faster, because the load has ended.
+    const auto scenario = ReadScenarioText(
+        "{topology: {type: stacked, members: [a, b, c], api_servers: [a, b]}, leader: c, "
+        "transport: message, "
+        "default_link: {rtt: 30ms, rate: 10Mbps}, workload: {rate: 120/s, value_size: 8KiB}, "
+        "faults: [{at: 1s, type: link-down, link: a-b}]}",
+        "witness.yaml");
+    EXPECT_EQ(OutcomeOf(scenario), study::FailureEffect::OVERLOADED);
 }
 
 TEST_F(Reviews, WaitForBurstsAfterAFailure)

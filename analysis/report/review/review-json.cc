@@ -58,6 +58,7 @@ AssumptionsOfLayout(const study::ReviewedLayout& layout, const study::ReviewedLa
             machines,
             scenario.kubernetes ? "no overload, which is not checked with Kubernetes"
                                 : "an overload shows within seconds",
+            "no member lags when a failure begins",
             scenario.kubernetes && !scenario.kubernetes->loadBalancer.IsVirtualIp()
                 ? "a load balancer that never fails"
                 : "",

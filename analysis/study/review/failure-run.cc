@@ -69,17 +69,17 @@ LastChange(const Summary& run)
 
 /// Timelines do not show a cluster that is too slow for its load, so this looks at the writes since they settled.
 bool
-FailsSettledWrites(const RunResult& result, const Summary& run)
+FailsSettledWrites(const RunResult& result, const Summary& run, std::uint64_t burst)
 {
     const auto settled = run.facts.loadBegin.value_or(0s) + LastChange(run);
     auto writes = RequestsByPhase(result)[DEGRADED_PHASE][PHASE_WRITES];
     std::erase_if(writes, [settled](const auto* write) { return write->start < settled; });
-    return AreNotServed(writes);
+    return AreNotServed(writes, burst);
 }
 
 /// While outages recur, the timelines cannot tell which writes should have succeeded.
 bool
-FailsEveryApiServer(const RunResult& result)
+FailsEveryApiServer(const RunResult& result, std::uint64_t burst)
 {
     const auto failure = result.facts.faults.at(0).record.start;
     auto clients = MeasuredByClient(result.requests);
@@ -90,7 +90,18 @@ FailsEveryApiServer(const RunResult& result)
         });
     }
     std::erase_if(clients, [](const auto& writes) { return writes.empty(); });
-    return !clients.empty() && std::ranges::all_of(clients, AreNotServed);
+    return !clients.empty() && std::ranges::all_of(clients, [burst](const auto& writes) {
+        return AreNotServed(writes, burst);
+    });
+}
+
+bool
+IsOverloaded(const Scenario& scenario, const RunResult& result, const FailureRun& run)
+{
+    const auto burst = scenario.workload.burst;
+    return !scenario.HasFaults() ? run.summary.facts.bottleneck.has_value()
+           : run.settled         ? FailsSettledWrites(result, run.summary, burst)
+                                 : FailsEveryApiServer(result, burst);
 }
 
 /// Whether Kubernetes is disrupted at the end, although etcd is available to it.
@@ -170,9 +181,8 @@ RunUntilSettled(Scenario scenario, Duration window, const Simulation& simulate)
         const auto result = simulate(scenario);
         FailureRun run{MakeSummary(result), length};
         run.settled = !scenario.HasFaults() || LastChange(run.summary) + quiet <= length;
-        run.overloaded = judgesLoad && (run.settled ? FailsSettledWrites(result, run.summary)
-                                                    : FailsEveryApiServer(result));
-        // A backlog may be that of the failover, so an overload must show in two runs.
+        run.overloaded = judgesLoad && IsOverloaded(scenario, result, run);
+        // A backlog may be that of the failover or of chance, so an overload must show in two runs.
         const bool again = std::exchange(wasOverloaded, run.overloaded);
         if (extensions == MOST_EXTENSIONS ||
             (run.settled && (run.overloaded ? again : !MayStillRecover(run.summary))))

@@ -39,5 +39,26 @@ TEST(Overload, IncludesRefusedRequestsAlthoughLatencyDoesNotGrow)
     EXPECT_FALSE(IsOverloadedWith(1, 0.2)) << "a brief stall of a cluster that keeps up";
 }
 
+TEST(Overload, NeedsABacklogThatDoesNotDrain)
+{
+    // Each of 400 puts at 100/s takes 0.5 ms longer than the one before it.
+    const auto isOverloaded = [](Duration pauseBeforeTheLastQuarter) {
+        Scenario scenario;
+        scenario.workload.rate = 100;
+        RunResult result;
+        for (int i = 0; i < 400; ++i)
+        {
+            auto& put = result.requests.emplace_back();
+            put.start = i * 10ms + (i >= 300 ? pauseBeforeTheLastQuarter : 0ms);
+            put.end = put.start + 10ms + i * 500us;
+        }
+        result.facts.simulatedTime = result.requests.back().end;
+        result.utilization = {{Utilization::CPU, "e1", 0.9}};
+        return FindOverload(scenario, result).has_value();
+    };
+    EXPECT_TRUE(isOverloaded(0ms));
+    EXPECT_FALSE(isOverloaded(200ms)) << "the put before the pause takes 160 ms";
+}
+
 } // namespace
 } // namespace etcdlab
