@@ -226,10 +226,11 @@ FindOverload(const Scenario& scenario, const RunResult& result)
     if (facts.faults.empty())
     {
         const auto measured = MeasuredRequests(requests);
-        const bool fallsBehind = !Drains(measured) && (std::ranges::any_of(clients, FallsBehind) ||
-                                                       AnyMemberFallsBehind(measured));
-        overloaded = overloaded || demand > EXCESS ||
-                     (fallsBehind && (saturated || arrivals.end > grown)) ||
+        // Without saturation, a member's latency may only be rising until its batches are large enough.
+        const bool fallsBehind =
+            (std::ranges::any_of(clients, FallsBehind) && (saturated || arrivals.end > grown)) ||
+            (saturated && AnyMemberFallsBehind(measured));
+        overloaded = overloaded || demand > EXCESS || (fallsBehind && !Drains(measured)) ||
                      (std::ranges::any_of(clients, IsShed) && (saturated || hadLeader));
     }
     if (!overloaded)
