@@ -2,6 +2,7 @@
 #include "analysis/results/phases.h"
 
 #include "model/base/contains.h"
+#include "model/workload/workload.h"
 
 #include <algorithm>
 
@@ -87,6 +88,14 @@ IsRead(const RequestRecord& request)
     const auto& operation = request.operation;
     return operation.ends_with("izable_range") || operation.starts_with("Range-") ||
            operation == "get" || operation == "list";
+}
+
+bool
+ReadsUnwrittenKeys(const Scenario& scenario)
+{
+    const auto operations = MixedOperations(scenario.workload);
+    return !scenario.kubernetes && (Contains(operations, "linearizable_range") ||
+                                    Contains(operations, "serializable_range"));
 }
 
 bool

@@ -141,6 +141,21 @@ TEST_F(Loads, LetAFollowerCatchUpOnlyOverAFastEnoughLink)
     EXPECT_NE(never.find("had come no closer"), std::string::npos) << never;
 }
 
+TEST_F(Loads, SayThatReadsOfUnwrittenKeysAreEmpty)
+{
+    Write("reads.yaml",
+          "{topology: {members: 1}, default_link: {rtt: 1ms, rate: 100kbps}, transport: message, "
+          "workload: {serializable_range: 1, count: 10}}");
+    for (const std::string command : {"run", "capacity --p99 1s"})
+    {
+        const auto says = [&](const std::string& options) {
+            return Run(command + " reads.yaml" + options).out.find("written") != std::string::npos;
+        };
+        EXPECT_TRUE(says("")) << command;
+        EXPECT_FALSE(says(" --set workload.serializable_range=0")) << command;
+    }
+}
+
 TEST_F(Loads, WaitForALargeDatabase)
 {
     const std::string run =

@@ -2,6 +2,7 @@
 // The hardware and software that a run assumes, in words.
 #include "analysis/output/text.h"
 #include "analysis/report/run/run-text.h"
+#include "analysis/results/phases.h"
 #include "helper/scenario/control-plane.h"
 #include "model/base/contains.h"
 #include "model/fault/member-change.h"
@@ -252,7 +253,7 @@ std::string
 AssumptionsLine(const Scenario& scenario)
 {
     return fmt::format(
-        "{}, {}, {} transport, {}{}{}{}{}{}{}{}.",
+        "{}, {}, {} transport, {}{}{}{}{}{}{}{}{}.",
         AssumedDisks(scenario),
         AssumedCpus(scenario),
         scenario.transport,
@@ -260,6 +261,9 @@ AssumptionsLine(const Scenario& scenario)
         AssumedLeadership(scenario),
         AssumedKubernetes(scenario),
         AssumedArrivals(scenario),
+        ReadsUnwrittenKeys(scenario)
+            ? ", empty responses to reads of keys that the run has not yet written"
+            : "",
         AssumedStartDelay(scenario),
         AssumedRoutes(scenario),
         AssumedNetwork(scenario),

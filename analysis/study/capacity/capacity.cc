@@ -4,6 +4,7 @@
 #include "analysis/output/text.h"
 #include "analysis/results/loss-limit.h"
 #include "analysis/results/overload.h"
+#include "analysis/results/phases.h"
 #include "model/base/errors.h"
 
 #include <algorithm>
@@ -76,7 +77,8 @@ class Search
                      .target = target,
                      .freeOfCharge = scenario.FreeOfCharge(),
                      .leaderIsElected = scenario.leader.empty() && !scenario.leaderPolicy &&
-                                        scenario.topology.members.size() > 1}
+                                        scenario.topology.members.size() > 1,
+                     .readsUnwrittenKeys = ReadsUnwrittenKeys(scenario)}
     {
         m_scenario.until.reset();
         m_scenario.automatic.reset();
