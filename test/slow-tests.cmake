@@ -21,6 +21,7 @@ set(ETCDLAB_SLOW_TESTS
     */Labs.Wrong*/13_overwritten_log Bytes.WalBytesPerPutEqualTheFormulaOnEveryMember Program.FitVariesRttsCountsSizesAndBandwidths
     # Long runs of features that also have short tests.
     Loads.HaveACapacity* DescribedCluster.LosesItsNodes* Reviews.NoticeALoadThatIsNotServed*
+    Reviews.DoNotCountAFailureAsSurvived* SoundProgram.ACapacityHoldsInALongerRun
     SweepProgram.ASweepBecomesAFigureForPrint SoundProgram.ImportKeepsTheRarestFsyncs Import.OfHostsIsFollowedByCommandsThatWork
     Program.AdviseForTheThesisLinks* Program.AdviseEstimatesTheOutage* ApiServer.AnIdleClusterAsks*
     # Cases that have no short test yet, although their commands and faults do. The default part does not check them.

@@ -4,6 +4,7 @@
 #include "model/etcd/store/errors.h"
 
 #include <algorithm>
+#include <cmath>
 #include <map>
 
 namespace etcdlab
@@ -24,12 +25,12 @@ MeasuredRequests(const std::vector<RequestRecord>& requests)
 }
 
 std::vector<RequestList>
-GroupedBy(const RequestList& requests, std::string RequestRecord::*node)
+GroupedBy(const RequestList& requests, std::string RequestRecord::*field)
 {
     std::map<std::string_view, RequestList> byName;
     for (const auto* request : requests)
     {
-        byName[request->*node].push_back(request);
+        byName[request->*field].push_back(request);
     }
     std::vector<RequestList> groups;
     groups.reserve(byName.size());
@@ -58,6 +59,48 @@ ArrivalWindow(const std::vector<RequestRecord>& requests)
         }
     }
     return window.start > window.end ? Window{} : window;
+}
+
+double
+MeanLatencyMs(std::span<const RequestRecord* const> requests)
+{
+    double sum = 0;
+    for (const auto* request : requests)
+    {
+        sum += Succeeded(request) ? LatencyMs(request) : 0;
+    }
+    return sum > 0 ? sum / static_cast<double>(std::ranges::count_if(requests, Succeeded)) : 0;
+}
+
+bool
+HasSettled(const RequestList& requests)
+{
+    // The overall mean is then within 5 % of the later one, which is the precision of a run's mean.
+    constexpr double ALIKE = 0.1;
+    const double earlier = MeanLatencyMs(std::span(requests).first(requests.size() / 2));
+    const double later = MeanLatencyMs(std::span(requests).last(requests.size() / 2));
+    return std::abs(later - earlier) <= ALIKE * later;
+}
+
+double
+QueueingMs(const RequestList& requests)
+{
+    double most = 0;
+    for (const auto& own : GroupedBy(requests, &RequestRecord::member))
+    {
+        most = std::max(most, MeanLatencyMs(own) - LatencyMs(std::ranges::min(own, {}, LatencyMs)));
+    }
+    return most;
+}
+
+bool
+HasLevelledOff(const RequestList& requests)
+{
+    // A longer queue changes more slowly. This corresponds to the 40 times the p90 that confirm a capacity.
+    constexpr double TIMES_THE_QUEUEING = 60;
+    return requests.empty() || (HasSettled(requests) &&
+                                Milliseconds(requests.back()->start - requests.front()->start) >=
+                                    TIMES_THE_QUEUEING * QueueingMs(requests));
 }
 
 std::optional<Duration>

@@ -6,6 +6,7 @@
 #include "analysis/results/statistics.h"
 
 #include <optional>
+#include <span>
 #include <vector>
 
 namespace etcdlab
@@ -25,11 +26,11 @@ LatencyMs(const RequestRecord* request)
     return Milliseconds(request->end - request->start);
 }
 
-/// All but the warm-up.
+/// All but the warm-up. @internal
 RequestList MeasuredRequests(const std::vector<RequestRecord>& requests);
 
-/// The requests of each client or of each member, in their order.
-std::vector<RequestList> GroupedBy(const RequestList& requests, std::string RequestRecord::*node);
+/// The requests of each client, member or operation, in their order. @internal
+std::vector<RequestList> GroupedBy(const RequestList& requests, std::string RequestRecord::*field);
 
 /// The measured requests of each client, in their order.
 std::vector<RequestList> MeasuredByClient(const std::vector<RequestRecord>& requests);
@@ -37,7 +38,19 @@ std::vector<RequestList> MeasuredByClient(const std::vector<RequestRecord>& requ
 /// From the first start of a measured request to the last.
 Window ArrivalWindow(const std::vector<RequestRecord>& requests);
 
-/// When etcd first rejected a request because the database had reached its quota.
+/// Of the successful requests, or 0 if there are none. @internal
+double MeanLatencyMs(std::span<const RequestRecord* const> requests);
+
+/// Whether the two halves of these requests have about the same mean latency. @internal
+bool HasSettled(const RequestList& requests);
+
+/// By how much the mean latency exceeds the lowest, at the member where that is most. @internal
+double QueueingMs(const RequestList& requests);
+
+/// Whether latency has settled, and for so long that this is more than a pause in its rise. @internal
+bool HasLevelledOff(const RequestList& requests);
+
+/// When etcd first rejected a request because the database had reached its quota. @internal
 std::optional<Duration> DatabaseFullAt(const std::vector<RequestRecord>& requests);
 
 /// The longest of the clients' shortest latencies, with the warm-up: about an RTT to a quorum.

@@ -47,6 +47,18 @@ WasShed(const RequestRecord* request)
     return IsTimeout(request->outcome) || WasRefused(request);
 }
 
+/// The share of the last quarter of the requests that was shed or outlasted etcd's request timeout.
+/// A request that waits in the network can do that and still succeed.
+double
+OverdueShare(const Scenario& scenario, const RequestList& requests)
+{
+    const auto last = std::span(requests).last(requests.size() / 4);
+    const auto overdue = std::ranges::count_if(last, [&scenario](const auto* request) {
+        return WasShed(request) || request->end - request->start > scenario.member.RequestTimeout();
+    });
+    return overdue > 0 ? static_cast<double>(overdue) / static_cast<double>(last.size()) : 0;
+}
+
 /// The work that arrived for a resource, as a share of the time in which it arrived.
 double
 Demand(const Utilization& use, const RunResult& result)
@@ -116,11 +128,15 @@ AnyMemberFallsBehind(const RequestList& requests)
 
 /// Whether a client's backlog is so long that its requests time out, or that etcd refuses them.
 bool
-IsShed(const RequestList& requests)
+IsShed(const Scenario& scenario, const RequestList& requests)
 {
-    const auto last = std::span(requests).last(requests.size() / 4);
-    const auto shed = std::ranges::count_if(last, WasShed);
-    return shed > std::ssize(last) / 20 || std::ranges::any_of(requests, WasRefused);
+    constexpr double MOST_OVERDUE = 0.05;
+    // Serializable reads never wait for that backlog, and must not dilute the share.
+    const auto timeOut = [&scenario](const RequestList& alike) {
+        return OverdueShare(scenario, alike) > MOST_OVERDUE;
+    };
+    return std::ranges::any_of(GroupedBy(requests, &RequestRecord::operation), timeOut) ||
+           std::ranges::any_of(requests, WasRefused);
 }
 
 /// Whether clearly fewer requests were dealt with than arrived, in each half of a time.
@@ -186,6 +202,27 @@ ThroughputUnderLoad(const RunResult& result, Window arrivals)
     return std::max(rateIn(afterRampUp), allOk ? average : 0);
 }
 
+Utilization
+BusiestOf(const RunResult& result)
+{
+    return result.utilization.empty()
+               ? Utilization{}
+               : std::ranges::max(result.utilization, {}, &Utilization::share);
+}
+
+/// The scenario of a control run, which does not choose its own length.
+Scenario
+Undisturbed(const Scenario& scenario)
+{
+    auto control = WithoutQuota(scenario);
+    control.faults.clear();
+    control.randomFaults.reset();
+    control.client.timeout = {};
+    control.automatic.reset();
+    control.until.reset();
+    return control;
+}
+
 } // namespace
 
 std::optional<Overload>
@@ -205,9 +242,7 @@ FindOverload(const Scenario& scenario, const RunResult& result)
                                         : std::min(arrivals.end, facts.faults.front().record.start);
     // A full database rejects writes at once, so the backlog drains.
     arrivals.end = std::min(arrivals.end, DatabaseFullAt(requests).value_or(arrivals.end));
-    const auto busiest = result.utilization.empty()
-                             ? Utilization{}
-                             : std::ranges::max(result.utilization, {}, &Utilization::share);
+    const auto busiest = BusiestOf(result);
     const double demand = facts.faults.empty() && clients.front().size() >= 100 * workload.burst
                               ? Demand(busiest, result)
                               : 0;
@@ -230,8 +265,10 @@ FindOverload(const Scenario& scenario, const RunResult& result)
         const bool fallsBehind =
             (std::ranges::any_of(clients, FallsBehind) && (saturated || arrivals.end > grown)) ||
             (saturated && AnyMemberFallsBehind(measured));
+        const bool isShed = std::ranges::any_of(
+            clients, [&scenario](const auto& own) { return IsShed(scenario, own); });
         overloaded = overloaded || demand > EXCESS || (fallsBehind && !Drains(measured)) ||
-                     (std::ranges::any_of(clients, IsShed) && (saturated || hadLeader));
+                     (isShed && (saturated || hadLeader));
     }
     if (!overloaded)
     {
@@ -264,13 +301,7 @@ OverloadControl(const Scenario& scenario, const RunResult& result, bool seemsOve
     {
         return std::nullopt;
     }
-    auto control = WithoutQuota(scenario);
-    control.faults.clear();
-    control.randomFaults.reset();
-    control.client.timeout = {};
-    // It sends as many requests as the run did, instead of choosing its own length.
-    control.automatic.reset();
-    control.until.reset();
+    auto control = Undisturbed(scenario);
     control.workload.count =
         result.facts.until ? result.facts.until->requests : scenario.workload.count;
     return control;
@@ -291,8 +322,50 @@ ControlledOverload(const RunResult& result,
     return overload;
 }
 
+double
+LongestRun(const Scenario& scenario)
+{
+    constexpr double VALUE_BYTES = 20e9; // about 6 s of CPU time
+    return std::min(LONGEST_RUN,
+                    VALUE_BYTES / static_cast<double>(scenario.workload.valueSize.bytes + 1));
+}
+
+std::optional<Scenario>
+LongerControl(const Scenario& scenario, const RunResult& result)
+{
+    const auto measured = MeasuredRequests(result.requests);
+    const auto busiest = BusiestOf(result);
+    if (!scenario.HasSteadyState() || Demand(busiest, result) > EXCESS ||
+        BacklogOverflows(scenario, measured))
+    {
+        return std::nullopt;
+    }
+    auto longer = Undisturbed(scenario);
+    // Packets take too long to simulate, and the transports agree unless the network is the limit.
+    if (busiest.resource != Utilization::LINK && busiest.resource != Utilization::LINE &&
+        !HasPacketLoss(scenario))
+    {
+        longer.UseFastestTransport();
+    }
+    const auto sent = static_cast<double>(result.requests.size());
+    const double requests = std::min(4 * sent, LongestRun(scenario));
+    if (longer.transport != "message" || requests < 2 * sent)
+    {
+        return std::nullopt;
+    }
+    longer.workload.duration = {};
+    longer.workload.count = static_cast<std::uint64_t>(requests) / scenario.ClientNodes().size();
+    return longer;
+}
+
 bool
-AreNotServed(const RequestList& requests, std::uint64_t burst)
+BacklogOverflows(const Scenario& scenario, const RequestList& requests)
+{
+    return OverdueShare(scenario, requests) > 0;
+}
+
+bool
+AreNotServed(const Scenario& scenario, const RequestList& requests)
 {
     if (requests.empty())
     {
@@ -302,8 +375,11 @@ AreNotServed(const RequestList& requests, std::uint64_t burst)
     constexpr std::ptrdiff_t ONE_IN = 10;
     const auto last = std::span(requests).last(requests.size() / 4);
     const auto failed = std::ssize(last) - std::ranges::count_if(last, Succeeded);
-    return BacklogGrows(requests, {requests.front()->start, requests.back()->start}, burst) ||
+    return BacklogGrows(requests,
+                        {requests.front()->start, requests.back()->start},
+                        scenario.workload.burst) ||
            FallsBehind(requests) || AnyMemberFallsBehind(requests) ||
+           QueueingMs(requests) > Milliseconds(scenario.member.RequestTimeout()) ||
            failed * ONE_IN > std::ssize(last);
 }
 

@@ -20,6 +20,12 @@ inline constexpr const char* APPLY_LOOP = "apply";
 /// A resource that is busier is saturated. This is our own convention. @internal
 inline constexpr double SATURATED = 0.85;
 
+/// The most requests of a run that is extended to see whether its backlog levels off. @internal
+inline constexpr double LONGEST_RUN = 160'000;
+
+/// Likewise, but fewer if the values are large. It assumes the transport "message". @internal
+double LongestRun(const Scenario& scenario);
+
 struct Overload
 {
     double throughput = 0; //!< Per second, while requests arrived.
@@ -43,9 +49,18 @@ std::optional<Overload> ControlledOverload(const RunResult& result,
                                            const std::optional<Overload>& own,
                                            const RunResult& control);
 
-/// Whether the backlog of these requests keeps growing, or they keep failing.
-/// @param requests by start. @param burst how many of them arrive together. @internal
-bool AreNotServed(const std::vector<const RequestRecord*>& requests, std::uint64_t burst);
+/// Batching makes a member more efficient as its backlog grows, so a sustainable load can take a minute
+/// to reach its latency, and looks like an overload until then. This longer run can tell them apart.
+/// Empty if the overload is certain, or if that run would take too long. @internal
+std::optional<Scenario> LongerControl(const Scenario& scenario, const RunResult& result);
+
+/// Whether any of the last of these requests was shed, or outlasted etcd's request timeout. Such a
+/// backlog is too long even if it levels off. @internal
+bool BacklogOverflows(const Scenario& scenario, const std::vector<const RequestRecord*>& requests);
+
+/// Whether the backlog of these requests keeps growing or exceeds etcd's request timeout, or they keep failing.
+/// @param requests by start. @internal
+bool AreNotServed(const Scenario& scenario, const std::vector<const RequestRecord*>& requests);
 
 /// Whether a run fills the database depends on its length, not on its rate. @internal
 Scenario WithoutQuota(Scenario scenario);

@@ -63,7 +63,7 @@ RunLength::Extend(const SteadyState& state, const RunResult& result)
 {
     // A backlog may be that of the start-up, so overload must show in two attempts.
     const bool again = std::exchange(m_wasOverloaded, state.overload.has_value());
-    if (m_automatic == AutomaticConfig() || ++m_attempts == MOST_ATTEMPTS ||
+    if (m_automatic == AutomaticConfig() || ++m_attempts >= MOST_ATTEMPTS ||
         state.throughput == 0 || HasFailures(result) ||
         (state.overload && (again || state.overload->hopeless)))
     {

@@ -431,4 +431,19 @@ AnalyzeWithOverload(const Scenario& scenario,
     return Analysis(scenario, result).Result(overload);
 }
 
+SteadyState
+AnalyzeRampUp(const Scenario& scenario, const RunResult& result, const RunResult& control)
+{
+    auto state = AnalyzeWithOverload(scenario, result, std::nullopt);
+    const auto requests = MeasuredRequests(control.requests);
+    const double later = MeanLatencyMs(std::span(requests).last(requests.size() / 2));
+    const double own = MeanLatencyMs(MeasuredRequests(result.requests));
+    if (scenario.HasSteadyState() && own > 0 && later > (1 + MEAN_WITHIN) * own)
+    {
+        state.drift = later / own - 1;
+        state.laterLatencyMs = later;
+    }
+    return state;
+}
+
 } // namespace etcdlab

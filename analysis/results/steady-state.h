@@ -52,6 +52,8 @@ struct SteadyState
     double unsampledFactor = 0; //!< How many times as long the run must be for that.
     /// Whether the database reached its quota, which ends any steady state.
     bool filledDatabase = false;
+    /// If a control run showed that latency was still rising: its mean in the second half of that. @internal
+    std::optional<double> laterLatencyMs = {};
 };
 
 /// @param result with its requests, members, outcomes and utilization
@@ -61,5 +63,10 @@ SteadyState AnalyzeSteadyState(const Scenario& scenario, const RunResult& result
 SteadyState AnalyzeWithOverload(const Scenario& scenario,
                                 const RunResult& result,
                                 const std::optional<Overload>& overload);
+
+/// The same for a run that only seemed overloaded, as a longer control run has shown. @internal
+SteadyState AnalyzeRampUp(const Scenario& scenario,
+                          const RunResult& result,
+                          const RunResult& control);
 
 } // namespace etcdlab

@@ -61,6 +61,13 @@ ObstacleWarning(const Scenario& scenario, const SteadyState& state, const RunRes
                            "bottleneck is " +
                            BottleneckTextOf(facts)};
     }
+    if (state.laterLatencyMs)
+    {
+        return Warning{"drift",
+                       "latency was still rising, and its mean reached " +
+                           ThreeDigits(*state.laterLatencyMs) +
+                           " ms in a longer control run; raise workload.duration"};
+    }
     if (state.turnoverFactor > 1)
     {
         return Warning{

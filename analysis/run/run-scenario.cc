@@ -2,6 +2,7 @@
 #include "analysis/run/run-scenario.h"
 
 #include "analysis/process/progress-line.h"
+#include "analysis/results/measured-requests.h"
 #include "analysis/results/run-length.h"
 #include "analysis/results/warnings.h"
 #include "analysis/run/out-of-memory.h"
@@ -135,21 +136,54 @@ catch (const std::runtime_error&)
     throw;
 }
 
-/// A run's steady state, with the verdict of a control run if it needs one.
+/// For a run that seems overloaded: a longer one in which the backlog stops growing, if there is one.
+std::optional<RunResult>
+LevelledOff(const Scenario& scenario,
+            const RunResult& result,
+            const RunSoFar& finished,
+            const RunWatch& watch)
+{
+    for (auto longer = LongerControl(scenario, result); longer;)
+    {
+        auto run = RunControl(*longer, finished, watch);
+        if (!run || BacklogOverflows(*longer, MeasuredRequests(run->requests)))
+        {
+            break;
+        }
+        longer = LongerControl(*longer, *run);
+        if (!run->facts.bottleneck && (!longer || HasLevelledOff(MeasuredRequests(run->requests))))
+        {
+            return run;
+        }
+    }
+    return std::nullopt;
+}
+
+/// A run's steady state, with the verdict of control runs if it needs them.
 SteadyState
 WithControl(const SteadyState& state,
             const Scenario& scenario,
             const RunResult& result,
             const RunWatch& watch)
 {
+    if (scenario.HasFaults() && !watch.findsHealthyOverload)
+    {
+        return state.overload ? AnalyzeWithOverload(scenario, result, std::nullopt) : state;
+    }
     const auto ended = result.requests.size();
     const RunSoFar finished{
         scenario, ended, ended, result.facts.simulatedTime, [&result] { return result; }};
     const auto control = OverloadControl(scenario, result, state.overload.has_value());
     const auto run = control ? RunControl(*control, finished, watch) : std::nullopt;
-    return run ? AnalyzeWithOverload(
-                     scenario, result, ControlledOverload(result, state.overload, *run))
-               : state;
+    const auto overload = run ? ControlledOverload(result, state.overload, *run) : state.overload;
+    const auto longer =
+        overload ? LevelledOff(control.value_or(scenario), run ? *run : result, finished, watch)
+                 : std::nullopt;
+    if (longer)
+    {
+        return AnalyzeRampUp(scenario, result, *longer);
+    }
+    return run ? AnalyzeWithOverload(scenario, result, overload) : state;
 }
 
 } // namespace
@@ -164,9 +198,13 @@ try
         const auto state = AnalyzeSteadyState(length.Attempt(), result);
         if (!length.Extend(state, result))
         {
-            const auto& last = length.Attempt();
-            AddSteadyState(last, WithControl(state, last, result, watch), result);
-            return result;
+            const auto controlled = WithControl(state, length.Attempt(), result, watch);
+            const bool endedTooEarly = state.overload && !controlled.overload;
+            if (!endedTooEarly || !length.Extend(controlled, result))
+            {
+                AddSteadyState(length.Attempt(), controlled, result);
+                return result;
+            }
         }
         if (watch.log != nullptr)
         {

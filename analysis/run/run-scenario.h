@@ -91,6 +91,8 @@ struct RunWatch
     std::function<void(const RunSoFar&)> look = {};
     /// Whether a run with faults is judged, which can take longer than a short run itself. @internal
     bool judges = true;
+    /// Whether a run with faults finds out if it would be overloaded without them. @internal
+    bool findsHealthyOverload = true;
 };
 
 /**

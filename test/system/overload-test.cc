@@ -293,6 +293,23 @@ TEST(Overload, IsNotClaimedForAShortRunThatKeepsUp)
     EXPECT_FALSE(Warns(run, "overloaded"));
 }
 
+TEST(Overload, IsNotClaimedWhileBatchesAreStillGrowing)
+{
+    // Latency rises throughout each of these runs.
+    const auto with = [](std::vector<std::string> settings) {
+        settings.insert(settings.begin(), "workload.duration=6s");
+        return RunCase("busy-disks.json", settings);
+    };
+    const auto run = with({});
+    EXPECT_FALSE(run.facts.bottleneck);
+    EXPECT_TRUE(Warns(run, "drift"));
+    EXPECT_FALSE(
+        with({"transport=tcp", "workload.warmup=0", "workload.duration=5s"}).facts.bottleneck);
+    EXPECT_FALSE(
+        with({R"(faults=[{"at":"3s","type":"pause","target":"c","for":"1ms"}])"}).facts.bottleneck);
+    EXPECT_TRUE(with({"workload.rate=26.5/s"}).facts.bottleneck) << "3 x 26.5 is more than 76";
+}
+
 TEST(Overload, IsNotClaimedForABurstOfLossesButTheirLimitIsNamed)
 {
     // At 2 % loss and an RTT of 20 ms, TCP carries 1.22 * 1448 B / 20 ms / sqrt(0.02) = 625 kB/s.

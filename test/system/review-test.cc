@@ -79,14 +79,13 @@ TEST_F(Reviews, DoNotCountAFailureAsSurvivedIfTheRestCannotServeTheLoad)
     Write("thin.yaml",
           "{topology: {type: stacked, members: [a, b, c], api_servers: [a, b]}, "
           "default_link: {rtt: 2ms}, links: {a-c: {rate: 4Mbps}}, workload: {value_size: 16KiB}}");
-    const auto crashAt = [this](const std::string& rate) {
-        const auto review = Reviewed("thin.yaml --set workload.rate=" + rate);
-        return review["member-crash"][0];
-    };
-    EXPECT_EQ(crashAt("27/s")["lost"], 0);
-    const auto overloaded = crashAt("36/s");
-    EXPECT_EQ(overloaded["lost"], 1);
-    EXPECT_EQ(overloaded["text"], "Load not served");
+    EXPECT_EQ(Reviewed("thin.yaml --set workload.rate=27/s")["member-crash"][0]["lost"], 0);
+    const auto review = Reviewed("thin.yaml --set workload.rate=36/s");
+    EXPECT_EQ(review["member-crash"][0]["lost"], 1);
+    EXPECT_EQ(review["member-crash"][0]["text"], "Load not served");
+    // Without a failure, writes wait for that link only if a forwards them to c.
+    const std::string why = review["why"];
+    EXPECT_TRUE(why.starts_with("A is overloaded even without a failure while c leads.")) << why;
 }
 
 TEST_F(Reviews, NoticeALoadThatIsNotServedWhileOutagesRecur)
@@ -163,6 +162,43 @@ TEST(FailureEffect, IsAnOverloadEvenIfTheBacklogOutlastsTheRun)
     EXPECT_EQ(OutcomeOf(scenario), study::FailureEffect::OVERLOADED);
 }
 
+TEST_F(Reviews, WaitUntilABacklogHasLevelledOff)
+{
+    // A quota of 50 MB would be reached after 11 s.
+    const auto review = Reviewed(CASES + "busy-disks.json --set member.quota_backend_bytes=50MB");
+    EXPECT_EQ(review["single_failures_survived"][0]["value"], 7);
+    const auto longRun = RunCase("busy-disks.json", {"workload.duration=200s"});
+    const double mean = longRun.phases.at("healthy").at("writes").latency.mean;
+    EXPECT_NEAR(review["write_mean_ms"][0]["value"].get<double>(), mean, 0.1 * mean);
+    const std::string assumed = review["assumed"];
+    EXPECT_NE(assumed.find("never reaches its quota"), std::string::npos) << assumed;
+    EXPECT_EQ(Reviewed(CASES + "busy-disks.json --rate 69/s")["link-cut"][0]["lost"], 0);
+}
+
+TEST(FailureRun, LastsUntilTheRecoveryHardlyAffectsLatency)
+{
+    // Large values queue up during the new leader's slow start. Later, a write takes one RTT of 125 ms at the leader,
+    // and two at the follower. Disks and CPUs add about 10 ms.
+    const auto scenario = ReadScenarioText(
+        "{topology: {type: stacked, members: [a, b, c]}, leader: a, transport: message, "
+        "default_link: {rtt: 125ms}, workload: {rate: 15/s, value_size: 200KiB}, "
+        "faults: [{at: 1s, type: power-off, target: a}]}",
+        "far.yaml");
+    const auto run = study::RunUntilSettled(scenario, std::chrono::seconds(2), RunUnwatched);
+    EXPECT_NEAR(run.summary.phases.at("degraded").at("writes").latency.mean, 197.5, 197.5 * 0.05);
+}
+
+TEST_F(Reviews, DoNotSayThatAMemberLeadsIfAPolicyMayHaveReplacedIt)
+{
+    Write("prefer.yaml",
+          "{topology: {type: stacked}, default_link: {rtt: 1ms}, leader_policy: {type: prefer, "
+          "preferred: [e1]}}");
+    const auto review = Reviewed("prefer.yaml --rate 3/s");
+    const std::string run = review["member-crash"][0]["run"];
+    const std::string title = review["runs"][run]["title"];
+    EXPECT_TRUE(title.ends_with(" as the first leader")) << title;
+}
+
 TEST_F(Reviews, WaitForBurstsAfterAFailure)
 {
     Write(
@@ -179,7 +215,9 @@ TEST_F(Reviews, StateWhatTheDegradedLatencyLeavesOut)
     Write("external.yaml", "{topology: {members: 3}, default_link: {rtt: 1ms}}");
     const std::string assumed = Reviewed("external.yaml zones.yaml")["assumed"];
     EXPECT_NE(assumed.find("in A, degraded latency leaves out"), std::string::npos) << assumed;
-    EXPECT_NE(assumed.find("an overload shows within seconds"), std::string::npos) << assumed;
+    EXPECT_NE(assumed.find("no overload so slight"), std::string::npos) << assumed;
+    EXPECT_NE(assumed.find("the load of a lost API server"), std::string::npos) << assumed;
+    EXPECT_NE(assumed.find("no member lags"), std::string::npos) << assumed;
 }
 
 TEST_F(Reviews, SayWhenTheDegradedLatencyLeavesOutApiServers)
@@ -225,8 +263,10 @@ TEST_F(Reviews, NameTheLossOfTheOnlyApiServer)
 TEST_F(Reviews, WaitForTheLeasesOfKubernetes)
 {
     // The lease lasts 15 s, and is renewed and polled every 2 s, with jitter.
-    EXPECT_NEAR(
-        Reviewed("zones.yaml --set kubernetes={}")["disrupted_s"][0]["value"].get<double>(), 19, 4);
+    const auto review = Reviewed("zones.yaml --set kubernetes={}");
+    EXPECT_NEAR(review["disrupted_s"][0]["value"].get<double>(), 19, 4);
+    const std::string assumed = review["assumed"];
+    EXPECT_NE(assumed.find("no overload (not checked"), std::string::npos) << assumed;
 }
 
 TEST_F(Reviews, WaitForTheLongerLeaseOfTheScheduler)

@@ -39,7 +39,7 @@ SimulateReview(const study::Review& review, std::size_t jobs)
         }
     }
     const auto simulate = [&review](const Scenario& scenario) {
-        return RunScenario(scenario, {.judges = review.judges});
+        return RunScenario(scenario, {.judges = review.judges, .findsHealthyOverload = false});
     };
     std::vector<std::vector<nlohmann::json>> results(review.layouts.size());
     PrepareRuns();

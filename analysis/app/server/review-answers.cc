@@ -90,7 +90,9 @@ TrialsAnswer(const nlohmann::json& question, PageWatch& watch)
     {
         const auto simulate = [&](const Scenario& scenario) {
             return RunScenario(scenario,
-                               {.look = watch.Look(), .judges = FieldOf(trial, "judges", false)});
+                               {.look = watch.Look(),
+                                .judges = FieldOf(trial, "judges", false),
+                                .findsHealthyOverload = false});
         };
         const auto scenario =
             ReaderOfSide(question)(FieldOf(trial, "settings", std::vector<std::string>()));

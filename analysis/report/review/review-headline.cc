@@ -136,21 +136,31 @@ class ReviewVerdict
                                ", each member without a site counts as a region of its own.");
         premises.Add(Those([&load](auto i) { return load(i) != load(0); }).empty()
                          ? ""
-                         : "The loads differ, which also affects latency.");
+                         : "The load per API server differs, which also affects latency.");
         return premises.why;
     }
 
     std::string Overloads() const
     {
-        const auto overloaded = Those([this](auto i) {
-            return std::ranges::any_of(m_card.layouts[i].scores.at(0).byPath, [](const auto& each) {
-                return each.second.unbounded == study::Unbounded::OVERLOADED;
-            });
+        return output::Join(m_all, " ", [this](auto i) {
+            const auto& layout = m_review.layouts[i];
+            const auto& healthy = layout.healthy.trials;
+            const auto isOverloaded = [&layout](auto trial) {
+                return std::ranges::any_of(
+                    layout.trials[trial].effect.readings, [](const auto& each) {
+                        return each.second.unbounded == study::Unbounded::OVERLOADED;
+                    });
+            };
+            const auto first = std::ranges::find_if(healthy, isOverloaded);
+            if (first == healthy.end())
+            {
+                return std::string();
+            }
+            const bool always = std::ranges::all_of(healthy, isOverloaded);
+            return fmt::format("{} is overloaded even without a failure{}.",
+                               Badges({i}),
+                               always ? "" : LeaderClause(layout, layout.trials[*first].leader));
         });
-        return overloaded.empty() ? ""
-                                  : fmt::format("{} {} overloaded even without a failure.",
-                                                Badges(overloaded),
-                                                overloaded.size() == 1 ? "is" : "are");
     }
 
     /// Layouts with the same one share a sentence.
@@ -252,7 +262,7 @@ class ReviewVerdict
                                        FailuresClause(layout, trial.failures),
                                        outcome == NO_QUORUM || trial.effect.running == 0
                                            ? ""
-                                           : " while " + trial.leader + " leads");
+                                           : LeaderClause(layout, trial.leader));
                 }
             }
         }

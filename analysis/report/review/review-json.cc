@@ -56,8 +56,14 @@ AssumptionsOfLayout(const study::ReviewedLayout& layout, const study::ReviewedLa
                 ? "the leader-election leases on the node that fails"
                 : ThreeDigits(scenario.workload.rate) + " requests/s from each API server",
             machines,
-            scenario.kubernetes ? "no overload, which is not checked with Kubernetes"
-                                : "an overload shows within seconds",
+            scenario.kubernetes ? "no overload (not checked with Kubernetes)"
+                                : "no overload so slight that a short run misses it",
+            !scenario.kubernetes && scenario.ClientNodes().size() > 1
+                ? "the load of a lost API server does not move to another"
+                : "",
+            layout.written.member.quotaBackendBytes == scenario.member.quotaBackendBytes
+                ? ""
+                : "the database never reaches its quota",
             "no member lags when a failure begins",
             scenario.kubernetes && !scenario.kubernetes->loadBalancer.IsVirtualIp()
                 ? "a load balancer that never fails"
@@ -360,8 +366,8 @@ class ReviewWriter
         auto key = LayoutLetter(index) + std::to_string(number);
         m_runs[key] = {{"layout", index},
                        {"title",
-                        Capitalized(FailuresClause(layout, trial.failures)) + " while " +
-                            trial.leader + " leads"},
+                        Capitalized(FailuresClause(layout, trial.failures)) +
+                            LeaderClause(layout, trial.leader)},
                        {"text", EffectSentences(trial)},
                        {"command",
                         fmt::format("{} run {}{} --duration {}s",

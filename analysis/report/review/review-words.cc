@@ -142,6 +142,13 @@ ObjectiveText(const study::Objective& objective)
 }
 
 std::string
+LeaderClause(const study::ReviewedLayout& layout, const std::string& first)
+{
+    return layout.scenario.leaderPolicy ? ", with " + first + " as the first leader"
+                                        : " while " + first + " leads";
+}
+
+std::string
 FailuresClause(const study::ReviewedLayout& layout, const study::FailureSet& failures)
 {
     return output::Join(

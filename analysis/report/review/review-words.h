@@ -19,6 +19,9 @@ std::string ObjectiveText(const study::Objective& objective);
 /// "site ams is lost and link bru-mad is cut"
 std::string FailuresClause(const study::ReviewedLayout& layout, const study::FailureSet& failures);
 
+/// " while ams1 leads". A leader policy may replace a run's first leader before the failure.
+std::string LeaderClause(const study::ReviewedLayout& layout, const std::string& first);
+
 struct CellWords
 {
     std::string outcome; //!< Its symbol and colour: "lost", "cut", "outage", "none" or "empty".

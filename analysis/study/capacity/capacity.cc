@@ -3,13 +3,13 @@
 
 #include "analysis/output/text.h"
 #include "analysis/results/loss-limit.h"
+#include "analysis/results/measured-requests.h"
 #include "analysis/results/overload.h"
 #include "analysis/results/phases.h"
 #include "model/base/errors.h"
 
 #include <algorithm>
 #include <cmath>
-#include <numeric>
 
 namespace etcdlab::study
 {
@@ -33,19 +33,6 @@ constexpr double SHORTEST_SECONDS = 1; //!< Ten commits of the backend, which st
 
 // Close to its limit, a cluster keeps up for a while. So once a rate has missed, runs are longer.
 constexpr double TIMES_AS_LONG = 8;
-constexpr double LONGEST_RUN = 160'000;    //!< Requests, unless the shorter run has more.
-constexpr double LONGEST_RUN_BYTES = 20e9; //!< Of values, without packets: about 6 s of CPU time.
-
-/// Whether the two halves of a run have about the same mean latency.
-bool
-HasSettled(const std::vector<Duration>& latencies)
-{
-    constexpr double ALIKE = 0.1;
-    const auto half = std::ssize(latencies) / 2;
-    const auto first = std::accumulate(latencies.begin(), latencies.begin() + half, Duration{0});
-    const auto second = std::accumulate(latencies.end() - half, latencies.end(), Duration{0});
-    return std::abs(ToSeconds(second - first)) <= ALIKE * ToSeconds(second);
-}
 
 /// TCP's window settles only after many losses. Below its limit, a run needs only the time in which they
 /// would come at the limit. A request is about one packet.
@@ -147,7 +134,7 @@ class Search
         const double measured = std::max(
             {least, inFlight * MEASURED_LATENCIES, std::min(rate * SHORTEST_SECONDS, 10 * least)});
         const double longest = m_scenario.transport == "message"
-                                   ? std::min(LONGEST_RUN, LONGEST_RUN_BYTES / bytes)
+                                   ? LongestRun(m_scenario)
                                    : LONGEST_RUN * least / FEWEST_REQUESTS;
         const double times =
             m_capacity.limit ? std::clamp(longest / (warmup + measured), 1.0, TIMES_AS_LONG) : 1;
@@ -188,7 +175,6 @@ class Search
             }
         }
         const auto& facts = result.facts;
-        const bool settled = HasSettled(latencies);
         const auto warns = [&facts](const char* code) {
             return std::ranges::count(facts.warnings, code, &Warning::code) > 0;
         };
@@ -199,7 +185,7 @@ class Search
                         .throughput = result.throughput.value_or(0),
                         .latency = MakeStatistics(std::move(latencies)),
                         .sustained = error.empty() && !isOverloaded,
-                        .settled = settled,
+                        .settled = HasSettled(MeasuredRequests(result.requests)),
                         .leader = facts.leader,
                         .warnings = facts.warnings,
                         .seconds = length.Total() / rate,

@@ -18,6 +18,8 @@ using namespace std::chrono_literals;
 
 /// A run that has not settled is repeated with twice its length, so often at most.
 constexpr int MOST_EXTENSIONS = 3;
+/// Likewise for its latency. This takes the shortest runs to two minutes.
+constexpr int MOST_LATENCY_EXTENSIONS = 6;
 
 /// By then, every timer that notices a failure has expired once.
 Duration
@@ -52,11 +54,12 @@ DetectionTime(const Scenario& scenario)
     return time;
 }
 
-/// When the availability of an API server last changed, on the run's clock.
+/// When the availability of an API server last changed, on the run's clock. 0 if it never did.
 Duration
 LastChange(const Summary& run)
 {
-    Duration last{0};
+    const auto begin = run.facts.loadBegin.value_or(0s);
+    auto last = begin;
     for (const auto& [name, timeline] : run.facts.timelines.value().apiServers)
     {
         for (const auto& period : JoinedPeriods(timeline))
@@ -64,22 +67,22 @@ LastChange(const Summary& run)
             last = std::max(last, period.downAtEnd ? period.time.start : period.time.end);
         }
     }
-    return last - run.facts.loadBegin.value_or(0s);
+    return last - begin;
 }
 
-/// Timelines do not show a cluster that is too slow for its load, so this looks at the writes since they settled.
-bool
-FailsSettledWrites(const RunResult& result, const Summary& run, std::uint64_t burst)
+/// Timelines do not show a cluster that is too slow for its load, but the writes since they settled do.
+RequestList
+SettledWrites(const RunResult& result, const Summary& run)
 {
     const auto settled = run.facts.loadBegin.value_or(0s) + LastChange(run);
     auto writes = RequestsByPhase(result)[DEGRADED_PHASE][PHASE_WRITES];
     std::erase_if(writes, [settled](const auto* write) { return write->start < settled; });
-    return AreNotServed(writes, burst);
+    return writes;
 }
 
 /// While outages recur, the timelines cannot tell which writes should have succeeded.
 bool
-FailsEveryApiServer(const RunResult& result, std::uint64_t burst)
+FailsEveryApiServer(const Scenario& scenario, const RunResult& result)
 {
     const auto failure = result.facts.faults.at(0).record.start;
     auto clients = MeasuredByClient(result.requests);
@@ -90,18 +93,54 @@ FailsEveryApiServer(const RunResult& result, std::uint64_t burst)
         });
     }
     std::erase_if(clients, [](const auto& writes) { return writes.empty(); });
-    return !clients.empty() && std::ranges::all_of(clients, [burst](const auto& writes) {
-        return AreNotServed(writes, burst);
+    return !clients.empty() && std::ranges::all_of(clients, [&scenario](const auto& writes) {
+        return AreNotServed(scenario, writes);
     });
 }
 
 bool
 IsOverloaded(const Scenario& scenario, const RunResult& result, const FailureRun& run)
 {
-    const auto burst = scenario.workload.burst;
     return !scenario.HasFaults() ? run.summary.facts.bottleneck.has_value()
-           : run.settled         ? FailsSettledWrites(result, run.summary, burst)
-                                 : FailsEveryApiServer(result, burst);
+           : run.settled         ? AreNotServed(scenario, SettledWrites(result, run.summary))
+                                 : FailsEveryApiServer(scenario, result);
+}
+
+/// Whether a longer run could show another latency, or a backlog that levels off.
+bool
+MayBeTransient(const Scenario& scenario, const RunResult& result, const FailureRun& run)
+{
+    if (run.overloaded) // Without a fault, control runs have confirmed that.
+    {
+        return scenario.HasFaults() &&
+               !BacklogOverflows(scenario, SettledWrites(result, run.summary));
+    }
+    const auto* phase = scenario.HasFaults() ? DEGRADED_PHASE : HEALTHY_PHASE;
+    return !HasLevelledOff(RequestsByPhase(result)[phase][PHASE_WRITES]);
+}
+
+/// Repeats a run whose timelines have settled with twice its length, until its latency has settled too.
+/// A load takes time to build up its backlog, and the backlog of a failover takes time to drain.
+FailureRun
+WithSettledLatency(Scenario scenario, RunResult result, FailureRun run, const Simulation& simulate)
+{
+    for (int i = 0; i < MOST_LATENCY_EXTENSIONS && MayBeTransient(scenario, result, run) &&
+                    2 * static_cast<double>(result.requests.size()) <= LongestRun(scenario);
+         ++i)
+    {
+        scenario.workload.duration *= 2;
+        result = simulate(scenario);
+        FailureRun longer{MakeSummary(result), scenario.workload.duration, true};
+        // Later outages are not those of the failure, and timeouts only cap the backlog of an overload.
+        if (LastChange(longer.summary) != LastChange(run.summary) ||
+            (run.overloaded && BacklogOverflows(scenario, SettledWrites(result, longer.summary))))
+        {
+            break;
+        }
+        longer.overloaded = IsOverloaded(scenario, result, longer);
+        run = std::move(longer);
+    }
+    return run;
 }
 
 /// Whether Kubernetes is disrupted at the end, although etcd is available to it.
@@ -178,7 +217,7 @@ RunUntilSettled(Scenario scenario, Duration window, const Simulation& simulate)
     bool wasOverloaded = false;
     for (int extensions = 0;; ++extensions, length *= 2)
     {
-        const auto result = simulate(scenario);
+        auto result = simulate(scenario);
         FailureRun run{MakeSummary(result), length};
         run.settled = !scenario.HasFaults() || LastChange(run.summary) + quiet <= length;
         run.overloaded = judgesLoad && IsOverloaded(scenario, result, run);
@@ -187,7 +226,9 @@ RunUntilSettled(Scenario scenario, Duration window, const Simulation& simulate)
         if (extensions == MOST_EXTENSIONS ||
             (run.settled && (run.overloaded ? again : !MayStillRecover(run.summary))))
         {
-            return run;
+            return judgesLoad && run.settled && scenario.transport == "message"
+                       ? WithSettledLatency(scenario, std::move(result), run, simulate)
+                       : run;
         }
     }
 }

@@ -2,6 +2,7 @@
 #include "analysis/study/review/review-plan.h"
 
 #include "analysis/output/text.h"
+#include "analysis/results/overload.h"
 #include "analysis/results/phases.h"
 #include "analysis/study/review/symmetry.h"
 #include "helper/scenario/document.h"
@@ -87,11 +88,18 @@ SettingsForReview(const ReviewInput& input, const Scenario& written)
     });
     const bool canBeFaster = written.transport == "tcp" && written.WhatNeedsPackets().empty() &&
                              std::ranges::count(settings, "transport", keyOf) == 0;
+    // Whether a run fills the database depends on its length, which the review chooses.
+    const auto quota = written.member.quotaBackendBytes.bytes;
+    const auto size = written.member.databaseSize.bytes;
+    const auto added =
+        static_cast<std::uint64_t>(LongestRun(written)) * written.workload.valueSize.bytes;
+    const bool canFill = !written.kubernetes && size < quota && size + added > quota;
     for (const auto& [applies, setting] :
          {std::pair{!written.faults.empty(), "faults=[]"},
           {written.randomFaults.has_value(), "random_faults=null"},
           {written.until.has_value(), "until=null"},
           {written.accounting != Accounting::ETCD, "accounting=etcd"},
+          {canFill, "member.quota_backend_bytes=0B"},
           {canBeFaster, "transport=message"}})
     {
         settings.insert(settings.end(), applies ? 1 : 0, setting);

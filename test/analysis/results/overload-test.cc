@@ -39,6 +39,46 @@ TEST(Overload, IncludesRefusedRequestsAlthoughLatencyDoesNotGrow)
     EXPECT_FALSE(IsOverloadedWith(1, 0.2)) << "a brief stall of a cluster that keeps up";
 }
 
+TEST(Overload, IncludesOverdueWritesAmongFastReads)
+{
+    // One request in 50 is a put, and etcd's request timeout is 7 s.
+    const auto isOverloaded = [](Duration putLatency) {
+        Scenario scenario;
+        scenario.workload.rate = 10;
+        RunResult result;
+        result.requests.resize(2000);
+        for (int i = 0; auto& request : result.requests)
+        {
+            const bool isPut = i % 50 == 0;
+            request.operation = isPut ? "put" : "serializable_range";
+            request.start = i++ * 100ms;
+            request.end = request.start + (isPut ? putLatency : 1ms);
+        }
+        result.facts.simulatedTime = 205s;
+        result.utilization = {{Utilization::CPU, "e1", 0.9}};
+        return FindOverload(scenario, result).has_value();
+    };
+    EXPECT_TRUE(isOverloaded(8s));
+    EXPECT_FALSE(isOverloaded(6s));
+}
+
+TEST(Overload, OfAReviewIncludesASteadyBacklogBeyondTheRequestTimeout)
+{
+    const auto areNotServed = [](Duration latency) {
+        std::vector<RequestRecord> puts(2000);
+        std::vector<const RequestRecord*> list;
+        for (auto& put : puts)
+        {
+            put.start = std::ssize(list) * 1s;
+            put.end = put.start + (list.empty() ? 1ms : latency);
+            list.push_back(&put);
+        }
+        return AreNotServed(Scenario(), list);
+    };
+    EXPECT_TRUE(areNotServed(8s));
+    EXPECT_FALSE(areNotServed(6s));
+}
+
 TEST(Overload, NeedsABacklogThatDoesNotDrain)
 {
     // Each of 400 puts at 100/s takes 0.5 ms longer than the one before it.
