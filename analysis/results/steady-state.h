@@ -50,7 +50,7 @@ struct SteadyState
     /// was too short to meet: "slow fsyncs of e1". Empty if there is none.
     std::string unsampled = {};
     double unsampledFactor = 0; //!< How many times as long the run must be for that.
-    /// Whether the database reached its quota, which ends any steady state.
+    /// Whether the database reached its quota, which ends any steady state. @internal
     bool filledDatabase = false;
     /// If a control run showed that latency was still rising: its mean in the second half of that. @internal
     std::optional<double> laterLatencyMs = {};

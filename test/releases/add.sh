@@ -36,6 +36,10 @@ mkdir cpp sweep
 # Up to 0.5.0, the examples were in the READMEs of the source folders.
 find "$source" -path "$source/build" -prune -o -name '*.md' -exec awk -v to=cpp -f "$here/../shown-files.awk" {} +
 cp "$source"/scenarios/example[s]/etcdlab-thesis.cc "$source"/scenarios/*.cc cpp # the first since 0.6.0
+# What a specimen has stays public, so nothing may enter it by accident. The list exists since 0.7.0.
+if [[ -f $source/helper/public-api.txt ]]; then
+    "$here/api.py" check "$source" <(find "$here" -name '*.tar.gz' ! -name "$version.tar.gz" -exec tar -xzOf {} ./api.txt ';')
+fi
 "$here/api.py" assertions "$source" >api.cc
 "$here/api.py" names "$source" >api.txt
 (cd "$source" && cp --parents scenarios/{.,plans,profiles}/*.{json,csv} "$work")

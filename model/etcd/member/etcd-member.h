@@ -150,7 +150,7 @@ class EtcdMember : public Application
     const Backend& GetBackend() const;
     /// Members with a full store, as far as this one knows. While there is one, all refuse puts.
     const std::set<raft::NodeId>& GetAlarms() const;
-    /// See EtcdServer::IsOutOfSpace.
+    /// See EtcdServer::IsOutOfSpace. @internal
     bool IsOutOfSpace() const;
     /// etcdctl defrag: the backend's file shrinks to what is in use. See EtcdServer::Defragment.
     void Defragment(std::optional<Duration> takes = {});

@@ -183,7 +183,8 @@ class EtcdServer
         return m_alarms;
     }
 
-    /// Whether it refuses puts. That begins when it proposes the alarm, which a backlog can delay.
+    /// Whether it refuses puts. That begins when it proposes the alarm, although a backlog can delay
+    /// applying it. @internal
     bool IsOutOfSpace() const
     {
         return m_proposedAlarms > 0 || !m_alarms.empty();
