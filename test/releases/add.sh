@@ -38,7 +38,11 @@ find "$source" -path "$source/build" -prune -o -name '*.md' -exec awk -v to=cpp 
 cp "$source"/scenarios/example[s]/etcdlab-thesis.cc "$source"/scenarios/*.cc cpp # the first since 0.6.0
 # What a specimen has stays public, so nothing may enter it by accident. The list exists since 0.7.0.
 if [[ -f $source/helper/public-api.txt ]]; then
-    "$here/api.py" check "$source" <(find "$here" -name '*.tar.gz' ! -name "$version.tar.gz" -exec tar -xzOf {} ./api.txt ';')
+    for archive in "$here"/*.tar.gz; do
+        [[ $archive == "$here/$version.tar.gz" ]] || tar -xzf "$archive" --one-top-level="earlier/$(basename "$archive")"
+    done
+    "$here/api.py" check "$source" earlier/*/api.txt
+    rm -r earlier
 fi
 "$here/api.py" assertions "$source" >api.cc
 "$here/api.py" names "$source" >api.txt
