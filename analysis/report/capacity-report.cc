@@ -50,8 +50,7 @@ CapacityHeadline(const study::Capacity& capacity)
                  confirmed,
                  bottleneck,
                  free,
-                 elected,
-                 readsUnwritten] = capacity;
+                 elected] = capacity;
     const auto within = target ? " with p99 at most " + SpokenTime(*target) : "";
     if (!best)
     {
@@ -97,9 +96,6 @@ CapacityHeadline(const study::Capacity& capacity)
                                  BottleneckText(bottleneck, limit->leader)));
         headline.Add("A longer run can saturate at a slightly lower rate, so leave a margin.");
     }
-    headline.Add(readsUnwritten ? "Reads return no value until a run has written their key, so "
-                                  "check this rate with some puts and --set workload.keys=1."
-                                : "");
     return headline;
 }
 

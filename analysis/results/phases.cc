@@ -2,7 +2,6 @@
 #include "analysis/results/phases.h"
 
 #include "model/base/contains.h"
-#include "model/workload/workload.h"
 
 #include <algorithm>
 
@@ -91,18 +90,22 @@ IsRead(const RequestRecord& request)
 }
 
 bool
-ReadsUnwrittenKeys(const Scenario& scenario)
-{
-    const auto operations = MixedOperations(scenario.workload);
-    return !scenario.kubernetes && (Contains(operations, "linearizable_range") ||
-                                    Contains(operations, "serializable_range"));
-}
-
-bool
 HadFaults(const RunFacts& facts)
 {
     return std::ranges::any_of(
         facts.faults, [](const LoggedFault& fault) { return !fault.record.target.empty(); });
+}
+
+bool
+AnyFaultRemains(const RunFacts& facts)
+{
+    return std::ranges::any_of(facts.faults, [&facts](const LoggedFault& fault) {
+        const auto& record = fault.record;
+        const bool changesCluster = !record.target.empty() &&
+                                    TraitsOf(record.type).ending.empty() &&
+                                    !HasEffect(record.type, {FaultEffect::RESTARTS_MEMBER});
+        return changesCluster || TimeInEffect(fault, facts).end == Duration::max();
+    });
 }
 
 Window

@@ -5,7 +5,6 @@
 #include "analysis/results/measured-requests.h"
 #include "analysis/results/run-result.h"
 #include "analysis/results/summary.h"
-#include "helper/scenario/scenario.h"
 
 #include <map>
 #include <string>
@@ -30,8 +29,8 @@ inline constexpr const char* PHASE_ALL = "all";
 /// Whether a request reads keys. Some, such as Status, are neither reads nor writes.
 bool IsRead(const RequestRecord& request);
 
-/// Whether the load can read a key before it has written it. The response then has no value.
-bool ReadsUnwrittenKeys(const Scenario& scenario);
+/// Whether a fault stays in effect for good. So does an action such as moving the leader.
+bool AnyFaultRemains(const RunFacts& facts);
 
 /// When a fault was in effect. A later fault ends it too, if that starts its member again. The end is
 /// Duration::max() if there was none.

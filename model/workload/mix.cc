@@ -6,14 +6,26 @@
 #include "model/workload/zipf.h"
 
 #include <algorithm>
+#include <cmath>
 #include <iterator>
 #include <map>
+#include <numbers>
 
 namespace etcdlab
 {
 
 namespace
 {
+
+/// A run starts with the share of its keys that puts and deletes leave in the long run.
+double
+InitialShare(const WorkloadConfig& config, const Settings& own)
+{
+    const double puts = own.Get<double>("put") + own.Get<double>("txn");
+    const double deletes = own.Get<double>("delete_range");
+    const double share = deletes > 0 ? puts / (puts + deletes) : 1;
+    return config.startsEmpty ? 0 : share;
+}
 
 class MixWorkload : public Workload
 {
@@ -24,7 +36,8 @@ class MixWorkload : public Workload
           m_random(context.random),
           m_sizes(context),
           m_weights(WeightsOf(
-              own, {"put", "linearizable_range", "serializable_range", "delete_range", "txn"}))
+              own, {"put", "linearizable_range", "serializable_range", "delete_range", "txn"})),
+          m_initialShare(InitialShare(m_config, own))
     {
         const auto makes = [&own](const char* operation) { return own.Get<double>(operation) > 0; };
         CheckRequestSize(m_config, makes("put"), makes("txn"));
@@ -42,9 +55,9 @@ class MixWorkload : public Workload
     {
         const auto& name = DrawOperation(m_weights, m_random);
         const auto inTurn = m_count++ % m_config.keys;
-        const auto key = Key(
-            m_config.keySkew > 0 ? DrawZipf(m_config.keys, m_config.keySkew, m_random) : inTurn);
-        return {name, Make(name, key)};
+        const auto number =
+            m_config.keySkew > 0 ? DrawZipf(m_config.keys, m_config.keySkew, m_random) : inTurn;
+        return {name, Make(name, number)};
     }
 
     void OnResponse(const Request& request, const Response& response) override
@@ -66,8 +79,15 @@ class MixWorkload : public Workload
         return "/" + std::string(length - 1 - digits.size(), '0') + digits;
     }
 
-    Request Make(const std::string& name, const std::string& key)
+    /// Multiples of the golden ratio spread any share evenly over the keys, and alike for all clients.
+    bool ExistsInitially(std::uint64_t number) const
     {
+        return std::fmod(std::numbers::phi * static_cast<double>(number), 1) < m_initialShare;
+    }
+
+    Request Make(const std::string& name, std::uint64_t number)
+    {
+        const auto key = Key(number);
         if (name == "delete_range")
         {
             return DeleteRangeRequest{key, ""};
@@ -77,6 +97,10 @@ class MixWorkload : public Workload
         if (name == "linearizable_range" || name == "serializable_range")
         {
             range.serializable = name == "serializable_range";
+            if (ExistsInitially(number))
+            {
+                range.initialBytes = m_sizes.Next();
+            }
             return range;
         }
         // Values differ from each other, so that a reader can tell which write it sees.
@@ -101,6 +125,7 @@ class MixWorkload : public Workload
     std::function<double()> m_random;
     ValueSizes m_sizes;
     std::vector<OperationWeight> m_weights;
+    double m_initialShare;
     std::uint64_t m_count = 0;
     std::map<std::string, Revision> m_modRevisions; //!< by key, as this client last saw them
 };

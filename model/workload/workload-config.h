@@ -34,6 +34,7 @@ struct WorkloadConfig
     Duration duration{0}; //!< Of the measured load, instead of `count`; 0: none.
     bool staggered =
         false; //!< Whether API servers with a rate send at different instants. @internal
+    bool startsEmpty = false; //!< Whether reads find only keys that the run has written. @internal
 
     static constexpr double MOST_REQUESTS = 1e8;
     /// The default for each API server. It resolves a tenth of a bad second. @internal
@@ -110,6 +111,11 @@ Describe(Visitor& v, WorkloadConfig& c)
              .min = 1,
              .max = 1000});
     v.Field("keys", c.keys, {.help = "Number of distinct keys", .min = 1, .max = 1e8});
+    v.Field("starts_empty",
+            c.startsEmpty,
+            {.help = "Whether reads of the workload mix find only the keys that the run has "
+                     "written. Otherwise, the other keys have a value of value_size",
+             .unwrittenIfUnset = true});
     v.Field("key_skew",
             c.keySkew,
             {.help = "Zipf exponent of key popularity: the n-th key is requested n^-skew times as "

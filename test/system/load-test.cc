@@ -141,19 +141,28 @@ TEST_F(Loads, LetAFollowerCatchUpOnlyOverAFastEnoughLink)
     EXPECT_NE(never.find("had come no closer"), std::string::npos) << never;
 }
 
-TEST_F(Loads, SayThatReadsOfUnwrittenKeysAreEmpty)
+TEST_F(Loads, ReadAValueFromEveryKeyUnlessTheyStartEmpty)
 {
     Write("reads.yaml",
-          "{topology: {members: 1}, default_link: {rtt: 1ms, rate: 100kbps}, transport: message, "
-          "workload: {serializable_range: 1, count: 10}}");
-    for (const std::string command : {"run", "capacity --p99 1s"})
-    {
-        const auto says = [&](const std::string& options) {
-            return Run(command + " reads.yaml" + options).out.find("written") != std::string::npos;
-        };
-        EXPECT_TRUE(says("")) << command;
-        EXPECT_FALSE(says(" --set workload.serializable_range=0")) << command;
-    }
+          "{topology: {members: 1}, default_link: {rtt: 1ms, rate: 8Mbps}, transport: message, "
+          "workload: {put: 0, serializable_range: 1, value_size: 100kB, keys: 100000, count: 10}}");
+    const auto meanMs = [this](const std::string& options) -> double {
+        return JsonOf("run reads.yaml" +
+                      options)["latency_ms"]["serializable_range"]["all"]["mean"];
+    };
+    // Each 1448 B need 54 B of headers, so 100 kB take 103.7 ms at 1 MB/s. The RTT and the CPU add less than 3 ms.
+    EXPECT_NEAR(meanMs(""), 103.7 + 2, 1);
+    // With a put for three deletes, a quarter of the keys exist at any time. At this rate, nothing queues.
+    EXPECT_NEAR(
+        meanMs(" --set 'workload={put: 1, delete_range: 3, serializable_range: 12, keys: 500, "
+               "count: 2000, rate: 5/s}'"),
+        103.7 / 4 + 2,
+        5);
+    const std::string empty = " --set workload.starts_empty=true";
+    EXPECT_LT(meanMs(empty), 3);
+    EXPECT_NE(Run("run reads.yaml" + empty).out.find("no value"), std::string::npos);
+    EXPECT_NE(Run("run reads.yaml --set workload.txn=1").out.find("no conflict"),
+              std::string::npos);
 }
 
 TEST_F(Loads, WaitForALargeDatabase)

@@ -72,6 +72,7 @@ IdleCluster(const Scenario& scenario)
     idle.member = scenario.member;
     idle.client.tls = scenario.client.tls;
     idle.workload.count = 600;
+    idle.workload.startsEmpty = true; // as real members do
     idle.workload.type.settings.Set("put", 1.0);
     idle.workload.type.settings.Set("serializable_range", 1.0);
     return idle;

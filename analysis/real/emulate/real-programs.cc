@@ -8,6 +8,7 @@
 #include "model/base/contains.h"
 #include "model/base/errors.h"
 #include "model/base/regular-expression.h"
+#include "model/workload/workload.h"
 
 #include <set>
 
@@ -207,6 +208,10 @@ ReadForPrograms(const std::string& file,
     }
     settings.push_back("member.version=" + version);
     auto scenario = ReadScenarioFile(file, settings);
+    // New members have no keys. That matters only to a load that reads some.
+    const auto operations = MixedOperations(scenario.workload);
+    scenario.workload.startsEmpty =
+        Contains(operations, "linearizable_range") || Contains(operations, "serializable_range");
     std::set<std::string> without;
     for (auto& [name, member] : scenario.memberOverrides)
     {

@@ -2,12 +2,12 @@
 // The hardware and software that a run assumes, in words.
 #include "analysis/output/text.h"
 #include "analysis/report/run/run-text.h"
-#include "analysis/results/phases.h"
 #include "helper/scenario/control-plane.h"
 #include "model/base/contains.h"
 #include "model/fault/member-change.h"
 #include "model/storage/disk-profile.h"
 #include "model/storage/sync-times.h"
+#include "model/workload/workload.h"
 
 #include <algorithm>
 #include <set>
@@ -234,6 +234,18 @@ AssumedStartDelay(const Scenario& scenario)
 }
 
 std::string
+AssumedKeys(const Scenario& scenario)
+{
+    const bool compares =
+        !scenario.kubernetes && Contains(MixedOperations(scenario.workload), "txn");
+    return std::string(scenario.workload.startsEmpty
+                           ? ", no value in keys that the run has not yet written"
+                           : "") +
+           (compares ? ", no conflict for a transaction on a key that the run has not yet written"
+                     : "");
+}
+
+std::string
 AssumedLeadership(const Scenario& scenario)
 {
     std::string text;
@@ -261,9 +273,7 @@ AssumptionsLine(const Scenario& scenario)
         AssumedLeadership(scenario),
         AssumedKubernetes(scenario),
         AssumedArrivals(scenario),
-        ReadsUnwrittenKeys(scenario)
-            ? ", empty responses to reads of keys that the run has not yet written"
-            : "",
+        AssumedKeys(scenario),
         AssumedStartDelay(scenario),
         AssumedRoutes(scenario),
         AssumedNetwork(scenario),

@@ -5,7 +5,6 @@
 #include "analysis/results/loss-limit.h"
 #include "analysis/results/measured-requests.h"
 #include "analysis/results/overload.h"
-#include "analysis/results/phases.h"
 #include "model/base/errors.h"
 
 #include <algorithm>
@@ -64,8 +63,7 @@ class Search
                      .target = target,
                      .freeOfCharge = scenario.FreeOfCharge(),
                      .leaderIsElected = scenario.leader.empty() && !scenario.leaderPolicy &&
-                                        scenario.topology.members.size() > 1,
-                     .readsUnwrittenKeys = ReadsUnwrittenKeys(scenario)}
+                                        scenario.topology.members.size() > 1}
     {
         m_scenario.until.reset();
         m_scenario.automatic.reset();

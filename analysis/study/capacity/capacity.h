@@ -47,8 +47,7 @@ struct Capacity
     bool confirmed = false;                     //!< Whether `best` held in a long run.
     Utilization bottleneck = {};                //!< At `limit`, or at `best` without one.
     std::vector<std::string> freeOfCharge = {}; //!< See RunFacts.
-    bool leaderIsElected = false;    //!< The scenario names none, and has several members.
-    bool readsUnwrittenKeys = false; //!< See ReadsUnwrittenKeys.
+    bool leaderIsElected = false; //!< The scenario names none, and has several members.
 };
 
 /// The search ends when the two rates that bound the capacity differ by less than this share.

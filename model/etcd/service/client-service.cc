@@ -236,7 +236,7 @@ ClientService::Answer(const ServerResult& result, const GrpcServer::Responder& r
         return;
     }
     const auto connection = respond.Connection();
-    const auto work = m_costs.Range(range->kvs.size(),
+    const auto work = m_costs.Range(range->kvs.size() + (range->initial ? 1 : 0),
                                     static_cast<std::uint64_t>(range->count),
                                     bytes,
                                     connection && connection->UsesTls());

@@ -180,6 +180,10 @@ KvStore::Put(const PutRequest& request, std::vector<KeyValue>* changes)
 DeleteRangeResponse
 KvStore::DeleteRange(const DeleteRangeRequest& request, std::vector<KeyValue>* changes)
 {
+    if (request.rangeEnd.empty())
+    {
+        m_deleted.insert(request.key);
+    }
     const auto deleted = DeleteAt(request, m_revision + 1, changes);
     m_revision += deleted > 0 ? 1 : 0;
     return {m_revision, deleted};
@@ -204,6 +208,11 @@ KvStore::Range(const RangeRequest& request) const
     response.revision = m_revision;
     const auto at = request.revision > 0 ? request.revision : m_revision;
     const auto [first, last] = Find(request.key, request.rangeEnd);
+    if (first == last && request.initialBytes && !m_deleted.contains(request.key))
+    {
+        response.initial = KeyValue{request.key, {*request.initialBytes}, 1, 1, 1};
+        response.count = 1;
+    }
     for (auto it = first; it != last; ++it)
     {
         const auto* version = it->second.At(at);

@@ -8,6 +8,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -153,6 +154,8 @@ class KvStore
                           std::vector<KeyValue>* changes);
 
     Keys m_keys;
+    /// The keys that DeleteRange has removed one at a time. They have lost their initial value.
+    std::set<std::string> m_deleted;
     Revision m_revision = 1;
     Revision m_compacted = 0;
     std::uint64_t m_bytesInUse = 0;

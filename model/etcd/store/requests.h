@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <variant>
 #include <vector>
@@ -49,6 +50,9 @@ struct RangeRequest
     std::int64_t limit = 0; //!< 0: no limit
     bool serializable = false;
     bool countOnly = false;
+    /// If the key had a value before the run: its size. The store holds only what the run has written,
+    /// so that a large keyspace needs neither memory nor a phase that fills it. @internal
+    std::optional<std::uint32_t> initialBytes = {};
 };
 
 struct DeleteRangeRequest
@@ -121,6 +125,9 @@ struct RangeResponse
     std::vector<KeyValue> kvs;
     std::int64_t count = 0; //!< keys in the range, whatever the limit
     bool more = false;
+    /// The key with its RangeRequest::initialBytes, if the run has not changed it. It is sent like one
+    /// of `kvs`, but is not among them, because no write of the run corresponds to it. @internal
+    std::optional<KeyValue> initial = {};
 };
 
 struct DeleteRangeResponse

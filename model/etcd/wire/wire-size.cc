@@ -103,6 +103,7 @@ struct ResponseSize
         {
             bytes += FieldBytes(KeyValueBytes(kv));
         }
+        bytes += range.initial ? FieldBytes(KeyValueBytes(*range.initial)) : 0;
         return bytes + (range.more ? 2 : 0) + OptionalInt(static_cast<std::uint64_t>(range.count));
     }
 

@@ -24,6 +24,25 @@ TEST(KvStore, AFreshStoreIsAtRevisionOne)
     EXPECT_EQ(KvStore().CurrentRevision(), 1);
 }
 
+TEST(KvStore, AKeyHasItsInitialValueUntilItIsChanged)
+{
+    KvStore store;
+    auto read = Get("a");
+    EXPECT_FALSE(store.Range(read).initial);
+    read.initialBytes = 500;
+    EXPECT_EQ(store.Range(read).initial.value().value.bytes, 500U);
+    EXPECT_TRUE(store.Range(read).kvs.empty()) << "the checkers would look for its write";
+    store.Put({"a", {10, 1}, 0});
+    EXPECT_FALSE(store.Range(read).initial);
+    EXPECT_EQ(store.Range(read).count, 1);
+    store.DeleteRange({"a", ""});
+    EXPECT_FALSE(store.Range(read).initial);
+    EXPECT_EQ(store.Range(read).count, 0);
+    read.key = "b";
+    store.DeleteRange({"b", ""});
+    EXPECT_FALSE(store.Range(read).initial);
+}
+
 TEST(KvStore, APutCreatesAndThenUpdates)
 {
     KvStore store;
