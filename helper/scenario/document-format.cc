@@ -101,6 +101,25 @@ ParseYaml(std::string_view text, const std::string& label)
     return DocumentFormatRegistry::Make({"yaml"})->Parse(text, label);
 }
 
+/// A setting's list or object that is not JSON, as in [a, b] or {type: stacked}.
+Document
+ParseYamlSetting(std::string_view text, const std::string& label)
+{
+    auto document = ParseYaml(text, label).document;
+    for (auto& [pointer, place] : document.places)
+    {
+        // To YAML, {nagle:true} is a key without a value, which would be ignored.
+        if (place.raw == "")
+        {
+            throw InputError(label,
+                             pointer + " has no value: put a space after a colon, and quotes "
+                                       "around a value with a comma");
+        }
+        place = {label, place.raw};
+    }
+    return document;
+}
+
 } // namespace
 
 bool
@@ -150,7 +169,30 @@ ParseWithKeyOrder(std::string_view text, const std::string& label)
 Document
 ParseDocument(std::string_view text, const std::string& label, bool setting)
 {
-    return (setting ? ParseJson(text, label, true) : ParseWithKeyOrder(text, label)).document;
+    if (!setting)
+    {
+        return ParseWithKeyOrder(text, label).document;
+    }
+    try
+    {
+        return ParseJson(text, label, true).document;
+    }
+    catch (const InputError& notJson)
+    {
+        if (!text.starts_with('[') && !text.starts_with('{'))
+        {
+            throw;
+        }
+        try
+        {
+            return ParseYamlSetting(text, label);
+        }
+        catch (const InputError& notYaml)
+        {
+            const bool isMeantAsJson = text.find("\":") != std::string_view::npos;
+            throw InputError(label, (isMeantAsJson ? notJson : notYaml).Problem());
+        }
+    }
 }
 
 } // namespace etcdlab

@@ -82,7 +82,8 @@ InputProblem UnknownKey(const std::string& key, const std::vector<std::string>& 
  *
  * @param text UTF-8, with or without byte order mark
  * @param label the file's name, or a setting
- * @param setting whether the text is a setting's value: then it is JSON, and places have no line
+ * @param setting whether the text is a setting's value: then it is JSON, or a list or object in
+ *        YAML's flow style, and places have no line
  * @throws InputError for a syntax error, a duplicate key, or more than 20 levels of nesting
  */
 Document ParseDocument(std::string_view text, const std::string& label, bool setting = false);

@@ -70,6 +70,25 @@ faults:
     EXPECT_EQ(ReadScenarioText(windows, "s"), json);
 }
 
+TEST(Yaml, IsAlsoUnderstoodInASetting)
+{
+    const auto with = [](const std::string& setting) {
+        return ReadScenarioText(YAML_LINK, "s.yaml", {setting});
+    };
+    EXPECT_EQ(with("topology.members=[a,b, 10.0.0.1]"),
+              with(R"(topology.members=["a", "b", "10.0.0.1"])"));
+    EXPECT_EQ(with("faults=[{at: 1s, type: crash, target: e1}]"),
+              with(R"(faults=[{"at": "1s", "type": "crash", "target": "e1"}])"));
+    const auto error = [&with](const std::string& setting) {
+        return WhatIsThrown<InputError>([&] { with(setting); });
+    };
+    EXPECT_TRUE(
+        error("proxy={nagel: true}").starts_with("--set proxy={nagel: true}: /proxy/nagel"));
+    EXPECT_TRUE(error("proxy={nagle:true}")
+                    .starts_with("--set proxy={nagle:true}: expected \"key: value\""))
+        << "YAML would take that for a key without a value";
+}
+
 TEST(Yaml, NamesAndVersionsKeepTheirSpelling)
 {
     const auto text = YAML_LINK + R"(name: 2024.10
