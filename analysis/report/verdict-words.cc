@@ -126,9 +126,17 @@ class PairWords
             FirstThat([](const Contrast& each) { return each.outcome == Contrast::WORSE; }));
     }
 
+    /// A failure that never ends matters most, even if only some seeds have it.
     void AddDoubt()
     {
-        if (const auto* doubt = FirstThat(MayBeWorse))
+        const auto* endless = FirstThat([this](const Contrast& each) {
+            return MayBeWorse(each) &&
+                   std::ranges::any_of(study::ReadingsIn(m_variant.runs, *each.metric),
+                                       [](const study::Reading& reading) {
+                                           return reading.unbounded != study::Unbounded::NO;
+                                       });
+        });
+        if (const auto* doubt = endless != nullptr ? endless : FirstThat(MayBeWorse))
         {
             Add("Against that, {}, which may be chance.", doubt);
             m_answer.brief += ", although " + doubt->metric->name + " may be worse";
@@ -391,14 +399,41 @@ OfEachVariant(const std::vector<Contender>& all, TextOf textOf)
     return {seen.size() > 1 ? list : *seen.begin(), seen.size() > 1};
 }
 
+bool
+IsElected(const Contender& variant, const study::MetricInfo& metric)
+{
+    const auto& readings = variant.runs.begin()->second.byPath;
+    return readings.contains(metric.path) && readings.at(metric.path).hasRandomLeader;
+}
+
+/// The metric whose leaders a verdict depends on. If the healthy one is configured, its successor is not.
+study::MetricInfo
+MetricWithLeaders(const std::vector<Contender>& all, const ComparisonAnswer& answer)
+{
+    auto named = answer.metric && answer.metric->source != study::MetricSource::EXACT &&
+                         answer.metric->source != study::MetricSource::QUORUM
+                     ? *answer.metric
+                     : study::MetricNamed("write_mean_ms");
+    if ((named.group & metric_group::LATENCY) != 0)
+    {
+        for (const auto& metric : {named,
+                                   study::MetricNamed("degraded_write_mean_ms"),
+                                   study::MetricNamed("degraded_read_mean_ms")})
+        {
+            if (std::ranges::any_of(all, [&](const auto& each) { return IsElected(each, metric); }))
+            {
+                return metric;
+            }
+        }
+    }
+    return named;
+}
+
 /// What else differs between the variants, and may explain their results.
 void
 AddConfounders(const std::vector<Contender>& all, ComparisonAnswer& answer)
 {
-    const auto metric = answer.metric && answer.metric->source != study::MetricSource::EXACT &&
-                                answer.metric->source != study::MetricSource::QUORUM
-                            ? *answer.metric
-                            : study::MetricNamed("write_mean_ms");
+    const auto metric = MetricWithLeaders(all, answer);
     const auto& path = metric.path;
     const auto [leaders, leadersDiffer] = OfEachVariant(all, [&](const study::RunReadings& run) {
         const auto reading = run.byPath.contains(path) ? run.byPath.at(path) : study::Reading();
@@ -412,10 +447,7 @@ AddConfounders(const std::vector<Contender>& all, ComparisonAnswer& answer)
         return std::ranges::adjacent_find(
                    readings, std::not_equal_to(), &study::Reading::leaders) == readings.end();
     };
-    const auto isElected = [&path](const Contender& each) {
-        const auto& readings = each.runs.begin()->second.byPath;
-        return readings.contains(path) && readings.at(path).hasRandomLeader;
-    };
+    const auto isElected = [&metric](const Contender& each) { return IsElected(each, metric); };
     const auto elected = std::ranges::find_if(all, isElected);
     const bool byChance = elected != all.end();
     if (byChance && std::ranges::all_of(all, hasOneLeader))

@@ -3,6 +3,7 @@
 
 #include "analysis/results/downtime.h"
 #include "analysis/results/measured-requests.h"
+#include "analysis/results/phases.h"
 #include "analysis/results/request-gaps.h"
 #include "model/base/contains.h"
 
@@ -134,6 +135,15 @@ TakeFromGaps(const std::vector<RequestRecord>& requests, Duration deadline, Outc
     }
 }
 
+/// Whether the last requests were bad because of faults that end. A backlog can outlast every outage.
+bool
+EndsDuringRecovery(const RunFacts& facts)
+{
+    const auto& clients = facts.clients.value();
+    return HadFaults(facts) && !AnyFaultRemains(facts) && clients.badWhileHealthy == 0 &&
+           !clients.periods.empty() && clients.periods.back().time.end > clients.end;
+}
+
 } // namespace
 
 void
@@ -168,11 +178,12 @@ AddOutages(const Scenario& scenario, RunResult& result)
     if (facts.timelines)
     {
         TakeFromTimelines(*facts.timelines, result.requests, deadline, outcomes);
-        if (OutageAfterLoad(facts) > deadline)
+        if (OutageAfterLoad(facts) > deadline || EndsDuringRecovery(facts))
         {
             facts.warnings.push_back({"load-ended",
-                                      "the load ended during an outage, so the bad seconds are "
-                                      "only a lower bound; raise the load's duration or count"});
+                                      "the load ended before the cluster had recovered, so the bad "
+                                      "seconds are only a lower bound; raise the load's duration "
+                                      "or count"});
         }
         return;
     }

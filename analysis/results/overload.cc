@@ -83,18 +83,6 @@ WasMostlyIdle(const Utilization& use, const RunResult& result)
     return 2 * use.share * ToSeconds(result.facts.simulatedTime - first) < ToSeconds(last - first);
 }
 
-/// Whether a resource would have been busy most of the time if all requests had succeeded.
-bool
-IsHeavilyLoaded(const RunResult& result)
-{
-    const auto succeeded = std::ranges::count(result.requests, "ok", &RequestRecord::outcome);
-    const double served =
-        static_cast<double>(succeeded) / static_cast<double>(result.requests.size());
-    return result.lossBound || std::ranges::any_of(result.utilization, [&](const auto& use) {
-               return 2 * Demand(use, result) > served;
-           });
-}
-
 /// Whether the backlog of these requests grew to the end of the run.
 bool
 FallsBehind(const RequestList& requests)
@@ -286,6 +274,17 @@ FindOverload(const Scenario& scenario, const RunResult& result)
     }
     const bool mayGrow = scenario.automatic.value_or(AutomaticConfig()).count;
     return Overload{throughput, demand > (mayGrow ? HOPELESS : 1)};
+}
+
+bool
+IsHeavilyLoaded(const RunResult& result)
+{
+    const auto succeeded = std::ranges::count(result.requests, "ok", &RequestRecord::outcome);
+    const double served =
+        static_cast<double>(succeeded) / static_cast<double>(result.requests.size());
+    return result.lossBound || std::ranges::any_of(result.utilization, [&](const auto& use) {
+               return 2 * Demand(use, result) > served;
+           });
 }
 
 std::optional<Scenario>

@@ -37,6 +37,9 @@ struct Overload
 /// @param result with its requests, outcomes and utilization
 std::optional<Overload> FindOverload(const Scenario& scenario, const RunResult& result);
 
+/// Whether a resource would have been busy most of the time if all requests had succeeded. @internal
+bool IsHeavilyLoaded(const RunResult& result);
+
 /// Faults and a full database can imitate or hide an overload, and the client's timeout can imitate one.
 /// So a control run without them decides. Empty if the run met none of them, or was far from its limits.
 /// @param seemsOverloaded what FindOverload found. @internal

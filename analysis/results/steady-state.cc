@@ -437,8 +437,9 @@ AnalyzeRampUp(const Scenario& scenario, const RunResult& result, const RunResult
     auto state = AnalyzeWithOverload(scenario, result, std::nullopt);
     const auto requests = MeasuredRequests(control.requests);
     const double later = MeanLatencyMs(std::span(requests).last(requests.size() / 2));
-    const double own = MeanLatencyMs(MeasuredRequests(result.requests));
-    if (scenario.HasSteadyState() && own > 0 && later > (1 + MEAN_WITHIN) * own)
+    const auto healthy = RequestsByPhase(result)[HEALTHY_PHASE][PHASE_ALL];
+    const double own = MeanLatencyMs(healthy.empty() ? MeasuredRequests(result.requests) : healthy);
+    if (own > 0 && later > (1 + MEAN_WITHIN) * own)
     {
         state.drift = later / own - 1;
         state.laterLatencyMs = later;

@@ -64,7 +64,8 @@ SteadyState AnalyzeWithOverload(const Scenario& scenario,
                                 const RunResult& result,
                                 const std::optional<Overload>& overload);
 
-/// The same for a run that only seemed overloaded, as a longer control run has shown. @internal
+/// The same if a control run has shown that the run is not overloaded. The latency to which that run
+/// rises also shows whether this one ended, or met its first fault, too early. @internal
 SteadyState AnalyzeRampUp(const Scenario& scenario,
                           const RunResult& result,
                           const RunResult& control);

@@ -29,13 +29,16 @@ WarningKinds()
 {
     using namespace metric_group;
     static constexpr auto KINDS = std::to_array<WarningKind>({
-        OfResult("overloaded",
-                 SPEED | CLIENTS,
-                 "the cluster completed less than it was offered, so latency depends on the length "
-                 "of the run"),
+        OfResult(
+            "overloaded",
+            SPEED | CLIENTS,
+            "the cluster could not keep up with an open loop, so latency depends on the length "
+            "of the run"),
         OfResult("full-database", SPEED, "the database reached its quota during the run"),
         OfResult("start-up", SPEED, "the measured requests include the start-up transient"),
-        OfResult("drift", SPEED, "latency was still changing at the end of the run"),
+        OfResult("drift",
+                 SPEED,
+                 "latency was still changing at the end of the run or at its first fault"),
         OfResult("too-short", SPEED, "the run is too short for its mean, p99 or throughput"),
         OfResult("rare-events",
                  SPEED,
@@ -124,8 +127,8 @@ WarningKinds()
             "a sweep's run ended without a leader, so its failover time is only a lower bound"),
         OfResult("load-ended",
                  OUTAGES | CLIENTS,
-                 "the load ended during an outage, so bad seconds, and without timelines the "
-                 "outage's length, are only lower bounds"),
+                 "the load ended before the cluster had recovered, so bad seconds, and without "
+                 "timelines the outage's length, are only lower bounds"),
         OfResult("sparse-requests",
                  OUTAGES,
                  "only in results before 0.7.0: writes were too far apart to measure an outage as "

@@ -63,10 +63,14 @@ ObstacleWarning(const Scenario& scenario, const SteadyState& state, const RunRes
     }
     if (state.laterLatencyMs)
     {
+        const auto mean = ThreeDigits(*state.laterLatencyMs) + " ms";
         return Warning{"drift",
-                       "latency was still rising, and its mean reached " +
-                           ThreeDigits(*state.laterLatencyMs) +
-                           " ms in a longer control run; raise workload.duration"};
+                       result.facts.faults.empty()
+                           ? "latency was still rising, and its mean reached " + mean +
+                                 " in a longer control run; raise workload.duration"
+                           : "the first fault came before the steady state, in which a control run "
+                             "has a mean latency of " +
+                                 mean + " over all requests; raise workload.warmup"};
     }
     if (state.turnoverFactor > 1)
     {

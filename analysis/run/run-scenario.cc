@@ -136,6 +136,27 @@ catch (const std::runtime_error&)
     throw;
 }
 
+/// A control run rules out an overload only once its latency has settled.
+/// @param control is extended until then
+std::optional<RunResult>
+RunUntilConclusive(Scenario& control, const RunSoFar& finished, const RunWatch& watch)
+{
+    auto run = RunControl(control, finished, watch);
+    while (run && control.workload.rate > 0 && !run->facts.bottleneck &&
+           !HasSettled(MeasuredRequests(run->requests)))
+    {
+        const auto longer = LongerControl(control, *run);
+        auto next = longer ? RunControl(*longer, finished, watch) : std::nullopt;
+        if (!next)
+        {
+            break;
+        }
+        control = *longer;
+        run = std::move(next);
+    }
+    return run;
+}
+
 /// For a run that seems overloaded: a longer one in which the backlog stops growing, if there is one.
 std::optional<RunResult>
 LevelledOff(const Scenario& scenario,
@@ -173,8 +194,8 @@ WithControl(const SteadyState& state,
     const auto ended = result.requests.size();
     const RunSoFar finished{
         scenario, ended, ended, result.facts.simulatedTime, [&result] { return result; }};
-    const auto control = OverloadControl(scenario, result, state.overload.has_value());
-    const auto run = control ? RunControl(*control, finished, watch) : std::nullopt;
+    auto control = OverloadControl(scenario, result, state.overload.has_value());
+    const auto run = control ? RunUntilConclusive(*control, finished, watch) : std::nullopt;
     const auto overload = run ? ControlledOverload(result, state.overload, *run) : state.overload;
     const auto longer =
         overload ? LevelledOff(control.value_or(scenario), run ? *run : result, finished, watch)
@@ -183,7 +204,15 @@ WithControl(const SteadyState& state,
     {
         return AnalyzeRampUp(scenario, result, *longer);
     }
-    return run ? AnalyzeWithOverload(scenario, result, overload) : state;
+    if (!run)
+    {
+        return state;
+    }
+    // Faults do not wait until an open loop has reached its steady state.
+    const bool mayRampUp = !overload && !result.facts.faults.empty() && control->HasSteadyState() &&
+                           control->workload.rate > 0;
+    return mayRampUp ? AnalyzeRampUp(scenario, result, *run)
+                     : AnalyzeWithOverload(scenario, result, overload);
 }
 
 } // namespace

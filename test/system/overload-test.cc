@@ -305,9 +305,39 @@ TEST(Overload, IsNotClaimedWhileBatchesAreStillGrowing)
     EXPECT_TRUE(Warns(run, "drift"));
     EXPECT_FALSE(
         with({"transport=tcp", "workload.warmup=0", "workload.duration=5s"}).facts.bottleneck);
-    EXPECT_FALSE(
-        with({R"(faults=[{"at":"3s","type":"pause","target":"c","for":"1ms"}])"}).facts.bottleneck);
+    const std::string pause = R"(faults=[{"at":"3s","type":"pause","target":"c","for":"1ms"}])";
+    const auto paused = with({pause});
+    EXPECT_FALSE(paused.facts.bottleneck);
+    EXPECT_TRUE(Warns(paused, "drift"));
+    EXPECT_TRUE(Warns(with({pause, "workload.duration=60s"}), "drift"))
+        << "the healthy phase is as short as before";
+    EXPECT_FALSE(Warns(with({pause, "workload.warmup=1500", "workload.duration=10s"}), "drift"));
     EXPECT_TRUE(with({"workload.rate=26.5/s"}).facts.bottleneck) << "3 x 26.5 is more than 76";
+}
+
+TEST(Overload, IsFoundAlthoughTheControlRunIsAtFirstTooShort)
+{
+    // The WAL and the backend each write 17 values of 200 KiB a second. That is 7 MB/s, and c has 5.6.
+    const auto run = RunCase("mixed-disks.json",
+                             {"member_overrides.c.disk.bandwidth=45Mbps",
+                              "workload.duration=20s",
+                              R"(faults=[{"at":"5s","type":"crash","target":"b"}])"});
+    EXPECT_EQ(run.facts.bottleneck.value().at, "c");
+}
+
+TEST(Overload, AfterARestartMakesTheBadSecondsALowerBound)
+{
+    // b misses 20 s of writes, and the disks are 70 % busy, so the backlog lasts until about 75 s.
+    const auto until = [](const std::string& end) {
+        return RunCase("mixed-disks.json",
+                       {"workload.duration=" + end,
+                        R"(faults=[{"at":"10s","type":"crash","target":"b","for":"20s"}])"});
+    };
+    const auto early = until("45s");
+    const auto whole = until("120s");
+    EXPECT_LT(early.facts.clients.value().badTime, whole.facts.clients.value().badTime);
+    EXPECT_TRUE(Warns(early, "load-ended"));
+    EXPECT_FALSE(Warns(whole, "load-ended"));
 }
 
 TEST(Overload, IsNotClaimedForABurstOfLossesButTheirLimitIsNamed)

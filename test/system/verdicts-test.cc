@@ -66,6 +66,29 @@ TEST_F(Verdicts, SayWhichVariantLeftItsLeaderToChance)
                      "elected by chance with open. Another leader can change it."));
 }
 
+TEST_F(Verdicts, DependOnTheSuccessorOfAConfiguredLeader)
+{
+    const auto why = [this](const std::string& options) {
+        const auto text =
+            Output("compare thin-to-e3.yaml thin-to-e3-proxy.yaml --fault crash:e1@10s" + options);
+        return text.substr(0, text.find("\n\n"));
+    };
+    // Each of e2 and e3 wins half of the elections.
+    for (const std::string seed : {"1", "2", "3", "4"})
+    {
+        EXPECT_TRUE(Says(why(" --set seed=" + seed), "elected")) << seed;
+    }
+    EXPECT_TRUE(Says(why(" -n 6"), "bad seconds"));
+}
+
+TEST_F(Verdicts, CountALeaderOnAThinLinkAsLasting)
+{
+    const auto text = Output("run thin-to-e3-proxy.yaml --fault move-leader:e3@10s");
+    EXPECT_TRUE(Says(text.substr(0, text.find("\n\n")), "bad seconds"));
+    EXPECT_TRUE(Says(text, "still bad at the end"));
+    EXPECT_FALSE(Says(text, "[load-ended]")) << "a longer load would not recover";
+}
+
 TEST_F(Verdicts, CountAnApiServerThatShutsDownAsDown)
 {
     Write("k.yaml",

@@ -4,6 +4,7 @@
 #include "analysis/report/run/fault-words.h"
 #include "analysis/results/outages.h"
 #include "analysis/results/phases.h"
+#include "analysis/study/metrics/readings.h"
 #include "model/base/contains.h"
 #include "model/fault/fault-traits.h"
 
@@ -376,6 +377,14 @@ std::vector<RunFinding>
 FindingsOf(const Summary& run)
 {
     return FindingList(run).Make();
+}
+
+bool
+StaysBad(const Summary& run)
+{
+    return HadFaults(run.facts) &&
+           study::ReadingsOf(run).byPath[study::MetricNamed("bad_s").path].unbounded !=
+               study::Unbounded::NO;
 }
 
 } // namespace etcdlab::report

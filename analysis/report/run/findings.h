@@ -66,4 +66,7 @@ struct RunFinding
 /// The most important first. A healthy run without faults has none.
 std::vector<RunFinding> FindingsOf(const Summary& run);
 
+/// Whether a run with faults would go on having bad requests.
+bool StaysBad(const Summary& run);
+
 } // namespace etcdlab::report

@@ -22,13 +22,6 @@ namespace
 /// A brief headline has this many findings, and those that its block of results does not show.
 constexpr std::size_t BRIEF_FINDINGS = 2;
 
-bool
-IsInResultsBlock(FindingKind kind)
-{
-    return kind == FindingKind::BAD_SECONDS || kind == FindingKind::FAILED ||
-           kind == FindingKind::DEGRADED_LATENCY || kind == FindingKind::NO_TOLERANCE;
-}
-
 class HeadlineBuilder
 {
   public:
@@ -52,7 +45,7 @@ class HeadlineBuilder
                          : "");
         for (std::size_t i = 1; i < m_findings.size(); ++i)
         {
-            if (!brief || i < BRIEF_FINDINGS || !IsInResultsBlock(m_findings[i].kind))
+            if (!brief || i < BRIEF_FINDINGS || !IsLeftToResultsBlock(m_findings[i].kind))
             {
                 headline.Add(FindingSentence(m_findings[i], m_run, m_requests));
             }
@@ -80,6 +73,16 @@ class HeadlineBuilder
     }
 
   private:
+    bool IsLeftToResultsBlock(FindingKind kind) const
+    {
+        if (kind == FindingKind::BAD_SECONDS) // unless they are all that shows a lasting problem
+        {
+            return std::ranges::any_of(m_findings, &RunFinding::downAtEnd) || !StaysBad(m_run);
+        }
+        return kind == FindingKind::FAILED || kind == FindingKind::DEGRADED_LATENCY ||
+               kind == FindingKind::NO_TOLERANCE;
+    }
+
     bool Has(FindingKind kind) const
     {
         return std::ranges::count(m_findings, kind, &RunFinding::kind) > 0;

@@ -271,11 +271,7 @@ ClientsText(const RunFacts& facts)
 std::string
 StillBadText(const Summary& run)
 {
-    return HadFaults(run.facts) &&
-                   study::ReadingsOf(run).byPath[study::MetricNamed("bad_s").path].unbounded !=
-                       study::Unbounded::NO
-               ? "Requests were still bad at the end, so a longer run has more."
-               : "";
+    return StaysBad(run) ? "Requests were still bad at the end, so a longer run has more." : "";
 }
 
 /// "139 kB per request between sites, $2.78 per million requests". Empty without sites and prices.

@@ -280,11 +280,7 @@ class MetricReader
             return reading;
         }
         reading = WithEnd(reading, MeanOfSenders());
-        const bool causeRemains =
-            clients.badWhileHealthy > 0 ||
-            std::ranges::any_of(m_run.facts.faults, [this](const LoggedFault& fault) {
-                return TimeInEffect(fault, m_run.facts).end == Duration::max();
-            });
+        const bool causeRemains = clients.badWhileHealthy > 0 || AnyFaultRemains(m_run.facts);
         const double share = FinalBadShare(clients);
         if (const double excess = share - reading.severity;
             causeRemains && !HaveStopped(clients) && excess > STILL_BAD)
