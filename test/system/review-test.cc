@@ -142,6 +142,21 @@ TEST(FailureEffect, IsASlightOverloadEvenIfItBeginsLate)
     }
 }
 
+TEST(FailureEffect, IsAnOverloadIfOnlyReadsAreNotServed)
+{
+    // A link carries 1 MB/s / (50 kB and 3.7 % of headers) = 19.3 reads a second. Two remain.
+    const auto outcomeAt = [](const std::string& rate) {
+        return OutcomeOf(ReadScenarioText(
+            "{default_link: {rtt: 1ms, rate: 8Mbps}, transport: message, leader: e1, "
+            "workload: {put: 0, linearizable_range: 1, value_size: 50kB}, "
+            "faults: [{at: 5s, type: crash, target: e3}]}",
+            "reads.yaml",
+            {"workload.rate=" + rate}));
+    };
+    EXPECT_LT(outcomeAt("33/s"), study::FailureEffect::UNSTABLE);
+    EXPECT_EQ(outcomeAt("45/s"), study::FailureEffect::OVERLOADED);
+}
+
 TEST(FailureEffect, IsAnOverloadOnlyIfTheQuorumNeedsTheSlowMember)
 {
     const std::vector<std::string> toLeader = {"client.balancer=leader-aware",
@@ -164,15 +179,29 @@ TEST(FailureEffect, IsAnOverloadEvenIfTheBacklogOutlastsTheRun)
 
 TEST_F(Reviews, WaitUntilABacklogHasLevelledOff)
 {
-    // A quota of 50 MB would be reached after 11 s.
-    const auto review = Reviewed(CASES + "busy-disks.json --set member.quota_backend_bytes=50MB");
+    // At 91 % of the disks' limit, latency stays at one level for 25 s and then rises. A quota of 50 MB
+    // would be reached after 11 s.
+    const auto review =
+        Reviewed(CASES + "busy-disks.json --rate 69/s --set member.quota_backend_bytes=50MB");
     EXPECT_EQ(review["single_failures_survived"][0]["value"], 7);
-    const auto longRun = RunCase("busy-disks.json", {"workload.duration=200s"});
+    const auto longRun =
+        RunCase("busy-disks.json", {"workload.rate=23/s", "workload.duration=200s"});
     const double mean = longRun.phases.at("healthy").at("writes").latency.mean;
     EXPECT_NEAR(review["write_mean_ms"][0]["value"].get<double>(), mean, 0.1 * mean);
     const std::string assumed = review["assumed"];
     EXPECT_NE(assumed.find("never reaches its quota"), std::string::npos) << assumed;
-    EXPECT_EQ(Reviewed(CASES + "busy-disks.json --rate 69/s")["link-cut"][0]["lost"], 0);
+}
+
+TEST_F(Reviews, IgnoreTheQuotaOfASingleMember)
+{
+    // 30 writes of 100 kB a second would reach it within 1 s.
+    Write("quota.yaml",
+          "{topology: {type: stacked}, default_link: {rtt: 1ms}, workload: {value_size: 100kB}, "
+          "member: {quota_backend_bytes: 0B}, member_overrides: {e2: {quota_backend_bytes: 2MB}}}");
+    const auto review = Reviewed("quota.yaml");
+    EXPECT_EQ(review["member-crash"][0]["lost"], 0);
+    const std::string assumed = review["assumed"];
+    EXPECT_NE(assumed.find("never reaches its quota"), std::string::npos) << assumed;
 }
 
 TEST(FailureRun, LastsUntilTheRecoveryHardlyAffectsLatency)
@@ -186,6 +215,16 @@ TEST(FailureRun, LastsUntilTheRecoveryHardlyAffectsLatency)
         "far.yaml");
     const auto run = study::RunUntilSettled(scenario, std::chrono::seconds(2), RunUnwatched);
     EXPECT_NEAR(run.summary.phases.at("degraded").at("writes").latency.mean, 197.5, 197.5 * 0.05);
+    EXPECT_FALSE(run.drifts);
+}
+
+TEST(FailureRun, SaysIfItsLatencyHasNotSettled)
+{
+    // A run with packets is not extended, and the batches of these disks grow for longer than 4 s.
+    const auto scenario =
+        ReadScenarioFile(CASES + "busy-disks.json", {"transport=tcp", "workload.warmup=0"});
+    const auto run = study::RunUntilSettled(scenario, std::chrono::seconds(4), RunUnwatched);
+    EXPECT_TRUE(study::EffectOf(run).drifts);
 }
 
 TEST_F(Reviews, DoNotSayThatAMemberLeadsIfAPolicyMayHaveReplacedIt)
@@ -215,7 +254,7 @@ TEST_F(Reviews, StateWhatTheDegradedLatencyLeavesOut)
     Write("external.yaml", "{topology: {members: 3}, default_link: {rtt: 1ms}}");
     const std::string assumed = Reviewed("external.yaml zones.yaml")["assumed"];
     EXPECT_NE(assumed.find("in A, degraded latency leaves out"), std::string::npos) << assumed;
-    EXPECT_NE(assumed.find("no overload so slight"), std::string::npos) << assumed;
+    EXPECT_NE(assumed.find("any overload is large enough"), std::string::npos) << assumed;
     EXPECT_NE(assumed.find("the load of a lost API server"), std::string::npos) << assumed;
     EXPECT_NE(assumed.find("no member lags"), std::string::npos) << assumed;
 }

@@ -156,10 +156,14 @@ class ReviewVerdict
             {
                 return std::string();
             }
-            const bool always = std::ranges::all_of(healthy, isOverloaded);
+            const auto& leader = layout.trials[*first].leader;
+            const bool withEverySeed = std::ranges::all_of(healthy, [&](auto trial) {
+                return layout.trials[trial].leader != leader || isOverloaded(trial);
+            });
+            const auto when = withEverySeed ? LeaderClause(layout, leader) : ", with some seeds";
             return fmt::format("{} is overloaded even without a failure{}.",
                                Badges({i}),
-                               always ? "" : LeaderClause(layout, layout.trials[*first].leader));
+                               std::ranges::all_of(healthy, isOverloaded) ? "" : when);
         });
     }
 

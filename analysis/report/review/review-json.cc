@@ -48,6 +48,10 @@ AssumptionsOfLayout(const study::ReviewedLayout& layout, const study::ReviewedLa
         std::ranges::any_of(scenario.topology.members, [&scenario](const auto& member) {
             return !scenario.Member(member).machine.empty();
         });
+    const bool ignoresQuota = std::ranges::any_of(scenario.topology.members, [&](const auto& name) {
+        return layout.written.Member(name).quotaBackendBytes !=
+               scenario.Member(name).quotaBackendBytes;
+    });
     const bool cutsOffPartly = std::ranges::any_of(
         layout.trials, [](const auto& trial) { return trial.effect.anyPartlyCutOff; });
     auto unrated = study::FailureNames(study::FailureKind::SINGLES);
@@ -57,13 +61,11 @@ AssumptionsOfLayout(const study::ReviewedLayout& layout, const study::ReviewedLa
                 : ThreeDigits(scenario.workload.rate) + " requests/s from each API server",
             machines,
             scenario.kubernetes ? "no overload (not checked with Kubernetes)"
-                                : "no overload so slight that a short run misses it",
+                                : "any overload is large enough to show in a short run",
             !scenario.kubernetes && scenario.ClientNodes().size() > 1
                 ? "the load of a lost API server does not move to another"
                 : "",
-            layout.written.member.quotaBackendBytes == scenario.member.quotaBackendBytes
-                ? ""
-                : "the database never reaches its quota",
+            ignoresQuota ? "the database never reaches its quota" : "",
             "no member lags when a failure begins",
             scenario.kubernetes && !scenario.kubernetes->loadBalancer.IsVirtualIp()
                 ? "a load balancer that never fails"
@@ -209,7 +211,7 @@ class ReviewWriter
         return all;
     }
 
-    /// Each kind once. The review chooses the lengths of its runs, so warnings about those do not apply.
+    /// Each kind once. The review chooses the lengths of its runs, so it has its own warning about those.
     std::vector<std::string> Warnings() const
     {
         std::vector<std::string> warnings;
@@ -217,7 +219,8 @@ class ReviewWriter
         for (std::size_t i = 0; i < m_review.layouts.size(); ++i)
         {
             const auto prefix = "In " + LayoutLetter(i) + ", ";
-            for (const auto& trial : m_review.layouts[i].trials)
+            const auto& layout = m_review.layouts[i];
+            for (const auto& trial : layout.trials)
             {
                 for (const auto& [code, message] : trial.effect.warnings)
                 {
@@ -228,7 +231,13 @@ class ReviewWriter
                     }
                 }
             }
-            if (!m_review.layouts[i].scenario.failureRates.empty() && !m_card.layouts[i].downtime)
+            if (const auto drifting = std::ranges::find_if(
+                    layout.trials, [](const auto& trial) { return trial.effect.drifts; });
+                drifting != layout.trials.end())
+            {
+                warnings.push_back(prefix + DriftClause(layout, *drifting));
+            }
+            if (!layout.scenario.failureRates.empty() && !m_card.layouts[i].downtime)
             {
                 warnings.push_back(
                     prefix +

@@ -71,7 +71,7 @@ AvailabilitySentences(const study::ReviewTrial& trial)
     case FailureEffect::NO_API_SERVER:
         return "The quorum remains, but no API server can write until the repair.";
     case FailureEffect::OVERLOADED:
-        return "The quorum remains, but writes keep queueing up or failing until the repair.";
+        return "The quorum remains, but requests keep queueing up or failing until the repair.";
     case FailureEffect::UNSTABLE:
         return "The quorum remains, but outages keep recurring.";
     default:
@@ -155,6 +155,16 @@ FailuresClause(const study::ReviewedLayout& layout, const study::FailureSet& fai
         failures, " and ", [&layout](auto i) { return layout.failures.All()[i].clause; });
 }
 
+std::string
+DriftClause(const study::ReviewedLayout& layout, const study::ReviewTrial& trial)
+{
+    return fmt::format("the mean latency {}{} is rough, because it had not settled after {} s",
+                       trial.failures.empty() ? "without a failure"
+                                              : "if " + FailuresClause(layout, trial.failures),
+                       LeaderClause(layout, trial.leader),
+                       trial.effect.seconds);
+}
+
 CellWords
 WordsOfCell(const study::ReviewedLayout& layout, const study::MatrixCell& cell)
 {
@@ -177,7 +187,7 @@ std::string
 EffectSentences(const study::ReviewTrial& trial)
 {
     auto text = AvailabilitySentences(trial);
-    for (const auto* name : {"disrupted_s", "degraded_write_mean_ms"})
+    for (const auto* name : {"disrupted_s", "degraded_write_mean_ms", "degraded_read_mean_ms"})
     {
         const auto metric = study::MetricNamed(name);
         const auto found = trial.effect.readings.find(metric.path);

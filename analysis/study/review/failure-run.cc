@@ -6,6 +6,7 @@
 #include "helper/scenario/scenario.h"
 
 #include <algorithm>
+#include <functional>
 #include <utility>
 
 namespace etcdlab::study
@@ -70,17 +71,48 @@ LastChange(const Summary& run)
     return last - begin;
 }
 
-/// Timelines do not show a cluster that is too slow for its load, but the writes since they settled do.
-RequestList
-SettledWrites(const RunResult& result, const Summary& run)
+/// Reads and writes can wait for different resources, so neither may dilute the other.
+bool
+HoldsForReadsOrWrites(RequestList requests, const auto& holds)
 {
-    const auto settled = run.facts.loadBegin.value_or(0s) + LastChange(run);
-    auto writes = RequestsByPhase(result)[DEGRADED_PHASE][PHASE_WRITES];
-    std::erase_if(writes, [settled](const auto* write) { return write->start < settled; });
-    return writes;
+    const auto reads =
+        std::ranges::stable_partition(requests, [](const auto* each) { return IsWrite(*each); });
+    return holds(RequestList(requests.begin(), reads.begin())) ||
+           holds(RequestList(reads.begin(), reads.end()));
 }
 
-/// While outages recur, the timelines cannot tell which writes should have succeeded.
+/// The requests whose latency a review reports.
+RequestList
+ScoredRequests(const Scenario& scenario, const RunResult& result)
+{
+    return RequestsByPhase(
+        result)[scenario.HasFaults() ? DEGRADED_PHASE : HEALTHY_PHASE][PHASE_ALL];
+}
+
+/// Timelines do not show a cluster that is too slow for its load, but the requests since they settled do.
+RequestList
+SettledRequests(const RunResult& result, const Summary& run)
+{
+    const auto settled = run.facts.loadBegin.value_or(0s) + LastChange(run);
+    auto requests = RequestsByPhase(result)[DEGRADED_PHASE][PHASE_ALL];
+    std::erase_if(requests, [settled](const auto* each) { return each->start < settled; });
+    return requests;
+}
+
+bool
+IsNotServed(const Scenario& scenario, const RequestList& load)
+{
+    return HoldsForReadsOrWrites(load, std::bind_front(AreNotServed, std::cref(scenario)));
+}
+
+bool
+Overflows(const Scenario& scenario, const RunResult& result, const Summary& run)
+{
+    return HoldsForReadsOrWrites(SettledRequests(result, run),
+                                 std::bind_front(BacklogOverflows, std::cref(scenario)));
+}
+
+/// While outages recur, the timelines cannot tell which requests should have succeeded.
 bool
 FailsEveryApiServer(const Scenario& scenario, const RunResult& result)
 {
@@ -88,21 +120,19 @@ FailsEveryApiServer(const Scenario& scenario, const RunResult& result)
     auto clients = MeasuredByClient(result.requests);
     for (auto& requests : clients)
     {
-        std::erase_if(requests, [failure](const auto* request) {
-            return request->start < failure || !IsWrite(*request);
-        });
+        std::erase_if(requests,
+                      [failure](const auto* request) { return request->start < failure; });
     }
-    std::erase_if(clients, [](const auto& writes) { return writes.empty(); });
-    return !clients.empty() && std::ranges::all_of(clients, [&scenario](const auto& writes) {
-        return AreNotServed(scenario, writes);
-    });
+    std::erase_if(clients, [](const auto& requests) { return requests.empty(); });
+    return !clients.empty() &&
+           std::ranges::all_of(clients, std::bind_front(IsNotServed, std::cref(scenario)));
 }
 
 bool
 IsOverloaded(const Scenario& scenario, const RunResult& result, const FailureRun& run)
 {
     return !scenario.HasFaults() ? run.summary.facts.bottleneck.has_value()
-           : run.settled         ? AreNotServed(scenario, SettledWrites(result, run.summary))
+           : run.settled         ? IsNotServed(scenario, SettledRequests(result, run.summary))
                                  : FailsEveryApiServer(scenario, result);
 }
 
@@ -112,11 +142,12 @@ MayBeTransient(const Scenario& scenario, const RunResult& result, const FailureR
 {
     if (run.overloaded) // Without a fault, control runs have confirmed that.
     {
-        return scenario.HasFaults() &&
-               !BacklogOverflows(scenario, SettledWrites(result, run.summary));
+        return scenario.HasFaults() && !Overflows(scenario, result, run.summary);
     }
-    const auto* phase = scenario.HasFaults() ? DEGRADED_PHASE : HEALTHY_PHASE;
-    return !HasLevelledOff(RequestsByPhase(result)[phase][PHASE_WRITES]);
+    // Batches can keep their size for half a minute, and then settle at another one. There are too many
+    // failures to wait for that in each.
+    return (!scenario.HasFaults() && IsHeavilyLoaded(result)) ||
+           HoldsForReadsOrWrites(ScoredRequests(scenario, result), std::not_fn(HasLevelledOff));
 }
 
 /// Repeats a run whose timelines have settled with twice its length, until its latency has settled too.
@@ -124,22 +155,31 @@ MayBeTransient(const Scenario& scenario, const RunResult& result, const FailureR
 FailureRun
 WithSettledLatency(Scenario scenario, RunResult result, FailureRun run, const Simulation& simulate)
 {
-    for (int i = 0; i < MOST_LATENCY_EXTENSIONS && MayBeTransient(scenario, result, run) &&
+    const int most = scenario.transport == "message" ? MOST_LATENCY_EXTENSIONS : 0;
+    for (int i = 0; i < most && MayBeTransient(scenario, result, run) &&
                     2 * static_cast<double>(result.requests.size()) <= LongestRun(scenario);
          ++i)
     {
         scenario.workload.duration *= 2;
-        result = simulate(scenario);
-        FailureRun longer{MakeSummary(result), scenario.workload.duration, true};
-        // Later outages are not those of the failure, and timeouts only cap the backlog of an overload.
-        if (LastChange(longer.summary) != LastChange(run.summary) ||
-            (run.overloaded && BacklogOverflows(scenario, SettledWrites(result, longer.summary))))
+        auto next = simulate(scenario);
+        FailureRun longer{MakeSummary(next), scenario.workload.duration};
+        const bool hasNewOutage = LastChange(longer.summary) != LastChange(run.summary);
+        longer.settled = !scenario.HasFaults() || !hasNewOutage;
+        longer.overloaded = IsOverloaded(scenario, next, longer);
+        if (hasNewOutage && longer.overloaded)
+        {
+            return longer;
+        }
+        // Other late outages are not those of the failure, and timeouts only cap the backlog of an overload.
+        if (hasNewOutage || (run.overloaded && Overflows(scenario, next, longer.summary)))
         {
             break;
         }
-        longer.overloaded = IsOverloaded(scenario, result, longer);
         run = std::move(longer);
+        result = std::move(next);
     }
+    run.drifts = !run.overloaded &&
+                 HoldsForReadsOrWrites(ScoredRequests(scenario, result), std::not_fn(HasSettled));
     return run;
 }
 
@@ -226,7 +266,7 @@ RunUntilSettled(Scenario scenario, Duration window, const Simulation& simulate)
         if (extensions == MOST_EXTENSIONS ||
             (run.settled && (run.overloaded ? again : !MayStillRecover(run.summary))))
         {
-            return judgesLoad && run.settled && scenario.transport == "message"
+            return judgesLoad && run.settled
                        ? WithSettledLatency(scenario, std::move(result), run, simulate)
                        : run;
         }
@@ -242,6 +282,7 @@ EffectOf(const FailureRun& run)
     AddApiServers(timelines, effect);
     effect.outcome = OutcomeOf(run, effect.outcome);
     effect.outageMs = Milliseconds(facts.outcomes.value().writes.Total());
+    effect.drifts = run.drifts;
     effect.leader = facts.leader;
     effect.seconds = run.length / 1s;
     effect.readings = ReadingsOf(run.summary).byPath;

@@ -18,7 +18,8 @@ struct FailureRun
     Summary summary;
     Duration length{0};      //!< What --duration must be to repeat it.
     bool settled = false;    //!< If not, outages kept recurring.
-    bool overloaded = false; //!< Whether writes kept queueing up or failing.
+    bool overloaded = false; //!< Whether requests kept queueing up or failing.
+    bool drifts = false;     //!< Whether their latency had not settled when the longest run ended.
 };
 
 /// @param scenario with an open loop or Kubernetes, and with its faults at FailureTime, if it has any
@@ -47,6 +48,7 @@ struct FailureEffect
     Outcome outcome = NONE;
     std::vector<std::string> cutOff; //!< The API servers that the outcome is about.
     bool anyPartlyCutOff = false;    //!< Even if the outcome is a worse one.
+    bool drifts = false;             //!< FailureRun::drifts
     std::size_t running = 0;         //!< API servers at the end.
     double outageMs = 0;             //!< In which no write could succeed.
     double impairedMs = 0; //!< Until the last API server that recovers can use all its connections.
@@ -72,6 +74,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(FailureEffect,
                                    outcome,
                                    cutOff,
                                    anyPartlyCutOff,
+                                   drifts,
                                    running,
                                    outageMs,
                                    impairedMs,

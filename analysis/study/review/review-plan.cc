@@ -74,6 +74,29 @@ operator+(Words words, const Words& more)
     return words;
 }
 
+/// Whether a run fills the database depends on its length, which the review chooses.
+Words
+WithoutReachableQuotas(const Scenario& written)
+{
+    const auto added =
+        static_cast<std::uint64_t>(LongestRun(written)) * written.workload.valueSize.bytes;
+    Words settings;
+    const auto remove = [&](const std::string& path, const MemberConfig& member) {
+        const auto quota = member.quotaBackendBytes.bytes;
+        const auto size = member.databaseSize.bytes;
+        if (!written.kubernetes && size < quota && size + added > quota)
+        {
+            settings.push_back(path + ".quota_backend_bytes=0B");
+        }
+    };
+    remove("member", written.member);
+    for (const auto& [name, member] : written.memberOverrides)
+    {
+        remove("member_overrides." + name, member);
+    }
+    return settings;
+}
+
 /// The user's settings, and those that remove what a review replaces.
 Words
 SettingsForReview(const ReviewInput& input, const Scenario& written)
@@ -88,23 +111,16 @@ SettingsForReview(const ReviewInput& input, const Scenario& written)
     });
     const bool canBeFaster = written.transport == "tcp" && written.WhatNeedsPackets().empty() &&
                              std::ranges::count(settings, "transport", keyOf) == 0;
-    // Whether a run fills the database depends on its length, which the review chooses.
-    const auto quota = written.member.quotaBackendBytes.bytes;
-    const auto size = written.member.databaseSize.bytes;
-    const auto added =
-        static_cast<std::uint64_t>(LongestRun(written)) * written.workload.valueSize.bytes;
-    const bool canFill = !written.kubernetes && size < quota && size + added > quota;
     for (const auto& [applies, setting] :
          {std::pair{!written.faults.empty(), "faults=[]"},
           {written.randomFaults.has_value(), "random_faults=null"},
           {written.until.has_value(), "until=null"},
           {written.accounting != Accounting::ETCD, "accounting=etcd"},
-          {canFill, "member.quota_backend_bytes=0B"},
           {canBeFaster, "transport=message"}})
     {
         settings.insert(settings.end(), applies ? 1 : 0, setting);
     }
-    return settings;
+    return settings + WithoutReachableQuotas(written);
 }
 
 /// The scenario of one group of trials. A closed loop gets the default load under faults.

@@ -67,6 +67,7 @@ EmptyScores(const Review& review)
                                       {"outage_ms", "Longest write outage"},
                                       {"disrupted_s", "Kubernetes works again after"},
                                       {"degraded_write_mean_ms", ""},
+                                      {"degraded_read_mean_ms", ""},
                                       {DOUBLES_SURVIVED, ""},
                                       {DOWNTIME, ""}})
     {
