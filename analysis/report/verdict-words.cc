@@ -406,7 +406,8 @@ IsElected(const Contender& variant, const study::MetricInfo& metric)
     return readings.contains(metric.path) && readings.at(metric.path).hasRandomLeader;
 }
 
-/// The metric whose leaders a verdict depends on. If the healthy one is configured, its successor is not.
+/// The metric whose leaders a verdict depends on. What clients see also depends on the member that succeeds
+/// a configured leader, but the time until it is elected does not.
 study::MetricInfo
 MetricWithLeaders(const std::vector<Contender>& all, const ComparisonAnswer& answer)
 {
@@ -414,7 +415,7 @@ MetricWithLeaders(const std::vector<Contender>& all, const ComparisonAnswer& ans
                          answer.metric->source != study::MetricSource::QUORUM
                      ? *answer.metric
                      : study::MetricNamed("write_mean_ms");
-    if ((named.group & metric_group::LATENCY) != 0)
+    if ((named.group & (metric_group::LATENCY | metric_group::CLIENTS)) != 0)
     {
         for (const auto& metric : {named,
                                    study::MetricNamed("degraded_write_mean_ms"),
