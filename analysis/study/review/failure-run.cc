@@ -75,10 +75,9 @@ LastChange(const Summary& run)
 bool
 HoldsForReadsOrWrites(RequestList requests, const auto& holds)
 {
-    const auto reads =
-        std::ranges::stable_partition(requests, [](const auto* each) { return IsWrite(*each); });
-    return holds(RequestList(requests.begin(), reads.begin())) ||
-           holds(RequestList(reads.begin(), reads.end()));
+    const auto reads = std::stable_partition(
+        requests.begin(), requests.end(), [](const auto* each) { return IsWrite(*each); });
+    return holds(RequestList(requests.begin(), reads)) || holds(RequestList(reads, requests.end()));
 }
 
 /// The requests whose latency a review reports.
