@@ -140,7 +140,7 @@ bool
 EndsDuringRecovery(const RunFacts& facts)
 {
     const auto& clients = facts.clients.value();
-    return HadFaults(facts) && !AnyFaultRemains(facts) && clients.badWhileHealthy == 0 &&
+    return HadFaults(facts) && !EndsUnderLastingFault(facts) && clients.badWhileHealthy == 0 &&
            !clients.periods.empty() && clients.periods.back().time.end > clients.end;
 }
 

@@ -79,6 +79,19 @@ class PhaseClock
     Duration m_changedFrom{0};
 };
 
+/// Whether a fault stays in effect for good. So does an action that changes who leads or votes,
+/// unless it starts a member, whose catch-up ends.
+bool
+Lasts(const LoggedFault& fault, const RunFacts& facts)
+{
+    using enum FaultEffect;
+    const auto& record = fault.record;
+    const bool changesRoles =
+        !record.target.empty() &&
+        HasEffect(record.type, {MOVES_LEADER, PROMOTES_MEMBER, REMOVES_MEMBER});
+    return changesRoles || TimeInEffect(fault, facts).end == Duration::max();
+}
+
 } // namespace
 
 bool
@@ -97,14 +110,23 @@ HadFaults(const RunFacts& facts)
 }
 
 bool
-AnyFaultRemains(const RunFacts& facts)
+EndsUnderLastingFault(const RunFacts& facts)
 {
-    return std::ranges::any_of(facts.faults, [&facts](const LoggedFault& fault) {
-        const auto& record = fault.record;
-        const bool changesCluster = !record.target.empty() &&
-                                    TraitsOf(record.type).ending.empty() &&
-                                    !HasEffect(record.type, {FaultEffect::RESTARTS_MEMBER});
-        return changesCluster || TimeInEffect(fault, facts).end == Duration::max();
+    const auto& clients = facts.clients.value();
+    auto turnedBad = clients.end;
+    for (auto period = clients.periods.rbegin();
+         period != clients.periods.rend() && period->time.end >= turnedBad;
+         ++period)
+    {
+        turnedBad = period->time.start;
+    }
+    const bool mayBeBacklog = std::ranges::any_of(facts.faults, [&](const LoggedFault& fault) {
+        const auto time = TimeInEffect(fault, facts);
+        return !Lasts(fault, facts) && time.start <= turnedBad + clients.deadline &&
+               turnedBad <= time.end;
+    });
+    return std::ranges::any_of(facts.faults, [&](const LoggedFault& fault) {
+        return Lasts(fault, facts) && (!mayBeBacklog || fault.record.start >= turnedBad);
     });
 }
 

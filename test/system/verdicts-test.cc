@@ -89,6 +89,22 @@ TEST_F(Verdicts, CountALeaderOnAThinLinkAsLasting)
     EXPECT_FALSE(Says(text, "[load-ended]")) << "a longer load would not recover";
 }
 
+TEST_F(Verdicts, DoNotAttributeTheBacklogOfAPauseToAnEarlierFault)
+{
+    // The writes need 82 % of a link, so each second of the pause takes 0.82 / 0.18 = 4.5 s to drain.
+    Write("busy.yaml",
+          "{default_link: {rtt: 2ms, rate: 10Mbps}, leader: e2, transport: message, "
+          "workload: {rate: 50/s, duration: 25s, value_size: 20KiB}}");
+    for (const std::string earlier :
+         {"move-leader:e1@2s", "crash:e1@2s", "restart-api-server:api@2s"})
+    {
+        const auto text = Output("run busy.yaml --fault " + earlier +
+                                 " --fault pause:e2@15s+5s --fault pause:e3@15s+5s");
+        EXPECT_TRUE(Says(text, "[load-ended]"));
+        EXPECT_FALSE(Says(text, "still bad at the end"));
+    }
+}
+
 TEST_F(Verdicts, CountAnApiServerThatShutsDownAsDown)
 {
     Write("k.yaml",

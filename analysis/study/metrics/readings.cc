@@ -280,7 +280,7 @@ class MetricReader
             return reading;
         }
         reading = WithEnd(reading, MeanOfSenders());
-        const bool causeRemains = clients.badWhileHealthy > 0 || AnyFaultRemains(m_run.facts);
+        const bool causeRemains = clients.badWhileHealthy > 0 || EndsUnderLastingFault(m_run.facts);
         const double share = FinalBadShare(clients);
         if (const double excess = share - reading.severity;
             causeRemains && !HaveStopped(clients) && excess > STILL_BAD)
