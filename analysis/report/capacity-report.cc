@@ -2,6 +2,7 @@
 #include "analysis/report/capacity-report.h"
 
 #include "analysis/output/text.h"
+#include "analysis/report/run/run-text.h"
 #include "analysis/report/warning-words.h"
 #include "analysis/results/warnings.h"
 
@@ -232,12 +233,13 @@ UtilizationJson(const Utilization& utilization)
 } // namespace
 
 Document
-CapacityDocument(const study::Capacity& capacity)
+CapacityDocument(const study::Capacity& capacity, Scenario scenario)
 {
+    scenario.workload.rate = capacity.curve.front().offered; // the search made it an open loop
     return {.headline = CapacityHeadline(capacity),
             .warnings = {WarningLines(CapacityWarnings(capacity))},
             .parts = {CurveChart(capacity), CurveTable(capacity)},
-            .foot = VALIDATION,
+            .foot = fmt::format("Assumed: {}\n{}", AssumptionsLine(scenario), VALIDATION),
             .about = capacity.scenario + ", capacity"};
 }
 

@@ -290,8 +290,10 @@ TEST_F(SoundProgram, CapacityIsThatOfTheSlowestLink)
         Run("capacity " + CASES + "until-saturated.json --json --p99 50ms").out);
     EXPECT_TRUE(none["capacity_per_s"].is_null()) << "two RTTs are 200 ms";
     EXPECT_EQ(Run("capacity leader-crash").code, 2);
-    ExpectIn(Run("capacity " + CASES + "three-cities.json --p99 1ms --set leader=null").out,
-             "[elected-leader]");
+    const auto text =
+        Run("capacity " + CASES + "three-cities.json --p99 1ms --set leader=null").out;
+    ExpectIn(text, "[elected-leader]");
+    ExpectIn(text, "evenly spaced arrivals");
 }
 
 TEST_F(SoundProgram, CapacityDoesNotDependOnTheQuota)

@@ -52,7 +52,7 @@ CapacityCommand(CapacityOptions options)
     TryPlace(options.report);
     PrintWarnings({scenario});
     const auto capacity = FindCapacity(scenario, options.file, target, study::Ns3Simulator());
-    const auto document = report::CapacityDocument(capacity);
+    const auto document = report::CapacityDocument(capacity, scenario);
     PrintThenWrite(
         [&] { options.json ? PrintJson(report::CapacityJson(capacity)) : Print(document); },
         [&] {
