@@ -2,7 +2,6 @@
 #include "analysis/report/capacity-report.h"
 
 #include "analysis/output/text.h"
-#include "analysis/report/run/run-text.h"
 #include "analysis/report/warning-words.h"
 #include "analysis/results/warnings.h"
 
@@ -233,13 +232,12 @@ UtilizationJson(const Utilization& utilization)
 } // namespace
 
 Document
-CapacityDocument(const study::Capacity& capacity, Scenario scenario)
+CapacityDocument(const study::Capacity& capacity, const std::string& assumptions)
 {
-    scenario.workload.rate = capacity.curve.front().offered; // the search made it an open loop
     return {.headline = CapacityHeadline(capacity),
             .warnings = {WarningLines(CapacityWarnings(capacity))},
             .parts = {CurveChart(capacity), CurveTable(capacity)},
-            .foot = fmt::format("Assumed: {}\n{}", AssumptionsLine(scenario), VALIDATION),
+            .foot = fmt::format("Assumed: {}\n{}", assumptions, VALIDATION),
             .about = capacity.scenario + ", capacity"};
 }
 

@@ -11,8 +11,8 @@ namespace etcdlab::report
 {
 
 /// The capacity and its bottleneck, then the latency-throughput curve as a chart and a table.
-/// @param scenario the one that was searched, whose assumptions the document states
-Document CapacityDocument(const study::Capacity& capacity, Scenario scenario);
+/// @param assumptions the text after "Assumed: "
+Document CapacityDocument(const study::Capacity& capacity, const std::string& assumptions);
 
 /// docs/reference/results.md lists the keys.
 nlohmann::ordered_json CapacityJson(const study::Capacity& capacity);

@@ -5,6 +5,7 @@
 #include "analysis/app/cli/commands.h"
 #include "analysis/output/renderers.h"
 #include "analysis/report/capacity-report.h"
+#include "analysis/report/run/run-text.h"
 #include "analysis/results/save-run.h"
 #include "analysis/study/simulator/ns3-simulator.h"
 #include "helper/scenario/read-scenario.h"
@@ -52,7 +53,8 @@ CapacityCommand(CapacityOptions options)
     TryPlace(options.report);
     PrintWarnings({scenario});
     const auto capacity = FindCapacity(scenario, options.file, target, study::Ns3Simulator());
-    const auto document = report::CapacityDocument(capacity, scenario);
+    scenario.workload.rate = capacity.curve.front().offered; // the search made it an open loop
+    const auto document = report::CapacityDocument(capacity, report::AssumptionsLine(scenario));
     PrintThenWrite(
         [&] { options.json ? PrintJson(report::CapacityJson(capacity)) : Print(document); },
         [&] {
