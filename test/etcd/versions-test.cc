@@ -100,6 +100,23 @@ TEST_P(EtcdVersions, From35OnARevokedLeaseCommitsTheStore)
     EXPECT_EQ(Member(1).GetBackend().Commits() - commits, config.version == "3.4" ? 0U : 1U);
 }
 
+TEST_P(EtcdVersions, AConflictingTransactionAddsNothingToACommit)
+{
+    // The disk writes 1 MB/s, so the value takes 0.5 s. A commit's own five pages take 20 ms.
+    auto config = Config();
+    config.disk.bandwidth = {8'000'000};
+    Build(1, 1, config);
+    RunUntil(Ms(4000));
+    const auto commitSeconds = [this] {
+        const auto before = Member(1).GetBackend().CommitTime();
+        Call(1, MakeCall(TxnRequest{{Compare{"k", 0}}, {PutRequest{"k", {500'000, 1}, 0}}, {}}));
+        RunUntil(Now() + Ms(3000));
+        return ToSeconds(Member(1).GetBackend().CommitTime() - before);
+    };
+    EXPECT_GT(commitSeconds(), 0.5);
+    EXPECT_LT(commitSeconds(), 0.1) << "the key exists now";
+}
+
 TEST_P(EtcdVersions, From35OnProgressIsToldOnlyToWhoHasAllEvents)
 {
     // A watch of old revisions gets its events with the next pass, every 100 ms. 3.4 answers ahead of them.

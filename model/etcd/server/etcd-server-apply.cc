@@ -153,9 +153,18 @@ EtcdServer::ApplyEntry(const raft::Entry& entry)
     else if (entry.payload)
     {
         const auto& proposal = static_cast<const Proposal&>(*entry.payload);
+        const auto revision = m_store.CurrentRevision();
         const auto result = Execute(proposal.request);
         const auto* txn = std::get_if<TxnResponse>(&result.response);
-        m_backend.Applied(txn == nullptr ? 1 : txn->responses.size(), entry.bytes);
+        if (result.code != GrpcCode::OK ||
+            (txn != nullptr && m_store.CurrentRevision() == revision))
+        {
+            m_backend.Applied(0, 0); // a refused or conflicting write is only in the WAL
+        }
+        else
+        {
+            m_backend.Applied(txn == nullptr ? 1 : txn->responses.size(), entry.bytes);
+        }
         if (m_config.Version().revokeCommits && !m_backend.IsLocked() &&
             std::holds_alternative<LeaseRevokeRequest>(proposal.request))
         {
