@@ -39,10 +39,12 @@ WordingOf(const study::MetricInfo& metric, const study::Runs& runs)
     {
         return {"-", "unknown"};
     }
+    const auto* atLeast = std::ranges::any_of(readings, &Reading::isLowerBound) ? "at least " : "";
     std::erase_if(readings, [](const Reading& each) { return each.unbounded == Unbounded::NO; });
     if (readings.empty())
     {
-        return {AmountText(metric, mean, count > 1 ? halfWidth : 0), AmountText(metric, mean)};
+        return {atLeast + AmountText(metric, mean, count > 1 ? halfWidth : 0),
+                atLeast + AmountText(metric, mean)};
     }
     ValueWording words{"failed", "unbounded (it fails)"};
     if (readings.front().unbounded == Unbounded::OVERLOADED)

@@ -135,12 +135,15 @@ TakeFromGaps(const std::vector<RequestRecord>& requests, Duration deadline, Outc
     }
 }
 
-/// Whether the last requests were bad because of faults that end. A backlog can outlast every outage.
+/// Whether the last requests may have been bad because of faults that end. A backlog can outlast every
+/// outage. An API server that stays cut off never recovers, but Kubernetes' clients can leave it.
 bool
-EndsDuringRecovery(const RunFacts& facts)
+EndsDuringRecovery(const RunResult& result)
 {
+    const auto& facts = result.facts;
     const auto& clients = facts.clients.value();
-    return HadFaults(facts) && !EndsUnderLastingFault(facts) && clients.badWhileHealthy == 0 &&
+    return HadFaults(facts) && !HasOnlyLastingFaults(facts) && clients.badWhileHealthy == 0 &&
+           (result.kubernetes || !IsDownAtEnd(MeanOfApiServers(facts.timelines.value()))) &&
            !clients.periods.empty() && clients.periods.back().time.end > clients.end;
 }
 
@@ -178,7 +181,7 @@ AddOutages(const Scenario& scenario, RunResult& result)
     if (facts.timelines)
     {
         TakeFromTimelines(*facts.timelines, result.requests, deadline, outcomes);
-        if (OutageAfterLoad(facts) > deadline || EndsDuringRecovery(facts))
+        if (OutageAfterLoad(facts) > deadline || EndsDuringRecovery(result))
         {
             facts.warnings.push_back({"load-ended",
                                       "the load ended before the cluster had recovered, so the bad "

@@ -85,11 +85,8 @@ bool
 Lasts(const LoggedFault& fault, const RunFacts& facts)
 {
     using enum FaultEffect;
-    const auto& record = fault.record;
-    const bool changesRoles =
-        !record.target.empty() &&
-        HasEffect(record.type, {MOVES_LEADER, PROMOTES_MEMBER, REMOVES_MEMBER});
-    return changesRoles || TimeInEffect(fault, facts).end == Duration::max();
+    return HasEffect(fault.record.type, {MOVES_LEADER, PROMOTES_MEMBER, REMOVES_MEMBER}) ||
+           TimeInEffect(fault, facts).end == Duration::max();
 }
 
 } // namespace
@@ -110,24 +107,11 @@ HadFaults(const RunFacts& facts)
 }
 
 bool
-EndsUnderLastingFault(const RunFacts& facts)
+HasOnlyLastingFaults(const RunFacts& facts)
 {
-    const auto& clients = facts.clients.value();
-    auto turnedBad = clients.end;
-    for (auto period = clients.periods.rbegin();
-         period != clients.periods.rend() && period->time.end >= turnedBad;
-         ++period)
-    {
-        turnedBad = period->time.start;
-    }
-    const bool mayBeBacklog = std::ranges::any_of(facts.faults, [&](const LoggedFault& fault) {
-        const auto time = TimeInEffect(fault, facts);
-        return !Lasts(fault, facts) && time.start <= turnedBad + clients.deadline &&
-               turnedBad <= time.end;
-    });
-    return std::ranges::any_of(facts.faults, [&](const LoggedFault& fault) {
-        return Lasts(fault, facts) && (!mayBeBacklog || fault.record.start >= turnedBad);
-    });
+    return HadFaults(facts) && std::ranges::all_of(facts.faults, [&facts](const auto& fault) {
+               return fault.record.target.empty() || Lasts(fault, facts);
+           });
 }
 
 Window

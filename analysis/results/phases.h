@@ -29,9 +29,9 @@ inline constexpr const char* PHASE_ALL = "all";
 /// Whether a request reads keys. Some, such as Status, are neither reads nor writes.
 bool IsRead(const RequestRecord& request);
 
-/// Whether a fault that never ends explains the last bad requests. It does not if they were good after
-/// it and turned bad during one that ends, because they may then be only a backlog.
-bool EndsUnderLastingFault(const RunFacts& facts);
+/// Whether there were faults, and none of them ends. After one that does, a run cannot tell its backlog
+/// from the lasting effect of another.
+bool HasOnlyLastingFaults(const RunFacts& facts);
 
 /// When a fault was in effect. A later fault ends it too, if that starts its member again. The end is
 /// Duration::max() if there was none.

@@ -95,14 +95,41 @@ TEST_F(Verdicts, DoNotAttributeTheBacklogOfAPauseToAnEarlierFault)
     Write("busy.yaml",
           "{default_link: {rtt: 2ms, rate: 10Mbps}, leader: e2, transport: message, "
           "workload: {rate: 50/s, duration: 25s, value_size: 20KiB}}");
-    for (const std::string earlier :
-         {"move-leader:e1@2s", "crash:e1@2s", "restart-api-server:api@2s"})
+    for (const std::string earlier : {"move-leader:e1@2s",
+                                      "move-leader:e1@17s",
+                                      "move-leader:e1@22s",
+                                      "crash:e1@2s",
+                                      "restart-api-server:api@2s"})
     {
         const auto text = Output("run busy.yaml --fault " + earlier +
                                  " --fault pause:e2@15s+5s --fault pause:e3@15s+5s");
         EXPECT_TRUE(Says(text, "[load-ended]"));
         EXPECT_FALSE(Says(text, "still bad at the end"));
     }
+}
+
+TEST_F(Verdicts, LetALowerBoundLoseButNeverWin)
+{
+    // From 5 s on, every write takes at least 300 ms. A short pause before that cannot be an advantage.
+    Write("sound.yaml",
+          "{default_link: {rtt: 1ms}, leader: e1, deadline: 200ms, transport: message, "
+          "workload: {rate: 30/s, duration: 30s}}");
+    const std::string slow = "{at: 5s, type: slow-disk, target: e2, latency: 300ms}, "
+                             "{at: 5s, type: slow-disk, target: e3, latency: 300ms}";
+    Write("slow.yaml", "{extends: sound.yaml, faults: [" + slow + "]}");
+    Write("paused.yaml",
+          "{extends: sound.yaml, faults: [{at: 2s, type: pause, target: e2, for: 100ms}, " + slow +
+              "]}");
+    const auto outcome = [this](const std::string& arguments) {
+        return Compared(arguments)["verdicts"][0]["metrics"]["bad_s"]["outcome"].get<std::string>();
+    };
+    for (const std::string seeds : {"", " -n 2"})
+    {
+        EXPECT_EQ(outcome("slow.yaml paused.yaml" + seeds), "not comparable");
+        EXPECT_EQ(outcome("paused.yaml slow.yaml" + seeds), "not comparable");
+        EXPECT_EQ(outcome("sound.yaml paused.yaml" + seeds), "worse");
+    }
+    EXPECT_TRUE(Says(Output("compare sound.yaml paused.yaml --by bad_s"), "at least 25"));
 }
 
 TEST_F(Verdicts, CountAnApiServerThatShutsDownAsDown)

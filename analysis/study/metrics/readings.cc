@@ -133,7 +133,7 @@ class MetricReader
         case MetricSource::OUTAGE:
             return WithEnd(Recovery(metric, *value), LastWriteOutage());
         case MetricSource::BAD_SECONDS:
-            return BadSeconds(Recovery(metric, *value));
+            return WithEndOfLoad(BadSeconds(Recovery(metric, *value)));
         case MetricSource::FAILED_SHARE:
             return FailedShare(*value);
         case MetricSource::DISRUPTION:
@@ -280,7 +280,8 @@ class MetricReader
             return reading;
         }
         reading = WithEnd(reading, MeanOfSenders());
-        const bool causeRemains = clients.badWhileHealthy > 0 || EndsUnderLastingFault(m_run.facts);
+        const bool causeRemains = reading.unbounded != Unbounded::NO ||
+                                  clients.badWhileHealthy > 0 || HasOnlyLastingFaults(m_run.facts);
         const double share = FinalBadShare(clients);
         if (const double excess = share - reading.severity;
             causeRemains && !HaveStopped(clients) && excess > STILL_BAD)
@@ -292,6 +293,14 @@ class MetricReader
             reading.severity += excess;
             reading.severityMargin = excess * reading.above / reading.value;
         }
+        return reading;
+    }
+
+    Reading WithEndOfLoad(Reading reading) const
+    {
+        reading.isLowerBound =
+            reading.unbounded == Unbounded::NO &&
+            std::ranges::count(m_run.facts.warnings, "load-ended", &Warning::code) > 0;
         return reading;
     }
 

@@ -32,6 +32,7 @@ struct Reading
     double severity = 0;       //!< If it is unbounded: the share that is affected.
     double severityMargin = 0; //!< Like `below` and `above`.
     double since = 0;          //!< If it is down at the end: from when, in seconds of the load.
+    bool isLowerBound = false; //!< A longer load would raise it, by an unknown amount.
 
     bool standsIn =
         false; //!< It is the healthy latency of a run without faults, in place of a later phase's.

@@ -170,30 +170,9 @@ ContrastOfEndless(const ReadingPairs& pairs, double confidence)
     return share;
 }
 
-} // namespace
-
-bool
-MayMissLeaders(const Runs& runs, const std::string& path)
-{
-    std::set<std::vector<std::string>> seen;
-    double members = 1;
-    for (const auto& [replication, run] : runs)
-    {
-        if (const auto found = run.byPath.find(path);
-            found != run.byPath.end() && found->second.hasRandomLeader)
-        {
-            seen.insert(found->second.leaders);
-            members = static_cast<double>(run.facts.members.size());
-        }
-    }
-    return static_cast<double>(seen.size()) < members &&
-           std::pow(1 - 1 / members, runs.size()) > 1 - CONFIDENCE_LEVEL;
-}
-
 Contrast
-ContrastOf(const Runs& baseline, const Runs& variant, const MetricInfo& metric, double confidence)
+ContrastOfPairs(const ReadingPairs& pairs, const MetricInfo& metric, double confidence)
 {
-    const ReadingPairs pairs(baseline, variant, metric.path);
     if (pairs.all.empty() || pairs.isOneSided || pairs.Differ(&Reading::basis) ||
         pairs.Differ(&Reading::silent) || pairs.AreAll(Unbounded::OVERLOADED) ||
         pairs.AreAll(Unbounded::FAILED))
@@ -233,6 +212,39 @@ ContrastOf(const Runs& baseline, const Runs& variant, const MetricInfo& metric, 
     contrast.metric = &metric;
     contrast.ratio = PairedRatio(pairs.Of(&Reading::value));
     return contrast;
+}
+
+} // namespace
+
+bool
+MayMissLeaders(const Runs& runs, const std::string& path)
+{
+    std::set<std::vector<std::string>> seen;
+    double members = 1;
+    for (const auto& [replication, run] : runs)
+    {
+        if (const auto found = run.byPath.find(path);
+            found != run.byPath.end() && found->second.hasRandomLeader)
+        {
+            seen.insert(found->second.leaders);
+            members = static_cast<double>(run.facts.members.size());
+        }
+    }
+    return static_cast<double>(seen.size()) < members &&
+           std::pow(1 - 1 / members, runs.size()) > 1 - CONFIDENCE_LEVEL;
+}
+
+Contrast
+ContrastOf(const Runs& baseline, const Runs& variant, const MetricInfo& metric, double confidence)
+{
+    const ReadingPairs pairs(baseline, variant, metric.path);
+    const auto contrast = ContrastOfPairs(pairs, metric, confidence);
+    // A lower bound can only show that its side is worse.
+    const bool restsOnBound = std::ranges::any_of(pairs.all, [&contrast](const auto& pair) {
+        return (pair.first->isLowerBound && contrast.tendency != Contrast::WORSE) ||
+               (pair.second->isLowerBound && contrast.tendency != Contrast::BETTER);
+    });
+    return restsOnBound ? Contrast{&metric} : contrast;
 }
 
 const Contrast*

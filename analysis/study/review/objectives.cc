@@ -226,7 +226,7 @@ SurvivalReadings(const std::vector<SurvivalCount>& counts)
 bool
 Objective::IsMetBy(const Reading& reading) const
 {
-    return reading.unbounded == Unbounded::NO &&
+    return reading.unbounded == Unbounded::NO && !reading.isLowerBound &&
            (reading.value == bound ? !isStrict : (reading.value > bound) == metric.moreIsBetter);
 }
 
