@@ -421,7 +421,11 @@ MetricWithLeaders(const std::vector<Contender>& all, const ComparisonAnswer& ans
                                    study::MetricNamed("degraded_write_mean_ms"),
                                    study::MetricNamed("degraded_read_mean_ms")})
         {
-            if (std::ranges::any_of(all, [&](const auto& each) { return IsElected(each, metric); }))
+            const auto lacksIt = [&](const auto& each) {
+                return study::ReadingsIn(each.runs, metric).empty();
+            };
+            if (std::ranges::none_of(all, lacksIt) &&
+                std::ranges::any_of(all, [&](const auto& each) { return IsElected(each, metric); }))
             {
                 return metric;
             }
