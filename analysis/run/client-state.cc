@@ -86,6 +86,12 @@ ClientState::OfChannel(const ns3::Node& from, GrpcChannel& channel)
         reach.share = ofPick.value_or(reach.share);
         reach.sampledAt = pick->time;
     }
+    // A client may yet leave a dead endpoint for one that works, as when its keepalive fails.
+    const auto works = [&](const Endpoint& each) {
+        return m_connections.HasPath(from, *each.node) &&
+               (each.relays || m_cluster.Through(each.name).share > 0);
+    };
+    reach.mayRecover |= reach.share < 1 && std::ranges::any_of(channel.Endpoints(), works);
     return m_known[&channel] = reach;
 }
 

@@ -289,6 +289,20 @@ TimelineObserver::Silences(const Timeline& commit, const std::vector<Reign>& rei
     return silences;
 }
 
+/// Under a longer load, the clients' keepalive would go on, and find the dead connections.
+void
+TimelineObserver::FollowRecovery()
+{
+    for (const auto& client : m_world.GetClients())
+    {
+        std::ranges::for_each(client->GetChannels(), &GrpcChannel::PingWithoutCalls);
+    }
+    for (const auto limit = Now() + RECOVERY_LIMIT; m_mayRecover && Now() < limit;)
+    {
+        m_world.RunOn(RECOVERY_STEP);
+    }
+}
+
 std::optional<Timelines>
 TimelineObserver::Finish(const std::vector<Reign>& reigns)
 {
@@ -302,9 +316,9 @@ TimelineObserver::Finish(const std::vector<Reign>& reigns)
         {
             m_world.RunOn(faultsOver - Now() + RECOVERY_STEP);
         }
-        for (const auto limit = Now() + RECOVERY_LIMIT; m_mayRecover && Now() < limit;)
+        if (m_mayRecover)
         {
-            m_world.RunOn(RECOVERY_STEP);
+            FollowRecovery();
         }
     }
     m_life.End();

@@ -66,6 +66,7 @@ class TimelineObserver
     void Look();
     void LookAtKubelets();
     void PollKubelets();
+    void FollowRecovery();
     std::vector<Window> Silences(const Timeline& commit, const std::vector<Reign>& reigns) const;
     void Note(Track& track, const Reach& reach);
 

@@ -81,6 +81,16 @@ TEST_F(Verdicts, DependOnTheSuccessorOfAConfiguredLeader)
     EXPECT_TRUE(Says(why(" -n 6"), "bad seconds"));
 }
 
+TEST_F(Verdicts, DoNotTakeAMissingPhaseForAMissingLeader)
+{
+    // Only the shorter keepalive recovers during the load, and so has a degraded latency.
+    Write("one.yaml", "{default_link: {rtt: 1ms}, leader: e1, transport: message}");
+    EXPECT_FALSE(Says(
+        Output(
+            "compare one.yaml --fault pause:e1@5s --by bad_s --vary client.keepalive_time=10s,30s"),
+        "none with"));
+}
+
 TEST_F(Verdicts, CountALeaderOnAThinLinkAsLasting)
 {
     const auto text = Output("run thin-to-e3-proxy.yaml --fault move-leader:e3@10s");
@@ -344,6 +354,32 @@ TEST_F(Verdicts, DoNotTakeTheEndOfTheLoadForAnOutageThatNeverEnds)
         Output("compare external.yaml --duration 20s --vary fault=pause:leader@5s,none");
     EXPECT_FALSE(Says(text, "% from"));
     EXPECT_TRUE(Says(text, "[load-ended]"));
+}
+
+// Keepalive pings 30 s after the last response and gives up 10 s later, whether or not requests time out.
+TEST_F(Verdicts, FollowAKeepaliveBeyondTheLoad)
+{
+    Write("hung.yaml",
+          "{default_link: {rtt: 1ms}, leader: e1, transport: message, workload: {duration: 20s}, "
+          "faults: [{at: 5s, type: pause, target: e2}]}");
+    for (const std::string timeout : {"0s", "2s"})
+    {
+        const auto run =
+            Compared("hung.yaml --vary seed=1,2 --set client.timeout=" + timeout)["runs"][0];
+        // One of three connections is dead for 40 s.
+        EXPECT_NEAR(run["timelines"]["cut_off_ms"].get<double>(), 40'000.0 / 3, 500) << timeout;
+    }
+}
+
+TEST_F(Verdicts, FollowAKubernetesApiServerThatLeavesAHungLeader)
+{
+    Write("k.yaml", "{default_link: {rtt: 1ms}, leader: e1, transport: message, kubernetes: {}}");
+    const auto cutOff = [this](const std::string& duration) {
+        const auto runs =
+            Compared("k.yaml --vary seed=1,2 --fault pause:e1@5s --duration " + duration);
+        return runs["runs"][0]["timelines"]["cut_off_ms"].get<double>();
+    };
+    EXPECT_NEAR(cutOff("30s"), cutOff("3m"), 500) << "keepalive alone takes 40 s";
 }
 
 TEST_F(Verdicts, DoNotCountTheSilenceOfAnApiServerAsSuccess)

@@ -98,7 +98,9 @@ GrpcChannel::Impl::Connected(std::size_t i, ByteStreamPtr stream)
     connection->Start(options.tls);
     if (options.keepalive.time > Duration(0))
     {
-        connection->KeepAlive(options.keepalive, [t = session.get()] { return !t->Idle(); });
+        connection->KeepAlive(options.keepalive, [this, t = session.get()] {
+            return !t->Idle() || pingsWithoutCalls;
+        });
     }
 }
 

@@ -146,6 +146,7 @@ struct GrpcChannel::Impl : BalancerChannel, std::enable_shared_from_this<GrpcCha
     std::vector<std::size_t> choices; //!< the balancer's, when onChoices was last set or called
     bool observesPicks = false;
     bool hasWritten = false;
+    bool pingsWithoutCalls = false;
     std::optional<ObservedPick> latestPick;
     GrpcTraffic traffic;
     ns3::Ptr<RandomStream> jitter = ns3::Create<RandomStream>();

@@ -203,6 +203,16 @@ GrpcChannel::OnChoices(std::function<void()> handler)
     m_impl->choices = m_impl->balancer->Choices(m_impl->states);
 }
 
+void
+GrpcChannel::PingWithoutCalls()
+{
+    m_impl->pingsWithoutCalls = true;
+    for (const auto& session : m_impl->Transports())
+    {
+        session->connection->WakeKeepalive();
+    }
+}
+
 GrpcChannel::CallId
 GrpcChannel::Call(RpcRequest request, Done done)
 {

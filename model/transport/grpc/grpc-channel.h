@@ -119,6 +119,9 @@ class GrpcChannel
     /// Set what is called when either may have changed. It must not use the channel. @internal
     void OnChoices(std::function<void()> handler);
 
+    /// From now on, keepalive treats every connection as if calls were under way. @internal
+    void PingWithoutCalls();
+
     using CallId = std::uint64_t;
 
     /// Make a call. `done` is called once, always later than this.

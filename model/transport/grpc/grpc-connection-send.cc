@@ -92,10 +92,7 @@ GrpcConnection::SendRequest(std::uint32_t id, RpcRequest request)
         AppendQueued(chunk);
     }
     Write(std::move(chunk));
-    if (m_keepalive)
-    {
-        Do(m_keepalive->timer.Wake());
-    }
+    WakeKeepalive();
     return written;
 }
 
@@ -158,10 +155,7 @@ GrpcConnection::OpenStream(std::uint32_t id, std::string_view method)
     m_streamWindows.emplace(id, StreamReceiveWindow(m_bdp.Estimate()));
     Write(Chunk(grpc::RequestHeaders(std::exchange(m_firstHeaders, false), false),
                 std::make_shared<StreamFrame>(Frame::Kind::STREAM, std::move(event))));
-    if (m_keepalive)
-    {
-        Do(m_keepalive->timer.Wake());
-    }
+    WakeKeepalive();
 }
 
 void

@@ -160,6 +160,15 @@ GrpcConnection::KeepAlive(KeepaliveOptions options, std::function<bool()> active
 }
 
 void
+GrpcConnection::WakeKeepalive()
+{
+    if (m_keepalive)
+    {
+        Do(m_keepalive->timer.Wake());
+    }
+}
+
+void
 GrpcConnection::FireKeepalive()
 {
     const auto keep = shared_from_this();

@@ -195,6 +195,9 @@ class GrpcConnection : public std::enable_shared_from_this<GrpcConnection>
     /// Without an answer it ends as if broken. Call at most once, with `time` above 0.
     void KeepAlive(KeepaliveOptions options, std::function<bool()> active);
 
+    /// Client: `active` has become true. @internal
+    void WakeKeepalive();
+
     /// Client: HEADERS and DATA in one write. @return bytes written
     std::uint32_t SendRequest(std::uint32_t id, RpcRequest request);
 
