@@ -105,7 +105,9 @@ class OwnProgram(unittest.TestCase):
             self.assertEqual(own, pinned)
 
     def test_an_api_server_is_cut_off_by_the_share_of_its_writes(self):
-        run = f"{OWN} run lan {FAST} --rate 100/s --duration 21s --json --set client.timeout=1s"
+        # Without keepalive, the client never leaves a paused member.
+        run = (f"{OWN} run lan {FAST} --rate 100/s --duration 21s --json --set client.timeout=1s "
+               "--set client.keepalive_time=0s")
 
         def periods(fault):
             result = json.loads(call(f"{run} --set client.balancer=uneven --fault {fault}@1s"))
