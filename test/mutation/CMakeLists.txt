@@ -35,10 +35,7 @@ foreach(patch ${patches})
     # Only what it links: its objects are named above.
     target_link_libraries(etcdlab-mutant-${name} PRIVATE $<TARGET_PROPERTY:etcdlab-mutable,INTERFACE_LINK_LIBRARIES>)
     add_dependencies(mutants etcdlab-mutant-${name})
-    # A patch whose fault is too rare for the first 200 scenarios names other seeds.
-    file(STRINGS ${patch} seeds REGEX "^Seeds: ")
-    string(REPLACE "Seeds: " "" seeds "${seeds}")
-    etcdlab_script_test(Mutation.${name} mutants ${CMAKE_CURRENT_SOURCE_DIR}/caught.sh $<TARGET_FILE:etcdlab-mutant-${name}> ${seeds})
+    etcdlab_script_test(Mutation.${name} mutants ${CMAKE_CURRENT_SOURCE_DIR}/caught.sh $<TARGET_FILE:etcdlab-mutant-${name}>)
 endforeach()
 
 # A violated invariant ends `etcdlab run` with exit code 3 and leaves evidence, not results.
