@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/results/client-view.h"
 
+#include "analysis/results/downtime.h"
 #include "analysis/results/measured-requests.h"
 #include "analysis/results/statistics.h"
 #include "analysis/results/summary-visitor.h"
@@ -14,9 +15,6 @@ namespace etcdlab
 namespace
 {
 
-/// Bad time is recorded by the second, or by as many seconds as keep a long run to this many steps.
-constexpr std::int64_t MOST_BAD_STEPS = 200;
-
 /// Adds up the bad requests, which it takes in the order of their starts.
 class BadRequests
 {
@@ -24,8 +22,7 @@ class BadRequests
     BadRequests(const Scenario& scenario, const RunResult& result)
         : m_outcomes(result.facts.outcomes.value()),
           m_begin(result.facts.loadBegin.value_or(Duration{0})),
-          m_step(std::chrono::seconds(1 + (result.facts.simulatedTime - m_begin) /
-                                              std::chrono::seconds(MOST_BAD_STEPS))),
+          m_step(BadTimeStep(result.facts)),
           m_rate(scenario.kubernetes ? 0 : scenario.workload.rate)
     {
         const auto& faults = result.facts.faults;

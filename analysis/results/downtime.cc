@@ -11,6 +11,9 @@ namespace etcdlab
 namespace
 {
 
+/// Bad time is recorded by the second, or by as many seconds as keep a long run to this many steps.
+constexpr std::int64_t MOST_BAD_STEPS = 200;
+
 bool
 IsNotRunning(const Period& period)
 {
@@ -108,6 +111,13 @@ OutageAfterLoad(const RunFacts& facts)
         }
     }
     return IsDownAtEnd(rest) ? Duration{0} : WeightedLength(rest);
+}
+
+Duration
+BadTimeStep(const RunFacts& facts)
+{
+    const auto length = facts.simulatedTime - facts.loadBegin.value_or(Duration{0});
+    return std::chrono::seconds(1 + length / std::chrono::seconds(MOST_BAD_STEPS));
 }
 
 std::uint64_t

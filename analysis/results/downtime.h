@@ -22,6 +22,9 @@ Duration WeightedLength(const Timeline& timeline);
 /// It is 0 if the outage never ends.
 Duration OutageAfterLoad(const RunFacts& facts);
 
+/// The steps in which the clients' bad time is recorded.
+Duration BadTimeStep(const RunFacts& facts);
+
 /// How many API servers were down at some time.
 std::uint64_t ApiServersLost(const Timelines& timelines);
 

@@ -2,6 +2,7 @@
 #include "analysis/results/outages.h"
 
 #include "analysis/results/downtime.h"
+#include "analysis/results/end-of-load.h"
 #include "analysis/results/measured-requests.h"
 #include "analysis/results/phases.h"
 #include "analysis/results/request-gaps.h"
@@ -135,18 +136,6 @@ TakeFromGaps(const std::vector<RequestRecord>& requests, Duration deadline, Outc
     }
 }
 
-/// Whether the last requests may have been bad because of faults that end. A backlog can outlast every
-/// outage. An API server that stays cut off never recovers, but Kubernetes' clients can leave it.
-bool
-EndsDuringRecovery(const RunResult& result)
-{
-    const auto& facts = result.facts;
-    const auto& clients = facts.clients.value();
-    return HadFaults(facts) && !HasOnlyLastingFaults(facts) && clients.badWhileHealthy == 0 &&
-           (result.kubernetes || !IsDownAtEnd(MeanOfApiServers(facts.timelines.value()))) &&
-           !clients.periods.empty() && clients.periods.back().time.end > clients.end;
-}
-
 } // namespace
 
 void
@@ -181,12 +170,12 @@ AddOutages(const Scenario& scenario, RunResult& result)
     if (facts.timelines)
     {
         TakeFromTimelines(*facts.timelines, result.requests, deadline, outcomes);
-        if (OutageAfterLoad(facts) > deadline || EndsDuringRecovery(result))
+        if (JudgeEndOfLoad(facts, result.kubernetes.has_value()).isTooEarly)
         {
             facts.warnings.push_back({"load-ended",
                                       "the load ended before the cluster had recovered, so the bad "
-                                      "seconds are only a lower bound; raise the load's duration "
-                                      "or count"});
+                                      "seconds and failed requests are only lower bounds; raise "
+                                      "the load's duration or count"});
         }
         return;
     }

@@ -4,6 +4,7 @@
 #include "analysis/output/text.h"
 #include "analysis/report/run/kubernetes-words.h"
 #include "analysis/report/run/run-clock.h"
+#include "analysis/results/end-of-load.h"
 #include "analysis/results/headline.h"
 #include "analysis/results/phases.h"
 #include "analysis/results/warnings.h"
@@ -226,7 +227,7 @@ FindingClause(const RunFinding& finding,
         return fmt::format("{} did not succeed within {} ({})",
                            GroupedCount(facts.clients->bad, "request"),
                            SpokenTime(facts.clients->deadline),
-                           BadSecondsText(*facts.clients));
+                           BadSecondsText(facts));
     case FindingKind::TIGHT_DEADLINE:
         return fmt::format(
             "even before any fault, {} did not succeed within the scenario's `deadline`",
@@ -263,10 +264,11 @@ FindingSentence(const RunFinding& finding,
 }
 
 std::string
-BadSecondsText(const ClientView& clients)
+BadSecondsText(const RunFacts& facts)
 {
-    const auto seconds = output::Grouped(ThreeDigits(ToSeconds(clients.badTime)));
-    return seconds + (seconds == "1" ? " bad second" : " bad seconds");
+    const auto seconds = output::Grouped(ThreeDigits(ToSeconds(facts.clients.value().badTime)));
+    return (LoadEndedTooEarly(facts) ? "at least " : "") + seconds +
+           (seconds == "1" ? " bad second" : " bad seconds");
 }
 
 } // namespace etcdlab::report

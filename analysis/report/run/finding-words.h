@@ -20,7 +20,7 @@ std::string FindingSentence(const RunFinding& finding,
                             const Summary& run,
                             const std::vector<RequestRecord>& requests);
 
-/// "3.2 bad seconds"
-std::string BadSecondsText(const ClientView& clients);
+/// "3.2 bad seconds" or "at least 3.2 bad seconds"
+std::string BadSecondsText(const RunFacts& facts);
 
 } // namespace etcdlab::report

@@ -263,7 +263,7 @@ ClientsText(const RunFacts& facts)
     }
     return clients.bad == 0 ? "every request succeeded within " + SpokenTime(clients.deadline)
                             : fmt::format("{}: {} did not succeed within {}",
-                                          BadSecondsText(clients),
+                                          BadSecondsText(facts),
                                           output::Grouped(SpokenCount(clients.bad, "request")),
                                           SpokenTime(clients.deadline));
 }

@@ -120,8 +120,9 @@ StateRows(const Timelines& timelines, Duration zero)
 }
 
 TimelineRow
-RequestsRow(const ClientView& clients)
+RequestsRow(const RunFacts& facts)
 {
+    const auto& clients = facts.clients.value();
     Timeline periods;
     auto end = clients.end;
     for (const auto& bad : clients.periods)
@@ -133,7 +134,7 @@ RequestsRow(const ClientView& clients)
             "Bad requests",
             "Requests failed or took over " + SpokenTime(clients.deadline),
             periods,
-            (periods.empty() ? "none" : BadSecondsText(clients)) +
+            (periods.empty() ? "none" : BadSecondsText(facts)) +
                 (clients.unsentTime > Duration{0}
                      ? ", " + SpokenTime(clients.unsentTime) + " of the load not sent"
                      : ""),
@@ -169,7 +170,7 @@ TimelineRows(const Summary& run)
                                     : std::vector<TimelineRow>();
     if (run.facts.clients)
     {
-        rows.push_back(RequestsRow(*run.facts.clients));
+        rows.push_back(RequestsRow(run.facts));
     }
     if (run.facts.clients && run.kubernetes)
     {

@@ -103,6 +103,10 @@ RangeHeadline(const study::SweepView& view)
                      SpokenCount(view.sweep.points.size(), "sampled point") +
                      "; other points may lie outside it.");
     }
+    else if (view.info.group == metric_group::CLIENTS && view.sweep.warnings.contains("load-ended"))
+    {
+        headline.Add("Some values are only lower bounds, so the best and the worst are unknown.");
+    }
     else if (const auto all = study::OtherParameters(view, {}); !all.empty())
     {
         // The latency of an overloaded run is unbounded, so the highest value need not be the worst.

@@ -2,6 +2,7 @@
 #include "analysis/study/metrics/readings.h"
 
 #include "analysis/results/downtime.h"
+#include "analysis/results/end-of-load.h"
 #include "analysis/results/phases.h"
 #include "analysis/results/steady-state.h"
 #include "helper/scenario/document.h"
@@ -18,10 +19,6 @@ namespace
 
 /// Clients retry at times that vary by this share (gRPC's connection backoff protocol: JITTER).
 constexpr double RETRY_JITTER = 0.2;
-/// Requests count as bad for good if this share of them is, in the last quarter of the time since the
-/// last fault began. Both are our own conventions.
-constexpr double STILL_BAD = 0.05;
-constexpr int LAST_PART = 4;
 /// With so many requests, the slowest one exceeds the true p99 in 97.5 % of the runs: 0.99^368 < 0.025.
 constexpr double BOUNDS_P99 = 368;
 /// A run's own interval needs a request for each of its batches.
@@ -69,19 +66,6 @@ CountingError(double value, std::uint64_t count)
     return 2 * value / std::sqrt(std::max(1.0, static_cast<double>(count)));
 }
 
-/// Whether the time since the last bad request is longer than any earlier gap between them.
-bool
-HaveStopped(const ClientView& clients)
-{
-    auto longest = clients.deadline;
-    for (std::size_t i = 1; i < clients.periods.size(); ++i)
-    {
-        longest =
-            std::max(longest, clients.periods[i].time.start - clients.periods[i - 1].time.end);
-    }
-    return clients.end - clients.periods.back().time.end > longest;
-}
-
 /// When this share of the requests was first bad. Earlier, milder periods may have had another cause.
 Duration
 FirstAsBadAs(double share, const ClientView& clients)
@@ -101,6 +85,8 @@ class MetricReader
           m_conditions(run.facts.conditions.value_or(Conditions())),
           m_timelines(run.facts.timelines.value_or(Timelines())),
           m_outcomes(run.facts.outcomes.value_or(Outcomes())),
+          m_end(run.facts.clients ? JudgeEndOfLoad(run.facts, run.kubernetes.has_value())
+                                  : EndOfLoad()),
           m_zero(run.facts.loadBegin.value_or(Duration{0})),
           m_lastFault(run.facts.faults.empty() ? m_zero : run.facts.faults.back().record.start)
     {
@@ -123,7 +109,7 @@ class MetricReader
         switch (metric.source)
         {
         case MetricSource::EXACT:
-            break;
+            return metric.group == metric_group::CLIENTS ? FailedCount(*value) : Reading{*value};
         case MetricSource::QUORUM:
             return WithEnd({*value}, m_timelines.quorum);
         case MetricSource::COMMIT:
@@ -133,7 +119,7 @@ class MetricReader
         case MetricSource::OUTAGE:
             return WithEnd(Recovery(metric, *value), LastWriteOutage());
         case MetricSource::BAD_SECONDS:
-            return WithEndOfLoad(BadSeconds(Recovery(metric, *value)));
+            return BadSeconds(Recovery(metric, *value));
         case MetricSource::FAILED_SHARE:
             return FailedShare(*value);
         case MetricSource::DISRUPTION:
@@ -248,71 +234,37 @@ class MetricReader
                  2 * seconds > ToSeconds(last.Length())}};
     }
 
-    /// In Kubernetes, these are the kubelets that still run, which can move to another API server.
-    Timeline MeanOfSenders() const
-    {
-        if (!m_run.kubernetes)
-        {
-            return MeanOfApiServers(m_timelines);
-        }
-        auto kubelets = m_timelines.kubelets;
-        std::erase_if(kubelets, [](const auto& group) {
-            return IsDownAtEnd(group.second) &&
-                   group.second.back().reason == OutageReason::NOT_RUNNING;
-        });
-        auto senders = m_timelines;
-        senders.apiServers = kubelets;
-        return MeanOfApiServers(senders);
-    }
-
-    /// They never end if a sender stays cut off, or if requests are still bad while their cause remains.
     Reading BadSeconds(Reading reading) const
     {
         const auto& clients = m_run.facts.clients.value();
         reading.basis = ToSeconds(clients.deadline);
         reading.silent = m_run.kubernetes ? 0 : static_cast<double>(ApiServersLost(m_timelines));
         reading.below += CountingError(reading.value, clients.bad);
-        reading.above += CountingError(reading.value, clients.bad);
-        const double unseen = ToSeconds(OutageAfterLoad(m_run.facts));
-        reading.above += unseen;
-        if (clients.periods.empty() || unseen > 0)
+        reading.above +=
+            CountingError(reading.value, clients.bad) + ToSeconds(OutageAfterLoad(m_run.facts));
+        reading = WithEnd(reading, m_end.cutOff);
+        if (m_end.furtherShare > 0)
         {
-            return reading;
-        }
-        reading = WithEnd(reading, MeanOfSenders());
-        const bool causeRemains = reading.unbounded != Unbounded::NO ||
-                                  clients.badWhileHealthy > 0 || HasOnlyLastingFaults(m_run.facts);
-        const double share = FinalBadShare(clients);
-        if (const double excess = share - reading.severity;
-            causeRemains && !HaveStopped(clients) && excess > STILL_BAD)
-        {
-            const auto cause =
-                clients.badWhileHealthy > 0 ? m_zero : m_run.facts.faults.front().record.start;
+            const auto& faults = m_run.facts.faults;
+            const auto cause = clients.badWhileHealthy > 0 || faults.empty()
+                                   ? m_zero
+                                   : faults.front().record.start;
             reading.unbounded = Unbounded::DOWN_AT_END;
-            reading.since = ToSeconds(std::max(FirstAsBadAs(share, clients), cause) - m_zero);
-            reading.severity += excess;
-            reading.severityMargin = excess * reading.above / reading.value;
+            reading.severity += m_end.furtherShare;
+            reading.severityMargin = m_end.furtherShare * reading.above / reading.value;
+            reading.since =
+                ToSeconds(std::max(FirstAsBadAs(reading.severity, clients), cause) - m_zero);
         }
+        reading.isLowerBound = !m_end.NeverEnds() && LoadEndedTooEarly(m_run.facts);
         return reading;
     }
 
-    Reading WithEndOfLoad(Reading reading) const
+    /// A longer load raises it while the effect of a fault goes on.
+    Reading FailedCount(double count) const
     {
-        reading.isLowerBound =
-            reading.unbounded == Unbounded::NO &&
-            std::ranges::count(m_run.facts.warnings, "load-ended", &Warning::code) > 0;
-        return reading;
-    }
-
-    double FinalBadShare(const ClientView& clients) const
-    {
-        const Window last{clients.end - (clients.end - m_lastFault) / LAST_PART, clients.end};
-        double seconds = 0;
-        for (const auto& period : clients.periods)
-        {
-            seconds += period.share * ToSeconds(TotalLength(Intersection({period.time}, {last})));
-        }
-        return last.Length() > Duration{0} ? seconds / ToSeconds(last.Length()) : 0;
+        return {.value = count,
+                .isLowerBound = LoadEndedTooEarly(m_run.facts) ||
+                                (count > 0 && HadFaults(m_run.facts) && m_end.NeverEnds())};
     }
 
     Reading FailedShare(double percent) const
@@ -408,6 +360,7 @@ class MetricReader
     Conditions m_conditions;
     Timelines m_timelines;
     Outcomes m_outcomes;
+    EndOfLoad m_end;
     Duration m_zero;
     Duration m_lastFault;
 };

@@ -86,6 +86,17 @@ struct ReadingPairs
         });
     }
 
+    /// Whether an outcome would hide a seed with which only its favoured side never recovers.
+    bool HidesEndless(Contrast::Outcome tendency) const
+    {
+        return std::ranges::any_of(Of(&Reading::severity), [tendency](const auto& pair) {
+            const double worse = pair.first - pair.second;
+            return std::abs(worse) > LEAST_SEVERITY.amount &&
+                   (pair.first == 0 || pair.second == 0) &&
+                   tendency != (worse > 0 ? Contrast::WORSE : Contrast::BETTER);
+        });
+    }
+
     bool Differ(double Reading::*field) const
     {
         return std::ranges::any_of(Of(field),
@@ -208,6 +219,10 @@ ContrastOfPairs(const ReadingPairs& pairs, const MetricInfo& metric, double conf
     if (contrast.outcome == Contrast::SAME && least.share > metric.least.share)
     {
         return {&metric};
+    }
+    if (pairs.HidesEndless(contrast.tendency))
+    {
+        return {&metric, Contrast::UNRESOLVED};
     }
     contrast.metric = &metric;
     contrast.ratio = PairedRatio(pairs.Of(&Reading::value));

@@ -233,7 +233,7 @@ Objective::IsMetBy(const Reading& reading) const
 bool
 Objective::IsCloseTo(const Reading& reading) const
 {
-    return reading.unbounded == Unbounded::NO &&
+    return reading.unbounded == Unbounded::NO && !reading.isLowerBound &&
            IsMetBy({reading.value - reading.below}) != IsMetBy({reading.value + reading.above});
 }
 

@@ -55,6 +55,16 @@ TEST(MetricTable, HasUniqueNamesShortLabelsAndPathsThatSummariesHave)
     EXPECT_THROW(MetricNamed("write_mean"), InputError);
 }
 
+TEST(Contrast, IsNeverWonByASideThatAloneFailsToRecoverWithOneSeed)
+{
+    const std::vector<Reading> recovers(20, {2});
+    std::vector<Reading> sooner(20, {1});
+    EXPECT_EQ(OutcomeOfReadings(recovers, sooner, "bad_s"), Contrast::BETTER);
+    sooner[0] = {.value = 1, .unbounded = Unbounded::DOWN_AT_END, .severity = 1};
+    EXPECT_EQ(OutcomeOfReadings(recovers, sooner, "bad_s"), Contrast::UNRESOLVED);
+    EXPECT_EQ(OutcomeOfReadings(sooner, recovers, "bad_s"), Contrast::UNRESOLVED);
+}
+
 TEST(Contrast, OfOneSeedAddsTheIntervalsOfBothRuns)
 {
     EXPECT_EQ(OutcomeOfReadings({{21, 3, 3}}, {{15, 4, 2.9}}), Contrast::BETTER);

@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/results/end-of-load.h"
+
+#include "analysis/results/downtime.h"
+#include "analysis/results/phases.h"
+
+#include <algorithm>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+/// Requests count as bad for good if this share of them is, in the last quarter of the time since the
+/// cluster recovered from the last fault. Both are our own conventions.
+constexpr double STILL_BAD = 0.05;
+constexpr int LAST_PART = 4;
+
+/// In Kubernetes, these are the kubelets that still run, which can move to another API server.
+Timeline
+MeanOfSenders(Timelines timelines, bool isKubernetes)
+{
+    if (isKubernetes)
+    {
+        timelines.apiServers = timelines.kubelets;
+        std::erase_if(timelines.apiServers, [](const auto& group) {
+            return IsDownAtEnd(group.second) &&
+                   group.second.back().reason == OutageReason::NOT_RUNNING;
+        });
+    }
+    return MeanOfApiServers(timelines);
+}
+
+/// When the last fault began, or the load if there is none.
+Duration
+LastFaultStart(const RunFacts& facts)
+{
+    auto last = facts.loadBegin.value_or(Duration{0});
+    for (const auto& fault : facts.faults)
+    {
+        last = fault.record.target.empty() ? last : std::max(last, fault.record.start);
+    }
+    return last;
+}
+
+Duration
+LastChange(const Period& period)
+{
+    return period.downAtEnd ? period.time.start : period.time.end;
+}
+
+/// When the first outage after a fault's start ended, or became one that never ends.
+Duration
+RecoveryFrom(Duration fault, const Timeline& timeline)
+{
+    for (const auto& outage : JoinedPeriods(timeline))
+    {
+        if (outage.downAtEnd || outage.time.end > fault)
+        {
+            return std::max(fault, LastChange(outage.downAtEnd ? timeline.back() : outage));
+        }
+    }
+    return fault;
+}
+
+/// Whether the time since the last bad request is longer than any earlier gap between them.
+bool
+HaveStopped(const ClientView& clients)
+{
+    auto longest = clients.deadline;
+    for (std::size_t i = 1; i < clients.periods.size(); ++i)
+    {
+        longest =
+            std::max(longest, clients.periods[i].time.start - clients.periods[i - 1].time.end);
+    }
+    return clients.periods.empty() || clients.end - clients.periods.back().time.end > longest;
+}
+
+double
+BadShareIn(Window time, const ClientView& clients)
+{
+    double seconds = 0;
+    for (const auto& period : clients.periods)
+    {
+        seconds += period.share * ToSeconds(TotalLength(Intersection({period.time}, {time})));
+    }
+    return time.Length() > Duration{0} ? seconds / ToSeconds(time.Length()) : 0;
+}
+
+} // namespace
+
+EndOfLoad
+JudgeEndOfLoad(const RunFacts& facts, bool isKubernetes)
+{
+    const auto& clients = facts.clients.value();
+    const auto timelines = facts.timelines.value_or(Timelines());
+    const auto servers = MeanOfApiServers(timelines);
+    const auto fault = LastFaultStart(facts);
+    if (OutageAfterLoad(facts) > Duration{0})
+    {
+        return {.isTooEarly = true};
+    }
+
+    EndOfLoad end;
+    if (auto senders = MeanOfSenders(timelines, isKubernetes);
+        !clients.periods.empty() && IsDownAtEnd(senders))
+    {
+        end.cutOff = std::move(senders);
+    }
+    const bool causeRemains =
+        end.NeverEnds() || clients.badWhileHealthy > 0 || HasOnlyLastingFaults(facts);
+
+    // Bad time is recorded in steps, so a shorter part may contain the requests of the outage itself.
+    const auto recovery = RecoveryFrom(fault, servers);
+    const Window last{clients.end - (clients.end - recovery) / LAST_PART, clients.end};
+    const bool canTell = causeRemains && (recovery == fault || last.Length() >= BadTimeStep(facts));
+    const double further =
+        BadShareIn(last, clients) - (end.cutOff.empty() ? 0 : 1 - end.cutOff.back().share);
+    if (canTell && !HaveStopped(clients) && further > STILL_BAD)
+    {
+        end.furtherShare = further;
+    }
+
+    const bool missedChange =
+        clients.end < std::max(fault, servers.empty() ? fault : LastChange(servers.back()));
+    const bool endsBad = !clients.periods.empty() && clients.periods.back().time.end > clients.end;
+    end.isTooEarly =
+        !end.NeverEnds() && (missedChange || (HadFaults(facts) && endsBad && !canTell));
+    return end;
+}
+
+bool
+LoadEndedTooEarly(const RunFacts& facts)
+{
+    return std::ranges::count(facts.warnings, "load-ended", &Warning::code) > 0;
+}
+
+} // namespace etcdlab

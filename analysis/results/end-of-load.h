@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// Whether a run's bad seconds are complete, never end, or are only a lower bound because its load ended too early.
+#pragma once
+
+#include "analysis/results/summary.h"
+
+namespace etcdlab
+{
+
+/// What a longer load would add to the bad seconds. If no field is set, it would add nothing.
+struct EndOfLoad
+{
+    Timeline cutOff = {};    //!< The mean of the senders, if some of them stay cut off.
+    double furtherShare = 0; //!< The share of the time that stays bad in addition to that.
+    bool isTooEarly = false; //!< Neither applies, and the load ended before the run could tell.
+
+    bool NeverEnds() const
+    {
+        return !cutOff.empty() || furtherShare > 0;
+    }
+};
+
+/// @param facts with the clients' view
+EndOfLoad JudgeEndOfLoad(const RunFacts& facts, bool isKubernetes);
+
+/// Whether what the clients saw of the faults is only a lower bound.
+bool LoadEndedTooEarly(const RunFacts& facts);
+
+} // namespace etcdlab

@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// What is claimed of a fault that comes near the end of the load.
+#include "test/system/program-fixture.h"
+
+#include <gtest/gtest.h>
+#include <nlohmann/json.hpp>
+
+namespace etcdlab
+{
+namespace
+{
+
+class LateFault : public ProgramFixture
+{
+  protected:
+    LateFault()
+    {
+        Write("s.yaml",
+              "{default_link: {rtt: 1ms}, leader: e1, transport: message, "
+              "workload: {rate: 20/s, duration: 10s}}");
+    }
+
+    std::string OutcomeIn(const std::string& metric, const std::string& arguments) const
+    {
+        const auto compared = Run("compare --json s.yaml --by " + metric + " " + arguments);
+        return nlohmann::json::parse(compared.out)["verdicts"][0]["metrics"][metric]["outcome"];
+    }
+};
+
+// An election takes at least 0.9 s after a crash, and keepalive 40 s after a pause. A slow disk shows in no timeline.
+TEST_F(LateFault, GivesALowerBoundThatMeetsNoObjective)
+{
+    constexpr int MISSED = 5;
+    for (const std::string fault :
+         {"crash:e1@9.2s",
+          "crash:e1@5s --set deadline=9s --set member.election_timeout=6s",
+          "pause:e2@9.99s",
+          "crash:e1@11s",
+          "crash:e1@11s --fault crash:e2@11s",
+          "slow-disk:e1@11s,latency=2s"})
+    {
+        const auto run = Run("run s.yaml --objective 'bad_s<=100s' --fault " + fault);
+        EXPECT_EQ(run.code, MISSED) << fault;
+        EXPECT_NE((run.out + run.err).find("[load-ended]"), std::string::npos) << fault;
+        EXPECT_EQ(run.out.find("may be chance"), std::string::npos) << fault;
+    }
+    EXPECT_NE(Run("run s.yaml --fault crash:e1@9.2s").out.find("at least 0.8 bad seconds"),
+              std::string::npos);
+}
+
+// Two members serve this load as well as three.
+TEST_F(LateFault, IsNeverTakenForLastingHarm)
+{
+    for (const std::string at : {"4", "7", "7.5", "8", "8.5", "9"})
+    {
+        const auto run = Run("run s.yaml --fault crash:e1@" + at + "s");
+        EXPECT_EQ(run.out.find("still bad at the end"), std::string::npos) << at;
+    }
+    EXPECT_EQ(Run("run s.yaml --objective 'bad_s<=5s' --fault crash:e1@2s").code, 0);
+    // Keepalive leaves the member 40 s after its last response. Without it, that connection stays dead.
+    EXPECT_EQ(OutcomeIn("bad_s",
+                        "--duration 42s --fault pause:e2@1s --vary client.keepalive_time=30s,0s"),
+              "worse");
+}
+
+// In 40 s, a third of 800 requests fail. In the 0.5 s that the load sees, at most 4 do.
+TEST_F(LateFault, DoesNotWinByItsFewerFailedRequests)
+{
+    for (const std::string keepalive : {"30s", "0s"})
+    {
+        EXPECT_EQ(OutcomeIn("failed",
+                            "-n 3 --vary fault=crash:e1@2s,pause:e2@9.5s "
+                            "--set client.keepalive_time=" +
+                                keepalive),
+                  "not comparable");
+    }
+}
+
+// Keepalive gives up after 11, 21 and 31 s, and the load goes on for 14 s after the pause.
+TEST_F(LateFault, IsMarkedInTheRangeAndThePlotOfASweep)
+{
+    const auto sweep = Run("sweep s.yaml --fault pause:e2@2s --set client.keepalive_timeout=1s "
+                           "--vary client.keepalive_time=10s,20s,30s --duration 16s -o s.db");
+    ASSERT_EQ(sweep.code, 0) << sweep.err;
+    ASSERT_EQ(Run("report s.db --out s.html").code, 0);
+    EXPECT_EQ((sweep.out + Contents(m_directory / "s.html")).find("the maximum is at"),
+              std::string::npos);
+    ASSERT_EQ(Run("plot s.db --y bad_s").code, 0);
+    EXPECT_NE(Contents(m_directory / "s.gp").find("only a lower bound in 2 of 3 runs"),
+              std::string::npos);
+}
+
+} // namespace
+} // namespace etcdlab
