@@ -40,11 +40,12 @@ WordingOf(const study::MetricInfo& metric, const study::Runs& runs)
         return {"-", "unknown"};
     }
     const auto* atLeast = std::ranges::any_of(readings, &Reading::isLowerBound) ? "at least " : "";
+    const auto* soFar = std::ranges::any_of(readings, &Reading::isUncertain) ? " so far" : "";
     std::erase_if(readings, [](const Reading& each) { return each.unbounded == Unbounded::NO; });
     if (readings.empty())
     {
-        return {atLeast + AmountText(metric, mean, count > 1 ? halfWidth : 0),
-                atLeast + AmountText(metric, mean)};
+        return {atLeast + AmountText(metric, mean, count > 1 ? halfWidth : 0) + soFar,
+                atLeast + AmountText(metric, mean) + soFar};
     }
     ValueWording words{"failed", "unbounded (it fails)"};
     if (readings.front().unbounded == Unbounded::OVERLOADED)

@@ -16,6 +16,8 @@ namespace
 /// cluster recovered from the last fault. Both are our own conventions.
 constexpr double STILL_BAD = 0.05;
 constexpr int LAST_PART = 4;
+/// The longest of Kubernetes' reactions to a fault: the default toleration of a node that is not ready.
+constexpr Duration KUBERNETES_REACTS_WITHIN = std::chrono::minutes(5);
 
 /// In Kubernetes, these are the kubelets that still run, which can move to another API server.
 Timeline
@@ -120,6 +122,14 @@ JudgeEndOfLoad(const RunFacts& facts, bool isKubernetes)
     if (canTell && !HaveStopped(clients) && further > STILL_BAD)
     {
         end.furtherShare = further;
+    }
+
+    // Kubernetes is not followed beyond its run, and its clients can move while any API server works.
+    const bool hasNoServer = IsDownAtEnd(servers) && servers.back().share == 0;
+    if (end.NeverEnds() && isKubernetes && HadFaults(facts) && !hasNoServer &&
+        clients.end - fault < KUBERNETES_REACTS_WITHIN)
+    {
+        return {.isTooEarly = true};
     }
 
     const bool missedChange =

@@ -23,7 +23,7 @@ struct EndOfLoad
 /// @param facts with the clients' view
 EndOfLoad JudgeEndOfLoad(const RunFacts& facts, bool isKubernetes);
 
-/// Whether what the clients saw of the faults is only a lower bound.
+/// Whether the run has the warning of that, which an ns-3 program that stops early also gets.
 bool LoadEndedTooEarly(const RunFacts& facts);
 
 } // namespace etcdlab

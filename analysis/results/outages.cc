@@ -174,8 +174,8 @@ AddOutages(const Scenario& scenario, RunResult& result)
         {
             facts.warnings.push_back({"load-ended",
                                       "the load ended before the cluster had recovered, so the bad "
-                                      "seconds and failed requests are only lower bounds; raise "
-                                      "the load's duration or count"});
+                                      "seconds are only a lower bound, and failed requests cannot "
+                                      "be compared; raise the load's duration or count"});
         }
         return;
     }

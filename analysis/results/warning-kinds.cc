@@ -125,10 +125,12 @@ WarningKinds()
             "no-new-leader",
             TIMELINES,
             "a sweep's run ended without a leader, so its failover time is only a lower bound"),
-        OfResult("load-ended",
-                 OUTAGES | CLIENTS,
-                 "the load ended before the cluster had recovered, so bad seconds, failed "
-                 "requests and, without timelines, the outage's length are only lower bounds"),
+        OfResult(
+            "load-ended",
+            OUTAGES | CLIENTS,
+            "the load ended before the cluster had recovered, so bad seconds, and without "
+            "timelines the outage's length, are only lower bounds, and failed requests are not "
+            "compared"),
         OfResult("sparse-requests",
                  OUTAGES,
                  "only in results before 0.7.0: writes were too far apart to measure an outage as "

@@ -199,7 +199,8 @@ def check_headline(scenario, result):
 
     phrases = timeline_phrases(summary) | {
         r"While all were active, mean latency was #": [mean([r.latency for r in together if r.write or not writes])],
-        r"# requests? did not succeed within # \(# bad": [[clients["bad_requests"]], [1000], [clients["bad_s"]]],
+        r"# requests? did not succeed within # \((?:at least )?# bad":
+            [[clients["bad_requests"]], [1000], [clients["bad_s"]]],
         r"before any fault, # request": [[clients["bad_while_healthy"]]],
         r"# while healthy": [[kind["mean"] for kind in phases.get("healthy", {}).values()]],
         r"# while degraded": [[kind["mean"] for kind in phases.get("degraded", {}).values()]],

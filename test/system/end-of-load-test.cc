@@ -13,11 +13,13 @@ namespace
 class LateFault : public ProgramFixture
 {
   protected:
+    static constexpr int MISSED = 5;
+
     LateFault()
     {
         Write("s.yaml",
               "{default_link: {rtt: 1ms}, leader: e1, transport: message, "
-              "workload: {rate: 20/s, duration: 10s}}");
+              "workload: {rate: 20/s}}");
     }
 
     std::string OutcomeIn(const std::string& metric, const std::string& arguments) const
@@ -30,7 +32,6 @@ class LateFault : public ProgramFixture
 // An election takes at least 0.9 s after a crash, and keepalive 40 s after a pause. A slow disk shows in no timeline.
 TEST_F(LateFault, GivesALowerBoundThatMeetsNoObjective)
 {
-    constexpr int MISSED = 5;
     for (const std::string fault :
          {"crash:e1@9.2s",
           "crash:e1@5s --set deadline=9s --set member.election_timeout=6s",
@@ -39,13 +40,15 @@ TEST_F(LateFault, GivesALowerBoundThatMeetsNoObjective)
           "crash:e1@11s --fault crash:e2@11s",
           "slow-disk:e1@11s,latency=2s"})
     {
-        const auto run = Run("run s.yaml --objective 'bad_s<=100s' --fault " + fault);
+        const auto run =
+            Run("run s.yaml --duration 10s --objective 'bad_s<=100s' --fault " + fault);
         EXPECT_EQ(run.code, MISSED) << fault;
         EXPECT_NE((run.out + run.err).find("[load-ended]"), std::string::npos) << fault;
         EXPECT_EQ(run.out.find("may be chance"), std::string::npos) << fault;
     }
-    EXPECT_NE(Run("run s.yaml --fault crash:e1@9.2s").out.find("at least 0.8 bad seconds"),
-              std::string::npos);
+    EXPECT_NE(
+        Run("run s.yaml --duration 10s --fault crash:e1@9.2s").out.find("at least 0.8 bad seconds"),
+        std::string::npos);
 }
 
 // Two members serve this load as well as three.
@@ -53,10 +56,10 @@ TEST_F(LateFault, IsNeverTakenForLastingHarm)
 {
     for (const std::string at : {"4", "7", "7.5", "8", "8.5", "9"})
     {
-        const auto run = Run("run s.yaml --fault crash:e1@" + at + "s");
+        const auto run = Run("run s.yaml --duration 10s --fault crash:e1@" + at + "s");
         EXPECT_EQ(run.out.find("still bad at the end"), std::string::npos) << at;
     }
-    EXPECT_EQ(Run("run s.yaml --objective 'bad_s<=5s' --fault crash:e1@2s").code, 0);
+    EXPECT_EQ(Run("run s.yaml --duration 10s --objective 'bad_s<=5s' --fault crash:e1@2s").code, 0);
     // Keepalive leaves the member 40 s after its last response. Without it, that connection stays dead.
     EXPECT_EQ(OutcomeIn("bad_s",
                         "--duration 42s --fault pause:e2@1s --vary client.keepalive_time=30s,0s"),
@@ -69,11 +72,40 @@ TEST_F(LateFault, DoesNotWinByItsFewerFailedRequests)
     for (const std::string keepalive : {"30s", "0s"})
     {
         EXPECT_EQ(OutcomeIn("failed",
-                            "-n 3 --vary fault=crash:e1@2s,pause:e2@9.5s "
+                            "--duration 10s -n 3 --vary fault=crash:e1@2s,pause:e2@9.5s "
                             "--set client.keepalive_time=" +
                                 keepalive),
                   "not comparable");
     }
+}
+
+TEST_F(LateFault, MeetsNoObjectiveByItsShareOfFailedRequests)
+{
+    const std::string run =
+        "run s.yaml --duration 10s --objective 'failed_percent<=50' --fault crash:e1@";
+    EXPECT_EQ(Run(run + "2s").code, 0);
+    EXPECT_EQ(Run(run + "9.5s").code, MISSED);
+}
+
+// Kubelets give up a dead connection after 45 s, which is after the end of the shorter run.
+TEST_F(LateFault, LeavesKubeletsTimeToMoveToAnotherApiServer)
+{
+    Write("k.yaml",
+          "{topology: {type: stacked, sites: {a: [e1], b: [e2], c: [e3]}, workers: {a: 1, b: 1, c: "
+          "1}}, "
+          "default_link: {rtt: 4ms}, leader: e1, transport: message, kubernetes: {pods: 3}}");
+    const auto outcome = [this](const std::string& metric, const std::string& duration) {
+        const auto compared =
+            Run("compare --json k.yaml --vary fault=power-off:e1@30s,partition:a@5s+33s --by " +
+                metric + " --duration " + duration);
+        return nlohmann::json::parse(compared.out)["verdicts"][0]["metrics"][metric]["outcome"];
+    };
+    for (const std::string metric : {"bad_s", "disrupted_s"})
+    {
+        EXPECT_NE(outcome(metric, "60s"), "better") << metric;
+    }
+    const std::string lasting = "run k.yaml --fault partition:c@5s --duration ";
+    EXPECT_NE(Run(lasting + "6m").out.find("still bad at the end"), std::string::npos);
 }
 
 // Keepalive gives up after 11, 21 and 31 s, and the load goes on for 14 s after the pause.
@@ -85,8 +117,12 @@ TEST_F(LateFault, IsMarkedInTheRangeAndThePlotOfASweep)
     ASSERT_EQ(Run("report s.db --out s.html").code, 0);
     EXPECT_EQ((sweep.out + Contents(m_directory / "s.html")).find("the maximum is at"),
               std::string::npos);
+    EXPECT_NE(
+        Run("sweep s.yaml --duration 10s --vary fault=crash:e1@9.2s,crash:e1@9.6s --by failed")
+            .out.find("cannot be compared"),
+        std::string::npos);
     ASSERT_EQ(Run("plot s.db --y bad_s").code, 0);
-    EXPECT_NE(Contents(m_directory / "s.gp").find("only a lower bound in 2 of 3 runs"),
+    EXPECT_NE(Contents(m_directory / "s.gp").find("the load ended too early in 2 of 3 runs"),
               std::string::npos);
 }
 

@@ -182,7 +182,7 @@ TEST_F(Verdicts, DoNotExtrapolateBadRequestsThatHaveStopped)
           "{topology: {type: stacked}, default_link: {rtt: 1ms}, transport: message, kubernetes: "
           "{nodes: 6}}");
     EXPECT_FALSE(Says(Output("run k.yaml --fault power-off:e1@10s"), "still bad"));
-    EXPECT_TRUE(Says(Output("run k.yaml --fault crash:e1@10s"), "still bad"));
+    EXPECT_TRUE(Says(Output("run k.yaml --fault crash:e1@10s"), "[load-ended]"));
     // The API server stays cut off, but loses its clients when it fails its liveness probe after 80 s.
     EXPECT_FALSE(Says(Output("run k.yaml --fault crash:e1@10s --duration 4m"), "still bad"));
 }

@@ -101,7 +101,7 @@ AvailabilitySentences(const study::ReviewTrial& trial)
 std::string
 ScoreText(const study::MetricInfo& metric, const study::Reading& reading)
 {
-    if (reading.unbounded != study::Unbounded::NO || reading.isLowerBound)
+    if (!reading.IsFinal())
     {
         return reading.unbounded == study::Unbounded::DOWN_AT_END
                    ? "until repair"

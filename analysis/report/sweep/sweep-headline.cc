@@ -105,7 +105,7 @@ RangeHeadline(const study::SweepView& view)
     }
     else if (view.info.group == metric_group::CLIENTS && view.sweep.warnings.contains("load-ended"))
     {
-        headline.Add("Some values are only lower bounds, so the best and the worst are unknown.");
+        headline.Add("Some loads ended too early, so the best and the worst point are unknown.");
     }
     else if (const auto all = study::OtherParameters(view, {}); !all.empty())
     {

@@ -121,9 +121,9 @@ class MetricReader
         case MetricSource::BAD_SECONDS:
             return BadSeconds(Recovery(metric, *value));
         case MetricSource::FAILED_SHARE:
-            return FailedShare(*value);
+            return OfFailures(FailedShare(*value));
         case MetricSource::DISRUPTION:
-            return WithEnd(Recovery(metric, *value), LastDisruption(*value));
+            return Disruption(Recovery(metric, *value));
         case MetricSource::PODS:
             return WithEnd(Recovery(metric, *value), {LongestPodDowntime(m_run).value()});
         case MetricSource::INSTALL:
@@ -262,9 +262,28 @@ class MetricReader
     /// A longer load raises it while the effect of a fault goes on.
     Reading FailedCount(double count) const
     {
-        return {.value = count,
-                .isLowerBound = LoadEndedTooEarly(m_run.facts) ||
-                                (count > 0 && HadFaults(m_run.facts) && m_end.NeverEnds())};
+        return OfFailures(
+            {.value = count,
+             .isLowerBound = count > 0 && HadFaults(m_run.facts) && m_end.NeverEnds()});
+    }
+
+    /// Requests that wait at the end of the load can fail only because no others follow them.
+    Reading OfFailures(Reading reading) const
+    {
+        reading.isUncertain = HadFaults(m_run.facts) && LoadEndedTooEarly(m_run.facts);
+        return reading;
+    }
+
+    /// It may still end if the clients may still recover.
+    Reading Disruption(const Reading& reading) const
+    {
+        auto ended = WithEnd(reading, LastDisruption(reading.value));
+        if (ended.unbounded != Unbounded::NO && m_end.isTooEarly)
+        {
+            ended = reading;
+            ended.isLowerBound = true;
+        }
+        return ended;
     }
 
     Reading FailedShare(double percent) const

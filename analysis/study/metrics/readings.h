@@ -33,6 +33,7 @@ struct Reading
     double severityMargin = 0; //!< Like `below` and `above`.
     double since = 0;          //!< If it is down at the end: from when, in seconds of the load.
     bool isLowerBound = false; //!< A longer load would raise it, by an unknown amount.
+    bool isUncertain = false;  //!< A longer load could raise or lower it, by an unknown amount.
 
     bool standsIn =
         false; //!< It is the healthy latency of a run without faults, in place of a later phase's.
@@ -44,6 +45,12 @@ struct Reading
     std::vector<std::string> leaders = {}; //!< Those on which it depends.
     bool hasRandomLeader = false;          //!< Whether chance chose one of them.
     double leaderEffect = 0;               //!< By how much other leaders could change it, at most.
+
+    /// Whether a longer load would find the same value, apart from chance.
+    bool IsFinal() const
+    {
+        return unbounded == Unbounded::NO && !isLowerBound && !isUncertain;
+    }
 };
 
 struct RunReadings

@@ -255,11 +255,12 @@ ContrastOf(const Runs& baseline, const Runs& variant, const MetricInfo& metric, 
     const ReadingPairs pairs(baseline, variant, metric.path);
     const auto contrast = ContrastOfPairs(pairs, metric, confidence);
     // A lower bound can only show that its side is worse.
-    const bool restsOnBound = std::ranges::any_of(pairs.all, [&contrast](const auto& pair) {
-        return (pair.first->isLowerBound && contrast.tendency != Contrast::WORSE) ||
+    const bool restsOnUnknown = std::ranges::any_of(pairs.all, [&contrast](const auto& pair) {
+        return pair.first->isUncertain || pair.second->isUncertain ||
+               (pair.first->isLowerBound && contrast.tendency != Contrast::WORSE) ||
                (pair.second->isLowerBound && contrast.tendency != Contrast::BETTER);
     });
-    return restsOnBound ? Contrast{&metric} : contrast;
+    return restsOnUnknown ? Contrast{&metric} : contrast;
 }
 
 const Contrast*

@@ -226,14 +226,14 @@ SurvivalReadings(const std::vector<SurvivalCount>& counts)
 bool
 Objective::IsMetBy(const Reading& reading) const
 {
-    return reading.unbounded == Unbounded::NO && !reading.isLowerBound &&
+    return reading.IsFinal() &&
            (reading.value == bound ? !isStrict : (reading.value > bound) == metric.moreIsBetter);
 }
 
 bool
 Objective::IsCloseTo(const Reading& reading) const
 {
-    return reading.unbounded == Unbounded::NO && !reading.isLowerBound &&
+    return reading.IsFinal() &&
            IsMetBy({reading.value - reading.below}) != IsMetBy({reading.value + reading.above});
 }
 
@@ -272,11 +272,16 @@ ObjectivesOf(const std::vector<Scenario>& scenarios, const std::vector<std::stri
 std::optional<Reading>
 WorstReading(const std::vector<Reading>& readings, const MetricInfo& metric)
 {
-    return readings.empty()
-               ? std::nullopt
-               : std::optional(std::ranges::max(readings, {}, [&metric](const Reading& each) {
-                     return Badness(each, metric);
-                 }));
+    if (readings.empty())
+    {
+        return std::nullopt;
+    }
+    auto worst = std::ranges::max(
+        readings, {}, [&metric](const Reading& each) { return Badness(each, metric); });
+    // A value that was cut short can be the worst although it is not the largest.
+    worst.isLowerBound = std::ranges::any_of(readings, &Reading::isLowerBound);
+    worst.isUncertain = std::ranges::any_of(readings, &Reading::isUncertain);
+    return worst;
 }
 
 } // namespace etcdlab::study

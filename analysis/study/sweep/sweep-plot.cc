@@ -171,7 +171,7 @@ AddOmissions(const ReportedSweep& all, const ReportedSweep& shown, output::Sweep
     static const std::map<std::string, std::string> STAMPS = {
         {"failed-requests", "latency omits failed requests"},
         {"no-recovery", "an outage did not end"},
-        {"load-ended", "only a lower bound"},
+        {"load-ended", "the load ended too early"},
         {"overloaded", "overloaded"},
         {"no-new-leader", "no leader at the end"},
         {"api-server-down", "an API server stopped sending"}};

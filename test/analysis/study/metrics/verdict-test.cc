@@ -2,6 +2,7 @@
 #include "analysis/report/verdict-words.h"
 #include "analysis/results/downtime.h"
 #include "analysis/study/metrics/verdict.h"
+#include "analysis/study/review/objectives.h"
 #include "analysis/study/sweep/possible-figures.h"
 
 #include <gtest/gtest.h>
@@ -63,6 +64,16 @@ TEST(Contrast, IsNeverWonByASideThatAloneFailsToRecoverWithOneSeed)
     sooner[0] = {.value = 1, .unbounded = Unbounded::DOWN_AT_END, .severity = 1};
     EXPECT_EQ(OutcomeOfReadings(recovers, sooner, "bad_s"), Contrast::UNRESOLVED);
     EXPECT_EQ(OutcomeOfReadings(sooner, recovers, "bad_s"), Contrast::UNRESOLVED);
+}
+
+TEST(WorstReading, IsALowerBoundIfAnyIs)
+{
+    const auto objective = ObjectivesOf({}, {"bad_s<=5s"}).front();
+    const auto isMet = [&objective](const Reading& other) {
+        return objective.IsMetBy(WorstReading({{2}, other}, objective.metric).value());
+    };
+    EXPECT_TRUE(isMet({1}));
+    EXPECT_FALSE(isMet({.value = 1, .isLowerBound = true}));
 }
 
 TEST(Contrast, OfOneSeedAddsTheIntervalsOfBothRuns)
