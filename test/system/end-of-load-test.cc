@@ -20,11 +20,15 @@ class LateFault : public ProgramFixture
         Write("s.yaml",
               "{default_link: {rtt: 1ms}, leader: e1, transport: message, "
               "workload: {rate: 20/s}}");
+        Write("k.yaml",
+              "{topology: {type: stacked, sites: {a: [e1], b: [e2], c: [e3]}, "
+              "workers: {a: 1, b: 1, c: 1}}, "
+              "default_link: {rtt: 4ms}, leader: e1, transport: message, kubernetes: {pods: 3}}");
     }
 
     std::string OutcomeIn(const std::string& metric, const std::string& arguments) const
     {
-        const auto compared = Run("compare --json s.yaml --by " + metric + " " + arguments);
+        const auto compared = Run("compare --json --by " + metric + " " + arguments);
         return nlohmann::json::parse(compared.out)["verdicts"][0]["metrics"][metric]["outcome"];
     }
 };
@@ -61,9 +65,10 @@ TEST_F(LateFault, IsNeverTakenForLastingHarm)
     }
     EXPECT_EQ(Run("run s.yaml --duration 10s --objective 'bad_s<=5s' --fault crash:e1@2s").code, 0);
     // Keepalive leaves the member 40 s after its last response. Without it, that connection stays dead.
-    EXPECT_EQ(OutcomeIn("bad_s",
-                        "--duration 42s --fault pause:e2@1s --vary client.keepalive_time=30s,0s"),
-              "worse");
+    EXPECT_EQ(
+        OutcomeIn("bad_s",
+                  "s.yaml --duration 42s --fault pause:e2@1s --vary client.keepalive_time=30s,0s"),
+        "worse");
 }
 
 // In 40 s, a third of 800 requests fail. In the 0.5 s that the load sees, at most 4 do.
@@ -72,11 +77,15 @@ TEST_F(LateFault, DoesNotWinByItsFewerFailedRequests)
     for (const std::string keepalive : {"30s", "0s"})
     {
         EXPECT_EQ(OutcomeIn("failed",
-                            "--duration 10s -n 3 --vary fault=crash:e1@2s,pause:e2@9.5s "
+                            "s.yaml --duration 10s -n 3 --vary fault=crash:e1@2s,pause:e2@9.5s "
                             "--set client.keepalive_time=" +
                                 keepalive),
                   "not comparable");
     }
+    EXPECT_NE(
+        Run("compare s.yaml --duration 10s --vary fault=crash:e1@2s,pause:e2@9.5s --by failed")
+            .out.find(" so far"),
+        std::string::npos);
 }
 
 TEST_F(LateFault, MeetsNoObjectiveByItsShareOfFailedRequests)
@@ -90,39 +99,42 @@ TEST_F(LateFault, MeetsNoObjectiveByItsShareOfFailedRequests)
 // Kubelets give up a dead connection after 45 s, which is after the end of the shorter run.
 TEST_F(LateFault, LeavesKubeletsTimeToMoveToAnotherApiServer)
 {
-    Write("k.yaml",
-          "{topology: {type: stacked, sites: {a: [e1], b: [e2], c: [e3]}, workers: {a: 1, b: 1, c: "
-          "1}}, "
-          "default_link: {rtt: 4ms}, leader: e1, transport: message, kubernetes: {pods: 3}}");
-    const auto outcome = [this](const std::string& metric, const std::string& duration) {
-        const auto compared =
-            Run("compare --json k.yaml --vary fault=power-off:e1@30s,partition:a@5s+33s --by " +
-                metric + " --duration " + duration);
-        return nlohmann::json::parse(compared.out)["verdicts"][0]["metrics"][metric]["outcome"];
-    };
-    for (const std::string metric : {"bad_s", "disrupted_s"})
-    {
-        EXPECT_NE(outcome(metric, "60s"), "better") << metric;
-    }
+    EXPECT_EQ(OutcomeIn("bad_s",
+                        "k.yaml --duration 60s --vary fault=power-off:e1@30s,partition:a@5s+33s"),
+              "not comparable");
     const std::string lasting = "run k.yaml --fault partition:c@5s --duration ";
     EXPECT_NE(Run(lasting + "6m").out.find("still bad at the end"), std::string::npos);
 }
 
-// Keepalive gives up after 11, 21 and 31 s, and the load goes on for 14 s after the pause.
+// Both faults stop the controllers for about their lease of 15 s. The shorter run sees 0.5 s of the first.
+TEST_F(LateFault, DisruptsKubernetesForAtLeastTheTimeThatTheRunSees)
+{
+    const std::string faults = "k.yaml --vary fault=power-off:e1@29.5s,pause:e1@2s+20s --duration ";
+    EXPECT_EQ(OutcomeIn("disrupted_s", faults + "30s"), "not comparable");
+    EXPECT_NE(Run("compare --by disrupted_s " + faults + "30s").out.find("at least 0.5 s"),
+              std::string::npos);
+    EXPECT_NE(OutcomeIn("disrupted_s", faults + "2m"), "not comparable");
+}
+
+// Keepalive gives up after 11, 21, 31, 41 and 51 s, and the load goes on for 34 s after the pause.
 TEST_F(LateFault, IsMarkedInTheRangeAndThePlotOfASweep)
 {
-    const auto sweep = Run("sweep s.yaml --fault pause:e2@2s --set client.keepalive_timeout=1s "
-                           "--vary client.keepalive_time=10s,20s,30s --duration 16s -o s.db");
+    const auto sweep =
+        Run("sweep s.yaml --fault pause:e2@2s --set client.keepalive_timeout=1s --by bad_s "
+            "--vary client.keepalive_time=10s,20s,30s,40s,50s --duration 36s -o s.db");
     ASSERT_EQ(sweep.code, 0) << sweep.err;
     ASSERT_EQ(Run("report s.db --out s.html").code, 0);
-    EXPECT_EQ((sweep.out + Contents(m_directory / "s.html")).find("the maximum is at"),
-              std::string::npos);
+    for (const auto& text : {sweep.out, Contents(m_directory / "s.html")})
+    {
+        EXPECT_NE(text.find("the best and the worst point are unknown"), std::string::npos);
+        EXPECT_EQ(text.find("the maximum is at"), std::string::npos);
+    }
     EXPECT_NE(
         Run("sweep s.yaml --duration 10s --vary fault=crash:e1@9.2s,crash:e1@9.6s --by failed")
             .out.find("cannot be compared"),
         std::string::npos);
     ASSERT_EQ(Run("plot s.db --y bad_s").code, 0);
-    EXPECT_NE(Contents(m_directory / "s.gp").find("the load ended too early in 2 of 3 runs"),
+    EXPECT_NE(Contents(m_directory / "s.gp").find("the load ended too early in 2 of 5 runs"),
               std::string::npos);
 }
 
