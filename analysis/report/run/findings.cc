@@ -9,6 +9,7 @@
 #include "model/fault/fault-traits.h"
 
 #include <algorithm>
+#include <cmath>
 #include <set>
 #include <tuple>
 
@@ -121,7 +122,7 @@ class FindingList
         }
     }
 
-    /// Subjects with the same kind of trouble share a finding.
+    /// Subjects with the same kind of trouble share a finding. One that lasts names its start, to 0.1 s.
     /// @param lead how long before its cause a time may have begun
     void AddTimed(RunFinding finding, Duration lead = {})
     {
@@ -130,7 +131,9 @@ class FindingList
             return;
         }
         const auto key = [](const RunFinding& each) {
-            return std::tuple(each.kind, each.isOfKubelets, each.downAtEnd, each.operation);
+            const auto since =
+                each.downAtEnd ? std::lround(10 * ToSeconds(each.times.back().start)) : -1;
+            return std::tuple(each.kind, each.isOfKubelets, since, each.operation);
         };
         auto shared = std::ranges::find(m_findings, key(finding), key);
         if (shared == m_findings.end())
