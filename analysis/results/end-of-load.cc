@@ -90,6 +90,18 @@ BadShareIn(Window time, const ClientView& clients)
     return time.Length() > Duration{0} ? seconds / ToSeconds(time.Length()) : 0;
 }
 
+bool
+HasWarning(const RunFacts& facts, const std::string& code)
+{
+    return std::ranges::count(facts.warnings, code, &Warning::code) > 0;
+}
+
+bool
+IsAllDownAtEnd(const Timeline& timeline)
+{
+    return IsDownAtEnd(timeline) && timeline.back().share == 0;
+}
+
 } // namespace
 
 EndOfLoad
@@ -105,10 +117,10 @@ JudgeEndOfLoad(const RunFacts& facts, bool isKubernetes)
     }
 
     EndOfLoad end;
-    if (auto senders = MeanOfSenders(timelines, isKubernetes);
-        !clients.periods.empty() && IsDownAtEnd(senders))
+    const auto senders = MeanOfSenders(timelines, isKubernetes);
+    if (!clients.periods.empty() && IsDownAtEnd(senders))
     {
-        end.cutOff = std::move(senders);
+        end.cutOff = senders;
     }
     const bool causeRemains =
         end.NeverEnds() || clients.badWhileHealthy > 0 || HasOnlyLastingFaults(facts);
@@ -125,9 +137,8 @@ JudgeEndOfLoad(const RunFacts& facts, bool isKubernetes)
     }
 
     // Kubernetes is not followed beyond its run, and its clients can move while any API server works.
-    const bool hasNoServer = IsDownAtEnd(servers) && servers.back().share == 0;
-    if (end.NeverEnds() && isKubernetes && HadFaults(facts) && !hasNoServer &&
-        clients.end - fault < KUBERNETES_REACTS_WITHIN)
+    if ((end.NeverEnds() || IsDownAtEnd(senders)) && isKubernetes && HadFaults(facts) &&
+        !IsAllDownAtEnd(servers) && clients.end - fault < KUBERNETES_REACTS_WITHIN)
     {
         return {.isTooEarly = true};
     }
@@ -143,7 +154,33 @@ JudgeEndOfLoad(const RunFacts& facts, bool isKubernetes)
 bool
 LoadEndedTooEarly(const RunFacts& facts)
 {
-    return std::ranges::count(facts.warnings, "load-ended", &Warning::code) > 0;
+    return HasWarning(facts, "load-ended");
+}
+
+bool
+MayStillEvict(const Summary& run)
+{
+    if (HasWarning(run.facts, "ended-too-early") || HasWarning(run.facts, "fault-not-reached"))
+    {
+        return true;
+    }
+    // Without an API server, no controller can act.
+    const auto timelines = run.facts.timelines.value_or(Timelines());
+    if (IsAllDownAtEnd(MeanOfApiServers(timelines)))
+    {
+        return false;
+    }
+    // Those warnings come only after two missed heartbeats.
+    const auto& seen = run.kubernetes.value().availability.value();
+    const auto mayStayDown = LoadEndedTooEarly(run.facts) ? IsDownAtEnd : IsAllDownAtEnd;
+    const auto isUnnoticed = [&](const auto& group) {
+        return mayStayDown(group.second) &&
+               std::ranges::none_of(seen.history.notReady, [&](const auto& outage) {
+                   return seen.begin + outage.start >=
+                          JoinedPeriods(group.second).back().time.start;
+               });
+    };
+    return std::ranges::any_of(timelines.kubelets, isUnnoticed);
 }
 
 } // namespace etcdlab

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// Whether a run's bad seconds are complete, never end, or are only a lower bound because its load ended too early.
+// Whether the harm in a run is complete, never ends, or is only a lower bound because the run ended too early.
 #pragma once
 
 #include "analysis/results/summary.h"
@@ -25,5 +25,8 @@ EndOfLoad JudgeEndOfLoad(const RunFacts& facts, bool isKubernetes);
 
 /// Whether the run has the warning of that, which an ns-3 program that stops early also gets.
 bool LoadEndedTooEarly(const RunFacts& facts);
+
+/// Whether a longer run could mark further workers as NotReady, or evict further pods.
+bool MayStillEvict(const Summary& run);
 
 } // namespace etcdlab

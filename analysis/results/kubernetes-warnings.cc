@@ -11,6 +11,25 @@ namespace etcdlab
 namespace
 {
 
+/// Whether the node controller has stopped evictions, and not only slowed them to one node in 100 s
+/// (--secondary-node-eviction-rate).
+bool
+HaveEvictionsStopped(const KubernetesResult& result)
+{
+    constexpr std::chrono::seconds SLOWEST_INTERVAL{100};
+    const auto& history = result.history;
+    Duration last{0};
+    for (const auto& outage : history.notReady)
+    {
+        last = std::max(last, outage.start + history.toleration.value_or(Duration{0}));
+    }
+    for (const auto& eviction : history.evictions)
+    {
+        last = std::max(last, eviction.time);
+    }
+    return !history.throttledZones.empty() && result.end - last > SLOWEST_INTERVAL;
+}
+
 /// Empty if the cluster has settled, or if it cannot move on because its API is down.
 std::string
 WhatIsPending(const KubernetesResult& result)
@@ -34,9 +53,10 @@ WhatIsPending(const KubernetesResult& result)
         return "the heartbeats of " + SpokenCount(history.silentWorkers, "worker") +
                " were failing, but the node controller had not reacted";
     }
-    return history.strandedPods == 0 ? ""
-                                     : SpokenCount(history.strandedPods, "pod") +
-                                           " on NotReady nodes had not been evicted yet";
+    return history.strandedPods == 0 || HaveEvictionsStopped(result)
+               ? ""
+               : SpokenCount(history.strandedPods, "pod") +
+                     " on NotReady nodes had not been evicted yet";
 }
 
 } // namespace

@@ -5,6 +5,8 @@
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
 
+#include <algorithm>
+
 namespace etcdlab
 {
 namespace
@@ -116,6 +118,78 @@ TEST_F(LateFault, DisruptsKubernetesForAtLeastTheTimeThatTheRunSees)
     EXPECT_NE(OutcomeIn("disrupted_s", faults + "2m"), "not comparable");
 }
 
+// Workers become NotReady after 50 s, and their pods are evicted 300 s later. Site c has no lease to lose.
+TEST_F(LateFault, MeetsNoObjectiveAboutWorkersBeforeTheNodeControllerActs)
+{
+    const std::string run =
+        "run k.yaml --set kubernetes.leader_election.holder=e1 --fault site-loss:c@";
+    for (const std::string at : {"10s", "55s", "70s"})
+    {
+        for (const std::string metric : {"pods_evicted", "nodes_not_ready", "pod_downtime_s"})
+        {
+            const auto brief = Run(run + at + " --duration 60s --objective '" + metric + "<=600'");
+            EXPECT_EQ(brief.code, MISSED) << at << metric;
+            EXPECT_NE(brief.out.find("FAIL  at least"), std::string::npos) << at << metric;
+        }
+    }
+    EXPECT_EQ(Run(run + "10s --duration 7m --objective 'pods_evicted<=1' "
+                        "--objective 'nodes_not_ready<=1' --objective 'pod_downtime_s<=6m'")
+                  .code,
+              0);
+    // Without a quorum, nothing is ever evicted.
+    EXPECT_EQ(
+        Run(run + "10s --fault site-loss:b@10s --duration 2m --objective 'pods_evicted<=0'").code,
+        0);
+
+    const std::string tolerations =
+        "k.yaml --fault site-loss:c@10s --vary kubernetes.node_controller.toleration=30s,300s";
+    EXPECT_EQ(OutcomeIn("pod_downtime_s", tolerations + " --duration 60s"), "not comparable");
+    EXPECT_EQ(OutcomeIn("pod_downtime_s", tolerations + " --duration 7m"), "worse");
+}
+
+// A kubelet whose connection leads to the paused member has not missed a heartbeat yet.
+TEST_F(LateFault, LeavesItOpenWhetherPartlyCutOffWorkersBecomeNotReady)
+{
+    for (const std::string metric : {"nodes_not_ready", "bad_s"})
+    {
+        EXPECT_EQ(
+            Run("run k.yaml --fault pause:e2@10s --duration 11s --objective '" + metric + "<=9'")
+                .code,
+            MISSED)
+            << metric;
+    }
+}
+
+// 7 of 12 nodes are more than 55 % of the only zone, which stops evictions.
+TEST_F(LateFault, ThatStopsEvictionsLeavesPodsDownUntilRepair)
+{
+    const std::string layout = "k.yaml --set topology.workers.c=7 --set kubernetes.pods=9 "
+                               "--set kubernetes.node_controller.zones=false "
+                               "--set kubernetes.node_controller.toleration=10s ";
+    const auto run = "run " + layout + "--fault site-loss:c@10s --duration 4m --objective ";
+    EXPECT_EQ(Run(run + "'pods_evicted<=7'").code, 0);
+    EXPECT_NE(Run(run + "'pod_downtime_s<=1h'").out.find("FAIL  until repair"), std::string::npos);
+}
+
+// The API server on e1 knows only that member, so a third of the requests fail from then on: 17 % of this run's.
+TEST_F(LateFault, ThatLastsMeetsNoObjectiveByItsShareOfFailedRequests)
+{
+    const auto run = Run("run s.yaml --set topology.type=stacked --fault crash:e1@10s "
+                         "--duration 20s --objective 'failed_percent<=30'");
+    EXPECT_EQ(run.code, MISSED);
+    EXPECT_NE(run.out.find("% so far"), std::string::npos) << run.out;
+}
+
+TEST_F(LateFault, KeepsItsOwnStartInTheSummary)
+{
+    auto out = Run("run s.yaml --set topology.type=stacked --duration 20s "
+                   "--fault power-off:e1@5s --fault power-off:e2@12s")
+                   .out;
+    std::ranges::replace(out, '\n', ' ');
+    EXPECT_NE(out.find("server e1 was down from 5 s until the end"), std::string::npos) << out;
+    EXPECT_NE(out.find("server e2 was down from 12 s until the end"), std::string::npos) << out;
+}
+
 // Keepalive gives up after 11, 21, 31, 41 and 51 s, and the load goes on for 34 s after the pause.
 TEST_F(LateFault, IsMarkedInTheRangeAndThePlotOfASweep)
 {
@@ -126,7 +200,7 @@ TEST_F(LateFault, IsMarkedInTheRangeAndThePlotOfASweep)
     ASSERT_EQ(Run("report s.db --out s.html").code, 0);
     for (const auto& text : {sweep.out, Contents(m_directory / "s.html")})
     {
-        EXPECT_NE(text.find("the best and the worst point are unknown"), std::string::npos);
+        EXPECT_NE(text.find("longer ones can give other values"), std::string::npos);
         EXPECT_EQ(text.find("the maximum is at"), std::string::npos);
     }
     EXPECT_NE(

@@ -123,9 +123,8 @@ ScoreText(const study::MetricInfo& metric, const study::ScoreValue& value)
         return "-";
     }
     const auto [least, most] = std::minmax(value.best, value.worst->value);
-    return least == most || value.worst->unbounded != study::Unbounded::NO
-               ? ScoreText(metric, *value.worst)
-               : AmountSpan(metric, least, most);
+    return least == most || !value.worst->IsFinal() ? ScoreText(metric, *value.worst)
+                                                    : AmountSpan(metric, least, most);
 }
 
 std::string

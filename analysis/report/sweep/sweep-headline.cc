@@ -103,10 +103,6 @@ RangeHeadline(const study::SweepView& view)
                      SpokenCount(view.sweep.points.size(), "sampled point") +
                      "; other points may lie outside it.");
     }
-    else if (view.info.group == metric_group::CLIENTS && view.sweep.warnings.contains("load-ended"))
-    {
-        headline.Add("Some loads ended too early, so the best and the worst point are unknown.");
-    }
     else if (const auto all = study::OtherParameters(view, {}); !all.empty())
     {
         // The latency of an overloaded run is unbounded, so the highest value need not be the worst.
@@ -124,6 +120,15 @@ RangeHeadline(const study::SweepView& view)
 Headline
 MetricHeadline(const study::SweepView& view, std::size_t points)
 {
+    const auto& warnings = view.sweep.warnings;
+    const bool isOfRecovery = view.info.group == metric_group::CLIENTS ||
+                              view.info.source == study::MetricSource::DISRUPTION;
+    if ((isOfRecovery && warnings.contains("load-ended")) ||
+        (study::IsOfEvictions(view.info) && warnings.contains("ended-too-early")))
+    {
+        return {MetricRange(view) + " so far.",
+                "Some runs ended too early, so longer ones can give other values."};
+    }
     if (points == 1)
     {
         return OnePointHeadline(view);

@@ -356,6 +356,13 @@ MetricTableNames()
     return names;
 }
 
+bool
+IsOfEvictions(const MetricInfo& metric)
+{
+    return metric.group == metric_group::KUBERNETES && metric.use != MetricUse::DETAIL &&
+           metric.source != MetricSource::DISRUPTION;
+}
+
 MetricInfo
 MetricNamed(const std::string& name, bool ofAnyProgram)
 {

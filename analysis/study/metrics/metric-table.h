@@ -80,6 +80,9 @@ const std::vector<MetricInfo>& MetricTable();
 
 std::vector<std::string> MetricTableNames();
 
+/// Whether it is a metric of the table that waits for the node controller: NotReady workers, or their pods.
+bool IsOfEvictions(const MetricInfo& metric);
+
 /// A metric of the table, or "METRIC.KEY" for a value of one of a scenario's `metrics`.
 /// @throws InputError with the most similar name
 /// @param ofAnyProgram for saved results, which may have metrics that only a user's program registers

@@ -109,7 +109,7 @@ class MetricReader
         switch (metric.source)
         {
         case MetricSource::EXACT:
-            return metric.group == metric_group::CLIENTS ? FailedCount(*value) : Reading{*value};
+            return Count(metric, *value);
         case MetricSource::QUORUM:
             return WithEnd({*value}, m_timelines.quorum);
         case MetricSource::COMMIT:
@@ -123,9 +123,11 @@ class MetricReader
         case MetricSource::FAILED_SHARE:
             return OfFailures(FailedShare(*value));
         case MetricSource::DISRUPTION:
-            return Disruption(Recovery(metric, *value));
+            return WithOpenEnd(Recovery(metric, *value), LastDisruption(*value), m_end.isTooEarly);
         case MetricSource::PODS:
-            return WithEnd(Recovery(metric, *value), {LongestPodDowntime(m_run).value()});
+            return WithOpenEnd(Recovery(metric, *value),
+                               {LongestPodDowntime(m_run).value()},
+                               MayStillEvict(m_run));
         case MetricSource::INSTALL:
             return Pace({*value, MEAN_WITHIN * *value, MEAN_WITHIN * *value});
         case MetricSource::LATENCY:
@@ -214,6 +216,13 @@ class MetricReader
         return reading;
     }
 
+    /// What is down at the end is only a lower bound if it may still recover in a longer run.
+    Reading WithOpenEnd(Reading reading, const Timeline& timeline, bool mayRecover) const
+    {
+        reading.isLowerBound = mayRecover && IsDownAtEnd(timeline);
+        return reading.isLowerBound ? reading : WithEnd(reading, timeline);
+    }
+
     Timeline LastWriteOutage() const
     {
         const auto& writes = m_outcomes.writes;
@@ -259,37 +268,36 @@ class MetricReader
         return reading;
     }
 
-    /// A longer load raises it while the effect of a fault goes on.
-    Reading FailedCount(double count) const
+    /// A longer run raises it while the effect of a fault goes on.
+    Reading Count(const MetricInfo& metric, double count) const
     {
-        return OfFailures(
-            {.value = count,
-             .isLowerBound = count > 0 && HadFaults(m_run.facts) && m_end.NeverEnds()});
+        if (metric.group == metric_group::CLIENTS)
+        {
+            return OfFailures({.value = count, .isLowerBound = KeepsFailing()});
+        }
+        return {.value = count, .isLowerBound = IsOfEvictions(metric) && MayStillEvict(m_run)};
+    }
+
+    bool KeepsFailing() const
+    {
+        return m_run.failed > 0 && HadFaults(m_run.facts) && m_end.NeverEnds();
     }
 
     /// Requests that wait at the end of the load can fail only because no others follow them.
     Reading OfFailures(Reading reading) const
     {
-        reading.isUncertain = HadFaults(m_run.facts) && LoadEndedTooEarly(m_run.facts);
+        reading.isUncertain |= HadFaults(m_run.facts) && LoadEndedTooEarly(m_run.facts);
         return reading;
     }
 
-    /// It may still end if the clients may still recover.
-    Reading Disruption(const Reading& reading) const
-    {
-        auto ended = WithEnd(reading, LastDisruption(reading.value));
-        if (ended.unbounded != Unbounded::NO && m_end.isTooEarly)
-        {
-            ended = reading;
-            ended.isLowerBound = true;
-        }
-        return ended;
-    }
-
+    /// While requests keep failing, their share depends on how long the load goes on.
     Reading FailedShare(double percent) const
     {
         const double margin = CountingError(percent, m_run.failed);
-        return WithLeaders({percent, margin, margin}, m_zero, HUGE_VAL);
+        return WithLeaders(
+            {.value = percent, .below = margin, .above = margin, .isUncertain = KeepsFailing()},
+            m_zero,
+            HUGE_VAL);
     }
 
     /// @param path /latency_by_phase_ms/PHASE/KIND/STATISTIC or /latency_ms/OPERATION/all/STATISTIC

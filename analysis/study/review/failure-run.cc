@@ -187,7 +187,7 @@ bool
 MayStillRecover(const Summary& run)
 {
     return run.kubernetes && run.facts.outcomes.value().writes.recovered &&
-           ReadingsOf(run).byPath[MetricNamed("disrupted_s").path].unbounded != Unbounded::NO;
+           !ReadingsOf(run).byPath[MetricNamed("disrupted_s").path].IsFinal();
 }
 
 void

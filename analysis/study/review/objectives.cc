@@ -279,8 +279,11 @@ WorstReading(const std::vector<Reading>& readings, const MetricInfo& metric)
     auto worst = std::ranges::max(
         readings, {}, [&metric](const Reading& each) { return Badness(each, metric); });
     // A value that was cut short can be the worst although it is not the largest.
-    worst.isLowerBound = std::ranges::any_of(readings, &Reading::isLowerBound);
-    worst.isUncertain = std::ranges::any_of(readings, &Reading::isUncertain);
+    if (worst.unbounded == Unbounded::NO)
+    {
+        worst.isLowerBound = std::ranges::any_of(readings, &Reading::isLowerBound);
+        worst.isUncertain = std::ranges::any_of(readings, &Reading::isUncertain);
+    }
     return worst;
 }
 

@@ -299,9 +299,8 @@ class LayoutPlanner
                                                 : FOR_DEGRADED_MEAN;
         for (const auto& [metric, bound, isStrict, isImplied] : m_review.objectives)
         {
-            const bool isOfWorkers = metric.source == MetricSource::BAD_SECONDS ||
-                                     (metric.group == metric_group::KUBERNETES &&
-                                      metric.source != MetricSource::DISRUPTION);
+            const bool isOfWorkers =
+                metric.source == MetricSource::BAD_SECONDS || IsOfEvictions(metric);
             if (scenario.kubernetes && !isHealthy && isOfWorkers)
             {
                 return UntilEvictions(scenario);

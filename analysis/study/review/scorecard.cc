@@ -114,7 +114,9 @@ ValueOfScore(const ReviewedLayout& layout, const MetricInfo& metric, Runs& score
     std::ranges::sort(trials, {}, [&](auto i) { return std::pair(badness(readingOf(i)), i); });
     for (const auto i : trials)
     {
-        scores[layout.trials[i].replication].byPath[metric.path] = readingOf(i);
+        auto& byPath = scores[layout.trials[i].replication].byPath;
+        auto& worst = byPath.try_emplace(metric.path, readingOf(i)).first->second;
+        worst = WorstReading({readingOf(i), worst}, metric).value();
         value.trial = i;
     }
     const auto bySeed = ReadingsIn(scores, metric);
