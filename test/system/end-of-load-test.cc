@@ -160,14 +160,15 @@ TEST_F(LateFault, LeavesItOpenWhetherPartlyCutOffWorkersBecomeNotReady)
     }
 }
 
-// 7 of 12 nodes are more than 55 % of the only zone, which stops evictions.
+// 7 of 12 nodes are more than 55 % of the only zone, which stops evictions. They become NotReady within the 10 s between heartbeats,
+// and one is tainted every 10 s, so at most two lose their pod before that.
 TEST_F(LateFault, ThatStopsEvictionsLeavesPodsDownUntilRepair)
 {
     const std::string layout = "k.yaml --set topology.workers.c=7 --set kubernetes.pods=9 "
                                "--set kubernetes.node_controller.zones=false "
                                "--set kubernetes.node_controller.toleration=10s ";
     const auto run = "run " + layout + "--fault site-loss:c@10s --duration 4m --objective ";
-    EXPECT_EQ(Run(run + "'pods_evicted<=7'").code, 0);
+    EXPECT_EQ(Run(run + "'pods_evicted<=2'").code, 0);
     EXPECT_NE(Run(run + "'pod_downtime_s<=1h'").out.find("FAIL  until repair"), std::string::npos);
 }
 
