@@ -60,8 +60,9 @@ grep -qE '(^|[ `])etcdlab lab check' by-name/README.md || fail "a lab does not n
 ../bin/etcdlab lab start 1 by-path >log
 grep -qF '../bin/etcdlab lab check' by-path/README.md || fail "a lab does not name the command by the given path"
 
-# Ctrl-C reaches the program itself, which then exits normally.
-timeout --preserve-status --signal=INT --kill-after=10 3 etcdlab explore lan --no-browser >log || fail "Ctrl-C does not stop it cleanly"
+# Ctrl-C reaches the program itself, which then exits normally. Without --foreground, timeout would send the signal twice.
+timeout --foreground --preserve-status --signal=INT --kill-after=10 3 etcdlab explore lan --no-browser >log ||
+    fail "Ctrl-C does not stop it cleanly"
 
 # What others start is the archive's script: here the task of a Slurm that takes any job.
 printf '#!/bin/sh\necho 1\n' >"$place/bin/sbatch"

@@ -121,7 +121,7 @@ TEST_F(Program, CompareKeepsWhatEndedAndSaysThatItIsAPart)
 {
     // Ctrl-C long before all is done, once the fourth seed has a result.
     const std::string scenarios = ETCDLAB_SOURCE_DIR "/scenarios/";
-    Shell("{ timeout --signal=INT 600 '" ETCDLAB_PROGRAM "' compare " + scenarios +
+    Shell("{ timeout --foreground --signal=INT 600 '" ETCDLAB_PROGRAM "' compare " + scenarios +
           "optimised.json " + scenarios +
           "baseline.json --replications 10000 --set workload.count=3 >cut 2>why & }; "
           "while kill -0 $! && ! test -d results/baseline/seed-4; do sleep 0.1; done; kill -INT "
