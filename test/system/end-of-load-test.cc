@@ -160,8 +160,8 @@ TEST_F(LateFault, LeavesItOpenWhetherPartlyCutOffWorkersBecomeNotReady)
     }
 }
 
-// 7 of 12 nodes are more than 55 % of the only zone, which stops evictions. They become NotReady within the 10 s between heartbeats,
-// and one is tainted every 10 s, so at most two lose their pod before that.
+// 7 of 12 nodes are more than 55 % of the only zone, which stops evictions. All 7 become NotReady within 10 s, the interval of their
+// heartbeats. The node controller taints one node every 10 s, so at most two pods are evicted.
 TEST_F(LateFault, ThatStopsEvictionsLeavesPodsDownUntilRepair)
 {
     const std::string layout = "k.yaml --set topology.workers.c=7 --set kubernetes.pods=9 "
