@@ -7,6 +7,7 @@
 #   test/structure.sh layers           the includes of analysis/ follow the diagram in docs/developers/architecture.md
 #   test/structure.sh templates        the product compiles std::regex, and nlohmann's parser and serializer, in one place
 #   test/structure.sh faults           only code that builds scenarios names a type of fault; the rest asks for its traits
+#   test/structure.sh writes           users' files are written and removed only through model/base/output-file.h
 #   test/structure.sh no-ns3 PROGRAM   this test program has tests, and links no ns-3
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -60,6 +61,14 @@ case ${1:-} in
         found=$(grep -rnE "\"($names)\"|^ *($names):" --include='*.ts' analysis/app/web | grep -vE "$allowed" || true)
         [[ -z $found ]] || fail "These name a fault. Use its effects (shared/run/history.ts):"$'\n'"$found"
         ;;
+    writes)
+        allowed='model/base/(file|output-file)\.|analysis/real/emulate/|analysis/process/subprocess\.cc|analysis/app/server/page-server\.cc' # own files
+        allowed+='|analysis/study/lab/lab-directories\.cc:.*ios::app|analysis/output/figure\.cc:.*rename\(file, old\)' # these lose nothing
+        allowed+='|model/transport/tcp/wan-builder\.cc|analysis/study/sweep/(database-file|merge)\.cc' # these follow CheckOutputs
+        found=$(grep -rnE 'WriteFileAtomically|PendingFile|ofstream|fopen|O_CREAT|::(unlink|rename|copy|copy_file|remove_all)\(|(fs|filesystem)::remove\(' \
+            --include='*.cc' --include='*.h' model helper analysis | grep -v 'ranges::copy\|std::copy' | grep -vE "^($allowed)" || true)
+        [[ -z $found ]] || fail "These write or remove a file. Use model/base/output-file.h:"$'\n'"$found"
+        ;;
     no-ns3)
         tests=$("$2" --gtest_list_tests)
         [[ -n $tests ]] || fail "$2 has no tests"
@@ -67,7 +76,7 @@ case ${1:-} in
         [[ $libraries != *libns3* ]] || fail "$2 links ns-3:"$'\n'"$libraries"
         ;;
     *)
-        echo "expected licences, cycles, layers, templates, faults or no-ns3, found \"${1:-}\"" >&2
+        echo "expected licences, cycles, layers, templates, faults, writes or no-ns3, found \"${1:-}\"" >&2
         exit 2
         ;;
 esac

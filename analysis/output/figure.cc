@@ -2,6 +2,7 @@
 #include "analysis/output/figure.h"
 
 #include "analysis/output/checksum.h"
+#include "analysis/output/output-kinds.h"
 #include "analysis/output/quoting.h"
 #include "analysis/output/text.h"
 #include "analysis/process/subprocess.h"
@@ -87,6 +88,13 @@ Sealed(const std::string& script)
     return script + UNCHANGED + HashOf(script) + "\n";
 }
 
+bool
+IsUnchangedScript(const fs::path& file)
+{
+    const auto script = ReadFile(file);
+    return script == Sealed(script.substr(0, script.rfind(UNCHANGED)));
+}
+
 /// The lines of a gnuplot script that label the figure, apart from its legend.
 std::string
 LabelsIn(const std::string& script)
@@ -113,9 +121,9 @@ WriteScript(const SweepPlot& figure, const fs::path& stem, const std::string& da
     const auto file = stem.string() + ".gp";
     const auto script = GnuplotScript(figure, stem.filename().string(), data);
     const auto there = fs::exists(file) ? ReadFile(file) : "";
-    if (there.empty() || there == Sealed(there.substr(0, there.rfind(UNCHANGED))))
+    if (there.empty() || IsUnchangedScript(file))
     {
-        WriteFileAtomically(file, Sealed(script));
+        WriteOutput({file, IsUnchangedScript}, Sealed(script));
         return "";
     }
     const auto has = [&there](const auto& text) { return there.find(text) != std::string::npos; };
@@ -123,7 +131,7 @@ WriteScript(const SweepPlot& figure, const fs::path& stem, const std::string& da
     if (has(HashOf(script)) || (LabelsIn(there) == LabelsIn(script) && has(GnuplotFile(data)) &&
                                 std::ranges::any_of(figure.rows, isDrawn)))
     {
-        WriteFileAtomically(stem.string() + ".new.gp", Sealed(script));
+        WriteOutput({stem.string() + ".new.gp", IsUnchangedScript}, Sealed(script));
         return fmt::format("{} has been edited, so it was kept and used to draw the figure. New "
                            "lines, ranges and options are only in {}.new.gp.\n",
                            file,
@@ -135,7 +143,7 @@ WriteScript(const SweepPlot& figure, const fs::path& stem, const std::string& da
         old = fmt::format("{}.old{}.gp", stem.string(), number);
     }
     fs::rename(file, old);
-    WriteFileAtomically(file, Sealed(script));
+    WriteOutput({file, IsUnchangedScript}, Sealed(script));
     return fmt::format("{} was edited for a different figure or an earlier version, so it was "
                        "renamed to {}.\n",
                        file,
@@ -147,8 +155,7 @@ std::string
 DataFileName(const fs::path& directory, std::string name)
 {
     const auto isTaken = [](const fs::path& file) {
-        return fs::is_regular_file(file) && !fs::is_empty(file) &&
-               !ReadFile(file).starts_with("panel,line,x,");
+        return fs::is_regular_file(file) && !fs::is_empty(file) && !FIGURE_DATA(file);
     };
     while (isTaken(directory / (name + ".csv")))
     {
@@ -158,6 +165,25 @@ DataFileName(const fs::path& directory, std::string name)
 }
 
 } // namespace
+
+void
+CheckPlotFiles(const fs::path& stem)
+{
+    const auto data =
+        stem.parent_path() / DataFileName(stem.parent_path(), stem.filename().string());
+    // Other programs write the pictures, so only the data or the script shows that they are ours.
+    const auto script = stem.string() + ".gp";
+    const bool isDrawn =
+        FIGURE_DATA(data) ||
+        (fs::is_regular_file(script) && ReadFile(script).find(UNCHANGED) != std::string::npos);
+    const auto picture = [isDrawn](const char* beginning) {
+        return isDrawn ? BeginsWith(beginning) : EditedByPeople;
+    };
+    CheckOutputs({{stem.string() + ".pdf", picture("%PDF-")},
+                  {stem.string() + ".svg", picture(R"(<\?xml )")},
+                  {stem.string() + ".new.gp", IsUnchangedScript},
+                  {data, FIGURE_DATA}});
+}
 
 DrawnPlot
 DrawPlot(const SweepPlot& figure, const fs::path& stem)
@@ -172,9 +198,9 @@ DrawPlot(const SweepPlot& figure, const fs::path& stem)
     }
     const auto name = stem.filename().string();
     const auto directory = stem.has_parent_path() ? stem.parent_path() : fs::path(".");
-    fs::create_directories(directory);
+    CheckPlotFiles(stem);
     const auto data = DataFileName(directory, name);
-    WriteFileAtomically(directory / data, PlotCsv(figure));
+    WriteOutput({directory / data, FIGURE_DATA}, PlotCsv(figure));
     const auto remark = WriteScript(figure, stem, data);
     const auto file = "./" + name; // so that it is not taken for an option
     auto warnings = RunTool(directory, "gnuplot-nox", {"gnuplot", file + ".gp"});

@@ -112,4 +112,7 @@ struct DrawnPlot
  */
 DrawnPlot DrawPlot(const SweepPlot& figure, const std::filesystem::path& stem);
 
+/// CheckOutputs for the files of DrawPlot, for commands that simulate before they draw.
+void CheckPlotFiles(const std::filesystem::path& stem);
+
 } // namespace etcdlab::output

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/results/result-files.h"
+
 #include "analysis/results/result-tables.h"
 #include "analysis/results/summary.h"
 #include "analysis/results/targets.h"
+#include "model/base/output-file.h"
 
-#include <system_error>
+#include <boost/crc.hpp>
 
 namespace etcdlab
 {
@@ -11,31 +14,70 @@ namespace etcdlab
 namespace
 {
 
-/// All that a run may leave. summary.json is first: without it, a directory is no result.
-std::vector<std::string>
-NamesOfRunFiles()
+constexpr const char* SCENARIO_FILE = "scenario.json";
+
+/// People edit scenarios, so this file has the checksum of the one that the run wrote. It has no
+/// digits if the run wrote none.
+constexpr const char* SCENARIO_CHECKSUM_FILE = ".scenario.crc32";
+
+const OutputKind RUN_SUMMARY = BeginsWith(R"(\{\n  "scenario": ".*\n  "version": ")");
+
+std::string
+ScenarioChecksum(const std::string& text)
 {
-    return {"summary.json",
-            "requests.csv",
-            "members.csv",
-            "lines.csv",
-            "scenario.json",
-            "targets.json",
-            "metrics.om",
-            "etcd-requests.csv",
-            "api-requests.csv",
-            "pods.csv",
-            "violation.txt"};
+    boost::crc_32_type crc;
+    crc.process_bytes(text.data(), text.size());
+    return std::to_string(crc.checksum()) + "\n";
+}
+
+bool
+IsScenarioOfRun(const std::filesystem::path& file)
+{
+    const auto checksum = file.parent_path() / SCENARIO_CHECKSUM_FILE;
+    if (!std::filesystem::exists(checksum)) // Results up to 0.7.0 have none.
+    {
+        return RUN_SUMMARY(file.parent_path() / "summary.json");
+    }
+    return HasContent(checksum, ScenarioChecksum(ReadFile(file)));
+}
+
+/// All that a run may leave. summary.json is first: without it, a directory is no result.
+std::vector<OutputFile>
+FilesOfRun(const std::filesystem::path& directory)
+{
+    return {
+        {directory / "summary.json", RUN_SUMMARY},
+        {directory / SCENARIO_FILE, IsScenarioOfRun},
+        {directory / "requests.csv", BeginsWith("number,client,member,operation,start_ms,")},
+        {directory / "members.csv", BeginsWith("time_s,member,up,term,leader,")},
+        {directory / "lines.csv", BeginsWith("time_s,interval_s,line,traffic,")},
+        {directory / "targets.json", BeginsWith(R"(\[\n  \{\n    "endpoint": ".*\n    "state": )")},
+        {directory / "metrics.om", BeginsWith(R"((#.*\n)+\w+\{instance=.* \d{1,8}\.\d+\n)")},
+        {directory / "etcd-requests.csv", BeginsWith("t_s,rpc,operation,.*,member,outcome")},
+        {directory / "api-requests.csv", BeginsWith("component,start_s,duration_s,status,verb,")},
+        {directory / "pods.csv", BeginsWith("time_s,waiting,pending,container_creating,")},
+        {directory / "violation.txt", BeginsWith(R"(scenario .*, seed \d+, etcdlab )")},
+        {directory / SCENARIO_CHECKSUM_FILE, BeginsWith(R"(\d*\n$)")}};
+}
+
+/// A run may repeat the scenario.json in its own directory, which then needs no writing.
+std::vector<OutputFile>
+FilesToReplace(const std::filesystem::path& directory, const std::string& scenario)
+{
+    auto files = FilesOfRun(directory);
+    std::erase_if(files, [&scenario](const OutputFile& file) {
+        return file.path.filename() == SCENARIO_FILE && HasContent(file.path, scenario);
+    });
+    return files;
 }
 
 } // namespace
 
-std::map<std::string, std::function<std::string()>>
+FileTexts
 ResultFiles(const RunResult& result)
 {
-    std::map<std::string, std::function<std::string()>> files = {
-        {"requests.csv", [&result] { return RequestsCsv(result.requests); }},
-        {"summary.json", [&result] { return SummaryText(MakeSummary(result)); }}};
+    FileTexts files = {{"requests.csv", [&result] { return RequestsCsv(result.requests); }},
+                       {"summary.json", [&result] { return SummaryText(MakeSummary(result)); }}};
     if (!result.samples.empty())
     {
         files["members.csv"] = [&result] { return MembersCsv(result.samples); };
@@ -61,37 +103,42 @@ ResultFiles(const RunResult& result)
 }
 
 void
-RemoveResults(const std::filesystem::path& directory)
+CheckResultDirectory(const std::filesystem::path& directory, const std::string& scenario)
 {
-    for (const auto& name : NamesOfRunFiles())
-    {
-        std::error_code ignored;
-        std::filesystem::remove(directory / name, ignored);
-    }
-}
-
-void
-TryResultsPlace(const std::filesystem::path& directory)
-{
-    TryPlace(directory / "summary.json", MissingDirectories::MADE);
+    CheckOutputs(FilesToReplace(directory, scenario));
 }
 
 void
 ReplaceResults(const std::filesystem::path& directory, const FileTexts& files)
 {
-    std::error_code error;
-    std::filesystem::create_directories(directory, error);
-    if (error)
+    const auto scenario = files.contains(SCENARIO_FILE) ? files.at(SCENARIO_FILE)() : "";
+    const auto saved = directory / SCENARIO_FILE;
+    const bool staysTheUsers = HasContent(saved, scenario) && !IsScenarioOfRun(saved);
+    auto texts = files;
+    texts[SCENARIO_CHECKSUM_FILE] = [&] {
+        return scenario.empty() || staysTheUsers ? "\n" : ScenarioChecksum(scenario);
+    };
+    auto outputs = FilesToReplace(directory, scenario);
+    for (auto& output : outputs)
     {
-        throw FileError(directory, "cannot be created: " + error.message());
+        output.text = texts[output.path.filename().string()];
     }
-    ReplaceFiles(directory, NamesOfRunFiles(), files);
+    WriteOutputs(outputs);
 }
 
 void
-WriteResults(const std::filesystem::path& directory, const RunResult& result)
+RemoveResults(const std::filesystem::path& directory)
 {
-    ReplaceResults(directory, ResultFiles(result));
+    WriteOutputs(FilesOfRun(directory));
+}
+
+void
+ProtectResults(const std::filesystem::path& directory)
+{
+    for (const auto& file : FilesOfRun(directory))
+    {
+        ProtectInput(file.path);
+    }
 }
 
 } // namespace etcdlab

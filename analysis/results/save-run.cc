@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/results/save-run.h"
 
-#include "analysis/results/summary.h"
+#include "analysis/results/result-files.h"
 #include "analysis/results/warnings.h"
 #include "helper/scenario/read-scenario.h"
 
@@ -10,6 +10,12 @@
 
 namespace etcdlab
 {
+
+void
+CheckSavingRun(const std::filesystem::path& directory, const Scenario& scenario)
+{
+    CheckResultDirectory(directory, EffectiveScenario(scenario));
+}
 
 void
 SaveRun(const std::filesystem::path& directory, const Scenario& scenario, const RunResult& result)

@@ -12,8 +12,11 @@
 namespace etcdlab
 {
 
+/// Check before a run that SaveRun may and can write its files. @throws as CheckOutputs
+void CheckSavingRun(const std::filesystem::path& directory, const Scenario& scenario);
+
 /// Write the result files (ResultFiles) and the effective scenario (scenario.json) into a directory.
-/// @throws FileError
+/// @throws as WriteOutputs
 void SaveRun(const std::filesystem::path& directory,
              const Scenario& scenario,
              const RunResult& result);

@@ -90,22 +90,6 @@ std::string RequestsCsv(const std::vector<RequestRecord>& requests);
 /// members.csv: a header, then a line for each sample in the given order.
 std::string MembersCsv(const std::vector<MemberSample>& samples);
 
-/// The run's result files, by name, as far as it has them. Each is written when it is asked for.
-std::map<std::string, std::function<std::string()>> ResultFiles(const RunResult& result);
-
-/// TryPlace for the directory of a run.
-void TryResultsPlace(const std::filesystem::path& directory);
-
-/// Put these files in the place of all those of an earlier run (ReplaceFiles). Other files stay.
-/// Creates the directory if needed. @throws FileError
-void ReplaceResults(const std::filesystem::path& directory, const FileTexts& files);
-
-/// ReplaceResults with all result files.
-void WriteResults(const std::filesystem::path& directory, const RunResult& result);
-
-/// Remove the result files of an earlier run, which would be taken for those of one that failed.
-void RemoveResults(const std::filesystem::path& directory);
-
 /// "etcd" or "thesis", as in results and scenarios.
 std::string AccountingName(Accounting accounting);
 

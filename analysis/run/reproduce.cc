@@ -44,7 +44,7 @@ Reproduce(const std::filesystem::path& results)
     PrintWarnings(scenarios, false);
     for (const auto& scenario : scenarios)
     {
-        TryResultsPlace(ResultDirectory(scenario, results));
+        CheckSavingRun(ResultDirectory(scenario, results), scenario);
     }
     UnsavedRuns runs;
     const auto table =

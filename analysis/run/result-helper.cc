@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/run/result-helper.h"
 
+#include "analysis/results/result-files.h"
 #include "analysis/run/program-result.h"
 #include "analysis/run/run-collector.h"
 #include "helper/program/installation.h"
@@ -99,7 +100,7 @@ ResultHelper::Write(const std::filesystem::path& directory)
                                 .parent_path()
                                 .filename()
                                 .string();
-    WriteResults(directory, result);
+    ReplaceResults(directory, ResultFiles(result));
     for (const auto& warning : result.facts.warnings)
     {
         std::cerr << "etcdlab: warning: " << warning.message << "\n";

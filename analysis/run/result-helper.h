@@ -40,7 +40,7 @@ class ResultHelper
     Summary GetSummary();
 
     /// Write the files of `etcdlab run`, except scenario.json, and print the warnings on standard error.
-    /// @throws as GetResult; FileError
+    /// @throws as GetResult; FileError; InputError if that would replace a file of your own
     Summary Write(const std::filesystem::path& directory);
 
   private:

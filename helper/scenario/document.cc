@@ -6,6 +6,7 @@
 #include "model/base/file.h"
 #include "model/base/json-text.h"
 #include "model/base/nearest.h"
+#include "model/base/output-file.h"
 #include "model/base/utf8.h"
 
 #include <algorithm>
@@ -234,6 +235,7 @@ std::string
 ReadInputFile(const std::filesystem::path& path)
 {
     namespace fs = std::filesystem;
+    ProtectInput(path);
     std::error_code ignored;
     std::string reason = fs::is_directory(path, ignored) ? "it is a directory" : "no such file";
     if (fs::exists(path, ignored) && !fs::is_directory(path, ignored))

@@ -3,12 +3,9 @@
 #pragma once
 
 #include <filesystem>
-#include <functional>
-#include <map>
 #include <stdexcept>
 #include <string>
 #include <string_view>
-#include <vector>
 
 namespace etcdlab
 {
@@ -26,37 +23,37 @@ class FileError : public std::runtime_error
 /// The content of a file. @throws FileError with the system's reason
 std::string ReadFile(const std::filesystem::path& path);
 
-/// Write a temporary file in the same folder, then rename it: `path` never has an incomplete file.
-/// @throws FileError with the system's reason
-void WriteFileAtomically(const std::filesystem::path& path, std::string_view contents);
-
-/// Files by name. Each text is made when it is asked for.
-using FileTexts = std::map<std::string, std::function<std::string()>>;
-
-/**
- * Replace files that belong together. The directory never has old ones beside new ones, and the
- * old ones stay if a new one cannot be written.
- *
- * @param names all that may belong to them; those that `files` lacks are removed. The first is
- *        there only while all others are, also after a kill
- * @throws FileError with the system's reason
- */
-void ReplaceFiles(const std::filesystem::path& directory,
-                  const std::vector<std::string>& names,
-                  const FileTexts& files);
-
-/// What a writer does about directories that do not exist.
-enum class MissingDirectories
+/// A hidden temporary file that Commit renames to its final path. Without that, it is removed.
+/// Its functions throw FileError with the system's reason.
+class PendingFile
 {
-    REFUSED,
-    MADE
+  public:
+    explicit PendingFile(const std::filesystem::path& path);
+
+    /// @param folder another one for the temporary file than that of `path`
+    PendingFile(std::filesystem::path path, const std::filesystem::path& folder);
+
+    ~PendingFile();
+    PendingFile(const PendingFile&) = delete;
+    PendingFile& operator=(const PendingFile&) = delete;
+
+    /// Write the whole content, and close the file.
+    void Write(std::string_view contents);
+
+    void Commit();
+
+  private:
+    void Check(bool holds) const;
+
+    std::filesystem::path m_path;
+    std::filesystem::path m_temporary;
+    int m_descriptor;
+    bool m_committed = false;
 };
 
-/// Try whether a file can be written, before the work for it. Leaves nothing behind.
-/// @param path empty: no file is wanted
-/// @throws FileError with the system's reason
-void TryPlace(const std::filesystem::path& path,
-              MissingDirectories missing = MissingDirectories::REFUSED);
+/// Write a file through a PendingFile, whatever is there. This is for etcdlab's own working files.
+/// What users get goes through model/base/output-file.h.
+void WriteFileAtomically(const std::filesystem::path& path, std::string_view contents);
 
 /// A field of a CSV file, in quotes if it needs them (RFC 4180, section 2, rules 5 to 7).
 std::string CsvField(std::string_view text);

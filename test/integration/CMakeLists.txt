@@ -11,6 +11,8 @@ etcdlab_discover(etcdlab-test-integration integration EXCEPT Emulation.* RealApi
 etcdlab_discover(etcdlab-test-integration integration ONLY Emulation.* PROPERTIES RUN_SERIAL ON)
 etcdlab_discover(etcdlab-test-integration kubernetes ONLY RealApiServer.* PROPERTIES RUN_SERIAL ON)
 etcdlab_discover(etcdlab-test-integration slurm ONLY Slurm.* PROPERTIES RESOURCE_LOCK slurm-ports)
+etcdlab_script_test(Emulation.Outputs integration ${tests}/outputs.py ${program} emulate)
+set_tests_properties(Emulation.Outputs PROPERTIES RUN_SERIAL ON)
 etcdlab_script_test(TypedLines kubernetes ${CMAKE_CURRENT_SOURCE_DIR}/typed-lines.sh ${program})
 
 add_executable(netanim-reference netanim-reference.cc)

@@ -24,3 +24,6 @@ grep -q "^Faults:" "$directory/results/violation.txt"
 [[ ! -e $directory/results/summary.json && ! -e $directory/results/requests.csv ]]
 expect 3 "$program" run "$directory/results/scenario.json" --out "$directory/again"
 cmp "$directory/results/violation.txt" "$directory/again/violation.txt"
+# Both commands replace their own earlier files.
+expect 3 "$program" swarm --seeds 1-200 --first --out "$directory/worlds"
+expect 3 "$program" run "$scenario" --out "$directory/results"

@@ -86,7 +86,7 @@ TEST_F(DescribedCluster, HasItsDistribution)
     const auto rke2 = Made("import rke2.yaml");
     EXPECT_EQ(rke2.distribution, "rke2");
     EXPECT_EQ(rke2.kubernetes.value_or(kube::KubernetesConfig()).nodeController.gracePeriod, 20s);
-    ExpectToSay("import rke2.yaml", "not used: kube-api-qps");
+    ExpectToSay("import --force rke2.yaml", "not used: kube-api-qps");
     ExpectToSay("check regions.yaml --set kubernetes.leader_election.preset=k3s",
                 "distribution=k3s");
     ExpectToSay("check regions.yaml --set kubernetes.version=1.35", "simulated as 1.34");
@@ -137,21 +137,22 @@ TEST_F(DescribedCluster, LosesItsNodesAsMeasuredAtSomePhaseOfTheController)
 TEST_F(DescribedCluster, HasTheReasonThatItsLogStates)
 {
     ExpectToSay("import leader-removed.log", "was removed from the cluster");
-    ExpectToSay("import isolated-leader.log", "was cut off");
-    ExpectToSay("import rejoin-without-prevote.log", "Enable PreVote");
-    EXPECT_TRUE(Run("import one-long-fsync.log")
+    ExpectToSay("import --force isolated-leader.log", "was cut off");
+    ExpectToSay("import --force rejoin-without-prevote.log", "Enable PreVote");
+    EXPECT_TRUE(Run("import --force one-long-fsync.log")
                     .out.starts_with("One fsync took 7.5 s, which on the leader is enough"));
-    const auto plain = Run("import - <plain.log").out;
+    const auto plain = Run("import --force - <plain.log").out;
     for (const std::string file : {"log-export.csv", "log-jq.txt"})
     {
-        EXPECT_TRUE(Run("import - <" + file).out.starts_with(plain.substr(0, plain.find("  Read"))))
+        EXPECT_TRUE(
+            Run("import --force - <" + file).out.starts_with(plain.substr(0, plain.find("  Read"))))
             << file;
     }
     Write("status",
           "http://a:2379, a1, 3.5.9, 20 kB, true, false, 12000, 9, 9, \nhttp://b:2379, b2, 3.5.9, "
           "20 kB, true, false, 7, 9, 9, \n");
-    ExpectToSay("import status", "2 members call themselves the leader");
-    ExpectToSay("import status", "The Raft term is 12,000");
+    ExpectToSay("import --force status", "2 members call themselves the leader");
+    ExpectToSay("import --force status", "The Raft term is 12,000");
 
     Write(
         "rolling.log",

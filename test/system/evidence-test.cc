@@ -20,7 +20,7 @@ class ImportEvidence : public ProgramFixture
     /// Checks that the output has these texts, the first one at its start. @return the scenario
     nlohmann::json Expect(const std::string& arguments, const std::vector<std::string>& texts) const
     {
-        const auto outcome = Run("import " + arguments);
+        const auto outcome = Run("import --force " + arguments);
         EXPECT_EQ(outcome.code, 0) << outcome.err;
         const auto out = std::regex_replace(outcome.out, std::regex(R"(\s+)"), " ");
         EXPECT_TRUE(out.starts_with(texts.at(0))) << out;

@@ -62,7 +62,7 @@ TEST_F(ExploreProgram, SavesThePageWithAnyStart)
     Write("page.html", "an older one");
     for (const std::string start : {"three-regions", "mine.json", "results --set leader=e1"})
     {
-        const auto saved = Run("explore --save page.html " + start);
+        const auto saved = Run("explore --save page.html --force " + start);
         EXPECT_EQ(saved.code, 0) << saved.err;
         EXPECT_EQ(saved.out.find("page.html "), 0U) << saved.out;
         const auto given = start.starts_with("results")
@@ -94,7 +94,7 @@ TEST_F(ExploreProgram, UsesThePageInBuildWhileItIsTheNewerOne)
             Shell("touch share/*/etcdlab.html share/build/page/* && touch -d yesterday share/" +
                   std::string(older) + "/etcdlab.html"),
             0);
-        EXPECT_EQ(Run("explore --save page.html").code, 0);
+        EXPECT_EQ(Run("explore --save page.html --force").code, 0);
         EXPECT_NE(Contents(m_directory / "page.html").find("<p>" + std::string(text)),
                   std::string::npos);
     }
@@ -130,7 +130,7 @@ TEST_F(ExploreProgram, SaysWhyItSavesNoPage)
     EXPECT_EQ(unknown.code, 2);
     EXPECT_NE(unknown.err.find("Built-in: baseline, "), std::string::npos) << unknown.err;
     EXPECT_EQ(Run("explore --save page.html --port 8000").code, 2);
-    EXPECT_EQ(Run("explore --save nowhere/page.html").code, 1);
+    EXPECT_EQ(Run("explore --save etcdlab/page.html").code, 1);
     EXPECT_FALSE(std::filesystem::exists(m_directory / "page.html"));
 }
 

@@ -58,7 +58,7 @@ class LabPlatform : public ProgramFixture
 
     nlohmann::json Grade(const std::string& options = "--names roster.csv") const
     {
-        const auto run = Run("lab check 16 --all in --csv grades.csv --json " + options);
+        const auto run = Run("lab check 16 --all in --csv grades.csv --force --json " + options);
         EXPECT_EQ(run.code, 0) << run.err;
         return nlohmann::json::parse(run.out);
     }

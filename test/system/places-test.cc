@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Results are whole or not there, wherever they go.
 #include "analysis/study/sweep/database-file.h"
-#include "model/base/file.h"
+#include "model/base/output-file.h"
 #include "test/system/program-fixture.h"
 
 #include <nlohmann/json.hpp>
 
+#include <csignal>
 #include <set>
 #include <unistd.h>
 
@@ -51,30 +52,30 @@ class PlacesOfResults : public ProgramFixture
 
 TEST_F(PlacesOfResults, TryingLeavesNothing)
 {
-    TryPlace(m_directory / "file");
-    TryPlace(m_directory / "a/b/file", MissingDirectories::MADE);
-    EXPECT_THROW(TryPlace(m_directory / "a/file"), FileError);
-    EXPECT_THROW(TryPlace(m_directory), FileError);
+    CheckOutputs({{m_directory / "file", EditedByPeople}});
+    CheckOutputs({{m_directory / "a/b/file", EditedByPeople}});
+    EXPECT_THROW(CheckOutputs({{m_directory, EditedByPeople}}), InputError);
     EXPECT_EQ(In("."), Names());
 }
 
 TEST_F(PlacesOfResults, CommandsTryThePlaceBeforeTheWork)
 {
     Write("file", "");
-    for (const std::string command : {"run lan -o",
-                                      "compare lan baseline -o",
-                                      "compare lan --replications 2 -o",
-                                      "advise three-regions -o",
-                                      "advise lan --timers --picture",
-                                      "report . -o",
-                                      "ladder lan --svg",
-                                      "fit fit-request-latency -o",
-                                      "import none.txt -o",
-                                      "sweep leader-or-proxy -o",
-                                      "change lan load of=both -o",
-                                      "trust --output",
-                                      "swarm -o",
-                                      "reproduce -o"})
+    for (const std::string command :
+         {"run lan -o",
+          "compare lan baseline -o",
+          "compare lan --replications 2 -o",
+          "advise three-regions -o",
+          "advise lan --timers --picture",
+          "report . -o",
+          "ladder lan --svg",
+          "fit fit-request-latency -o",
+          "import " ETCDLAB_SOURCE_DIR "/test/system/real-pages/e1-after.txt --seconds 60 -o",
+          "sweep leader-or-proxy -o",
+          "change lan load of=both -o",
+          "trust --output",
+          "swarm -o",
+          "reproduce -o"})
     {
         const auto run = Run(command + " file/x");
         EXPECT_EQ(run.code, 1) << command;
@@ -85,19 +86,147 @@ TEST_F(PlacesOfResults, CommandsTryThePlaceBeforeTheWork)
 
 TEST_F(PlacesOfResults, ARunReplacesAllOfAnEarlierOneAndNothingElse)
 {
-    ASSERT_EQ(Shell("mkdir -p lan/seed-2 && touch lan/pods.csv lan/violation.txt lan/notes"), 0);
+    ASSERT_EQ(Shell("mkdir -p lan/seed-2 && touch lan/notes lan/lines.csv"), 0);
+    for (const char* earlier : {"monitoring", "helm-one-member"})
+    {
+        const auto run = Run(std::string("run -o lan --set transport=message ") + earlier);
+        ASSERT_EQ(run.code, 0) << run.err;
+    }
     ASSERT_EQ(Run("run lan -o lan" + m_small).code, 0)
         << "the directory does not hide the scenario";
-    EXPECT_EQ(
-        In("lan"),
-        (Names{"members.csv", "notes", "requests.csv", "scenario.json", "seed-2", "summary.json"}));
+    EXPECT_EQ(In("lan"),
+              (Names{".scenario.crc32",
+                     "lines.csv",
+                     "members.csv",
+                     "notes",
+                     "requests.csv",
+                     "scenario.json",
+                     "seed-2",
+                     "summary.json"}));
+}
+
+TEST_F(PlacesOfResults, ARunReplacesTheResultsOfEveryRelease)
+{
+    ASSERT_EQ(Shell("for release in " ETCDLAB_SOURCE_DIR "/test/releases/*.tar.gz; do "
+                    "tar -xf $release --one-top-level ./results; done && mkdir all && "
+                    "for run in 0.*/results/*; do mv $run all/$(echo $run | tr / -); done"),
+              0);
+    ASSERT_GT(In("all").size(), 20U);
+    for (const auto& earlier : In("all"))
+    {
+        const auto run = Run("run lan -o all/" + earlier + m_small);
+        EXPECT_EQ(run.code, 0) << run.err;
+        EXPECT_EQ(In("all/" + earlier).size(), 5U) << earlier;
+    }
+}
+
+TEST_F(PlacesOfResults, ARunNeverRemovesTheUsersFiles)
+{
+    Write("scenario.json", R"({"extends": "lan"})");
+    Write("pods.csv", "name,node\nweb-1,fra\n");
+    Write("members.csv", "name,fee\nAda,10\n");
+    EXPECT_EQ(Run("run scenario.json -o . --force" + m_small).code, 2);
+    EXPECT_EQ(Contents(m_directory / "scenario.json"), R"({"extends": "lan"})");
+    EXPECT_EQ(Run("run lan -o ." + m_small).code, 2);
+    EXPECT_EQ(Contents(m_directory / "members.csv"), "name,fee\nAda,10\n");
+
+    EXPECT_EQ(Run("run lan -o . --force" + m_small).code, 0);
+    EXPECT_TRUE(Contents(m_directory / "members.csv").starts_with("time_s,member,"));
+    EXPECT_EQ(Contents(m_directory / "pods.csv"), "name,node\nweb-1,fra\n");
+}
+
+TEST_F(PlacesOfResults, ASavedScenarioRepeatsItsRunAndIsKeptOnceItIsEdited)
+{
+    ASSERT_EQ(Run("run lan" + m_small).code, 0);
+    EXPECT_EQ(Run("run results/lan/scenario.json").code, 0);
+    EXPECT_EQ(Run("run results/lan/scenario.json --set seed=2").code, 2);
+    EXPECT_EQ(Run("run lan --set seed=2" + m_small).code, 0);
+
+    ASSERT_EQ(Shell(R"(sed -i 's/"seed": 2/"seed": 7/' results/lan/scenario.json)"), 0);
+    const auto edited = Contents(m_directory / "results/lan/scenario.json");
+    EXPECT_EQ(Run("run lan" + m_small).code, 2);
+    EXPECT_EQ(Run("run results/lan/scenario.json").code, 0);
+    EXPECT_EQ(Run("run lan" + m_small).code, 2);
+    EXPECT_EQ(Contents(m_directory / "results/lan/scenario.json"), edited);
+}
+
+TEST_F(PlacesOfResults, AReportReplacesNoPartOfItsInput)
+{
+    ASSERT_EQ(Run("compare lan -n 2" + m_small).code, 0);
+    for (const std::string part : {"summary.json", "scenario.json", "seed-2/requests.csv"})
+    {
+        const auto before = Contents(m_directory / "results/lan" / part);
+        EXPECT_EQ(Run("report results/lan --force -o results/lan/" + part).code, 2) << part;
+        EXPECT_EQ(Contents(m_directory / "results/lan" / part), before);
+    }
+    EXPECT_EQ(Run("report results/lan -o results/lan/report.html").code, 0);
+}
+
+TEST_F(PlacesOfResults, AnOutputReplacesNoOtherKindOfOutput)
+{
+    Plan(R"("leader": ["e1"])");
+    ASSERT_EQ(Run("sweep plan.json -o a.db").code, 0);
+    ASSERT_EQ(Shell("cp a.db b.db"), 0);
+    EXPECT_EQ(Run("report a.db -o b.db").code, 2);
+    EXPECT_EQ(Contents(m_directory / "b.db"), Contents(m_directory / "a.db"));
+    EXPECT_EQ(Run("ladder lan --svg same --trace ./same" + m_small).code, 2);
+}
+
+TEST_F(PlacesOfResults, ALinkStaysALink)
+{
+    ASSERT_EQ(Shell("mkfifo pipe && touch target && ln -s target link"), 0);
+    EXPECT_EQ(Run("init -o pipe --force").code, 2);
+    EXPECT_EQ(Run("init -o link").code, 0);
+    EXPECT_TRUE(fs::is_fifo(m_directory / "pipe"));
+    EXPECT_TRUE(fs::is_symlink(m_directory / "link"));
+    EXPECT_NE(Contents(m_directory / "target"), "");
+}
+
+TEST_F(PlacesOfResults, RepeatingAnInterruptedLabStartCompletesIt)
+{
+    Write("names", "Ada\nBob\nEve\n");
+    const std::string command = "lab start 1 class --names names";
+    StartAfter("trap '' XFSZ; ulimit -f 2;"); // Some of the files have more than 2 KiB.
+    EXPECT_EQ(Run(command).code, 1);
+    EXPECT_EQ(In("class/Ada"), Names());
+
+    m_program = ETCDLAB_PROGRAM;
+    ASSERT_EQ(Run(command).code, 0);
+    ASSERT_EQ(
+        Shell("cp -r class whole && cd class && echo 42 | tee Eve/answers.json "
+              ">../whole/Eve/answers.json && rm Ada/[g-z]* Bob/* && touch Bob/.README.md.1.tmp"),
+        0);
+    EXPECT_EQ(Run(command).code, 0);
+    EXPECT_EQ(Shell("diff -r -x '.*' class whole"), 0);
+}
+
+TEST_F(PlacesOfResults, RepeatingAnInterruptedMergeCompletesIt)
+{
+    Plan(R"("leader": ["e1", "e2"])");
+    ASSERT_EQ(Run("sweep plan.json -o part.db").code, 0);
+    Write("all.db", ""); // SQLite creates the file first, and fills it at the commit.
+    EXPECT_EQ(Run("merge all.db part.db").out, "2 rows added to all.db\n");
+}
+
+TEST_F(PlacesOfResults, CtrlCWaitsUntilAllFilesAreWritten)
+{
+    const auto interrupted = [] {
+        static_cast<void>(std::signal(SIGINT, SIG_DFL)); // A shell's background jobs ignore it.
+        static_cast<void>(std::raise(SIGINT));
+        return "text";
+    };
+    EXPECT_EXIT(WriteOutputs({{m_directory / "a", EditedByPeople, interrupted},
+                              {m_directory / "b", EditedByPeople, interrupted}}),
+                testing::KilledBySignal(SIGINT),
+                "");
+    EXPECT_EQ(In("."), (Names{"a", "b"}));
 }
 
 TEST_F(PlacesOfResults, AFullDiskCostsNeitherTheAnswerNorTheEarlierRun)
 {
-    ASSERT_EQ(Shell("mkdir -p results/lan && echo old | tee results/lan/members.csv "
-                    ">results/lan/summary.json"),
-              0);
+    ASSERT_EQ(Run("run lan --set seed=9" + m_small).code, 0);
+    const auto earlier = In("results/lan");
+    const auto members = Contents(m_directory / "results/lan/members.csv");
     StartAfter("trap '' XFSZ; ulimit -f 2;"); // scenario.json has more than 2 KiB
     for (const char* command : {"run lan", "compare lan baseline", "compare lan --replications 2"})
     {
@@ -107,15 +236,15 @@ TEST_F(PlacesOfResults, AFullDiskCostsNeitherTheAnswerNorTheEarlierRun)
         EXPECT_TRUE(run.err.ends_with("File too large\n")) << run.err;
         auto names = In("results/lan");
         names.erase("seed-2");
-        EXPECT_EQ(names, (Names{"members.csv", "summary.json"}));
-        EXPECT_EQ(Contents(m_directory / "results/lan/members.csv"), "old\n");
+        EXPECT_EQ(names, earlier);
+        EXPECT_EQ(Contents(m_directory / "results/lan/members.csv"), members);
     }
 }
 
 TEST_F(PlacesOfResults, AReaderThatHasGoneDoesNotCostTheFiles)
 {
     Shell("'" ETCDLAB_PROGRAM "' run lan" + m_small + " | true");
-    EXPECT_EQ(In("results/lan").size(), 4U);
+    EXPECT_EQ(In("results/lan").size(), 5U);
 }
 
 TEST_F(PlacesOfResults, ARefusedPlanLeavesNoFile)

@@ -52,10 +52,8 @@ TEST_F(Program, CompareRefusesToOverwriteAResultItReads)
     {
         const auto run = Run(std::string("compare ") + result + " SCENARIOS/baseline.json");
         EXPECT_EQ(run.code, 2);
-        EXPECT_EQ(run.err,
-                  std::string(result) + ": the results of " ETCDLAB_SOURCE_DIR
-                                        "/scenarios/baseline.json would overwrite these: choose "
-                                        "another directory with --out, or another `name`\n");
+        EXPECT_TRUE(run.err.starts_with("results/baseline/summary.json: this file is an input"))
+            << run.err;
     }
     EXPECT_EQ(Contents(m_directory / "results/baseline/summary.json"), before);
     EXPECT_EQ(Run("compare results/baseline results/baseline").code, 0); // nothing is written

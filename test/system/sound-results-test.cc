@@ -262,7 +262,7 @@ TEST_F(SoundProgram, AClosedLoopSaysWhatItsMeanIsOf)
 TEST_F(SoundProgram, ImportNeverTurnsALowRateIntoFullSpeed)
 {
     const auto rate = [&](const std::string& more) {
-        EXPECT_EQ(Run("import " + CASES + "young-member.txt -o o.json" + more).code, 0);
+        EXPECT_EQ(Run("import " + CASES + "young-member.txt -o o.json --force" + more).code, 0);
         return ReadScenarioFile((m_directory / "o.json").string()).workload.rate;
     };
     // 2288 requests, and 132.6 s from the start to the last garbage collection.
@@ -272,10 +272,10 @@ TEST_F(SoundProgram, ImportNeverTurnsALowRateIntoFullSpeed)
 
 TEST_F(SoundProgram, AnIncompleteCaptureIsAnError)
 {
-    ASSERT_EQ(Shell("mkdir packets && ln -s /dev/full packets/api.e1.pcap"), 0);
-    const auto run = Run("run lan --set workload.count=50 --pcap packets");
-    EXPECT_EQ(run.code, 1);
-    ExpectIn(run.err, "No space left on device");
+    EXPECT_EQ(Shell("trap '' XFSZ; ulimit -f 8; '" ETCDLAB_PROGRAM
+                    "' run lan --set workload.count=50 --pcap packets 2>errors"),
+              1);
+    ExpectIn(Contents(m_directory / "errors"), "File too large [packets/");
 }
 
 TEST_F(SoundProgram, CapacityIsThatOfTheSlowestLink)

@@ -16,7 +16,7 @@
 #include "helper/scenario/read-scenario.h"
 #include "helper/scenario/shipped.h"
 #include "model/base/errors.h"
-#include "model/base/file.h"
+#include "model/base/output-file.h"
 
 #include <iostream>
 #include <memory>
@@ -121,24 +121,44 @@ PrintAdvice(const study::Advice& advice,
     Print(document);
 }
 
-void
-SaveLayouts(const study::Advice& advice, const AdviseCommandOptions& options)
+/// The files of --layouts, without their texts.
+std::vector<OutputFile>
+LayoutFiles(const AdviseCommandOptions& options)
 {
-    std::filesystem::create_directories(options.layouts);
+    std::vector<OutputFile> files;
+    for (std::size_t rank = 1; !options.layouts.empty() && rank <= study::BEST_FEW; ++rank)
+    {
+        files.push_back(
+            {std::filesystem::path(options.layouts) / fmt::format("choice-{}.yaml", rank),
+             EditedByPeople});
+    }
+    return files;
+}
+
+void
+SaveChoices(const study::Advice& advice, const AdviseCommandOptions& options)
+{
+    const auto giveText = [](OutputFile& file, Scenario scenario, const std::string& name) {
+        scenario.name = name;
+        std::ranges::replace(scenario.name, '/', '-');
+        file.text = [scenario, path = file.path] { return ScenarioFileText(scenario, path); };
+    };
+    auto files = LayoutFiles(options);
     std::string command = "etcdlab review";
-    for (std::size_t rank = 0; rank < std::min(study::BEST_FEW, advice.choices.size()); ++rank)
+    for (std::size_t rank = 0; rank < std::min(files.size(), advice.choices.size()); ++rank)
     {
         const auto& choice = advice.choices[rank];
-        auto scenario =
-            advice.alternatives.read(advice.finalists.indices[choice.alternative]).scenario;
-        scenario.name = choice.name;
-        std::ranges::replace(scenario.name, '/', '-');
-        const auto file = std::filesystem::path(options.layouts) /
-                          ("choice-" + std::to_string(rank + 1) + ".yaml");
-        WriteFileAtomically(file, ScenarioFileText(scenario, file));
-        command += " " + ShellWord(file.string());
+        const auto alternative = advice.finalists.indices[choice.alternative];
+        giveText(files[rank], advice.alternatives.read(alternative).scenario, choice.name);
+        command += " " + ShellWord(files[rank].path.string());
     }
-    if (!options.json)
+    if (advice.choices.front().failure.empty())
+    {
+        auto& best = files.emplace_back(OutputFile{options.output, EditedByPeople});
+        giveText(best, advice.scenario, best.path.stem().string());
+    }
+    WriteOutputs(files);
+    if (!options.layouts.empty() && !options.json)
     {
         PrintNext({command});
     }
@@ -150,24 +170,14 @@ AdviseOnClusters(AdviseCommandOptions& options)
     const auto matrix = ReadTableAndWarn(options);
     auto advice = AdviseByFormula(options, matrix);
     PrintWarningOfQuorum(advice.finalists.clusters.front().scenario);
-    TryPlace(options.output);
-    if (!options.layouts.empty())
-    {
-        TryResultsPlace(options.layouts);
-    }
+    auto files = LayoutFiles(options);
+    files.push_back({options.output, EditedByPeople});
+    CheckOutputs(files);
     std::optional<study::Choice> early;
     const auto simulate = [&] {
         SimulateAdvice(advice, options, study::Ns3Simulator());
         PrintAdvice(advice, options, matrix, early);
-        if (advice.choices.front().failure.empty() && !options.output.empty())
-        {
-            advice.scenario.name = std::filesystem::path(options.output).stem().string();
-            WriteFileAtomically(options.output, ScenarioFileText(advice.scenario, options.output));
-        }
-        if (!options.layouts.empty())
-        {
-            SaveLayouts(advice, options);
-        }
+        SaveChoices(advice, options);
     };
     // `head -1` does not cost the file.
     PrintThenWrite([&] { early = PrintEarlyAnswer(advice, options); }, simulate);
@@ -179,7 +189,7 @@ AdviseOnTimers(AdviseCommandOptions& options)
 {
     if (!options.picture.empty())
     {
-        TryPlace(options.picture + ".pdf", MissingDirectories::MADE);
+        output::CheckPlotFiles(options.picture);
     }
     const auto& simulator = study::Ns3Simulator();
     const auto cluster = ClusterForTimers(options, ReadTableAndWarn(options));
@@ -290,21 +300,23 @@ AddAdviseCommand(CLI::App& app)
                      "With --timers: acceptable spurious elections per month [1]")
         ->check(CLI::PositiveNumber)
         ->needs(timers);
-    command
-        ->add_option("--picture",
-                     options->picture,
-                     "With --timers: plot the trade-off as NAME.pdf and NAME.svg")
-        ->type_name("NAME")
+    AddOutputOption(*command,
+                    "--picture",
+                    options->picture,
+                    "With --timers: plot the trade-off as NAME.pdf and NAME.svg",
+                    "NAME")
         ->needs(timers);
     AddProxyRestartOption(*command, options->proxyRestart);
-    command->add_option("-o,--out", options->output, "Save the best choice as a scenario")
-        ->type_name("FILE");
-    command
-        ->add_option("--layouts",
-                     options->layouts,
-                     "Save the best three choices as scenarios, for `etcdlab review`")
-        ->type_name("DIR")
+    AddOutputOption(
+        *command, "-o,--out", options->output, "Save the best choice as a scenario", "FILE")
         ->excludes(timers);
+    AddOutputOption(*command,
+                    "--layouts",
+                    options->layouts,
+                    "Save the best three choices as scenarios, for `etcdlab review`",
+                    "DIR")
+        ->excludes(timers);
+    AddForceOption(*command);
     AddDetailsOption(*command, options->details);
     AddJsonOption(*command, options->json);
     AddSetOption(*command, options->settings);

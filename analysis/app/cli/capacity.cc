@@ -3,13 +3,13 @@
 #include "analysis/study/capacity/capacity.h"
 
 #include "analysis/app/cli/commands.h"
+#include "analysis/output/output-kinds.h"
 #include "analysis/output/renderers.h"
 #include "analysis/report/capacity-report.h"
 #include "analysis/report/run/run-text.h"
 #include "analysis/results/save-run.h"
 #include "analysis/study/simulator/ns3-simulator.h"
 #include "helper/scenario/read-scenario.h"
-#include "model/base/file.h"
 
 #include <iostream>
 
@@ -50,7 +50,8 @@ CapacityCommand(CapacityOptions options)
         scenario.UseFastestTransport();
     }
     const auto target = TargetOf(options);
-    TryPlace(options.report);
+    const OutputFile page{options.report, output::HTML_PAGE};
+    CheckOutputs({page});
     PrintWarnings({scenario});
     const auto capacity = FindCapacity(scenario, options.file, target, study::Ns3Simulator());
     scenario.workload.rate = capacity.curve.front().offered; // the search made it an open loop
@@ -60,7 +61,7 @@ CapacityCommand(CapacityOptions options)
         [&] {
             if (!options.report.empty())
             {
-                WriteFileAtomically(options.report, output::HtmlPage(document));
+                WriteOutput(page, output::HtmlPage(document));
                 (options.json ? std::cerr : std::cout) << "Report: " << options.report << "\n";
             }
         });
@@ -86,11 +87,12 @@ AddCapacityCommand(CLI::App& app)
     AddScenarioArgument(*command, options->file);
     command->add_option("--p99", options->p99, "Latency target, such as 50ms")
         ->type_name("DURATION");
-    command
-        ->add_option("-o,--out",
-                     options->report,
-                     "Also write an HTML report with the latency-throughput curve")
-        ->type_name("FILE");
+    AddOutputOption(*command,
+                    "-o,--out",
+                    options->report,
+                    "Also write an HTML report with the latency-throughput curve",
+                    "FILE");
+    AddForceOption(*command);
     AddSetOption(*command, options->settings);
     AddJsonOption(*command, options->json);
     command->callback([options] { CapacityCommand(*options); });

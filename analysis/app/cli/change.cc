@@ -6,8 +6,8 @@
 #include "analysis/yaml/scenario-file.h"
 #include "helper/scenario/document-format.h"
 #include "helper/scenario/layers.h"
-#include "model/base/file.h"
 #include "model/base/json-text.h"
+#include "model/base/output-file.h"
 
 #include <iostream>
 #include <memory>
@@ -45,7 +45,8 @@ void
 ChangeScenarioFile(const ChangeOptions& options)
 {
     auto scenario = ReadScenarioFile(options.file);
-    TryPlace(options.out);
+    const OutputFile file{options.out, EditedByPeople};
+    CheckOutputs({file});
     std::vector<std::string> assumed;
     const auto text = study::ChangedScenario(LoadLayers(options.file),
                                              std::move(scenario),
@@ -59,9 +60,9 @@ ChangeScenarioFile(const ChangeOptions& options)
         std::cout << text;
         return;
     }
-    WriteFileAtomically(
-        options.out,
-        HasYamlExtension(options.out) ? DocumentText(DecodeOrderedJson(text), options.out) : text);
+    WriteOutput(file,
+                HasYamlExtension(options.out) ? DocumentText(DecodeOrderedJson(text), options.out)
+                                              : text);
 }
 
 } // namespace
@@ -84,9 +85,12 @@ AddChangeCommand(CLI::App& app)
         ->add_option(
             "changes", options->words, "The name of each change, followed by its KEY=VALUE pairs")
         ->required();
-    command
-        ->add_option("-o,--out", options->out, "Write the scenario to this file [standard output]")
-        ->type_name("FILE");
+    AddOutputOption(*command,
+                    "-o,--out",
+                    options->out,
+                    "Write the scenario to this file [standard output]",
+                    "FILE");
+    AddForceOption(*command);
     command->callback([options] { ChangeScenarioFile(*options); });
 }
 

@@ -7,6 +7,7 @@
 #include "helper/scenario/read-scenario.h"
 #include "model/base/contains.h"
 #include "model/base/errors.h"
+#include "model/base/output-file.h"
 
 #include <cstdlib>
 #include <iostream>
@@ -135,6 +136,43 @@ ReadWithOptions(const std::string& file,
 {
     const auto read = study::ReaderOf(file);
     return read(study::WithShorthand(read, settings, shorthand));
+}
+
+CLI::Option*
+AddOutputOption(CLI::App& command,
+                const std::string& name,
+                std::string& destination,
+                const std::string& description,
+                const std::string& type)
+{
+    return command.add_option(name, destination, description)->type_name(type)->group(OUTPUT_GROUP);
+}
+
+CLI::Option*
+AddForceOption(CLI::App& command)
+{
+    return command
+        .add_flag_callback(
+            "--force", AllowOverwriting, "Overwrite files that may contain your own work")
+        ->group(OUTPUT_GROUP);
+}
+
+void
+ProtectInputsOf(CLI::App& command)
+{
+    for (auto* option : command.get_options())
+    {
+        const auto type = ValueName(*option);
+        const bool namesFile = type == "FILE" || type == "SCENARIO" || type.starts_with("PLAN");
+        if (namesFile && option->get_group() != OUTPUT_GROUP)
+        {
+            option->each([](const std::string& file) { ProtectInput(file); });
+        }
+    }
+    for (auto* below : command.get_subcommands({}))
+    {
+        ProtectInputsOf(*below);
+    }
 }
 
 void

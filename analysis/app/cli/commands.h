@@ -98,6 +98,20 @@ Scenario ReadWithOptions(const std::string& file,
                          const std::vector<std::string>& settings,
                          const study::Shorthand& shorthand);
 
+/// Add an option or argument that names where the command writes. Every other one that names a file
+/// is an input, which the command cannot write to. @param type FILE, DIR or NAME
+CLI::Option* AddOutputOption(CLI::App& command,
+                             const std::string& name,
+                             std::string& destination,
+                             const std::string& description,
+                             const std::string& type);
+
+/// Add the flag --force, which commands that replace files have.
+CLI::Option* AddForceOption(CLI::App& command);
+
+/// Make a command and those below it call ProtectInput with each input on their command line.
+void ProtectInputsOf(CLI::App& command);
+
 void AddJobsOption(CLI::App& command, std::size_t& jobs);
 
 /// Add the option --set, which all commands that read scenarios have.

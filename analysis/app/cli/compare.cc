@@ -163,9 +163,9 @@ AddCompareCommand(CLI::App& app)
         ->type_name("KEY=V1,V2");
     AddShorthandOptions(*command, options->shorthand);
     AddSetOption(*command, options->settings);
-    auto* out =
-        command->add_option("-o,--out", options->directory, "Directory for the results [results]")
-            ->type_name("DIR");
+    auto* out = AddOutputOption(
+        *command, "-o,--out", options->directory, "Directory for the results [results]", "DIR");
+    AddForceOption(*command);
     auto* replications = command
                              ->add_option("-n,--replications",
                                           options->replications,

@@ -10,6 +10,7 @@
 #include "analysis/report/emulation-report.h"
 #include "analysis/report/run/run-text.h"
 #include "analysis/results/print-first.h"
+#include "analysis/results/result-files.h"
 #include "analysis/results/summary.h"
 #include "analysis/results/text.h"
 #include "analysis/run/run-scenario.h"
@@ -83,7 +84,7 @@ Run(const EmulateOptions& options)
     const auto directory = options.directory.empty()
                                ? ResultDirectory(scenario).string() + "-emulated"
                                : options.directory;
-    TryResultsPlace(directory);
+    CheckSavingRun(directory, scenario);
     const auto place = real::GoOnIsolated(options.disk);
     RemoveResults(directory);
     std::optional<real::MachineCosts> costs;
@@ -154,15 +155,17 @@ AddEmulateCommand(CLI::App& app)
                      options->tries,
                      "Most attempts, if the machine cannot keep up with real time [3]")
         ->check(CLI::Range(1, 100));
-    command
-        ->add_option(
-            "-o,--out", options->directory, "Directory for the results [results/NAME-emulated]")
-        ->type_name("DIR");
-    command
-        ->add_option("--pcap",
-                     options->capture,
-                     "Capture the packets of each link in this directory, for Wireshark")
-        ->type_name("DIR");
+    AddOutputOption(*command,
+                    "-o,--out",
+                    options->directory,
+                    "Directory for the results [results/NAME-emulated]",
+                    "DIR");
+    AddOutputOption(*command,
+                    "--pcap",
+                    options->capture,
+                    "Capture the packets of each link in this directory, for Wireshark",
+                    "DIR");
+    AddForceOption(*command);
     command->add_option("--disk", options->disk, "Directory for the members' data [/var/tmp]")
         ->type_name("DIR");
     command->add_flag("--compare",

@@ -5,12 +5,12 @@
 #include "analysis/app/server/explorer.h"
 #include "analysis/app/server/page-scenario.h"
 #include "analysis/app/server/page-server.h"
+#include "analysis/output/output-kinds.h"
 #include "analysis/process/subprocess.h"
 #include "analysis/study/advise/alternatives.h"
 #include "helper/scenario/document.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/scenario/shipped.h"
-#include "model/base/file.h"
 #include "model/base/regular-expression.h"
 
 #include <cstdlib>
@@ -35,7 +35,7 @@ struct ExploreOptions
     std::string listen = "127.0.0.1";
     std::uint16_t port = 0;
     bool quiet = false;
-    std::optional<std::string> save; //!< file for the page; none: serve it
+    std::string save; //!< The file for the page, if it is not to be served.
 };
 
 /// What the page begins with.
@@ -100,14 +100,13 @@ StartOf(const ExploreOptions& options)
 void
 SavePage(const ExploreOptions& options)
 {
-    const auto& file = *options.save;
+    const auto& file = options.save;
     if (!RegularExpression("\\.html?$", RegularExpression::Case::IGNORED).Search(file))
     {
         throw InputError("--save " + Quoted(file), "expected an HTML file, such as cluster.html");
     }
     const auto start = StartOf(options);
-    TryPlace(file);
-    WriteFileAtomically(file, BuiltPage(start.scenario, start.sites));
+    WriteOutput({file, output::HTML_PAGE}, BuiltPage(start.scenario, start.sites));
     std::cout << file
               << " is the web app with your cluster. It opens in any browser, and works offline.\n";
 }
@@ -115,11 +114,6 @@ SavePage(const ExploreOptions& options)
 void
 Explore(const ExploreOptions& options)
 {
-    if (options.save)
-    {
-        SavePage(options);
-        return;
-    }
     const auto start = StartOf(options);
     const Explorer explorer(start.scenario, true, HasBuiltPage(), start.sites);
     PageServer server(options.listen, options.port);
@@ -172,12 +166,16 @@ AddExploreCommand(CLI::App& app)
                        ->type_name("ADDRESS");
     auto* port = command->add_option("--port", options->port, "The port to listen on [a free one]");
     command->add_flag("--no-browser", options->quiet, "Only print the address");
-    command
-        ->add_option(
-            "--save", options->save, "Write the web app to this file instead of serving it")
-        ->type_name("FILE")
+    AddOutputOption(*command,
+                    "--save",
+                    options->save,
+                    "Write the web app to this file instead of serving it",
+                    "FILE")
         ->excludes(listen, port);
-    command->callback([options] { Explore(*options); });
+    AddForceOption(*command);
+    command->callback([options, command] {
+        command->count("--save") > 0 ? SavePage(*options) : Explore(*options);
+    });
 }
 
 } // namespace etcdlab::app

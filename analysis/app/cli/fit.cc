@@ -79,7 +79,7 @@ CheckPlan(const study::FitPlan& plan, const std::string& directory)
         Read(step, With(settings, step, step.high));
         settings = With(settings, step, step.low);
         scenarios.push_back(Read(step, settings));
-        TryResultsPlace(ResultDirectory(scenarios.back(), directory));
+        CheckSavingRun(ResultDirectory(scenarios.back(), directory), scenarios.back());
     }
     PrintWarnings(scenarios);
 }
@@ -218,11 +218,12 @@ AddFitCommand(CLI::App& app)
     command->add_option("plan", options->plan, "A plan file, or the name of a built-in plan")
         ->type_name("PLAN")
         ->required();
-    command
-        ->add_option("-o,--out",
-                     options->directory,
-                     "Directory for the results of the fitted runs [results]")
-        ->type_name("DIR");
+    AddOutputOption(*command,
+                    "-o,--out",
+                    options->directory,
+                    "Directory for the results of the fitted runs [results]",
+                    "DIR");
+    AddForceOption(*command);
     command->callback([options] {
         options->plan = FileCalled(options->plan, "plan").string();
         Fit(*options);

@@ -104,24 +104,29 @@ class CommandFormatter : public CLI::FormatterBase
         std::string usage = "\nUsage: " + FullName(*command);
         std::string arguments;
         std::string options;
+        std::string outputs;
+        bool hasOptions = false;
         for (const auto* option : OptionsOf(*command))
         {
-            if (option->get_positional())
+            const bool isArgument = option->get_positional();
+            const auto name = isArgument ? ArgumentName(*option) : OptionName(*option);
+            if (isArgument)
             {
-                const auto name = ArgumentName(*option);
                 usage += option->get_required() ? " " + name : " [" + name + "]";
-                arguments += HelpEntry(name, option->get_description(), COLUMN);
-                continue;
             }
-            options += HelpEntry(OptionName(*option), option->get_description(), COLUMN);
+            hasOptions = hasOptions || !isArgument;
+            auto& others = isArgument ? arguments : options;
+            (option->get_group() == OUTPUT_GROUP ? outputs : others) +=
+                HelpEntry(name, option->get_description(), COLUMN);
         }
         const auto commands = output::Join(CommandsOf(*command), "", [](const CLI::App* each) {
             return HelpEntry(each->get_name(), each->get_description(), COLUMN);
         });
         usage += commands.empty() ? "" : " COMMAND";
         return HelpParagraphs(m_help.summary + ".") + ExamplesSection(m_help.examples) + usage +
-               (options.empty() ? "\n" : " [OPTIONS]\n") + HelpSection("Commands", commands) +
+               (hasOptions ? " [OPTIONS]\n" : "\n") + HelpSection("Commands", commands) +
                HelpSection("Arguments", arguments) + HelpSection("Options", options) +
+               HelpSection(OUTPUT_GROUP, outputs) +
                (m_help.details.empty() ? "" : "\n" + HelpParagraphs(m_help.details)) +
                (m_help.input.empty() ? "" : "\n" + std::string(m_help.input));
     }

@@ -25,6 +25,9 @@ struct CommandHelp
     std::string_view input = {}; //!< Shows the format of its input, and is printed as it is.
 };
 
+/// The group of the options and arguments that name outputs. The help lists them separately.
+inline const std::string OUTPUT_GROUP = "Output";
+
 // The formats that several commands read.
 extern const std::string_view SCENARIO_FORMAT;
 extern const std::string_view RTT_TABLE_FORMAT;

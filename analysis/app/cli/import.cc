@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab import: explains a real cluster's elections, and makes a scenario of it.
 #include "analysis/app/cli/commands.h"
+#include "analysis/output/output-kinds.h"
 #include "analysis/output/text.h"
 #include "analysis/real/import/imported-cluster.h"
 #include "analysis/real/import/member-pages.h"
@@ -108,6 +109,7 @@ WithInput(const std::string& file, Read read)
         read(std::cin, real::PASTE);
         return;
     }
+    ProtectInput(file);
     std::ifstream stream(file, std::ios::binary);
     if (std::error_code ignored; !stream || fs::is_directory(file, ignored))
     {
@@ -157,39 +159,38 @@ GatherEvidence(const ImportOptions& options)
     return reader.Finish(options.seconds);
 }
 
-/// Write the scenario and the cluster's figures together. Figures of an earlier import go.
-void
-SaveImported(const real::ImportedCluster& imported,
-             const fs::path& scenario,
-             const fs::path& measured)
+/// cluster.yaml and cluster.json share this file's name, so it matters which of them it belongs to.
+OutputFile
+MeasuredFileOf(const fs::path& scenario)
 {
-    FileTexts files;
-    files[scenario.filename()] = [&] { return DocumentText(imported.scenario, scenario); };
-    if (!imported.measured.is_null())
-    {
-        files[measured.filename()] = [&] {
-            return EncodeJson(imported.measured, {.indent = 2}) + "\n";
-        };
-    }
-    ReplaceFiles(scenario.parent_path(),
-                 {measured.filename().string(), scenario.filename().string()},
-                 files);
+    const auto reference =
+        "\"scenario\": " + EncodeJson(nlohmann::json(scenario.filename().string()));
+    return {fs::path(scenario).replace_extension(".measured.json"),
+            [reference](const fs::path& file) {
+                return output::MEASURED_JSON(file) &&
+                       ReadFile(file).find(reference) != std::string::npos;
+            }};
 }
 
 void
 Import(const ImportOptions& options)
 {
-    TryPlace(options.out);
     const auto evidence = GatherEvidence(options);
     const auto imported = real::ImportCluster(evidence, fs::path(options.out).filename().string());
     const auto text = DocumentText(imported.scenario, options.out);
     const auto scenario = ReadScenarioText(text, options.out); // it must run
-    const auto measured = fs::path(options.out).replace_extension(".measured.json").string();
+    const OutputFile file{options.out, EditedByPeople, [&text] { return text; }};
+    auto measured = MeasuredFileOf(options.out);
+    if (!imported.measured.is_null()) // Otherwise the values of an earlier import are removed.
+    {
+        measured.text = [&] { return EncodeJson(imported.measured, {.indent = 2}) + "\n"; };
+    }
+    CheckOutputs({file, measured});
     const auto diagnosis = real::Diagnose(evidence, scenario, study::Ns3Simulator());
     const auto print = [&] {
         Print(report::ImportDocument(evidence, imported, diagnosis, options.out));
     };
-    PrintThenWrite(print, [&] { SaveImported(imported, options.out, measured); });
+    PrintThenWrite(print, [&] { WriteOutputs({file, measured}); });
     if (const auto warning = study::MessageOrderWarning(scenario, study::Ns3Simulator());
         !warning.empty())
     {
@@ -208,7 +209,7 @@ Import(const ImportOptions& options)
     }
     if (!imported.measured.is_null())
     {
-        next.push_back("etcdlab compare " + ShellWord(measured));
+        next.push_back("etcdlab compare " + ShellWord(measured.path));
     }
     PrintNext(next);
 }
@@ -258,10 +259,12 @@ AddImportCommand(CLI::App& app)
         ->type_name("FILE");
     AddRepeatable(*command, "--ping", options->pings, "The output of ping or mtr for a link")
         ->type_name("LINK=FILE");
-    command
-        ->add_option(
-            "-o,--out", options->out, "The scenario to write, as YAML or JSON [cluster.json]")
-        ->type_name("FILE");
+    AddOutputOption(*command,
+                    "-o,--out",
+                    options->out,
+                    "The scenario to write, as YAML or JSON [cluster.json]",
+                    "FILE");
+    AddForceOption(*command);
     command->callback([options] { Import(*options); });
 }
 

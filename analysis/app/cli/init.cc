@@ -5,7 +5,7 @@
 #include "analysis/results/save-run.h"
 #include "analysis/study/advise/starter.h"
 #include "helper/scenario/read-scenario.h"
-#include "model/base/file.h"
+#include "model/base/output-file.h"
 
 #include <iostream>
 #include <memory>
@@ -18,7 +18,6 @@ namespace
 struct InitOptions : study::StarterOptions
 {
     std::string out = "cluster.yaml";
-    bool force = false;
 };
 
 void
@@ -26,14 +25,7 @@ Init(const InitOptions& options)
 {
     const auto text = study::StarterText(options, options.out, PrintWarning);
     const auto scenario = ReadScenarioText(text, options.out);
-    if (std::error_code ignored; !options.force && std::filesystem::exists(options.out, ignored))
-    {
-        throw InputError(
-            options.out,
-            "this file exists: choose another one with --out, or overwrite it with --force");
-    }
-    TryPlace(options.out);
-    WriteFileAtomically(options.out, text);
+    WriteOutput({options.out, EditedByPeople}, text);
     PrintWarnings({scenario});
     Print({.headline = {fmt::format("Wrote {}, with {} ({}) and {}.",
                                     options.out,
@@ -75,10 +67,12 @@ AddInitCommand(CLI::App& app)
         *command, "--site", options->sites, "A site of the table that gets a member [all, up to 5]")
         ->type_name("SITE")
         ->needs(source);
-    command
-        ->add_option("-o,--out", options->out, "The file to write, as YAML or JSON [cluster.yaml]")
-        ->type_name("FILE");
-    command->add_flag("--force", options->force, "Overwrite the file if it exists");
+    AddOutputOption(*command,
+                    "-o,--out",
+                    options->out,
+                    "The file to write, as YAML or JSON [cluster.yaml]",
+                    "FILE");
+    AddForceOption(*command);
     command->callback([options] { Init(*options); });
 }
 

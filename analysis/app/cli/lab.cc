@@ -8,7 +8,7 @@
 #include "analysis/study/lab/lab-directories.h"
 #include "analysis/study/lab/labs.h"
 #include "analysis/study/simulator/ns3-simulator.h"
-#include "model/base/file.h"
+#include "model/base/output-file.h"
 
 #include <iostream>
 #include <memory>
@@ -51,7 +51,7 @@ CheckLabCommand(const study::LabOptions& options)
     options.json ? PrintJson(report::ClassJson(grades)) : Print(report::ClassDocument(grades));
     if (!options.csv.empty())
     {
-        WriteFileAtomically(options.csv, report::ClassCsv(grades));
+        WriteOutput({options.csv, EditedByPeople}, report::ClassCsv(grades));
         (options.json ? std::cerr : std::cout) << "Grades and reasons: " << options.csv << "\n"
                                                << report::UploadAdvice(grades);
     }
@@ -103,6 +103,7 @@ AddLabCommand(CLI::App& app)
                         {"An exam for a class",
                          "etcdlab lab start 1 class --names names.txt --exam --word SECRET"}}},
                       "The directory to create [results/NAME]");
+    start->get_option("directory")->group(OUTPUT_GROUP);
     start
         ->add_option("--names",
                      options->names,
@@ -115,14 +116,15 @@ AddLabCommand(CLI::App& app)
                         "Give no hints, and do not let `lab check` show the right answers"));
     const auto* page = start->add_flag("--page")->description(
         "Also write lab.html, in which students solve the lab and save a file to submit");
-    start
-        ->add_option(
-            "--class-page",
-            options->classPage,
-            "Instead of directories, write one page in which students enter their name or ID")
-        ->type_name("FILE")
+    AddOutputOption(
+        *start,
+        "--class-page",
+        options->classPage,
+        "Instead of directories, write one page in which students enter their name or ID",
+        "FILE")
         ->needs("--names")
         ->excludes("directory");
+    AddForceOption(*start)->needs("--class-page");
     start->callback([options, page] {
         if (page->as<bool>() || !options->classPage.empty())
         {
@@ -148,10 +150,12 @@ AddLabCommand(CLI::App& app)
                      options->all,
                      "Grade the class in this directory, such as a download from Moodle or Canvas")
         ->type_name("DIR");
-    check
-        ->add_option(
-            "--csv", options->csv, "With --all: write the grades and their reasons to this file")
-        ->type_name("FILE");
+    AddOutputOption(*check,
+                    "--csv",
+                    options->csv,
+                    "With --all: write the grades and their reasons to this file",
+                    "FILE");
+    AddForceOption(*check);
     check
         ->add_option(
             "--names", options->names, "With --all: the roster, whose IDs the CSV file keeps")

@@ -3,6 +3,7 @@
 #include "analysis/app/cli/commands.h"
 #include "analysis/output/ladder/netanim.h"
 #include "analysis/output/ladder/trace.h"
+#include "analysis/output/output-kinds.h"
 #include "analysis/results/print-first.h"
 #include "analysis/results/summary.h"
 #include "analysis/study/simulator/run-logged.h"
@@ -36,10 +37,10 @@ DrawLadder(const LadderOptions& options)
 {
     const auto scenario = ReadWithOptions(options.file, options.settings, options.shorthand);
     PrintWarnings({scenario});
-    for (const auto& file : {options.svg, options.trace, options.netanim})
-    {
-        TryPlace(file);
-    }
+    OutputFile svg{options.svg, output::LADDER_SVG};
+    OutputFile trace{options.trace, output::PERFETTO_TRACE};
+    OutputFile film{options.netanim, output::NETANIM_FILM};
+    CheckOutputs({svg, trace, film});
     const auto run = study::RunLogged(scenario);
     const auto ladder =
         output::MakeLadder(study::ChooseRequest(run.result.requests, options.request),
@@ -49,25 +50,14 @@ DrawLadder(const LadderOptions& options)
                            run.syncs,
                            options.all,
                            scenario.Quorum());
-    const auto write = [&] {
-        if (!options.svg.empty())
-        {
-            WriteFileAtomically(options.svg, output::LadderSvg(ladder));
-        }
-        if (!options.trace.empty())
-        {
-            WriteFileAtomically(
-                options.trace,
-                EncodeJson(output::TraceJson(
-                    scenario.Nodes(), run.result.requests, run.messages, run.syncs, run.work)) +
-                    "\n");
-        }
-        if (!options.netanim.empty())
-        {
-            WriteFileAtomically(
-                options.netanim,
-                output::NetAnimXml(scenario, run.result.facts, run.messages, options.all));
-        }
+    svg.text = [&] { return output::LadderSvg(ladder); };
+    trace.text = [&] {
+        return EncodeJson(output::TraceJson(
+                   scenario.Nodes(), run.result.requests, run.messages, run.syncs, run.work)) +
+               "\n";
+    };
+    film.text = [&] {
+        return output::NetAnimXml(scenario, run.result.facts, run.messages, options.all);
     };
     const auto print = [&] {
         if (options.json)
@@ -77,7 +67,7 @@ DrawLadder(const LadderOptions& options)
         }
         PrintSums(output::LadderText(ladder));
     };
-    PrintThenWrite(print, write);
+    PrintThenWrite(print, [&] { WriteOutputs({svg, trace, film}); });
 }
 
 } // namespace
@@ -107,16 +97,19 @@ AddLadderCommand(CLI::App& app)
     command->add_flag("-a,--all",
                       options->all,
                       "Also show the messages of other requests, heartbeats, PINGs and probes");
-    command->add_option("--svg", options->svg, "Also draw the diagram into this file")
-        ->type_name("FILE");
-    command
-        ->add_option(
-            "--trace", options->trace, "Write the whole run for Perfetto or chrome://tracing")
-        ->type_name("FILE");
-    command
-        ->add_option(
-            "--netanim", options->netanim, "Write the whole run as an animation for ns-3's NetAnim")
-        ->type_name("FILE");
+    AddOutputOption(
+        *command, "--svg", options->svg, "Also draw the diagram into this file", "FILE");
+    AddOutputOption(*command,
+                    "--trace",
+                    options->trace,
+                    "Write the whole run for Perfetto or chrome://tracing",
+                    "FILE");
+    AddOutputOption(*command,
+                    "--netanim",
+                    options->netanim,
+                    "Write the whole run as an animation for ns-3's NetAnim",
+                    "FILE");
+    AddForceOption(*command);
     AddJsonOption(*command, options->json);
     command->callback([options] { DrawLadder(*options); });
 }

@@ -8,6 +8,7 @@
 #include "analysis/run/run-scenario.h"
 #include "helper/scenario/document.h"
 #include "model/base/nearest.h"
+#include "model/base/output-file.h"
 
 #include <iostream>
 #include <memory>
@@ -130,15 +131,23 @@ AddCommands(CLI::App& app)
     }
 }
 
-/// Say what is wrong with a command line, and suggest the nearest command or option.
-[[noreturn]] void
-RefuseArguments(const CLI::App& app, const CLI::ParseError& error)
+/// The innermost command that the command line names.
+const CLI::App*
+ChosenCommand(const CLI::App& app)
 {
     const auto* command = &app;
     while (!command->get_subcommands().empty())
     {
         command = command->get_subcommands().front();
     }
+    return command;
+}
+
+/// Say what is wrong with a command line, and suggest the nearest command or option.
+[[noreturn]] void
+RefuseArguments(const CLI::App& app, const CLI::ParseError& error)
+{
+    const auto* command = ChosenCommand(app);
     std::string reason = error.what();
     const auto unknown = app.remaining(true);
     const auto option =
@@ -209,9 +218,16 @@ Execute(int argc, char** argv)
     app.require_subcommand(1);
     app.set_version_flag("--version", VersionText());
     AddCommands(app);
+    ProtectInputsOf(app);
     try
     {
         return ParseAndRun(app, argc, argv);
+    }
+    catch (const FileInTheWay& error)
+    {
+        const bool hasForce = ChosenCommand(app)->get_option_no_throw("--force") != nullptr;
+        std::cerr << error.what() << (hasForce ? ", or overwrite it with --force\n" : "\n");
+        return WRONG_INPUT;
     }
     catch (const InputError& error)
     {

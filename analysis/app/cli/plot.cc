@@ -11,7 +11,6 @@
 #include "analysis/study/sweep/stored-sweep.h"
 #include "analysis/study/sweep/sweep-plot.h"
 #include "model/base/errors.h"
-#include "model/base/file.h"
 
 #include <iostream>
 #include <memory>
@@ -104,7 +103,6 @@ Plot(const PlotOptions& options)
     }
     const auto stem =
         fs::path(options.out.empty() ? options.sweep : options.out).replace_extension();
-    TryPlace(stem.string() + ".pdf", MissingDirectories::MADE);
     const auto drawn = output::DrawPlot(figure, stem);
     std::cerr << drawn.warnings;
     if (const auto verdict =
@@ -153,10 +151,12 @@ AddPlotCommand(CLI::App& app)
     command->add_option("sweep", options->sweep, "The results of a sweep")
         ->type_name("FILE")
         ->required();
-    command
-        ->add_option(
-            "-o,--out", options->out, "The figure's path without an extension [that of the sweep]")
-        ->type_name("FILE");
+    AddOutputOption(*command,
+                    "-o,--out",
+                    options->out,
+                    "The figure's path without an extension [that of the sweep]",
+                    "FILE");
+    AddForceOption(*command);
     auto* x = command
                   ->add_option("--x",
                                choice.x,

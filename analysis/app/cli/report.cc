@@ -3,6 +3,7 @@
 #include "analysis/app/cli/commands.h"
 #include "analysis/app/server/report-film.h"
 #include "analysis/output/charts.h"
+#include "analysis/output/output-kinds.h"
 #include "analysis/output/renderers.h"
 #include "analysis/output/text.h"
 #include "analysis/report/compare/measured-report.h"
@@ -10,6 +11,7 @@
 #include "analysis/report/run/run-report.h"
 #include "analysis/report/sweep/sweep-report.h"
 #include "analysis/results/print-first.h"
+#include "analysis/results/result-files.h"
 #include "analysis/results/run-length.h"
 #include "analysis/study/simulator/ns3-simulator.h"
 #include "analysis/study/simulator/run-logged.h"
@@ -18,7 +20,6 @@
 #include "model/base/json-text.h"
 
 #include <algorithm>
-#include <fstream>
 #include <iostream>
 #include <memory>
 
@@ -120,10 +121,7 @@ ReportOfRuns(const ReportOptions& options)
 bool
 IsSweep(const fs::path& result)
 {
-    constexpr std::string_view SQLITE = "SQLite format 3"; // followed by a zero byte
-    std::string begin(SQLITE.size(), ' ');
-    return fs::is_regular_file(result) && std::ifstream(result).read(begin.data(), SQLITE.size()) &&
-           begin == SQLITE;
+    return fs::is_regular_file(result) && output::SWEEP_DATABASE(result);
 }
 
 bool
@@ -182,13 +180,30 @@ ReportOf(const ReportOptions& options)
                : report::MeasuredReport(study::SimulateMeasured(*other, study::Ns3Simulator()));
 }
 
+/// A directory, or a summary.json in it, stands for all files of a review or of a run and its seeds.
+void
+ProtectWholeResult(const fs::path& result)
+{
+    const auto directory =
+        result.filename() == "summary.json" ? fs::absolute(result).parent_path() : result;
+    ProtectInput(directory / report::REVIEW_FILE);
+    ProtectResults(directory);
+    std::error_code noDirectory;
+    for (const auto& entry : fs::directory_iterator(directory, noDirectory))
+    {
+        ProtectResults(entry.path());
+    }
+}
+
 void
 WriteReport(const ReportOptions& options)
 {
-    TryPlace(options.file);
+    std::ranges::for_each(options.results, ProtectWholeResult);
+    const OutputFile page{options.file, output::HTML_PAGE};
+    CheckOutputs({page});
     const auto report = ReportOf(options);
     PrintThenWrite([&] { Print({.headline = {report.headline.sentence}}); },
-                   [&] { WriteFileAtomically(options.file, output::HtmlPage(report)); });
+                   [&] { WriteOutput(page, output::HtmlPage(report)); });
     std::cout << "Report: " << options.file << "\n";
 }
 
@@ -215,8 +230,9 @@ AddReportCommand(CLI::App& app)
         ->required()
         ->check(CLI::ExistingPath)
         ->expected(1, 100);
-    command->add_option("-o,--out", options->file, "The report to write [report.html]")
-        ->type_name("FILE");
+    AddOutputOption(
+        *command, "-o,--out", options->file, "The report to write [report.html]", "FILE");
+    AddForceOption(*command);
     command
         ->add_option(
             "--ladder", options->ladder, "Add a sequence diagram of this request of each run")

@@ -32,8 +32,9 @@ AddReproduceCommand(CLI::App& app)
          "the thesis' simpler model of a forwarded write. The table also shows what real etcd "
          "3.4.23 took on the same links."});
     command->add_option("--source")->group(""); // of 0.1.0: accepted, ignored and hidden
-    command->add_option("-o,--out", options->directory, "Directory for the results [results]")
-        ->type_name("DIR");
+    AddOutputOption(
+        *command, "-o,--out", options->directory, "Directory for the results [results]", "DIR");
+    AddForceOption(*command);
     command->callback([options] { Reproduce(options->directory); });
 }
 

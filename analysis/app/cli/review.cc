@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab review: which layout survives what.
 #include "analysis/app/cli/commands.h"
+#include "analysis/output/output-kinds.h"
 #include "analysis/report/review/review-json.h"
 #include "analysis/report/review/review-report.h"
 #include "analysis/results/text.h"
@@ -75,18 +76,16 @@ ReviewLayouts(const ReviewCommandOptions& options)
     {
         PrintWarnings({layout.scenario});
     }
-    const auto file = std::filesystem::path(options.directory) / report::REVIEW_FILE;
-    TryPlace(file, MissingDirectories::MADE);
+    const OutputFile file{std::filesystem::path(options.directory) / report::REVIEW_FILE,
+                          output::REVIEW_JSON};
+    CheckOutputs({file});
     const auto review = SimulateReview(plan, options.jobs);
     PrintThenWrite(
         [&] {
             options.json ? PrintJson(review)
                          : Print(report::ReviewDocument(review, options.details));
         },
-        [&] {
-            std::filesystem::create_directories(options.directory);
-            WriteFileAtomically(file, EncodeJson(review, {.indent = 2}) + "\n");
-        });
+        [&] { WriteOutput(file, EncodeJson(review, {.indent = 2}) + "\n"); });
     if (!options.json)
     {
         PrintNext({"etcdlab report " + ShellWord(options.directory)},
@@ -148,9 +147,12 @@ AddReviewCommand(CLI::App& app)
                      options->replications,
                      "Runs of each case, with consecutive seeds [1]")
         ->check(CLI::Range(1, 1000));
-    command
-        ->add_option("-o,--out", options->directory, "Directory for the results [results/review]")
-        ->type_name("DIR");
+    AddOutputOption(*command,
+                    "-o,--out",
+                    options->directory,
+                    "Directory for the results [results/review]",
+                    "DIR");
+    AddForceOption(*command);
     AddDetailsOption(*command, options->details);
     AddJobsOption(*command, options->jobs);
     AddJsonOption(*command, options->json);

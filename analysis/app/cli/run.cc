@@ -4,6 +4,7 @@
 #include "analysis/report/review/objective-check.h"
 #include "analysis/report/run/run-text.h"
 #include "analysis/results/print-first.h"
+#include "analysis/results/result-files.h"
 #include "analysis/results/summary.h"
 #include "analysis/results/targets.h"
 #include "analysis/results/text.h"
@@ -124,7 +125,7 @@ Run(const RunOptions& options, const Scenario& scenario)
     PrintWarnings({scenario});
     const auto directory = options.directory.empty() ? ResultDirectory(scenario)
                                                      : std::filesystem::path(options.directory);
-    TryResultsPlace(directory);
+    CheckSavingRun(directory, scenario);
     const auto result =
         RunOrKeepEvidence(scenario, directory, {.capture = options.capture, .samples = true});
     const auto summary = MakeSummary(result);
@@ -170,13 +171,17 @@ AddRunCommand(CLI::App& app)
     AddScenarioArgument(*command, options->file);
     AddShorthandOptions(*command, options->shorthand);
     AddSetOption(*command, options->settings);
-    command->add_option("-o,--out", options->directory, "Directory for the results [results/NAME]")
-        ->type_name("DIR");
-    command
-        ->add_option("--pcap",
-                     options->capture,
-                     "Capture the packets of each link in this directory, for Wireshark")
-        ->type_name("DIR");
+    AddOutputOption(*command,
+                    "-o,--out",
+                    options->directory,
+                    "Directory for the results [results/NAME]",
+                    "DIR");
+    AddOutputOption(*command,
+                    "--pcap",
+                    options->capture,
+                    "Capture the packets of each link in this directory, for Wireshark",
+                    "DIR");
+    AddForceOption(*command);
     AddObjectiveOption(*command, options->objectives);
     AddDetailsOption(*command, options->details);
     AddJsonOption(*command, options->json);

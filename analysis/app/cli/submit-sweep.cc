@@ -2,6 +2,7 @@
 #include "analysis/app/cli/submit-sweep.h"
 
 #include "analysis/output/checksum.h"
+#include "analysis/output/output-kinds.h"
 #include "analysis/output/quoting.h"
 #include "analysis/output/text.h"
 #include "analysis/process/subprocess.h"
@@ -146,8 +147,7 @@ SubmitSweep(const SweepCommandOptions& options, const study::Sweep& sweep)
     }
     if (!array.shards.empty())
     {
-        std::filesystem::create_directories(script.parent_path());
-        WriteFileAtomically(script, study::SlurmScript(array));
+        WriteOutput({script, output::SLURM_SCRIPT}, study::SlurmScript(array));
         std::cout << fmt::format("Submitted job {}: {} of {} shards have runs left.\n",
                                  Submit(script),
                                  array.shards.size(),

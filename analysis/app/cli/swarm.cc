@@ -82,10 +82,12 @@ AddSwarmCommand(CLI::App& app)
             "--limit", options->limit, "Time limit of each run, in wall-clock seconds [300]")
         ->check(CLI::Range(1, 86400));
     command->add_flag("--first", options->first, "Stop at the first scenario that fails");
-    command
-        ->add_option(
-            "-o,--out", options->directory, "Save the scenarios that fail in this directory")
-        ->type_name("DIR");
+    AddOutputOption(*command,
+                    "-o,--out",
+                    options->directory,
+                    "Save the scenarios that fail in this directory",
+                    "DIR");
+    AddForceOption(*command);
     command->callback([options] { RunSwarm(*options); });
 }
 

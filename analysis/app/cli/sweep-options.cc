@@ -2,19 +2,20 @@
 #include "analysis/app/cli/sweep-options.h"
 
 #include "analysis/app/cli/commands.h"
+#include "analysis/output/output-kinds.h"
 #include "analysis/output/text.h"
 #include "analysis/report/sweep/sweep-table.h"
 #include "analysis/results/headline.h"
 #include "analysis/run/run-scenario.h"
 #include "analysis/study/batch/batch.h"
 #include "analysis/study/simulator/ns3-simulator.h"
+#include "analysis/study/sweep/database-file.h"
 #include "analysis/study/sweep/same-model.h"
 #include "analysis/study/sweep/schedule.h"
 #include "analysis/study/sweep/sibling-runs.h"
 #include "analysis/study/sweep/sweep-tables.h"
 #include "analysis/study/sweep/sweep.h"
 #include "helper/scenario/read-scenario.h"
-#include "model/base/file.h"
 
 #include <cstdlib>
 #include <iostream>
@@ -131,9 +132,11 @@ void
 AddSweepOptions(CLI::App& command, SweepCommandOptions& options)
 {
     options.jobs = study::DefaultJobs();
-    command
-        .add_option("-o,--out", options.out, "The SQLite file for the results [results/NAME.db]")
-        ->type_name("FILE");
+    AddOutputOption(command,
+                    "-o,--out",
+                    options.out,
+                    "The SQLite file for the results [results/NAME.db]",
+                    "FILE");
     AddJobsOption(command, options.jobs);
     command
         .add_option("--shard",
@@ -172,9 +175,12 @@ ExecuteSweep(const SweepCommandOptions& options, study::Sweep sweep)
     how.shard = ShardOf(options);
     how.retryFailed = options.retryFailed;
     how.title = std::filesystem::path(options.plan).stem().string();
-    if (std::error_code ignored; !std::filesystem::exists(finished.file, ignored))
+    if (!study::IsOnlyReadable(finished.file)) // A finished sweep needs no writing.
     {
-        TryPlace(finished.file, MissingDirectories::MADE);
+        CheckOutputs({{finished.file, output::SWEEP_DATABASE}});
+    }
+    if (!std::filesystem::exists(finished.file))
+    {
         finished.sweep.CheckPoints(how.shard); // a refused plan leaves no file
         how.checked = true;
     }

@@ -5,6 +5,7 @@
 #include "analysis/app/cli/commands.h"
 #include "analysis/app/cli/submit-sweep.h"
 #include "analysis/app/cli/sweep-options.h"
+#include "analysis/output/output-kinds.h"
 #include "analysis/output/text.h"
 #include "analysis/report/sweep/sweep-headline.h"
 #include "analysis/report/sweep/sweep-table.h"
@@ -14,7 +15,6 @@
 #include "analysis/study/sweep/merge.h"
 #include "analysis/study/sweep/same-model.h"
 #include "analysis/study/sweep/varied-plan.h"
-#include "model/base/file.h"
 #include "model/base/regular-expression.h"
 
 #include <iostream>
@@ -91,7 +91,7 @@ RunSweepCommand(const SweepOrVaryOptions& options)
     }
     if (options.engine == "slurm")
     {
-        TryPlace(FileOf(options, {}), MissingDirectories::MADE);
+        CheckOutputs({{FileOf(options, {}), output::SWEEP_DATABASE}});
         sweep.CheckPoints();
         SubmitSweep(options, sweep);
         return;
@@ -256,9 +256,11 @@ AddMergeCommand(CLI::App& app)
                                 {{"", "etcdlab merge results/all.db results/plan.*-of-16.db"}},
                                 "It refuses files of other sweeps, and rows that contradict each "
                                 "other. Merging a file twice adds nothing."});
-    command
-        ->add_option("out", options->out, "The file to add to, which is created if it is missing")
-        ->type_name("FILE")
+    AddOutputOption(*command,
+                    "out",
+                    options->out,
+                    "The file to add to, which is created if it is missing",
+                    "FILE")
         ->required();
     command->add_option("parts", options->parts, "The files of the shards")
         ->type_name("FILE")

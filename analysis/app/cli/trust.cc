@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab trust: compares all measured figures with simulated ones.
 #include "analysis/app/cli/commands.h"
+#include "analysis/output/output-kinds.h"
 #include "analysis/output/renderers.h"
 #include "analysis/real/emulate/measure-again.h"
 #include "analysis/report/emulation-report.h"
@@ -37,11 +38,12 @@ AddTrustCommand(CLI::App& app)
          {{"", "etcdlab trust --output validation.md"}},
          "It prints the manual's page of validation data as Markdown, which takes a few minutes."});
     command->add_option("--source")->group(""); // of 0.1.0: accepted, ignored and hidden
-    command
-        ->add_option("--output",
-                     options->output,
-                     "Write the results to this Markdown file [standard output]")
-        ->type_name("FILE");
+    AddOutputOption(*command,
+                    "--output",
+                    options->output,
+                    "Write the results to this Markdown file [standard output]",
+                    "FILE");
+    AddForceOption(*command);
     command->add_option("--trials", options->trials, "Number of simulated leader crashes [1000]")
         ->check(CLI::Range(std::uint64_t{1}, std::uint64_t{1'000'000}));
     command
@@ -51,7 +53,8 @@ AddTrustCommand(CLI::App& app)
             "Repeat the measurements of this reference file, or `all`, with the installed etcd")
         ->type_name("NAME");
     command->callback([options] {
-        TryPlace(options->output);
+        const OutputFile file{options->output, output::VALIDATION_PAGE};
+        CheckOutputs({file});
         const auto page = output::MarkdownText(
             options->measure.empty()
                 ? report::ObservedTrustPage({options->trials, study::Ns3Simulator()})
@@ -64,7 +67,7 @@ AddTrustCommand(CLI::App& app)
         }
         try
         {
-            WriteFileAtomically(options->output, page);
+            WriteOutput(file, page);
         }
         catch (const FileError&)
         {

@@ -12,6 +12,7 @@
 #include "analysis/report/run/run-text.h"
 #include "analysis/report/run/timeline-picture.h"
 #include "analysis/results/load-begin.h"
+#include "analysis/results/result-files.h"
 #include "analysis/results/summary.h"
 #include "analysis/results/warnings.h"
 #include "analysis/run/run-scenario.h"

@@ -5,6 +5,7 @@
 #include "analysis/results/json-node.h"
 #include "analysis/results/load-begin.h"
 #include "analysis/results/replications.h"
+#include "analysis/results/result-files.h"
 #include "analysis/results/result-tables.h"
 #include "analysis/results/saved-scenario.h"
 #include "analysis/study/sweep/run-row.h"

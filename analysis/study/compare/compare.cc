@@ -4,6 +4,7 @@
 #include "analysis/output/text.h"
 #include "analysis/results/own-program.h"
 #include "analysis/results/replications.h"
+#include "analysis/results/result-files.h"
 #include "analysis/results/save-run.h"
 #include "analysis/results/saved-scenario.h"
 #include "helper/scenario/read-scenario.h"
@@ -62,6 +63,7 @@ ReadInputs(const CompareOptions& options)
             const auto directory =
                 fs::is_directory(path) ? fs::path(path) : fs::absolute(path).parent_path();
             inputs.push_back({path, {}, directory, ReadSummary(path)});
+            ProtectResults(directory);
             continue;
         }
         std::ranges::move(VariedInputs(path, options), std::back_inserter(inputs));
@@ -69,34 +71,37 @@ ReadInputs(const CompareOptions& options)
     return inputs;
 }
 
-/// Check that no run overwrites a result with which it is compared.
+/// Check that each run has a directory of its own, in which it may and can save all its seeds.
 void
-CheckDirectories(const std::vector<CompareInput>& inputs)
+CheckDirectories(const std::vector<CompareInput>& inputs, std::uint64_t replications)
 {
     std::map<fs::path, const CompareInput*> taken;
     for (const auto& input : inputs)
     {
-        const auto [other, added] = taken.emplace(fs::weakly_canonical(input.directory), &input);
-        const CompareInput& first = *other->second;
-        if (added || (!first.scenario && !input.scenario))
+        if (!input.scenario)
         {
             continue;
         }
-        if (first.scenario && input.scenario)
+        auto scenario = *input.scenario;
+        CheckSavingRun(input.directory, scenario);
+        const auto [other, added] = taken.emplace(fs::weakly_canonical(input.directory), &input);
+        if (!added)
         {
             throw InputError(fmt::format(
                 "both {} and {} are called \"{}\", so their results would go to the same "
                 "directory: give one of them another `name`, or run it with --out",
-                first.path,
+                other->second->path,
                 input.path,
-                input.scenario->name));
+                scenario.name));
         }
-        const CompareInput& run = first.scenario ? first : input;
-        const CompareInput& result = first.scenario ? input : first;
-        throw InputError(
-            result.path,
-            "the results of " + run.path +
-                " would overwrite these: choose another directory with --out, or another `name`");
+        for (std::uint64_t replication = 1; replication < replications; ++replication)
+        {
+            const auto directory = ReplicationDirectory(input.directory, ++scenario.seed);
+            if (fs::exists(directory))
+            {
+                CheckSavingRun(directory, scenario);
+            }
+        }
     }
 }
 
@@ -216,18 +221,11 @@ ComparedRuns::ComparedRuns(const CompareOptions& options)
         throw InputError(options.settings.empty() ? "compare" : "--set",
                          Mismatch("a scenario to change", "only results"));
     }
-    CheckDirectories(m_inputs);
     if (options.replications > 1 && !Scenarios().empty())
     {
         CheckReplications(m_inputs, options.replications);
     }
-    for (const auto& input : m_inputs)
-    {
-        if (input.scenario)
-        {
-            TryResultsPlace(input.directory);
-        }
-    }
+    CheckDirectories(m_inputs, options.replications);
 }
 
 std::vector<Scenario>

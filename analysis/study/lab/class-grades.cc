@@ -7,7 +7,7 @@
 #include "analysis/study/lab/lab-directories.h"
 #include "analysis/study/lab/typed-answers.h"
 #include "model/base/errors.h"
-#include "model/base/file.h"
+#include "model/base/output-file.h"
 
 #include <algorithm>
 #include <numeric>
@@ -262,6 +262,18 @@ WithOrigin(ClassRow row, const Upload& upload, const Roster& roster, bool isList
     return row;
 }
 
+/// Other processes read the submissions, so this one does not learn of their files otherwise.
+void
+ProtectUpload(const Upload& upload)
+{
+    ProtectInput(upload.path);
+    std::error_code noDirectory;
+    for (const auto& entry : std::filesystem::directory_iterator(upload.path, noDirectory))
+    {
+        ProtectInput(entry.path());
+    }
+}
+
 } // namespace
 
 unsigned
@@ -288,6 +300,7 @@ GradeClass(const LabOptions& options, const Lab& today)
                                                 first->first.string(),
                                                 first->second)));
     }
+    std::ranges::for_each(all, ProtectUpload);
     const auto assigned = WithAssignment(all);
     const auto release =
         MostOf(assigned, [](const Upload& work) { return Submission(work.path).Release(); });
@@ -297,7 +310,7 @@ GradeClass(const LabOptions& options, const Lab& today)
         MostOf(assigned, [](const Upload& work) { return !work.owner.student.empty(); });
     const bool byVariant =
         MostOf(assigned, [](const Upload& work) { return !work.owner.variant.empty(); });
-    TryPlace(options.csv);
+    CheckOutputs({{options.csv, EditedByPeople}});
     ClassGrades grades{.lab = lab,
                        .roster = download.roster,
                        .notGraded = {download.notGraded.begin(), download.notGraded.end()},

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/lab/lab-directories.h"
 
+#include "analysis/output/output-kinds.h"
 #include "analysis/output/text.h"
 #include "analysis/study/lab/lab-mistakes.h"
 #include "analysis/study/lab/labs.h"
@@ -11,7 +12,6 @@
 #include "helper/scenario/older-defaults.h"
 #include "helper/scenario/short-scenario.h"
 #include "model/base/errors.h"
-#include "model/base/file.h"
 #include "model/base/json-text.h"
 #include "model/base/versions.h"
 
@@ -28,10 +28,21 @@ namespace
 
 namespace fs = std::filesystem;
 
+/// The last of a student's files to be written: a directory that has it is complete.
+constexpr const char* OWNER_FILE = "student.json";
+
+/// Whether a directory has more than some of these files, as an interrupted `lab start` leaves them.
 bool
-HasWork(const std::filesystem::path& directory)
+HasWork(const fs::path& directory, const std::map<std::string, std::string>& files)
 {
-    return exists(directory) && (!is_directory(directory) || !is_empty(directory));
+    if (!fs::is_directory(directory))
+    {
+        return fs::exists(directory);
+    }
+    return std::ranges::any_of(fs::directory_iterator(directory), [&files](const fs::path& path) {
+        const auto name = path.filename().string();
+        return files.contains(name) ? !HasContent(path, files.at(name)) : !name.starts_with('.');
+    });
 }
 
 /// On Linux, macOS and Windows. Browsers change other names when they save a file.
@@ -58,7 +69,8 @@ AssignedTask(const LabOptions& options,
     return task;
 }
 
-void
+/// Write the files that a directory lacks, unless it has work in it. @return whether any were written
+bool
 AssignLab(const LabOptions& options, const Lab& lab)
 {
     const auto directory = options.WorkDirectory(lab);
@@ -74,23 +86,36 @@ AssignLab(const LabOptions& options, const Lab& lab)
         OwnerJson({options.student, options.exam, ChecksumOf(lab, options.student, options.word)});
     if (!options.student.empty() || options.exam)
     {
-        files["student.json"] = EncodeJson(owner, {.indent = 2}) + "\n";
+        files[OWNER_FILE] = EncodeJson(owner, {.indent = 2}) + "\n";
     }
     if (options.page)
     {
         files["lab.html"] = options.page(own.Given(), AssignedTask(options, lab, own, owner));
     }
-    create_directories(directory);
-    for (const auto& [name, text] : files)
+    std::vector<OutputFile> missing;
+    for (const auto& file : files)
     {
-        WriteFileAtomically(directory / name, text);
+        if (!fs::exists(directory / file.first))
+        {
+            missing.insert(
+                file.first == OWNER_FILE ? missing.begin() : missing.end(),
+                {directory / file.first, EditedByPeople, [&file] { return file.second; }});
+        }
     }
+    if (missing.empty() || HasWork(directory, files))
+    {
+        return false;
+    }
+    WriteOutputs(missing);
+    return true;
 }
 
 /// The page has what differs in each variant, and the hashes that select it. Their order is not the roster's.
 void
 WriteClassPage(const LabOptions& options, const Lab& lab, const Roster& roster)
 {
+    const OutputFile page{options.classPage, output::HTML_PAGE};
+    CheckOutputs({page});
     StudentsLab plain(lab, "", options.simulator);
     auto common = AssignedTask(options, lab, plain, {});
     const RosterIndex index(roster);
@@ -118,7 +143,7 @@ WriteClassPage(const LabOptions& options, const Lab& lab, const Roster& roster)
         }
         common["variants"].push_back(differences);
     }
-    WriteFileAtomically(options.classPage, options.page(plain.Given(), common));
+    WriteOutput(page, options.page(plain.Given(), common));
 }
 
 /// Directories with work in them stay, so the list may grow. @return how many are new
@@ -140,9 +165,8 @@ MakeDirectories(const LabOptions& options, const Lab& lab, const Roster& roster)
         auto own = options;
         own.student = student.name;
         own.directory = options.WorkDirectory(lab) / student.name;
-        if (!HasWork(own.directory))
+        if (!fs::exists(fs::path(own.directory) / OWNER_FILE) && AssignLab(own, lab))
         {
-            AssignLab(own, lab);
             ++made;
         }
     }
@@ -169,7 +193,6 @@ AssignLabToClass(const LabOptions& options, const Lab& lab)
                 MakeDirectories(options, lab, roster),
                 command(ShellWord(all))};
     }
-    TryPlace(options.classPage);
     WriteClassPage(options, lab, roster);
     return {lab.title,
             options.classPage,
@@ -334,12 +357,11 @@ StartLab(const LabOptions& options)
         return AssignLabToClass(options, lab);
     }
     const auto directory = options.WorkDirectory(lab);
-    if (HasWork(directory))
+    if (!AssignLab(options, lab))
     {
         throw InputError(directory.string(),
                          Mismatch("a new or empty directory", "one that is not empty"));
     }
-    AssignLab(options, lab);
     return {lab.title, directory};
 }
 

@@ -5,7 +5,8 @@
 #include "analysis/study/batch/batch.h"
 #include "analysis/study/swarm/random-world.h"
 #include "helper/scenario/read-scenario.h"
-#include "model/base/file.h"
+#include "model/base/output-file.h"
+#include "model/base/regular-expression.h"
 
 namespace etcdlab::check
 {
@@ -35,12 +36,34 @@ ResultOf(std::uint64_t seed, const TaskOutcome& task)
     return result;
 }
 
-/// Save a world as a scenario, so that it can be run, read and shortened.
-void
-Save(const std::filesystem::path& directory, const Scenario& scenario)
+/// The file for a scenario that fails, so that it can be run, read and shortened. It counts as
+/// generated only while it has the text that would be written.
+OutputFile
+FileOfSeed(const SwarmOptions& options, std::uint64_t seed)
 {
-    std::filesystem::create_directories(directory);
-    WriteFileAtomically(directory / (scenario.name + ".json"), EffectiveScenario(scenario));
+    const auto text = [&options, seed] {
+        return EffectiveScenario(RandomScenario(seed, options.settings));
+    };
+    return {std::filesystem::path(options.directory) / fmt::format("swarm-{}.json", seed),
+            [text](const auto& file) { return HasContent(file, text()); },
+            text};
+}
+
+/// The range may be too long to look for each seed's file, so this goes through the directory.
+void
+CheckFilesOfSeeds(const SwarmOptions& options, std::uint64_t first, std::uint64_t last)
+{
+    CheckOutputs({FileOfSeed(options, first)});
+    const RegularExpression nameOfSeed(R"(swarm-(\d{1,19})\.json)");
+    std::error_code missing;
+    for (const auto& entry : std::filesystem::directory_iterator(options.directory, missing))
+    {
+        const auto name = nameOfSeed.Match(entry.path().filename().string());
+        if (const auto seed = name ? std::stoull(name->at(1)) : first; seed > first && seed <= last)
+        {
+            CheckOutputs({FileOfSeed(options, seed)});
+        }
+    }
 }
 
 } // namespace
@@ -85,9 +108,7 @@ Swarm(const SwarmOptions& options,
     const auto seed = [first = firstSeed](std::size_t task) { return first + task; };
     if (!options.directory.empty())
     {
-        TryPlace(std::filesystem::path(options.directory) /
-                     (fmt::format("swarm-{}.json", firstSeed)),
-                 MissingDirectories::MADE);
+        CheckFilesOfSeeds(options, firstSeed, lastSeed);
     }
     SwarmTotals totals;
     RunBatch(
@@ -108,7 +129,7 @@ Swarm(const SwarmOptions& options,
             take(result);
             if (!result.Passed() && !options.directory.empty())
             {
-                Save(options.directory, RandomScenario(result.seed, options.settings));
+                WriteOutputs({FileOfSeed(options, result.seed)});
             }
             return result.Passed() || !options.first;
         });

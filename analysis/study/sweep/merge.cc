@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/sweep/merge.h"
 
+#include "analysis/output/output-kinds.h"
 #include "analysis/output/text.h"
 #include "analysis/results/own-program.h"
 #include "analysis/study/sweep/input-files.h"
@@ -10,7 +11,6 @@
 #include "analysis/study/sweep/sweep-tables.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/errors.h"
-#include "model/base/file.h"
 #include "model/base/json-text.h"
 
 #include <algorithm>
@@ -393,8 +393,10 @@ MergeSweeps(const fs::path& out, const std::vector<fs::path>& parts, const Sweep
     {
         OpenSweep(part);
     }
-    TryPlace(out, MissingDirectories::MADE);
-    const bool fresh = !fs::exists(out);
+    CheckOutputs({{out, output::SWEEP_DATABASE}});
+    // A merge that was stopped leaves a database without tables.
+    const bool fresh =
+        !fs::exists(out) || !HasSweepTables(Database(out, Database::Mode::READ), out);
     if (!fresh)
     {
         OpenSweep(out);
@@ -438,8 +440,10 @@ MergeSweeps(const fs::path& out, const std::vector<fs::path>& parts, const Sweep
     }
     catch (...)
     {
-        std::error_code ignored;
-        fresh&& fs::remove(out, ignored);
+        if (std::error_code ignored; fresh)
+        {
+            fs::remove(out, ignored);
+        }
         throw;
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/sweep/store.h"
 
+#include "analysis/output/output-kinds.h"
 #include "analysis/output/text.h"
 #include "analysis/results/build-commit.h"
 #include "analysis/study/sweep/columns.h"
@@ -31,7 +32,7 @@ LockToWrite(const fs::path& path)
     {
         return nullptr;
     }
-    TryPlace(path, MissingDirectories::MADE);
+    CheckOutputs({{path, output::SWEEP_DATABASE}});
     if (path.has_parent_path())
     {
         fs::create_directories(path.parent_path());

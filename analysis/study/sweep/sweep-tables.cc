@@ -174,7 +174,7 @@ StoredFiles(const Database& database)
 }
 
 bool
-HasRuns(const Database& database, const std::filesystem::path& path)
+HasSweepTables(const Database& database, const std::filesystem::path& path)
 {
     try
     {
@@ -190,6 +190,16 @@ HasRuns(const Database& database, const std::filesystem::path& path)
     if (!database.HasTable("sweep") || !database.HasTable("runs"))
     {
         throw InputError(path.string(), Mismatch("the results of a sweep", "another database"));
+    }
+    return true;
+}
+
+bool
+HasRuns(const Database& database, const std::filesystem::path& path)
+{
+    if (!HasSweepTables(database, path))
+    {
+        return false;
     }
     return database.Prepare("SELECT 1 FROM runs").Step() ||
            (database.HasTable("aside") && database.Prepare("SELECT 1 FROM aside").Step());

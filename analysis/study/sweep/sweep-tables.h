@@ -65,8 +65,11 @@ std::vector<SweepMetric> StoredMetrics(const Database& database);
 /// Empty in files of 0.5.0 and earlier. @throws InputError if the list is damaged
 InputFiles StoredFiles(const Database& database);
 
-/// Whether a file has runs. Changes nothing.
-/// @throws InputError if it is no SQLite database, or has something else
+/// Whether a file has the tables of a sweep, instead of none. Changes nothing.
+/// @throws InputError if it is no SQLite database, or has other tables
+bool HasSweepTables(const Database& database, const std::filesystem::path& path);
+
+/// Whether a file has runs. @throws as HasSweepTables
 bool HasRuns(const Database& database, const std::filesystem::path& path);
 
 /// @param scenario the text of the scenario that all points change; empty: it is not known

@@ -4,6 +4,7 @@
 #include "analysis/output/checksum.h"
 #include "analysis/output/text.h"
 #include "analysis/results/outages.h"
+#include "analysis/results/result-files.h"
 #include "analysis/results/summary.h"
 #include "analysis/study/batch/progress.h"
 #include "analysis/study/sweep/input-files.h"

@@ -5,6 +5,7 @@
 #include "model/base/errors.h"
 #include "model/base/file.h"
 #include "model/base/nearest.h"
+#include "model/base/output-file.h"
 #include "model/base/table-numbers.h"
 #include "model/base/table.h"
 #include "model/base/utf8.h"
@@ -147,6 +148,7 @@ TextOfRequestLog(const std::string& path)
                              " MB, found " + std::to_string(megabytes) +
                              " MB: replay a part of the request trace");
     }
+    ProtectInput(path);
     return AsUtf8(ReadFile(path));
 }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // WanBuilder, which is declared in wan-link.h.
+#include "model/base/output-file.h"
 #include "model/transport/tcp/firewall.h"
 #include "model/transport/tcp/wan-line.h"
 #include "model/transport/tcp/wan-link.h"
@@ -238,11 +239,20 @@ WanBuilder::Unblock(const std::string& from, const std::string& to)
 void
 WanBuilder::Capture(const std::filesystem::path& directory)
 {
+    // The header that ns-3 writes: pcap's magic number, and 16 bytes later the link type PPP.
+    const auto isCapture = BeginsWith(R"(\xd4\xc3\xb2\xa1[^]{16}\x09\x00)");
+    const auto pathOf = [&directory](const auto& ends) {
+        const bool dots = (ends.first + ends.second).find('.') != std::string::npos;
+        return directory / (ends.first + (dots ? "+" : ".") + ends.second + ".pcap");
+    };
+    for (const auto& [ends, link] : Links())
+    {
+        CheckOutputs({{pathOf(ends), isCapture}});
+    }
     std::filesystem::create_directories(directory);
     for (const auto& [ends, link] : Links())
     {
-        const bool dots = (ends.first + ends.second).find('.') != std::string::npos;
-        const auto path = directory / (ends.first + (dots ? "+" : ".") + ends.second + ".pcap");
+        const auto path = pathOf(ends);
         if (!std::ofstream(path)) // ns-3 would abort
         {
             throw std::filesystem::filesystem_error(

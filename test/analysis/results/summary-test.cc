@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/results/result-files.h"
 #include "analysis/results/summary.h"
 #include "test/analysis/seed-scenario.h"
 #include "test/thrown.h"
@@ -411,7 +412,7 @@ TEST(RequestsCsv, QuotesAsRfc4180)
 }
 
 /// A directory of the test's own, removed at its end.
-class ResultFiles : public testing::Test
+class WrittenResults : public testing::Test
 {
   protected:
     void SetUp() override
@@ -446,16 +447,16 @@ class ResultFiles : public testing::Test
     std::filesystem::path m_directory;
 };
 
-TEST_F(ResultFiles, AreBothWrittenAndReadBack)
+TEST_F(WrittenResults, AreBothWrittenAndReadBack)
 {
     const auto directory = m_directory / "new" / "deep";
-    WriteResults(directory, SmallRun());
+    ReplaceResults(directory, ResultFiles(SmallRun()));
     EXPECT_EQ(ReadSummary(directory), MakeSummary(SmallRun()));
     EXPECT_EQ(ReadSummary(directory / "summary.json"), MakeSummary(SmallRun()));
     EXPECT_EQ(ReadFile(directory / "requests.csv"), RequestsCsv(SmallRun().requests));
 }
 
-TEST_F(ResultFiles, ReplaceWhatStoodThereAndLeaveNothingBeside)
+TEST_F(WrittenResults, ReplaceWhatStoodThereAndLeaveNothingBeside)
 {
     WriteFileAtomically(m_directory / "x", "old and long");
     WriteFileAtomically(m_directory / "x", "new");
@@ -463,7 +464,7 @@ TEST_F(ResultFiles, ReplaceWhatStoodThereAndLeaveNothingBeside)
     EXPECT_EQ(Listing(), std::vector<std::string>{"x"});
 }
 
-TEST_F(ResultFiles, AMissingDirectoryIsNamedWithTheReason)
+TEST_F(WrittenResults, AMissingDirectoryIsNamedWithTheReason)
 {
     const auto path = m_directory / "nowhere" / "x";
     EXPECT_EQ(WriteError(path, "text"),
@@ -471,7 +472,7 @@ TEST_F(ResultFiles, AMissingDirectoryIsNamedWithTheReason)
     EXPECT_THROW(ReadSummary(path), FileError);
 }
 
-TEST_F(ResultFiles, ADirectoryInTheWayLeavesNothingHalfDone)
+TEST_F(WrittenResults, ADirectoryInTheWayLeavesNothingHalfDone)
 {
     const auto path = m_directory / "x";
     std::filesystem::create_directory(path);
@@ -479,14 +480,14 @@ TEST_F(ResultFiles, ADirectoryInTheWayLeavesNothingHalfDone)
     EXPECT_EQ(Listing(), std::vector<std::string>{"x"});
 }
 
-TEST_F(ResultFiles, AFileWhereTheDirectoryShouldBe)
+TEST_F(WrittenResults, AFileWhereTheDirectoryShouldBe)
 {
     WriteFileAtomically(m_directory / "x", "text");
-    EXPECT_THROW(WriteResults(m_directory / "x", SmallRun()), FileError);
+    EXPECT_THROW(ReplaceResults(m_directory / "x", ResultFiles(SmallRun())), FileError);
 }
 
 // A limit on the file size stands for a full disk: write() fails in the middle of the text.
-TEST_F(ResultFiles, WhenTheDiskIsFullTheOldFileStays)
+TEST_F(WrittenResults, WhenTheDiskIsFullTheOldFileStays)
 {
     const auto path = m_directory / "x";
     WriteFileAtomically(path, "old");

@@ -291,8 +291,9 @@ TEST_F(SweepTest, OtherSweepsResultsAreNotMixedIn)
         << "a text of more than a hundred bytes, which is what SQLite's header has: "
            "whoever names the wrong file must not lose it for that.";
     const auto before = Contents(m_directory.Path() / "text.db");
-    EXPECT_EQ(ComplaintAbout(MakeSweep(""), "text.db"),
-              "text.db: expected the results of a sweep, found no database");
+    EXPECT_EQ(
+        ComplaintAbout(MakeSweep(""), "text.db"),
+        "text.db: this file exists, and may contain your own work: choose another destination");
     EXPECT_EQ(Contents(m_directory.Path() / "text.db"), before);
 }
 
