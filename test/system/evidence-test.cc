@@ -138,6 +138,27 @@ TEST_F(ImportEvidence, TestsCountersAgainstTheModel)
     Expect("a.txt b.txt c.txt slow.txt", {"The evidence does not explain the 10 elections"});
 }
 
+/// The dumps are of three real members, after one crash of the leader.
+TEST_F(ImportEvidence, CountsALeaderChangeThatARestartedMemberMissed)
+{
+    const auto dumps = EVIDENCE_CASES + "restarted-member/*";
+    for (const auto& arguments : {dumps, dumps + " --seconds 100"})
+    {
+        std::filesystem::remove(m_directory / "cluster.json");
+        Expect(arguments,
+               {"There is too little evidence to explain the one election",
+                "Elections by the metrics, 1 in the cluster Read"});
+    }
+}
+
+TEST_F(ImportEvidence, NamesAMemberThatKeepsLosingTheLeader)
+{
+    Expect(EVIDENCE_CASES + "one-member/* --seconds 7200",
+           {"The cluster kept its leader in 2 h, but pi alone lost the leader 23 times.",
+            "a problem of its own",
+            "Elections by the metrics, 23 on pi alone Read"});
+}
+
 TEST_F(ImportEvidence, TestsMeasuredLossAgainstTheModel)
 {
     WriteCounters("a.txt", 0, 10);

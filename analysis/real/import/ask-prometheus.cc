@@ -87,7 +87,8 @@ std::map<std::string, ScrapedPage>
 AskPrometheus(const std::string& url, const std::string& match, double time)
 {
     const std::string query =
-        R"({__name__=~"etcd_.*|grpc_server_.*|process_cpu_seconds_total|go_sched_gomaxprocs_threads")" +
+        R"({__name__=~"etcd_.*|grpc_server_.*|process_cpu_seconds_total|go_sched_gomaxprocs_threads|)"
+        R"(process_start_time_seconds|kubernetes_build_info")" +
         (match.empty() ? "" : "," + match) + "}";
     const auto response =
         Get(ParseAddress(url),

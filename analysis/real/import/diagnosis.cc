@@ -2,6 +2,7 @@
 #include "analysis/real/import/diagnosis.h"
 
 #include "analysis/real/import/fsync-histogram.h"
+#include "analysis/real/import/identify-members.h"
 #include "analysis/study/advise/spurious-elections.h"
 #include "model/base/errors.h"
 
@@ -22,7 +23,6 @@ using namespace std::chrono_literals;
 /// A cause explains the elections if it accounts for this share of them.
 constexpr double EXPLAINED_SHARE = 0.5;
 constexpr Duration LINKS_WATCHED = 2000s;
-constexpr const char* LEADER_CHANGES = "etcd_server_leader_changes_seen_total";
 
 Duration
 DurationOf(double seconds)
@@ -112,7 +112,7 @@ class Diagnostician
                                        EXPLAINED_SHARE * m_result.Elections();
             m_result.verdict = mayBeDisk ? Verdict::TOO_LITTLE_EVIDENCE : Verdict::NOT_EXPLAINED;
         }
-        else if (logged.leaderless.empty() && (m_result.counted || HasWholeLog()))
+        else if (logged.leaderless.empty() && (m_result.counted.ofCluster || HasWholeLog()))
         {
             m_result.verdict = Verdict::NO_ELECTIONS;
         }
@@ -135,34 +135,20 @@ class Diagnostician
         });
     }
 
-    /// Of the members that have counted longest, the one with the fewest changes was least often cut off.
     void Count()
     {
-        constexpr double ALIKE = 0.8;
-        double counting = 0;
-        for (const auto& member : m_evidence.members)
-        {
-            counting = std::max(counting, member.now.Has(LEADER_CHANGES) ? member.seconds : 0);
-        }
-        for (const auto& member : m_evidence.members)
-        {
-            if (member.now.Has(LEADER_CHANGES) && member.seconds >= ALIKE * counting)
-            {
-                const double own = LeaderChangesOf(member);
-                m_result.counted = std::min(own, m_result.counted.value_or(own));
-            }
-        }
+        m_result.counted = CountLeaderChanges(m_evidence.members);
         for (const auto& log : m_evidence.logs)
         {
             m_result.seconds = std::max(m_result.seconds, log.seconds);
         }
         const auto& logged = m_result.logged;
-        const double counted = m_result.counted.value_or(0);
+        const double counted = m_result.counted.ofCluster.value_or(0);
         m_result.isAboutFailed = logged.won.empty() && !logged.failed.empty() &&
                                  counted <= static_cast<double>(logged.failed.size());
         m_byCounter = logged.won.empty() && !m_result.isAboutFailed &&
                       (counted > 0 || m_evidence.logs.empty());
-        m_result.seconds = m_byCounter ? counting : m_result.seconds;
+        m_result.seconds = m_byCounter ? m_result.counted.seconds : m_result.seconds;
     }
 
     /// Uses the logs or the histograms, whichever cover the same time as the elections.
@@ -349,18 +335,6 @@ Diagnose(const ClusterEvidence& evidence,
          const study::Simulator& simulator)
 {
     return Diagnostician(evidence, scenario).Diagnose(simulator);
-}
-
-double
-LeaderChangesOf(const ClusterEvidence::Member& member)
-{
-    return std::max(0.0, member.during.Sum(LEADER_CHANGES) - (member.isDifference ? 0 : 1));
-}
-
-std::string
-LabelOf(const ClusterEvidence::Member& member)
-{
-    return member.origin.empty() ? member.name : "the member in " + member.origin;
 }
 
 } // namespace etcdlab::real

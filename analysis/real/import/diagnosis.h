@@ -2,6 +2,7 @@
 // Tests whether the disks and links in the evidence explain the elections that were observed.
 #pragma once
 
+#include "analysis/real/import/leader-changes.h"
 #include "analysis/real/import/logged-elections.h"
 #include "analysis/study/batch/simulator.h"
 #include "helper/scenario/scenario.h"
@@ -38,8 +39,8 @@ struct Diagnosis
 
     LoggedElections logged = {};
     bool isAboutFailed = false; //!< Whether there were only elections that no candidate won.
-    std::optional<double> counted = {}; //!< Leader changes, by the members' counters.
-    double seconds = 0;                 //!< That the evidence covers; 0: unknown.
+    CountedLeaderChanges counted = {};
+    double seconds = 0; //!< That the evidence covers; 0: unknown.
     std::optional<ElectionForecast> disks = {};
     std::optional<ElectionForecast> links = {};
     std::size_t membersWithoutFsyncs = 0; //!< That have neither an unfiltered log nor a histogram.
@@ -51,7 +52,7 @@ struct Diagnosis
     double Elections() const
     {
         const auto inLogs = (isAboutFailed ? logged.failed : logged.won).size();
-        return inLogs == 0 ? counted.value_or(0) : static_cast<double>(inLogs);
+        return inLogs == 0 ? counted.ofCluster.value_or(0) : static_cast<double>(inLogs);
     }
 };
 
@@ -59,11 +60,5 @@ struct Diagnosis
 Diagnosis Diagnose(const ClusterEvidence& evidence,
                    const Scenario& scenario,
                    const study::Simulator& simulator);
-
-/// A member also counts a change when it finds the same leader again. The first leader is left out.
-double LeaderChangesOf(const ClusterEvidence::Member& member);
-
-/// What to call a member whose metrics may not show which one it is.
-std::string LabelOf(const ClusterEvidence::Member& member);
 
 } // namespace etcdlab::real

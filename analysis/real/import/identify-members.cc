@@ -326,4 +326,10 @@ NameOfMember(const ClusterEvidence& evidence, std::uint64_t id)
     return found == names.end() ? HexId(id) : found->second;
 }
 
+std::string
+LabelOf(const ClusterEvidence::Member& member)
+{
+    return member.origin.empty() ? member.name : "the member in " + member.origin;
+}
+
 } // namespace etcdlab::real

@@ -19,4 +19,7 @@ void IdentifyMembers(ClusterEvidence& evidence);
 /// The name of the member with this ID, or else the ID.
 std::string NameOfMember(const ClusterEvidence& evidence, std::uint64_t id);
 
+/// What to call a member whose metrics may not show which one it is.
+std::string LabelOf(const ClusterEvidence::Member& member);
+
 } // namespace etcdlab::real

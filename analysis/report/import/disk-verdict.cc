@@ -2,6 +2,7 @@
 // Whether a real cluster's disks meet the guidance in etcd's FAQ.
 #include "analysis/output/text.h"
 #include "analysis/real/import/fsync-histogram.h"
+#include "analysis/real/import/identify-members.h"
 #include "analysis/report/import/import-report.h"
 
 #include <algorithm>

@@ -86,15 +86,10 @@ class ElectionWords
             TooLittle();
             break;
         case Verdict::NO_ELECTIONS:
-            m_text.sentence = "The evidence shows no leader change" +
-                              (m_evidence.logs.empty() ? Period() : "") + ".";
-            m_text.Add(Risks());
-            m_text.Add(m_found.disks && m_found.disks->elections >= 2
-                           ? "There is no election if the followers stall at the same time, as on "
-                             "shared storage, but writes still stop."
-                           : "");
+            NoElections();
             break;
         }
+        AddSurpluses();
         const auto inLogs =
             static_cast<double>(m_found.logged.won.size() + m_found.logged.failed.size());
         if (!m_found.logged.won.empty() && !m_found.logged.failed.empty())
@@ -103,7 +98,7 @@ class ElectionWords
                        SpokenCount(m_found.logged.failed.size(), "election") +
                        " that no candidate won.");
         }
-        if (inLogs > 0 && m_found.counted > 2 * inLogs + 1)
+        if (inLogs > 0 && m_found.counted.ofCluster > 2 * inLogs + 1)
         {
             m_text.Add(
                 "The counter shows many more leader changes, so the logs cover only some of them.");
@@ -234,6 +229,54 @@ class ElectionWords
         return common.size() == 2   ? "The network between " + SpokenList(common)
                : common.size() == 1 ? "The network to and from " + common[0]
                                     : "The network between the members";
+    }
+
+    void NoElections()
+    {
+        const auto period = m_evidence.logs.empty() ? Period() : "";
+        m_text.sentence = m_found.counted.HasOwnProblem()
+                              ? "The cluster kept its leader" + period + ", but " + Losses() + "."
+                              : "The evidence shows no leader change" + period + ".";
+        m_text.Add(Risks());
+        m_text.Add(m_found.disks && m_found.disks->elections >= 2
+                       ? "There is no election if the followers stall at the same time, as on "
+                         "shared storage, but writes still stop."
+                       : "");
+    }
+
+    /// "pi alone lost the leader 23 times", of each member with a problem of its own.
+    std::string Losses() const
+    {
+        return output::Join(m_found.counted.surpluses, ", and ", [](const auto& surplus) {
+            return surplus.isOwnProblem
+                       ? fmt::format("{} alone lost the leader {} times",
+                                     surplus.member,
+                                     output::Grouped(TrimmedNumber(surplus.changes, 0)))
+                       : "";
+        });
+    }
+
+    /// What members counted beyond the changes of the cluster.
+    void AddSurpluses()
+    {
+        if (m_found.counted.HasOwnProblem())
+        {
+            m_text.Add(m_found.verdict == real::Diagnosis::Verdict::NO_ELECTIONS
+                           ? ""
+                           : "In addition, " + Losses() + ".");
+            m_text.Add("A member that keeps losing the leader has a problem of its own: check its "
+                       "network connection, its CPU and its log.");
+        }
+        for (const auto& surplus : m_found.counted.surpluses)
+        {
+            if (!surplus.isOwnProblem)
+            {
+                m_text.Add(fmt::format("The counter of {} has {} that the other members do not "
+                                       "confirm. It may have lost the leader, or run for longer.",
+                                       surplus.member,
+                                       output::CountText(surplus.changes, "change")));
+            }
+        }
     }
 
     void ExplainedByLogs()
@@ -477,7 +520,7 @@ ElectionVerdict(const real::ClusterEvidence& evidence, const real::Diagnosis& di
     {
         return StatusVerdict(evidence);
     }
-    return evidence.logs.empty() && !diagnosis.counted && !matters(diagnosis.disks) &&
+    return evidence.logs.empty() && !diagnosis.counted.ofCluster && !matters(diagnosis.disks) &&
                    !matters(diagnosis.links)
                ? StatusVerdict(evidence)
                : ElectionWords(evidence, diagnosis).Write();

@@ -2,6 +2,7 @@
 #include "analysis/report/import/import-report.h"
 
 #include "analysis/output/text.h"
+#include "analysis/real/import/identify-members.h"
 
 #include <algorithm>
 
@@ -36,22 +37,35 @@ EventsByMember(const real::ClusterEvidence& evidence, real::LogEvent::Kind kind,
     return counts + (longest > 0 ? " (up to " + SpokenMs(1000 * longest) + end : "");
 }
 
-template <class Count>
 std::string
-CountsByMember(const real::ClusterEvidence& evidence, Count countOf)
+ByTheMetrics(const std::string& counts)
 {
-    const auto counts = output::Join(evidence.members, ", ", [&countOf](const auto& member) {
-        const double count = countOf(member);
-        return count > 0 ? WholeNumber(count) + " on " + real::LabelOf(member) : "";
-    });
     return counts.empty() ? "" : "by the metrics, " + counts;
 }
 
 std::string
 CounterByMember(const real::ClusterEvidence& evidence, const std::string& metric)
 {
-    return CountsByMember(evidence,
-                          [&metric](const auto& member) { return member.during.Sum(metric); });
+    return ByTheMetrics(output::Join(evidence.members, ", ", [&metric](const auto& member) {
+        const double count = member.during.Sum(metric);
+        return count > 0 ? WholeNumber(count) + " on " + real::LabelOf(member) : "";
+    }));
+}
+
+/// "by the metrics, 2 in the cluster, 23 on pi alone"
+std::string
+CountedElections(const real::CountedLeaderChanges& counted)
+{
+    std::vector<std::string> counts;
+    if (const double changes = counted.ofCluster.value_or(0); changes > 0)
+    {
+        counts.push_back(WholeNumber(changes) + " in the cluster");
+    }
+    for (const auto& surplus : counted.surpluses)
+    {
+        counts.push_back(WholeNumber(surplus.changes) + " on " + surplus.member + " alone");
+    }
+    return ByTheMetrics(output::Join(counts, ", "));
 }
 
 Part
@@ -67,8 +81,7 @@ ObservedPart(const real::ClusterEvidence& evidence, const real::Diagnosis& diagn
     const auto& perf = evidence.perf;
     return FieldsPart(
         {{"Elections",
-          both(inLogs(diagnosis.logged.won.size()),
-               CountsByMember(evidence, real::LeaderChangesOf))},
+          both(inLogs(diagnosis.logged.won.size()), CountedElections(diagnosis.counted))},
          {"Failed elections", inLogs(diagnosis.logged.failed.size())},
          {"Raft term", evidence.status.term > 0 ? std::to_string(evidence.status.term) : ""},
          {"Slow fsyncs", EventsByMember(evidence, Kind::SLOW_FSYNC)},
@@ -112,7 +125,8 @@ ImportDocument(const real::ClusterEvidence& evidence,
     const bool hasDump = std::ranges::any_of(
         evidence.members, [](const auto& member) { return member.now.Has("etcd_server_id"); });
     auto results = !evidence.logs.empty() || diagnosis.Elections() > 0 ||
-                           evidence.status.lacksLeader || evidence.status.leaders > 1
+                           diagnosis.counted.HasOwnProblem() || evidence.status.lacksLeader ||
+                           evidence.status.leaders > 1
                        ? std::vector{elections, disks, cluster}
                    : hasDump ? std::vector{cluster, elections, disks}
                              : std::vector{disks, elections, cluster};

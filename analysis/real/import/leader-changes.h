@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// How often a cluster's leader changed, by its members' etcd_server_leader_changes_seen_total.
+#pragma once
+
+#include "analysis/real/import/evidence.h"
+
+namespace etcdlab::real
+{
+
+struct CountedLeaderChanges
+{
+    /// The changes that a member counted in addition to those of the cluster.
+    struct Surplus
+    {
+        std::string member; //!< See LabelOf.
+        double changes = 0;
+        bool isOwnProblem = false; //!< Whether there are so many that it keeps losing the leader.
+    };
+
+    std::optional<double> ofCluster = {}; //!< Unset if no member has the counter.
+    double seconds = 0;                   //!< That the counters cover; 0: unknown.
+    std::vector<Surplus> surpluses = {};
+
+    /// Whether any member has a problem of its own.
+    bool HasOwnProblem() const;
+};
+
+CountedLeaderChanges CountLeaderChanges(const std::vector<ClusterEvidence::Member>& members);
+
+} // namespace etcdlab::real
