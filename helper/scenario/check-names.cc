@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "helper/scenario/check-names.h"
 
+#include "helper/scenario/modelled-versions.h"
 #include "model/base/contains.h"
 #include "model/base/cpu-profile.h"
 #include "model/etcd/versions.h"
@@ -18,22 +19,6 @@ bool
 IsRelease(const std::string& name, const Knob& knob)
 {
     return knob.kind == "version of etcd" && EtcdVersions().contains(name);
-}
-
-std::string
-UnknownOf(const Knob& knob, const std::string& value, const std::vector<std::string>& names)
-{
-    if (knob.kind == "version of etcd")
-    {
-        // A minor version is the nearest if that of the value is not known.
-        const auto nearest = NearestEtcdVersion(value);
-        if (nearest && !Contains(names, *nearest))
-        {
-            return "unknown version of etcd " + Quoted(value) + ": the nearest known one is \"" +
-                   *nearest + "\"";
-        }
-    }
-    return Unknown(knob.kind.empty() ? "value" : std::string(knob.kind), value, names);
 }
 
 } // namespace
@@ -78,16 +63,11 @@ AllowedNames(const Knob& knob)
 std::string
 AllowedPattern(const Knob& knob)
 {
-    if (knob.kind != "version of etcd")
+    if (knob.kind == "version of etcd")
     {
-        return knob.kind == "version of Kubernetes" ? R"(^1\.3[35]$)" : ""; // see distribution.cc
+        return ETCD_VERSION_PATTERN;
     }
-    std::string minors;
-    for (const auto& version : ETCD_VERSIONS)
-    {
-        minors += (minors.empty() ? "" : "|") + std::to_string(version.release.minor);
-    }
-    return "^3\\.(" + minors + ")\\.[0-9]+$";
+    return knob.kind == "version of Kubernetes" ? KUBERNETES_VERSION_PATTERN : "";
 }
 
 void
@@ -99,7 +79,8 @@ CheckAllowedName(const Document& document,
     const auto names = AllowedNames(knob);
     if (!names.empty() && !Contains(names, value) && !IsRelease(value, knob))
     {
-        document.Fail(at, UnknownOf(knob, value, names));
+        document.Fail(at,
+                      Unknown(knob.kind.empty() ? "value" : std::string(knob.kind), value, names));
     }
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "helper/scenario/distribution.h"
 
+#include "helper/scenario/modelled-versions.h"
 #include "model/base/json-text.h"
 #include "model/base/versions.h"
 #include "model/kubernetes/kubernetes-config.h"
@@ -49,46 +50,19 @@ GiveOmitted(nlohmann::json& given, const nlohmann::json& defaults)
     }
 }
 
-/// A string, or the spelling of a number; empty if the scenario has neither there.
+/// Empty if the scenario has no string there.
 std::string
 TextAt(const nlohmann::json& scenario, const char* pointer)
 {
     const nlohmann::json::json_pointer at(pointer);
     const auto value = scenario.contains(at) ? scenario[at] : nlohmann::json();
-    if (value.is_string())
-    {
-        return value.get<std::string>();
-    }
-    return value.is_number() ? EncodeJson(value) : "";
+    return value.is_string() ? value.get<std::string>() : "";
 }
 
+/// Give a scenario the release of etcd that kubeadm installs with a version of Kubernetes, or with the
+/// nearest one that is modelled or listed here.
 void
-FollowKubernetesVersion(Document& document, const std::string& version)
-{
-    auto& scenario = document.value;
-    const auto etcd = EtcdOfKubernetes().find(version);
-    if (etcd == EtcdOfKubernetes().end())
-    {
-        return;
-    }
-    // Up to 0.6.0, only 1.37 chose its etcd.
-    if (const auto older = ReleaseIn(TextAt(scenario, "/defaults"));
-        !older || *older > Release{0, 6, 0} || version == "1.37")
-    {
-        GiveOmitted(scenario["member"], {{"version", etcd->second}});
-    }
-    if (std::ranges::count(kube::KNOWN_VERSIONS, version, &kube::KubernetesVersion::name) == 0)
-    {
-        const auto& previous = std::prev(etcd)->first;
-        scenario["kubernetes"]["version"] = previous;
-        document.Note("Kubernetes " + version + " is simulated as " + previous);
-    }
-}
-
-} // namespace
-
-const std::map<std::string, std::string>&
-EtcdOfKubernetes()
+FollowKubernetesVersion(nlohmann::json& scenario, const std::string& text)
 {
     // kubeadm, app/constants/constants.go: DefaultEtcdVersion
     static const std::map<std::string, std::string> etcdOf = {{"1.32", "3.5.24"},
@@ -97,8 +71,21 @@ EtcdOfKubernetes()
                                                               {"1.35", "3.6.6"},
                                                               {"1.36", "3.6.8"},
                                                               {"1.37", "3.7.0"}};
-    return etcdOf;
+    auto known = VersionNames(kube::KNOWN_VERSIONS);
+    for (const auto& [name, etcd] : etcdOf)
+    {
+        known.push_back(name);
+    }
+    const auto version = NearestVersion(text, known).value_or("");
+    // Up to 0.6.0, only 1.37 chose its etcd.
+    const auto older = ReleaseIn(TextAt(scenario, "/defaults"));
+    if (etcdOf.contains(version) && (!older || *older > Release{0, 6, 0} || version == "1.37"))
+    {
+        GiveOmitted(scenario["member"], {{"version", etcdOf.at(version)}});
+    }
 }
+
+} // namespace
 
 nlohmann::json
 DefaultsOfDistribution(const std::string& name)
@@ -116,7 +103,7 @@ void
 AddDistributionDefaults(Document& document)
 {
     auto& scenario = document.value;
-    auto version = TextAt(scenario, "/kubernetes/version");
+    auto version = VersionTextAt(document, "/kubernetes/version");
     if (Gives(scenario, "distribution"))
     {
         auto defaults = DefaultsOfDistribution(TextAt(scenario, "/distribution"));
@@ -127,7 +114,7 @@ AddDistributionDefaults(Document& document)
     }
     if (!version.empty())
     {
-        FollowKubernetesVersion(document, version);
+        FollowKubernetesVersion(scenario, version);
     }
 }
 

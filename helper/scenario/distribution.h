@@ -7,9 +7,6 @@
 namespace etcdlab
 {
 
-/// The release of etcd that kubeadm installs, by the minor version of Kubernetes.
-const std::map<std::string, std::string>& EtcdOfKubernetes();
-
 /// The part of a scenario that a distribution presets; empty for any other name.
 nlohmann::json DefaultsOfDistribution(const std::string& name);
 

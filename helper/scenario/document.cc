@@ -179,8 +179,7 @@ std::string
 Unknown(const std::string& kind, std::string_view name, const std::vector<std::string>& known)
 {
     std::string message = "unknown " + kind + " " + Quoted(name);
-    // A version that there is not is hardly a misspelt other one.
-    const auto nearest = kind.starts_with("version") ? std::nullopt : Nearest(name, known);
+    const auto nearest = Nearest(name, known);
     auto meant = nearest ? Quoted(*nearest) : "";
     for (const auto& each : known)
     {

@@ -121,14 +121,34 @@ CheckBounds(const Document& document,
     }
 }
 
-/// Parse a quantity. Adds the place to the parser's error message.
-template <class T, class Parse>
-T
-ParseText(const Document& document, const std::string& at, const json& j, T, Parse parse)
+/// A number as people write it: no needless decimals, and an exponent only if it is long.
+std::string
+Plain(double number)
 {
+    return FormatNumber(number, "");
+}
+
+/// Parse a quantity. Adds the place to the parser's error message. A JSON number is given to the
+/// parser too, which knows the units that it lacks.
+template <class Parse>
+auto
+ParseText(const Document& document,
+          const std::string& at,
+          const json& j,
+          const std::string& expected,
+          Parse parse)
+{
+    if (!j.is_string() && !j.is_number())
+    {
+        document.Fail(at, Mismatch(expected, Found(j)));
+    }
     try
     {
-        return parse(Text(j));
+        if (j.is_string())
+        {
+            return parse(Text(j));
+        }
+        return parse(j.is_number_float() && j > 0 ? Plain(j.get<double>()) : EncodeJson(j));
     }
     catch (const std::invalid_argument& e)
     {
@@ -146,16 +166,8 @@ ReadQuantity(const Document& document,
              Parse parse)
 {
     const auto syntax = SyntaxOf(T{});
-    const auto example = "\"" + std::string(syntax.example) + "\"";
-    if (j.is_number())
-    {
-        document.Fail(at, EncodeJson(j) + " has no unit: write, for example, " + example);
-    }
-    if (!j.is_string())
-    {
-        document.Fail(at, Mismatch(std::string(syntax.what) + " such as " + example, Found(j)));
-    }
-    value = ParseText(document, at, j, value, parse);
+    const auto expected = std::string(syntax.what) + " such as " + Quoted(syntax.example);
+    value = ParseText(document, at, j, expected, parse);
     CheckBounds(document,
                 at,
                 j,
@@ -163,13 +175,6 @@ ReadQuantity(const Document& document,
                 knob,
                 FormatBound(value, knob.min),
                 knob.max < 1e18 ? FormatBound(value, knob.max) : "");
-}
-
-/// A number as people write it: no needless decimals, and an exponent only if it is long.
-std::string
-Plain(double number)
-{
-    return FormatNumber(number, "");
 }
 
 } // namespace
@@ -215,17 +220,9 @@ LeafReader::Read(const json& j, const std::string& at, std::uint64_t& value, con
     };
     if (!knob.unit.empty())
     {
-        const auto example = "\"100" + std::string(knob.unit) + "\"";
-        if (j.is_number())
-        {
-            document.Fail(at, EncodeJson(j) + " has no unit: write, for example, " + example);
-        }
-        if (!j.is_string())
-        {
-            document.Fail(at,
-                          Mismatch("a whole number with its unit such as " + example, Found(j)));
-        }
-        value = ParseText(document, at, j, value, [&](const std::string& text) {
+        const auto expected =
+            "a whole number with its unit such as \"100" + std::string(knob.unit) + "\"";
+        value = ParseText(document, at, j, expected, [&](const std::string& text) {
             if (IsBeyondCounts(text, knob.unit))
             {
                 tooLarge();
@@ -264,16 +261,9 @@ LeafReader::Read(const json& j, const std::string& at, double& value, const Knob
 {
     if (!knob.unit.empty())
     {
-        const auto example = "\"100" + std::string(knob.unit) + "\"";
-        if (j.is_number())
-        {
-            document.Fail(at, EncodeJson(j) + " has no unit: write, for example, " + example);
-        }
-        if (!j.is_string())
-        {
-            document.Fail(at, Mismatch("a number with its unit such as " + example, Found(j)));
-        }
-        value = ParseText(document, at, j, value, [&knob](const std::string& text) {
+        const auto expected =
+            "a number with its unit such as \"100" + std::string(knob.unit) + "\"";
+        value = ParseText(document, at, j, expected, [&knob](const std::string& text) {
             return ParseNumber(text, knob.unit);
         });
     }

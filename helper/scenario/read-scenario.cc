@@ -5,6 +5,7 @@
 #include "helper/scenario/distribution.h"
 #include "helper/scenario/json-reader.h"
 #include "helper/scenario/layers.h"
+#include "helper/scenario/modelled-versions.h"
 #include "helper/scenario/older-defaults.h"
 #include "helper/scenario/read-network-files.h"
 #include "model/base/json-text.h"
@@ -51,6 +52,7 @@ Read(Document document, const std::string& label, const std::vector<std::string>
     InlineNetworkFiles(document);
     AddOlderDefaults(document);
     AddDistributionDefaults(document);
+    UseModelledVersions(document);
     Scenario scenario;
     scenario.name = std::filesystem::path(label).stem().string();
     if (document.value.contains("until") && !document.value["until"].is_null())

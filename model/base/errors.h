@@ -53,7 +53,7 @@ InputProblem Mismatch(const std::string& expected,
  * The user's input is invalid. Exit code 2. The message is one line with the place, the JSON
  * pointer and the reason, as far as there are any:
  *
- *     mine.json:7: /member/heartbeat_interval: 250 has no unit: write for instance "250ms"
+ *     mine.json:7: /member/heartbeat_interval: 250 has no unit: add one of ns, us, ms, s, m, h
  */
 class InputError : public std::runtime_error
 {

@@ -48,6 +48,13 @@ Lower(std::string_view text)
     return lower;
 }
 
+/// Whether a text is a quantity or a version, such as "20ms" or "0.7.0". "05-disks" is a name.
+bool
+IsQuantityOrVersion(std::string_view text)
+{
+    return text.find_first_of("0123456789") == 0 && text.find_first_of("-_") == text.npos;
+}
+
 } // namespace
 
 std::optional<std::string>
@@ -59,7 +66,8 @@ Nearest(std::string_view name, const std::vector<std::string>& known)
     for (const auto& candidate : known)
     {
         const std::size_t longer = std::max(name.size(), candidate.size());
-        if (name.empty() || longer > LONGEST)
+        // A value that is spelled almost the same is another value.
+        if (name.empty() || longer > LONGEST || IsQuantityOrVersion(candidate))
         {
             continue;
         }

@@ -12,7 +12,7 @@ namespace etcdlab
 
 /// The known name with the smallest edit distance. Of several, the nearest when case is ignored,
 /// then the first. Nothing if the distance is above a third of the longer name's length, but one
-/// edit is always allowed.
+/// edit is always allowed. It is never a quantity or a version, which would be another value.
 std::optional<std::string> Nearest(std::string_view name, const std::vector<std::string>& known);
 
 /// `unknown name "leeder": did you mean "leader"? Known: leader, pinned, round-robin`

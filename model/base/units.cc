@@ -2,13 +2,13 @@
 #include "model/base/units.h"
 
 #include "model/base/from-chars.h"
-#include "model/base/nearest.h"
+#include "model/base/unit-words.h"
 
 #include <array>
 #include <charconv>
 #include <cmath>
 #include <limits>
-#include <span>
+#include <optional>
 #include <stdexcept>
 #include <vector>
 
@@ -20,66 +20,59 @@ namespace
 
 __extension__ typedef unsigned __int128 Wide;
 
-struct Unit
-{
-    std::string_view name;
-    std::uint64_t base; //!< its size in base units
-};
-
 /// A type of quantity. Its values are whole numbers of its smallest unit.
 struct Quantity
 {
-    std::string_view what;       //!< with its article
-    std::string_view example;    //!< a valid text
-    std::span<const Unit> units; //!< smallest first
-    std::uint64_t max;           //!< in the smallest unit
-    std::span<const Unit> aliases = {}; //!< Further units, which are read but never written.
-    bool sums = false;                  //!< Whether it may have several parts, as "1m30s" has.
+    std::string_view what;           //!< with its article
+    std::string_view example;        //!< a valid text
+    std::vector<std::string> units;  //!< Those that are written, smallest first.
+    const UnitSpellings* spellings;  //!< Those that are read.
+    std::string_view confusion = {}; //!< What tells the readings of an ambiguous unit apart.
+    std::uint64_t max = std::numeric_limits<std::uint64_t>::max(); //!< in the smallest unit
+    bool sums = false; //!< Whether it may have several parts, as "1m30s" has.
 };
 
-constexpr std::array<Unit, 6> DURATION_UNITS{{{"ns", 1},
-                                              {"us", 1'000},
-                                              {"ms", 1'000'000},
-                                              {"s", 1'000'000'000},
-                                              {"m", 60'000'000'000},
-                                              {"h", 3'600'000'000'000}}};
-constexpr std::array<Unit, 5> RATE_UNITS{{{"bps", 1},
-                                          {"kbps", 1'000},
-                                          {"Mbps", 1'000'000},
-                                          {"Gbps", 1'000'000'000},
-                                          {"Tbps", 1'000'000'000'000}}};
-constexpr std::array<Unit, 7> SIZE_UNITS{{{"B", 1},
-                                          {"kB", 1'000},
-                                          {"KiB", 1ULL << 10},
-                                          {"MB", 1'000'000},
-                                          {"MiB", 1ULL << 20},
-                                          {"GB", 1'000'000'000},
-                                          {"GiB", 1ULL << 30}}};
+const Quantity&
+DurationQuantity()
+{
+    static const Quantity quantity{.what = "a duration",
+                                   .example = "250ms",
+                                   .units = {"ns", "us", "ms", "s", "m", "h"},
+                                   .spellings = &TimeSpellings(),
+                                   .max = std::numeric_limits<std::int64_t>::max(),
+                                   .sums = true};
+    return quantity;
+}
 
-/// Go's time.ParseDuration takes the micro sign (U+00B5) and the Greek letter (U+03BC).
-constexpr std::array<Unit, 2> GO_DURATION_UNITS{{{"\xc2\xb5s", 1'000}, {"\xce\xbcs", 1'000}}};
-constexpr std::array<Unit, 8> KUBERNETES_SIZE_UNITS{{{"k", 1'000},
-                                                     {"Ki", 1ULL << 10},
-                                                     {"M", 1'000'000},
-                                                     {"Mi", 1ULL << 20},
-                                                     {"G", 1'000'000'000},
-                                                     {"Gi", 1ULL << 30},
-                                                     {"T", 1'000'000'000'000},
-                                                     {"Ti", 1ULL << 40}}};
+const Quantity&
+RateQuantity()
+{
+    static const Quantity quantity{.what = "a data rate",
+                                   .example = "1Gbps",
+                                   .units = {"bps", "kbps", "Mbps", "Gbps", "Tbps"},
+                                   .spellings = &RateSpellings(),
+                                   .confusion = "b means bits, and B means bytes"};
+    return quantity;
+}
 
-constexpr Quantity DURATION{"a duration",
-                            "250ms",
-                            DURATION_UNITS,
-                            std::numeric_limits<std::int64_t>::max(),
-                            GO_DURATION_UNITS,
-                            true};
-constexpr Quantity RATE{
-    "a data rate", "1Gbps", RATE_UNITS, std::numeric_limits<std::uint64_t>::max()};
-constexpr Quantity SIZE{"a size",
-                        "1024B",
-                        SIZE_UNITS,
-                        std::numeric_limits<std::uint64_t>::max(),
-                        KUBERNETES_SIZE_UNITS};
+const Quantity&
+SizeQuantity()
+{
+    static const Quantity quantity{.what = "a size",
+                                   .example = "1024B",
+                                   .units = {"B", "kB", "KiB", "MB", "MiB", "GB", "GiB"},
+                                   .spellings = &SizeSpellings(),
+                                   .confusion = "i means powers of 1024 instead of 1000"};
+    return quantity;
+}
+
+/// A number with this unit may also be given per minute, or per any other unit of time.
+constexpr std::string_view PER_SECOND = "/s";
+
+/// The space, and the two no-break spaces that typeset text has before a unit.
+constexpr std::array<std::string_view, 3> UNIT_SPACES = {" ", "\u00a0", "\u202f"};
+
+constexpr std::string_view NUMBER_PATTERN = "([0-9]*\\.)?[0-9]+";
 
 /// The text for a message: in quotes, on one line, cut after 60 characters.
 std::string
@@ -94,13 +87,13 @@ InQuotes(std::string_view text)
     return quoted + (text.size() > LONGEST ? "...\"" : "\"");
 }
 
-/// A number and what follows it.
+/// A number and what follows it, without the spaces between them.
 struct Split
 {
     std::string_view number;
     std::string_view whole;
     std::string_view fraction;
-    std::string_view unit;
+    std::string_view unit; //!< It may be empty.
 };
 
 bool
@@ -122,110 +115,139 @@ TakeDigits(std::string_view& text)
     return digits;
 }
 
-/// Split `250.5ms` into its parts.
+std::string_view
+TrimSpaces(std::string_view text)
+{
+    for (auto before = std::string_view::npos; text.size() < before;)
+    {
+        before = text.size();
+        for (const auto space : UNIT_SPACES)
+        {
+            text.remove_prefix(text.starts_with(space) ? space.size() : 0);
+            text.remove_suffix(text.ends_with(space) ? space.size() : 0);
+        }
+    }
+    return text;
+}
+
+/// Split `250.5ms` into its parts. @return nothing if it does not begin with a number
+std::optional<Split>
+SplitNumber(std::string_view text)
+{
+    Split split;
+    text = TrimSpaces(text);
+    auto rest = text;
+    split.whole = TakeDigits(rest);
+    if (rest.starts_with('.'))
+    {
+        rest.remove_prefix(1);
+        split.fraction = TakeDigits(rest);
+    }
+    split.number = text.substr(0, text.size() - rest.size());
+    split.unit = TrimSpaces(rest);
+    if (split.number.empty() || split.number.ends_with('.'))
+    {
+        return std::nullopt;
+    }
+    return split;
+}
+
+/// @throws std::invalid_argument unless the text begins with a number without a sign or a comma
 Split
 SplitQuantity(std::string_view text, std::string_view what, std::string_view example)
 {
-    const auto expected = "expected " + std::string(what) + " such as " + InQuotes(example) +
-                          ", found " + InQuotes(text);
-    if (text.size() > 1 && text[0] == '-' && (IsDigit(text[1]) || text[1] == '.'))
+    if (text.starts_with('-') && SplitNumber(text.substr(1)))
     {
         throw std::invalid_argument(InQuotes(text) + " is negative: " + std::string(what) +
                                     " starts at zero");
     }
-    Split split;
-    std::string_view rest = text;
-    split.whole = TakeDigits(rest);
-    if (split.whole.empty())
+    const auto split = SplitNumber(text);
+    if (!split)
     {
-        throw std::invalid_argument(expected);
+        throw std::invalid_argument("expected " + std::string(what) + " such as " +
+                                    InQuotes(example) + ", found " + InQuotes(text));
     }
-    if (!rest.empty() && rest[0] == '.')
+    if (split->unit.starts_with(','))
     {
-        rest.remove_prefix(1);
-        split.fraction = TakeDigits(rest);
-        if (split.fraction.empty())
-        {
-            throw std::invalid_argument(expected);
-        }
+        throw std::invalid_argument(InQuotes(text) +
+                                    " has a comma, which can mark decimals or thousands: write a "
+                                    "decimal point, and no thousands separator");
     }
-    split.number = text.substr(0, text.size() - rest.size());
-    if (!rest.empty() && rest[0] == ' ')
-    {
-        throw std::invalid_argument(InQuotes(text) + ": remove the space before the unit, as in " +
-                                    InQuotes(example));
-    }
-    if (rest.empty())
-    {
-        throw std::invalid_argument(std::string(text.substr(0, 60)) +
-                                    " has no unit: write, for example, " + InQuotes(example));
-    }
-    split.unit = rest;
-    return split;
+    return *split;
 }
 
+/// The start of the message for a number alone.
+std::string
+NoUnit(std::string_view number)
+{
+    return std::string(number.substr(0, 60)) + " has no unit: ";
+}
+
+/// No unit is suggested, because one that is spelled almost the same has another size.
 [[noreturn]] void
-UnknownUnit(std::string_view text,
-            std::string_view unit,
-            std::string_view what,
-            const std::vector<std::string>& units)
+RefuseUnit(std::string_view text,
+           std::string_view unit,
+           std::string_view what,
+           const std::vector<std::string>& units)
 {
-    auto message = InQuotes(text) + ": unknown unit " + InQuotes(unit) + " of " + std::string(what);
-    const auto nearest = Nearest(unit, units);
-    message += nearest ? ": did you mean \"" + *nearest + "\"? Known:" : ". Known:";
-    for (std::size_t i = 0; i < units.size(); ++i)
+    std::string known;
+    for (const auto& name : units)
     {
-        message += (i == 0 ? " " : ", ") + units[i];
+        known += (known.empty() ? "" : ", ") + name;
     }
-    throw std::invalid_argument(message);
+    if (unit.empty())
+    {
+        throw std::invalid_argument(NoUnit(text) + "add " + (units.size() > 1 ? "one of " : "") +
+                                    known);
+    }
+    throw std::invalid_argument(InQuotes(text) + ": unknown unit " + InQuotes(unit) + " of " +
+                                std::string(what) + ". Known: " + known);
 }
 
-const Unit*
-FindUnit(std::string_view name, const Quantity& quantity)
+/// The size of a part's unit, in base units. @param text the whole, for messages
+std::uint64_t
+SizeOfUnit(const Split& part, std::string_view text, const Quantity& quantity)
 {
-    for (const auto& units : {quantity.units, quantity.aliases})
+    if (const auto size = quantity.spellings->SizeOf(part.unit))
     {
-        for (const auto& unit : units)
-        {
-            if (unit.name == name)
-            {
-                return &unit;
-            }
-        }
+        return *size;
     }
-    return nullptr;
+    const auto readings = quantity.spellings->ReadingsOf(part.unit);
+    if (readings.size() < 2)
+    {
+        RefuseUnit(text, part.unit, quantity.what, quantity.units);
+    }
+    std::string choices;
+    for (const auto& reading : readings)
+    {
+        choices +=
+            (choices.empty() ? "" : " or ") + InQuotes(std::string(part.number) + reading.name);
+    }
+    throw std::invalid_argument(InQuotes(text) + " is ambiguous: write " + choices + " (" +
+                                std::string(quantity.confusion) + ")");
 }
 
 /// Add one number with its unit to `sum`, in base units. @param text the whole, for messages
 std::uint64_t
 AddPart(std::uint64_t sum, const Split& part, std::string_view text, const Quantity& quantity)
 {
-    auto [number, whole, fraction, name] = part;
-    const Unit* unit = FindUnit(name, quantity);
-    if (!unit)
-    {
-        std::vector<std::string> names;
-        for (const auto& known : quantity.units)
-        {
-            names.emplace_back(known.name);
-        }
-        UnknownUnit(text, name, quantity.what, names);
-    }
+    const auto size = SizeOfUnit(part, text, quantity);
+    auto fraction = part.fraction;
     const auto tooLarge = [&] {
-        throw std::invalid_argument(
-            InQuotes(text) + " is too large: at most " + std::to_string(quantity.max) +
-            std::string(quantity.units.front().name) + " can be represented");
+        throw std::invalid_argument(InQuotes(text) + " is too large: at most " +
+                                    std::to_string(quantity.max) + quantity.units.front() +
+                                    " can be represented");
     };
     Wide value = 0;
-    for (const char digit : whole)
+    for (const char digit : part.whole)
     {
         value = value * 10 + static_cast<unsigned>(digit - '0');
-        if (value * unit->base > quantity.max)
+        if (value * size > quantity.max)
         {
             tooLarge();
         }
     }
-    value *= unit->base;
+    value *= size;
     // The fraction must be a whole number of base units.
     while (!fraction.empty() && fraction.back() == '0')
     {
@@ -239,12 +261,11 @@ AddPart(std::uint64_t sum, const Split& part, std::string_view text, const Quant
         share = share * 10 + static_cast<unsigned>(digit - '0');
         scale *= 10;
     }
-    if (fraction.size() > LONGEST || share * unit->base % scale != 0)
+    if (fraction.size() > LONGEST || share * size % scale != 0)
     {
-        throw std::invalid_argument(InQuotes(text) + " is finer than 1" +
-                                    std::string(quantity.units.front().name));
+        throw std::invalid_argument(InQuotes(text) + " is finer than 1" + quantity.units.front());
     }
-    value += sum + share * unit->base / scale;
+    value += sum + share * size / scale;
     if (value > quantity.max)
     {
         tooLarge();
@@ -260,23 +281,21 @@ ParseExact(std::string_view text, const Quantity& quantity)
     std::uint64_t sum = 0;
     while (quantity.sums)
     {
-        const auto next = part.unit.find_first_of("0123456789");
-        if (next == std::string_view::npos || !FindUnit(part.unit.substr(0, next), quantity))
+        const auto next = part.unit.find_first_of(".0123456789");
+        const auto unit = TrimSpaces(part.unit.substr(0, next));
+        if (next == std::string_view::npos || !quantity.spellings->SizeOf(unit))
         {
             break;
         }
-        const auto rest = part.unit.substr(next);
-        part.unit = part.unit.substr(0, next);
+        const auto following = SplitNumber(part.unit.substr(next));
+        if (!following || following->unit.empty())
+        {
+            throw std::invalid_argument(InQuotes(text) +
+                                        ": expected a number and a unit in each of its parts");
+        }
+        part.unit = unit;
         sum = AddPart(sum, part, text, quantity);
-        try
-        {
-            part = SplitQuantity(rest, quantity.what, quantity.example);
-        }
-        catch (const std::invalid_argument&)
-        {
-            throw std::invalid_argument(
-                InQuotes(text) + ": expected a unit directly after each number, as in \"1m30s\"");
-        }
+        part = *following;
     }
     return AddPart(sum, part, text, quantity);
 }
@@ -284,14 +303,14 @@ ParseExact(std::string_view text, const Quantity& quantity)
 /// `value` base units in `unit`, without trailing zeros. Empty if the number is less than 1, or has
 /// more than 18 decimals.
 std::string
-FormatIn(std::uint64_t value, const Unit& unit)
+FormatIn(std::uint64_t value, const SpelledUnit& unit)
 {
-    if (value < unit.base)
+    if (value < unit.size)
     {
         return {};
     }
-    std::string text = std::to_string(value / unit.base);
-    Wide rest = value % unit.base;
+    std::string text = std::to_string(value / unit.size);
+    Wide rest = value % unit.size;
     if (rest != 0)
     {
         text += '.';
@@ -303,24 +322,24 @@ FormatIn(std::uint64_t value, const Unit& unit)
                 return {};
             }
             rest *= 10;
-            text += static_cast<char>('0' + static_cast<int>(rest / unit.base));
-            rest %= unit.base;
+            text += static_cast<char>('0' + static_cast<int>(rest / unit.size));
+            rest %= unit.size;
         }
     }
-    return text + std::string(unit.name);
+    return text + unit.name;
 }
 
 std::string
 FormatExact(std::uint64_t value, const Quantity& quantity)
 {
-    std::string shortest = std::to_string(value) + std::string(quantity.units.front().name);
+    std::string shortest = std::to_string(value) + quantity.units.front();
     if (value == 0)
     {
         return shortest;
     }
-    for (const auto& unit : quantity.units)
+    for (const auto& name : quantity.units)
     {
-        const auto text = FormatIn(value, unit);
+        const auto text = FormatIn(value, {name, quantity.spellings->SizeOf(name).value_or(1)});
         if (!text.empty() && text.size() <= shortest.size())
         {
             shortest = text;
@@ -381,19 +400,26 @@ FormatDecimal(double value, int exponent)
     return digits.substr(0, before) + "." + digits.substr(before);
 }
 
+/// A regular expression for a whole text. @param sums whether it may have several parts
+std::string
+QuantityPattern(std::string_view number, std::string_view unit, bool sums = false)
+{
+    std::string spaces = "[";
+    for (const auto space : UNIT_SPACES)
+    {
+        spaces += space;
+    }
+    spaces += "]*";
+    const auto part = std::string(number) + spaces + std::string(unit) + spaces;
+    return "^" + spaces + (sums ? "(" + part + ")+" : part) + "$";
+}
+
 QuantitySyntax
 SyntaxOfQuantity(const Quantity& quantity)
 {
-    std::string part = "[0-9]+(\\.[0-9]+)?(";
-    for (const auto& units : {quantity.units, quantity.aliases})
-    {
-        for (const auto& unit : units)
-        {
-            part += (part.back() == '(' ? "" : "|") + std::string(unit.name);
-        }
-    }
-    return {
-        quantity.what, quantity.example, quantity.sums ? "^(" + part + "))+$" : "^" + part + ")$"};
+    return {quantity.what,
+            quantity.example,
+            QuantityPattern(NUMBER_PATTERN, quantity.spellings->Pattern(), quantity.sums)};
 }
 
 } // namespace
@@ -401,28 +427,35 @@ SyntaxOfQuantity(const Quantity& quantity)
 Duration
 ParseDuration(std::string_view text)
 {
-    return Duration(static_cast<Duration::rep>(ParseExact(text, DURATION)));
+    return Duration(static_cast<Duration::rep>(ParseExact(text, DurationQuantity())));
 }
 
 DataRate
 ParseDataRate(std::string_view text)
 {
-    return {ParseExact(text, RATE)};
+    return {ParseExact(text, RateQuantity())};
 }
 
 ByteSize
 ParseByteSize(std::string_view text)
 {
-    return {ParseExact(text, SIZE)};
+    return {ParseExact(text, SizeQuantity())};
 }
 
 Share
 ParseShare(std::string_view text)
 {
     const auto split = SplitQuantity(text, "a percentage", "0.1%");
+    if (const double fraction = ParseDecimal(text, split.number, 0);
+        split.unit.empty() && fraction > 0 && fraction <= 1)
+    {
+        throw std::invalid_argument(NoUnit(text) + "write " +
+                                    InQuotes(std::string(split.number) + "%") + ", or " +
+                                    InQuotes(Format(Share{fraction})) + " if it is a fraction");
+    }
     if (split.unit != "%")
     {
-        UnknownUnit(text, split.unit, "a percentage", {"%"});
+        RefuseUnit(text, split.unit, "a percentage", {"%"});
     }
     const double value = ParseDecimal(text, split.number, -2);
     if (value > 1)
@@ -436,20 +469,26 @@ std::uint64_t
 ParseCount(std::string_view text, std::string_view unit)
 {
     const auto example = "100" + std::string(unit);
-    const std::array<Unit, 1> units{{{unit, 1}}};
-    return ParseExact(
-        text, {"a whole number", example, units, std::numeric_limits<std::uint64_t>::max()});
+    const std::string name(unit);
+    const UnitSpellings spellings({{.prefixes = {{""}}, .stems = {{name}}}});
+    return ParseExact(text, {"a whole number", example, {name}, &spellings});
 }
 
 double
 ParseNumber(std::string_view text, std::string_view unit)
 {
     const auto split = SplitQuantity(text, "a number", "100" + std::string(unit));
-    if (split.unit != unit)
+    if (split.unit == unit)
     {
-        UnknownUnit(text, split.unit, "a number", {std::string(unit)});
+        return ParseDecimal(text, split.number, 0);
     }
-    return ParseDecimal(text, split.number, 0);
+    const bool isRate = unit == PER_SECOND && split.unit.starts_with('/');
+    const auto period = isRate ? TimeSpellings().SizeOf(split.unit.substr(1)) : std::nullopt;
+    if (!period)
+    {
+        RefuseUnit(text, split.unit, "a number", {std::string(unit)});
+    }
+    return ParseDecimal(text, split.number, 0) / ToSeconds(Duration(*period));
 }
 
 std::string
@@ -461,20 +500,20 @@ Format(Duration value)
     }
     const auto count = static_cast<std::uint64_t>(value.count());
     // 0 - count is also right for the smallest number, which has no positive counterpart.
-    return value.count() < 0 ? "-" + FormatExact(0 - count, DURATION)
-                             : FormatExact(count, DURATION);
+    return value.count() < 0 ? "-" + FormatExact(0 - count, DurationQuantity())
+                             : FormatExact(count, DurationQuantity());
 }
 
 std::string
 Format(DataRate value)
 {
-    return FormatExact(value.bitsPerSecond, RATE);
+    return FormatExact(value.bitsPerSecond, RateQuantity());
 }
 
 std::string
 Format(ByteSize value)
 {
-    return FormatExact(value.bytes, SIZE);
+    return FormatExact(value.bytes, SizeQuantity());
 }
 
 std::string
@@ -492,37 +531,38 @@ FormatNumber(double value, std::string_view unit)
 QuantitySyntax
 SyntaxOf(Duration)
 {
-    return SyntaxOfQuantity(DURATION);
+    return SyntaxOfQuantity(DurationQuantity());
 }
 
 QuantitySyntax
 SyntaxOf(DataRate)
 {
-    return SyntaxOfQuantity(RATE);
+    return SyntaxOfQuantity(RateQuantity());
 }
 
 QuantitySyntax
 SyntaxOf(ByteSize)
 {
-    return SyntaxOfQuantity(SIZE);
+    return SyntaxOfQuantity(SizeQuantity());
 }
 
 QuantitySyntax
 SyntaxOf(Share)
 {
-    return {"a percentage", "0.1%", "^[0-9]+(\\.[0-9]+)?%$"};
+    return {"a percentage", "0.1%", QuantityPattern(NUMBER_PATTERN, "%")};
 }
 
 QuantitySyntax
 SyntaxOfCount(std::string_view unit)
 {
-    return {"a whole number with its unit", "", "^[0-9]+(\\.0+)?" + std::string(unit) + "$"};
+    return {"a whole number with its unit", "", QuantityPattern("([0-9]+|[0-9]*\\.0+)", unit)};
 }
 
 QuantitySyntax
 SyntaxOfNumber(std::string_view unit)
 {
-    return {"a number with its unit", "", "^[0-9]+(\\.[0-9]+)?" + std::string(unit) + "$"};
+    const auto units = unit == PER_SECOND ? "/" + TimeSpellings().Pattern() : std::string(unit);
+    return {"a number with its unit", "", QuantityPattern(NUMBER_PATTERN, units)};
 }
 
 } // namespace etcdlab

@@ -47,16 +47,16 @@ struct Share
 };
 
 /**
- * Read a quantity: a decimal number directly followed by its unit.
+ * Read a quantity: a decimal number and its unit, with or without spaces between them.
  *
  * Duration: ns, us, ms, s, m, h. DataRate: bps, kbps, Mbps, Gbps, Tbps (powers of 1000).
  * ByteSize: B, kB, MB, GB (powers of 1000), KiB, MiB, GiB (of 1024). Share: %.
- * Durations may also be written as in Go ("1m30s", "500µs"), and sizes as in Kubernetes (k, M, G, T,
- * Ki, Mi, Gi, Ti). Format writes neither.
+ * Other common spellings are read too, but Format does not write them: "1m30s", "5 min", "1Gbit/s",
+ * "125MB/s", "2Gi". unit-words.cc lists them.
  * Nothing is rounded: a fraction of a nanosecond, a bit per second or a byte is an error.
  *
- * @throws std::invalid_argument if there is no unit or an unknown one, or the number is invalid,
- *         negative or too large. The message says what was expected and what was found.
+ * @throws std::invalid_argument if the unit is missing, unknown or ambiguous, or the number is
+ *         invalid, negative or too large. The message says what was expected and what was found.
  */
 Duration ParseDuration(std::string_view text);
 DataRate ParseDataRate(std::string_view text);
@@ -64,6 +64,7 @@ ByteSize ParseByteSize(std::string_view text);
 Share ParseShare(std::string_view text);
 
 /// Read a whole or a decimal number followed by the given unit ("1000p", "100/s"). Errors as above.
+/// For "/s", any unit of time is converted: "6000/min" is 100.
 std::uint64_t ParseCount(std::string_view text, std::string_view unit);
 double ParseNumber(std::string_view text, std::string_view unit);
 

@@ -38,6 +38,13 @@ TEST(Nearest, TiesGoToTheOneThatDiffersInCaseOnlyThenToTheFirst)
     EXPECT_EQ(Nearest("e9", {"e1", "e2"}), "e1");
 }
 
+TEST(Nearest, IsNeverAQuantityOrAVersion)
+{
+    EXPECT_EQ(Nearest("0.8.0", {"0.1.0", "0.7.0"}), std::nullopt);
+    EXPECT_EQ(Nearest("20s", {"20ms"}), std::nullopt);
+    EXPECT_EQ(Nearest("06-disk", {"06-disks"}), "06-disks");
+}
+
 TEST(Nearest, UnknownNameListsWhatThereIs)
 {
     EXPECT_EQ(

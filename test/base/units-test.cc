@@ -54,11 +54,59 @@ TEST(Units, DurationsAsGoWritesThem)
     EXPECT_EQ(ParseDuration("2562047h47m16.854775807s"), Duration::max());
 
     const auto error = [](const char* text) { return ErrorIn([text] { ParseDuration(text); }); };
-    EXPECT_EQ(error("1m30"),
-              R"("1m30": expected a unit directly after each number, as in "1m30s")");
-    EXPECT_TRUE(error("1m30sec").starts_with(R"("1m30sec": unknown unit "sec")"));
-    EXPECT_TRUE(error("5min").starts_with(R"("5min": unknown unit "min")"));
+    EXPECT_EQ(error("1m30"), R"("1m30": expected a number and a unit in each of its parts)");
+    EXPECT_TRUE(error("1m30x").starts_with(R"("1m30x": unknown unit "x")"));
     EXPECT_TRUE(error("2562047h47m16.854775808s").ends_with("can be represented"));
+}
+
+TEST(Units, AsPeopleTypeThem)
+{
+    EXPECT_EQ(ParseDuration("20 ms"), 20ms);
+    EXPECT_EQ(ParseDuration("20\u00a0ms"), 20ms);
+    EXPECT_EQ(ParseDuration(".5ms"), 500us);
+    EXPECT_EQ(ParseDuration("1min"), 60s);
+    EXPECT_EQ(ParseDuration("1 hour 30 minutes"), 5400s);
+    EXPECT_EQ(ParseDuration("250 msec"), 250ms);
+    EXPECT_EQ(ParseDataRate("1Gbit/s").bitsPerSecond, 1'000'000'000U);
+    EXPECT_EQ(ParseDataRate("100mbit").bitsPerSecond, 100'000'000U);
+    EXPECT_EQ(ParseDataRate("1GBps").bitsPerSecond, 8'000'000'000U);
+    EXPECT_EQ(ParseDataRate("125 MB/s").bitsPerSecond, 1'000'000'000U);
+    EXPECT_EQ(ParseDataRate("1 KiB/s").bitsPerSecond, 8192U);
+    EXPECT_EQ(ParseByteSize("1.5 KiB").bytes, 1536U);
+    EXPECT_EQ(ParseShare(".5 %").value, 0.005);
+    EXPECT_EQ(ParseCount("100 p", "p"), 100U);
+    EXPECT_EQ(ParseNumber("6000/m", "/s"), 100);
+    EXPECT_EQ(ParseNumber("1800 /hour", "/s"), 0.5);
+}
+
+TEST(Units, AmbiguousOnesAreRefusedWithTheirReadings)
+{
+    EXPECT_EQ(ErrorIn([] { ParseByteSize("1K"); }),
+              R"("1K" is ambiguous: write "1k" or "1Ki" (i means powers of 1024 instead of 1000))");
+    EXPECT_EQ(
+        ErrorIn([] { ParseByteSize("8 gb"); }),
+        R"("8 gb" is ambiguous: write "8GB" or "8GiB" (i means powers of 1024 instead of 1000))");
+    EXPECT_EQ(
+        ErrorIn([] { ParseDataRate("1GBPS"); }),
+        R"("1GBPS" is ambiguous: write "1Gbps" or "1GBps" (b means bits, and B means bytes))");
+    EXPECT_EQ(ErrorIn([] { ParseShare("0.01"); }),
+              R"(0.01 has no unit: write "0.01%", or "1%" if it is a fraction)");
+    EXPECT_EQ(ErrorIn([] { ParseDuration("1,500ms"); }),
+              R"("1,500ms" has a comma, which can mark decimals or thousands: write a decimal )"
+              "point, and no thousands separator");
+    EXPECT_THROW(ParseDataRate("500mb/s"), std::invalid_argument);
+    EXPECT_THROW(ParseDuration("1 500 ms"), std::invalid_argument);
+}
+
+TEST(Units, ErrorsSuggestNoOtherValue)
+{
+    EXPECT_EQ(ErrorIn([] { ParseDuration("100"); }),
+              "100 has no unit: add one of ns, us, ms, s, m, h");
+    EXPECT_EQ(ErrorIn([] { ParseDuration("2d"); }),
+              R"("2d": unknown unit "d" of a duration. Known: ns, us, ms, s, m, h)");
+    EXPECT_EQ(ErrorIn([] { ParseNumber("5/d", "/s"); }),
+              R"("5/d": unknown unit "/d" of a number. Known: /s)");
+    EXPECT_EQ(ErrorIn([] { ParseShare("5"); }), "5 has no unit: add %");
 }
 
 TEST(Units, SizesAsKubernetesWritesThem)
@@ -111,11 +159,6 @@ TEST(Units, FormatIsTheShortestText)
 TEST(Units, ErrorsSayWhatWasExpectedAndFound)
 {
     const auto duration = [](const char* text) { return ErrorIn([text] { ParseDuration(text); }); };
-    EXPECT_EQ(duration("250"), R"(250 has no unit: write, for example, "250ms")");
-    EXPECT_EQ(
-        duration("250mss"),
-        R"("250mss": unknown unit "mss" of a duration: did you mean "ms"? Known: ns, us, ms, s, m, h)");
-    EXPECT_EQ(duration("250 ms"), R"("250 ms": remove the space before the unit, as in "250ms")");
     EXPECT_EQ(duration("-1ms"), R"("-1ms" is negative: a duration starts at zero)");
     EXPECT_EQ(duration("nan"), R"(expected a duration such as "250ms", found "nan")");
     EXPECT_EQ(duration("inf"), R"(expected a duration such as "250ms", found "inf")");
@@ -125,13 +168,7 @@ TEST(Units, ErrorsSayWhatWasExpectedAndFound)
     EXPECT_EQ(duration("1e3ms"),
               R"("1e3ms": unknown unit "e3ms" of a duration. Known: ns, us, ms, s, m, h)");
     EXPECT_EQ(duration("0.1ns"), R"("0.1ns" is finer than 1ns)");
-    EXPECT_EQ(
-        ErrorIn([] { ParseDataRate("1gbps"); }),
-        R"("1gbps": unknown unit "gbps" of a data rate: did you mean "Gbps"? Known: bps, kbps, Mbps, Gbps, Tbps)");
     EXPECT_EQ(ErrorIn([] { ParseShare("101%"); }), R"("101%" is more than 100%)");
-    EXPECT_EQ(ErrorIn([] { ParseShare("0.5"); }), R"(0.5 has no unit: write, for example, "0.1%")");
-    EXPECT_EQ(ErrorIn([] { ParseNumber("5/m", "/s"); }),
-              R"("5/m": unknown unit "/m" of a number: did you mean "/s"? Known: /s)");
 }
 
 TEST(Units, LimitsOfTheTypes)
@@ -179,36 +216,32 @@ TEST(Units, WhatIsFormattedReadsBackTheSame)
 
 TEST(Units, PatternsAgreeWithTheParsers)
 {
-    const std::regex duration(SyntaxOf(Duration{}).pattern);
-    for (const auto& text : {"1ms",
-                             "1.5h",
-                             "007s",
-                             "1",
-                             "ms",
-                             "-1ms",
-                             "1 ms",
-                             "1.ms",
-                             ".5ms",
-                             "1MS",
-                             "1e3s",
-                             "1m30s",
-                             "1m30",
-                             "1m 30s",
-                             "1m.5s",
-                             "5\u00b5s",
-                             "5\u03bcs"})
-    {
-        EXPECT_EQ(std::regex_match(text, duration),
-                  ErrorIn([text] { ParseDuration(text); }) == "(none)")
-            << text;
-    }
-    const std::regex size(SyntaxOf(ByteSize{}).pattern);
-    EXPECT_TRUE(std::regex_match("64KiB", size));
-    EXPECT_TRUE(std::regex_match("2Gi", size));
-    EXPECT_FALSE(std::regex_match("64Kib", size));
-    EXPECT_TRUE(std::regex_match("1000p", std::regex(SyntaxOfCount("p").pattern)));
-    EXPECT_FALSE(std::regex_match("1.5p", std::regex(SyntaxOfCount("p").pattern)));
-    EXPECT_TRUE(std::regex_match("1.5/s", std::regex(SyntaxOfNumber("/s").pattern)));
+    const auto check = [](const QuantitySyntax& syntax, auto parse) {
+        const std::regex pattern(syntax.pattern);
+        for (const std::string number : {"", "1", "007", "1.0", ".0", "1.", "-1", "1e3", "1,0"})
+        {
+            for (const std::string space : {"", " ", "\u00a0", "\t"})
+            {
+                for (const auto* unit :
+                     {"",      "ms",     "MS",    "min",    "seconds", "\u00b5s", "\u03bcs", "ms ",
+                      "m30s",  "m 30 s", "m.5s",  "m30",    "KiB",     "Kib",     "Gi",      "K",
+                      "bytes", "Gi2Mi",  "Gbps",  "Gbit/s", "GBps",    "GBPS",    "mb/s",    "MiB/s",
+                      "%",     "p",      "/s",    "/min",   "/",       "/d"})
+                {
+                    const auto text = number + space + unit;
+                    EXPECT_EQ(std::regex_match(text, pattern),
+                              ErrorIn([&] { parse(text); }) == "(none)")
+                        << syntax.what << ": " << text;
+                }
+            }
+        }
+    };
+    check(SyntaxOf(Duration{}), ParseDuration);
+    check(SyntaxOf(DataRate{}), ParseDataRate);
+    check(SyntaxOf(ByteSize{}), ParseByteSize);
+    check(SyntaxOf(Share{}), ParseShare);
+    check(SyntaxOfCount("p"), [](const std::string& text) { return ParseCount(text, "p"); });
+    check(SyntaxOfNumber("/s"), [](const std::string& text) { return ParseNumber(text, "/s"); });
 }
 
 } // namespace

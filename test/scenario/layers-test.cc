@@ -313,8 +313,8 @@ TEST_F(Layers, ErrorsOfSettings)
                   ? error("member.dsk=null")
                   : "an unknown key even if it is null");
     EXPECT_EQ(error("links.api-e1.rtt=100"),
-              "--set links.api-e1.rtt=100: /links/api-e1/rtt: 100 has no unit: write, for example, "
-              "\"250ms\"");
+              "--set links.api-e1.rtt=100: /links/api-e1/rtt: 100 has no unit: add one of ns, us, "
+              "ms, s, m, h");
     EXPECT_EQ(error("seed=x"),
               "--set seed=x: /seed: expected a whole number of at least 0, found \"x\"");
     EXPECT_EQ(error("topology.members.0=e9"),

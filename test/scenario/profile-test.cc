@@ -95,7 +95,7 @@ INSTANTIATE_TEST_SUITE_P(
               "p.json:2: /phases/0/steps/0: a step \"think\" needs time"},
         Wrong{"no unit",
               WithSteps(R"({"do": "think", "time": 5})"),
-              "p.json:2: /phases/0/steps/0/time: 5 has no unit: write, for example, \"250ms\""},
+              "p.json:2: /phases/0/steps/0/time: 5 has no unit: add one of ns, us, ms, s, m, h"},
         Wrong{
             "objects",
             WithSteps(R"({"do": "get", "objects": "map"})"),
@@ -233,7 +233,7 @@ TEST(Profile, ParametersAreWhateverStandsInTheirPlace)
               "p.json: unknown parameter \"tim\": did you mean \"time\"? Known: poll, time, times");
     EXPECT_EQ(
         ErrorOf(text, {{"time", "1"}}),
-        "p.json:3: /phases/0/steps/0/steps/0/time: 1 has no unit: write, for example, \"250ms\"");
+        "p.json:3: /phases/0/steps/0/steps/0/time: 1 has no unit: add one of ns, us, ms, s, m, h");
 }
 
 TEST(Profile, VariablesAreCutAsChartsDo)

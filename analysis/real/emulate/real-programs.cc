@@ -3,11 +3,13 @@
 
 #include "analysis/output/text.h"
 #include "analysis/process/subprocess.h"
+#include "helper/scenario/modelled-versions.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/scenario/shipped.h"
 #include "model/base/contains.h"
 #include "model/base/errors.h"
 #include "model/base/regular-expression.h"
+#include "model/etcd/store/retention.h"
 #include "model/workload/workload.h"
 
 #include <set>
@@ -88,11 +90,10 @@ AddKubernetes(const std::string& file,
             settings.begin(),
             R"(kubernetes={"nodes": 0, "settle": "20s", "duration": "0s", "profile": "every-verb"})");
     }
-    const auto version =
-        NearestVersion(programs.kubernetes, VersionNames(kube::KNOWN_VERSIONS)).value_or("");
-    if (!programs.kubernetes.starts_with(version + "."))
+    const auto modelled = ModelledKubernetes(programs.kubernetes).value_or(ModelledVersion());
+    if (!modelled.note.empty())
     {
-        warn(fmt::format("Kubernetes {} is simulated as {}", programs.kubernetes, version));
+        warn(modelled.note);
     }
     if (programs.components.empty())
     {
@@ -100,7 +101,7 @@ AddKubernetes(const std::string& file,
     }
     // No kubelet probes the API server, and all controllers have one token.
     settings.insert(settings.end(),
-                    {"kubernetes.version=" + version,
+                    {"kubernetes.version=" + modelled.name,
                      "kubernetes.api_server.readyz_interval=0s",
                      "kubernetes.api_server.livez_interval=0s",
                      "kubernetes.service_account_credentials=false"});
@@ -156,6 +157,9 @@ FlagsOf(const MemberConfig& config)
     const auto ns = [](Duration time) { return std::to_string(time.count()) + "ns"; };
     const auto truth = [](bool value) { return std::string(value ? "true" : "false"); };
     const auto quota = config.quotaBackendBytes.bytes;
+    // etcd reads fewer spellings of a duration than scenarios do.
+    const Retention kept(config.autoCompactionMode, config.autoCompactionRetention);
+    const auto retention = kept.time > Duration{0} ? ns(kept.time) : std::to_string(kept.revisions);
     MemberFlags result;
     result.flags = {"--heartbeat-interval=" + ms(config.heartbeatInterval),
                     "--election-timeout=" + ms(config.electionTimeout),
@@ -163,7 +167,7 @@ FlagsOf(const MemberConfig& config)
                     "--snapshot-count=" + std::to_string(config.SnapshotCount()),
                     "--quota-backend-bytes=" + (quota == 0 ? "-1" : std::to_string(quota)),
                     "--auto-compaction-mode=" + config.autoCompactionMode,
-                    "--auto-compaction-retention=" + config.autoCompactionRetention,
+                    "--auto-compaction-retention=" + retention,
                     "--strict-reconfig-check=" + truth(config.strictReconfigCheck),
                     "--backend-batch-interval=" + ns(config.backend.batchInterval),
                     "--backend-batch-limit=" + std::to_string(config.backend.batchLimit)};

@@ -2,7 +2,7 @@
 #include "analysis/real/import/imported-kubernetes.h"
 
 #include "analysis/output/text.h"
-#include "helper/scenario/distribution.h"
+#include "helper/scenario/modelled-versions.h"
 #include "model/base/json-text.h"
 #include "model/kubernetes/kubernetes-config.h"
 
@@ -12,7 +12,7 @@ namespace etcdlab::real
 namespace
 {
 
-/// The version to write, of those that scenarios accept.
+/// The real version is written even if another one is simulated, because it also selects etcd.
 std::string
 KubernetesVersionFor(const std::string& real, std::vector<std::string>& assumed)
 {
@@ -21,13 +21,11 @@ KubernetesVersionFor(const std::string& real, std::vector<std::string>& assumed)
         assumed.push_back("Kubernetes " + kube::KubernetesConfig().version);
         return kube::KubernetesConfig().version;
     }
-    auto nearest = NearestVersion(real, VersionNames(kube::KNOWN_VERSIONS)).value_or(real);
-    if (EtcdOfKubernetes().contains(real) || nearest == real)
+    if (const auto modelled = ModelledKubernetes(real); modelled && !modelled->note.empty())
     {
-        return real;
+        assumed.push_back(modelled->note);
     }
-    assumed.push_back(fmt::format("the model of Kubernetes {} for {}", nearest, real));
-    return nearest;
+    return real;
 }
 
 } // namespace

@@ -81,7 +81,7 @@ nlohmann::ordered_json
 FaultJson(const std::string& text)
 {
     static const RegularExpression syntax(
-        R"(([^:@]+)(?::(.+))?@([0-9][^+,]*)(?:\+([^,]+))?(?:,(.+))?)");
+        R"(([^:@]+)(?::(.+))?@([0-9.][^+,]*)(?:\+([^,]+))?(?:,(.+))?)");
     const auto place = "--fault " + text;
     const auto match = syntax.Match(text);
     if (!match)

@@ -59,7 +59,7 @@ double
 BoundIn(const MetricInfo& metric, const std::string& number, const std::string& unit)
 {
     const auto time = [](const std::string& amount, const std::string& in) {
-        return static_cast<double>(ParseDuration(amount + (in == "min" ? "m" : in)).count());
+        return static_cast<double>(ParseDuration(amount + in).count());
     };
     if (unit.empty() || unit == metric.unit)
     {
@@ -88,7 +88,7 @@ ParseObjective(const std::string& text)
 {
     static const RegularExpression survival(R"(\s*survives?[\s=:]+(\S+)\s*)");
     static const RegularExpression bound(
-        R"(\s*([\w.-]+)\s*(<=|>=|<|>|≤|≥)\s*(\d{1,15}(?:\.\d{1,15})?)\s*([^\s\d.,]\S*)?\s*)");
+        R"(\s*([\w.-]+)\s*(<=|>=|<|>|≤|≥)\s*((?:\d{0,15}\.)?\d{1,15})\s*([^\s\d.,]\S*)?\s*)");
     if (const auto match = survival.Match(text))
     {
         const auto& what = (*match)[1];

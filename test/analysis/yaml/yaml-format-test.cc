@@ -151,7 +151,7 @@ TEST(Yaml, ErrorsNameTheLine)
         {"seed: 1\nseed: 2\n", "3: /seed: given twice, first on line 2"},
         {"membr:\n  disk: hdd\n", R"(2: /membr: unknown key "membr": did you mean "member"?)"},
         {"member:\n\n  pre_vote: yes\n", R"(4: /member/pre_vote: expected true or false, found "yes")"},
-        {"member:\n  version: 3.10\n", R"(3: /member/version: unknown version of etcd "3.10")"},
+        {"member:\n  version: 2.10\n", R"(3: /member/version: unknown version of etcd "2.10")"},
         {"member:\n  heartbeat_interval: 100\n", "3: /member/heartbeat_interval: 100 has no unit"},
         {"topology:\n  members:\n  - a\n  - a\n", "5: /topology/members/1: "},
         {"seed: \"1\"\n", R"(2: /seed: expected a whole number of at least 0, found "1")"},

@@ -43,5 +43,13 @@ TEST(MemberFlags, NameWhatAVersionCannotBeTold)
     EXPECT_TRUE(FlagsOfVersion("3.5.14").without.empty());
 }
 
+TEST(MemberFlags, HaveARetentionThatEtcdCanRead)
+{
+    MemberConfig config;
+    EXPECT_TRUE(Contains(FlagsOf(config).flags, "--auto-compaction-retention=0"));
+    config.autoCompactionRetention = "5 min";
+    EXPECT_TRUE(Contains(FlagsOf(config).flags, "--auto-compaction-retention=300000000000ns"));
+}
+
 } // namespace
 } // namespace etcdlab::real
