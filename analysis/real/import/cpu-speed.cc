@@ -54,4 +54,17 @@ CpuTimeFactor(const ClusterEvidence::Member& member, std::size_t members)
     return std::clamp(used / expected, 0.01, 1000.0); // the range of cpu.time_factor
 }
 
+bool
+RunsInKubernetesProcess(const ClusterEvidence& evidence)
+{
+    // Every metrics endpoint of k3s serves those of all components (docs.k3s.io/reference/metrics).
+    const auto hasKubernetesMetrics = [](const ClusterEvidence::Member& member) {
+        return member.now.Has("kubernetes_build_info") ||
+               member.now.Has("apiserver_request_total") ||
+               member.now.Has("k3s_certificate_expiration_seconds");
+    };
+    return evidence.settings.distribution == "k3s" ||
+           std::ranges::any_of(evidence.members, hasKubernetesMetrics);
+}
+
 } // namespace etcdlab::real

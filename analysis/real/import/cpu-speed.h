@@ -17,4 +17,7 @@ inline constexpr double FEWEST_WRITES_TO_CALIBRATE = 1000; // per second
 /// @return nothing if its metrics lack a counter, or show too little load
 std::optional<double> CpuTimeFactor(const ClusterEvidence::Member& member, std::size_t members);
 
+/// Whether etcd is embedded in k3s, whose process_cpu_seconds_total covers all components.
+bool RunsInKubernetesProcess(const ClusterEvidence& evidence);
+
 } // namespace etcdlab::real

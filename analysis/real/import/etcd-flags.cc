@@ -100,20 +100,24 @@ class FlagReader
     }
 
     /// The value, if it is a whole number. A variable or a sentence may follow a flag's name.
-    std::optional<std::uint64_t> Number(double least, double most)
+    template <class Type>
+    std::optional<Type> Number(double least, double most)
     {
         auto rest = Value();
+        const bool isNegative = least < 0 && rest.starts_with('-');
+        rest.remove_prefix(isNegative ? 1 : 0);
         const auto number = scan::TakeNumber(rest);
         if (!number || !(rest.empty() || rest == "ms"))
         {
             return std::nullopt;
         }
-        if (*number < least || *number > most)
+        const double value = isNegative ? -*number : *number;
+        if (value < least || value > most)
         {
             Refuse(fmt::format("{} from {} to {}", m_flag->key, least, most));
         }
         m_value->line->taken = true;
-        return static_cast<std::uint64_t>(*number);
+        return static_cast<Type>(value);
     }
 
     std::optional<bool> Truth()
@@ -235,17 +239,17 @@ class FlagReader
         constexpr double LONGEST_MS = 50'000; // embed/config.go: maxElectionMs
         if (key == "heartbeat-interval" || key == "election-timeout")
         {
-            const auto ms = Number(1, LONGEST_MS);
+            const auto ms = Number<std::uint64_t>(1, LONGEST_MS);
             return Set(key == "election-timeout" ? m_settings.election : m_settings.heartbeat,
                        ms ? std::optional<Duration>(std::chrono::milliseconds(*ms)) : std::nullopt);
         }
         if (key == "snapshot-count")
         {
-            return Set(m_settings.snapshotCount, Number(1, 1e9));
+            return Set(m_settings.snapshotCount, Number<std::uint64_t>(0, 1e9));
         }
         if (key == "quota-backend-bytes")
         {
-            return Set(m_settings.quota, Number(0, 1e14));
+            return Set(m_settings.quota, Number<double>(-1e14, 1e14));
         }
         if (key == "pre-vote")
         {

@@ -89,8 +89,8 @@ struct EtcdSettings
     std::optional<Duration> heartbeat = {};
     std::optional<Duration> election = {};
     std::optional<bool> preVote = {};
-    std::optional<std::uint64_t> quota = {};
-    std::optional<std::uint64_t> snapshotCount = {};
+    std::optional<double> quota = {}; //!< In bytes. 0 is etcd's default, and less is no quota.
+    std::optional<std::uint64_t> snapshotCount = {}; //!< 0 is etcd's default.
     std::string release = {};
     std::vector<ListedMember> initialCluster = {};
     bool hasTextLog = false;    //!< etcd 3.5 removed that format.

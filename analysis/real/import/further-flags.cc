@@ -52,13 +52,17 @@ struct FurtherFlag
     scan::Text key; //!< As in FlagWord, so without "etcd-".
     const char* pointer;
     FlagType type = FlagType::DURATION;
+    bool zeroIsDefault = false; //!< Whether the program takes 0 to mean its default.
 };
 
 constexpr auto FURTHER_FLAGS = std::to_array<FurtherFlag>(
     {{"auto-compaction-mode", "/member/auto_compaction_mode", FlagType::TEXT},
      {"auto-compaction-retention", "/member/auto_compaction_retention", FlagType::TEXT},
-     {"snapshot-catchup-entries", "/member/snapshot_catchup_entries", FlagType::COUNT},
-     {"watch-progress-notify-interval", "/member/watch_progress_notify_interval"},
+     {"snapshot-catchup-entries", "/member/snapshot_catchup_entries", FlagType::COUNT, true},
+     {"watch-progress-notify-interval",
+      "/member/watch_progress_notify_interval",
+      FlagType::DURATION,
+      true},
      {"leader-elect-lease-duration", "/kubernetes/leader_election/lease_duration"},
      {"leader-elect-renew-deadline", "/kubernetes/leader_election/renew_deadline"},
      {"leader-elect-retry-period", "/kubernetes/leader_election/retry_period"},
@@ -186,6 +190,10 @@ ReadFurtherFlags(const FlagWords& words,
                 !earlier.is_null() && earlier != value)
             {
                 unused.insert("an earlier, different value of " + word.key);
+            }
+            if (flag->zeroIsDefault && (value == 0 || value == "0s"))
+            {
+                settings.further.erase(flag->pointer);
             }
             found.insert("--" + word.key);
             word.line->taken = true;

@@ -7,7 +7,9 @@
 #include "analysis/real/import/imported-kubernetes.h"
 #include "analysis/real/import/imported-links.h"
 #include "analysis/real/import/peer-links.h"
+#include "helper/scenario/modelled-versions.h"
 #include "helper/scenario/older-defaults.h"
+#include "helper/scenario/read-scenario.h"
 #include "model/base/json-text.h"
 #include "model/etcd/versions.h"
 #include "model/fault/fault-type.h"
@@ -112,6 +114,14 @@ MeasuredValues(const ClusterEvidence& evidence, double rate, const std::string& 
            {"figures", figures}}}}};
 }
 
+/// The scenario's quota for etcd's value. In etcd, 0 selects the default, and a negative value disables
+/// the quota (server/storage/quota.go). In a scenario, 0 disables it.
+std::uint64_t
+QuotaBytes(double ofEtcd)
+{
+    return ofEtcd == 0 ? DEFAULT_QUOTA_BYTES : static_cast<std::uint64_t>(std::max(ofEtcd, 0.0));
+}
+
 /// "41.7 s", or "166.3 hours".
 std::string
 Span(double seconds)
@@ -175,6 +185,7 @@ class Importer
             m_result.assumed.emplace_back(
                 "etcdlab's default workload, because no input shows a request rate");
         }
+        RestoreSnapshotCount();
         m_scenario["defaults"] = CURRENT_DEFAULTS;
         m_result.measured = MeasuredValues(m_evidence, m_rate, m_name);
         return std::move(m_result);
@@ -257,12 +268,12 @@ class Importer
             const auto own = page.now.Label("etcd_server_version", "server_version");
             release = release.empty() ? own : release;
         }
-        const auto version = NearestEtcdVersion(release);
+        const auto version = ModelledEtcd(release);
         const bool hasLeader = !m_members.leader.empty();
         if (version)
         {
-            m_scenario["member"]["version"] = *version;
-            m_result.answer += fmt::format(" running etcd {}", FindEtcdVersion(*version).name);
+            m_scenario["member"]["version"] = version->name;
+            m_result.answer += " running etcd " + FindEtcdVersion(version->name).name;
             m_result.taken.push_back((hasLeader ? "the members, the leader and " : "") +
                                      ("the etcd version " + release));
         }
@@ -280,17 +291,9 @@ class Importer
                     : "the release of etcd that upstream Kubernetes pairs with its version");
         }
         m_result.answer += hasLeader ? ", " + m_members.leader + " is the leader" : "";
-        if (version && !(release + ".").starts_with(*version + ".") &&
-            !release.starts_with(*version + "-"))
+        if (version && !version->note.empty())
         {
-            m_result.assumed.push_back(
-                fmt::format("the model of etcd {} for etcd {}{}",
-                            *version,
-                            release,
-                            FindEtcdVersion(*version).reversesMessages
-                                ? "; it reverses Raft messages, which is unconfirmed for your "
-                                  "release, so also simulate member.version 3.6"
-                                : ""));
+            m_result.assumed.push_back(version->note);
         }
     }
 
@@ -325,7 +328,7 @@ class Importer
         {
             set("pre_vote", *settings.preVote);
         }
-        if (settings.snapshotCount)
+        if (settings.snapshotCount > 0U)
         {
             set("snapshot_count", *settings.snapshotCount);
         }
@@ -336,13 +339,23 @@ class Importer
         const auto& pages = m_evidence.members;
         const double shown =
             pages.empty() ? 0 : pages[0].now.Sum("etcd_server_quota_backend_bytes");
-        const auto quota =
-            shown > 0 ? static_cast<std::uint64_t>(shown) : settings.quota.value_or(0);
-        if (quota > 0)
+        const auto given = shown != 0 ? std::optional(shown) : settings.quota;
+        const auto quota = QuotaBytes(given.value_or(0));
+        if (given)
         {
             m_scenario["member"]["quota_backend_bytes"] = Format(ByteSize{quota});
         }
-        AddDatabase(quota > 0 ? quota : DEFAULT_QUOTA_BYTES);
+        AddDatabase(quota);
+    }
+
+    /// --snapshot-count=0 means the default of etcd's version, even if the distribution has another.
+    void RestoreSnapshotCount()
+    {
+        if (m_evidence.settings.snapshotCount == 0U && !m_evidence.settings.distribution.empty())
+        {
+            const auto member = ReadScenarioText(EncodeJson(m_scenario), m_name).member;
+            m_scenario["member"]["snapshot_count"] = member.Version().snapshotCount;
+        }
     }
 
     /// A nearly full database would raise the alarm in any run, because a workload does not compact.
@@ -354,7 +367,7 @@ class Importer
             bytes = std::max(bytes, member.now.Sum("etcd_mvcc_db_total_size_in_bytes"));
         }
         const auto size = ThreeDigits(bytes / 1e6) + " MB";
-        if (2 * bytes > static_cast<double>(quota))
+        if (quota > 0 && 2 * bytes > static_cast<double>(quota))
         {
             m_result.assumed.push_back(
                 "an empty database, although the real one has " + size +
@@ -382,7 +395,8 @@ class Importer
             m_scenario["member"]["cpu"]["cores"] = static_cast<int>(std::min(cores, 1024.0));
             m_result.taken.push_back(output::CountText(cores, "CPU core") + ", from GOMAXPROCS");
         }
-        const auto factor = hasMetrics
+        const bool sharesProcess = RunsInKubernetesProcess(m_evidence);
+        const auto factor = hasMetrics && !sharesProcess
                                 ? CpuTimeFactor(*busiest, m_scenario["topology"]["members"].size())
                                 : std::nullopt;
         if (factor)
@@ -392,6 +406,11 @@ class Importer
                 "{:.2f} times the CPU time of a typical server, from the CPU seconds of {}",
                 *factor,
                 busiest->name));
+        }
+        else if (sharesProcess)
+        {
+            m_result.assumed.emplace_back("the CPU of a typical server, because the CPU seconds of "
+                                          "k3s include all of its Kubernetes components");
         }
         else
         {

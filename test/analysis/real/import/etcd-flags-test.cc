@@ -139,6 +139,42 @@ TEST(PreVoteFlag, HasEverySpellingThatEtcdTakes)
     EXPECT_EQ(preVote("Should we enable pre-vote on this cluster?"), std::nullopt);
 }
 
+/// The value of a key under `member`, or "null".
+std::string
+ImportedSetting(const std::string& text, const std::string& key)
+{
+    auto scenario = ImportCluster(EvidenceIn(text), "c.json").scenario;
+    return scenario["member"][key].dump();
+}
+
+TEST(SpecialValues, ZeroIsTheDefaultOfEtcd)
+{
+    EXPECT_EQ(ImportedSetting("etcd --snapshot-count=0", "snapshot_count"), "null");
+    EXPECT_EQ(ImportedSetting("etcd --snapshot-catchup-entries=0", "snapshot_catchup_entries"),
+              "null");
+    EXPECT_EQ(ImportedSetting("etcd --watch-progress-notify-interval=0s",
+                              "watch_progress_notify_interval"),
+              "null");
+    EXPECT_EQ(ImportedSetting("etcd --quota-backend-bytes=0", "quota_backend_bytes"), R"("2GiB")");
+    // kubeadm would set 10,000, and this Kubernetes comes with etcd 3.5.
+    EXPECT_EQ(ImportedSetting("apiVersion: kubeadm.k8s.io/v1beta3\nkubernetesVersion: v1.32.1\n"
+                              "etcd: {local: {extraArgs: {snapshot-count: '0'}}}\n",
+                              "snapshot_count"),
+              "100000");
+}
+
+TEST(SpecialValues, ANegativeQuotaIsNoQuota)
+{
+    for (const auto* text : {"etcd --quota-backend-bytes=-1",
+                             "etcd --quota-backend-bytes -1",
+                             "ETCD_QUOTA_BACKEND_BYTES=-5",
+                             "quota-backend-bytes: -1",
+                             "etcd_server_quota_backend_bytes -1"})
+    {
+        EXPECT_EQ(ImportedSetting(text, "quota_backend_bytes"), R"("0B")") << text;
+    }
+}
+
 TEST(NamedFlags, TakeTheValueOfTheirOwnItem)
 {
     for (const char* text :

@@ -175,18 +175,32 @@ TEST_F(MemberPages, OfALaterReleaseAreNotClaimedToReverseMessages)
                                                   "server_version=\"" + release);
         const auto assumed = ImportCluster(EvidenceInFiles({path}), "c.json").assumed;
         const auto found = std::ranges::find_if(
-            assumed, [](const auto& line) { return line.starts_with("the model of etcd"); });
+            assumed, [](const auto& line) { return line.find("is simulated as") != line.npos; });
         return found == assumed.end() ? "" : *found;
     };
     EXPECT_EQ(assumedOf("3.7.1"), "");
-    EXPECT_EQ(assumedOf("3.6.17"), "the model of etcd 3.6.14 for etcd 3.6.17");
+    EXPECT_EQ(assumedOf("3.6.17"), "etcd 3.6.17 is simulated as 3.6.14");
     for (const std::string release : {"3.7.4", "3.7.10"})
     {
         EXPECT_EQ(assumedOf(release),
-                  "the model of etcd 3.7.1 for etcd " + release +
-                      "; it reverses Raft messages, which is unconfirmed for your release, so "
-                      "also simulate member.version 3.6");
+                  "etcd " + release +
+                      " is simulated as 3.7.1, which reverses Raft messages; that is unconfirmed "
+                      "for your release, so also simulate member.version 3.6");
     }
+}
+
+TEST_F(MemberPages, OfK3sDoNotCalibrateTheCpu)
+{
+    const auto isCalibrated = [](const std::string& more) {
+        const std::string busy = ETCDLAB_SOURCE_DIR "/test/system/real-pages/busy/e1-";
+        const auto text = Contents(busy + "before.txt") + Contents(busy + "after.txt") + more;
+        const auto scenario = ImportCluster(EvidenceIn(text, 5), "c.json").scenario;
+        return scenario.at("member").at("cpu").contains("time_factor");
+    };
+    EXPECT_TRUE(isCalibrated(""));
+    EXPECT_FALSE(isCalibrated("apiserver_request_total{verb=\"GET\"} 7\n"));
+    EXPECT_FALSE(isCalibrated("cluster-init: true\n"));
+    EXPECT_TRUE(isCalibrated("enable-servicelb: true\n")) << "RKE2 runs etcd in a pod";
 }
 
 TEST_F(MemberPages, OfOneMemberNameTheOthers)
