@@ -143,8 +143,9 @@ Variants(const PlanReader& reader)
     const auto variants = reader.Object(name);
     for (const auto& label : KeysOf(variants))
     {
-        table.rows.push_back(
-            {{PlanValue{PlanValue::Kind::TEXT, 0, label}}, ReadSettings(variants.Object(label))});
+        table.rows.push_back({.values = {PlanValue{PlanValue::Kind::TEXT, 0, label}},
+                              .further = ReadSettings(variants.Object(label)),
+                              .isVariant = true});
     }
     return table;
 }

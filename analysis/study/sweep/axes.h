@@ -44,6 +44,7 @@ struct AxisTable
     {
         std::vector<std::optional<PlanValue>> values; //!< by parameter
         PathSettings further; //!< for a variant's name: the settings that it stands for
+        bool isVariant = false; //!< Whether its only value is such a name.
     };
 
     std::vector<std::string> parameters;

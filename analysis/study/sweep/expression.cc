@@ -64,6 +64,14 @@ Match(const PlanValue& a, const PlanValue& b)
 PlanValue
 Compared(const std::string& sign, const PlanValue& a, const PlanValue& b)
 {
+    // A label such as "10ms" is a string, although the same characters in quotes are a quantity.
+    const auto isLabelAndQuantity = [](const PlanValue& label, const PlanValue& other) {
+        return label.kind == Kind::TEXT && other.IsQuantity() && other.kind != Kind::NUMBER;
+    };
+    if ((sign == "==" || sign == "!=") && (isLabelAndQuantity(a, b) || isLabelAndQuantity(b, a)))
+    {
+        return Truth((a.text == b.text) == (sign == "=="));
+    }
     if (!Match(a, b))
     {
         Refuse("cannot compare " + KindName(a.kind) + " with " + KindName(b.kind) + ": " +

@@ -22,12 +22,6 @@ ReadFormula(const PlanReader& reader,
     }
 }
 
-bool
-HasVariable(const PlanValue& value)
-{
-    return !value.IsQuantity() && value.text.find('$') != std::string::npos;
-}
-
 void
 PlanValues::Set(const std::string& name, PlanValue value)
 {

@@ -29,9 +29,6 @@ Formula ReadFormula(const PlanReader& reader,
                     const std::string& text,
                     const std::string& setting);
 
-/// Whether a text or a structure has a "$" in it, and so is to be calculated.
-bool HasVariable(const PlanValue& value);
-
 /**
  * The values at a point. Some are calculated from others. That happens when they are asked for, so
  * their order does not matter.

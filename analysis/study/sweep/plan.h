@@ -125,7 +125,7 @@ struct SweepPlan
  *
  * The points are all combinations of the axes' rows, without those for which `where` is false. The
  * last axis changes fastest, and within a grid the parameter whose name comes last. Parameters and
- * metrics stand in the order of the text. A setting that has a "$" is an expression (expression.h).
+ * metrics stand in the order of the text. A setting with a variable is an expression (expression.h).
  * The scenario's path is relative to the plan's directory.
  *
  * @param label the file's name, for messages

@@ -7,6 +7,7 @@
 #include "helper/scenario/document.h"
 #include "model/base/contains.h"
 #include "model/base/json-text.h"
+#include "model/base/regular-expression.h"
 
 #include <algorithm>
 #include <map>
@@ -316,7 +317,20 @@ class PointMaker
         }
     }
 
-    /// The formula of a setting's text, which has a "$". Each is read once.
+    /// Whether a text or a structure is to be calculated. A "$" that begins no name is a currency
+    /// sign, as in "$40" and "40 US$".
+    bool HasVariable(const PlanValue& value) const
+    {
+        static const RegularExpression VARIABLE(R"(\$[A-Za-z_])");
+        const auto& text = value.text;
+        const auto isUsed = [&text](const std::string& name) {
+            return name.starts_with('$') && text.find(name) != std::string::npos;
+        };
+        return text.find('$') != std::string::npos &&
+               (VARIABLE.Search(text) || std::ranges::any_of(m_known, isUsed));
+    }
+
+    /// The formula of a setting's text, which has a variable. Each is read once.
     const Formula& FormulaOf(const std::string& setting, const std::string& text)
     {
         const auto [found, added] = m_formulas.try_emplace({setting, text}, nullptr);
@@ -331,7 +345,7 @@ class PointMaker
         return *found->second;
     }
 
-    /// A list or an object in which each text with a "$" is replaced by what it comes to.
+    /// A list or an object in which each text with a variable is replaced by what it comes to.
     nlohmann::json Calculated(const std::string& setting, nlohmann::json value, PlanValues& values)
     {
         if (value.is_structured())
@@ -392,7 +406,11 @@ class PointMaker
             for (const auto& value : row->values)
             {
                 const auto& name = m_plan.parameters[parameter++].name;
-                if (value)
+                if (row->isVariant)
+                {
+                    values.Set(name, *value); // a label is never an expression
+                }
+                else if (value)
                 {
                     add(name, *value, true);
                 }

@@ -69,6 +69,27 @@ TEST(SweepPlan, SettingsCalculateWithVariables)
         << "in whatever order they stand, and inside of lists and objects";
 }
 
+TEST(SweepPlan, ALabelIsText)
+{
+    const auto prices = Read(R"json("axes": [{"variants": {"$disk": {
+        "hdd ($40/month)": {"member.disk": "hdd"}, "nvme ($90/month)": {"member.disk": "nvme"}}}}])json");
+    EXPECT_EQ(prices.DescribePoint(0), "$disk=hdd ($40/month)");
+    EXPECT_EQ(prices.points.at(1).settings, Texts{"member.disk=nvme"});
+    EXPECT_EQ(PointSettings(R"("settings": {"name": "$v"},
+                               "axes": [{"variants": {"$v": {"$v": {}, "$HOME/2": {}}}}])"),
+              (Texts{"name=$HOME/2", "name=$v"}));
+    EXPECT_EQ(PointSettings(R"("settings": {"description": "for $5"},
+                               "axes": [{"list": [{"$price": "40 US$", "a": 1}, {"$price": "$90", "a": 2}]}],
+                               "where": "$price == '$90'")"),
+              Texts{"description=for $5 a=2"});
+    EXPECT_EQ(PointSettings(R"("axes": [{"variants": {"$v": {"10ms": {"a": 1}, "none": {"a": 2}}}}],
+                               "where": "$v == '10ms'")"),
+              Texts{"a=1"});
+    EXPECT_EQ(PointSettings(R"("settings": {"a": "$1 + $ä"}, "axes": [{"grid": {"$1": [2], "$ä": [3]}}])"),
+              Texts{"a=5"})
+        << "a variable may have any name";
+}
+
 TEST(SweepPlan, AQuantileBringsTheNumberOfItsRequests)
 {
     const auto plan = ReadSweepPlan(
