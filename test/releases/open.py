@@ -113,6 +113,13 @@ class Specimen:
             self.etcdlab("report", file)
         self.etcdlab("plot", "sweep/whole.db")
 
+    def test_verify_does_not_blame_the_sweep_for_another_model(self):
+        done = subprocess.run([PROGRAM, "verify", "sweep/whole.db", "sweep/plan.json"], cwd=self.folder,
+                              capture_output=True, text=True)
+        release = self.archive.name.removesuffix(".tar.gz")
+        opening = {0: "sweep/whole.db was produced by", 1: f"etcdlab: sweep/whole.db was written by etcdlab {release}"}
+        self.assertTrue((done.stdout + done.stderr).startswith(opening[done.returncode]), done.stderr)
+
     def test_labs(self):
         for marks in self.files("labs/*.txt"):
             points = re.findall(r"\d+ of \d+ points", marks.read_text())[-1]

@@ -98,6 +98,24 @@ SweepIn(const Database& database, const std::filesystem::path& file)
     return sweep;
 }
 
+/// A run that comes out differently disproves a file's origin only if the same build repeats it.
+std::string
+MismatchOpening(const std::filesystem::path& file,
+                const std::string& build,
+                const std::string& plan)
+{
+    if (build == ThisBuild())
+    {
+        return fmt::format("{} was not produced by {}: ", file.string(), plan);
+    }
+    return fmt::format("{} was written by etcdlab {}, so verify it with that build. This is {}, "
+                       "whose model may differ, and it does not reproduce the file from {}: ",
+                       file.string(),
+                       build,
+                       ThisBuild(),
+                       plan);
+}
+
 } // namespace
 
 bool
@@ -156,7 +174,7 @@ VerifySweep(const std::filesystem::path& file,
     }
     const auto sweep = plan.empty() ? SweepIn(copy, file) : ReadSweep(plan);
     const auto named = plan.empty() ? "its own plan" : plan;
-    const auto isNot = fmt::format("{} was not produced by {}: ", file.string(), named);
+    const auto isNot = MismatchOpening(file, BuildOf(copy), named);
     try
     {
         Transaction transaction(copy);
@@ -177,13 +195,7 @@ VerifySweep(const std::filesystem::path& file,
     const auto rows = Spread(all, most);
     if (const auto difference = FirstDifference(sweep, rows, options); !difference.empty())
     {
-        throw RunError(isNot + difference +
-                       (BuildOf(copy) == ThisBuild()
-                            ? ""
-                            : fmt::format(". The model may also have changed: etcdlab {} wrote the "
-                                          "file, and this is {}",
-                                          BuildOf(copy),
-                                          ThisBuild())));
+        throw RunError(isNot + difference);
     }
     const auto planned = StoredSchedule(copy, sweep.plan).Ended();
     return fmt::format(
