@@ -9,6 +9,7 @@
 #include "analysis/run/run-collector.h"
 #include "analysis/run/run-recorder.h"
 #include "analysis/run/run-until.h"
+#include "helper/scenario/checks.h"
 #include "model/simulator/clock.h"
 
 #include <ns3/rng-stream.h>
@@ -32,6 +33,31 @@ ResultSoFar(World& world, RunRecorder* recorder, const RunResult& collected)
     return collected.requests.empty() ? CollectSoFar(world) : collected;
 }
 
+/// The length of a closed loop with a duration depends on its throughput, which only the run shows.
+void
+LimitClosedLoop(World& world)
+{
+    constexpr std::uint64_t REQUESTS_PER_ESTIMATE = 10'000; // 0.1 s of CPU time with "message"
+    const auto& scenario = world.GetScenario();
+    const auto& load = scenario.workload;
+    if (scenario.kubernetes || load.rate > 0 || load.duration == Duration{0})
+    {
+        return;
+    }
+    // The requests that start together at the beginning say nothing about the throughput.
+    const auto initial = load.concurrency * scenario.ClientNodes().size();
+    world.OnRequestBegun([&world, &load, initial, begun = std::uint64_t{0}](
+                             const RequestRecord& request) mutable {
+        if (request.warmup || ++begun <= initial || (begun - initial) % REQUESTS_PER_ESTIMATE != 0)
+        {
+            return;
+        }
+        const auto elapsed = ToSeconds(Now() - world.GetLoadBegin().value_or(Duration{0}));
+        CheckRequestCount(static_cast<double>(begun - initial) / elapsed * ToSeconds(load.duration),
+                          "workload.duration or workload.concurrency");
+    });
+}
+
 /// @param recorder may be nullptr
 /// @param result is filled step by step, so that it has the requests if the judge finds a violation
 void
@@ -52,6 +78,7 @@ RunAndJudge(World& world, const RunWatch& watch, RunRecorder* recorder, RunResul
         until.emplace(world);
     }
     StallMonitor stalls(world);
+    LimitClosedLoop(world);
     try
     {
         ProgressLine line(scenario.name);
@@ -221,6 +248,7 @@ RunResult
 RunScenario(const Scenario& scenario, const RunWatch& watch)
 try
 {
+    CheckRunSize(scenario);
     for (RunLength length(scenario);;)
     {
         auto result = RunOnce(length.Attempt(), watch);

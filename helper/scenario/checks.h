@@ -20,6 +20,13 @@ void CheckNodes(const TopologyConfig& topology, const Document& document);
 /// @throws InputError for the first problem, with the place of the setting in `document`
 void CheckScenario(const Scenario& scenario, const Document& document);
 
+/// Refuse a run whose settings ask for too many requests. This is no part of CheckScenario, because
+/// the results of such runs must still open. @throws InputError @internal
+void CheckRunSize(const Scenario& scenario);
+
+/// The limit that CheckRunSize applies. @param settings those to reduce @throws InputError @internal
+void CheckRequestCount(double requests, const std::string& settings);
+
 /// Checks of keys whose meaning only a layer above the library knows. CheckScenario runs them last. @internal
 std::vector<void (*)(const Scenario&, const Document&)>& FurtherScenarioChecks();
 

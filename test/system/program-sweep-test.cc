@@ -202,7 +202,7 @@ TEST_F(SweepProgram, RunsThatNeedTooMuchMemoryAreTold)
 {
     const auto plan = Write("huge.json", R"({
       "scenario": "SCENARIOS/lan.json",
-      "axes": [{"grid": {"workload.count": [30, 100000000]}}],
+      "axes": [{"grid": {"workload.count": [30, 9900000]}}],
       "metrics": {"put_mean_ms": "/latency_ms/put/all/mean"},
       "limits": {"memory": "1GB"}})");
     EXPECT_EQ(Etcdlab("sweep " + plan.string() + " -o a.db"), 1);

@@ -98,15 +98,51 @@ TEST_F(SavedInputs, LimitsHoldForSettingsAndPipes)
               "/dev/stdin: expected at most 100 MB, found more\n");
 }
 
+TEST_F(SavedInputs, ARunWithTooManyRequestsIsRefusedAtOnce)
+{
+    const auto expectRefusal = [this](const std::string& command, const std::string& ending) {
+        const auto outcome = Run(command);
+        EXPECT_EQ(outcome.code, 2) << command;
+        EXPECT_NE(outcome.err.find("expected at most 10 million requests"), std::string::npos)
+            << outcome.err;
+        EXPECT_TRUE(outcome.err.ends_with(ending + "\n")) << command << ": " << outcome.err;
+    };
+    // 500/s for 86,400 s and the warm-up are just above 43.2 million.
+    for (const std::string command : {"check lan", "run lan", "sweep lan --vary leader=e1,e2"})
+    {
+        expectRefusal(command + " --rate 500/s --duration 24h",
+                      "about 43.3 million: reduce workload.duration or workload.rate");
+    }
+    EXPECT_EQ(Run("check lan --set workload.count=9999970 --set workload.warmup=30").code, 0);
+    expectRefusal("check lan --set workload.count=9999971 --set workload.warmup=30",
+                  "reduce workload.count");
+    expectRefusal(
+        "check lan --set topology.api_servers=[\\\"a\\\",\\\"b\\\"] --set workload.count=6000000",
+        "about 12.1 million: reduce workload.count");
+    // (5/s + 5000 leases / 10 s) for 86,400 s
+    expectRefusal("check idle-cluster --set kubernetes.nodes=5000 --set kubernetes.duration=24h",
+                  "about 43.7 million: reduce kubernetes.duration or the number of workers");
+    expectRefusal("run lan --set transport=message --set workload.concurrency=20 --duration 24h",
+                  "reduce workload.duration or workload.concurrency");
+}
+
+TEST_F(SavedInputs, ResultsOpenEvenIfTheirRunIsTooLargeToRepeat)
+{
+    ASSERT_EQ(Run("run lan --set workload.count=77 -o r").code, 0);
+    ASSERT_EQ(Shell(R"(sed -i 's/"count": 77/"count": 50000000/' r/scenario.json)"), 0);
+    EXPECT_EQ(Run("check r/scenario.json").code, 2);
+    EXPECT_EQ(Run("report r").code, 0);
+}
+
 #ifndef __SANITIZE_ADDRESS__ // Its shadow memory does not fit into the limit.
 TEST_F(SavedInputs, ARunThatIsTooLargeNamesItsSetting)
 {
-    EXPECT_EQ(Shell("ulimit -v 2500000; '" + m_program.string() +
-                    "' run lan --set workload.count=100000000 2>err.txt"),
+    EXPECT_EQ(Shell("ulimit -v 1500000; '" + m_program.string() +
+                    "' run lan --set workload.count=9900000 2>err.txt"),
               1);
     EXPECT_EQ(Contents(m_directory / "err.txt"),
               "etcdlab: the run needs more memory than is available: reduce workload.count "
-              "(100000000)\n");
+              "(9900000)\n");
 }
 #endif
 

@@ -4,6 +4,7 @@
 #include "analysis/results/text.h"
 #include "analysis/study/advise/advise.h"
 #include "analysis/study/simulator/ns3-simulator.h"
+#include "helper/scenario/checks.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/json-text.h"
 
@@ -26,6 +27,21 @@ struct CheckOptions
     bool effective = false;
     bool json = false;
 };
+
+Scenario
+ReadRunnable(const std::string& file, const CheckOptions& options)
+{
+    auto scenario = ReadWithOptions(file, options.settings, options.shorthand);
+    try
+    {
+        CheckRunSize(scenario);
+    }
+    catch (const InputError& error)
+    {
+        throw InputError(file, error.Problem());
+    }
+    return scenario;
+}
 
 std::vector<std::string>
 WarningsOf(const Scenario& scenario)
@@ -64,16 +80,14 @@ Check(const CheckOptions& options)
         auto json = nlohmann::ordered_json::array();
         for (const auto& file : options.files)
         {
-            json.push_back(CheckedJson(file,
-                                       ReadWithOptions(file, options.settings, options.shorthand),
-                                       options.effective));
+            json.push_back(CheckedJson(file, ReadRunnable(file, options), options.effective));
         }
         PrintJson(json);
         return;
     }
     for (const auto& file : options.files)
     {
-        const auto scenario = ReadWithOptions(file, options.settings, options.shorthand);
+        const auto scenario = ReadRunnable(file, options);
         for (const auto& warning : WarningsOf(scenario))
         {
             std::cerr << file << ": warning: " << warning << "\n";

@@ -9,6 +9,7 @@
 #include "analysis/study/batch/progress.h"
 #include "analysis/study/sweep/input-files.h"
 #include "analysis/study/sweep/possible-figures.h"
+#include "helper/scenario/checks.h"
 #include "helper/scenario/plan-reader.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/scenario/shipped.h"
@@ -176,6 +177,27 @@ PortableCommand(const std::filesystem::path& file, nlohmann::json scenario)
                                  : "printf %s " + ShellWord(text) + " | etcdlab run /dev/stdin";
 }
 
+[[noreturn]] void
+RefusePoint(const SweepPlan& plan, std::size_t point, const InputError& error)
+{
+    throw InputError(
+        fmt::format("point {} ({}): {}", point, plan.DescribePoint(point), error.what()));
+}
+
+void
+CheckPoint(const Sweep& sweep, std::size_t point)
+{
+    const auto scenario = sweep.ScenarioOf({point, 0});
+    try
+    {
+        CheckRunSize(scenario);
+    }
+    catch (const InputError& error)
+    {
+        RefusePoint(sweep.plan, point, error);
+    }
+}
+
 } // namespace
 
 SweepSimulation
@@ -202,8 +224,7 @@ Sweep::ScenarioOf(RunKey run) const
     }
     catch (const InputError& error)
     {
-        throw InputError(fmt::format(
-            "point {} ({}): {}", run.point, plan.DescribePoint(run.point), error.what()));
+        RefusePoint(plan, run.point, error);
     }
 }
 
@@ -215,7 +236,7 @@ Sweep::CheckPoints(Shard shard) const
     {
         if (shard.Has(point))
         {
-            ScenarioOf({point, 0});
+            CheckPoint(*this, point);
             progress.Show(point + 1, plan.points.size(), 0);
         }
     }
