@@ -22,6 +22,22 @@ FeedbackLines(const study::ClassGrades& grades, const study::ClassRow& row)
     return lines;
 }
 
+/// Scaled to the assignment's maximum grade.
+std::string
+MoodleGrade(const study::ClassGrades& grades, const study::ClassRow& row)
+{
+    // Moodle's import takes 0 for "not modified" (mod/assign/feedback/offline/locallib.php). It
+    // stores grades with five decimals (mod/assign/db/install.xml), so this one becomes 0.
+    if (row.Points() == 0)
+    {
+        return "0.000001";
+    }
+    const auto maximum =
+        grades.roster.Cell(grades.roster.students.at(row.position), "Maximum grade");
+    const double most = std::strtod(output::WithDecimalPoint(maximum).c_str(), nullptr);
+    return TrimmedNumber(row.Points() * (most > 0 ? most / grades.lab.Points() : 1), 2);
+}
+
 /// What the platform needs for an import.
 GradeCells
 ImportedCells(const study::ClassGrades& grades, const study::ClassRow& row)
@@ -40,11 +56,8 @@ ImportedCells(const study::ClassGrades& grades, const study::ClassRow& row)
     if (roster.platform ==
         study::CoursePlatform::MOODLE) // mod/assign/feedback/offline/importgradeslib.php
     {
-        const double most = std::strtod(
-            output::WithDecimalPoint(roster.Cell(student, "Maximum grade")).c_str(), nullptr);
         const auto modified = roster.Cell(student, "Last modified (grade)");
-        cells.emplace_back(
-            "Grade", TrimmedNumber(row.Points() * (most > 0 ? most / grades.lab.Points() : 1), 2));
+        cells.emplace_back("Grade", MoodleGrade(grades, row));
         cells.emplace_back("Last modified (grade)", modified == "-" ? "" : modified);
         cells.emplace_back("Feedback comments",
                            output::Join(FeedbackLines(grades, row), "<br>", EscapedHtml));
@@ -104,8 +117,11 @@ GradeLine(const GradeCells& cells, bool headings)
 std::string
 ClassCsv(const study::ClassGrades& grades)
 {
-    // Excel needs the byte order mark to read UTF-8, and both platforms skip it.
-    std::string csv = grades.roster.columns.empty() ? "" : "\ufeff";
+    // Excel needs the byte order mark to read UTF-8, and Moodle skips it. Canvas can take it for a part
+    // of the first heading, and then does not recognize "LastName" (lib/gradebook_importer.rb).
+    const bool isMarked =
+        !grades.roster.columns.empty() && grades.roster.platform != study::CoursePlatform::CANVAS;
+    std::string csv = isMarked ? "\ufeff" : "";
     for (const auto& row : grades.rows)
     {
         const auto cells = AllGradeCells(grades, row);
