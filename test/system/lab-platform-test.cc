@@ -128,6 +128,48 @@ TEST_F(LabPlatform, FillsCanvasGradebookThatWasExportedLater)
     EXPECT_EQ(students[2]["notes"], nlohmann::json({"was assigned to Lovelace, Ada"}));
 }
 
+TEST_F(LabPlatform, GivesMoodleAZeroThatItImports)
+{
+    Assign("Identifier,Full name,Grade,Maximum grade,Last modified (grade)\n"
+           "Participant 1,Li Wei,,100,-\n");
+    std::filesystem::create_directory(m_directory / "in");
+    Write("in/Li Wei_1_assignsubmission_file_a.json",
+          R"({"lab": "16-decision", "student": "Li Wei", "answers": {"site": "london"}})");
+    EXPECT_EQ(Grade()["students"][0]["points"], 0);
+    EXPECT_EQ(Cells(1, 3), "Participant 1|Li Wei|0.000001|");
+    EXPECT_TRUE(Contents(m_directory / "grades.csv").starts_with("\ufeffIdentifier,"));
+}
+
+TEST_F(LabPlatform, GivesCanvasTheExactHeadingsOfSplitNames)
+{
+    Assign("LastName,FirstName,ID,SIS Login ID,Section\nPoints Possible,,,,\nOkri,Ben,13,ben,A\n");
+    Submit("okriben_13_102_a.json", "ben");
+    Grade();
+    EXPECT_TRUE(Contents(m_directory / "grades.csv")
+                    .starts_with("LastName,FirstName,ID,SIS Login ID,Section,Decide"));
+    EXPECT_EQ(Cells(1, 6), "Okri|Ben|13|ben|A|5|");
+}
+
+TEST_F(LabPlatform, KeepsTheNumbersOfAStudentWhoseNameIsAddedInReverse)
+{
+    Assign("Wei Li\nBen Okri\n");
+    Submit("Wei Li_1_assignsubmission_file/a.json", "Li Wei"); // the family name first
+    const auto before = nlohmann::json::parse(Start())["task"]["variants"];
+    Assign("Li Wei\nWei Li\nBen Okri\n");
+    const auto after = nlohmann::json::parse(Start())["task"]["variants"];
+    EXPECT_EQ(after.size(), 3U);
+    for (const auto& old : before)
+    {
+        EXPECT_TRUE(std::ranges::any_of(after, [&old](const auto& now) {
+            return now["hand_in"] == old["hand_in"] && now["scenario"] == old["scenario"];
+        })) << old["hand_in"];
+    }
+    const auto student = Grade()["students"][0];
+    EXPECT_EQ(student["student"], "Wei Li");
+    EXPECT_EQ(student["points"], 5);
+    EXPECT_TRUE(student["notes"].empty()) << student;
+}
+
 TEST_F(LabPlatform, DoesNotCreditANamesakeWithTheWorkOfAStudentWhoLeft)
 {
     const std::string header = "Student,ID,SIS Login ID,Section\n";

@@ -141,9 +141,11 @@ MatchToStudent(Upload& upload, const Roster& roster, const RosterIndex& index, b
         by.platformId.empty() || withId == roster.students.end()
             ? index.Find(StudentKeys(hasIds && !by.platformId.empty() ? "" : by.name))
             : withId - roster.students.begin();
-    auto keys = StudentKeys(upload.owner.student);
-    keys.insert(keys.begin(), upload.owner.variant);
-    const auto owner = index.Find(keys);
+    auto owner = index.FindByVariant(upload.owner.variant);
+    if (!owner)
+    {
+        owner = index.Find(StudentKeys(upload.owner.student));
+    }
     upload.student = submitter.value_or(owner.value_or(0));
     upload.confirmed = submitter.has_value();
     upload.takenFrom = owner && *owner != upload.student ? roster.students[*owner].name : "";

@@ -2,14 +2,13 @@
 // Reads a class list, as teachers type it or export it.
 #include "analysis/output/text.h"
 #include "analysis/results/name-key.h"
+#include "analysis/study/lab/roster-checks.h"
 #include "analysis/study/lab/roster.h"
 #include "helper/scenario/document.h"
 #include "model/base/contains.h"
-#include "model/base/regular-expression.h"
 #include "model/base/table.h"
 
 #include <algorithm>
-#include <map>
 #include <set>
 
 namespace etcdlab::study
@@ -68,34 +67,69 @@ ColumnsCalled(const std::vector<std::string>& headings, const TableRow& header)
     return columns;
 }
 
-/// An email address, or a word with so many digits in a row that it is no grade or date.
 bool
-LooksLikeId(const std::string& cell)
+HasDigitOrAddress(const std::string& cell)
 {
-    static const RegularExpression ID(R"(\S+@\S+|[\w/-]*\d{5}[\w/-]*)");
-    return cell.size() <= 254 && ID.Match(cell); // RFC 5321 allows no longer address
+    return cell.find_first_of("0123456789@") != std::string::npos;
 }
 
-/// In any language, a first row is a header if it has a word where all others have a number or an address.
+/// The rows below the first, by what they have in a column. A new student may have no ID yet, so
+/// empty cells do not count.
+struct ColumnContent
+{
+    std::vector<TableRow> words;
+    std::vector<TableRow> numbers; //!< Or email addresses.
+};
+
+ColumnContent
+ContentOfColumn(const std::vector<TableRow>& rows, std::size_t column)
+{
+    ColumnContent content;
+    for (auto row = rows.begin() + 1; row != rows.end(); ++row)
+    {
+        if (const auto& cell = row->At(column); !cell.empty())
+        {
+            (HasDigitOrAddress(cell) ? content.numbers : content.words).push_back(*row);
+        }
+    }
+    return content;
+}
+
+/// In any language, a first row is a header if it has a word above a column of numbers or addresses.
 /// @return the columns that have neither; none if the first row is no header
+/// @throws InputError if a column may or may not have names
 std::vector<std::size_t>
-ColumnsBelowUnknownHeader(const std::vector<TableRow>& rows)
+ColumnsBelowUnknownHeader(const std::filesystem::path& file, const std::vector<TableRow>& rows)
 {
     std::vector<std::size_t> columns;
+    std::optional<TableRow> odd;
     bool isHeader = false;
     for (std::size_t i = 0; rows.size() > 1 && i < rows[0].cells.size(); ++i)
     {
-        const auto isNoName = [i](const TableRow& row) {
-            return row.At(i).find_first_of("0123456789@") != std::string::npos;
-        };
-        if (!std::all_of(rows.begin() + 1, rows.end(), isNoName))
+        const auto& heading = rows[0].At(i);
+        const auto [words, numbers] = ContentOfColumn(rows, i);
+        const bool hasMostlyNumbers = numbers.size() > words.size();
+        isHeader =
+            isHeader || (hasMostlyNumbers && !heading.empty() && !HasDigitOrAddress(heading));
+        if (Contains(ID_HEADINGS, CompactName(heading)))
+        {
+            continue;
+        }
+        if (numbers.empty())
         {
             columns.push_back(i);
         }
-        else if (!isNoName(rows[0]) && !rows[0].At(i).empty())
+        else if (!words.empty())
         {
-            isHeader = true;
+            odd = hasMostlyNumbers ? words.front() : numbers.front();
         }
+    }
+    if (isHeader && odd)
+    {
+        RefuseRosterLine(file,
+                         *odd,
+                         "only words or only numbers in each column",
+                         "use the headings \"Name\" and \"ID\", and remove other columns");
     }
     return isHeader ? columns : std::vector<std::size_t>();
 }
@@ -105,7 +139,9 @@ bool
 IsNoStudent(const TableRow& row)
 {
     const auto& first = row.At(0);
-    return first.starts_with('#') || first.starts_with("sep=") || first.starts_with("```") ||
+    const bool headsRowNumbers = first == "#" && !row.At(1).empty();
+    const bool isComment = first.starts_with('#') && !headsRowNumbers;
+    return isComment || first.starts_with("sep=") || first.starts_with("```") ||
            std::ranges::any_of(row.cells, [](const std::string& cell) {
                return Contains(
                    {"points possible", "student, test", "test student", "manual posting"},
@@ -141,7 +177,7 @@ NameInRow(const TableRow& row, const std::vector<std::size_t>& columns)
 /// Move the header from the rows to the roster, and drop the titles above it.
 /// @return the columns with names
 std::vector<std::size_t>
-TakeHeader(std::vector<TableRow>& rows, Roster& roster)
+TakeHeader(const std::filesystem::path& file, std::vector<TableRow>& rows, Roster& roster)
 {
     const auto firstWith = [&rows](const auto& headings) {
         return std::ranges::find_if(
@@ -161,17 +197,23 @@ TakeHeader(std::vector<TableRow>& rows, Roster& roster)
     auto names = isKnown ? ColumnsCalled(NAME_HEADINGS, *header) : std::vector<std::size_t>();
     if (names.empty())
     {
-        names = ColumnsBelowUnknownHeader({header, rows.end()});
+        names = ColumnsBelowUnknownHeader(file, {header, rows.end()});
         std::set<std::string> distinct;
         std::for_each(
             header, rows.end(), [&](const auto& row) { distinct.insert(NameInRow(row, names)); });
-        if (isKnown && std::ssize(distinct) < rows.end() - header)
+        // One namesake must not change how the others are called.
+        if (isKnown && 2 * (std::ssize(distinct) - 1) < rows.end() - header)
         {
             names.clear(); // such as a group next to the IDs
         }
     }
+    if (!isKnown && !names.empty())
+    {
+        RequireHeadingWord(file, *header);
+    }
     if (isKnown || !names.empty())
     {
+        RequireTitles(file, {rows.begin(), header}, *header);
         roster.header = *header;
         rows.erase(rows.begin(), header + 1);
         std::erase_if(rows,
@@ -190,6 +232,21 @@ PlatformOfHeader(const TableRow& header)
            : hasBoth("ID", "Section") && Contains({"Student", "LastName"}, header.At(0))
                ? CoursePlatform::CANVAS
                : CoursePlatform::NONE;
+}
+
+/// Those under a known heading come first. No other row has a say, so that a class can grow.
+std::vector<std::size_t>
+IdColumnsOfRow(const Roster& roster, const TableRow& row)
+{
+    auto ids = ColumnsCalled(ID_HEADINGS, roster.header);
+    for (std::size_t i = 0; roster.platform != CoursePlatform::CANVAS && i < row.cells.size(); ++i)
+    {
+        if (LooksLikeId(row.cells[i]))
+        {
+            ids.push_back(i);
+        }
+    }
+    return ids;
 }
 
 Student
@@ -215,7 +272,7 @@ StudentInRow(const Roster& roster,
         student.ids.push_back(output::Join(
             row.cells, " ", [](const auto& cell) { return LooksLikeId(cell) ? "" : cell; }));
     }
-    std::erase(student.ids, "");
+    std::erase_if(student.ids, [](const auto& id) { return CompactName(id).empty(); }); // or "-"
     if (student.name.empty())
     {
         student.name = student.ids.empty() ? internal : student.ids.front();
@@ -229,61 +286,32 @@ Roster
 ReadRoster(const std::filesystem::path& file)
 {
     auto rows = ReadTable(ReadInputFile(file), file.string());
+    const auto lines = rows;
     std::erase_if(rows, IsNoStudent);
     while (!rows.empty() && IsTotal(rows.back()))
     {
         rows.pop_back();
     }
     Roster roster;
-    const auto names = TakeHeader(rows, roster);
+    const auto names = TakeHeader(file, rows, roster);
     if (rows.empty())
     {
         throw InputError(file.string(), Mismatch("one name per line", "none"));
     }
     roster.platform = PlatformOfHeader(roster.header);
-    auto ids = ColumnsCalled(ID_HEADINGS, roster.header);
-    for (std::size_t i = 0; i < std::max(rows[0].cells.size(), roster.header.cells.size()); ++i)
-    {
-        if (roster.platform != CoursePlatform::CANVAS &&
-            std::ranges::all_of(rows, [i](const auto& row) { return LooksLikeId(row.At(i)); }))
-        {
-            ids.push_back(i);
-        }
-        if (!roster.header.cells.empty() &&
-            std::ranges::count(ids, i) + std::ranges::count(names, i) > 0)
-        {
-            roster.columns.push_back(i);
-        }
-    }
+    std::set<std::size_t> columns(names.begin(), names.end());
     for (const auto& row : rows)
     {
+        const auto ids = IdColumnsOfRow(roster, row);
+        columns.insert(ids.begin(), ids.end());
         roster.students.push_back(StudentInRow(roster, row, names, ids));
     }
-    return roster;
-}
-
-void
-RequireDistinctStudents(const std::filesystem::path& file, const Roster& roster, bool byName)
-{
-    const RosterIndex index(roster);
-    std::map<std::string, std::size_t> first;
-    for (std::size_t i = 0; i < roster.students.size(); ++i)
+    if (!roster.header.cells.empty())
     {
-        const auto& student = roster.students[i];
-        const auto twin = first.emplace(NameKey(student.name), i).first->second;
-        if (twin != i && (byName || index.VariantOf(i).empty() || index.VariantOf(twin).empty()))
-        {
-            throw InputError(
-                fmt::format("{}:{}: expected each name once{}, but {} is also in line {}",
-                            file.string(),
-                            student.row.line,
-                            !byName               ? ", or a column with IDs"
-                            : student.ids.empty() ? ""
-                                                  : ", or --class-page",
-                            Quoted(student.name),
-                            roster.students[twin].row.line));
-        }
+        roster.columns.assign(columns.begin(), columns.end());
     }
+    RequireOnlyStudents(file, roster, lines);
+    return roster;
 }
 
 } // namespace etcdlab::study

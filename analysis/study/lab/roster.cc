@@ -47,6 +47,7 @@ AllKeysOf(const Student& student)
         }
         keys.push_back(StudentKeys(text).front());
     }
+    std::erase(keys, StudentKeys("").back());
     return keys;
 }
 
@@ -57,6 +58,13 @@ Roster::Cell(const Student& student, const std::string& heading) const
 {
     const auto column = std::ranges::find(header.cells, CompactName(heading), CompactName);
     return column == header.cells.end() ? "" : student.row.At(column - header.cells.begin());
+}
+
+bool
+LooksLikeId(const std::string& cell)
+{
+    static const RegularExpression ID(R"(\S+@\S+|[\w/-]*\d{5}[\w/-]*)");
+    return cell.size() <= 254 && ID.Match(cell); // RFC 5321 allows no longer address
 }
 
 std::string
@@ -74,12 +82,13 @@ StudentKeys(const std::string& typed)
 
 RosterIndex::RosterIndex(const Roster& roster)
 {
-    std::vector<std::vector<std::string>> keys;
-    std::set<std::string> shared = {StudentKeys("").back()};
+    std::set<std::string> shared;
     for (const auto& student : roster.students)
     {
-        const auto position = keys.size();
-        for (const auto& key : keys.emplace_back(AllKeysOf(student)))
+        const auto position = m_variants.size();
+        const auto keys = AllKeysOf(student);
+        m_variants.push_back(keys.front());
+        for (const auto& key : keys)
         {
             if (m_students.emplace(key, position).first->second != position)
             {
@@ -88,11 +97,23 @@ RosterIndex::RosterIndex(const Roster& roster)
         }
     }
     std::erase_if(m_students, [&shared](const auto& each) { return shared.contains(each.first); });
-    for (auto& own : keys)
+}
+
+std::optional<std::size_t>
+RosterIndex::FindByVariant(const std::string& variant) const
+{
+    if (std::ranges::count(m_variants, variant) != 1)
     {
-        std::erase_if(own, [&shared](const auto& key) { return shared.contains(key); });
-        m_variants.push_back(own.empty() ? "" : own.front());
+        return Find({variant}); // up to 0.7.0, any key that no classmate had could be the variant
     }
+    return std::ranges::find(m_variants, variant) - m_variants.begin();
+}
+
+bool
+RosterIndex::CanFind(std::size_t student) const
+{
+    return std::ranges::any_of(m_students,
+                               [student](const auto& key) { return key.second == student; });
 }
 
 std::optional<std::size_t>

@@ -39,11 +39,14 @@ struct Roster
 };
 
 /// Read one name per line, or a table with columns for names or IDs.
-/// @throws InputError
+/// @throws InputError, also for a line that may or may not be a student
 Roster ReadRoster(const std::filesystem::path& file);
 
 /// @param byName whether different IDs are not enough @throws InputError with the lines of both
 void RequireDistinctStudents(const std::filesystem::path& file, const Roster& roster, bool byName);
+
+/// An email address, or a word with so many digits in a row that it is no grade or date.
+bool LooksLikeId(const std::string& cell);
 
 /// The NameKey of a text, without spaces and punctuation.
 std::string CompactName(const std::string& text);
@@ -67,7 +70,14 @@ class RosterIndex
     /// The student of the first key that is known.
     std::optional<std::size_t> Find(const std::vector<std::string>& keys) const;
 
-    /// The key from which a class page draws a student's numbers; empty if none is only theirs.
+    /// The student whose numbers were drawn from this key, if that is only one.
+    std::optional<std::size_t> FindByVariant(const std::string& variant) const;
+
+    /// Whether a student has a key that is only theirs.
+    bool CanFind(std::size_t student) const;
+
+    /// The key from which a class page draws a student's numbers: that of their first ID, or of their
+    /// name. It does not depend on their classmates, so that a class can grow.
     const std::string& VariantOf(std::size_t student) const
     {
         return m_variants.at(student);
