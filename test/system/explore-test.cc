@@ -74,7 +74,7 @@ TEST_F(ExploreProgram, SavesThePageWithAnyStart)
     // Of four sites, those three are nearest to each other.
     Write("sites.csv",
           "rtt,fra,ams,par,syd\nfra,0,7,9,280\nams,7,0,8,270\npar,9,8,0,275\nsyd,280,270,275,0\n");
-    EXPECT_EQ(Run("explore --save page.html sites.csv").code, 0);
+    EXPECT_EQ(Run("explore --save page.html --force sites.csv").code, 0);
     const auto start = nlohmann::json::parse(EffectiveStart("page.html"));
     EXPECT_EQ(start.at("topology").at("sites").dump(),
               R"({"ams":["e2"],"fra":["e1"],"par":["e3"]})");
