@@ -4,6 +4,7 @@
 #include "model/base/contains.h"
 #include "model/base/errors.h"
 #include "model/base/nearest.h"
+#include "model/base/table-numbers.h"
 #include "model/base/table-reader.h"
 #include "model/base/utf8.h"
 
@@ -132,17 +133,23 @@ HeaderWith(const std::vector<std::string>& names, std::string_view text)
 std::string
 WrongWidth(const TableRow& row, std::size_t least, std::size_t ofHeader)
 {
-    auto width = row.cells.size();
-    while (width > ofHeader && row.cells[width - 1].empty())
-    {
-        --width;
-    }
+    const auto width = std::max(row.FilledWidth(), std::min(row.cells.size(), ofHeader));
     if (width >= least && width <= ofHeader)
     {
         return "";
     }
     return "expected " + std::to_string(ofHeader) + " columns, found " + std::to_string(width) +
            (width > ofHeader ? ": a cell that contains the separator must be quoted" : "");
+}
+
+/// Whether a row is as wide as the table and has a number, which a title does not.
+bool
+IsRowOfValues(const TableRow& row, const TableRow& header)
+{
+    return !row.IsComment() && row.FilledWidth() == header.FilledWidth() &&
+           std::any_of(row.cells.begin(), row.cells.end(), [&row](const auto& cell) {
+               return TableDecimals().Read(cell, row.line).has_value();
+           });
 }
 
 } // namespace
@@ -152,6 +159,27 @@ TableRow::At(std::size_t column) const
 {
     static const std::string none;
     return column < cells.size() ? cells[column] : none;
+}
+
+std::size_t
+TableRow::FilledWidth() const
+{
+    auto width = cells.size();
+    while (width > 0 && cells[width - 1].empty())
+    {
+        --width;
+    }
+    return width;
+}
+
+bool
+TableRow::IsComment() const
+{
+    const auto& first = At(0);
+    const bool isHeading = first == "#" && !At(1).empty();
+    const bool isError = first == "#N/A" || (first.find(' ') == first.npos &&
+                                             (first.ends_with('!') || first.ends_with('?')));
+    return first.starts_with('#') && !isHeading && !isError;
 }
 
 std::vector<TableRow>
@@ -188,6 +216,11 @@ ReadTableColumns(std::string_view text,
     std::size_t least = 0;
     for (const auto& name : names)
     {
+        if (std::ranges::count(header.row.cells, name, InLowerCase) > 1)
+        {
+            throw InputError(label + ":" + std::to_string(header.row.line),
+                             "expected one column \"" + name + "\", found several");
+        }
         const auto place = columns.Find(name);
         places.push_back(place.value_or(text.npos));
         least = std::max(least, place.value_or(0) + 1);
@@ -196,12 +229,18 @@ ReadTableColumns(std::string_view text,
     // A row may begin with an empty cell. Markdown's frame only adds columns without a name.
     TableReader reader(text, header.separator, TableReader::OuterBars::SEPARATORS);
     reader.Read([&](const TableRow& row) {
+        if (row.line < header.row.line && IsRowOfValues(row, header.row))
+        {
+            throw InputError(label + ":" + std::to_string(row.line),
+                             "expected the header above all rows, found it in line " +
+                                 std::to_string(header.row.line));
+        }
         if (row.line <= header.row.line || row.cells == header.row.cells || row.cells[0] == "```")
         {
             return;
         }
         const auto wrong = reader.HasOpenQuote() ? "a quote is never closed"
-                                                 : WrongWidth(row, least, header.row.cells.size());
+                                                 : WrongWidth(row, least, header.row.FilledWidth());
         if (!wrong.empty())
         {
             throw InputError(label + ":" + std::to_string(row.line), wrong);

@@ -19,6 +19,12 @@ struct TableRow
 
     /// A cell; empty if the row is shorter.
     const std::string& At(std::size_t column) const;
+
+    /// The number of cells up to the last one that is not empty.
+    std::size_t FilledWidth() const;
+
+    /// Whether it begins with "#". The heading "#" and a spreadsheet's #N/A or #DIV/0! are no comments.
+    bool IsComment() const;
 };
 
 /**
@@ -47,7 +53,8 @@ void ReadTable(std::string_view text,
  *
  * @param names the columns, in lower case. `take` gets their cells in this order
  * @param needed those of them that the table must have; the cells of missing others are empty
- * @throws InputError with file and line, also for a row with too few or too many cells
+ * @throws InputError with file and line, also for a row with too few or too many cells, a row of
+ *         values above the header, or a name that the header has twice
  */
 void ReadTableColumns(std::string_view text,
                       const std::string& label,

@@ -91,6 +91,19 @@ TEST(Table, ColumnsAreFoundByNameInAnyOrderBelowATitle)
               "log.csv:1: expected a column \"t_s\", found none");
 }
 
+TEST(Table, NoValueOfALongTableIsLeftOut)
+{
+    const auto error = [](const char* text) {
+        return WhatIsThrown<InputError>([text] {
+            ReadTableColumns(text, "t.csv", {"t", "n"}, {"t", "n"}, [](const auto&) {});
+        });
+    };
+    EXPECT_EQ(error("0,5\nt,n\n1,6\n"),
+              "t.csv:1: expected the header above all rows, found it in line 2");
+    EXPECT_EQ(error("t,n,N\n1,6,7\n"), "t.csv:1: expected one column \"n\", found several");
+    EXPECT_TRUE(error("t,n,\n1,5,6\n").starts_with("t.csv:2: expected 2 columns, found 3"));
+}
+
 TEST(Table, HasToBeTextInUtf8)
 {
     EXPECT_EQ(WhatIsThrown<InputError>([] { ReadTable("PK\3\4\x14", "t.xlsx"); }),
