@@ -69,13 +69,46 @@ BareWord(std::string text)
     return text;
 }
 
-/// A spreadsheet's error, such as #N/A or #DIV/0!, is no comment.
+/// Whether a heading names only its quantity and a unit, unlike "rtt_stddev_ms" or "rtt_min".
 bool
-IsComment(const std::string& firstCell)
+NamesOnly(const QuantityOfTrace& quantity, const std::string& heading)
 {
-    return firstCell.starts_with('#') && firstCell != "#N/A" &&
-           (firstCell.find(' ') != std::string::npos ||
-            !(firstCell.ends_with('!') || firstCell.ends_with('?')));
+    static const std::vector<std::string> neutral = {
+        "avg",      "average", "mean",   "median",   "p50",     "in",      "value",
+        "measured", "link",    "ping",   "packet",   "packets", "rate",    "ratio",
+        "up",       "down",    "uplink", "downlink", "upload",  "download"};
+    return std::ranges::all_of(HeadingWords(AsciiLower(heading)), [&quantity](const auto& word) {
+        const bool isUnit = word != "min" && quantity.unitOf(word);
+        return isUnit || Contains(quantity.names, word) || Contains(neutral, word);
+    });
+}
+
+/// Whether a row is a single cell that is no value.
+bool
+IsTraceTitle(const TableRow& row)
+{
+    const auto& first = row.At(0);
+    return std::ranges::count(row.cells, "") + 1 >= std::ssize(row.cells) &&
+           !TableDecimals().Read(first, row.line) && !DateAndTimeIn(first) && !ClockTimeIn(first);
+}
+
+/// Whether a title or a comment says that times are in another unit than milliseconds.
+bool
+NamesOtherTimeUnit(const TableRow& row)
+{
+    const auto words = HeadingWords(Joined(row.cells));
+    bool namesOther = false;
+    for (std::size_t i = 1; i < words.size(); ++i)
+    {
+        const auto unit = TimeUnitOf(words[i]);
+        if (unit == TimeUnitOf("ms"))
+        {
+            return false;
+        }
+        namesOther = namesOther || (unit && words[i] != "US" &&
+                                    Contains({"in", "rtt"}, AsciiLower(words[i - 1])));
+    }
+    return namesOther;
 }
 
 class TraceReader
@@ -89,15 +122,27 @@ class TraceReader
 
     LinkTrace Read(std::string_view text)
     {
+        std::optional<std::size_t> otherUnitLine;
         for (const auto& row : ReadTable(text, m_label))
         {
             m_line = row.line;
-            const bool isTitle =
-                m_header.empty() && std::ranges::count(row.cells, "") + 1 >= std::ssize(row.cells);
-            if (!isTitle && !IsComment(row.At(0)) && row.cells != m_header)
+            if (row.IsComment() || (m_header.empty() && IsTraceTitle(row)))
+            {
+                if (NamesOtherTimeUnit(row))
+                {
+                    otherUnitLine = row.line;
+                }
+            }
+            else if (row.cells != m_header)
             {
                 m_header.empty() ? ReadHeader(row) : ReadStep(row);
             }
+        }
+        if (m_isRttUnitImplied && otherUnitLine)
+        {
+            m_line = *otherUnitLine;
+            Fail("this line names a unit, but the column rtt has none: put the unit in "
+                 "the header, as in rtt_us");
         }
         m_decimals.CheckDoubts(m_label);
         if (m_trace.empty())
@@ -168,9 +213,11 @@ class TraceReader
             m_columns, [place](const auto& each) { return each && each->place == place; });
     }
 
-    /// Find the column of a quantity by the first word of its heading.
+    /// Find the column of a quantity by its heading.
     void Find(const QuantityOfTrace& quantity, std::optional<Column>& column) const
     {
+        const auto& name = quantity.names.front();
+        std::string unclear;
         for (std::size_t place = 0; place < m_header.size(); ++place)
         {
             const auto words = HeadingWords(AsciiLower(m_header[place]));
@@ -178,11 +225,22 @@ class TraceReader
             {
                 continue;
             }
+            // Times must ascend, so a wrong column of times does not go unnoticed.
+            if (name != "time" && !NamesOnly(quantity, m_header[place]))
+            {
+                unclear = m_header[place];
+                continue;
+            }
             if (column)
             {
-                Fail("the column " + quantity.names.front() + " is given twice" + HOW_TO_CHOOSE);
+                Fail("the column " + name + " is given twice" + HOW_TO_CHOOSE);
             }
             column = Column{place, LastWordOf(m_header[place])};
+        }
+        if (!column && !unclear.empty())
+        {
+            Fail(Mismatch("a heading such as " + name + "_" + quantity.unit,
+                          Quoted(unclear) + ", which may be another quantity" + HOW_TO_CHOOSE));
         }
     }
 
@@ -238,6 +296,7 @@ class TraceReader
     {
         if (which == TRACE_RTT)
         {
+            m_isRttUnitImplied = true;
             m_notes.insert("rtt has no unit, and is read as milliseconds (see trace_columns)");
             return TimeUnitOf("ms");
         }
@@ -271,7 +330,9 @@ class TraceReader
         if (!number)
         {
             Fail(name + ": expected a number, " + FoundForNumber(cell) +
-                 (which == TRACE_TIME ? " (a date must begin with its year)" : ""));
+                 (which == TRACE_TIME
+                      ? " (a date must begin with its year, and a clock time is hh:mm:ss)"
+                      : ""));
         }
         const auto own = BareWord(cell.substr(digits.size()));
         const auto& unit = own.empty() ? column->unit : own;
@@ -293,15 +354,30 @@ class TraceReader
         return value;
     }
 
+    /// Only the first column may have values without a heading: the row numbers of a data frame.
+    void CheckHeadings(const TableRow& row) const
+    {
+        for (std::size_t place = 1; place < row.cells.size(); ++place)
+        {
+            if (row.cells[place].empty() || IsUsed(place))
+            {
+                continue;
+            }
+            if (place >= m_header.size())
+            {
+                Fail(Mismatch(std::to_string(m_header.size()) + " cells",
+                              std::to_string(row.cells.size())));
+            }
+            if (m_header[place].empty())
+            {
+                Fail(Mismatch("a heading above " + Quoted(row.cells[place]), "none"));
+            }
+        }
+    }
+
     void ReadStep(const TableRow& row)
     {
-        const auto filled = [](const std::string& cell) { return !cell.empty(); };
-        if (row.cells.size() > m_header.size() &&
-            std::any_of(row.cells.begin() + std::ssize(m_header), row.cells.end(), filled))
-        {
-            Fail(Mismatch(std::to_string(m_header.size()) + " cells",
-                          std::to_string(row.cells.size())));
-        }
+        CheckHeadings(row);
         if (m_trace.size() == MOST_TRACE_ROWS)
         {
             Fail(Mismatch("at most " + std::to_string(MOST_TRACE_ROWS) + " rows", "more"));
@@ -339,16 +415,30 @@ class TraceReader
         m_trace.back().change.loss = m_isOut || isLost ? Share{1} : m_change.loss;
     }
 
+    /// A clock time that is more than half a day before the previous one is after midnight.
+    double WithDays(double clockTime) const
+    {
+        constexpr double DAY_NS = 86400e9;
+        if (m_trace.empty())
+        {
+            return clockTime;
+        }
+        const double previous = m_origin + static_cast<double>(m_trace.back().at.count());
+        const double days = std::ceil((previous - DAY_NS / 2 - clockTime) / DAY_NS);
+        return clockTime + std::max(days, 0.0) * DAY_NS;
+    }
+
     Duration TimeOf(const TableRow& row)
     {
-        const auto date = DateAndTimeIn(CellOf(TRACE_TIME, row));
+        const auto clockTime = ClockTimeIn(CellOf(TRACE_TIME, row));
+        const auto date = clockTime ? WithDays(*clockTime) : DateAndTimeIn(CellOf(TRACE_TIME, row));
         const auto time = date ? date : ValueOf(TRACE_TIME, row);
         const auto found = Quoted(CellOf(TRACE_TIME, row));
         if (!time)
         {
             Fail(Mismatch("a time", "an empty cell"));
         }
-        if (m_trace.empty() && *time > LONGEST_TRACE)
+        if (m_trace.empty() && (clockTime || *time > LONGEST_TRACE))
         {
             m_origin = *time;
         }
@@ -376,6 +466,7 @@ class TraceReader
     std::vector<std::string> m_header;
     std::array<std::optional<Column>, 4> m_columns; //!< By TraceQuantity.
     TableDecimals m_decimals;
+    bool m_isRttUnitImplied = false;
     double m_origin = 0;
     LinkChange m_change; //!< The last value of each column.
     bool m_isOut = false;

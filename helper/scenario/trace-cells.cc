@@ -15,12 +15,12 @@ std::optional<double>
 DateAndTimeIn(const std::string& cell)
 {
     using namespace std::chrono;
-    if (cell.size() < std::string_view("2024-03-01 12:00:00").size())
+    if (cell.size() < std::string_view("2024-03-01 12:00").size())
     {
         return std::nullopt;
     }
     static const RegularExpression form(
-        R"((\d{4})\D(\d\d)\D(\d\d)\D(\d\d)\D(\d\d)\D(\d\d)(?:[.,](\d{1,9}))? ?(?:Z|UTC|([+-])(\d\d):?(\d\d)?)?)");
+        R"((\d{4})\D(\d\d)\D(\d\d)\D(\d\d)\D(\d\d)(?:\D(\d\d)(?:[.,](\d{1,9}))?)? ?(?:Z|UTC|([+-])(\d\d):?(\d\d)?)?)");
     const auto parts = form.Match(cell).value_or(RegularExpression::Groups());
     const auto at = [&parts](std::size_t i) {
         return i >= parts.size() || parts[i].empty() ? 0 : std::stoi(parts[i]);
@@ -34,6 +34,28 @@ DateAndTimeIn(const std::string& cell)
     const duration<double, std::nano> whole =
         sys_days(date).time_since_epoch() + hours(at(4)) + minutes(at(5)) + seconds(at(6)) - zone;
     return whole.count() + at(7) * std::pow(10, 9 - std::ssize(parts[7]));
+}
+
+std::optional<double>
+ClockTimeIn(const std::string& cell)
+{
+    using namespace std::chrono;
+    static const RegularExpression form(
+        R"((\d\d?):([0-5]\d):([0-5]\d)(?:[.,](\d{1,9}))? ?(am|pm)?)");
+    const auto match = cell.find(':') == cell.npos ? std::nullopt : form.Match(AsciiLower(cell));
+    if (!match)
+    {
+        return std::nullopt;
+    }
+    const auto& parts = *match;
+    hours hour(std::stoi(parts[1]));
+    if (!parts[5].empty())
+    {
+        hour = make24(hour, parts[5] == "pm");
+    }
+    const duration<double, std::nano> whole =
+        hour + minutes(std::stoi(parts[2])) + seconds(std::stoi(parts[3]));
+    return whole.count() + std::stod("0" + parts[4]) * std::pow(10, 9 - std::ssize(parts[4]));
 }
 
 std::optional<double>

@@ -11,6 +11,9 @@ namespace etcdlab
 /// "2024-03-01T12:00:00.5+01:00", also with other separators. @return its Unix time in nanoseconds
 std::optional<double> DateAndTimeIn(const std::string& cell);
 
+/// "13:05:00.5" or "1:05:00 PM". @return its nanoseconds since midnight
+std::optional<double> ClockTimeIn(const std::string& cell);
+
 /// The unit, in nanoseconds, in which a number is a Unix time between 2001 and 2128; nothing if there is none.
 std::optional<double> UnitOfUnixTime(double number);
 

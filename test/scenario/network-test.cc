@@ -142,6 +142,20 @@ TEST(LinkTrace, IsTheSameHoweverItIsWritten)
     EXPECT_EQ(ReadTrace(TraceText(expected), "t.csv"), expected);
 }
 
+TEST(LinkTrace, MayHaveClockTimesAndOtherStatistics)
+{
+    const LinkTrace expected = {{0s, {20ms, {}, {}, {}}}, {60s, {40ms, {}, {}, {}}}};
+    for (const char* text : {"time,rtt_ms\n09:30:00,40\n09:31:00,80\n",
+                             "time;rtt_ms\n23:59:29,5;40\n0:00:29,5;80\n",
+                             "time,rtt_ms\n11:59:30 AM,40\n12:00:30 PM,80\n",
+                             "time,rtt_ms\n11:59:30 PM,40\n12:00:30 AM,80\n",
+                             "time,rtt_ms\n2024-03-01 12:59,40\n2024-03-01 13:00,80\n",
+                             "time_s,rtt_min_ms,rtt_avg_ms,rtt_max_ms\n0,1,40,99\n60,2,80,99\n"})
+    {
+        EXPECT_EQ(ReadTrace(text, "t.csv"), expected) << text;
+    }
+}
+
 TEST(LinkTrace, IsRefusedWithItsLine)
 {
     for (const auto& [text, message] : std::vector<std::pair<std::string, std::string>>{
@@ -152,6 +166,15 @@ TEST(LinkTrace, IsRefusedWithItsLine)
              {"time_s,rtt_ms\n2,20\n1,30\n", "t.csv:3: expected a later time"},
              {"time_s,rtt_ms\n0,-20\n", "t.csv:2: rtt: expected 0 to 120 s"},
              {"time_s,rtt_ms\n0,20,5\n", "t.csv:2: expected 2 cells, found 3"},
+             {"time_s,rtt_ms,\n0,20,5\n", "t.csv:2: expected a heading above \"5\""},
+             {"time_s,rtt_stddev_ms,ping_ms\n0,1,40\n1,2,80\n",
+              "t.csv:1: expected a heading such as rtt_ms, found \"rtt_stddev_ms\""},
+             {"time_s,rtt_ms,Rate spread (Mbit/s)\n0,40,3\n",
+              "t.csv:1: expected a heading such as rate_Mbps"},
+             {"time_s,rtt\n0,150\n# All RTTs in microseconds\n", "t.csv:3: this line names a unit"},
+             {"5\ntime_s,rtt_ms\n6,40\n", "t.csv:1: expected a column time"},
+             {"time,rtt_ms\n12:30,40\n", "t.csv:2: time: expected a number"},
+             {"time,rtt_ms\n12:00:05,40\n12:00:04,40\n", "t.csv:3: expected a later time"},
              {"time_s,rtt_ms\n", "t.csv: expected a header"}})
     {
         const auto error = WhatIsThrown<InputError>([&given = text] { ReadTrace(given, "t.csv"); });
